@@ -61,7 +61,7 @@ function Workplace({ running, tools, warning }: WorkplaceProps) {
   const exercise = exerciseOn(running, desk)
   useOpenedFile(tools, exercise, running.code)
   const { title } = exercise
-  const { text, isTheirs } = shownText(exercise, running.code, desk)
+  const { text, ran, isTheirs } = shownText(exercise, running.code, desk)
   const problems = useProblems(text) ?? NONE
   const tests = desk.tests?.title === title ? desk.tests : null
   const violations = useSyncExternalStore(tools.subscribe, tools.violations)
@@ -75,7 +75,6 @@ function Workplace({ running, tools, warning }: WorkplaceProps) {
   }
   const results = { exercise, tests, isOld: tests !== null && tests.code !== text, open }
   const store = isTheirs ? overwrite : write
-  const ran = [running.code, running.code] as const
   const run = async (how: 'here' | 'afresh'): Promise<void> => {
     if ((await problemsOf(text)).length > 0) return
     store(title, { text, ran: [text, running.code] })

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../lab/exercise.ts'
 import type { WorkbenchConfig } from '../config.ts'
-import type { Desk } from './desk.ts'
+import type { Desk, Draft } from './desk.ts'
 import { exerciseNamed } from './exercise-files.ts'
 
 /** The exercise that is open: the one that was chosen, unless the run on show is of another. */
@@ -8,11 +8,15 @@ export function exerciseOn({ exercise }: WorkbenchConfig, { own, chosen }: Desk)
   return own.find((one) => one.title === chosen && one.exercise === exercise) ?? exerciseNamed(exercise)
 }
 
-/** What was written here, or the program of a run that somebody else has made. */
-export function shownText(exercise: Exercise, running: string, { drafts }: Desk): { text: string; isTheirs: boolean } {
+/** The user's draft, or the program of a run that somebody else made. An edit of it is stored with `ran`. */
+export function shownText(
+  exercise: Pick<Exercise, 'title' | 'starter'>,
+  running: string,
+  { drafts }: Pick<Desk, 'drafts'>,
+): Draft & { isTheirs: boolean } {
   const draft = drafts[exercise.title]
-  if (draft !== undefined && (running === '' || draft.ran.includes(running)))
-    return { text: draft.text, isTheirs: false }
+  // Just after Run the engine still reports the previous program, so an edit must keep both in `ran`.
+  if (draft !== undefined && (running === '' || draft.ran.includes(running))) return { ...draft, isTheirs: false }
   const isTheirs = draft !== undefined && draft.text !== running && draft.text !== exercise.starter
-  return { text: running === '' ? exercise.starter : running, isTheirs }
+  return { text: running === '' ? exercise.starter : running, ran: [running, running], isTheirs }
 }
