@@ -1,3 +1,4 @@
+import { FREE } from '../src/app/page/free-run.ts'
 import { pageReady } from '../src/playwright/page-ready.ts'
 import { expect, test } from './lab-page.ts'
 
@@ -30,6 +31,18 @@ test('a run is there again after a reload, and among the last ones on a fresh pa
   await expect(page.getByText('The run is back where it was, at 0.900 s.')).toBeVisible()
   expect((await lab.state()).lab).toBe('raft')
   expect(await lab.fingerprint()).toBe(fingerprint)
+})
+
+test('a reload does not bring back a run that the user has left for a fresh one', async ({ lab, page }) => {
+  await lab.open()
+  await lab.dispatch({ type: 'crash', process: 'n2' })
+  await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)
+  await page.getByRole('button', { name: /^Scenario/ }).click()
+  await page.getByRole('menu').getByText(FREE).click()
+  await expect(lab.server('n2')).toHaveAttribute('data-status', 'up')
+  await page.reload()
+  await pageReady(page)
+  expect((await lab.state()).commands).toEqual([])
 })
 
 test('a run that the browser cannot keep is said to be lost before it is', async ({ lab, page }) => {

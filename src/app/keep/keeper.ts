@@ -44,8 +44,9 @@ async function keep(): Promise<void> {
   const state = useStore.getState()
   const { lab, run, scenario, fired, panel, selected, speed, generation } = state
   const moment = momentOnShow()
+  // A fresh run has nothing to keep, but a reload must not bring back the run before it.
+  if (run?.commands.length === 0 && scenario === null) return rememberTab(id)
   if (lab === null || run === null || moment === null || client.waiting) return
-  if (run.commands.length === 0 && scenario === null) return
   const view = { panel, selected, speed }
   const kept = id
   const shared = { run, plan: planOf(state), fired, moment, view, fingerprint: null, futures: futuresOf(state) }
