@@ -63,6 +63,6 @@ function Answer({ question, name, glossary }: { question: Question; name: string
 function verdictText(found: readonly string[], guessed: string | undefined, right: boolean): string {
   if (found.length === 0) return 'None of these: your actions changed the run.'
   const answer = found.join(', ')
-  if (guessed === undefined) return answer
+  if (guessed === undefined) return `Answer: ${answer}`
   return right ? `✓ ${answer}, as you said` : `✗ You said ${guessed}. It was ${answer}`
 }

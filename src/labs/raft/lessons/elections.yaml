@@ -19,7 +19,6 @@ steps:
     notes: |
       Let the room look at the arcs before you go on, and ask for a show of hands for each server. Each server picks its
       own timeout, again each time; many mistake it for a shared clock.
-    highlight: [n1, n2, n3, n4, n5]
     speed: 0.05
     questions:
       - ask: Compare the outer arcs; two are almost equal. Which server will lead first? Step 3 has the answer.
