@@ -11,6 +11,7 @@ import { partLoader } from './scripts/load-part.ts'
 import { engineWorker } from './scripts/engine-worker.ts'
 import { programBox } from './scripts/program-box.ts'
 import { validChunks } from './scripts/valid-chunks.ts'
+import { bindImports } from './scripts/bind-imports.ts'
 
 export default defineConfig({
   base: './',
@@ -25,6 +26,7 @@ export default defineConfig({
     offline(),
     licences(),
     validChunks(),
+    bindImports(),
   ],
   build: {
     target: 'es2022',

@@ -128,6 +128,7 @@ const config = {
   options: { typeAware: true, typeCheck: false },
   rules: {
     'import/no-cycle': ['error', { ignoreTypes: false }],
+    'import/no-mutable-exports': 'error',
     'react/react-in-jsx-scope': 'off',
     'typescript/no-floating-promises': 'error',
     'typescript/switch-exhaustiveness-check': ['error', { considerDefaultExhaustiveForUnions: true }],
