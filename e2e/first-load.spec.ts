@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from './lab-page.ts'
@@ -30,6 +31,18 @@ function checkFirstLoad(lab: string): void {
   // React alone is half of it: with less than that, what was counted is not what a page loads.
   expect(sum).toBeGreaterThan(MOST / 2)
 }
+
+test('a lab that is only played loads no parser of programs, scenarios or histories', async ({ lab, page }) => {
+  const loaded: string[] = []
+  page.context().on('request', (request) => loaded.push(basename(request.url())))
+  await lab.open()
+  await lab.choose('n1', /^Crash/)
+  await expect(lab.server('n1')).toHaveAttribute('data-status', 'down')
+  await page.waitForLoadState('networkidle')
+  expect(loaded).toContain(chunkOf('src/engine/session.ts'))
+  const rare = ['acorn/dist/acorn.mjs', 'src/lab/scenario-schema.ts', 'src/check/edn.ts', 'src/hunt/explore.ts']
+  expect(rare.filter((source) => loaded.includes(chunkOf(source)))).toEqual([])
+})
 
 // Waiting a minute for a line of 50 kB/s and 2 s would hold up the whole check: `SLOW_LINE=1` does.
 const LINE =

@@ -1,13 +1,15 @@
 import type { CodeSplittingGroup, ChunkingContext } from 'rolldown'
 
 /** Modules that only pages load. */
-const SCREEN = /src\/(app|ui)\/|node_modules\/(d3-|motion|framer-motion)/
+const SCREEN = /src\/(app|ui)\/|virtual:lessons/
+/** Modules that workers may load too. They never share a file with a module that needs a document. */
+const COMMON = /src\/(base|kernel|check|lab|hunt)\/.*\.ts$|node_modules\/valibot/
 /** The parts that complete the page as soon as its first picture stands. */
 const COMPLETES_PAGE = [
   'app/branches/BranchButton',
   'app/jump/JumpButton',
   'app/keep/keeper',
-  'app/open/afresh',
+  'app/open/(afresh|engines)',
   'app/page/(Dialogs|TopBar|keyboard)',
   'app/side/SidePanel',
   'app/stage/(FirstSteps|LastAction|StageTools)',
@@ -18,22 +20,23 @@ const COMPLETES_PAGE = [
 const OPENS_AT_CLICK = [
   'app/branches/BranchesDialog',
   'app/client/ClientPanel',
-  'app/compare/CompareView',
   'app/held-messages/HandPanel',
-  'app/hunt/HuntDialog',
   'app/jump/JumpPanel',
-  'app/keep/RunsDialog',
   'app/network/CutDialog',
   'app/open/DropSign',
-  'app/page/(HelpDialog|ScenarioMenu)',
+  'app/page/HelpDialog',
   'app/settings/(SettingsDialog|WorkloadDialog)',
   'app/sharing/ShareDialog',
-  'app/side/(ChecksPanel|metrics/MetricsPanel)',
+  'app/side/ChecksPanel',
   'app/stage/ServerMenu',
   'app/time/diagram/SpaceTimeFilter',
   'app/why/WhyPanel',
   'ui/stage/(CutChip|Cuts|FlightMenu|hull|stroke)',
 ]
+/** The parts that read a scenario, a link or a run that the browser kept. */
+const OPENS_RUNS = ['app/keep/open-kept', 'app/open/open-scenario', 'app/sharing/open-shared']
+
+const isInFirstPicture = importedBy(['app/main', 'engine/worker', 'labs/[^/]+/(core|view/index)'])
 
 /**
  * Which modules share a file of the built page. Code that loads at the same time is in one file with all that it imports,
@@ -47,16 +50,19 @@ export const chunks: CodeSplittingGroup[] = [
   },
   { name: 'refusal', test: /src\/kernel\/refusal\.ts/ },
   { name: 'engine', test: /src\/engine\/worker\.ts/ },
+  // The page needs these parts of the session too.
+  {
+    name: 'checks',
+    test: /src\/(check\/models|lab\/(branch|condition|config|contents|house-story|join-verb|metrics|monitors-of))\.ts/,
+  },
   { name: 'session', test: /src\/engine\/session\.ts/ },
   { name: 'page', test: /src\/(app\/main|ui\/(stage\/(Stage|arc|marks)|PanelSkeleton))\.tsx?|theme\.css/ },
-  {
-    name: (file, context) => (isInFirstPicture(file, context) || readsYaml(file, context) ? null : 'shared'),
-    debugName: 'shared',
-    test: /src\/(base|kernel|check|lab|hunt)\/.*\.ts$/,
-    includeDependenciesRecursively: false,
-  },
-  pageParts('rest', COMPLETES_PAGE),
-  pageParts('dialogs', OPENS_AT_CLICK),
+  group('rest', COMPLETES_PAGE, SCREEN),
+  group('rest-common', COMPLETES_PAGE, COMMON),
+  group('opening', OPENS_RUNS, SCREEN),
+  group('opening-common', OPENS_RUNS, COMMON),
+  group('dialogs', OPENS_AT_CLICK, SCREEN),
+  group('dialogs-common', OPENS_AT_CLICK, COMMON),
   // What a panel needs as soon as its own code is there must not share a file with code that waits for the panel.
   {
     name: 'editor',
@@ -65,26 +71,27 @@ export const chunks: CodeSplittingGroup[] = [
   { name: partOfLab, debugName: 'labs', test: /src\/(labs|ui)\//, includeDependenciesRecursively: false },
 ]
 
-/**
- * A file with these parts and the modules of the page that they import. What they import from engines and labs stays in files
- * of its own, because workers load it too and have no document.
- */
-function pageParts(name: string, parts: readonly string[]): CodeSplittingGroup {
-  const roots = new RegExp(`src/(${parts.join('|')})\\.tsx?$`)
-  const belongs = new Map<string, boolean>()
-  const isPart = (file: string, context: ChunkingContext): boolean => {
-    const known = belongs.get(file)
-    if (known !== undefined) return known
-    const importers = context.getModuleInfo(file)?.importers ?? []
-    const is = roots.test(file) || importers.some((importer) => SCREEN.test(importer) && isPart(importer, context))
-    belongs.set(file, is)
-    return is
-  }
+/** One file for the modules of a kind that these parts import, except those that the first picture needs. */
+function group(name: string, parts: readonly string[], kind: RegExp): CodeSplittingGroup {
+  const isPart = importedBy(parts)
   return {
     name: (file, context) => (isPart(file, context) && !isInFirstPicture(file, context) ? name : null),
     debugName: name,
-    test: SCREEN,
+    test: kind,
     includeDependenciesRecursively: false,
+  }
+}
+
+/** Tests whether a module is one of these parts or is statically imported by one, directly or not. */
+function importedBy(parts: readonly string[]): (file: string, context: ChunkingContext) => boolean {
+  const roots = new RegExp(`src/(${parts.join('|')})\\.tsx?$`)
+  const known = new Map<string, boolean>()
+  return function isImported(file, context): boolean {
+    const is =
+      known.get(file) ??
+      (roots.test(file) || (context.getModuleInfo(file)?.importers ?? []).some((one) => isImported(one, context)))
+    known.set(file, is)
+    return is
   }
 }
 
@@ -108,30 +115,4 @@ function labsImporting(file: string, context: ChunkingContext): (string | null)[
   if (lab !== undefined) return [lab]
   const importers = context.getModuleInfo(file)?.importers ?? []
   return importers.length === 0 ? [null] : importers.flatMap((importer) => labsImporting(importer, context))
-}
-
-const FIRST_PICTURE = /src\/(app\/main\.tsx|engine\/worker\.ts|labs\/[^/]+\/(core\.ts|view\/index\.tsx))$/
-const inFirstPicture = new Map<string, boolean>()
-
-function isInFirstPicture(file: string, context: ChunkingContext): boolean {
-  let is = inFirstPicture.get(file)
-  if (is === undefined) {
-    const importers = context.getModuleInfo(file)?.importers ?? []
-    is = FIRST_PICTURE.test(file) || importers.some((importer) => isInFirstPicture(importer, context))
-    inFirstPicture.set(file, is)
-  }
-  return is
-}
-
-const yamlReaders = new Map<string, boolean>()
-
-/** Few pages read a file of the user's, and the reader of YAML is large. */
-function readsYaml(file: string, context: ChunkingContext): boolean {
-  let does = yamlReaders.get(file)
-  if (does === undefined) {
-    const imported = context.getModuleInfo(file)?.importedIds ?? []
-    does = /node_modules\/yaml\//.test(file) || imported.some((one) => readsYaml(one, context))
-    yamlReaders.set(file, does)
-  }
-  return does
 }

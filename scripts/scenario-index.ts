@@ -3,7 +3,8 @@ import { basename, extname, join } from 'node:path'
 import type { Plugin } from 'vite'
 import { parse } from 'yaml'
 
-const NAME = 'virtual:scenarios'
+const ALL = 'virtual:scenarios'
+const LESSONS = 'virtual:lessons'
 const KINDS = ['.json', '.yaml', '.yml']
 /** Maps a lab's subfolders to entry kinds. */
 const FOLDERS = { scenarios: 'scenario', lessons: 'lesson', challenges: 'challenge' }
@@ -11,7 +12,7 @@ const IS_YAML = /\/(scenarios|lessons|challenges|exercises)\/[^/]+\.ya?ml$/
 
 /**
  * Provides `virtual:scenarios`: an index of all built-in scenarios, lessons and challenges. Titles and summaries are
- * inline, and `load` fetches the content on demand.
+ * inline, and `load` fetches the content on demand. `virtual:lessons` is the small part of it that every page needs.
  */
 export function scenarioIndex(): Plugin {
   let root = ''
@@ -20,10 +21,11 @@ export function scenarioIndex(): Plugin {
     configResolved(config) {
       ;({ root } = config)
     },
-    resolveId: (source) => (source === NAME ? `\0${NAME}` : null),
+    resolveId: (source) => (source === ALL || source === LESSONS ? `\0${source}` : null),
     load(id) {
-      if (id !== `\0${NAME}`) return null
-      const files = [...filesIn(join(root, 'src/labs')), ...filesIn(join(root, 'src/comparisons'))]
+      if (id !== `\0${ALL}` && id !== `\0${LESSONS}`) return null
+      const folders = id === `\0${ALL}` ? FOLDERS : { lessons: FOLDERS.lessons }
+      const files = ['src/labs', 'src/comparisons'].flatMap((labs) => filesIn(join(root, labs), folders))
       for (const { path } of files) this.addWatchFile(path)
       return `export default [${files.map(entry).join(',\n')}]`
     },
@@ -50,9 +52,9 @@ interface Said {
   topic?: string
 }
 
-function filesIn(labs: string): Found[] {
+function filesIn(labs: string, folders: Record<string, string>): Found[] {
   return readdirSync(labs).flatMap((lab) =>
-    Object.entries(FOLDERS).flatMap(([place, kind]) => {
+    Object.entries(folders).flatMap(([place, kind]) => {
       const folder = join(labs, lab, place)
       if (!existsSync(folder)) return []
       const names = readdirSync(folder).filter((name) => KINDS.includes(extname(name)))

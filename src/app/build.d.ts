@@ -6,6 +6,10 @@ declare module 'virtual:scenarios' {
   export default scenarios
 }
 
+declare module 'virtual:lessons' {
+  export { default } from 'virtual:scenarios'
+}
+
 declare module 'virtual:program-box' {
   /** A document. */
   export const frame: string

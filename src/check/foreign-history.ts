@@ -18,3 +18,13 @@ export interface ForeignHistory {
   /** The initial value of every key, if it can be inferred. */
   first: FirstValue | null
 }
+
+/** Names operations by their call and return lines, or by number if several share a line. */
+export function placeNames({ lines, ends }: Pick<ForeignHistory, 'lines' | 'ends'>): (place: number) => string {
+  const isLineEach = lines.every((line, i) => i === 0 || line > (lines[i - 1] as number))
+  return (place) => {
+    if (!isLineEach) return `operation ${place + 1}`
+    const end = ends[place]
+    return end === null || end === lines[place] ? `line ${lines[place]}` : `lines ${lines[place]}–${end}`
+  }
+}

@@ -67,16 +67,6 @@ function notationOf(text: string): Notation | null {
   return /^\s*(?:[[(]\s*[{#;\])]|[{;]|#[_{\w])/.test(text) ? 'edn' : null
 }
 
-/** Names operations by their call and return lines, or by number if several share a line. */
-export function placeNames({ lines, ends }: Pick<ForeignHistory, 'lines' | 'ends'>): (place: number) => string {
-  const isLineEach = lines.every((line, i) => i === 0 || line > (lines[i - 1] as number))
-  return (place) => {
-    if (!isLineEach) return `operation ${place + 1}`
-    const end = ends[place]
-    return end === null || end === lines[place] ? `line ${lines[place]}` : `lines ${lines[place]}–${end}`
-  }
-}
-
 /** The model, partitioned by key and with an optional initial value. Errors name the line that it does not support. */
 export function modelFor(name: ModelName, history: ForeignHistory, initial: Initial | null = null): Result<AnyModel> {
   const model = partitioned(name, initial)

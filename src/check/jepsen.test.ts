@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { modelFor, placeNames } from './history-file.ts'
+import { placeNames } from './foreign-history.ts'
+import { modelFor } from './history-file.ts'
 import { checkHistory } from './linearizability.ts'
 import { operationsIn } from './read-history.testing.ts'
 

@@ -1,5 +1,5 @@
 import { print, printTable } from './print.ts'
-import { placeNames } from '../check/history-file.ts'
+import { placeNames } from '../check/foreign-history.ts'
 import { type ForeignHistory } from '../check/foreign-history.ts'
 import type { Ladder } from '../check/levels.ts'
 import type { HistoryVerdict, Partition } from '../check/linearizability.ts'

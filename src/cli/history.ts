@@ -1,6 +1,7 @@
 import { decodeText } from '../base/decode-text.ts'
 import { readInitial } from '../check/first-value.ts'
-import { modelFor, placeNames, readHistoryFile } from '../check/history-file.ts'
+import { placeNames } from '../check/foreign-history.ts'
+import { modelFor, readHistoryFile } from '../check/history-file.ts'
 import { type ForeignHistory } from '../check/foreign-history.ts'
 import { judgeLevels } from '../check/levels.ts'
 import { checkHistory } from '../check/linearizability.ts'

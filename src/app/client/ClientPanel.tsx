@@ -6,13 +6,13 @@ import { actions } from '../actions.ts'
 import { useStore } from '../store.ts'
 import { READING_MS, useThrottled } from '../controls/use-throttled.ts'
 import { faultSpans } from './faults.ts'
-import { ForeignHistoryPanel } from './ForeignHistoryPanel.tsx'
 import { HistoryView } from './HistoryView.tsx'
 import { RunVerdict } from './RunVerdict.tsx'
 import { toldByRun } from './track.ts'
 import './client-panel.css'
 
 const TransactionsPanel = onDemand(async () => (await import('./transactions/TransactionsPanel.tsx')).TransactionsPanel)
+const ForeignHistoryPanel = onDemand(async () => (await import('./ForeignHistoryPanel.tsx')).ForeignHistoryPanel)
 
 const NO_CLIENTS: readonly string[] = []
 

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react'
-import { later } from '../../ui/later.ts'
+import { onDemand } from '../../ui/later.ts'
 import { actions } from '../actions.ts'
 import { useStore } from '../store.ts'
 import { Icon } from '../../ui/more-icons.tsx'
 import { FREE } from './free-run.ts'
 
-const ScenarioMenu = later(async () => (await import('./ScenarioMenu.tsx')).ScenarioMenu)
+const ScenarioMenu = onDemand(async () => (await import('./ScenarioMenu.tsx')).ScenarioMenu)
 
 /** Picks a built-in scenario of this lab, or a free run. */
 export function ScenarioPicker() {

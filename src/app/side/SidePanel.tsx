@@ -1,5 +1,5 @@
 import { type ComponentType, memo } from 'react'
-import { later } from '../../ui/later.ts'
+import { later, onDemand } from '../../ui/later.ts'
 import type { LabProps } from '../../ui/lab-view.ts'
 import { PanelSkeleton } from '../../ui/PanelSkeleton.tsx'
 import { actions } from '../actions.ts'
@@ -14,7 +14,7 @@ import './side-panel.css'
 
 const ChecksPanel = later(async () => (await import('./ChecksPanel.tsx')).ChecksPanel, PanelSkeleton)
 const ClientPanel = later(async () => (await import('../client/ClientPanel.tsx')).ClientPanel, PanelSkeleton)
-const MetricsPanel = later(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel, PanelSkeleton)
+const MetricsPanel = onDemand(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel, PanelSkeleton)
 
 /** The side panel: recent stories on top, then the lab's panels and the built-in checks. */
 export const SidePanel = memo(function SidePanel() {
