@@ -31,7 +31,10 @@ export default defineConfig({
       use: {
         ...devices['Desktop Chrome'],
         viewport: { width: 1440, height: 900 },
-        launchOptions: { ...(browser && { executablePath: browser.path }), args: ['--disable-gpu', '--disable-quic'] },
+        launchOptions: {
+          ...(browser && { executablePath: browser.path }),
+          args: ['--disable-gpu', '--disable-quic', '--process-per-site'],
+        },
       },
     },
     ...(existsSync(firefox)

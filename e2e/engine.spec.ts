@@ -137,6 +137,8 @@ test('fetches nothing from anywhere but its own address', async ({ lab, page }) 
 test('comes back each time when its worker is ended at forty random moments', async ({ lab, page }) => {
   test.setTimeout(120_000)
   await holdWorkers(page)
+  // The run matters here, and a small picture is quicker to draw.
+  await page.setViewportSize({ width: 480, height: 320 })
   await lab.open('?seed=11')
   const random = new Random(stream(11, 'kills'))
   for (let i = 0; i < 40; i++) {

@@ -51,23 +51,28 @@ export class LabPage {
   server(id: string): Locator {
     return this.page.locator(`[data-server="${id}"]`)
   }
-  async state(): Promise<Snapshot> {
-    return (await this.page.evaluate(() => window.netsplit.state())) as Snapshot
+  state(): Promise<Snapshot> {
+    return this.#snapshot('state')
   }
-  async seek(ms: number): Promise<Snapshot> {
-    return (await this.page.evaluate((t) => window.netsplit.seek(t), ms)) as Snapshot
+  seek(ms: number): Promise<Snapshot> {
+    return this.#snapshot('seek', ms)
   }
-  async advance(ms: number): Promise<Snapshot> {
-    return (await this.page.evaluate((t) => window.netsplit.advance(t), ms)) as Snapshot
+  advance(ms: number): Promise<Snapshot> {
+    return this.#snapshot('advance', ms)
   }
-  async until(condition: string, limitMs = 20_000): Promise<Snapshot> {
-    return (await this.page.evaluate(([c, limit]) => window.netsplit.runUntil(c, { limitMs: limit }), [
-      condition,
-      limitMs,
-    ] as const)) as Snapshot
+  until(condition: string, limitMs = 20_000): Promise<Snapshot> {
+    return this.#snapshot('runUntil', condition, { limitMs })
   }
-  async dispatch(command: object): Promise<Snapshot> {
-    return (await this.page.evaluate((c) => window.netsplit.dispatch(c as never), command)) as Snapshot
+  dispatch(command: object): Promise<Snapshot> {
+    return this.#snapshot('dispatch', command)
+  }
+  /** Returns the snapshot as JSON, because Playwright's own serialisation takes a second per megabyte. */
+  async #snapshot(call: Exclude<keyof TestApi, 'ready'>, ...args: unknown[]): Promise<Snapshot> {
+    const json = await this.page.evaluate(
+      async ([name, values]) => JSON.stringify(await Reflect.apply(window.netsplit[name], null, values)),
+      [call, args] as const,
+    )
+    return JSON.parse(json) as Snapshot
   }
   async fingerprint(): Promise<string> {
     return await this.page.evaluate(() => window.netsplit.fingerprint())

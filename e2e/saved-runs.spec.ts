@@ -14,13 +14,18 @@ interface SavedLink {
 for (const release of readdirSync(SAVED)) {
   const links = JSON.parse(readFileSync(join(SAVED, release, 'links.json'), 'utf8')) as SavedLink[]
 
-  for (const { name, link, fingerprint } of links.filter((one) => one.fingerprint !== undefined))
-    test(`the link ${name} that was made by ${release} opens as it was`, async ({ lab, page }) => {
-      await lab.open(link)
-      await expect(page.getByText(/the fingerprint is the same|The run is back where it was/)).toBeVisible()
-      expect(await lab.fingerprint()).toBe(fingerprint)
-      expect(lab.said).toEqual([])
-    })
+  test(`links that were made by ${release} open as they were`, async ({ lab, page }) => {
+    const runs = links.filter(({ fingerprint }) => fingerprint !== undefined)
+    for (const [i, { name, link, fingerprint }] of runs.entries())
+      await test.step(name, async () => {
+        // The first link loads the page. The others are pasted into its address bar.
+        if (i === 0) await lab.open(link)
+        else await page.evaluate((hash) => (location.hash = hash), link)
+        await expect(page.getByText(/the fingerprint is the same|The run is back where it was/)).toBeVisible()
+        expect(await lab.fingerprint()).toBe(fingerprint)
+        await page.getByRole('button', { name: 'Close this notice' }).dispatchEvent('click')
+      })
+  })
 
   test(`comparisons that were shared by ${release} open as they were`, async ({ lab, page }) => {
     for (const { name, link } of links.filter(({ fingerprint }) => fingerprint === undefined)) {

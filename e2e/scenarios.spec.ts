@@ -36,7 +36,7 @@ for (const [i, round] of rounds.entries()) {
     for (const { id, value } of round) {
       await test.step(id, async () => {
         const expected = await runScenario(value)
-        if (id !== all[0]?.id) await page.evaluate((name) => window.netsplit.open(name), id)
+        if (id !== all[0]?.id) await page.evaluate(async (name) => void (await window.netsplit.open(name)), id)
         const end = await lab.seek(expected.simulatedMs)
         const fingerprint = await lab.fingerprint()
         // What must hold always is open as long as the run goes on.

@@ -1,22 +1,22 @@
-import { test as base, type BrowserContext } from '@playwright/test'
+import { test as base, type Page } from '@playwright/test'
 
 export interface PerTest {
   /** Set by files whose `test.use` changes the browser context, or whose tests need one that has loaded nothing. */
   ownContext: boolean
 }
 export interface PerWorker {
-  kept: { context: BrowserContext | null }
+  kept: { anchor: Page | null }
 }
 
 /**
- * Tests of one worker share a browser context, which keeps compiled scripts: a page then opens in two thirds of the time.
- * Each test begins without pages, storage and routes.
+ * Tests of one worker share a browser context. An idle page stays open in it, so that Chromium (with `--process-per-site`)
+ * keeps its renderer process and compiled scripts. Each test begins with a new page, and without storage and routes.
  */
 export const test = base.extend<PerTest, PerWorker>({
   ownContext: [false, { option: true }],
   // Playwright reads from the first parameter what a fixture needs: nothing.
   // oxlint-disable-next-line no-empty-pattern
-  kept: [({}, provide) => provide({ context: null }), { scope: 'worker' }],
+  kept: [({}, provide) => provide({ anchor: null }), { scope: 'worker' }],
   context: async ({ browser, kept, ownContext }, provide) => {
     if (ownContext) {
       const context = await browser.newContext()
@@ -24,16 +24,21 @@ export const test = base.extend<PerTest, PerWorker>({
       await context.close()
       return
     }
-    kept.context ??= await browser.newContext()
-    await provide(kept.context)
-    await clear(kept.context)
+    if (kept.anchor === null) {
+      kept.anchor = await (await browser.newContext()).newPage()
+      await kept.anchor.goto('/favicon.svg')
+    }
+    await provide(kept.anchor.context())
+    await clear(kept.anchor)
   },
 })
 
-async function clear(context: BrowserContext): Promise<void> {
+async function clear(anchor: Page): Promise<void> {
+  const context = anchor.context()
+  const used = context.pages().filter((page) => page !== anchor)
   // A page keeps its run when it closes, so storage is cleared after that.
-  await Promise.all(context.pages().map((page) => page.close({ runBeforeUnload: false })))
+  await Promise.all(used.map((page) => page.close({ runBeforeUnload: false })))
   await context.unrouteAll({ behavior: 'ignoreErrors' })
   await context.setOffline(false)
-  await context.setStorageState({ cookies: [], origins: [] })
+  await anchor.evaluate(() => localStorage.clear())
 }

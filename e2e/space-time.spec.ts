@@ -189,7 +189,10 @@ test('the wheel and the keys lead from the whole run to single messages, which a
 
 test('messages in flight do not outlive their run', async ({ lab, page }) => {
   await lab.open()
-  await lab.seek(160)
+  // A scenario opens paused, so the page cannot know yet where these messages end.
+  await page.evaluate(() => window.netsplit.open('raft/leader-isolated'))
+  await lab.until('there is a candidate')
+  await lab.advance(8)
   const flying = page.locator('.lane-live .lane-messages')
   await expect(flying).toHaveAttribute('data-messages', '4')
   await page.evaluate(() => window.netsplit.open('raft/leader-crash'))
