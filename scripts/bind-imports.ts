@@ -1,7 +1,7 @@
 import type { Plugin } from 'vite'
 
 /** The TypeScript transform prints each import on one line, in this form. */
-const NAMED_IMPORT = /^import \{ (.+) \} from ("\.[^"]+\.ts");$/gm
+const NAMED_IMPORT = /^import \{ ([^}\n]+) \} from ("\.[^"]+\.ts");$/gm
 
 /**
  * For unit tests: copies each named import into a constant. Vitest otherwise calls a getter at every use of an import,
