@@ -25,9 +25,10 @@ export function WhatJustHappened() {
   const { recent, undoable } = (playing ? held : null) ?? news
   const list = useRef<HTMLOListElement>(null)
   const newest = recent[0]?.story.seq
-  // Scroll the newest line into view.
+  const isScrolled = useRef(false)
+  // Scroll the newest line into view. That forces a layout, so do it only when needed.
   useEffect(() => {
-    if (newest !== undefined) list.current?.scrollTo({ top: 0 })
+    if (newest !== undefined && isScrolled.current) list.current?.scrollTo({ top: 0 })
   }, [newest])
   return (
     <section className="happened" aria-labelledby="happened-title">
@@ -37,6 +38,7 @@ export function WhatJustHappened() {
         ref={list}
         data-calm={calm || undefined}
         onPointerEnter={({ pointerType }) => pointerType === 'mouse' && setHeld(news)}
+        onScroll={({ currentTarget }) => (isScrolled.current = currentTarget.scrollTop > 0)}
         onPointerLeave={() => setHeld(null)}
       >
         {recent.map((line) => (

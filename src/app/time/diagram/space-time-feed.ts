@@ -41,6 +41,8 @@ export class LaneFeed {
   #epoch = 0
   /** In a large cluster, the one process to fetch, or '' for none. Null fetches all. */
   #only: ProcessId | null = null
+  /** The inputs of `#only`. Many frames share one large process list. */
+  #looked: { processes: unknown; selected: ProcessId | null } | null = null
   #asking = false
   #askedAt = 0
   /** Cancels the scheduled request. */
@@ -78,7 +80,10 @@ export class LaneFeed {
   /** In a large cluster only the selected server is fetched in detail, so a new selection invalidates the cache. */
   #look(): void {
     const { frame, selected } = useStore.getState()
-    const servers = frame?.world.processes.filter(({ beside }) => beside === null) ?? []
+    const processes = frame?.world.processes
+    if (processes === this.#looked?.processes && selected === this.#looked?.selected) return
+    this.#looked = { processes, selected }
+    const servers = processes?.filter(({ beside }) => beside === null) ?? []
     const picked = servers.some(({ id }) => id === selected) ? selected : null
     const only = servers.length > MOST_LANES ? (picked ?? '') : null
     if (only === this.#only) return

@@ -76,13 +76,13 @@ function dotsOf(servers: readonly ServerView[], picked: string | null, told: boo
   return servers.map((server, i) => {
     const { id, believed, status, knows, suspects } = server
     const isNamed = id === picked || (namesDoubted && isDoubted(server))
-    return {
-      ...(spots[i] as Spot),
-      id,
-      colour: status === 'down' ? null : told && !knows && believed === 'alive' ? PALE : COLOURS[believed],
-      ...(isDoubted(server) ? { ring: 'strong' } : id === picked || suspects > 0 ? { ring: 'thin' } : {}),
-      ...(isNamed && { label: [id, reputationOf(server)].filter((part) => part !== '').join(', ') }),
-    }
+    const { x, y, r } = spots[i] as Spot
+    const colour = status === 'down' ? null : told && !knows && believed === 'alive' ? PALE : COLOURS[believed]
+    const dot: Dot = { id, x, y, r, colour }
+    if (isDoubted(server)) dot.ring = 'strong'
+    else if (id === picked || suspects > 0) dot.ring = 'thin'
+    if (isNamed) dot.label = [id, reputationOf(server)].filter((part) => part !== '').join(', ')
+    return dot
   })
 }
 
