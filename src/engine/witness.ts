@@ -92,7 +92,7 @@ export class Witness implements Observer<LabTypes> {
     this.chronicle.add(event, world instanceof Simulation ? world.steps : 0, world)
     if (this.#overview !== null && (this.#overview.wants & (1 << eventCode(event.type))) !== 0)
       this.#overview.add(event, world)
-    for (const violation of this.#watch.violations.slice(before)) this.chronicle.violations.push(violation)
+    if (this.#watch.violations.length > before) this.chronicle.violations.push(...this.#watch.violations.slice(before))
   }
 
   get near(): RunChronicle | null {

@@ -51,7 +51,7 @@ export function arrive<T extends LabTypes>(
     recordLoss(core, flight, 'down')
     return true
   }
-  if (waits(core, m, flight) || (!handled && takesTime(core, m, flight))) return false
+  if (waits(core, m, flight) || (m.slowness > 1 && !handled && takesTime(core, m, flight))) return false
   deliver(core, env, m, flight)
   return true
 }
@@ -249,7 +249,7 @@ function waits<T extends LabTypes>(core: Core<T>, m: Machine<T>, due: Due<T>): b
  * link latency.
  */
 function takesTime<T extends LabTypes>(core: Core<T>, m: Machine<T>, flight: Flight<T>): boolean {
-  if (m.slowness <= 1 || core.handling === 0) return false
+  if (core.handling === 0) return false
   m.busyUntil = core.now + Math.round(core.handling * (m.slowness - 1))
   m.againUntil = m.busyUntil
   core.agenda.push({ type: 'again', at: m.busyUntil, order: core.waitedOrder(), due: flight, handled: true })

@@ -237,6 +237,7 @@ function makeMachine<T extends LabTypes>(of: Machine<T>): Machine<T> {
     life: of.life,
     status: of.status,
     busyUntil: of.busyUntil,
+    slowness: of.slowness,
     lastSeq: of.lastSeq,
     timers: of.timers,
     state: of.state,
@@ -253,7 +254,6 @@ function makeMachine<T extends LabTypes>(of: Machine<T>): Machine<T> {
     // Rarely used fields.
     setup: of.setup,
     diskRandomness: of.diskRandomness,
-    slowness: of.slowness,
     againUntil: of.againUntil,
     operations: of.operations,
     openOperations: of.openOperations,

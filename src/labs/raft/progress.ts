@@ -120,8 +120,5 @@ export function copyProgress(of: ReadonlyMap<ProcessId, Progress>): Map<ProcessI
 }
 
 function free(inFlight: number[], index: number): void {
-  let done = 0
-  while (done < inFlight.length && (inFlight[done] as number) <= index) done++
-  if (done === inFlight.length) inFlight.length = 0
-  else if (done > 0) inFlight.splice(0, done)
+  while (inFlight.length > 0 && (inFlight[0] as number) <= index) inFlight.shift()
 }

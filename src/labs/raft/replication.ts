@@ -237,5 +237,6 @@ function answer(
   return { type: 'AppendEntriesReply', term: self.currentTerm, success, matchIndex, conflict, round }
 }
 
-const NO_ENTRIES: readonly Entry[] = Object.freeze([])
+/** Not frozen, because one frozen array slows down every loop over a message's entries. */
+const NO_ENTRIES: readonly Entry[] = []
 const BEFORE_SYNC = { beforeSync: true } as const

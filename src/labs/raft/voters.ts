@@ -26,11 +26,11 @@ export function votersOf({ config: { voters, outgoing } }: ServerState): readonl
 
 function majorityValue(ids: readonly ProcessId[], env: Place, valueOf: (id: ProcessId) => number): number {
   let best = Number.NEGATIVE_INFINITY
-  for (const id of ids) {
-    const value = valueOf(id)
+  const values = ids.map(valueOf)
+  for (const value of values) {
     if (value <= best) continue
     let count = 0
-    for (const other of ids) if (valueOf(other) >= value) count++
+    for (const other of values) if (other >= value) count++
     if (isEnough(count, ids.length, env)) best = value
   }
   return best
