@@ -68,7 +68,7 @@ export class History {
     byCommand: boolean,
   ): void {
     this.#places.set(event.operation, this.#records.length)
-    this.#records.push({
+    const record: OperationRecord = {
       id: event.operation,
       client: event.process,
       what: event.what,
@@ -77,8 +77,9 @@ export class History {
       return: null,
       returnSeq: null,
       outcome: null,
-      ...(byCommand && { byCommand }),
-    })
+    }
+    if (byCommand) record.byCommand = true
+    this.#records.push(record)
   }
 
   #finish(id: OperationId, event: { seq: number; at: Micros; outcome: unknown }): void {

@@ -48,7 +48,7 @@ export class WatchedKey {
   constructor(model: AnyModel) {
     this.#model = model
     const state: unknown = model.init()
-    this.#bases = [{ state, used: new Set() }]
+    this.#bases = [{ state, used: NOBODY }]
     this.#witness = { from: state, order: new Set(), state }
   }
 
@@ -219,7 +219,7 @@ export class WatchedKey {
       if (last === null ? sets !== true : asked.return >= last.call) return null
       last ??= asked
     }
-    return last === null ? null : [{ state: this.#witness.state, used: new Set() }]
+    return last === null ? null : [{ state: this.#witness.state, used: NOBODY }]
   }
 
   /** Where it may have led, found by search: in a longer window, and after a vain one in one of twice the length. */
@@ -268,8 +268,10 @@ function replay(model: AnyModel, from: unknown, order: readonly Asked[]): unknow
   return state
 }
 
+const NOBODY: ReadonlySet<Asked> = new Set()
+
 /** Operations in a window before it is worth summing it up, and before it is worth a search. */
-const SHORT = 16
+const SHORT = 4
 const ENOUGH = 32
 /** From here on it is not looked at after each return. */
 const LONG = 256

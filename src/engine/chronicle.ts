@@ -74,20 +74,24 @@ export class RunChronicle implements Seen {
   }
 
   add(event: Event<LabTypes>, steps: number, world: World<LabTypes>): void {
+    const { seq } = event
+    const kind = 1 << eventCode(event.type)
+    this.known = seq
     const told = this.#recorders?.houseStory(this.#lab, event, world, this.#settings) ?? this.#lab.story(event, world)
-    if (told !== null && !this.#joins(told, event)) this.stories.push({ seq: event.seq, at: event.at, steps, ...told })
+    if (told === null && (CHRONICLED & kind) === 0) return
+    if (told !== null && !this.#joins(told, event))
+      this.stories.push({ seq, at: event.at, steps, text: told.text, about: told.about, tone: told.tone })
     if (event.type === 'commanded') {
       this.#settings = settingsOf(world)
       this.#command = { index: event.index, scripted: event.scripted }
       if (event.command.type === 'invoke') this.#asked = event.command.client
     }
-    if (event.type === 'refused') this.refusals.push({ ...this.#command, seq: event.seq, at: event.at, why: event.why })
+    if (event.type === 'refused') this.refusals.push({ ...this.#command, seq, at: event.at, why: event.why })
     const byCommand = event.type === 'invoked' && event.process === this.#asked
     if (byCommand) this.#asked = null
     if (event.type === 'completed') this.answered++
     this.history.add(event, byCommand)
-    this.known = event.seq
-    if ((TELLING & (1 << eventCode(event.type))) !== 0) this.told++
+    if ((TELLING & kind) !== 0) this.told++
     this.#trim()
   }
 

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../../kernel/types.ts'
 import type { Entry } from '../entry.ts'
 import type { ServerState } from '../state.ts'
 import type { Raft } from '../types.ts'
-import { stateAfter } from './memory.ts'
+import { actor } from './memory.ts'
 
 /** What a server was after its last handler, as far as an invariant of its own state or its log speaks of it. */
 interface Seen {
@@ -31,11 +31,12 @@ export const changes = gate<Raft, Map<ProcessId, Seen>>({
     if ('process' in event) servers.delete(event.process)
   },
   opens(servers, event, world) {
-    const state = stateAfter(event, world)
-    if (state === null || !('process' in event)) return false
-    const seen = servers.get(event.process)
+    const at = actor(event, world)
+    if (at === null) return false
+    const { id, state } = at
+    const seen = servers.get(id)
     if (seen === undefined) {
-      servers.set(event.process, seenOf(state))
+      servers.set(id, seenOf(state))
       return true
     }
     return differs(seen, state) ? take(seen, state) : event.type === 'started'

@@ -6,7 +6,7 @@ import type { Raft } from '../types.ts'
 import { type EntryLog, lastIndex, lastTerm } from '../entry.ts'
 import { serverState } from '../observe.ts'
 import { votersOf } from '../voters.ts'
-import { isQuorum, stateAfter } from './memory.ts'
+import { actor, isQuorum } from './memory.ts'
 
 /** The start of the current period with no leader and no new fault. */
 interface Memory {
@@ -44,7 +44,7 @@ const disturbs = ({ type }: Event<Raft>): boolean => (CALM & (1 << eventCode(typ
 const CALM = eventSet(HANDLED.filter((type) => type !== 'started'))
 
 function leads(event: Event<Raft>, world: World<Raft>): boolean {
-  return stateAfter(event, world)?.role === 'leader'
+  return actor(event, world)?.state.role === 'leader'
 }
 
 const upServers = (world: World<Raft>) => world.ids('server').filter((id) => world.status(id) === 'up')

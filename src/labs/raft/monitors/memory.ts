@@ -10,12 +10,6 @@ export interface Actor {
   state: ServerState
 }
 
-/** What the process knows now whose handler has just run; null if it is no server, or down. */
-export function stateAfter(event: Event<Raft>, world: World<Raft>): ServerState | null {
-  const state = 'process' in event ? world.state(event.process) : null
-  return state !== null && state.kind === 'server' ? state : null
-}
-
 /** The server whose handler has just run and what it knows now; null for a client's event or a server that is down. */
 export function actor(event: Event<Raft>, world: World<Raft>): Actor | null {
   if (event !== asked.event || world !== asked.world) {
@@ -27,8 +21,10 @@ export function actor(event: Event<Raft>, world: World<Raft>): Actor | null {
 }
 
 function find(event: Event<Raft>, world: World<Raft>): Actor | null {
-  const state = stateAfter(event, world)
-  return state !== null && 'process' in event ? { id: event.process, state } : null
+  if (!('process' in event)) return null
+  const id = event.process
+  const state = world.state(id)
+  return state?.kind === 'server' ? { id, state } : null
 }
 
 /** Whether the servers of which `has` is true are a majority of the voters, and of the outgoing ones if there are any. */
