@@ -76,7 +76,7 @@ export class Watch<T extends LabTypes> implements Observer<T> {
 
   constructor(monitors: readonly Monitor<T>[], plan: Plan<T> = planOf(monitors)) {
     this.monitors = monitors
-    this.wants = eventSet(monitors.flatMap((m) => m.on))
+    this.wants = plan.wants
     this.#memories = monitors.map((m) => m.begin())
     this.#gateMemory = plan.gate?.begin()
     this.#events = plan.listeners.map(() => 0)
@@ -138,6 +138,7 @@ interface Listeners {
 
 interface Plan<T extends LabTypes> {
   readonly gate: Gate<T> | null
+  readonly wants: number
   /** By the number of the event type. */
   readonly listeners: readonly Listeners[]
 }
@@ -148,7 +149,8 @@ function planOf<T extends LabTypes>(monitors: readonly Monitor<T>[]): Plan<T> {
   if (known !== undefined) return known
   const [gate = null, ...others] = new Set(monitors.flatMap((m) => m.gate ?? []))
   assert(others.length === 0, 'the monitors of a lab share one gate')
-  const plan = { gate, listeners: EVENT_TYPES.map((type) => listenersOf(monitors, type)) }
+  const wants = eventSet(monitors.flatMap((m) => m.on))
+  const plan = { gate, wants, listeners: EVENT_TYPES.map((type) => listenersOf(monitors, type)) }
   plans.set(monitors, plan)
   return plan
 }

@@ -1,7 +1,7 @@
 import { drawUnit, type Distribution, sample, stream } from '../base/random.ts'
 import type { Core } from './core.ts'
 import { eventCode } from './event.ts'
-import { type Machine, ownDisk } from './machine.ts'
+import { type Held, type Machine, ownDisk } from './machine.ts'
 import type { LabTypes, WriteId } from './types.ts'
 import { transmit } from './network.ts'
 import { finishOperation } from './operations.ts'
@@ -34,10 +34,8 @@ export function syncOldest<T extends LabTypes>(core: Core<T>, m: Machine<T>): Wr
 /** Releases the messages and completions whose writes have synced. */
 export function releaseHeld<T extends LabTypes>(core: Core<T>, m: Machine<T>): void {
   const { disk } = m
-  let free = 0
-  while (free < disk.held.length && (disk.held[free] as { after: WriteId }).after <= disk.synced) free++
-  if (free === 0) return
-  for (const held of disk.held.splice(0, free)) {
+  while (disk.held.length > 0 && (disk.held[0] as Held<T>).after <= disk.synced) {
+    const held = disk.held.shift() as Held<T>
     if (held.type === 'send') transmit(core, m, held.to, held.message, held.channel, held.said, 'disk')
     else finishOperation(core, m, held.operation, held.outcome, held.said)
   }

@@ -2,6 +2,7 @@ import type { Env, ProcessId } from '../../kernel/types.ts'
 import { applyHealth, hearAlive, hearSuspect } from './membership.ts'
 import { HEAD, type Update } from './messages.ts'
 import { shuffled, slotAt } from './probe-order.ts'
+import { FIRST_INCARNATION } from './roster.ts'
 import { accusesAsBegun, passesOverOnce } from './rules.ts'
 import { pick, piggyback, sendDatagram, sendStream, untilTick } from './sending.ts'
 import { type Probe, type ServerState, toWrite } from './state.ts'
@@ -31,9 +32,18 @@ export function beginProbe(self: ServerState, env: Env<Gossip>): void {
   const seq = nextSeq(self)
   // A worse local health score extends the deadline (Lifeguard §IV-A).
   const deadline = now + probeInterval * (self.score + 1)
-  const incarnation = self.members.get(target)?.incarnation ?? 0
-  const fresh = { startedAt: now, deadline, helpers: 0, nacks: 0, reliable: false }
-  self.probe = { target, seq, incarnation, stage: 'direct', ...fresh }
+  const incarnation = self.members.untouched ? FIRST_INCARNATION : (self.members.get(target)?.incarnation ?? 0)
+  self.probe = {
+    target,
+    seq,
+    incarnation,
+    stage: 'direct',
+    startedAt: now,
+    deadline,
+    helpers: 0,
+    nacks: 0,
+    reliable: false,
+  }
   self.probes++
   sendDatagram(
     self,

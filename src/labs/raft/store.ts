@@ -191,15 +191,14 @@ function execute(store: Store, command: Command): Result {
 
 function write(store: Store, key: string, value: string | null): void {
   const old = store.values.get(key)
-  if (old !== undefined) store.digest = (store.digest - digestItem(key, old)) | 0
+  const keyHash = mixString(71, key)
+  if (old !== undefined) store.digest = (store.digest - mixString(keyHash, old)) | 0
   if (value === null) store.values.delete(key)
   else {
     store.values.set(key, value)
-    store.digest = (store.digest + digestItem(key, value)) | 0
+    store.digest = (store.digest + mixString(keyHash, value)) | 0
   }
 }
-
-const digestItem = (key: string, value: string): number => mixString(mixString(71, key), value)
 
 /** Deliberate bug: the state machine reads its local clock, so servers write different values. */
 function stamped(command: Command, now: number): Command {
