@@ -3,11 +3,12 @@ import type { World } from '../../../kernel/types.ts'
 import { acksNeeded, isLastWrite } from '../config.ts'
 import { covers, type Dot, dotText, isLater, type Version } from '../store/versions.ts'
 import type { Ring } from '../types.ts'
+import { completedKey, type OpenKeys } from './open-keys.ts'
 import { durableCopies, durableVersions } from './copies.ts'
 import { copyWrites, follows, learn, type Writes } from './writes.ts'
 
 /** An acknowledged write is on at least W disks. */
-export const onEnoughDisks = monitor<Ring, { writes: Writes; keys: Map<string, string> }>({
+export const onEnoughDisks = monitor<Ring, { writes: Writes; keys: OpenKeys }>({
   name: 'Acknowledged by W disks',
   says: 'When a client is told that its write is stored, at least W servers have it, or what followed it, on disk.',
   source: 'DeCandia et al. 2007 §4.5',
@@ -16,9 +17,8 @@ export const onEnoughDisks = monitor<Ring, { writes: Writes; keys: Map<string, s
   copy: ({ writes, keys }) => ({ writes: copyWrites(writes), keys: new Map(keys) }),
   watch(memory, event, world) {
     learn(memory.writes, event)
-    if (event.type === 'invoked') memory.keys.set(event.operation, event.what.key)
+    const key = completedKey(memory.keys, event)
     if (event.type !== 'completed' || event.outcome.type !== 'written') return null
-    const key = memory.keys.get(event.operation)
     const { dot } = event.outcome
     // A deletion without a tombstone leaves nothing on disk. Another monitor covers that.
     if (key === undefined || world.config.mistakes.noTombstones) return null
@@ -38,7 +38,7 @@ interface SurvivalMemory {
   writes: Writes
   /** Acknowledged versions that are not superseded yet, by key. */
   acknowledged: Map<string, Version[]>
-  keys: Map<string, string>
+  keys: OpenKeys
   /** Servers that lost their disk. */
   wiped: Set<string>
 }
@@ -59,9 +59,8 @@ export const survives = monitor<Ring, SurvivalMemory>({
   watch(memory, event, world) {
     learn(memory.writes, event)
     if (event.type === 'wiped') memory.wiped.add(event.process)
-    if (event.type === 'invoked') memory.keys.set(event.operation, event.what.key)
-    if (event.type === 'completed' && event.outcome.type === 'written')
-      acknowledge(memory, event.operation, event.outcome.dot)
+    const key = completedKey(memory.keys, event)
+    if (event.type === 'completed' && event.outcome.type === 'written') acknowledge(memory, key, event.outcome.dot)
     // Only a merge, a hand-over or a lost disk can take a version away.
     if (event.type === 'noted' && !CHANGES.has(event.note.type)) return null
     if (event.type === 'invoked' || memory.wiped.size >= needed(world) || world.disk.lying) return null
@@ -81,8 +80,7 @@ const CHANGES = new Set([
   'removed',
 ])
 
-function acknowledge(memory: SurvivalMemory, operation: string, dot: Dot): void {
-  const key = memory.keys.get(operation)
+function acknowledge(memory: SurvivalMemory, key: string | undefined, dot: Dot): void {
   const known = key === undefined ? undefined : memory.writes.get(key)?.get(dotText(dot))
   if (key === undefined || known === undefined) return
   memory.acknowledged.set(key, [...(memory.acknowledged.get(key) ?? []), known.version])

@@ -5,9 +5,10 @@ import { isChanging } from '../store/view.ts'
 import { copyOn, diskOf } from '../cluster.ts'
 import { covers, type Dot, dotText, isLater, type Version, type VersionVector } from '../store/versions.ts'
 import type { Ring } from '../types.ts'
+import { completedKey, type OpenKeys } from './open-keys.ts'
 
 interface ReadMemory {
-  keys: Map<string, string>
+  keys: OpenKeys
   /** The acknowledged writes of each key. */
   acknowledged: Map<string, Dot[]>
   /** What had been acknowledged when a read began. */
@@ -27,17 +28,15 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
     begun: new Map(begun),
   }),
   watch(memory, event, world) {
+    const key = completedKey(memory.keys, event)
     if (event.type === 'invoked') {
-      memory.keys.set(event.operation, event.what.key)
       if (event.what.type === 'get') {
         memory.begun.set(event.operation, (memory.acknowledged.get(event.what.key) ?? []).slice())
       }
       return null
     }
     if (event.type !== 'completed') return null
-    const key = memory.keys.get(event.operation)
     if (key === undefined) return null
-    memory.keys.delete(event.operation)
     const due = memory.begun.get(event.operation)
     memory.begun.delete(event.operation)
     const { outcome } = event
@@ -81,13 +80,12 @@ export const deletedStayDeleted = monitor<Ring, DeletionMemory>({
     deletions: deletions.slice(),
   }),
   watch(memory, event, world) {
-    if (event.type === 'invoked') memory.keys.set(event.operation, event.what.key)
+    const key = completedKey(memory.keys, event)
     if (event.type === 'noted' && event.note.type === 'wrote' && event.note.version.value === null) {
       memory.contexts.set(`${event.note.key} ${dotText(event.note.version.dot)}`, event.note)
     }
     if (event.type === 'completed' && event.outcome.type === 'written') {
       const { dot, acks } = event.outcome
-      const key = memory.keys.get(event.operation)
       const deletion = memory.contexts.get(`${key} ${dotText(dot)}`)
       // A stand-in keeps a deletion for another, and may hold an old copy of its own.
       const servers = acks.filter((id) => deletion?.owners.includes(id))
@@ -99,7 +97,7 @@ export const deletedStayDeleted = monitor<Ring, DeletionMemory>({
 })
 
 interface DeletionMemory {
-  keys: Map<string, string>
+  keys: OpenKeys
   contexts: Map<string, { context: VersionVector; version: Version; owners: readonly string[] }>
   deletions: { key: string; context: VersionVector; version: Version; servers: readonly string[] }[]
 }
