@@ -1,6 +1,5 @@
 import { print, printTable } from './print.ts'
-import { placeNames } from '../check/foreign-history.ts'
-import { type ForeignHistory } from '../check/foreign-history.ts'
+import { type ForeignHistory, placeNames } from '../check/foreign-history.ts'
 import type { Ladder } from '../check/levels.ts'
 import type { HistoryVerdict, Partition } from '../check/linearizability.ts'
 import type { ModelName } from '../check/models.ts'

@@ -1,6 +1,5 @@
 import type { Micros } from '../../base/units.ts'
-import { placeNames } from '../../check/foreign-history.ts'
-import { type ForeignHistory } from '../../check/foreign-history.ts'
+import { type ForeignHistory, placeNames } from '../../check/foreign-history.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { type Initial, MODEL_NAMES, type ModelName, models } from '../../check/models.ts'
 import type { Operation } from '../../check/operation.ts'
