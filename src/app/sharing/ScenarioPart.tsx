@@ -35,8 +35,8 @@ export function ScenarioPart({ lab, shared, name }: ScenarioPartProps) {
       <span className="dim" role={problem === null ? undefined : 'alert'}>
         {problem ??
           (isWithin
-            ? 'JSON that “netsplit run” plays to the end of this instant, of which some is still to come.'
-            : 'JSON that “netsplit run” plays up to this moment.')}
+            ? 'An editable script for this page or the command line. It includes the remaining events of this instant.'
+            : 'An editable script for this page or the command line. It plays up to this moment.')}
       </span>
     </li>
   )

@@ -52,7 +52,7 @@ function LinkPart({ shared, address, left }: Ready) {
         says={
           <>
             Opens this run at {formatInstant(shared.moment.at)}: the setup, all that was done, and what is on screen.
-            Who opens it can step, wind back and go on.
+            Anyone with the link can step, rewind and continue.
             {shared.futures.branches.length > left && ' Its branches come along.'}
           </>
         }

@@ -19,7 +19,7 @@ export function TrafficSection({ metrics }: { metrics: MetricsView }) {
   return (
     <section className="metric" aria-labelledby="metric-traffic">
       <div className="metric-head">
-        <h3 id="metric-traffic">Sent a second</h3>
+        <h3 id="metric-traffic">Sent per second</h3>
         <div className="metric-switch" role="group" aria-label="What is drawn">
           {(['messages', 'bytes'] as const).map((each) => (
             <button

@@ -120,7 +120,7 @@ steps:
     notes: |
       Point at n3, a follower of term 2 by now. Before you go on, let the room count how many votes n2 and n4 can still
       get: there are two servers left to ask.
-    highlight: [n1, n2, n3, n4, n5]
+    highlight: [n3]
     speed: 0.05
     offer: Crash the leader, and let n2 and n4 campaign together
     do:
@@ -129,7 +129,7 @@ steps:
       - timeout: n4
     unless: not there is a leader
     questions:
-      - ask: Four servers are up and two of them campaign. Will term 3 have a leader?
+      - ask: Next the leader crashes, and two of the other four campaign. Will term 3 have a leader?
         when: there is a leader in term 3
         why: Each candidate voted for itself and got one more vote at most. Two of five are no majority.
 
