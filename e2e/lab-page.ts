@@ -2,6 +2,7 @@ import { type ConsoleMessage, expect, type Locator, type Page } from '@playwrigh
 import type { PageSnapshot, TestApi } from '../src/app/test-api.ts'
 import type { RaftView } from '../src/labs/raft/view-types.ts'
 import { pageReady } from '../src/playwright/page-ready.ts'
+import { delayScripts, delayWorkers } from './lag.ts'
 import { test as base } from './shared-context.ts'
 
 declare global {
@@ -97,10 +98,14 @@ export class LabPage {
   }
 }
 
+/** Milliseconds by which workers and scripts are late. It exposes races that a fast machine hides. */
+const LAG = Number(process.env['LAG'] ?? 0)
+
 /** A page on which nothing may be said in the console, in any test. */
 export const test = base.extend<{ lab: LabPage }>({
   lab: async ({ page }, provide) => {
     const lab = new LabPage(page)
+    if (LAG > 0) await Promise.all([delayWorkers(page, LAG), delayScripts(page, LAG)])
     await provide(lab)
     expect(lab.said).toEqual([])
   },

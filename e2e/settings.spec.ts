@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import type { RaftConfig } from '../src/labs/raft/config.ts'
 import type { WorldView } from '../src/lab/world-view.ts'
 import { expect, type LabPage, test } from './lab-page.ts'
+import { delayWorkers } from './lag.ts'
 
 const worldOf = async (lab: LabPage) => (await lab.state()).world as WorldView
 const configOf = async (lab: LabPage) => (await worldOf(lab)).config as RaftConfig
@@ -192,6 +193,8 @@ test('a message shows what it says, and is dropped by keyboard', async ({ lab, p
 })
 
 test('what a message says is edited by keyboard, and a bad value is named', async ({ lab, page }) => {
+  // Edit is chosen before the engine has sent the contents.
+  await delayWorkers(page, 200)
   await lab.open()
   await lab.seek(700)
   let flights = (await worldOf(lab)).flights

@@ -38,13 +38,15 @@ export function FlightMenu(props: {
   const height = (useSize(menu)?.height ?? 0) / scale
   const contents = useContents(flight.id)
   const ask = useContext(AskWhy)
-  const [edits, setEdits] = useState(false)
+  // Edit may be chosen before the contents have arrived.
+  const [wantsEdit, setWantsEdit] = useState(false)
+  const edits = wantsEdit && contents?.fixed === null
   useFocusWithin(menu, onClose)
   return (
     <foreignObject {...besideOf(start, height, layout)}>
       <div className="menu flight-menu" ref={menu} style={{ maxHeight: layout.height - 2 * MARGIN }}>
         <Title {...flight} />
-        {edits && contents ? (
+        {edits ? (
           <MessageForm
             message={contents.message}
             onDone={(message) => act({ replace: message })}
@@ -63,7 +65,7 @@ export function FlightMenu(props: {
           {ask !== null && <WhyItem onClick={askAndClose} />}
           <Instead contents={contents} onDo={act} />
           <Deeds contents={contents} onDo={act} />
-          <EditItem contents={contents} onClick={() => setEdits(true)} />
+          <EditItem contents={contents} onClick={() => setWantsEdit(true)} />
         </div>
       </div>
     </foreignObject>
@@ -76,7 +78,7 @@ export function FlightMenu(props: {
 
   function stopEditing(): void {
     // Render the menu before focusing it.
-    flushSync(() => setEdits(false))
+    flushSync(() => setWantsEdit(false))
     menu.current?.querySelector('button')?.focus({ preventScroll: true })
   }
 
@@ -162,7 +164,7 @@ function EditItem({ contents, onClick }: { contents: Read; onClick(): void }) {
       role="menuitem"
       tabIndex={-1}
       aria-disabled={disabled === null ? undefined : true}
-      onClick={() => contents && disabled === null && onClick()}
+      onClick={() => disabled === null && onClick()}
     >
       Edit<span className="hint">{disabled ?? 'what it says'}</span>
     </button>
