@@ -20,7 +20,8 @@ export function timeTravelFigures(): Figure[] {
   const before = heap()
   const line = new Timeline(lab, run)
   while (line.seq < EVENTS) line.seek(line.moment.at + SECOND)
-  const checkpoints = heap() - before - withoutCheckpoints
+  const whole = heap() - before
+  const checkpoints = whole - withoutCheckpoints
   const { at } = line.moment
   const random = new Random(stream(1, 'seeks'))
   const seeks = Array.from({ length: SEEKS }, () => timed(() => line.seek(random.int(at))))
@@ -29,6 +30,7 @@ export function timeTravelFigures(): Figure[] {
     { name: 'seek.p95', value: p95(seeks.map(({ wall }) => wall)), unit: 'ms' },
     { name: 'seek.cpu.p95', value: p95(seeks.map(({ cpu }) => cpu)), unit: 'ms' },
     { name: 'seek.replay', value: round(replay), unit: 'ms' },
+    { name: 'run.bytes', value: Math.round((whole / line.seq) * EVENTS), unit: 'bytes per million events' },
     {
       name: 'checkpoint.bytes',
       value: Math.round((checkpoints / line.seq) * EVENTS),

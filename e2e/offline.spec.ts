@@ -68,11 +68,11 @@ test.describe('without a service worker', () => {
   })
 
   test('a panel comes by itself once the line is back', async ({ lab, page }) => {
-    await page.route('**/assets/dialogs-*.js', (route) => route.abort())
+    await page.route('**/assets/ClientPanel-*.js', (route) => route.abort())
     await lab.open()
     await page.getByRole('tab', { name: 'Client' }).click()
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
-    await page.unroute('**/assets/dialogs-*.js')
+    await page.unroute('**/assets/ClientPanel-*.js')
     await expect(page.getByText('Nobody has asked for anything yet.')).toBeVisible()
     expect(lab.said.splice(0).join()).toContain('ERR_FAILED')
   })

@@ -18,14 +18,11 @@ const COMPLETES_PAGE = [
 ]
 /** The parts that open at a click and are loaded in advance after that. */
 const OPENS_AT_CLICK = [
-  'app/branches/BranchesDialog',
-  'app/client/ClientPanel',
-  'app/held-messages/HandPanel',
   'app/jump/JumpPanel',
   'app/network/CutDialog',
   'app/open/DropSign',
   'app/page/HelpDialog',
-  'app/settings/(SettingsDialog|WorkloadDialog)',
+  'app/settings/SettingsDialog',
   'app/sharing/ShareDialog',
   'app/side/ChecksPanel',
   'app/stage/ServerMenu',

@@ -88,8 +88,7 @@ export class Watch<T extends LabTypes> implements Observer<T> {
     return this.monitors.map(({ on }) => on.reduce((sum, type) => sum + (this.#events[eventCode(type)] as number), 0))
   }
 
-  observe(event: Event<T>, world: World<T>): void {
-    const code = eventCode(event.type)
+  observe(event: Event<T>, world: World<T>, code = eventCode(event.type)): void {
     this.#events[code] = (this.#events[code] as number) + 1
     const { all, ungated } = this.#plan.listeners[code] as Listeners
     const { gate } = this.#plan

@@ -11,7 +11,7 @@ import { defaultSetup, freshRun } from '../lab/setup.ts'
 import { writeRunFile } from '../lab/shared/file.ts'
 import { ONE_FUTURE } from '../lab/shared/shared-run.ts'
 import { lab as ping } from '../labs/ping/lab.ts'
-import { readLink } from '../lab/shared/link.ts'
+import { readLink } from '../lab/shared/read-link.ts'
 import { labsOnDisk } from './loaders.ts'
 
 const root = join(import.meta.dirname, '../..')

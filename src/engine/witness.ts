@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts'
 import type { Micros } from '../base/units.ts'
 import { type Violation, Watch } from '../check/monitor.ts'
-import { type Event, eventCode } from '../kernel/event.ts'
+import { type Event, eventCode, eventSet } from '../kernel/event.ts'
 import { type Observer, Simulation } from '../kernel/simulation.ts'
 import type { LabTypes, Setup, World } from '../kernel/types.ts'
 import type { AnyLab } from '../lab/definition.ts'
@@ -25,6 +25,9 @@ export interface Memory {
   readonly recent: Told
 }
 
+/** Most events are of these types. No story tells of them. */
+const ROUTINE = eventSet(['sent', 'delivered', 'expired', 'wrote', 'synced'])
+
 /** Replays the run from an instant in an independent simulation. */
 export type Replay = (from: Micros, observer: Observer<LabTypes>) => Simulation<LabTypes>
 
@@ -35,6 +38,8 @@ export type Replay = (from: Micros, observer: Observer<LabTypes>) => Simulation<
 export class Witness implements Observer<LabTypes> {
   wants: number
   readonly causes = false
+  /** Only a spy needs the ids of messages that arrive. */
+  ids = false
   readonly chronicle: RunChronicle
   /** A temporary chronicle, used when the displayed moment has been trimmed from the main one. */
   #near: RunChronicle | null = null
@@ -79,19 +84,22 @@ export class Witness implements Observer<LabTypes> {
   }
 
   observe(event: Event<LabTypes>, world: World<LabTypes>): void {
+    const code = eventCode(event.type)
+    const kind = 1 << code
     this.#spy?.look(event)
     const before = this.#watch.violations.length
-    this.#watch.observe(event, world)
+    this.#watch.observe(event, world, code)
     this.#metrics?.observe(event, world)
     if (event.type === 'lost') this.#losses.add(this.#lab, event)
-    if (event.seq <= this.chronicle.known) {
-      this.#near?.add(event, world instanceof Simulation ? world.steps : 0, world)
-      return
-    }
+    const { seq } = event
+    const isNew = seq > this.chronicle.known
+    const chronicle = isNew ? this.chronicle : this.#near
+    if (chronicle === null) return
+    if ((ROUTINE & kind) !== 0) chronicle.known = seq
     // Read the step count from `world`, because the timeline has no reference to its simulation during boot.
-    this.chronicle.add(event, world instanceof Simulation ? world.steps : 0, world)
-    if (this.#overview !== null && (this.#overview.wants & (1 << eventCode(event.type))) !== 0)
-      this.#overview.add(event, world)
+    else chronicle.add(event, world instanceof Simulation ? world.steps : 0, world)
+    if (!isNew) return
+    if (this.#overview !== null && (this.#overview.wants & kind) !== 0) this.#overview.add(event, world)
     if (this.#watch.violations.length > before) this.chronicle.violations.push(...this.#watch.violations.slice(before))
   }
 
@@ -143,6 +151,7 @@ export class Witness implements Observer<LabTypes> {
   /** Attaches a spy to upcoming events. Null detaches it. */
   spy(spy: Spy | null): void {
     this.#spy = spy
+    this.ids = spy !== null
     this.wants = this.#wanted()
   }
 

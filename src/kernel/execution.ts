@@ -31,7 +31,7 @@ export interface Observer<T extends LabTypes> {
   readonly wants: number
   /** Set to false to skip computing event causes. */
   readonly causes?: boolean
-  /** Set to false to skip building message ids, which are then empty strings. */
+  /** Set to false to skip building message ids, which are then empty strings except in `lost` events. */
   readonly ids?: boolean
   observe(event: Event<T>, world: World<T>): void
 }

@@ -5,11 +5,11 @@ import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { Part } from '../controls/Part.tsx'
 
-const BranchesDialog = later(async () => (await import('../branches/BranchesDialog.tsx')).BranchesDialog)
+const BranchesDialog = onDemand(async () => (await import('../branches/BranchesDialog.tsx')).BranchesDialog)
 const CompareView = onDemand(async () => (await import('../compare/CompareView.tsx')).CompareView)
 const ConfigFileReport = onDemand(async () => (await import('../config-file/ConfigFileReport.tsx')).ConfigFileReport)
 const CutDialog = later(async () => (await import('../network/CutDialog.tsx')).CutDialog)
-const HandPanel = later(async () => (await import('../held-messages/HandPanel.tsx')).HandPanel)
+const HandPanel = onDemand(async () => (await import('../held-messages/HandPanel.tsx')).HandPanel)
 const Gallery = onDemand(async () => (await import('../gallery/Gallery.tsx')).Gallery)
 const HelpDialog = later(async () => (await import('./HelpDialog.tsx')).HelpDialog)
 const ShareDialog = later(async () => (await import('../sharing/ShareDialog.tsx')).ShareDialog)
@@ -18,7 +18,7 @@ const RunsDialog = onDemand(async () => (await import('../keep/RunsDialog.tsx'))
 const SettingsDialog = later(async () => (await import('../settings/SettingsDialog.tsx')).SettingsDialog)
 const ServerMenu = later(async () => (await import('../stage/ServerMenu.tsx')).ServerMenu)
 const WhyPanel = later(async () => (await import('../why/WhyPanel.tsx')).WhyPanel)
-const WorkloadDialog = later(async () => (await import('../settings/WorkloadDialog.tsx')).WorkloadDialog)
+const WorkloadDialog = onDemand(async () => (await import('../settings/WorkloadDialog.tsx')).WorkloadDialog)
 
 const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> = {
   branches: BranchesDialog,

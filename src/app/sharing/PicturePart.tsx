@@ -1,7 +1,6 @@
 import { useId, useState } from 'react'
 import { formatInstant } from '../../base/units.ts'
 import type { SharedRun } from '../../lab/shared/shared-run.ts'
-import { drawPicture } from '../picture/draw.ts'
 import { pngOf } from '../picture/png.ts'
 import { findSubject, type PictureSubject, subjectsOf } from '../picture/subjects.ts'
 import type { PageState } from '../state.ts'
@@ -57,10 +56,12 @@ export function PicturePart({ lab, shared, name }: PicturePartProps) {
 
 /** Returns the image, or an error message. */
 async function pictureOf(subject: PictureSubject, title: string, format: 'svg' | 'png'): Promise<Blob | string> {
+  const drawing = await import('../picture/draw.ts').catch(() => null)
+  if (drawing === null) return 'The picture export could not be loaded. Check the connection and try again.'
   const found = await findSubject(subject)
   if (typeof found === 'string') return found
   try {
-    const picture = await drawPicture(found.element, title)
+    const picture = await drawing.drawPicture(found.element, title)
     if (format === 'svg') return new Blob([picture.svg], { type: 'image/svg+xml' })
     return (await pngOf(picture)) ?? 'This browser cannot draw the picture as a PNG; take the SVG.'
   } finally {

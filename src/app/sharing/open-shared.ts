@@ -1,6 +1,6 @@
 import { formatInstant } from '../../base/units.ts'
 import type { AnyLab } from '../../lab/definition.ts'
-import { readLink } from '../../lab/shared/link.ts'
+import { readLink } from '../../lab/shared/read-link.ts'
 import type { ReadRun, SharedRead } from '../../lab/shared/read.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import { actions, openLab } from '../actions.ts'

@@ -13,7 +13,7 @@ import { WhatJustHappened } from './WhatJustHappened.tsx'
 import './side-panel.css'
 
 const ChecksPanel = later(async () => (await import('./ChecksPanel.tsx')).ChecksPanel, PanelSkeleton)
-const ClientPanel = later(async () => (await import('../client/ClientPanel.tsx')).ClientPanel, PanelSkeleton)
+const ClientPanel = onDemand(async () => (await import('../client/ClientPanel.tsx')).ClientPanel, PanelSkeleton)
 const MetricsPanel = onDemand(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel, PanelSkeleton)
 
 /** The side panel: recent stories on top, then the lab's panels and the built-in checks. */

@@ -5,7 +5,8 @@ import type { LabTypes } from '../../kernel/types.ts'
 import { lab } from '../../labs/ping/lab.ts'
 import { defaultSetup, freshRun } from '../setup.ts'
 import { cleanQuery, isRunLink } from './address-text.ts'
-import { readLink, writeLink } from './link.ts'
+import { writeLink } from './link.ts'
+import { readLink } from './read-link.ts'
 import type { SharedRun } from './shared-run.ts'
 
 const shared = (at: number): SharedRun => ({

@@ -1,10 +1,7 @@
-import { fromBase64Url, toBase64Url } from '../../base/base64url.ts'
-import { deflate, inflate } from '../../base/deflate.ts'
+import { toBase64Url } from '../../base/base64url.ts'
+import { deflate } from '../../base/deflate.ts'
 import { mix } from '../../base/hash.ts'
-import type { AnyLab, LabLoaders } from '../definition.ts'
-import { cleanLink, endingsOf } from './link-text.ts'
-import { type FindScenario, formatText, readShared, type SharedRead } from './read.ts'
-import { FORMATS } from './shape.ts'
+import type { AnyLab } from '../definition.ts'
 import { dataOf, formatOf, ONE_FUTURE, type SharedRun } from './shared-run.ts'
 
 /** Prefix of a run fragment. The lab id follows in plain text, so that a damaged link still names its lab. */
@@ -13,8 +10,6 @@ const PREFIX = 'run='
 export const MAX_LINK = 60_000
 /** Some programs truncate longer links. */
 export const SAFE_LINK = 2_000
-/** Maximum decompressed size of a link, in bytes. */
-const MAX_DATA = 4_000_000
 
 /**
  * The fragment, without `#`, that opens a run again: `run=1.raft.` and the run, compressed, behind a check sum.
@@ -47,54 +42,4 @@ export async function writeLinkWithin(
   return { link: await writeLink(lab, { ...shared, futures: ONE_FUTURE }, other), left: branches.length }
 }
 
-/**
- * Reads a fragment, with or without its `#`, that may be anything.
- *
- * @param most How many characters it may have. What never was an address may be longer.
- */
-export async function readLink(
-  labs: LabLoaders,
-  fragment: string,
-  find: FindScenario,
-  most = MAX_LINK,
-): Promise<SharedRead> {
-  const text = cleanLink(fragment)
-  const [, format = '', id = '', packed = ''] = /^run=([^.]*)\.?([^.]*)\.?(.*)$/s.exec(text) ?? []
-  const lab = Object.hasOwn(labs, id) ? ((await labs[id]?.()) ?? null) : null
-  const refuse = (error: string): SharedRead => ({ ok: false, error, lab })
-  if (text.length > most)
-    return refuse(
-      `This link is too long: expected at most ${most} characters, found ${text.length}; a longer run comes as a file`,
-    )
-  if (/^\d{1,6}$/.test(format) && !FORMATS.some((known) => String(known) === format))
-    return refuse(`This link is in ${formatText(format)}`)
-  const data = (await Promise.all(endingsOf(packed).map(unpack))).find((read) => read !== null) ?? null
-  if (data === null) return refuse(damageText(id, lab))
-  return await readShared(labs, data, find, 'This link')
-}
-
-function damageText(id: string, lab: AnyLab | null): string {
-  const holds = lab === null ? '' : ` Only the name of its lab, ${lab.about.title}, can still be read`
-  const cut = 'This link is damaged: a part is missing or was changed on its way.'
-  return `${cut}${holds || ` Not even its lab can be read${id === '' ? '' : ` (“${id.slice(0, 40)}”)`}`}`
-}
-
-async function unpack(packed: string): Promise<unknown> {
-  const all = fromBase64Url(packed)
-  if (all === null || all.length < 5) return null
-  const sum = new DataView(all.buffer).getInt32(0)
-  const body = all.subarray(4)
-  if (checkSum(body) !== sum) return null
-  const text = await inflate(body, MAX_DATA)
-  return text === null ? null : parse(text)
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return null
-  }
-}
-
-const checkSum = (bytes: Uint8Array): number => bytes.reduce((sum, byte) => mix(sum, byte), bytes.length)
+export const checkSum = (bytes: Uint8Array): number => bytes.reduce((sum, byte) => mix(sum, byte), bytes.length)

@@ -5,7 +5,7 @@ import { verify } from '../../cli/verify.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { planOnDisk } from '../../cli/plans.ts'
 import type { EarlierPlans } from './earlier-plans.ts'
-import { readLink } from './link.ts'
+import { readLink } from './read-link.ts'
 import { dataOf, digestOf } from './shared-run.ts'
 
 /** Runs as each release wrote them, as files and as links, with the fingerprint that they had. */

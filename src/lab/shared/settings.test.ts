@@ -5,7 +5,8 @@ import type { LabTypes } from '../../kernel/types.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
 import type { AnyLab } from '../definition.ts'
 import { defaultSetup, freshRun } from '../setup.ts'
-import { readLink, writeLink } from './link.ts'
+import { writeLink } from './link.ts'
+import { readLink } from './read-link.ts'
 import { ONE_FUTURE } from './shared-run.ts'
 
 const lab: AnyLab = raft

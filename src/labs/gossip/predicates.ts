@@ -22,8 +22,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
     says: 'At least one live server other than itself.',
     noted: true,
     words: BELIEFS,
-    holds: (world, [about, word]) =>
-      others(world, about).some((id) => beliefOf(world, id, about as ProcessId) === word),
+    holds: (world, [about, word]) => world.ids('server').some((id) => believes(world, id, about, word)),
   },
   {
     pattern: 'SERVER believes SERVER is WORD',
@@ -152,7 +151,11 @@ const others = (world: World<Gossip>, about: string | undefined): ProcessId[] =>
   live(world).filter((id) => id !== about)
 
 const believers = (world: World<Gossip>, about: string | undefined, word: string | undefined): ProcessId[] =>
-  others(world, about).filter((id) => beliefOf(world, id, about as ProcessId) === word)
+  world.ids('server').filter((id) => believes(world, id, about, word))
+
+/** Whether another live server holds this belief. The belief is tested first, because it rules out most servers. */
+const believes = (world: World<Gossip>, id: ProcessId, about: string | undefined, word: string | undefined): boolean =>
+  beliefOf(world, id, about as ProcessId) === word && id !== about && isLive(world, id)
 
 function total(world: World<Gossip>, what: 'suspicions' | 'deaths' | 'refutations'): number {
   return world.ids('server').reduce((sum, id) => sum + (world.state(id)?.tally[what] ?? 0), 0)
