@@ -4,7 +4,6 @@ import type { Command } from '../kernel/command.ts'
 import type { LabTypes } from '../kernel/types.ts'
 import { actions } from './actions.ts'
 import { scenarioFile } from './open/catalogue.ts'
-import { openScenario, twoLabsProblem } from './open/open-scenario.ts'
 import { client, cursor } from './time/playback.ts'
 import { order } from './worker/refusal.ts'
 import { nextFrame, painted, waitForFrame } from './worker/wait-for-frame.ts'
@@ -76,6 +75,7 @@ async function link(): Promise<string> {
 async function open(scenario: string | object, options: { seed?: number } = {}): Promise<PageSnapshot> {
   const file = typeof scenario === 'string' ? await scenarioFile(scenario) : scenario
   if (file === null) throw new Error(`there is no scenario called ${JSON.stringify(scenario)}`)
+  const { openScenario, twoLabsProblem } = await import('./open/open-scenario.ts')
   const unfit = twoLabsProblem(file)
   if (unfit !== null) throw new Error(unfit)
   const first = nextFrame()

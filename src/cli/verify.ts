@@ -7,7 +7,7 @@ import { type Judged, judge } from '../lab/challenge.ts'
 import type { Pair } from '../lab/comparison.ts'
 import type { Together } from '../lab/sides.ts'
 import { type EndedSide, isSidesGoalMet } from '../lab/sides-goal.ts'
-import { readRunData } from '../lab/shared/file.ts'
+import { readShared } from '../lab/shared/read.ts'
 import type { ReadRun } from '../lab/shared/read.ts'
 import { firstDifference } from '../lab/trace/ndjson.ts'
 import { BadInput } from './bad-input.ts'
@@ -38,7 +38,7 @@ export interface Verified {
  * must match the replay.
  */
 export async function verify(data: unknown, file: string, events?: readonly string[]): Promise<Verified> {
-  const read = await readRunData(labsWithPrograms(), data, planOnDisk, file)
+  const read = await readShared(labsWithPrograms(), data, planOnDisk, file)
   if (!read.ok) throw new BadInput(read.error)
   const { lab, shared } = read.value
   const { run, plan, moment } = shared

@@ -4,7 +4,7 @@ import { readOpenedFile } from '../../lab/opened-file.ts'
 import { readScenarioFile, readSidesFile } from '../../lab/scenario-file.ts'
 import type { ScenarioRead } from '../../lab/scenario.ts'
 import type { Sided } from '../../lab/sides.ts'
-import { readRunData } from '../../lab/shared/file.ts'
+import { readShared } from '../../lab/shared/read.ts'
 import { MAX_TRACE_FILE, type TraceRead } from '../../lab/trace/ndjson.ts'
 import type { SharedRead } from '../../lab/shared/read.ts'
 import { engineLoaders } from './engines.ts'
@@ -36,7 +36,7 @@ export async function readUpload(
   if (!opened.ok) return opened
   switch (opened.value.type) {
     case 'run':
-      return ok(await readRunData(engineLoaders, opened.value.data, findScenario, file.name))
+      return ok(await readShared(engineLoaders, opened.value.data, findScenario, file.name))
     case 'trace':
       return ok(opened.value.trace)
     case 'history':

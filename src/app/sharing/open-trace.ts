@@ -1,6 +1,6 @@
 import { engineLoaders } from '../open/engines.ts'
 import { actions } from '../actions.ts'
-import { readRunData } from '../../lab/shared/file.ts'
+import { readShared } from '../../lab/shared/read.ts'
 import { firstDifference, type TraceRead } from '../../lab/trace/ndjson.ts'
 import { useStore } from '../store.ts'
 import { findScenario } from './find-scenario.ts'
@@ -10,7 +10,7 @@ import { traceOf } from './trace-now.ts'
 
 /** Opens a trace's run and checks every line against the replay. */
 export async function openTrace({ run, lines }: TraceRead, name: string): Promise<void> {
-  const read = await readRunData(engineLoaders, run, findScenario, name)
+  const read = await readShared(engineLoaders, run, findScenario, name)
   await openRead(read)
   if (!read.ok || !read.value.sameVersion) return
   await stillness()

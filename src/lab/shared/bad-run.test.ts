@@ -2,7 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
-import { readRunData, writeRunFile } from './file.ts'
+import { writeRunFile } from './file.ts'
+import { readShared } from './read.ts'
 import { writeLink } from './link.ts'
 import { readLink } from './read-link.ts'
 import type { SharedRead } from './read.ts'
@@ -62,7 +63,7 @@ describe('what pretends to be a run', () => {
     ],
   ])('is refused for its %s', async (_, spoil, words) => {
     const data = dataOf(raft, sharedOf(anyLine(raft, 1)), true) as Plain
-    const read = await readRunData(labs, spoil(data), nothing, 'run.json')
+    const read = await readShared(labs, spoil(data), nothing, 'run.json')
     expect(read).toMatchObject({ ok: false, error: expect.stringMatching(words) as unknown })
   })
 
@@ -71,12 +72,12 @@ describe('what pretends to be a run', () => {
     expect(data['branches']).not.toHaveLength(0)
     await fc.assert(
       fc.asyncProperty(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), fc.jsonValue(), async (path, value) => {
-        sound(await readRunData(labs, spoilt(data, path, value), nothing, 'run.json'))
+        sound(await readShared(labs, spoilt(data, path, value), nothing, 'run.json'))
       }),
       { numRuns: 300 },
     )
     await fc.assert(
-      fc.asyncProperty(fc.jsonValue(), async (value) => sound(await readRunData(labs, value, nothing, 'x'))),
+      fc.asyncProperty(fc.jsonValue(), async (value) => sound(await readShared(labs, value, nothing, 'x'))),
     )
   })
 
@@ -99,7 +100,7 @@ describe('what pretends to be a run', () => {
   it('is refused when it is deeper than any run, before anybody walks it', async () => {
     let deep: unknown = 1
     for (let i = 0; i < 20_000; i++) deep = [deep]
-    expect(await readRunData(labs, { scenario: deep }, nothing, 'x')).toMatchObject({ ok: false })
+    expect(await readShared(labs, { scenario: deep }, nothing, 'x')).toMatchObject({ ok: false })
   })
 })
 
@@ -120,14 +121,14 @@ it.each([
 ])('a comparison of two labs is refused for %s', async (_, change, words) => {
   const { shared } = await sidedRun(labs)
   const data = JSON.parse(writeRunFile(raft, shared)) as { beside: object }
-  const read = await readRunData(labs, { ...data, beside: { ...data.beside, ...change } }, nothing, 'run.json')
+  const read = await readShared(labs, { ...data, beside: { ...data.beside, ...change } }, nothing, 'run.json')
   expect(read).toMatchObject({ ok: false, error: expect.stringMatching(words) as unknown })
 })
 
 it('a run of another lab beside it needs the format that has it', async () => {
   const { shared } = await sidedRun(labs)
   const data = { ...(JSON.parse(writeRunFile(raft, shared)) as object), format: 3 }
-  const read = await readRunData(labs, data, nothing, 'run.json')
+  const read = await readShared(labs, data, nothing, 'run.json')
   expect(read).toMatchObject({ ok: false, error: expect.stringMatching(/beside.lab: expected format 4/) as unknown })
 })
 

@@ -1,5 +1,4 @@
-import type { AnyLab, LabLoaders } from '../definition.ts'
-import { type FindScenario, readShared, type SharedRead } from './read.ts'
+import type { AnyLab } from '../definition.ts'
 import { dataOf, type SharedRun } from './shared-run.ts'
 
 /** Maximum size of a run file, in bytes. */
@@ -12,7 +11,3 @@ export const writeRunFile = (lab: AnyLab, shared: SharedRun): string =>
 /** Serialises a challenge submission. The scenario is only named, so the verifier uses its own copy of the goal. */
 export const writeHandIn = (lab: AnyLab, shared: SharedRun): string =>
   `${JSON.stringify(dataOf(lab, shared), null, 1)}\n`
-
-/** Reads the parsed JSON of a run file. */
-export const readRunData = (labs: LabLoaders, data: unknown, find: FindScenario, name: string): Promise<SharedRead> =>
-  readShared(labs, data, find, name)

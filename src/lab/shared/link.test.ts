@@ -15,7 +15,8 @@ import { lab as ring } from '../../labs/ring/lab.ts'
 import type { AnyLab } from '../definition.ts'
 import { readScenario } from '../scenario.ts'
 import { defaultSetup, freshRun } from '../setup.ts'
-import { readRunData, writeRunFile } from './file.ts'
+import { writeRunFile } from './file.ts'
+import { readShared } from './read.ts'
 import { MAX_LINK, SAFE_LINK, writeLink, writeLinkWithin } from './link.ts'
 import { readLink } from './read-link.ts'
 import type { ReadRun } from './read.ts'
@@ -223,7 +224,7 @@ describe('a link', () => {
 
 it('a file with a run opens to the same run', async () => {
   const shared = sharedOf(anyLine(raft, 5))
-  const read = await readRunData(labs, JSON.parse(writeRunFile(raft, shared)), nothing, 'run.json')
+  const read = await readShared(labs, JSON.parse(writeRunFile(raft, shared)), nothing, 'run.json')
   expect(read).toMatchObject({ ok: true, value: { shared, doubts: [] } })
 })
 
