@@ -36,6 +36,10 @@ test('the search finds lessons, scenarios and the meaning of terms', async ({ la
   await expect(gallery.getByRole('region', { name: 'Course' })).toBeHidden()
   await expect(gallery.getByRole('region', { name: 'Terms' })).toContainText(/split vote/i)
   await expect(gallery.getByRole('region', { name: 'Lessons' }).getByRole('listitem').first()).toBeVisible()
+  // Several labs have a leader, and many other terms mention one.
+  await gallery.getByRole('searchbox').fill('leader')
+  await expect(gallery.getByRole('term').first()).toHaveText('leader')
+  await expect(gallery.getByRole('definition').first()).toContainText('Raft ·')
   await gallery.getByRole('searchbox').fill('no such thing anywhere')
   await expect(gallery.getByText('No lesson, scenario or challenge matches.')).toBeVisible()
 })

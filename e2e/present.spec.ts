@@ -171,3 +171,19 @@ async function pressAsItComes(next: string): Promise<void> {
   press()
   for (let i = 0; i < 5; i++) await picture()
 }
+
+test('an audience is asked the questions that the speaker answered in rehearsal', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/elections')
+  const lesson = page.getByRole('region', { name: 'Lesson' })
+  const choice = lesson.getByRole('radio').first()
+  await choice.press('Space')
+  for (const step of [2, 1]) {
+    await lesson.getByRole('button', { name: `Step ${step}:` }).click()
+    await expect(lesson.getByText(`Step ${step} of`)).toBeVisible()
+    if (step === 2) await expect(lesson.locator('.lesson-verdict')).toBeVisible()
+  }
+  await expect(choice).toBeDisabled()
+  await lesson.getByRole('button', { name: 'Present' }).click()
+  await expect(choice).toBeEnabled()
+  await expect(choice).not.toBeChecked()
+})

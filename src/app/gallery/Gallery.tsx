@@ -2,9 +2,10 @@ import { useDeferredValue, useEffect, useState } from 'react'
 import { actions } from '../actions.ts'
 import { labIds } from '../open/catalogue.ts'
 import { Modal } from '../controls/Modal.tsx'
+import { useStore } from '../store.ts'
 import { Course } from './Course.tsx'
 import { entries, type Entry, firstOf, labTitle, matches, pictures, topics, wordsOf } from './entries.ts'
-import { allTerms, type LabTerm, termMatches } from './terms.ts'
+import { allTerms, findTerms, type LabTerm } from './terms.ts'
 import { Thumbnail } from './Thumbnail.tsx'
 import './gallery.css'
 
@@ -74,7 +75,8 @@ function Terms({ words }: { words: readonly string[] }) {
   const [terms, setTerms] = useState<readonly LabTerm[]>([])
   // Loaded with the first search.
   useEffect(() => void allTerms().then(setTerms), [])
-  const found = terms.filter((term) => termMatches(term, words)).slice(0, 8)
+  const open = useStore((s) => s.lab?.engine.id)
+  const found = findTerms(terms, words, open).slice(0, 8)
   if (found.length === 0) return null
   return (
     <section aria-label="Terms">

@@ -150,7 +150,14 @@ function Ways({ steps, step }: { steps: readonly Step[]; step: number }) {
           <Icon name="chevronRight" />
         </button>
       )}
-      {last && <span className="lesson-end">The lesson ends here.</span>}
+      {last && (
+        <span className="lesson-end">
+          The lesson ends here.{' '}
+          <button type="button" className="link-button" onClick={() => actions.openDialog('gallery')}>
+            See the course
+          </button>
+        </span>
+      )}
       {last && <NextLesson />}
     </footer>
   )

@@ -4,7 +4,7 @@ import { client } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { rememberStep } from './progress.ts'
-import { guess, NONE, questionKey, useGuesses } from './guesses.ts'
+import { askAgain, guess, NONE, questionKey, useGuesses } from './guesses.ts'
 
 const get = useStore.getState
 const set = useStore.setState
@@ -101,6 +101,7 @@ export function follow(): () => void {
     if (before.playing && !state.playing && state.step > before.step) cameAt = performance.now()
     if (state.step !== before.step || state.scenario !== before.scenario) nameStep()
     if (state.scenario !== before.scenario) useGuesses.setState(NONE)
+    forgetRehearsal(state, before)
     const isSameRun = before.frame !== null && state.scenario === before.scenario
     if (isSameRun && !state.playing && state.run !== before.run && ownCommands(state) > ownCommands(before))
       void goOnIfDone()
@@ -111,6 +112,13 @@ export function follow(): () => void {
     unsubscribe()
     nameStep()
   }
+}
+
+/** An audience gets the coming questions unanswered, even if the speaker has been through them. */
+function forgetRehearsal({ presenting, step, scenario }: PageState, before: PageState): void {
+  if (presenting === null || scenario === null || (before.presenting !== null && step >= before.step)) return
+  const { steps } = scenario
+  askAgain(steps.flatMap((_, i) => (i > step ? decidedBy(steps, i) : [])).map(({ key }) => key))
 }
 
 /** Updates the current step, and evaluates the questions due if the step begins at this moment. */

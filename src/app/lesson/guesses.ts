@@ -15,3 +15,13 @@ export const questionKey = (step: number, question: number): string => `${step}.
 
 export const guess = (key: string, choice: string): void =>
   useGuesses.setState(({ guessed }) => ({ guessed: { ...guessed, [key]: choice } }))
+
+/** Forgets guess and answer of those questions among `keys` that the run has answered. */
+export function askAgain(keys: readonly string[]): void {
+  const { guessed, found } = useGuesses.getState()
+  const stays = ([key]: [string, unknown]): boolean => !(keys.includes(key) && key in found)
+  useGuesses.setState({
+    guessed: Object.fromEntries(Object.entries(guessed).filter(stays)),
+    found: Object.fromEntries(Object.entries(found).filter(stays)),
+  })
+}

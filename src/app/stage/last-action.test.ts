@@ -70,3 +70,14 @@ test('what was refused says why, and what the scenario does is not the user’s'
   expect(lastAction([crash], [10, 5], { stories: refused })).toEqual({ text: 'Not done: n3 is down', tone: 'bad' })
   expect(lastAction([{ ...crash, scripted: true }], [10, 5], { stories: refused })).toBeNull()
 })
+
+test('a crash is no longer shown once the scenario has restarted that server', () => {
+  const crash = { at: 10, command: { type: 'crash', process: 'n3' } }
+  const restarts = [
+    { at: 20, command: { type: 'restart', process: 'n1' }, scripted: true },
+    { at: 30, command: { type: 'restart', process: 'n3' }, scripted: true },
+  ]
+  const stories = [story(4, 10, 'You crashed n3', 'user')]
+  expect(lastAction([crash, ...restarts], [25, 8], { stories })?.text).toBe('You crashed n3')
+  expect(lastAction([crash, ...restarts], [30, 9], { stories })).toBeNull()
+})

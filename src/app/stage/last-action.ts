@@ -1,3 +1,5 @@
+import type { Micros } from '../../base/units.ts'
+import type { AnyRun } from '../../engine/messages.ts'
 import type { AnyLab } from '../../lab/definition.ts'
 import type { PageState } from '../state.ts'
 import { storiesAt } from '../time/scale.ts'
@@ -21,6 +23,7 @@ export function lastActionOf(lab: AnyLab, { run, frame, stories, operations, pla
   const refused = told.findLast(({ text }) => text.startsWith('Not done: '))
   if (refused !== undefined) return { text: refused.text, tone: 'bad' }
   if (command.type !== 'invoke') {
+    if (isOverridden(run, timed, moment.at)) return null
     const done = told.findLast(({ tone }) => tone === 'user')
     return done === undefined ? null : { text: done.text, tone: 'plain' }
   }
@@ -31,4 +34,13 @@ export function lastActionOf(lab: AnyLab, { run, frame, stories, operations, pla
     return { text: `${question}, no answer yet${playing ? '' : ': time stands still'}`, tone: 'plain' }
   const { text, verdict } = lab.outcomeText(asked.outcome)
   return { text: `${question} → ${text}`, tone: verdict === 'ok' ? 'good' : 'bad' }
+}
+
+/** Whether a scenario has since acted on the same process, for example restarted a server that the user crashed. */
+function isOverridden({ commands }: AnyRun, own: AnyRun['commands'][number], now: Micros): boolean {
+  if (!('process' in own.command)) return false
+  const { process } = own.command
+  return commands.some(
+    ({ at, command }) => at > own.at && at <= now && 'process' in command && command.process === process,
+  )
 }

@@ -111,7 +111,9 @@ function middleOf(view: GossipView): { big: string; small: string; brief: string
   }
   // Beliefs about paused or stalled servers are neither true nor false.
   const still = view.servers.filter((server) => truthOf(server) === 'open').length
-  const so = still === 0 ? 'on who is there' : `on all but ${still}`
+  const suspects = view.servers.filter(({ suspectedBy }) => suspectedBy > 0).length
+  const settled = suspects === 0 ? 'on who is there' : `that ${suspects} may be down`
+  const so = still === 0 ? settled : `on all but ${still}`
   if (view.wrong === null || view.wrong.beliefs === 0) return { big: 'All agree', small: so, brief: 'All agree' }
   const { beliefs, of } = view.wrong
   return { big: `${beliefs}`, small: `of ${of} beliefs ${areWrong(beliefs)}`, brief: `${beliefs} wrong` }

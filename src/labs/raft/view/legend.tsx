@@ -23,7 +23,20 @@ const LEADER: RaftMarkProps = { ...PLAIN, role: 'leader' }
 const CANDIDATE: RaftMarkProps = { ...PLAIN, radius: 18, role: 'candidate', votes: 'ggp' }
 
 export const legend: readonly Sign[] = [
-  { sign: <RaftMark {...LEADER} />, says: 'The leader. The colour stands for the term.' },
+  {
+    sign: (
+      <>
+        <RaftMark {...LEADER} />
+        <path
+          className="raft-crown filled"
+          d={CROWN}
+          transform="translate(0 -36)"
+          style={{ fill: hueColor(2), stroke: hueColor(2) }}
+        />
+      </>
+    ),
+    says: 'The leader. The colour stands for the term.',
+  },
   {
     sign: <RaftMark {...PLAIN} />,
     says: 'A follower. The ring runs out when it has not heard from a leader for too long.',
