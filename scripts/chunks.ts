@@ -65,7 +65,12 @@ export const chunks: CodeSplittingGroup[] = [
     name: 'editor',
     test: /node_modules\/(@codemirror|@lezer|@marijn|style-mod|w3c-keyname|crelt)\/|\/exercises\/[^/]+\.yaml/,
   },
-  { name: partOfLab, debugName: 'labs', test: /src\/(labs|ui)\//, includeDependenciesRecursively: false },
+  {
+    name: partOfLab,
+    debugName: 'labs',
+    test: /src\/(labs|ui|base|lab|check)\//,
+    includeDependenciesRecursively: false,
+  },
 ]
 
 /** One file for the modules of a kind that these parts import, except those that the first picture needs. */
@@ -95,15 +100,16 @@ function importedBy(parts: readonly string[]): (file: string, context: ChunkingC
 /** A lab's first picture needs one file of its engine half and one of its screen half; the other panels are a third. */
 function partOfLab(file: string, context: ChunkingContext): string | null {
   const [, lab, view] = /src\/labs\/([^/]+)\/(view\/)?/.exec(file) ?? []
-  if (lab === undefined) return partOfOneStage(file, context)
+  if (lab === undefined) return partOfOneLab(file, context)
   if (isInFirstPicture(file, context)) return `${lab}-${view === undefined ? 'core' : 'view'}`
   return view === undefined ? null : `${lab}-panels`
 }
 
-/** A part of the kit that only one lab imports loads with that lab's stage. */
-function partOfOneStage(file: string, context: ChunkingContext): string | null {
+/** A shared module that only one lab imports loads with that lab. Left alone, its file and the lab's would import each other. */
+function partOfOneLab(file: string, context: ChunkingContext): string | null {
   const [lab, ...others] = new Set(labsImporting(file, context))
-  return lab && others.length === 0 && isInFirstPicture(file, context) ? `${lab}-view` : null
+  if (!lab || others.length > 0 || !isInFirstPicture(file, context)) return null
+  return `${lab}-${SCREEN.test(file) ? 'view' : 'core'}`
 }
 
 /** The labs that import a module, directly or not. Null stands for an importer outside the labs. */

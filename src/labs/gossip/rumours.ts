@@ -1,7 +1,8 @@
+import { LayeredMap } from '../../base/layered-map.ts'
 import type { Env, ProcessId } from '../../kernel/types.ts'
 import type { GossipConfig } from './config.ts'
 import { broadcast, pick, sendDatagram, untilTick } from './sending.ts'
-import { type Rumour, type ServerState, toWrite } from './state.ts'
+import type { Rumour, ServerState } from './state.ts'
 import type { Gossip } from './types.ts'
 
 /**
@@ -79,7 +80,7 @@ const asks = ({ rumourMode }: GossipConfig): boolean => rumourMode === 'pull' ||
 function learn(self: ServerState, rumour: string, from: ProcessId, env: Env<Gossip>): void {
   const classic = env.config.rumourMode !== 'memberlist'
   const heardAt = env.elapsed()
-  self.rumours = toWrite(self.rumours)
+  if (self.rumours.size === 0) self.rumours = new LayeredMap()
   self.rumours.set(rumour, { heardAt, from, hot: classic, vain: 0, needed: false, known: false })
   if (!classic) broadcast(self, { type: 'rumour', rumour }, env)
   else if (!asks(env.config)) env.setTimer('rumour', untilTick(self.phaseOfGossip, env.config.rumourInterval, heardAt))
@@ -87,12 +88,12 @@ function learn(self: ServerState, rumour: string, from: ProcessId, env: Env<Goss
 
 /** At the end of a cycle of pulling: the counter of each rumour that was told to those who knew it, and to no one else. */
 function coolDown(self: ServerState, env: Env<Gossip>): void {
-  for (const [rumour, { needed, known, vain }] of self.rumours) {
-    if (!needed && !known) continue
+  self.rumours.forEach(({ needed, known, vain }, rumour) => {
+    if (!needed && !known) return
     const count = env.config.rumourMode === 'push' ? vain : needed ? 0 : vain + 1
     change(self, rumour, (it) => ({ ...it, vain: count, needed: false, known: false }))
     loseInterest(self, rumour, env)
-  }
+  })
 }
 
 function loseInterest(self: ServerState, rumour: string, env: Env<Gossip>): void {
@@ -109,6 +110,8 @@ function change(self: ServerState, rumour: string, to: (it: Rumour) => Rumour): 
 
 function hotRumours({ rumours }: ServerState): string[] {
   const hot: string[] = []
-  for (const [rumour, it] of rumours) if (it.hot) hot.push(rumour)
+  rumours.forEach((it, rumour) => {
+    if (it.hot) hot.push(rumour)
+  })
   return hot
 }

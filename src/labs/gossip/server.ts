@@ -10,7 +10,7 @@ import { FIRST_INCARNATION, rosterOf } from './roster.ts'
 import { pushPullWaits } from './rules.ts'
 import { hearRumour, onFeedback, onRumours, onRumourTick, startAsking, tell } from './rumours.ts'
 import { onGossipTick, piggyback, sendDatagram, sendStream } from './sending.ts'
-import { copyState, makeState, newTally, NO_ENTRIES, NO_NAMES, type ServerState } from './state.ts'
+import { copyState, makeState, newTally, NO_ENTRIES, NO_NAMES, NO_RUMOURS, type ServerState } from './state.ts'
 import type { Action, Gossip, Timer } from './types.ts'
 
 /** A member of the cluster. All servers are alike. */
@@ -89,7 +89,7 @@ function newState(formed: boolean, env: Env<Gossip>): ServerState {
     gossiping: false,
     staggered: !pushPullWaits(env),
     relays: NO_ENTRIES,
-    rumours: NO_ENTRIES,
+    rumours: NO_RUMOURS,
     asking: false,
     lost: NO_NAMES,
     leftAt: 0,

@@ -13,11 +13,11 @@ export function rumoursOf(states: readonly (ServerState | null)[]): SpreadView[]
   const times = new Map<string, Micros[]>()
   const running = states.filter(holdsBeliefs)
   for (const { rumours } of running) {
-    for (const [rumour, { heardAt }] of rumours) {
+    rumours.forEach(({ heardAt }, rumour) => {
       const at = times.get(rumour)
       if (at === undefined) times.set(rumour, [heardAt])
       else at.push(heardAt)
-    }
+    })
   }
   const of = running.length
   const spread = [...times].map(([text, at]) => ({ text, at: at.toSorted((x, y) => x - y), of }))

@@ -1,3 +1,4 @@
+import { LayeredMap } from '../../base/layered-map.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { MemberList } from './member-list.ts'
@@ -35,7 +36,7 @@ export interface ServerState {
   /** Its push/pulls are past their random stagger. */
   staggered: boolean
   relays: Map<number, Relay>
-  rumours: Map<string, Rumour>
+  rumours: LayeredMap<string, Rumour>
   /** Whether it asks others for rumours in each cycle. */
   asking: boolean
   /** Lost members, which Serf tries to reconnect to. */
@@ -109,6 +110,7 @@ export interface Tally {
 /* These collections are usually empty, so all servers share one empty instance. Never write to them. */
 export const NO_ENTRIES = new Map<never, never>()
 export const NO_NAMES = new Set<never>()
+export const NO_RUMOURS = new LayeredMap<string, Rumour>()
 
 /** Returns a writable map, replacing the shared empty one. */
 export const toWrite = <K, V>(map: Map<K, V>): Map<K, V> => (map.size === 0 ? new Map() : map)
@@ -121,7 +123,7 @@ export function copyState(self: ServerState): ServerState {
     events: self.events.copy(),
     suspicions: copyMap(self.suspicions),
     relays: copyMap(self.relays),
-    rumours: copyMap(self.rumours),
+    rumours: self.rumours.size === 0 ? NO_RUMOURS : self.rumours.copy(),
     lost: self.lost.size === 0 ? NO_NAMES : new Set(self.lost),
     tally: { ...self.tally },
   })
