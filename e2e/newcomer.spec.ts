@@ -42,7 +42,9 @@ test('after Why? the run plays on where it was', async ({ lab, page }) => {
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(400)
   await why.getByRole('button', { name: 'Close' }).click()
   await expect.poll(async () => (await lab.state()).playing).toBe(true)
-  expect((await lab.state()).atMs).toBeGreaterThan(400)
+  // Waits for the seek. Polling would also pass if the run played on from the earlier moment.
+  await lab.fingerprint()
+  expect((await lab.state()).atMs).toBeGreaterThanOrEqual(400)
 })
 
 test('a letter crashes only the server that has the focus', async ({ lab, page }) => {

@@ -115,7 +115,7 @@ test('the notes of a free run tell what happened and what may be tried, and go o
   // What plays skips ahead to the next thing worth telling.
   await notes.getByRole('button', { name: 'Go on' }).click()
   await expect(notes.locator('.notes-happened')).toContainText(/starts an election for term 2/)
-  expect((await lab.state()).playing).toBe(true)
+  await expect.poll(async () => (await lab.state()).playing).toBe(true)
 })
 
 test('at 1280 × 720 no control covers a server, and the answer to a question stands below the question', async ({
@@ -177,10 +177,10 @@ test('an audience is asked the questions that the speaker answered in rehearsal'
   const lesson = page.getByRole('region', { name: 'Lesson' })
   const choice = lesson.getByRole('radio').first()
   await choice.press('Space')
-  for (const step of [2, 1]) {
+  for (const step of [3, 1]) {
     await lesson.getByRole('button', { name: `Step ${step}:` }).click()
     await expect(lesson.getByText(`Step ${step} of`)).toBeVisible()
-    if (step === 2) await expect(lesson.locator('.lesson-verdict')).toBeVisible()
+    if (step === 3) await expect(lesson.locator('.lesson-verdict')).toHaveCount(2)
   }
   await expect(choice).toBeDisabled()
   await lesson.getByRole('button', { name: 'Present' }).click()

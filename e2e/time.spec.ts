@@ -1,4 +1,5 @@
 import { expect, test } from './lab-page.ts'
+import { delayWorkers } from './lag.ts'
 
 test('steps one event forward and back to the same moment', async ({ lab, page }) => {
   await lab.open()
@@ -37,6 +38,8 @@ test('plays, pauses and plays faster by key', async ({ lab, page }) => {
 })
 
 test('runs as fast as it goes, and can be stopped', async ({ lab, page }) => {
+  // Late answers must not make it ask for ever less time.
+  await delayWorkers(page, 60)
   await lab.open()
   await page.getByRole('button', { name: /max/i }).click()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(20_000)

@@ -34,8 +34,8 @@ test('on a phone everything that a gesture does has a button, too', async ({ lab
   await lab.advance(200)
   const hand = page.getByRole('dialog', { name: 'Messages in hand' })
   const waiting = async () => await hand.locator('[data-chip]').count()
+  await expect.poll(waiting).toBeGreaterThan(1)
   const before = await waiting()
-  expect(before).toBeGreaterThan(1)
   const choose = async (item: string) => {
     await hand.locator('[data-chip]').first().tap()
     await hand.getByRole('menuitem', { name: item }).tap()

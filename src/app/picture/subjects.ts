@@ -2,6 +2,8 @@ import type { LabView } from '../../ui/lab-view.ts'
 import { actions } from '../actions.ts'
 import { panelsFor } from '../side/panels-for.ts'
 import { useStore } from '../store.ts'
+import { client } from '../time/playback.ts'
+import { nextFrame, painted } from '../worker/wait-for-frame.ts'
 
 /** A part of the page that can be drawn. */
 export interface PictureSubject {
@@ -64,8 +66,7 @@ export async function findSubject({
     await painted()
     const element = lookFor(panel, selector)
     if (element !== null) {
-      // Let components measure themselves.
-      await painted()
+      await settled()
       return { element, release }
     }
     if (panel === null) break
@@ -106,6 +107,10 @@ function lookFor(panel: string | null, selector: string): Element | null {
     : element
 }
 
-/** React has drawn what the store holds, and the browser has laid it out. */
-const painted = (): Promise<void> =>
-  new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => resolve())))
+/** Lets components measure themselves, and waits for what they then ask of the engine, such as more log entries. */
+async function settled(): Promise<void> {
+  await painted()
+  if (!client.waiting) return
+  await nextFrame()
+  await painted()
+}

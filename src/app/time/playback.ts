@@ -17,11 +17,14 @@ const TOO_FAST_TO_FOLLOW = 0.3
 const REST_MS = 50
 /** At full speed, the simulated time to ask for at once grows and shrinks so that an answer takes about this long. */
 const FULL_SPEED_MS = 40
+const LEAST_CHUNK: Micros = SECOND / 100
 
 let now: Micros = 0
 let askedAt = 0
 let lastPaint = 0
 let chunk: Micros = SECOND
+/** How long an answer takes however little is asked. Asking for less does not shorten it. */
+let overheadMs = 0
 let looping = false
 /** Draws every Nth frame, starting at `turn`. */
 let share = { every: 1, turn: 0 }
@@ -54,9 +57,7 @@ client.onFrame((moment) => {
   const { playing, speed, frame } = useStore.getState()
   if (!playing || frame?.awaits !== undefined) moveCursor(moment.at)
   else if (speed === Number.POSITIVE_INFINITY) {
-    const took = performance.now() - askedAt
-    if (took < FULL_SPEED_MS / 2) chunk = Math.min(chunk * 2, 3_600 * SECOND)
-    else if (took > FULL_SPEED_MS) chunk = Math.max(chunk / 2, SECOND / 100)
+    adjustChunk(performance.now() - askedAt)
     moveCursor(moment.at)
     // A frame requested at maximum speed can arrive after that mode has ended.
   } else if (now < moment.at) moveCursor(moment.at)
@@ -66,6 +67,13 @@ useStore.subscribe((state, before) => {
   if (state.playing && !before.playing) start()
   if (state.frame === null && before.frame !== null) moveCursor(0)
 })
+
+function adjustChunk(tookMs: number): void {
+  overheadMs = Math.min(tookMs, chunk === LEAST_CHUNK ? MAX_LEAD_MS : overheadMs)
+  const workMs = tookMs - overheadMs
+  if (workMs < FULL_SPEED_MS / 2) chunk = Math.min(chunk * 2, 3_600 * SECOND)
+  else if (workMs > FULL_SPEED_MS) chunk = Math.max(chunk / 2, LEAST_CHUNK)
+}
 
 /** Draws only frame `turn` of each `every` frames, so that several labs on a page can take turns. */
 export function drawEach(every: number, turn: number): void {
