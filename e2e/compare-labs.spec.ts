@@ -58,11 +58,11 @@ test('two labs answer the same requests under the same cut, live, and the compar
   await view.getByRole('button', { name: 'Undo' }).click()
   await view.getByRole('button', { name: 'Undo' }).click()
   await slider.fill('2300000')
-  await expect(rows).toHaveCount(2)
+  await expect(rows).toHaveText([/ok.*1\.500 s.*written/s, /after.*2\.000 s.*after/s])
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const found = await axeOf(page).include('.sides-view').analyze()
-  expect(found.violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
+  expect(found.violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([])
 
   await view.getByRole('button', { name: 'Share' }).click()
   const address = await view.getByRole('textbox', { name: 'Link' }).inputValue()
