@@ -9,6 +9,7 @@ const port = Number(process.env['PORT'] ?? 4173)
 
 export default defineConfig({
   testDir: 'e2e',
+  build: { external: ['**/dist-node/**'] },
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
   workers: 2,

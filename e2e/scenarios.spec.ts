@@ -1,8 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import { runScenario } from '../src/index.ts'
+import type * as Library from '../src/index.ts'
 import { expect, test } from './lab-page.ts'
+
+/** The built library runs twice as fast as its source does under Playwright's compiler. */
+const LIBRARY = new URL('../dist-node/index.js', import.meta.url).href
 
 const labs = join(import.meta.dirname, '../src/labs')
 const onPage = readdirSync(labs).filter((lab) => existsSync(join(labs, lab, 'view/index.tsx')))
@@ -29,6 +32,7 @@ for (const [i, round] of rounds.entries()) {
     page,
   }) => {
     test.setTimeout(120_000)
+    const { runScenario } = (await import(LIBRARY)) as typeof Library
     // The first comes by the address, as from a link; the others as a test opens them.
     // The run matters here, not its picture: a small window and no panels spare a fifth of the time.
     await page.setViewportSize({ width: 480, height: 320 })

@@ -81,6 +81,7 @@ try {
   if (process.argv.includes('--git')) {
     installFromGit()
     netsplit('run', ['raft/leader-crash'], 0, /passed: \d+ events/)
+    netsplit('bench', ['--only', 'hunt', '--json'], 0, /"hunt\.rate"/)
   } else {
     install()
     documents()
@@ -153,7 +154,8 @@ function commands() {
   writeFileSync(join(folder, 'silent.js'), 'server({})')
   netsplit('hunt', ['silent.js', '--exercise', 'echo', '--seeds', '1..1', '--jobs', '1'], 1, /Answered/)
   netsplit('history', ['good.log', '--model', 'register'], 0, /^linearizable/m)
-  netsplit('bench', ['--only', 'hunt', '--json'], 0, /"hunt\.rate"/)
+  // Loads the benchmarks without measuring, which takes 20 s and is done with `--git`.
+  netsplit('bench', ['--only', 'nothing'], 2, /^$/)
   netsplit('figures', ['--short', '--lab', 'ring', '--jobs', '1'], 0, /passed: /)
   netsplit('labs', [], 0, /^raft · /m)
   netsplit('--version', [], 0, /^\d+\.\d+\.\d+\n$/)
