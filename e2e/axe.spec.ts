@@ -13,7 +13,8 @@ type Theme = (typeof THEMES)[number]
 
 // One page load for each size: labs, panels and dialogs are opened on it, and the theme is changed by the page's own button.
 for (const size of SIZES) {
-  test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window`, async ({
+  const tag = size === SIZES[1] ? ' @long' : ''
+  test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window${tag}`, async ({
     lab,
     page,
   }) => {

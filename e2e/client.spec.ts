@@ -129,7 +129,7 @@ const long = (count: number, last: string): string =>
     return `${event('invoke', 2 * i, asked)}\n${event('ok', 2 * i + 1, told)}\n`
   }).join('')
 
-test('a history of 60,000 operations is read while the page goes on, and drawn once while the run plays', async ({
+test('a history of 60,000 operations is read while the page goes on, and drawn once while the run plays @long', async ({
   lab,
   page,
 }) => {

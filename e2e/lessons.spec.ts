@@ -99,18 +99,15 @@ const LESSONS = [
   'ring/quorums',
 ]
 
-test('each of the eight lessons is played to its end by keys alone, its questions answered, its panels in sight', async ({
-  lab,
-  page,
-}) => {
-  // Sixty-five steps take a quiet machine a quarter of the limit, and a busy one all of it.
-  test.slow()
-  await page.setViewportSize({ width: 1024, height: 768 })
-  const lesson = page.getByRole('region', { name: 'Lesson' })
-  await lab.open()
-  for (const id of LESSONS) {
-    // One after the other in one page: to load it eight times is half of the time.
-    await page.evaluate((lesson) => window.netsplit.open(lesson), id)
+for (const [i, id] of LESSONS.entries()) {
+  const tag = i < 2 ? '' : ' @long'
+  test(`${id} is played to its end by keys alone, its questions answered, its panels in sight${tag}`, async ({
+    lab,
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1024, height: 768 })
+    const lesson = page.getByRole('region', { name: 'Lesson' })
+    await lab.open(`?scenario=${id}`)
     await expect(lesson.getByText('Step 1 of')).toBeVisible()
     while (!(await lesson.getByText('The lesson ends here.').isVisible())) {
       for (const question of await lesson.getByRole('group').all()) {
@@ -125,8 +122,8 @@ test('each of the eight lessons is played to its end by keys alone, its question
       await page.keyboard.press('PageDown')
       await page.waitForFunction(isThere, before)
     }
-  }
-})
+  })
+}
 
 /** Runs in the page: whether it stands at another step than before. */
 function isThere(before: string): boolean {

@@ -1,6 +1,6 @@
 // The long check: thousands of seeded runs of each lab from a fresh seed, which it prints, hunts for every mistake, scenarios and
 // lessons over many seeds, solutions of exercises, the sandbox of programs in Firefox where there is one, the published figures,
-// and, unless a lab is named, the package as npm installs it from git.
+// and, unless a lab is named, the page tests tagged `@long` and the package as npm installs it from git.
 // `npm run check:long [FIRST_SEED] [LAB]`
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
@@ -61,6 +61,11 @@ if (hasFigures && (await figuresCommand([], one === undefined ? {} : { lab: one 
 if (one === undefined) {
   console.log('\nComparisons of two labs')
   failed += await wrongIn('comparisons', COMPARISON_SEEDS)
+  console.log('\nLong page tests')
+  if (
+    spawnSync('npm run -s build && npm run -s test:e2e -- --grep=@long', { shell: true, stdio: 'inherit' }).status !== 0
+  )
+    failed++
   console.log('\nThe package, installed from its git address')
   if (spawnSync(process.execPath, [PACKAGE_CHECK, '--git'], { stdio: 'inherit' }).status !== 0) failed++
 }

@@ -34,7 +34,7 @@ await Promise.all([
   ),
   checkPackage(),
 ])
-await step('page tests', bin('playwright'), ['test', '--reporter=list,json'], {
+await step('page tests', bin('playwright'), ['test', '--grep-invert=@long', '--reporter=list,json'], {
   live: true,
   env: { PLAYWRIGHT_JSON_OUTPUT_NAME: 'reports/page.json', CI: '1' },
 })
