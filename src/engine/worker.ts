@@ -1,6 +1,7 @@
 import { PICTURE } from '../base/lazy-code.ts'
 import type { CoreLoaders, LabLoaders } from '../lab/definition.ts'
-import type { FromEngine, ToEngine } from './messages.ts'
+import type { Frame, FromEngine, ToEngine } from './messages.ts'
+import { omitRepeats } from './omit-repeats.ts'
 import { Opening } from './opening.ts'
 
 /** The engine runs for at most this long before the worker checks for messages. */
@@ -15,7 +16,7 @@ const engine = new Opening(
   post,
   () => performance.now() * 1000,
 )
-let drawn = false
+let last: Frame | undefined
 const later = new MessageChannel()
 let scheduled = false
 
@@ -29,11 +30,14 @@ engine.ready = schedule
 post({ type: 'loading', loading: false })
 
 function post(message: FromEngine): void {
-  if (message.type === 'frame' && !drawn) {
-    drawn = true
-    performance.mark(PICTURE)
-  }
-  self.postMessage(message)
+  if (message.type !== 'frame') return self.postMessage(message)
+  if (last === undefined) performance.mark(PICTURE)
+  self.postMessage({
+    ...message,
+    world: omitRepeats(last?.world, message.world),
+    view: omitRepeats(last?.view, message.view),
+  })
+  last = message
 }
 
 /** A self-posted message runs after those already queued, and sooner than a timer. */

@@ -5,11 +5,14 @@ import { useStore } from '../store.ts'
 import { type LastAction as Action, lastActionOf } from './last-action.ts'
 import { READING_MS, useSlowly } from '../controls/use-throttled.ts'
 
+/** A line that replaces the one before stays at least this long. */
+const LINE_MS = 500
+
 /** Shows the user's last action and its result beside the tools. */
 export function LastAction() {
   const playing = useStore((s) => s.playing)
   const action = useSlowly(actionOf, playing ? READING_MS : 0)
-  const latest = useSlowly(latestOf, playing ? READING_MS : 0)
+  const latest = useSlowly(latestOf, playing ? LINE_MS : 0)
   // Without a guide, “What just happened” is read out already.
   const isGuided = useStore(({ scenario }) => guideOf(scenario) !== null)
   return (

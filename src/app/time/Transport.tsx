@@ -63,7 +63,9 @@ const toStart = () => actions.seek(0)
 function Clock() {
   const digits = useRef<HTMLTimeElement>(null)
   useCursor((now) => {
-    if (digits.current !== null) digits.current.textContent = formatInstant(now)
+    // Replacing the text node would restyle the row in every frame.
+    const text = digits.current?.firstChild
+    if (text) text.nodeValue = formatInstant(now)
   })
   return (
     <span className="clock">

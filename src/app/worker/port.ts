@@ -1,8 +1,9 @@
-import type { FromEngine, ToEngine } from '../../engine/messages.ts'
+import type { Frame, FromEngine, ToEngine } from '../../engine/messages.ts'
 import workerAddress from 'virtual:engine-worker'
 import { reportMissing } from '../offline/missing.ts'
 import type { Listener, Port } from './port-types.ts'
 import { programsIn } from './programs-in.ts'
+import { restoreRepeats } from './restore-repeats.ts'
 
 export type { Port } from './port-types.ts'
 
@@ -49,6 +50,7 @@ const RETRY_MS = 2_000
 function workerPort(listener: Listener): Port {
   /** All that it was told, for the next one if its code cannot be fetched; null once it has answered. */
   let told: ToEngine[] | null = []
+  let last: Frame | undefined
   let retry: ReturnType<typeof setTimeout> | undefined
   const startAgain = (): void => {
     worker.terminate()
@@ -63,6 +65,11 @@ function workerPort(listener: Listener): Port {
     started.addEventListener('message', ({ data }: MessageEvent<FromEngine>) => {
       if (data.type === 'broken' && data.missingCode && told !== null) return startAgain()
       if (data.type !== 'loading') told = null
+      if (data.type === 'frame') {
+        restoreRepeats(last?.world, data.world)
+        restoreRepeats(last?.view, data.view)
+        last = data
+      }
       listener.hear(data)
     })
     started.addEventListener('error', (event) => {

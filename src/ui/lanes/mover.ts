@@ -29,8 +29,13 @@ const HALF_A_LABEL = 16
 /** Between two pixels of the screen every line would be a blur. */
 const snap = (x: number): number => Math.round(x * devicePixelRatio) / devicePixelRatio
 
-const shift = (element: Element | null, x: number): void => {
-  if (element !== null) (element as HTMLElement).style.transform = `translateX(${x.toFixed(2)}px)`
+/** Where each element was put last. About half of them stand still in any frame. */
+const shifts = new WeakMap<Element, number>()
+
+function shift(element: HTMLElement | SVGElement | null, x: number): void {
+  if (element === null || shifts.get(element) === x) return
+  shifts.set(element, x)
+  element.style.transform = `translateX(${x.toFixed(2)}px)`
 }
 
 /** Puts everything where it belongs when the window and the cursor are there. */
