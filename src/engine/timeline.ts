@@ -82,6 +82,8 @@ export class Timeline {
     this.branches = new Branches(options.tree)
     this.#sim = new Simulation<LabTypes>(lab, run, undefined, this.witness)
     this.#saveMoment()
+    // The first restore overwrites fields that V8 took for constants. Later it would discard all optimised code.
+    this.#rewind(this.#checkpoints.before(0))
     this.#afterStep()
   }
 
