@@ -4,6 +4,7 @@ import type { CodeSplittingGroup, ChunkingContext } from 'rolldown'
 const SCREEN = /src\/(app|ui)\/|virtual:lessons/
 /** Modules that workers may load too. They never share a file with a module that needs a document. */
 const COMMON = /src\/(base|kernel|check|lab|hunt)\/.*\.ts$|node_modules\/valibot/
+const SCENARIO = /src\/(?:labs|comparisons)\/([^/]+)\/scenarios\//
 /** The parts that complete the page as soon as its first picture stands. */
 const COMPLETES_PAGE = [
   'app/branches/BranchButton',
@@ -65,6 +66,8 @@ export const chunks: CodeSplittingGroup[] = [
     name: 'editor',
     test: /node_modules\/(@codemirror|@lezer|@marijn|style-mod|w3c-keyname|crelt)\/|\/exercises\/[^/]+\.yaml/,
   },
+  // Hundreds of small files would make the page drop frames while its offline copy is stored.
+  { name: (file) => `${SCENARIO.exec(file)?.[1]}-scenarios`, debugName: 'scenarios', test: SCENARIO },
   {
     name: partOfLab,
     debugName: 'labs',

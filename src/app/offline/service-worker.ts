@@ -19,7 +19,7 @@ worker.addEventListener('fetch', (event) => {
   const { request } = event
   if (request.method !== 'GET') return
   if (isPage(request)) event.respondWith(page(request))
-  else if (isKept(request.url)) event.respondWith(kept(request))
+  else if (KEPT.has(request.url)) event.respondWith(kept(request))
 })
 
 async function store(): Promise<void> {
@@ -45,7 +45,7 @@ function isPage({ mode, url }: Request): boolean {
   return mode === 'navigate' && (here === addressOf('') || here === addressOf('index.html'))
 }
 
-const isKept = (url: string): boolean => FILES.some((file) => file !== '' && addressOf(file) === url)
+const KEPT = new Set(FILES.filter((file) => file !== '').map(addressOf))
 
 /** The page as the network has it, for that may be newer; without a network, as it was kept. */
 async function page(request: Request): Promise<Response> {
