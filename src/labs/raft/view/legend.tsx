@@ -56,7 +56,7 @@ export const legend: readonly Sign[] = [
         entry 4
       </text>
     ),
-    says: 'On a link: the last entry that this follower has confirmed. Select a server to see it as “match”, with the “next” entry to send.',
+    says: '“has entry 4” on a link: the last entry that this follower has confirmed. Select a server to see it as “match”, with the “next” entry to send.',
   },
   { sign: <FlightSign shape="arrow" />, says: 'A heartbeat: AppendEntries without entries.' },
   { sign: <FlightSign shape="parcel" />, says: 'AppendEntries with entries of the log.' },
