@@ -22,7 +22,8 @@ export function unsettled(simulation: Simulation<Raft>): string[] {
   for (let second = 0; second < MOST_SECONDS; second++) {
     simulation.advanceTo(simulation.now + SECOND)
     wrong = wrongNow(simulation)
-    if (wrong.length === 0) return noisy(simulation)
+    // A backlog of messages may still drain in the first second. A storm goes on.
+    if (wrong.length === 0) return noisy(simulation).length === 0 ? [] : noisy(simulation)
   }
   return wrong
 }
