@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client'
 import '../ui/theme.css'
 import './app.css'
 import { App } from './App.tsx'
+import { MotionRoot } from '../ui/motion/MotionRoot.tsx'
 import { Boundary } from '../ui/Boundary.tsx'
 import { openAddress, openFragment } from './open/address.ts'
 import { followCourse } from './open/course-address.ts'
@@ -56,6 +57,14 @@ const Notes = onDemand(async () => (await import('./present/NotesPage.tsx')).Not
 
 createRoot(document.getElementById('root') as HTMLElement).render(
   <StrictMode>
-    <Boundary name="The page">{notes ? <Notes /> : <App />}</Boundary>
+    <Boundary name="The page">
+      {notes ? (
+        <Notes />
+      ) : (
+        <MotionRoot>
+          <App />
+        </MotionRoot>
+      )}
+    </Boundary>
   </StrictMode>,
 )

@@ -1,12 +1,15 @@
 /** The colours of terms, owners and groups: as many as the theme has, then from the first again. */
 const HUES = 8
 
-/** The colour of a hue number; grey for none. */
+/** The colour that a number stands for; grey if it stands for none. */
 export function hueColor(hue: number | null): string {
   return hue === null ? 'var(--dim)' : `var(--term-${index(hue)})`
 }
 
-/** A text colour that is legible on that hue. */
+/** A pale tone of that colour, for areas under ordinary text. */
+export const hueSoft = (hue: number | null): string => `color-mix(in srgb, ${hueColor(hue)} 15%, var(--panel))`
+
+/** The colour of text on a mark that is filled with `hueColor`. */
 export function hueInk(hue: number | null): string {
   return hue === null ? 'var(--panel)' : `var(--term-${index(hue)}-ink)`
 }

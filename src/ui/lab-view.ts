@@ -12,9 +12,11 @@ import type { WorldView } from '../lab/narration/world-view.ts'
 export interface LabView<V> {
   /** The main visualization. */
   Stage: ComponentType<LabProps<V>>
-  /** The client controls below the stage. */
+  /** The lab's controls in the dock: at most four, and a segmented switch counts as one. */
   Bar: ComponentType<LabProps<V>>
-  /** Tabs beside the stage, the first one open. */
+  /** Says where the run stands. The caption shows it unless a more important event holds the line. */
+  caption?(view: V, world: WorldView): Caption | null
+  /** Panels under *Inspect*. */
   panels: readonly Panel<V>[]
   /**
    * Lab-specific items for a process's menu, besides the built-in ones (crash, restart, pause …). May load lazily. Must
@@ -27,6 +29,15 @@ export interface LabView<V> {
   legend?(): Promise<readonly Sign[]>
   /** A process in words, for its accessible name: `n3, leader of term 4`. */
   describe(view: V, world: WorldView, id: ProcessId): string
+}
+
+export interface Caption {
+  /** The outcome first, in about 70 characters. Omit it to show the latest event. */
+  text?: string
+  /** The second line: one thing to try. */
+  hint?: string
+  /** `bad` is for a loss or a violation, and takes precedence over events. */
+  tone?: 'plain' | 'good' | 'bad'
 }
 
 export interface PageOptions {
