@@ -37,6 +37,8 @@ export interface PlannedScenario {
   until: Micros
   /** Lesson steps at which playback pauses. Empty if the scenario plays straight through. */
   steps: readonly Step[]
+  /** What to remember after the last step, in Markdown. */
+  recap?: readonly string[]
   challenge: Challenge | null
 }
 

@@ -73,10 +73,10 @@ export async function showScenario(
 ): Promise<string | null> {
   const lab = await loadLab(engine.id, { version: engine.version })
   if (lab === null) return `no view for ${engine.id}`
-  const { title, about, run, script, steps, challenge, expectations, until } = scenario
+  const { title, about, run, script, steps, recap, challenge, expectations, until } = scenario
   leaveLink()
   enterLab(lab, {
-    scenario: { id, title, about, until, steps, challenge },
+    scenario: { id, title, about, until, steps, recap, challenge },
     ...withoutNotice(said),
     speed: engine.defaults.speed,
     playing: steps.length === 0 && challenge === null,

@@ -19,6 +19,8 @@ export interface Sided {
   sides: Pair<Side>
   /** Lesson steps at which playback pauses. Empty if it plays straight through. */
   steps: readonly SidedStep[]
+  /** What to remember after the last step, in Markdown. */
+  recap: readonly string[]
   /** A challenge. Its goal is met if all expectations hold at the end. */
   challenge: Challenge | null
   /** Expectations that compare the responses of both sides. */
@@ -83,6 +85,7 @@ export async function readSides(
     fixedSeed,
     sides: [first.value, second.value],
     steps: stepsOf(file),
+    recap: file.recap ?? [],
     challenge: challengeOf(file),
     together: (file.expect ?? []).flatMap(togetherOf),
     until: first.value.scenario.until,

@@ -170,6 +170,11 @@ const step = fields({
   then: v.optional(list(part, 100, 'parts')),
 })
 
+export const recap = v.pipe(
+  list(text, 12, 'sentences'),
+  v.description('What to remember, shown after the last step of a lesson. Markdown.'),
+)
+
 const done = v.pipe(
   fields({
     at: duration,
@@ -243,6 +248,7 @@ export const scenarioSchema = fields({
   commands: v.optional(list(done, 20_000, 'commands')),
   script: v.optional(list(part, MOST_PARTS, 'parts')),
   steps: v.optional(list(step, 100, 'steps')),
+  recap: v.optional(recap),
   challenge: v.optional(challenge),
   expect: v.optional(list(expectation, MOST_EXPECTATIONS, 'expectations')),
   until: duration,

@@ -28,6 +28,8 @@ export interface Scenario {
   orders: Orders
   /** Lesson steps at which playback pauses. Empty if the scenario plays straight through. */
   steps: readonly Step[]
+  /** What to remember after the last step, in Markdown. */
+  recap: readonly string[]
   /** Set for a challenge, whose goal is the first expectation. */
   challenge: Challenge | null
   expectations: readonly Expectation[]
@@ -108,6 +110,8 @@ function interpret(lab: AnyLab, file: ScenarioFile): Read<Scenario> {
   const run = { ...freshRun<LabTypes>(lab, setup.value), commands: commands.value }
   if (file.steps !== undefined && file.script !== undefined)
     return refuse(['script'], 'expected a script or steps, found both')
+  if (file.recap !== undefined && file.steps === undefined)
+    return refuse(['recap'], 'expected steps before a recap, found none')
   const { said, places } =
     file.steps === undefined ? { said: ownParts(file.script ?? []), places: [] } : partsOf(file.steps)
   const read = readScript(lab, said, run, { until, text: file.until })
@@ -123,7 +127,7 @@ function interpret(lab: AnyLab, file: ScenarioFile): Read<Scenario> {
   if (unclear !== null) return unclear
   const expectations = readExpectations(file, known, until)
   if (!expectations.ok) return expectations
-  const { title, about = '', fixedSeed = false } = file
+  const { title, about = '', fixedSeed = false, recap = [] } = file
   const orders = ordersOf(said, file)
   const challenge = readChallenge(file, expectations.value.expectations)
   return done({
@@ -134,6 +138,7 @@ function interpret(lab: AnyLab, file: ScenarioFile): Read<Scenario> {
     script,
     orders,
     steps: steps.value,
+    recap,
     challenge,
     until,
     ...expectations.value,
