@@ -78,7 +78,7 @@ export async function showScenario(
   enterLab(lab, {
     scenario: { id, title, about, until, steps, recap, challenge },
     ...withoutNotice(said),
-    speed: engine.defaults.speed,
+    speed: scenario.speed ?? engine.defaults.speed,
     playing: steps.length === 0 && challenge === null,
   })
   const [first] = steps

@@ -184,6 +184,7 @@ const part = fields({
   say: v.nullable(text(MOST_CHARACTERS)),
   do: list(v.custom<Record<string, unknown>>(isRecord, 'expected a command'), MOST_COMMANDS_OF_PART),
   unless: v.optional(text(MOST_CHARACTERS)),
+  pause: v.optional(v.literal(true)),
 })
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)

@@ -124,12 +124,20 @@ const optional = v.pipe(
 
 const unless = v.pipe(text, v.description('If it holds when the part comes true, its commands are left out.'))
 
+const speed = v.pipe(
+  v.number(),
+  v.minValue(0.01, 'expected 0.01 to 100'),
+  v.maxValue(100, 'expected 0.01 to 100'),
+  v.description('The playback speed, in simulated seconds per second.'),
+)
+
 export const part = fields({
   at: v.optional(duration),
   when: v.optional(v.pipe(text, v.description('A condition in the predicate language; the part waits for it.'))),
   delay: v.optional(duration),
   title: v.optional(text),
   say: v.optional(text),
+  pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses after this part, unless the user has acted.'))),
   do: v.optional(commands),
   unless: v.optional(unless),
   optional: v.optional(optional),
@@ -159,9 +167,7 @@ const step = fields({
   ),
   delay: v.optional(duration),
   highlight: v.optional(list(text, 12, 'things')),
-  speed: v.optional(
-    v.pipe(v.number(), v.minValue(0.01, 'expected 0.01 to 100'), v.maxValue(100, 'expected 0.01 to 100')),
-  ),
+  speed: v.optional(speed),
   questions: v.optional(list(question, 4, 'questions')),
   offer: v.optional(v.pipe(text, v.description('What is done when the reader goes on, as a button says it.'))),
   do: v.optional(commands),
@@ -243,6 +249,7 @@ export const scenarioSchema = fields({
   servers: v.optional(v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1'))),
   setup: v.optional(setup),
   topic: v.optional(v.pipe(text, v.description('What it is about, in a word or two; the Course page sorts by it.'))),
+  speed: v.optional(speed),
   course: v.optional(course),
   difficulty: v.optional(difficulty),
   commands: v.optional(list(done, 20_000, 'commands')),

@@ -58,6 +58,7 @@ export function readScript(
       title: part.title ?? null,
       say: part.say ?? null,
       do: commands,
+      ...(part.pause === true && { pause: true }),
       ...(part.unless !== undefined && { unless: part.unless }),
     })
   }

@@ -24,6 +24,8 @@ export interface Scenario {
   run: Run<LabTypes>
   /** Its text is only true for its own seed. */
   fixedSeed: boolean
+  /** The playback speed, if it differs from the lab's. */
+  speed?: number
   script: Script
   orders: Orders
   /** Lesson steps at which playback pauses. Empty if the scenario plays straight through. */
@@ -135,6 +137,7 @@ function interpret(lab: AnyLab, file: ScenarioFile): Read<Scenario> {
     about,
     run,
     fixedSeed,
+    ...(file.speed !== undefined && { speed: file.speed }),
     script,
     orders,
     steps: steps.value,

@@ -19,6 +19,8 @@ export interface ScriptPart {
    * them.
    */
   unless?: string
+  /** The page pauses after this part, unless the user has acted. */
+  pause?: true
 }
 
 /**
