@@ -1,0 +1,71 @@
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { LabProps } from '../../lab-view.ts'
+import { onDemand } from '../../later.ts'
+import type { Point } from '../geometry.ts'
+import { type LookOf, MessageMarks, MOST_MARKS } from './message-marks.ts'
+import type { Line } from './cut-lines.ts'
+import { useScene } from './scene-context.ts'
+
+interface MessagesProps extends Pick<LabProps<unknown>, 'world' | 'cursor' | 'playing' | 'speed' | 'dispatch'> {
+  message?: LookOf
+  mostPills?: number
+  /** The group that takes the paths, below the marks. */
+  wires: SVGGElement
+  lines: readonly Line[]
+}
+
+const FlightMenu = onDemand(async () => (await import('../flights/FlightMenu.tsx')).FlightMenu)
+
+const labelled: LookOf = ({ label }) => ({ text: label })
+
+/** The messages in flight and the recently lost ones. A click on one opens its menu. */
+export function Messages(props: MessagesProps) {
+  const { world, cursor, playing, speed = 0, dispatch, message = labelled, mostPills = 12, wires, lines } = props
+  const { flights, lost } = world
+  const { plan, room } = useScene()
+  const root = useRef<SVGGElement>(null)
+  const marks = useRef<MessageMarks>(null)
+  const [open, setOpen] = useState<{ id: string; at: Point } | null>(null)
+  const close = useCallback(() => setOpen(null), [])
+  // The marks are created and moved outside React.
+  useLayoutEffect(() => {
+    const made = new MessageMarks(root.current as SVGGElement, wires)
+    marks.current = made
+    return () => made.clear()
+  }, [wires])
+  useEffect(() => cursor.subscribe((now) => marks.current?.move(now)), [cursor])
+  // Runs before the paint, so that a new message never appears at the origin.
+  useLayoutEffect(() => {
+    const fontSize = room.narrow ? 13 : 15
+    marks.current?.show({ flights, lost, plan, look: message, lines, speed: playing ? speed : 0, mostPills, fontSize })
+    marks.current?.move(cursor.now())
+  })
+  const openMenu = (target: EventTarget): boolean => {
+    const id = target instanceof Element ? target.closest<SVGElement>('[data-message]')?.dataset['message'] : undefined
+    const at = id === undefined ? null : marks.current?.placeOf(id, cursor.now())
+    if (id !== undefined && at) setOpen({ id, at })
+    return Boolean(at)
+  }
+  const opened = open === null ? undefined : flights.find(({ id }) => id === open.id)
+  return (
+    <>
+      <g
+        ref={root}
+        onClick={({ target }) => openMenu(target)}
+        onKeyDown={(event) => {
+          if ((event.key !== 'Enter' && event.key !== ' ') || !openMenu(event.target)) return
+          event.preventDefault()
+          event.stopPropagation()
+        }}
+      />
+      {flights.length > MOST_MARKS && (
+        <text className="note" x={12} y={18}>
+          At most {MOST_MARKS} of {flights.length} messages shown
+        </text>
+      )}
+      {opened !== undefined && open !== null && (
+        <FlightMenu flight={opened} at={open.at} dispatch={dispatch} onClose={close} />
+      )}
+    </>
+  )
+}

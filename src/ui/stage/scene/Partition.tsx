@@ -1,0 +1,176 @@
+import { polygonHull } from 'd3'
+import { type ReactNode, useMemo } from 'react'
+import { linkKey } from '../../../base/link-key.ts'
+import type { Link, ProcessId } from '../../../kernel/types.ts'
+import type { LabProps } from '../../lab-view.ts'
+import { type CutPair, type Division, divide, linksToMend } from '../cuts/groups.ts'
+import { between, type Box, clamp, type Point } from '../geometry.ts'
+import type { Layout } from '../layout.ts'
+import { Mark } from '../Mark.tsx'
+import { clearance, type Line, separate } from './cut-lines.ts'
+import { boxOf, pathOf, type Plan, routeIn, type Spot } from './plan.ts'
+import { useScene } from './scene-context.ts'
+import { Wire } from './shapes.tsx'
+
+export type IslandColor = (group: readonly ProcessId[], index: number) => string | null
+
+/** The cuts, as they are drawn. */
+interface Partition extends Division {
+  lines: readonly Line[]
+  /** The marks of groups that no straight line separates from the rest. Each is fenced in. */
+  fenced: readonly Spot[]
+  /** The outline of each group, and how far its area extends beyond that. */
+  islands: readonly { d: string; pad: number }[]
+  label: Point
+}
+
+/** With more servers than this, links are too dense to draw. */
+const MOST_WITH_LINKS = 12
+const LABEL = { width: 108, height: 28 }
+
+export function usePartition(plan: Plan, layout: Layout, cuts: readonly Link[]): Partition {
+  // The list is new in every frame.
+  const links = JSON.stringify(cuts)
+  return useMemo(() => {
+    const { servers, width, height } = layout
+    const division = divide(servers, JSON.parse(links) as Link[])
+    return partitionOf(division, plan, plan.area ?? { x: 0, y: 0, width, height })
+  }, [plan, layout, links])
+}
+
+function partitionOf(division: Division, plan: Plan, area: Box): Partition {
+  if (division.groups.length < 2) return { ...division, lines: [], fenced: [], islands: [], label: area }
+  const groups = division.groups.map((group) => group.flatMap((id) => plan.spots.get(id) ?? []))
+  const largest = groups.reduce((a, b) => (b.length > a.length ? b : a))
+  const parted = groups.map((group) => separate(group, groups.filter((other) => other !== group).flat(), area))
+  const lines = groups.flatMap((group, i) => (group === largest || !parted[i] ? [] : [parted[i].line]))
+  const fenced = groups.flatMap((group, i) => (group === largest || parted[i] ? [] : group))
+  const islands = groups.map((group, i) => islandOf(group, parted[i]?.gap ?? null))
+  const places = [
+    ...lines.flatMap(([a, b]) => [0, 1, 0.08, 0.92, 0.5].map((share) => between(a, b, share))),
+    ...fenced
+      .map(boxOf)
+      .flatMap(({ x, y, width, height }) => [y - 34, y + height + 34].map((at) => ({ x: x + width / 2, y: at }))),
+  ].map(({ x, y }) => ({
+    x: clamp(x, area.x + LABEL.width / 2, area.x + area.width - LABEL.width / 2),
+    y: clamp(y, area.y + LABEL.height / 2, area.y + area.height - LABEL.height / 2),
+  }))
+  const spots = [...plan.spots.values()]
+  const roomAt = ({ x, y }: Point) => Math.min(60, ...[-40, 0, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
+  return { ...division, lines, fenced, islands, label: places.reduce((a, b) => (roomAt(b) > roomAt(a) ? b : a)) }
+}
+
+/** One area around the whole group if a gap separates it from the others, else one around each mark. */
+function islandOf(group: readonly Spot[], gap: number | null): { d: string; pad: number } {
+  const r = Math.max(0, ...group.map((spot) => ('r' in spot ? spot.r : 0)))
+  const corners = group.map((spot): [number, number][] => {
+    if ('r' in spot) return [[spot.x, spot.y]]
+    const { x, y, width, height } = boxOf(spot)
+    return [
+      [x, y],
+      [x + width, y],
+      [x + width, y + height],
+      [x, y + height],
+    ]
+  })
+  const outlines = gap === null ? corners : [polygonHull(corners.flat()) ?? corners.flat()]
+  const margin = gap === null ? 10 : clamp(gap / 2 - 10, 4, Math.max(14, r * 0.8))
+  return { d: outlines.map((points) => `M${points.join('L')}Z`).join(''), pad: r + margin }
+}
+
+/** A soft area behind each side of a cut. */
+export function Islands({
+  partition,
+  color = () => 'var(--dim)',
+}: {
+  partition: Partition
+  color: IslandColor | undefined
+}) {
+  return partition.islands.map(({ d, pad }, i) => {
+    const group = partition.groups[i] ?? []
+    const tone = color(group, i)
+    const name = group.join(' ')
+    return (
+      tone && (
+        <path key={name} className="island" data-group={name} d={d} strokeWidth={2 * pad} style={{ color: tone }} />
+      )
+    )
+  })
+}
+
+/** The lines of the cuts and the cut links. A click on a label heals its cut. */
+export function CutMarks(props: { partition: Partition } & Pick<LabProps<unknown>, 'world' | 'dispatch'>) {
+  const { partition, world, dispatch } = props
+  const { groups, pairs, within, lines, fenced, label } = partition
+  if (pairs.length === 0) return null
+  const mend = (chosen: readonly CutPair[]) => {
+    const home = (id: ProcessId) => world.processes.find((p) => p.id === id)?.beside ?? id
+    dispatch({ type: 'mend', links: linksToMend(chosen, world.cuts, home) })
+  }
+  const oneWay = partition.between.filter(({ ab, ba }) => ab !== ba)
+  return (
+    <g>
+      {lines.map(([a, b]) => (
+        <path key={`${a.x} ${a.y}`} className="cut-dots" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
+      ))}
+      {fenced.map((spot) => {
+        const { x, y, width, height } = boxOf(spot)
+        const box = { x: x - 12, y: y - 12, width: width + 24, height: height + 24 }
+        return <rect key={`${x} ${y}`} className="cut-dots" {...box} rx={'r' in spot ? spot.r + 12 : 24} />
+      })}
+      {oneWay.length <= 2 * MOST_WITH_LINKS &&
+        oneWay.map((pair) => <CutLink key={linkKey(pair.a, pair.b)} pair={pair} />)}
+      {within.slice(0, 60).map((pair) => (
+        <CutLink key={linkKey(pair.a, pair.b)} pair={pair} onHeal={() => mend([pair])} />
+      ))}
+      {groups.length > 1 && (
+        <Heal
+          at={label}
+          name={`Heal the cut between ${groups.map((group) => group.join(', ')).join(' and ')}`}
+          onHeal={() => mend(partition.between)}
+        >
+          <rect x={-LABEL.width / 2} y={-LABEL.height / 2} {...LABEL} rx={LABEL.height / 2} />
+          <text y={5}>{oneWay.length === partition.between.length ? 'one-way cut' : 'network cut'}</text>
+        </Heal>
+      )}
+    </g>
+  )
+}
+
+/** One cut link. If one direction is still open, an arrowhead points that way. */
+function CutLink({ pair: { a, b, ab, ba }, onHeal }: { pair: CutPair; onHeal?(): void }) {
+  const { plan } = useScene()
+  const route = ab ? routeIn(plan, b, a) : routeIn(plan, a, b)
+  if (route === null) return null
+  const [tail, tip] = [route(0.7), route(0.75)]
+  const angle = (Math.atan2(tip.y - tail.y, tip.x - tail.x) * 180) / Math.PI
+  return (
+    <g className="cut-link" data-link={linkKey(a, b)} data-cut={ab && ba ? 'both' : ab ? linkKey(a, b) : linkKey(b, a)}>
+      <path d={pathOf(route)} />
+      {ab !== ba && (
+        <path className="open-way" d="M-6 -6 3 0 -6 6" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
+      )}
+      {onHeal !== undefined && (
+        <Heal at={route(0.5)} name={`Heal the link between ${a} and ${b}`} onHeal={onHeal}>
+          <circle r={12} />
+          <path d="M-4 -4 4 4M4 -4 -4 4" />
+        </Heal>
+      )}
+    </g>
+  )
+}
+
+function Heal({ at, name, onHeal, children }: { at: Point; name: string; onHeal(): void; children: ReactNode }) {
+  return (
+    <Mark id={name} className="cut-label" label={name} at={at} onPress={onHeal}>
+      <title>{name}</title>
+      {children}
+    </Mark>
+  )
+}
+
+/** Every link, shown while the user draws a cut. */
+export function AllLinks({ servers }: { servers: readonly ProcessId[] }) {
+  if (servers.length > MOST_WITH_LINKS) return null
+  return servers.flatMap((a, i) => servers.slice(i + 1).map((b) => <Wire key={linkKey(a, b)} from={a} to={b} />))
+}

@@ -1,0 +1,160 @@
+import { type ReactNode, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { ProcessView } from '../../../lab/narration/world-view.ts'
+import type { LabProps } from '../../lab-view.ts'
+import { type Size, useSize } from '../../use-size.ts'
+import { useTouchDrag } from '../../use-touch-drag.ts'
+import { useCutGesture } from '../cuts/CutGesture.tsx'
+import type { Point } from '../geometry.ts'
+import type { Layout, Standing } from '../layout.ts'
+import { StageContext } from '../stage-context.ts'
+import { Timers } from '../timers.ts'
+import { AllLinks, CutMarks, type IslandColor, Islands, usePartition } from './Partition.tsx'
+import type { LookOf } from './message-marks.ts'
+import { Messages } from './Messages.tsx'
+import { boxOf, middleOf, type Plan, type Room } from './plan.ts'
+import { SceneContext } from './scene-context.ts'
+import '../stage.css'
+import './scene.css'
+
+type FromLab = 'world' | 'cursor' | 'playing' | 'speed' | 'scale' | 'selected' | 'onSelect' | 'onOpenMenu' | 'dispatch'
+
+export interface SceneProps<P extends Plan> extends Pick<LabProps<unknown>, FromLab> {
+  /** Describes the picture for screen readers. */
+  label: string
+  className?: string
+  /** Lays out the stage. Runs again when the function, the room or the set of processes changes, so keep it stable. */
+  plan(room: Room, processes: readonly Standing[]): P
+  /** How a message looks. It is asked once for each message. By default, a pill with the message's label. */
+  message?: LookOf
+  /** With more pills in flight than this, all are dots. Defaults to 12. */
+  mostPills?: number
+  /** `drawn` (the default) shows cuts and lets a stroke make them. With `own`, the lab draws them. */
+  cuts?: 'drawn' | 'own' | 'none'
+  /** The colour of the area behind each side of a cut. Null draws none. */
+  island?: IslandColor
+  /** The smallest room that the plan can fill. A smaller stage is scaled down. */
+  least?(narrow: boolean): Size
+  /** Backgrounds and standing links, below the paths of messages. */
+  under?(plan: P, room: Room): ReactNode
+  /** The marks. */
+  children(plan: P, room: Room): ReactNode
+  /** HTML over the picture, in the same units. */
+  over?(plan: P, room: Room): ReactNode
+}
+
+/** A stage whose marks the lab places and draws. It adds messages, cuts, the cut gesture and scaling. */
+export function Scene<P extends Plan>(props: SceneProps<P>) {
+  const { world, dispatch, onSelect, plan: planFor, cuts = 'drawn', className = '' } = props
+  const surface = useRef<HTMLDivElement>(null)
+  useTouchDrag(surface)
+  const { room, scale } = fit(useSize(surface), props.scale ?? 1, props.least ?? leastRoom)
+  const { width, height, narrow } = room
+  const processes = useStanding(world.processes)
+  const laid = useMemo(() => {
+    if (width === 0 || height === 0) return null
+    const space = { width, height, narrow }
+    const plan = planFor(space, processes)
+    return { room: space, plan, layout: layoutOf(plan, space, processes) }
+  }, [planFor, width, height, narrow, processes])
+  const layout = laid?.layout ?? null
+  const gesture = useCutGesture({ surface, scale, layout, cuts: world.cuts, dispatch, onTap: () => onSelect(null) })
+  return (
+    <div
+      ref={surface}
+      className={`stage scene ${className}`}
+      data-narrow={narrow || undefined}
+      {...(cuts === 'none' ? {} : gesture.handlers)}
+    >
+      {laid !== null && <Layers of={props} {...laid} scale={scale} gesture={gesture} />}
+    </div>
+  )
+}
+
+function Layers<P extends Plan>(props: {
+  of: SceneProps<P>
+  plan: P
+  room: Room
+  layout: Layout
+  scale: number
+  gesture: ReturnType<typeof useCutGesture>
+}) {
+  const { of, plan, room, layout, scale, gesture } = props
+  const { world, cursor, selected, onSelect, onOpenMenu, cuts = 'drawn' } = of
+  const [timers] = useState(() => new Timers())
+  // Runs after the timer arcs have been rendered.
+  useLayoutEffect(() => timers.show(world.processes), [timers, world.processes])
+  const open = useCallback(
+    (id: ProcessId, anchor: Point) => {
+      onSelect(id)
+      onOpenMenu(id, anchor)
+    },
+    [onSelect, onOpenMenu],
+  )
+  const stage = useMemo(() => ({ layout, cursor, timers, scale }), [layout, cursor, timers, scale])
+  const scene = useMemo(() => ({ plan, room, selected, open }), [plan, room, selected, open])
+  const partition = usePartition(plan, layout, cuts === 'drawn' ? world.cuts : [])
+  const [wires, setWires] = useState<SVGGElement | null>(null)
+  const { width, height } = room
+  const sheet = { width: width * scale, height: height * scale, viewBox: `0 0 ${width} ${height}` }
+  return (
+    <StageContext value={stage}>
+      <SceneContext value={scene}>
+        <svg {...sheet} className="stage-picture drawing" role="group" aria-label={of.label}>
+          <Islands partition={partition} color={of.island} />
+          {of.under?.(plan, room)}
+          {gesture.line !== false && <AllLinks servers={layout.servers} />}
+          <g ref={setWires} aria-hidden="true" />
+          <CutMarks partition={partition} world={world} dispatch={of.dispatch} />
+          {of.children(plan, room)}
+        </svg>
+        {/* A separate layer, so that moving messages do not repaint the picture. */}
+        <svg {...sheet} className="stage-picture stage-moving drawing" role="group" aria-label="Messages under way">
+          {wires !== null && <Messages {...of} wires={wires} lines={partition.lines} />}
+          {gesture.line}
+        </svg>
+        <div className="stage-over" style={{ width, height, transform: scale === 1 ? undefined : `scale(${scale})` }}>
+          {of.over?.(plan, room)}
+          {gesture.chip([])}
+        </div>
+      </SceneContext>
+    </StageContext>
+  )
+}
+
+const leastRoom = (narrow: boolean): Size => (narrow ? { width: 320, height: 280 } : { width: 700, height: 280 })
+
+function fit(size: Size | null, wanted: number, least: (narrow: boolean) => Size): { room: Room; scale: number } {
+  if (size === null || size.width * size.height === 0) return { room: { width: 0, height: 0, narrow: false }, scale: 1 }
+  const narrow = size.width / wanted < 700 && size.height > size.width * 0.7
+  const { width, height } = least(narrow)
+  const scale = Math.min(wanted, size.width / width, size.height / height)
+  return { room: { width: Math.round(size.width / scale), height: Math.round(size.height / scale), narrow }, scale }
+}
+
+/** Process objects are new in every frame. This list changes only when a process is added or removed. */
+function useStanding(processes: readonly ProcessView[]): readonly Standing[] {
+  const [known, setKnown] = useState<readonly Standing[]>(processes)
+  const isSame =
+    known.length === processes.length &&
+    known.every(({ id, beside }, i) => id === processes[i]?.id && beside === processes[i].beside)
+  if (!isSame) setKnown(processes)
+  return isSame ? known : processes
+}
+
+/** The plan as the cut gesture and the menus read it. */
+function layoutOf({ spots, area }: Plan, { width, height }: Room, processes: readonly Standing[]): Layout {
+  return {
+    width,
+    height,
+    centre: middleOf(area ?? { x: 0, y: 0, width, height }),
+    servers: processes.filter(({ id, beside }) => beside === null && spots.has(id)).map(({ id }) => id),
+    places: spots,
+    clients: processes.flatMap(({ id, beside }) => (beside === null ? [] : [{ id, beside, side: 1 as const }])),
+    taken: [...spots.values()].map(boxOf),
+    radius: 0,
+    roomy: true,
+    angles: new Map(),
+    path: () => null,
+  }
+}

@@ -1,0 +1,75 @@
+import type { KeyboardEvent, MouseEvent, ReactNode } from 'react'
+import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { Spot } from './plan.ts'
+import { useScene } from './scene-context.ts'
+
+export interface ServerProps {
+  id: ProcessId
+  /** The accessible name and tooltip: `n3, leader of term 4`. */
+  label: string
+  status: Status
+  /** Defaults to the process's spot in the plan. */
+  spot?: Spot
+  /** Further attributes, for styles and tests: `{ 'data-role': 'leader' }`. */
+  data?: Readonly<Record<`data-${string}`, string | number | boolean | undefined>>
+  /** Drawn around the origin, which is the centre of the spot. */
+  children: ReactNode
+}
+
+/** With more marks than this, only the first and the selected one are stops for Tab. Arrow keys reach the others. */
+const MOST_TAB_STOPS = 16
+
+/** A process on a `Scene`: a button that opens its menu. Put it inside a memoised component with plain props. */
+export function Server({ id, label, status, spot: own, data, children }: ServerProps) {
+  const { plan, selected, open } = useScene()
+  const spot = own ?? plan.spots.get(id)
+  if (spot === undefined) return null
+  const press = (event: MouseEvent<SVGGElement> | KeyboardEvent<SVGGElement>) => {
+    event.preventDefault()
+    const box = (event.currentTarget.querySelector('.server-hit') as Element).getBoundingClientRect()
+    open(id, { x: box.right + 4, y: box.top + box.height / 2 - 8 })
+  }
+  const isStop = plan.spots.size <= MOST_TAB_STOPS || id === selected || id === plan.spots.keys().next().value
+  return (
+    <g
+      className="server"
+      role="button"
+      tabIndex={isStop ? 0 : -1}
+      aria-label={label}
+      aria-haspopup="menu"
+      data-server={id}
+      data-status={status}
+      data-selected={id === selected || undefined}
+      {...data}
+      transform={`translate(${spot.x.toFixed(1)} ${spot.y.toFixed(1)})`}
+      onClick={press}
+      onContextMenu={press}
+      onKeyDown={(event) => onKey(event, press)}
+    >
+      <title>{label}</title>
+      <Outline className="server-hit" spot={spot} />
+      {children}
+      <Outline className="server-focus" spot={spot} />
+    </g>
+  )
+}
+
+function Outline({ spot, className }: { spot: Spot; className: string }) {
+  if ('r' in spot) return <circle className={className} r={spot.r + Math.min(13, spot.r * 0.3)} />
+  const [width, height] = [spot.width + 10, spot.height + 10]
+  return <rect className={className} x={-width / 2} y={-height / 2} width={width} height={height} rx={20} />
+}
+
+const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
+
+function onKey(event: KeyboardEvent<SVGGElement>, press: (event: KeyboardEvent<SVGGElement>) => void): void {
+  const step = STEPS[event.key]
+  if (event.target !== event.currentTarget) return
+  if (step === undefined && event.key !== 'Enter' && event.key !== ' ') return
+  // The page's own keys (Space plays, arrows step) must not act as well.
+  event.stopPropagation()
+  if (step === undefined) return press(event)
+  event.preventDefault()
+  const all = [...(event.currentTarget.ownerSVGElement?.querySelectorAll<SVGGElement>('[data-server]') ?? [])]
+  all.at((all.indexOf(event.currentTarget) + step) % all.length)?.focus()
+}

@@ -1,0 +1,242 @@
+import type { Micros } from '../../../base/units.ts'
+import type { Fallen, Flying } from '../../../lab/narration/world-view.ts'
+import { hueColor } from '../../hue.ts'
+import { type Box, boxAround, clamp, distance, overlaps, type Point } from '../geometry.ts'
+import { crossingShare, type Line } from './cut-lines.ts'
+import { pathOf, type Plan, type Route, routeIn } from './plan.ts'
+import { pillWidth } from './shapes.tsx'
+
+/** How a message looks. */
+export interface Look {
+  /** The data on its pill, in a few letters. Without it, the message is a small dot. */
+  text?: string | undefined
+  /** Any CSS colour. Defaults to the colour of the message's hue. */
+  color?: string | undefined
+  /** The colour of the text on a filled pill. Defaults to `--on-strong`. */
+  ink?: string | undefined
+  /** Outlined instead of filled, as for a reply. */
+  hollow?: boolean | undefined
+  /** Overrides the plan's path for this message. */
+  route?: Route | undefined
+}
+
+/** Null hides a message, unless it is held. */
+export type LookOf = (flight: Flying, plan: Plan) => Look | null
+
+/** Everything that the marks depend on, apart from the time. */
+export interface Traffic {
+  flights: readonly Flying[]
+  lost: readonly Fallen[]
+  plan: Plan
+  look: LookOf
+  lines: readonly Line[]
+  /** Simulated seconds per second; 0 while paused. */
+  speed: number
+  mostPills: number
+  fontSize: number
+}
+
+interface Mark {
+  flight: Flying
+  parts: Parts
+  route: Route
+  length: number
+  /** Of its pill; 0 for a dot. */
+  width: number
+  /** The share of the way at which a cut stops it. Fixed at launch, so that healing does not move it. */
+  stop: number | null
+  state: 'away' | 'dot' | 'pill' | 'lost' | null
+}
+
+type Parts = ReturnType<typeof makeParts>
+
+/** SVG can move this many marks at 60 frames a second. */
+export const MOST_MARKS = 240
+/** A lost message fades over this long on the simulated clock. */
+const FADE: Micros = 60_000
+/** A pill needs this long a flight, in real time, to be seen. */
+const READABLE: Micros = 120_000
+const TRAIL = 64
+
+/** Draws messages outside React. At real speed, hundreds appear per second, so elements are pooled. */
+export class MessageMarks {
+  readonly #root: SVGGElement
+  readonly #wires: SVGGElement
+  /** Null for a hidden message. */
+  readonly #marks = new Map<string, Mark | null>()
+  readonly #idle: Parts[] = []
+  #traffic: Traffic | null = null
+  #queue = new Map<string, number>()
+
+  constructor(root: SVGGElement, wires: SVGGElement) {
+    this.#root = root
+    this.#wires = wires
+  }
+
+  /** Call for each frame of the engine. */
+  show(traffic: Traffic): void {
+    const before = this.#traffic
+    this.#traffic = traffic
+    const all = new Map([...traffic.lost, ...traffic.flights].map((flight) => [flight.id, flight]))
+    const redraw = before?.plan !== traffic.plan || (before.speed === 0) !== (traffic.speed === 0)
+    for (const [id, mark] of this.#marks) {
+      const flight = all.get(id)
+      if (redraw || flight === undefined || (mark === null ? flight.held : !isSame(mark.flight, flight))) this.#land(id)
+      else if (mark !== null) mark.flight = flight
+    }
+    for (const [id, flight] of all) if (!this.#marks.has(id)) this.#marks.set(id, this.#launch(flight, traffic))
+    this.#queue = queueOf(traffic.flights)
+  }
+
+  /** Call for each painted frame. Writes attributes and reads no layout. */
+  move(now: Micros): void {
+    if (this.#traffic === null) return
+    const { speed, mostPills, fontSize } = this.#traffic
+    const pills: Box[] = []
+    let wanted = 0
+    for (const mark of this.#marks.values()) if (mark?.width && isUnderWay(mark.flight, now)) wanted++
+    for (const mark of this.#marks.values()) {
+      if (mark === null) continue
+      const { flight, parts, route, length, width } = mark
+      const isLost = 'why' in flight && now >= flight.endsAt && now < flight.endsAt + FADE
+      if (!isLost && !isUnderWay(flight, now)) {
+        setState(mark, 'away')
+        continue
+      }
+      const share = this.#shareOf(mark, Math.min(now, flight.endsAt))
+      const at = route(share)
+      parts.body.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`)
+      parts.trail.setAttribute('d', pathOf(route, Math.max(0, share - TRAIL / length), share, 4))
+      if (isLost) parts.all.setAttribute('opacity', Math.min(1, 1.6 * (1 - (now - flight.endsAt) / FADE)).toFixed(2))
+      const box = boxAround(at, width / 2, fontSize - 2)
+      const isClear = Math.min(share, 1 - share) * length > Math.min(16, length * 0.15)
+      const isPill =
+        !isLost &&
+        width > 0 &&
+        wanted <= mostPills &&
+        isClear &&
+        flight.arrivesAt - flight.sentAt > READABLE * speed &&
+        !pills.some((other) => overlaps(box, other))
+      if (isPill) pills.push(box)
+      setState(mark, isLost ? 'lost' : isPill ? 'pill' : 'dot')
+    }
+  }
+
+  placeOf(id: string, now: Micros): Point | null {
+    const mark = this.#marks.get(id)
+    return mark ? mark.route(this.#shareOf(mark, now)) : null
+  }
+
+  clear(): void {
+    for (const id of this.#marks.keys()) this.#land(id)
+  }
+
+  #shareOf({ flight, stop, length }: Mark, now: Micros): number {
+    const { id, held, sentAt, arrivesAt, endsAt } = flight
+    // Held messages queue up at the receiver, as far as there is room.
+    if (held) return Math.max(0.3, 1 - (24 + (this.#queue.get(id) ?? 0) * 20) / length)
+    return (stop ?? 1) * clamp((now - sentAt) / Math.max(1, (stop === null ? arrivesAt : endsAt) - sentAt), 0, 1)
+  }
+
+  #launch(flight: Flying, { plan, look: lookOf, lines, speed, fontSize }: Traffic): Mark | null {
+    const look = lookOf(flight, plan) ?? (flight.held ? {} : null)
+    const route = look && (look.route ?? routeIn(plan, flight.from, flight.to))
+    if (look === null || route === null || this.#root.childElementCount >= MOST_MARKS) return null
+    const parts = this.#idle.pop() ?? makeParts()
+    const width = look.text ? pillWidth(look.text, fontSize) : 0
+    dress(parts, flight, look, width, fontSize)
+    parts.body.setAttribute('tabindex', speed === 0 ? '0' : '-1')
+    // Pills lie over dots.
+    if (width === 0) this.#root.prepend(parts.all)
+    else {
+      this.#root.append(parts.all)
+      parts.wire.setAttribute('d', pathOf(route))
+      this.#wires.append(parts.wire)
+    }
+    const length = Math.max(1, distance(route(0), route(0.5)) + distance(route(0.5), route(1)))
+    const stop = isDoomed(flight) ? crossingShare(route(0), route(1), lines) : null
+    return { flight, parts, route, length, width, stop, state: null }
+  }
+
+  #land(id: string): void {
+    const parts = this.#marks.get(id)?.parts
+    this.#marks.delete(id)
+    if (parts === undefined) return
+    parts.all.remove()
+    parts.wire.remove()
+    this.#idle.push(parts)
+  }
+}
+
+const isUnderWay = (flight: Flying, now: Micros): boolean => now >= flight.sentAt && now < flight.endsAt
+
+/** The engine ends a message on a cut link half way. On the stage it ends at the cut's line. */
+const isDoomed = ({ sentAt, arrivesAt, endsAt }: Flying): boolean =>
+  endsAt < arrivesAt && Math.abs(2 * endsAt - sentAt - arrivesAt) <= 1
+
+/** An edited message keeps its id, and another run uses the same ids again. */
+const isSame = (a: Flying, b: Flying): boolean =>
+  a.label === b.label && a.sentAt === b.sentAt && a.to === b.to && a.hue === b.hue && isDoomed(a) === isDoomed(b)
+
+/** For each held message, how many are ahead of it on its link. */
+function queueOf(flights: readonly Flying[]): Map<string, number> {
+  const counts = new Map<string, number>()
+  const waiting = flights.filter(({ turn }) => turn !== null).toSorted((a, b) => (a.turn ?? 0) - (b.turn ?? 0))
+  return new Map(
+    waiting.map(({ id, from, to }) => {
+      const before = counts.get(`${from} ${to}`) ?? 0
+      counts.set(`${from} ${to}`, before + 1)
+      return [id, before]
+    }),
+  )
+}
+
+function setState(mark: Mark, state: NonNullable<Mark['state']>): void {
+  if (mark.state === state) return
+  const { all, body, wire } = mark.parts
+  mark.state = state
+  all.setAttribute('data-state', state)
+  wire.setAttribute('data-state', state)
+  if (state !== 'lost') all.removeAttribute('opacity')
+  const isGone = 'why' in mark.flight && state !== 'dot' && state !== 'pill'
+  body.setAttribute(isGone ? 'data-lost' : 'data-message', mark.flight.id)
+  body.removeAttribute(isGone ? 'data-message' : 'data-lost')
+}
+
+function makeParts() {
+  const all = document.createElementNS('http://www.w3.org/2000/svg', 'g')
+  all.setAttribute('class', 'message')
+  all.innerHTML =
+    '<path class="wire"/><path class="message-trail"/><g class="flight" role="button" aria-haspopup="menu">' +
+    '<circle class="flight-hit" r="16"/><circle class="message-dot" r="5.5"/>' +
+    '<path class="message-cross" d="M-6 -6 6 6M6 -6 -6 6"/><g class="pill"><rect/><text y="5"></text></g></g>'
+  const part = (selector: string) => all.querySelector(selector) as SVGElement
+  const wire = part('.wire')
+  wire.remove()
+  return {
+    all,
+    wire,
+    trail: part('.message-trail'),
+    body: part('.flight'),
+    pill: part('.pill'),
+    rect: part('rect'),
+    text: part('text'),
+  }
+}
+
+function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width: number, fontSize: number): void {
+  const { all, wire, body, pill, rect, text } = parts
+  all.style.color = wire.style.color = look.color ?? hueColor(hue)
+  all.toggleAttribute('data-hollow', look.hollow === true)
+  all.toggleAttribute('data-small', width === 0)
+  body.setAttribute('aria-label', `${type} from ${from} to ${to}`)
+  body.setAttribute('data-type', type)
+  body.setAttribute('data-from', from)
+  body.setAttribute('data-to', to)
+  text.textContent = look.text ?? ''
+  if (width === 0) return
+  pill.toggleAttribute('data-hollow', look.hollow === true)
+  text.style.fill = look.ink ?? ''
+  const box = { x: -width / 2, y: -fontSize, width, height: 2 * fontSize, rx: fontSize }
+  for (const [name, value] of Object.entries(box)) rect.setAttribute(name, String(value))
+}

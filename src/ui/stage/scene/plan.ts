@@ -1,0 +1,115 @@
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { Size } from '../../use-size.ts'
+import { add, between, type Box, boxAround, distance, type Point, polar, unit } from '../geometry.ts'
+
+/** The stage's size in its own units. A narrow room, such as a phone's, wants a stacked layout. */
+export interface Room extends Size {
+  narrow: boolean
+}
+
+/** A mark's centre and size: a circle with `r`, or a card with `width` and `height`. */
+export type Spot = Point & ({ r: number } | Size)
+
+/** The path of a message: its position after a share of the way, from 0 to 1. */
+export type Route = (share: number) => Point
+
+/** Where a lab puts things. A lab may add fields of its own. */
+export interface Plan {
+  /** Servers and clients. Messages of a process without a spot are not drawn, unless `route` gives them a path. */
+  spots: ReadonlyMap<ProcessId, Spot>
+  /** Overrides the straight path between two marks. Null hides the message, and undefined keeps the default. */
+  route?(from: ProcessId, to: ProcessId): Route | null | undefined
+  /** The part of the room that a cut's line and label stay in. Defaults to the whole room. */
+  area?: Box
+}
+
+export function routeIn(plan: Plan, from: ProcessId, to: ProcessId): Route | null {
+  const own = plan.route?.(from, to)
+  if (own !== undefined) return own
+  const [a, b] = [plan.spots.get(from), plan.spots.get(to)]
+  return a === undefined || b === undefined || distance(a, b) === 0 ? null : straight(edgeOf(a, b), edgeOf(b, a))
+}
+
+export const straight =
+  (a: Point, b: Point): Route =>
+  (share) =>
+    between(a, b, share)
+
+/** An arc that bulges to the left by `bend` times its length; to the right if negative. */
+export const bent =
+  (a: Point, b: Point, bend: number): Route =>
+  (share) =>
+    add(between(a, b, share), { x: b.y - a.y, y: a.x - b.x }, 4 * bend * share * (1 - share))
+
+/** An S-curve that leaves and arrives along an axis. */
+export const curved =
+  (a: Point, b: Point, axis: 'x' | 'y' = 'x'): Route =>
+  (t) => {
+    const along = between(a, b, t * (1.5 - 1.5 * t + t * t))
+    const across = between(a, b, t * t * (3 - 2 * t))
+    return axis === 'x' ? { x: along.x, y: across.y } : { x: across.x, y: along.y }
+  }
+
+/** SVG path data for a route, or for a part of it. */
+export function pathOf(route: Route, from = 0, to = 1, pieces = 24): string {
+  let d = ''
+  for (let i = 0; i <= pieces; i++) {
+    const { x, y } = route(from + ((to - from) * i) / pieces)
+    d += `${i === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`
+  }
+  return d
+}
+
+/** The point on a mark's edge that faces `towards`. */
+export function edgeOf(spot: Spot, towards: Point, gap = 0): Point {
+  const way = unit(spot, towards)
+  const reach = 'r' in spot ? spot.r : Math.min(spot.width / 2 / Math.abs(way.x), spot.height / 2 / Math.abs(way.y))
+  return add(spot, way, Math.min(reach + gap, distance(spot, towards)))
+}
+
+export const boxOf = (spot: Spot): Box =>
+  'r' in spot ? boxAround(spot, spot.r, spot.r) : boxAround(spot, spot.width / 2, spot.height / 2)
+
+export const middleOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
+
+export const inset = ({ x, y, width, height }: Box, dx: number, dy = dx): Box => ({
+  x: x + dx,
+  y: y + dy,
+  width: width - 2 * dx,
+  height: height - 2 * dy,
+})
+
+/** Divides the room into a main picture and an aside: side by side, or stacked if narrow. The shares are the aside's. */
+export function split(room: Room, wideShare = 0.42, narrowShare = 0.36): { main: Box; aside: Box } {
+  const all = inset({ x: 0, y: 0, width: room.width, height: room.height }, room.narrow ? 8 : 24, room.narrow ? 4 : 8)
+  if (room.narrow) {
+    const height = Math.round(all.height * narrowShare)
+    return {
+      main: { ...all, height: all.height - height - 8 },
+      aside: { ...all, y: all.y + all.height - height, height },
+    }
+  }
+  const width = Math.round(all.width * wideShare)
+  return { main: { ...all, width: all.width - width - 24 }, aside: { ...all, x: all.x + all.width - width, width } }
+}
+
+/** Circles of radius `r` on a ring that fills the box, clockwise from the top. `stretch` limits its width-to-height ratio. */
+export function ringIn(box: Box, ids: readonly ProcessId[], r: number, stretch = 1.25): Map<ProcessId, Spot> {
+  const first = ids.length === 2 ? Math.PI : -Math.PI / 2
+  const units = ids.map((_, i) => polar({ x: 0, y: 0 }, first + (2 * Math.PI * i) / ids.length, 1))
+  const [top, bottom] = [Math.min(...units.map(({ y }) => y)), Math.max(...units.map(({ y }) => y))]
+  const wide = (box.width / 2 - r) / Math.max(0.5, ...units.map(({ x }) => x))
+  const high = (box.height - 2 * r) / Math.max(1, bottom - top)
+  const [rx, ry] = [Math.min(wide, high * stretch), Math.min(high, wide * stretch)]
+  const { x, y } = middleOf(box)
+  return new Map(
+    units.map((at, i) => [ids[i] as ProcessId, { x: x + at.x * rx, y: y + (at.y - (top + bottom) / 2) * ry, r }]),
+  )
+}
+
+/** Estimates the width of semi-bold text, without asking the browser for a layout. */
+export function textWidth(text: string, size: number): number {
+  let ems = 0
+  for (const letter of text) ems += /[ .,:;'’!|ijlftr1()]/.test(letter) ? 0.35 : /[mwMW←→]/.test(letter) ? 0.9 : 0.62
+  return ems * size
+}

@@ -1,0 +1,17 @@
+import { createContext, useContext } from 'react'
+import { must } from '../../../base/assert.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { Point } from '../geometry.ts'
+import type { Plan, Room } from './plan.ts'
+
+export interface SceneContextValue {
+  plan: Plan
+  room: Room
+  selected: ProcessId | null
+  /** Selects a process and opens its menu at a point of the window. */
+  open(id: ProcessId, anchor: Point): void
+}
+
+export const SceneContext = createContext<SceneContextValue | null>(null)
+
+export const useScene = (): SceneContextValue => must(useContext(SceneContext), 'a scene around this mark')

@@ -1,0 +1,117 @@
+import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { Box, Point } from '../geometry.ts'
+import { pathOf, routeIn, textWidth } from './plan.ts'
+import { useScene } from './scene-context.ts'
+
+/** A round server with its name and a second line, around the origin. Shows a crash or a pause. */
+export function Disc(props: {
+  r: number
+  name: string
+  /** Left out if the disc is too small. */
+  sub?: string | undefined
+  color: string
+  filled?: boolean
+  status?: Status
+}) {
+  const { r, name, sub, color, filled = false, status = 'up' } = props
+  const size = Math.round(Math.max(r < 20 ? 14 : 20, Math.min(30, r * 0.53)))
+  const hasSub = sub !== undefined && r >= 32 && textWidth(sub, 13) < r * 1.6
+  return (
+    <g className="disc" data-filled={(filled && status !== 'down') || undefined} data-is={status} style={{ color }}>
+      <Shadow x={-r} y={-r} width={2 * r} height={2 * r} rx={r} />
+      <circle className="disc-body" r={r} />
+      <text className="name mid" y={hasSub ? 0 : size * 0.36} style={{ fontSize: size }}>
+        {name}
+      </text>
+      {hasSub && (
+        <text className="note mid" y={Math.max(17, r * 0.43)}>
+          {sub}
+        </text>
+      )}
+      <StatusBadge status={status} x={r * 0.74} y={-r * 0.74} r={Math.max(8, Math.min(13, r * 0.3))} />
+    </g>
+  )
+}
+
+/** A red cross for a crashed process, two bars for a paused one, and nothing while it runs. */
+export function StatusBadge({ status, x, y, r = 12 }: Point & { status: Status; r?: number }) {
+  if (status === 'up') return null
+  return (
+    <g className="status-badge" data-is={status} transform={`translate(${x} ${y}) scale(${r / 12})`}>
+      <circle r={12} />
+      <path d={status === 'down' ? 'M-4 -4 4 4M4 -4 -4 4' : 'M-3 -4.5V4.5M3 -4.5V4.5'} />
+    </g>
+  )
+}
+
+/** A white card with a soft shadow. */
+export function Card({ rx = 18, ...box }: Box & { rx?: number }) {
+  return (
+    <>
+      <Shadow {...box} rx={rx} />
+      <rect className="card" {...box} rx={rx} />
+    </>
+  )
+}
+
+/** Stacked strokes, because a blur filter would be painted again with every frame. */
+function Shadow({ x, y, width, height, rx }: Box & { rx: number }) {
+  const box = { x: x + 2, y: y + 6, width: Math.max(0, width - 4), height: Math.max(0, height - 4), rx }
+  return (
+    <g className="shadow">
+      {[6, 12, 20].map((spread) => (
+        <rect key={spread} {...box} strokeWidth={spread} />
+      ))}
+    </g>
+  )
+}
+
+/** A leader's crown. Its base is centred on the point, and it is 22 units high at size 1. */
+export function Crown({ x = 0, y = 0, size = 1, color }: Partial<Point> & { size?: number; color: string }) {
+  return (
+    <path
+      className="crown-shape"
+      transform={`translate(${x} ${y}) scale(${size})`}
+      d="M-16 0l-3 -19 11 8 8 -14 8 14 11 -8 -3 19z"
+      style={{ color }}
+    />
+  )
+}
+
+/** A client, about 36 units wide and high at size 1. */
+export function Person({
+  x = 0,
+  y = 0,
+  size = 1,
+  color = 'var(--ink)',
+}: Partial<Point> & { size?: number; color?: string }) {
+  return (
+    <g transform={`translate(${x} ${y}) scale(${size})`} style={{ fill: color }}>
+      <circle cy={-9} r={9} />
+      <path d="M-17 18a17 15 0 0 1 34 0z" />
+    </g>
+  )
+}
+
+/** A message at rest, for a legend or a value that has arrived. Without text it is a dot. */
+export function Pill(props: Partial<Point> & { text?: string; color: string; hollow?: boolean }) {
+  const { x = 0, y = 0, text, color, hollow } = props
+  const width = text === undefined ? 12 : pillWidth(text, 15)
+  const height = text === undefined ? 12 : 30
+  return (
+    <g className="pill" data-hollow={hollow || undefined} transform={`translate(${x} ${y})`} style={{ color }}>
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+      {text !== undefined && <text y={5}>{text}</text>}
+    </g>
+  )
+}
+
+export const pillWidth = (text: string, size: number): number =>
+  Math.round(Math.max(size * 2, textWidth(text, size) + size * 1.4))
+
+/** A standing link, such as from a leader to a follower, on the path that its messages take. */
+export function Wire(props: { from: ProcessId; to: ProcessId; color?: string; dashed?: boolean }) {
+  const { from, to, color = 'var(--dim)', dashed } = props
+  const route = routeIn(useScene().plan, from, to)
+  return route && <path className="wire" data-dashed={dashed || undefined} d={pathOf(route)} style={{ color }} />
+}
