@@ -79,16 +79,10 @@ function islandOf(group: readonly Spot[], gap: number | null): { d: string; pad:
 }
 
 /** A soft area behind each side of a cut. */
-export function Islands({
-  partition,
-  color = () => 'var(--dim)',
-}: {
-  partition: Partition
-  color: IslandColor | undefined
-}) {
+export function Islands({ partition, color }: { partition: Partition; color: IslandColor | undefined }) {
   return partition.islands.map(({ d, pad }, i) => {
     const group = partition.groups[i] ?? []
-    const tone = color(group, i)
+    const tone = color === undefined ? 'var(--dim)' : color(group, i)
     const name = group.join(' ')
     return (
       tone && (
