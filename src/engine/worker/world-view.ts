@@ -58,6 +58,7 @@ function viewFlight(lab: AnyLabBase, flight: Omit<FlightView<LabTypes['message']
     to,
     type: message.type,
     label: lab.label(message),
+    payload: lab.payload?.(message) ?? null,
     hue: lab.hue(message),
     bytes,
     sentAt,

@@ -124,6 +124,8 @@ export interface LabBase<T extends LabTypes> {
   outcomeText(outcome: T['outcome']): { text: string; verdict: 'ok' | 'failed' | 'open' }
   /** A message in a word or two, for its mark on the stage. */
   label(message: T['message']): string
+  /** The data that a message carries, in a few letters, for its pill on the stage. Null for a routine message. */
+  payload?(message: T['message']): string | null
   /** The value that determines a message's colour, such as its term; null for none. */
   hue(message: T['message']): number | null
   /** Builds the view data, limited to the visible window. */

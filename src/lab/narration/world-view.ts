@@ -42,6 +42,8 @@ export interface Flying {
   type: string
   /** A word or two. */
   label: string
+  /** The data that it carries, for its pill: `x = 7`. */
+  payload?: string | null
   /** The value that determines the message's colour, such as its term. */
   hue: number | null
   bytes: number

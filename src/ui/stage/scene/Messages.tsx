@@ -16,7 +16,7 @@ interface MessagesProps extends Pick<LabProps<unknown>, 'world' | 'cursor' | 'pl
 
 const FlightMenu = onDemand(async () => (await import('../flights/FlightMenu.tsx')).FlightMenu)
 
-const labelled: LookOf = ({ label }) => ({ text: label })
+const labelled: LookOf = ({ label, payload }) => ({ text: payload ?? label })
 
 /** The messages in flight and the recently lost ones. A click on one opens its menu. */
 export function Messages(props: MessagesProps) {

@@ -176,7 +176,12 @@ const isDoomed = ({ sentAt, arrivesAt, endsAt }: Flying): boolean =>
 
 /** An edited message keeps its id, and another run uses the same ids again. */
 const isSame = (a: Flying, b: Flying): boolean =>
-  a.label === b.label && a.sentAt === b.sentAt && a.to === b.to && a.hue === b.hue && isDoomed(a) === isDoomed(b)
+  a.label === b.label &&
+  a.payload === b.payload &&
+  a.sentAt === b.sentAt &&
+  a.to === b.to &&
+  a.hue === b.hue &&
+  isDoomed(a) === isDoomed(b)
 
 /** For each held message, how many are ahead of it on its link. */
 function queueOf(flights: readonly Flying[]): Map<string, number> {

@@ -1,0 +1,92 @@
+import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { Icon } from '../icons.tsx'
+import { useOutsidePress } from './Menu.tsx'
+import './split-button.css'
+
+interface SplitButtonProps {
+  /** The button's text. */
+  label: ReactNode
+  primary?: boolean
+  /** Without it, the whole button opens the options. */
+  onPress?(open: () => void): void
+  /** The accessible name of the options and of the arrow that opens them. */
+  optionsLabel: string
+  /** The options: `Option` rows and buttons. */
+  children(close: () => void): ReactNode
+}
+
+/** A button for the dock, with its options in a popover above it. */
+export function SplitButton({ label, primary = false, onPress, optionsLabel, children }: SplitButtonProps) {
+  const [isOpen, setOpen] = useState(false)
+  const [opener, setOpener] = useState<HTMLButtonElement | null>(null)
+  const close = () => {
+    setOpen(false)
+    opener?.focus()
+  }
+  const className = primary ? 'button primary' : 'button'
+  return (
+    <div className="split-button">
+      {onPress !== undefined && (
+        <button type="button" className={`${className} split-main`} onClick={() => onPress(() => setOpen(true))}>
+          {label}
+        </button>
+      )}
+      <button
+        ref={setOpener}
+        type="button"
+        className={onPress === undefined ? className : `${className} split-arrow`}
+        aria-label={onPress === undefined ? undefined : optionsLabel}
+        title={optionsLabel}
+        aria-haspopup="dialog"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {onPress === undefined && label}
+        <Icon name="chevronDown" size={13} />
+      </button>
+      {isOpen && (
+        <Popover label={optionsLabel} onEscape={close} onLeave={() => setOpen(false)}>
+          {children(close)}
+        </Popover>
+      )}
+    </div>
+  )
+}
+
+/** A labelled field in the popover. */
+export function Option({ label, children }: { label: string; children: ReactNode }) {
+  return (
+    <label className="split-option">
+      <span>{label}</span>
+      {children}
+    </label>
+  )
+}
+
+const MARGIN = 8
+
+function Popover(props: { label: string; onEscape(): void; onLeave(): void; children: ReactNode }) {
+  const { label, onEscape, onLeave, children } = props
+  const box = useRef<HTMLDivElement>(null)
+  const owner = useRef<HTMLElement>(null)
+  useOutsidePress(owner, onLeave)
+  // It is fixed to the window, so that a scrolling dock cannot clip it.
+  useLayoutEffect(() => {
+    const popover = box.current as HTMLDivElement
+    owner.current = popover.parentElement as HTMLElement
+    const { left, top } = owner.current.getBoundingClientRect()
+    popover.style.left = `${Math.max(MARGIN, Math.min(left, innerWidth - popover.offsetWidth - MARGIN))}px`
+    popover.style.bottom = `${innerHeight - top + MARGIN}px`
+    popover.querySelector<HTMLElement>('input, select, button')?.focus()
+  }, [])
+  // The page's shortcuts must not act while the user types.
+  const onKeyDown = (event: KeyboardEvent) => {
+    event.stopPropagation()
+    if (event.key === 'Escape') onEscape()
+  }
+  return (
+    <div ref={box} className="split-popover card" role="dialog" aria-label={label} onKeyDown={onKeyDown}>
+      {children}
+    </div>
+  )
+}
