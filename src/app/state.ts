@@ -4,6 +4,7 @@ import type { OperationRecord } from '../check/history.ts'
 import type { Violation } from '../check/monitor.ts'
 import type {
   AnyRun,
+  Expectation,
   ExpectationResult,
   Fired,
   Frame,
@@ -42,6 +43,13 @@ export interface PlannedScenario {
   challenge: Challenge | null
 }
 
+/** The lesson that the user left by acting on their own, as it was at that moment. */
+export type Detour = Pick<PageState, 'step' | 'script' | 'fired'> & {
+  scenario: PlannedScenario
+  run: AnyRun
+  expectations: readonly Expectation[]
+}
+
 /** The page's state: the engine's latest frame and the UI state. The simulation itself lives in the engine. */
 export interface PageState {
   /** Null while the lab loads. */
@@ -50,6 +58,9 @@ export interface PageState {
   scenario: PlannedScenario | null
   /** The current lesson step. */
   step: number
+  detour: Detour | null
+  /** The lesson editor is open, or shows its draft as a reader would see it. */
+  making: 'edit' | 'preview' | null
   script: Script
   fired: readonly Fired[]
   run: AnyRun | null

@@ -21,6 +21,8 @@ const initialState: PageState = {
   lab: null,
   scenario: null,
   step: 0,
+  detour: null,
+  making: null,
   generation: 0,
   foreign: null,
   configFile: null,

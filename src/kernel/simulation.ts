@@ -50,8 +50,11 @@ export class Simulation<T extends LabTypes> extends Execution<T> {
     return new Simulation(engine, { setup: checkpoint.setup, commands }, checkpoint)
   }
 
-  /** Executes the next command or agenda entry. Returns false if none is due by `until`. */
-  override step(until = Number.POSITIVE_INFINITY): boolean {
+  /**
+   * Executes the next command or agenda entry. Returns false if none is due by `until`, or if the next is a command at
+   * `holdAt` or later.
+   */
+  override step(until = Number.POSITIVE_INFINITY, holdAt = Number.POSITIVE_INFINITY): boolean {
     const core = this.core
     const { agenda } = core
     for (;;) {
@@ -59,7 +62,7 @@ export class Simulation<T extends LabTypes> extends Execution<T> {
       if (core.commandsDone < this.#commands.length) {
         const command = this.#commands.at(core.commandsDone) as TimedCommand<T>
         if (this.#isNext(command, at)) {
-          if (command.at > until) return false
+          if (command.at > until || command.at >= holdAt) return false
           this.#executeNext(command)
           return true
         }

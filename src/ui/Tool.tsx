@@ -1,8 +1,11 @@
 import type { ReactNode } from 'react'
+import { type ToolName, useForbidden } from './forbidden.ts'
 
 interface ToolProps {
   /** Why it cannot be used now, or null. A disabled button stays focusable and announces the reason. */
   disabled?: string | null
+  /** The kind of command that it sends. A challenge that does not allow this disables the button. */
+  uses?: ToolName
   /** Makes it a form's submit button. */
   submits?: boolean
   title?: string
@@ -18,7 +21,8 @@ interface ToolProps {
 
 /** The standard button. */
 export function Tool({
-  disabled = null,
+  disabled: own = null,
+  uses,
   title,
   className = 'button',
   pressed,
@@ -29,6 +33,7 @@ export function Tool({
   onClick,
   children,
 }: ToolProps) {
+  const disabled = useForbidden(uses) ?? own
   return (
     <button
       type={submits ? 'submit' : 'button'}

@@ -1,209 +1,171 @@
-import { useMemo, useState } from 'react'
+import scenarios from 'virtual:scenarios'
+import { useState } from 'react'
 import { formatInstant } from '../../base/units.ts'
-import { type Challenge as Task, judge, type Judged, type Tool } from '../../lab/scenario/challenge.ts'
+import type { Challenge as Task, Judged } from '../../lab/scenario/challenge.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
+import { openBuiltIn } from '../open/open-actions.ts'
 import type { PlannedScenario } from '../state.ts'
-import { DEFAULT_LAB } from '../open/address.ts'
 import { useStore } from '../store.ts'
 import { handIn } from './hand-in.ts'
+import { TOOL_WORDS } from './tool-words.ts'
 import { useGlossary } from './use-glossary.ts'
+import { useJudged } from './use-judged.ts'
 import { Words } from './Words.tsx'
-import { openBuiltIn } from '../open/open-actions.ts'
+import './lesson.css'
+import './challenge.css'
 
-/** The challenge panel: goal, allowed tools and progress. */
-export function Challenge({ scenario, task }: { scenario: PlannedScenario; task: Task }) {
-  const glossary = useGlossary()
+interface Props {
+  scenario: PlannedScenario
+  task: Task
+}
+
+/** The challenge card: the goal, the moves that are left, and the verdict. */
+export function Challenge({ scenario, task }: Props) {
   const judged = useJudged(task)
   return (
-    <section className="lesson" aria-label="Challenge">
-      <header>
-        <span className="lesson-name">Challenge</span>
-        <button
-          type="button"
-          className="icon-button small quiet"
-          aria-label="Leave the challenge"
-          title="Leave the challenge and start a fresh run"
-          onClick={() => actions.openLab(useStore.getState().lab?.engine.id ?? DEFAULT_LAB)}
-        >
-          <Icon name="close" />
-        </button>
-      </header>
-      <div className="lesson-text">
-        <h2>{scenario.title}</h2>
-        <Words text={scenario.about} glossary={glossary} />
-        <Goal task={task} judged={judged} />
-        <Budget judged={judged} />
-        <Hints key={scenario.id} hints={task.hints} />
-        {task.impossible !== null && <Impossible {...task.impossible} />}
-      </div>
-      <footer>
-        <button type="button" className="button" onClick={() => openBuiltIn(scenario.id)}>
-          Begin again
-        </button>
-        <button
-          type="button"
-          className="button primary"
-          aria-disabled={judged?.verdict !== 'met'}
-          title={
-            judged?.verdict === 'met'
-              ? 'A file with this run, which netsplit run verifies'
-              : 'Once the goal is met with what is allowed'
-          }
-          onClick={() => judged?.verdict === 'met' && void handIn()}
-        >
-          Save to hand in
-        </button>
-      </footer>
+    <section className="lesson challenge" aria-label="Challenge" data-verdict={judged.verdict}>
+      {judged.verdict === 'met' ? (
+        <Solved scenario={scenario} task={task} />
+      ) : (
+        <Attempt key={scenario.id} scenario={scenario} task={task} judged={judged} />
+      )}
     </section>
   )
 }
 
-function useJudged(task: Task): Judged | null {
-  const lab = useStore((s) => s.lab?.engine ?? null)
-  const run = useStore((s) => s.run)
-  const goal = useStore((s) => s.expectations[0])
-  return useMemo(() => {
-    if (lab === null || run === null) return null
-    const own = run.commands.filter(({ scripted }) => scripted !== true)
-    return judge(lab, task, own, goal ?? { ok: null, at: null })
-  }, [lab, run, goal, task])
-}
-
-const VERDICTS: Record<Judged['verdict'], string> = {
-  open: 'not yet',
-  met: '✓ met',
-  spoiled: 'met, but with more than is allowed',
-  missed: '✗ missed',
-}
-
-function Goal({ task, judged }: { task: Task; judged: Judged | null }) {
-  const verdict = judged?.verdict ?? 'open'
-  const at = useStore((s) => s.expectations[0]?.at ?? null)
-  const again = verdict === 'missed' || verdict === 'spoiled' || (judged?.over.length ?? 0) > 0
-  return (
-    <div className="challenge-goal" data-verdict={verdict} role="status">
-      <p>{task.goal}</p>
-      <p className="challenge-verdict">
-        {VERDICTS[verdict]}
-        {at !== null && verdict !== 'open' && (
-          <>
-            {' '}
-            <button type="button" className="link-button" title="Go to this moment" onClick={() => actions.seek(at)}>
-              at {formatInstant(at)}
-            </button>
-          </>
-        )}
-        {again && `${verdict === 'open' ? '. More was used than is allowed' : ''}. Undo, or begin again.`}
-      </p>
-    </div>
-  )
-}
-
-const WORDS: Record<Tool, string> = {
-  crash: 'crashes',
-  restart: 'restarts',
-  pause: 'pauses',
-  stall: 'stalls',
-  wipe: 'wiped disks',
-  slow: 'slow servers',
-  clock: 'turned clocks',
-  disk: 'changes of disks',
-  cut: 'cuts',
-  hold: 'held links',
-  message: 'messages by hand',
-  network: 'changes of the network',
-  timer: 'timers by hand',
-  act: 'orders to servers',
-  ask: 'requests of clients',
-  join: 'servers that join',
-  setting: 'settings',
-  mistake: 'mistakes',
-  workload: 'switches of the workload',
-}
-
-const MENU = 'in the menu of a server'
-const ELSE = 'in the menu of a server, “More faults”'
-
-/** The location of each tool on the page. */
-const PLACES: Record<Tool, string> = {
-  crash: MENU,
-  restart: MENU,
-  pause: MENU,
-  stall: ELSE,
-  wipe: ELSE,
-  slow: ELSE,
-  clock: ELSE,
-  disk: 'in Settings',
-  cut: 'Cut, or drag across links',
-  hold: 'Hold',
-  message: 'in the menu of a message',
-  network: 'in Settings',
-  timer: MENU,
-  act: MENU,
-  ask: 'the fields below the stage',
-  join: '+ Server',
-  setting: 'in Settings',
-  mistake: 'in Settings, Break the protocol',
-  workload: 'Workload',
-}
-
-/** Lists the allowed tools, their locations and their usage. */
-function Budget({ judged }: { judged: Judged | null }) {
-  if (judged === null) return null
-  const few = judged.uses.filter(({ most, used }) => most !== null || used > 0)
-  const free = judged.uses.filter(({ most, used }) => most === null && used === 0)
+function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
+  const glossary = useGlossary()
+  const { hints, impossible } = task
+  /** How many hints were asked for. The one after the last is the reason why it cannot be done. */
+  const [asked, setAsked] = useState(0)
+  const hasMoved = useStore((s) => s.run?.commands.some(({ scripted }) => scripted !== true) === true)
+  const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
+  if (impossible !== null && asked > hints.length)
+    texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
   return (
     <>
-      <ul className="challenge-tools" aria-label="What may be used">
-        {few.map(({ tool, used, most }) => (
-          <li key={tool} data-over={(most !== null && used > most) || undefined}>
-            <span>
-              {WORDS[tool]} <b>{most === null || most === 0 ? used : `${used} of ${most}`}</b>
-              {most === 0 && ' (not allowed)'}
-            </span>
-            {most !== 0 && <small>{PLACES[tool]}</small>}
-          </li>
-        ))}
-      </ul>
-      {free.length > 0 && (
-        <p className="dim challenge-free">As much as you like: {free.map(({ tool }) => WORDS[tool]).join(', ')}.</p>
-      )}
+      <div key={asked} className="lesson-text" tabIndex={0} aria-live="polite">
+        <h2>
+          <span>Goal</span> {task.goal}
+        </h2>
+        <Words text={[...texts.toReversed(), scenario.about].join('\n\n')} glossary={glossary} />
+      </div>
+      <div className="challenge-side">
+        <Moves judged={judged} />
+        <footer>
+          <Verdict judged={judged} />
+          {asked < hints.length + (impossible === null ? 0 : 1) && (
+            <button type="button" className="button quiet" onClick={() => setAsked(asked + 1)}>
+              {asked === hints.length ? 'Is it possible?' : asked === 0 ? 'Hint' : 'Another hint'}
+            </button>
+          )}
+          <Tool disabled={hasMoved ? null : 'You have made no move yet'} onClick={actions.undo}>
+            <Icon name="undo" />
+            Undo
+          </Tool>
+          <button type="button" className="button" onClick={() => startAgain(scenario)}>
+            Start again
+          </button>
+        </footer>
+      </div>
     </>
   )
 }
 
-function Hints({ hints }: { hints: readonly string[] }) {
-  const [shown, setShown] = useState(0)
-  const glossary = useGlossary()
+/** A challenge from a user's file has no name to open it by, so its run is rewound instead. */
+function startAgain({ id }: PlannedScenario): void {
+  if (id === '') void import('./rewind-challenge.ts').then(({ rewindChallenge }) => rewindChallenge())
+  else openBuiltIn(id)
+}
+
+function Verdict({ judged: { verdict, over } }: { judged: Judged }) {
+  const isOver = over.length > 0
   return (
-    <div className="challenge-hints" aria-live="polite">
-      {hints.slice(0, shown).map((hint) => (
-        <Words key={hint} text={hint} glossary={glossary} />
-      ))}
-      {shown < hints.length && (
-        <button type="button" className="link-button" onClick={() => setShown(shown + 1)}>
-          {shown === 0 ? 'A hint' : 'Another hint'}
-        </button>
-      )}
-    </div>
+    <p className="challenge-verdict" role="status" data-failed={verdict !== 'open' || isOver || undefined}>
+      {isOver ? 'That move is not allowed' : verdict === 'missed' ? 'Goal missed' : 'Not solved yet'}
+    </p>
   )
 }
 
-function Impossible({ why, searched }: NonNullable<Task['impossible']>) {
-  const [open, setOpen] = useState(false)
-  const glossary = useGlossary()
-  if (!open)
-    return (
-      <button type="button" className="link-button" onClick={() => setOpen(true)}>
-        I believe that it cannot be done
-      </button>
-    )
+/** The allowed tools, how much of each is used, and where to find it. */
+function Moves({ judged: { uses } }: { judged: Judged }) {
+  const counted = uses.filter(({ most }) => most !== null)
+  const free = uses.filter(({ most }) => most === null).map(({ tool }) => TOOL_WORDS[tool].name.toLowerCase())
   return (
-    <div className="lesson-answer">
-      <p className="lesson-verdict">It cannot be done, as far as anybody knows.</p>
-      <Words text={why} glossary={glossary} />
-      <Words text={searched} glossary={glossary} />
-    </div>
+    <ul className="challenge-moves" aria-label="Allowed moves" tabIndex={0}>
+      {counted.map(({ tool, used, most }) => (
+        <li key={tool} data-over={used > (most ?? 0) || undefined}>
+          {TOOL_WORDS[tool].name} <b>{most === 0 ? 'not allowed' : `${used} of ${most}`}</b>
+          {most !== 0 && <small>{TOOL_WORDS[tool].place}</small>}
+        </li>
+      ))}
+      {free.length > 0 && <li className="challenge-free">Unlimited: {free.join(', ')}</li>}
+    </ul>
+  )
+}
+
+function Solved({ scenario, task }: Props) {
+  const glossary = useGlossary()
+  const at = useStore((s) => s.expectations[0]?.at ?? 0)
+  const challenges = scenarios.filter(({ kind }) => kind === 'challenge')
+  const next = challenges[(challenges.findIndex(({ id }) => id === scenario.id) + 1) % challenges.length]
+  return (
+    <>
+      <div className="lesson-text" tabIndex={0} role="status">
+        <h2>
+          <span>
+            <Icon name="check" /> Solved
+          </span>{' '}
+          {task.goal}
+        </h2>
+        <Words text={task.why || task.hints.join(' ')} glossary={glossary} />
+      </div>
+      <div className="challenge-side">
+        <HandIn />
+        <footer>
+          <button type="button" className="button quiet" onClick={() => actions.seek(at)}>
+            Show {formatInstant(at)}
+          </button>
+          <button type="button" className="button" onClick={() => startAgain(scenario)}>
+            Start again
+          </button>
+          {next && (
+            <button type="button" className="button primary" title={next.title} onClick={() => openBuiltIn(next.id)}>
+              Next challenge
+            </button>
+          )}
+        </footer>
+      </div>
+    </>
+  )
+}
+
+function HandIn() {
+  const [name, setName] = useState('')
+  const [saved, setSaved] = useState<string | null>(null)
+  return (
+    <form
+      className="challenge-hand-in"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void handIn(name).then(setSaved)
+      }}
+    >
+      <p role="status" title={saved ?? undefined}>
+        {saved !== null && 'Saved. Send this file to your teacher.'}
+      </p>
+      <input
+        className="input"
+        aria-label="Your name"
+        placeholder="Your name"
+        autoComplete="name"
+        maxLength={40}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <Tool submits>Save to hand in</Tool>
+    </form>
   )
 }

@@ -1,68 +1,68 @@
+import { useId } from 'react'
 import type { Glossary } from '../../lab/definition/glossary.ts'
-import type { Question, Step } from '../../lab/scenario/steps.ts'
-import { decidedBy } from './lesson-controller.ts'
-import { guess, questionKey, useGuesses } from './guesses.ts'
+import { Icon } from '../../ui/icons.tsx'
 import { Words } from './Words.tsx'
 
-/** Prediction questions. A guess can be changed until the run answers it. */
-export function Questions({ questions, step }: { questions: readonly Question[]; step: number }) {
-  return questions.map((question, i) => <Asked key={question.ask} question={question} name={questionKey(step, i)} />)
+/** A question, the reader's choice, and the right choices once they are known. */
+export interface Asked {
+  ask: string
+  choices: readonly string[]
+  /** Markdown, shown with the answer. */
+  why: string
+  guessed: string | undefined
+  /** Normally one. Undefined until the run has answered. */
+  found: readonly string[] | undefined
+  onGuess(choice: string): void
 }
 
-function Asked({ question, name }: { question: Question; name: string }) {
-  const guessed = useGuesses((s) => s.guessed[name])
-  const decided = useGuesses((s) => s.found[name] !== undefined)
-  const isFirst = useGuesses((s) => Object.keys(s.found).length === 0)
+/** Choices with more characters than this in all are stacked on a phone. */
+const FIT_IN_A_ROW = 54
+
+/** A prediction. It can be changed until the run answers it. */
+export function Question({ ask, choices, guessed, found, onGuess }: Asked) {
+  const name = useId()
   return (
-    <fieldset className="lesson-question" disabled={decided}>
-      <legend>{question.ask}</legend>
-      <div className="lesson-choices">
-        {question.choices.map(({ text }) => (
-          <label key={text}>
+    <fieldset className="lesson-question" disabled={found !== undefined}>
+      <legend>{ask}</legend>
+      <div className="lesson-choices" data-long={choices.join('').length > FIT_IN_A_ROW || undefined}>
+        {choices.map((text) => (
+          <label key={text} data-chosen={guessed === text || undefined}>
             <input
               type="radio"
-              name={`question-${name}`}
+              name={name}
               checked={guessed === text}
-              onChange={() => guess(name, text)}
+              onChange={() => onGuess(text)}
+              // After a click, the arrow keys mean Back and Next again.
+              onClick={({ currentTarget }) => currentTarget.matches(':focus-visible') || currentTarget.blur()}
             />
             {text}
           </label>
         ))}
       </div>
-      {isFirst && (
-        // Reserves its line, so that the buttons below do not shift.
-        <p className="dim" data-unsaid={guessed === undefined || undefined}>
-          The run answers this in step {question.by + 1}.
-        </p>
-      )}
     </fieldset>
   )
 }
 
-/** The answers revealed at this step. */
-export function Answers({ steps, step, glossary }: { steps: readonly Step[]; step: number; glossary: Glossary }) {
-  return decidedBy(steps, step).map(({ question, key }) => (
-    <Answer key={key} question={question} name={key} glossary={glossary} />
-  ))
-}
-
-function Answer({ question, name, glossary }: { question: Question; name: string; glossary: Glossary }) {
-  const guessed = useGuesses((s) => s.guessed[name])
-  const found = useGuesses((s) => s.found[name])
-  if (found === undefined) return null
-  const right = guessed !== undefined && found.includes(guessed)
+export function Answer({ ask, why, guessed, found = [], glossary }: Asked & { glossary: Glossary }) {
+  const isRight = guessed === undefined || found.length === 0 ? undefined : found.includes(guessed)
   return (
-    <div className="lesson-answer" data-right={guessed === undefined ? undefined : right}>
-      <p className="dim lesson-asked">{question.ask}</p>
-      <p className="lesson-verdict">{verdictText(found, guessed, right)}</p>
-      <Words text={question.why} glossary={glossary} />
+    <div className="lesson-answer" data-right={isRight}>
+      <Icon name={isRight === undefined ? 'arrow' : isRight ? 'check' : 'close'} />
+      <div>
+        <p className="lesson-asked">{ask}</p>
+        <p className="lesson-verdict">{verdictText(found, guessed)}</p>
+        <Words text={why} glossary={glossary} />
+      </div>
     </div>
   )
 }
 
-function verdictText(found: readonly string[], guessed: string | undefined, right: boolean): string {
-  if (found.length === 0) return 'None of these: your actions changed the run.'
-  const answer = found.join(', ')
-  if (guessed === undefined) return `Answer: ${answer}`
-  return right ? `✓ ${answer}, as you said` : `✗ You said ${guessed}. It was ${answer}`
+function verdictText(found: readonly string[], guessed: string | undefined): string {
+  if (found.length === 0) return 'None of the choices: your actions changed the run.'
+  const answer = found.map(quoted).join(' and ')
+  if (guessed === undefined) return `The answer is ${answer}.`
+  return found.includes(guessed) ? `Right: ${answer}.` : `You said ${quoted(guessed)}. The answer is ${answer}.`
 }
+
+/** A choice of several words is quoted, so that it reads well inside a sentence. */
+const quoted = (choice: string): string => (choice.includes(' ') ? `“${choice.replace(/\.$/, '')}”` : choice)

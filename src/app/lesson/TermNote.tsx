@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useId, useRef } from 'react'
 import type { Term } from '../../lab/definition/glossary.ts'
 
-/** A term of art in a text: what it means and who says so, while the pointer or the focus is on it. Browsers break no line inside a button. */
+/** A glossary term, with its definition on hover or focus. It is a span, because a button cannot wrap across lines. */
 export function TermNote({ term, words }: { term: Term; words: string }) {
   const note = useId()
   const card = useRef<HTMLSpanElement>(null)

@@ -5,11 +5,20 @@ export interface Guesses {
   guessed: Readonly<Record<string, string>>
   /** The choices that are true in this run. Normally one, unless the reader changed the run. */
   found: Readonly<Record<string, readonly string[]>>
+  /** The recap card is shown in place of the last step. */
+  atRecap: boolean
+  /** The lesson that they belong to. */
+  lesson: object | null
 }
 
-export const NONE: Guesses = { guessed: {}, found: {} }
+const NONE: Guesses = { guessed: {}, found: {}, atRecap: false, lesson: null }
 
 export const useGuesses = create<Guesses>()(() => NONE)
+
+/** Starts afresh for another lesson. A reader who leaves a lesson and comes back keeps their answers. */
+export function guessesFor(lesson: object | null): void {
+  if (lesson !== null) useGuesses.setState(lesson === useGuesses.getState().lesson ? { atRecap: false } : { ...NONE, lesson })
+}
 
 export const questionKey = (step: number, question: number): string => `${step}.${question}`
 

@@ -3,8 +3,10 @@ import type { Question, Step } from '../../lab/scenario/steps.ts'
 import { client } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
+import { nextFrame } from '../worker/wait-for-frame.ts'
+import { leaveLesson } from './detour.ts'
 import { rememberStep } from './progress.ts'
-import { askAgain, guess, NONE, questionKey, useGuesses } from './guesses.ts'
+import { askAgain, guessesFor, questionKey, useGuesses } from './guesses.ts'
 
 const get = useStore.getState
 const set = useStore.setState
@@ -25,7 +27,8 @@ export function goOn(pressedAt: number): void {
   cameAt = Number.NEGATIVE_INFINITY
   if (isForWhatCame) return
   const next = scenario?.steps[step + 1]
-  if (scenario === null || next === undefined) return
+  if (scenario === null) return
+  if (next === undefined) return useGuesses.setState({ atRecap: true })
   if (!playing) {
     playOn()
     return
@@ -40,23 +43,26 @@ function playOn(): void {
   set({ playing: true, speed: scenario?.steps[step]?.speed ?? lab?.engine.defaults.speed ?? 0.05 })
 }
 
-/** Advances when the reader has performed the step's action manually. The scripted action is then skipped. */
-async function goOnIfDone(): Promise<void> {
-  const { scenario, step, script, generation } = get()
-  const place = scenario?.steps[step]?.part
-  const unless = place === undefined ? undefined : script[place + 1]?.unless
-  if (unless === undefined) return
-  const answer = await client.ask({ type: 'holds', condition: unless })
-  if (answer.type === 'holds' && answer.holds && get().generation === generation) playOn()
+/**
+ * Follows a command of the reader's. If it was the step's own action, the lesson goes on and skips the scripted one.
+ * Any other command leaves the lesson.
+ */
+async function afterOwnCommand(before: PageState): Promise<void> {
+  set({ playing: false })
+  await nextFrame()
+  const { scenario, step, script } = before
+  const unless = script[(scenario?.steps[step]?.part ?? -2) + 1]?.unless
+  const answer = unless === undefined ? null : await client.ask({ type: 'holds', condition: unless })
+  if (get().scenario !== scenario) return
+  if (answer?.type === 'holds' && answer.holds) playOn()
+  else leaveLesson(before)
 }
-
-const ownCommands = ({ run }: PageState): number =>
-  run?.commands.filter(({ scripted }) => scripted !== true).length ?? 0
 
 /** Seeks to the start of this step, or to the previous step if already there. */
 export function goBack(): void {
   const { step, frame, fired, scenario } = get()
   const arrival = arrivalOf(fired, scenario?.steps[step])
+  if (useGuesses.getState().atRecap) return useGuesses.setState({ atRecap: false })
   if (frame === null || arrival === undefined) return
   toStep(isAt(frame.moment, arrival) ? Math.max(0, step - 1) : step)
 }
@@ -67,6 +73,7 @@ export function toStep(step: number): void {
   const target = scenario?.steps[step]
   if (scenario === null || target === undefined) return
   const arrival = arrivalOf(fired, target)
+  useGuesses.setState({ atRecap: false })
   set({ playing: false, ...(arrival !== undefined && { step }) })
   if (arrival === undefined) client.show(scenario.until, false, target.part)
   else client.showMoment(arrival)
@@ -92,7 +99,8 @@ function stepAt(steps: readonly Step[], fired: readonly Fired[], moment: Moment,
 
 /** Keeps the step, answers and URL in sync with the current moment. Returns a cleanup function. */
 export function follow(): () => void {
-  useGuesses.setState(NONE)
+  guessesFor(get().scenario)
+  client.beforeCommand = () => void afterOwnCommand(get())
   const stop = client.onFrame(keepUp)
   // The first frame may have arrived before this subscription.
   const { frame } = get()
@@ -100,14 +108,13 @@ export function follow(): () => void {
   const unsubscribe = useStore.subscribe((state, before) => {
     if (before.playing && !state.playing && state.step > before.step) cameAt = performance.now()
     if (state.step !== before.step || state.scenario !== before.scenario) nameStep()
-    if (state.scenario !== before.scenario) useGuesses.setState(NONE)
+    if (state.scenario !== before.scenario) guessesFor(state.scenario)
+    else if (state.step !== before.step) useGuesses.setState({ atRecap: false })
     forgetRehearsal(state, before)
-    const isSameRun = before.frame !== null && state.scenario === before.scenario
-    if (isSameRun && !state.playing && state.run !== before.run && ownCommands(state) > ownCommands(before))
-      void goOnIfDone()
   })
   nameStep()
   return () => {
+    client.beforeCommand = null
     stop()
     unsubscribe()
     nameStep()
@@ -137,6 +144,10 @@ async function decide(steps: readonly Step[], now: number): Promise<void> {
   for (const { question, key } of decidedBy(steps, now)) {
     const right: string[] = []
     for (const { text, when } of question.choices) {
+      if (when === null) {
+        if (text === question.answer) right.push(text)
+        continue
+      }
       const answer = await client.ask({ type: 'holds', condition: when })
       if (get().generation !== generation || get().step !== now) return
       if (answer.type === 'holds' && answer.holds) right.push(text)
@@ -148,7 +159,7 @@ async function decide(steps: readonly Step[], now: number): Promise<void> {
 /** The questions that are answered where this step begins. */
 export const decidedBy = (steps: readonly Step[], now: number): { question: Question; key: string }[] =>
   steps.flatMap(({ questions }, step) =>
-    questions.flatMap((question, i) => (question.by === now ? [{ question, key: questionKey(step, i) }] : [])),
+    questions.flatMap((question, i) => (question.by === now && step < now ? [{ question, key: questionKey(step, i) }] : [])),
   )
 
 /** Records the current step in the URL and in the reader's progress. */
@@ -169,5 +180,3 @@ function nameStep(): void {
   const text = query.toString().replaceAll('%2F', '/')
   history.replaceState(null, '', `${location.pathname}${text === '' ? '' : `?${text}`}`)
 }
-
-export { guess }

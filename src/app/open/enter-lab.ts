@@ -13,6 +13,8 @@ export function enterLab(lab: NonNullable<PageState['lab']>, change: Partial<Omi
     lab,
     scenario: null,
     step: 0,
+    detour: null,
+    making: null,
     selected: null,
     menu: null,
     panel: null,

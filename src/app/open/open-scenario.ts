@@ -82,6 +82,7 @@ export async function showScenario(
     playing: steps.length === 0 && challenge === null,
   })
   const [first] = steps
-  client.open(run, script, expectations, 0, first && { stopAtPart: first.part })
+  const start = script[first?.part ?? -1]?.at ?? 0
+  client.open(run, script, expectations, start, first && { stopAtPart: first.part })
   return null
 }

@@ -36,7 +36,7 @@ export function NotesPage() {
           Dark
         </button>
         <button type="button" className="button primary" onClick={() => send('goOn')}>
-          {shown?.playing === true && shown.count > 0 ? 'Skip ahead' : 'Go on'}
+          {shown?.playing === true && shown.count > 0 ? 'Skip ahead' : 'Next'}
         </button>
       </footer>
     </main>

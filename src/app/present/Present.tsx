@@ -2,30 +2,25 @@ import { useEffect, useRef, useState } from 'react'
 import { useMark } from '../../ui/use-mark.ts'
 import { actions } from '../actions.ts'
 import { useStore } from '../store.ts'
-import { fitWords } from './fit-words.ts'
-import { keepFullScreen } from './full-screen.ts'
+import { goBack, goOn } from './course.ts'
+import { isAnythingOpen, keepFullScreen } from './full-screen.ts'
 import { followWithNotes, openNotes } from './notes-window.ts'
 import { drawTrail } from './trail.ts'
 import './present.css'
 
-/** The controls hide this long after the pointer last moved. */
-const REST_MS = 2_500
+/** The presenter's buttons hide this long after the pointer last moved. */
+const REST_MS = 3_000
 
-/** Presentation mode: full screen, large text and auto-hiding controls. */
+/** Presentation mode: full screen, with the stage, the caption and the dock in large type. */
 export function Present() {
   const place = useRef<HTMLElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const blank = useStore((s) => s.presenting === 'blank')
-  const awake = useAwake()
+  const isAwake = useAwake()
   useMark(place, '.shell', 'data-presenting')
-  useMark(place, '.shell', 'data-awake', awake !== null)
-  useMark(place, '.shell', 'data-controls', awake === 'above' || awake === 'below')
-  useMark(place, '.shell', 'data-above', awake === 'above')
+  useMark(place, '.shell', 'data-awake', isAwake)
   useFullScreen()
   useEffect(followWithNotes, [])
-  // Changing the scenario may add or remove lesson text.
-  const scenario = useStore((s) => s.scenario)
-  useEffect(fitWords, [scenario])
   useClicker()
   // The trail is drawn every frame, bypassing React.
   useEffect(() => {
@@ -35,51 +30,38 @@ export function Present() {
   }, [])
   return (
     <aside ref={place} className="present" aria-label="Presentation">
-      {!blank && <canvas ref={canvas} className="present-trail" />}
+      <canvas ref={canvas} className="present-trail" />
       {blank && (
         <button type="button" className="present-blank" onClick={() => actions.setPresenting('on')}>
           <span className="visually-hidden">The screen is dark: show it again (B)</span>
         </button>
       )}
-      {awake !== null && !blank && (
-        <div className="present-tools">
-          <button
-            type="button"
-            className="button"
-            title="Words for the speaker, in a window that follows (N)"
-            onClick={openNotes}
-          >
-            Notes
-          </button>
-          <button type="button" className="button" title="Dark (B)" onClick={() => actions.setPresenting('blank')}>
-            Dark
-          </button>
-          <button
-            type="button"
-            className="button"
-            title="End the presentation (Esc)"
-            onClick={() => actions.setPresenting(null)}
-          >
-            End
-          </button>
-        </div>
-      )}
+      <div className="present-tools">
+        <Key name="N" title="Speaker notes, in a window of their own" onClick={openNotes} label="Notes" />
+        <Key name="B" title="Black out the screen" onClick={() => actions.setPresenting('blank')} label="Dark" />
+        <Key name="Esc" title="End the presentation" onClick={() => actions.setPresenting(null)} label="End" />
+      </div>
     </aside>
   )
 }
 
-/** The three buttons of the presentation, or also the controls that hide at an edge. */
-type Awake = 'buttons' | 'above' | 'below'
+function Key({ label, name, title, onClick }: { label: string; name: string; title: string; onClick(): void }) {
+  return (
+    <button type="button" className="button quiet" title={title} onClick={onClick}>
+      {label} <kbd aria-hidden="true">{name}</kbd>
+    </button>
+  )
+}
 
-/** The controls revealed by the pointer or focus. Pointing at the middle of the screen causes no layout shift. */
-function useAwake(): Awake | null {
-  const [awake, setAwake] = useState<Awake | null>('buttons')
+/** Whether the pointer or the focus has moved lately. */
+function useAwake(): boolean {
+  const [isAwake, setAwake] = useState(true)
   useEffect(() => {
-    let timer = setTimeout(() => setAwake(null), REST_MS)
-    const wake = (event: Event) => {
-      setAwake(calledBy(event))
+    let timer = setTimeout(() => setAwake(false), REST_MS)
+    const wake = () => {
+      setAwake(true)
       clearTimeout(timer)
-      timer = setTimeout(() => setAwake(null), REST_MS)
+      timer = setTimeout(() => setAwake(false), REST_MS)
     }
     const events = ['pointermove', 'pointerdown', 'focusin'] as const
     for (const event of events) addEventListener(event, wake)
@@ -88,18 +70,7 @@ function useAwake(): Awake | null {
       for (const event of events) removeEventListener(event, wake)
     }
   }, [])
-  return awake
-}
-
-/** Within this many pixels of the top or bottom edge, the pointer reveals the controls there. */
-const EDGE = 28
-
-function calledBy(event: Event): Awake {
-  const { target } = event
-  const isIn = (part: string) => target instanceof Element && target.closest(part) !== null
-  const y = event instanceof PointerEvent ? event.clientY : innerHeight / 2
-  if (isIn('.top-bar') || y < EDGE) return 'above'
-  return isIn('.time') || y > innerHeight - EDGE ? 'below' : 'buttons'
+  return isAwake
 }
 
 /** A clicker's keys, wherever the focus is, before anything else on the page can take them. */
@@ -116,20 +87,17 @@ function useClicker(): void {
   }, [])
 }
 
-function clicked({ key, timeStamp }: KeyboardEvent): boolean {
-  const { scenario, presenting, playing } = useStore.getState()
-  const inSteps = (scenario?.steps.length ?? 0) > 0
+function clicked({ key, timeStamp, target }: KeyboardEvent): boolean {
+  const { presenting } = useStore.getState()
+  if (key.length === 1 && target instanceof HTMLInputElement && target.type === 'text') return false
   switch (key) {
     case 'PageDown':
       if (presenting === 'blank') actions.setPresenting('on')
-      else if (inSteps) actions.goOn(timeStamp)
-      else actions.toggle()
+      else void goOn(timeStamp)
       return true
     case 'PageUp':
       if (presenting === 'blank') actions.setPresenting('on')
-      else if (inSteps) actions.goBack()
-      else if (playing) actions.pause()
-      else actions.seek(0)
+      else void goBack()
       return true
     case 'b':
     case 'B':
@@ -140,6 +108,8 @@ function clicked({ key, timeStamp }: KeyboardEvent): boolean {
       openNotes()
       return true
     case 'Escape':
+      // An open menu or popover handles the key itself.
+      if (isAnythingOpen()) return false
       actions.setPresenting(null)
       return true
     default:

@@ -16,9 +16,9 @@ const get = useStore.getState
 const isLesson = ({ scenario }: PageState): boolean => (scenario?.steps.length ?? 0) > 0
 
 /** Resumes playback. If already playing, skips to the next step or, in a free run, the next story. */
-export async function goOn(): Promise<void> {
+export async function goOn(pressedAt?: number): Promise<void> {
   const state = get()
-  if (isLesson(state)) return actions.goOn()
+  if (isLesson(state)) return actions.goOn(pressedAt)
   if (!state.playing) return actions.play()
   actions.pause()
   const step = displayedStep(state)

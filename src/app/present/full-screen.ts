@@ -10,11 +10,15 @@ export function opensWindow(): void {
 
 /**
  * Keeps the page in full screen until the returned function is called. Calls `ended` if the user exits with Escape. If
- * opening a window caused the exit, the next key or click restores full screen.
+ * opening a window or closing a menu caused the exit, the next key or click restores full screen.
  */
 export function keepFullScreen(ended: () => void): () => void {
   const changed = () => {
-    if (document.fullscreenElement === null && performance.now() - windowAt > FOR_A_WINDOW_MS) ended()
+    if (document.fullscreenElement !== null || performance.now() - windowAt <= FOR_A_WINDOW_MS) return
+    if (!isAnythingOpen()) return ended()
+    // The browser kept the Escape that was meant for a menu.
+    windowAt = 0
+    document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }))
   }
   // Deferred, because the key or click may open a window or end the presentation.
   const again = () =>
@@ -29,6 +33,9 @@ export function keepFullScreen(ended: () => void): () => void {
     if (document.fullscreenElement !== null) void document.exitFullscreen()
   }
 }
+
+export const isAnythingOpen = (): boolean =>
+  document.querySelector('[role="menu"], [role="dialog"], dialog[open], :popover-open') !== null
 
 const GESTURES = ['keydown', 'click'] as const
 

@@ -24,6 +24,6 @@ async function planOfToday(id: string): Promise<SharedPlan | null> {
   }
   const read = await readScenario(engineLoaders, file)
   if (!read.ok) return null
-  const { title, about, until, script, steps, challenge, expectations } = read.value.scenario
-  return { id, title, about, until, script, expectations, steps, challenge }
+  const { title, about, until, script, steps, recap, challenge, expectations } = read.value.scenario
+  return { id, title, about, until, script, expectations, steps, recap, challenge }
 }

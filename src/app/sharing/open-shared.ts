@@ -54,6 +54,7 @@ export async function openShared(read: ReadRun): Promise<boolean> {
       about: plan.about,
       until: plan.until,
       steps: plan.steps ?? [],
+      recap: plan.recap ?? [],
       challenge: plan.challenge ?? null,
     },
     selected: view.selected,

@@ -26,3 +26,10 @@ export function guideOf(scenario: PageState['scenario']): 'steps' | 'challenge' 
   if (scenario === null) return null
   return scenario.challenge !== null ? 'challenge' : scenario.steps.length > 0 ? 'steps' : null
 }
+
+/** An embedded lesson shows its card only with `&card`; otherwise the slide around it has the words. */
+const hasCard = (): boolean => new URLSearchParams(location.search).has('card')
+
+/** Whether the lesson card stands in for the caption and the dock. */
+export const isLessonNarrating = ({ scenario, embedded }: Pick<PageState, 'scenario' | 'embedded'>): boolean =>
+  guideOf(scenario) === 'steps' && (!embedded || hasCard())

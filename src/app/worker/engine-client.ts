@@ -50,6 +50,9 @@ export class EngineClient {
   /** The script part that the presenter triggers next. Playback waits before it. */
   waitBefore: () => number | undefined = () => undefined
 
+  /** Called before each of the user's commands is sent. */
+  beforeCommand: (() => void) | null = null
+
   constructor() {
     this.#port = this.#open()
   }
@@ -89,6 +92,16 @@ export class EngineClient {
     )
   }
 
+  /** Goes on as a free run with these commands. The picture stays until the next frame. */
+  dropScript(run: AnyRun, { at, steps }: { at: Micros; steps?: number }): void {
+    this.#expectations = []
+    const plan = { script: [], fired: [], expectations: [] }
+    this.#change(
+      { type: 'open', value: run, ...plan, at, ...(steps !== undefined && { steps }), window: this.#window },
+      { run, ...plan, tree: NO_RUN.tree, reached: at },
+    )
+  }
+
   /**
    * Requests the frame at an instant. Playback, unlike a jump, stops at a violation if the user chose so, and waits
    * before a part that a presenter triggers. Both stop at script part `part`, which defaults to the next lesson step.
@@ -118,6 +131,7 @@ export class EngineClient {
 
   /** Does something at a moment; whatever was known of the time after it is out of date. */
   command(command: Command<LabTypes>, at: Moment, also: readonly Command<LabTypes>[] = []): void {
+    this.beforeCommand?.()
     const place = this.#acting ? null : at
     this.#acting = true
     const keeps = useStore.getState().reached > at.at

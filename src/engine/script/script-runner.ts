@@ -72,7 +72,8 @@ export class ScriptRunner {
     const index = this.fired.length
     const { part, unless } = this.#parts[index] as Part
     assert(at >= sim.now, `part ${index} of the script is late`)
-    sim.advanceTo(at)
+    if (sim.commandsDone === sim.commandCount) sim.advanceTo(at)
+    else sim.idleTo(at)
     this.#conditionMetAt = null
     let problem: string | null = null
     const names: Record<string, OperationId> = {}
@@ -127,11 +128,12 @@ export class ScriptRunner {
     }
   }
 
-  /** The next part. Null while recorded commands are being replayed, or if none is left. */
+  /** The next part, if one is left. While recorded commands are pending, only words at an exact time may come. */
   #next(sim: Sim): Part | null {
-    const last = this.fired.at(-1)
-    const atFrontier = (last === undefined || last.steps <= sim.steps) && sim.commandsDone === sim.commandCount
-    return atFrontier ? (this.#parts[this.fired.length] ?? null) : null
+    const next = this.#parts[this.fired.length]
+    if (next === undefined || (this.fired.at(-1)?.steps ?? 0) > sim.steps) return null
+    const { at, when, do: commands } = next.part
+    return sim.commandsDone === sim.commandCount || (at !== null && when === null && commands.length === 0) ? next : null
   }
 
   #readCondition(text: string | null): Condition | null {

@@ -37,6 +37,7 @@ export async function walkSteps(
 const STEPS_BETWEEN_BREATHS = 20_000
 
 function judge(timeline: Timeline, { ask, choices, answer }: Question, step: string): { text: string; ok: boolean } {
+  if (choices[0]?.when === null) return { text: `${step} asks: ${ask} The file answers ${answer}`, ok: true }
   const right = rightChoices(timeline, choices)
   const said = right.length === 0 ? 'none of the choices' : right.join(' and ')
   const written = answer === null || answer === right[0] ? '' : `, and the file says ${answer}`
@@ -46,6 +47,7 @@ function judge(timeline: Timeline, { ask, choices, answer }: Question, step: str
 /** The choices that are right at the timeline's current moment. */
 function rightChoices(timeline: Timeline, choices: Question['choices']): string[] {
   return choices.flatMap(({ text, when }) => {
+    if (when === null) return []
     const read = parseCondition(timeline.lab, when)
     return timeline.holds(must(read.ok ? read.value : null, `a condition that was read before: ${when}`)) ? [text] : []
   })

@@ -222,7 +222,7 @@ export class Timeline {
    */
   stepForward(until: Micros = Number.POSITIVE_INFINITY): boolean {
     const scripted = this.#script.dueAt(this.#sim)
-    if (!this.#sim.step(Math.min(until, scripted))) {
+    if (!this.#sim.step(Math.min(until, scripted), scripted)) {
       if (scripted > until || scripted === Number.POSITIVE_INFINITY) return false
       this.#script.fire(this.#sim, scripted)
     }

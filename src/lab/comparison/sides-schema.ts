@@ -71,6 +71,7 @@ const challenge = fields({
   ),
   tools: fields(Object.fromEntries(TOOLS.map((tool) => [tool, optionalUses])) as Record<Tool, typeof optionalUses>),
   hints: v.optional(list(text, 5, 'hints')),
+  why: v.optional(text),
   impossible: v.optional(fields({ why: text, searched: text })),
 })
 

@@ -250,7 +250,7 @@ function stepsOf({ steps = [], sides }: SidesFile): SidedStep[] {
 
 function challengeOf({ challenge }: SidesFile): Challenge | null {
   if (challenge === undefined) return null
-  const { goal, hints = [], impossible = null } = challenge
+  const { goal, hints = [], why = '', impossible = null } = challenge
   const tools = Object.entries(defined(challenge.tools)).map(([tool, most]) => [tool, most === 'any' ? null : most])
-  return { goal, tools: Object.fromEntries(tools) as Challenge['tools'], hints, impossible }
+  return { goal, tools: Object.fromEntries(tools) as Challenge['tools'], hints, why, impossible }
 }

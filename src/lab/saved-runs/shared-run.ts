@@ -68,6 +68,7 @@ export interface SharedPlan {
   expectations: readonly Expectation[]
   /** Lesson steps of a built-in scenario. Not serialised. */
   steps?: readonly Step[]
+  recap?: readonly string[]
   /** The challenge of a built-in scenario. */
   challenge?: Challenge | null
   /** Expectations across both sides of a built-in comparison. */
@@ -186,7 +187,7 @@ export function digestOf({ script, expectations, until }: SharedPlan): string {
 }
 
 function planData(plan: SharedPlan, whole: boolean): SharedData['scenario'] {
-  const { id, steps: _, challenge: __, together: ___, ...own } = plan
+  const { id, steps: _, recap: _recap, challenge: __, together: ___, ...own } = plan
   return id !== '' && !whole ? { id, digest: digestOf(plan) } : (own as never)
 }
 

@@ -12,6 +12,8 @@ export interface Challenge {
   tools: Readonly<Partial<Record<Tool, number | null>>>
   /** Markdown, revealed one at a time on request. */
   hints: readonly string[]
+  /** Why a solution works, in Markdown. */
+  why?: string
   /** For an unsolvable challenge, the reason in Markdown and what a hunt searched. Otherwise null. */
   impossible: { why: string; searched: string } | null
 }
@@ -41,7 +43,7 @@ export const TOOLS = [
 export type Tool = (typeof TOOLS)[number]
 
 /** The tool that a command uses; null for one that is always allowed. */
-function toolOf(lab: AnyLab, command: Command<LabTypes>): Tool | null {
+export function toolOf(lab: AnyLab, command: Command<LabTypes>): Tool | null {
   switch (command.type) {
     case 'resume':
     case 'mend':

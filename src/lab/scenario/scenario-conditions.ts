@@ -23,8 +23,8 @@ export function questionsProblem(steps: readonly Step[], known: Known): Refused 
   for (const [i, { questions }] of steps.entries()) {
     for (const [k, { choices }] of questions.entries()) {
       for (const { when } of choices) {
-        const read = readCondition(when, known)
-        if (!read.ok) return refuse(['steps', i, 'questions', k], read.error)
+        const read = when === null ? null : readCondition(when, known)
+        if (read?.ok === false) return refuse(['steps', i, 'questions', k], read.error)
       }
     }
   }

@@ -28,9 +28,21 @@ export interface ScenarioExportOptions {
  */
 export async function writeScenario(
   newest: AnyLab,
-  { labVersion, setup, commands }: Pick<Run<LabTypes>, 'labVersion' | 'setup' | 'commands'>,
-  { title, about, until, broken }: ScenarioExportOptions,
+  run: Recorded,
+  options: ScenarioExportOptions,
 ): Promise<Result<string>> {
+  const file = await scenarioOfRun(newest, run, options)
+  return file.ok ? ok(`${JSON.stringify(file.value, null, 2)}\n`) : file
+}
+
+type Recorded = Pick<Run<LabTypes>, 'labVersion' | 'setup' | 'commands'>
+
+/** The content of the file that `writeScenario` writes. */
+export async function scenarioOfRun(
+  newest: AnyLab,
+  { labVersion, setup, commands }: Recorded,
+  { title, about, until, broken }: ScenarioExportOptions,
+): Promise<Result<ScenarioFile>> {
   const lab = labAt(newest, labVersion)
   const file: ScenarioFile = {
     format: 1,
@@ -46,7 +58,7 @@ export async function writeScenario(
     until: timeText(until),
   }
   const lost = await whatIsLost(lab, file, setup)
-  if (lost === null) return ok(`${JSON.stringify(file, null, 2)}\n`)
+  if (lost === null) return ok(file)
   return fail(`A scenario file cannot hold this run: ${lost}. Save the run instead, which holds all of it`)
 }
 
@@ -115,7 +127,7 @@ function distributionFile(of: Distribution): DistributionFile {
 }
 
 /** Formats a time exactly, as an integer in the largest possible unit or as decimal seconds. */
-function timeText(t: Micros): string {
+export function timeText(t: Micros): string {
   if (t % SECOND === 0) return `${t / SECOND}s`
   if (t % MS === 0 && t < 1_000 * SECOND) return `${t / MS}ms`
   if (t < SECOND) return `${t}us`

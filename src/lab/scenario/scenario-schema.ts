@@ -148,12 +148,12 @@ export const list = <const T extends v.GenericSchema>(item: T, n: number, what: 
 
 const question = fields({
   ask: v.pipe(text, v.nonEmpty('expected a question')),
-  choices: v.optional(list(fields({ text, when: condition }), 12, 'choices')),
+  choices: v.optional(list(v.union([text, fields({ text, when: condition })]), 12, 'choices')),
   among: v.optional(v.union([v.literal('servers'), list(text, 12, 'choices')])),
   when: v.optional(
     v.pipe(text, v.description('With among, a condition with {} for the choice; else what the answer Yes means.')),
   ),
-  answer: v.optional(v.pipe(text, v.description('The right choice. If a run comes to another, the check fails.'))),
+  answer: v.optional(v.pipe(text, v.description('The right choice. With conditions, the check fails if a run comes to another.'))),
   by: v.optional(v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected 1 or more'))),
   why: v.optional(text),
 })
@@ -162,6 +162,7 @@ const step = fields({
   title: v.pipe(text, v.nonEmpty('expected a title')),
   words: v.pipe(text, v.description('Markdown.')),
   notes: v.optional(v.pipe(text, v.description('For whoever presents it. Markdown.'))),
+  at: v.optional(duration),
   when: v.optional(
     v.pipe(text, v.description('A condition; the step stands where it first holds after the step before.')),
   ),
@@ -215,6 +216,7 @@ const challenge = fields({
     v.description('How often each may be used; what is not named may not be used.'),
   ),
   hints: v.optional(list(text, 5, 'hints')),
+  why: v.optional(v.pipe(text, v.description('Why a solution works, shown once the goal is met. Markdown.'))),
   impossible: v.optional(fields({ why: text, searched: text })),
 })
 

@@ -165,6 +165,7 @@ function readChallenge({ challenge }: ScenarioFile, [goal]: readonly Expectation
     goal: goal.text,
     tools: Object.fromEntries(tools) as Challenge['tools'],
     hints: challenge.hints ?? [],
+    why: challenge.why ?? '',
     impossible: challenge.impossible ?? null,
   }
 }

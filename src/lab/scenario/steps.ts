@@ -35,8 +35,8 @@ export interface Question {
 
 export interface Choice {
   text: string
-  /** The condition that makes it the right one. */
-  when: string
+  /** The condition that makes it the right one. Null if the question's `answer` decides. */
+  when: string | null
 }
 
 /** A script part and its path in the file. */
@@ -55,7 +55,7 @@ export function partsOf(steps: readonly StepFile[]): { said: Said[]; places: num
   for (const [i, step] of steps.entries()) {
     const path = ['steps', i]
     places.push(said.length)
-    said.push({ part: { when: step.when, delay: step.delay, title: step.title }, path })
+    said.push({ part: { at: step.at, when: step.when, delay: step.delay, title: step.title }, path })
     if (step.do !== undefined) said.push({ part: { do: step.do, unless: step.unless, optional: step.optional }, path })
     for (const [k, part] of (step.then ?? []).entries()) said.push({ part, path: [...path, 'then', k] })
   }
@@ -100,10 +100,14 @@ function readQuestion(
 ): Result<Question> {
   const found = choicesOf({ choices, among, when }, processes)
   if (!found.ok) return found
-  if (step + by >= steps) return fail('expected a step after it by which the run has decided it, found none')
+  const isTicked = found.value.some((choice) => choice.when === null)
+  if (isTicked && answer === undefined) return fail('expected “answer”, the text of the right choice, found nothing')
+  // A ticked question of the last step is answered as soon as the reader chooses.
+  const due = isTicked && by === 1 ? Math.min(step + 1, steps - 1) : step + by
+  if (due >= steps) return fail('expected a step after it by which the run has decided it, found none')
   if (answer !== undefined && !found.value.some(({ text }) => text === answer))
     return fail(`answer: expected one of ${found.value.map(({ text }) => text).join(', ')}, found “${answer}”`)
-  return ok({ ask, choices: found.value, answer: answer ?? null, by: step + by, why })
+  return ok({ ask, choices: found.value, answer: answer ?? null, by: due, why })
 }
 
 function choicesOf(
@@ -112,7 +116,7 @@ function choicesOf(
 ): Result<readonly Choice[]> {
   if ((choices === undefined) === (when === undefined))
     return fail('expected “choices”, each with its “when”, or one “when” for all')
-  if (choices !== undefined) return ok(choices)
+  if (choices !== undefined) return listedChoices(choices)
   const condition = when as string
   if (among === undefined)
     return ok([
@@ -122,6 +126,16 @@ function choicesOf(
   if (!condition.includes('{}')) return fail(`when: expected {} where the choice stands, found “${condition}”`)
   const names = among === 'servers' ? processes.filter(({ role }) => role === 'server').map(({ id }) => id) : among
   return ok(names.map((text) => ({ text, when: condition.replaceAll('{}', text) })))
+}
+
+function listedChoices(choices: NonNullable<QuestionFile['choices']>): Result<readonly Choice[]> {
+  const texts = choices.filter((choice) => typeof choice === 'string')
+  if (texts.length > 0 && texts.length < choices.length)
+    return fail('choices: expected only texts, or a “when” for each choice, found both')
+  if (texts.length === 1) return fail('choices: expected at least two, found one')
+  const twice = texts.find((text, i) => texts.indexOf(text) < i)
+  if (twice !== undefined) return fail(`choices: expected different texts, found “${twice}” twice`)
+  return ok(choices.map((choice) => (typeof choice === 'string' ? { text: choice, when: null } : choice)))
 }
 
 const HIGHLIGHTS = 'expected a process, “leader”, “message TYPE”, “entry NUMBER” or “panel NAME”'
