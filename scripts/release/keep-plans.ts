@@ -17,9 +17,9 @@ for (const lab of Object.keys(labs)) {
   for (const file of filesOf(lab)) {
     const read = await readScenarioFile(labs, readFileSync(file, 'utf8'), file)
     if (!read.ok) throw new Error(read.error)
-    const { title, about, until, script, expectations, steps, challenge } = read.value.scenario
+    const { title, about, until, script, expectations, steps, recap, challenge } = read.value.scenario
     const id = `${lab}/${/([^/\\]+)\.\w+$/.exec(file)?.[1] ?? ''}`
-    const plan = { title, about, until, script, expectations, steps, challenge }
+    const plan = { title, about, until, script, expectations, steps, recap, challenge }
     kept[id] = { [digestOf({ id, ...plan })]: plan, ...kept[id] }
   }
   if (JSON.stringify(kept) !== before) writeFileSync(path, linesOf(kept))

@@ -1,6 +1,6 @@
 import { formatInstant } from '../base/units.ts'
 import type { LabTypes } from '../kernel/types.ts'
-import { isRunLink } from '../lab/saved-runs/address-text.ts'
+import { isLessonLink, isRunLink } from '../lab/saved-runs/address-text.ts'
 import { defaultSetup, freshRun } from '../lab/definition/setup.ts'
 import { labIds, loadLab } from './open/catalogue.ts'
 import { client, displayedMoment, moveCursor } from './time/playback.ts'
@@ -137,5 +137,5 @@ export async function openLab(id: string, change: { servers?: number; seed?: num
 
 /** Removes the run link from the URL. */
 export function leaveLink(): void {
-  if (isRunLink(location.hash)) history.replaceState(null, '', location.pathname + location.search)
+  if (isRunLink(location.hash) || isLessonLink(location.hash)) history.replaceState(null, '', location.pathname + location.search)
 }

@@ -93,6 +93,7 @@ export interface PageState {
     | 'cut'
     | 'held'
     | 'lab'
+    | 'lesson'
     | 'settings'
     | 'workload'
     | 'share'

@@ -1,7 +1,8 @@
-import { cleanQuery, isRunLink } from '../../lab/saved-runs/address-text.ts'
+import { cleanQuery, isLessonLink, isRunLink } from '../../lab/saved-runs/address-text.ts'
 import { actions, DEFAULT_SEED, openLab } from '../actions.ts'
 import { labIds, loadLab, scenarioFile } from './catalogue.ts'
 import { recall } from '../page/preferences.ts'
+import { draftBefore } from '../keep/tab.ts'
 import type { PageSize, Theme } from '../state.ts'
 import { useStore } from '../store.ts'
 
@@ -29,17 +30,21 @@ export async function openAddress(search: string, fragment = '', before: string 
   applyTheme(query.get('theme'), complaints)
   applySize(query.get('size'), complaints)
   if (query.has('embed')) applyControls(query.has('still') ? 'none' : (query.get('controls') ?? 'all'), complaints)
-  if (before !== null && (await restore(before))) return true
-  if (await openFragment(fragment)) return false
+  const draft = query.has('embed') ? null : draftBefore()
+  if (draft && (await (await import('../maker/maker-controller.ts')).continueDraft(draft))) return false
+  // A kept run has no words, so a lesson link is opened again instead.
+  const isOwn = isLessonLink(fragment) && (await openFragment(fragment))
+  if (!isOwn && before !== null && (await restore(before))) return true
+  if (isRunLink(fragment) && (await openFragment(fragment))) return false
   const seed = readWhole(query, 'seed', 0, 4_294_967_295, complaints)
   const id = query.get('scenario')
-  const opened = id !== null && (await openNamedScenario(id, seed, complaints))
+  const opened = isOwn || (id !== null && (await openNamedScenario(id, seed, complaints)))
   if (opened && query.has('step') && !query.has('embed')) {
     const { openStep } = await import('./open-step.ts')
     await openStep(query, complaints, readWhole)
   }
   // If the scenario fails to open, an embed shows the error and a normal page falls back to a lab.
-  if (!opened && !(query.has('embed') && id !== null)) await openNamedLab(query, seed, complaints)
+  if (!opened && !(query.has('embed') && (id !== null || isLessonLink(fragment)))) await openNamedLab(query, seed, complaints)
   if (query.has('present')) actions.setPresenting('on')
   if (complaints.length > 0) actions.say({ text: complaints.join(' '), tone: 'bad' })
   return false
@@ -54,8 +59,9 @@ async function restore(run: string): Promise<boolean> {
   return await restoreRun(run)
 }
 
-/** Opens a shared run. Returns whether the run, or at least its lab, was opened. */
+/** Opens a shared run or lesson. Returns whether it, or at least its lab, was opened. */
 export async function openFragment(fragment: string): Promise<boolean> {
+  if (isLessonLink(fragment)) return await (await import('../maker/open-lesson.ts')).openLessonLink(fragment)
   if (!isRunLink(fragment)) return false
   const { openLink } = await import('../sharing/open-shared.ts')
   return await openLink(fragment)

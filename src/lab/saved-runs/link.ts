@@ -16,11 +16,16 @@ export const SAFE_LINK = 2_000
  * lab of the compared run, if it differs; passing it shortens the link.
  */
 export async function writeLink(lab: AnyLab, shared: SharedRun, other: AnyLab | null = null): Promise<string> {
-  const packed = await deflate(JSON.stringify(dataOf(lab, shared, false, other)))
+  return `${PREFIX}${formatOf(shared)}.${lab.id}.${await pack(dataOf(lab, shared, false, other))}`
+}
+
+/** A checksum and the compressed JSON of `data`, in base64url. */
+export async function pack(data: unknown): Promise<string> {
+  const packed = await deflate(JSON.stringify(data))
   const all = new Uint8Array(4 + packed.length)
   new DataView(all.buffer).setInt32(0, checkSum(packed))
   all.set(packed, 4)
-  return `${PREFIX}${formatOf(shared)}.${lab.id}.${toBase64Url(all)}`
+  return toBase64Url(all)
 }
 
 /**

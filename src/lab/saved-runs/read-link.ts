@@ -29,7 +29,7 @@ export async function readLink(
     )
   if (/^\d{1,6}$/.test(format) && !FORMATS.some((known) => String(known) === format))
     return refuse(`This link is in ${formatText(format)}`)
-  const data = (await Promise.all(endingsOf(packed).map(unpack))).find((read) => read !== null) ?? null
+  const data = await unpack(packed)
   if (data === null) return refuse(damageText(id, lab))
   return await readShared(labs, data, find, 'This link')
 }
@@ -40,7 +40,11 @@ function damageText(id: string, lab: AnyLab | null): string {
   return `${cut}${holds || ` Not even its lab can be read${id === '' ? '' : ` (“${id.slice(0, 40)}”)`}`}`
 }
 
-async function unpack(packed: string): Promise<unknown> {
+/** The data that `pack` wrote, or null if the text is damaged. */
+export const unpack = async (packed: string): Promise<unknown> =>
+  (await Promise.all(endingsOf(packed).map(unpackExactly))).find((read) => read !== null) ?? null
+
+async function unpackExactly(packed: string): Promise<unknown> {
   const all = fromBase64Url(packed)
   if (all === null || all.length < 5) return null
   const sum = new DataView(all.buffer).getInt32(0)
