@@ -137,5 +137,6 @@ export async function openLab(id: string, change: { servers?: number; seed?: num
 
 /** Removes the run link from the URL. */
 export function leaveLink(): void {
-  if (isRunLink(location.hash) || isLessonLink(location.hash)) history.replaceState(null, '', location.pathname + location.search)
+  if (isRunLink(location.hash) || isLessonLink(location.hash))
+    history.replaceState(null, '', location.pathname + location.search)
 }

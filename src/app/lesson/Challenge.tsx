@@ -9,6 +9,7 @@ import { openBuiltIn } from '../open/open-actions.ts'
 import type { PlannedScenario } from '../state.ts'
 import { useStore } from '../store.ts'
 import { handIn } from './hand-in.ts'
+import { scrollable } from './scrollable.ts'
 import { TOOL_WORDS } from './tool-words.ts'
 import { useGlossary } from './use-glossary.ts'
 import { useJudged } from './use-judged.ts'
@@ -46,7 +47,7 @@ function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
     texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
   return (
     <>
-      <div key={asked} className="lesson-text" tabIndex={0} aria-live="polite">
+      <div key={asked} className="lesson-text" ref={scrollable} aria-live="polite">
         <h2>
           <span>Goal</span> {task.goal}
         </h2>
@@ -94,7 +95,7 @@ function Moves({ judged: { uses } }: { judged: Judged }) {
   const counted = uses.filter(({ most }) => most !== null)
   const free = uses.filter(({ most }) => most === null).map(({ tool }) => TOOL_WORDS[tool].name.toLowerCase())
   return (
-    <ul className="challenge-moves" aria-label="Allowed moves" tabIndex={0}>
+    <ul className="challenge-moves" aria-label="Allowed moves" ref={scrollable}>
       {counted.map(({ tool, used, most }) => (
         <li key={tool} data-over={used > (most ?? 0) || undefined}>
           {TOOL_WORDS[tool].name} <b>{most === 0 ? 'not allowed' : `${used} of ${most}`}</b>
@@ -113,7 +114,7 @@ function Solved({ scenario, task }: Props) {
   const next = challenges[(challenges.findIndex(({ id }) => id === scenario.id) + 1) % challenges.length]
   return (
     <>
-      <div className="lesson-text" tabIndex={0} role="status">
+      <div className="lesson-text" ref={scrollable} role="status">
         <h2>
           <span>
             <Icon name="check" /> Solved

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useEffectEvent } from 'react'
 import type { Glossary } from '../../lab/definition/glossary.ts'
 import { Tool } from '../../ui/Tool.tsx'
 import { Answer, type Asked, Question } from './Questions.tsx'
+import { scrollable } from './scrollable.ts'
 import { StepDots } from './StepDots.tsx'
 import { Words } from './Words.tsx'
 import './lesson.css'
@@ -35,20 +36,20 @@ export function LessonCard(props: LessonCardProps) {
   useLessonKeys({ onBack, onNext, question: questions.find(({ found }) => found === undefined) })
   return (
     <section className="lesson" aria-label="Lesson" data-playing={playing || undefined}>
-      <div className="lesson-body" aria-live="polite" tabIndex={0}>
-        <div key={`text ${step}`} className="lesson-text" tabIndex={0}>
+      <div className="lesson-body" aria-live="polite" ref={scrollable}>
+        <div key={`text ${step}`} className="lesson-text" ref={scrollable}>
           <h2>{title}</h2>
           <Words text={words} glossary={glossary} onOpen={onOpen} />
         </div>
         {answered.length > 0 && (
-          <div key={`answers ${step}`} className="lesson-answers" tabIndex={0}>
+          <div key={`answers ${step}`} className="lesson-answers" ref={scrollable}>
             {answered.map((answer) => (
               <Answer key={answer.ask} {...answer} glossary={glossary} />
             ))}
           </div>
         )}
         {questions.length > 0 && (
-          <div key={`questions ${step}`} className="lesson-questions" tabIndex={0}>
+          <div key={`questions ${step}`} className="lesson-questions" ref={scrollable}>
             {questions.map((question) => (
               <Question key={question.ask} {...question} />
             ))}

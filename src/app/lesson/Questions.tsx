@@ -43,7 +43,8 @@ export function Question({ ask, choices, guessed, found, onGuess }: Asked) {
   )
 }
 
-export function Answer({ ask, why, guessed, found = [], glossary }: Asked & { glossary: Glossary }) {
+export function Answer({ ask, why, guessed, found, glossary }: Asked & { glossary: Glossary }) {
+  if (found === undefined) return null
   const isRight = guessed === undefined || found.length === 0 ? undefined : found.includes(guessed)
   return (
     <div className="lesson-answer" data-right={isRight}>

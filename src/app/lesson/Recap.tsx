@@ -5,6 +5,7 @@ import { actions } from '../actions.ts'
 import { lessonAfter } from '../gallery/lessons.ts'
 import { useLessonKeys } from './LessonCard.tsx'
 import type { Asked } from './Questions.tsx'
+import { scrollable } from './scrollable.ts'
 import { Words } from './Words.tsx'
 
 interface RecapProps {
@@ -41,7 +42,7 @@ export function Recap({ id, title, recap, asked, glossary, children, onBack, onO
           {tried.length > 0 && <p>{`You answered ${right} of ${tried.length} correctly`}</p>}
         </header>
         {recap.length > 0 && (
-          <ol className="lesson-text" tabIndex={0}>
+          <ol className="lesson-text" ref={scrollable}>
             {recap.map((sentence) => (
               <li key={sentence}>
                 <Words text={sentence} glossary={glossary} />

@@ -14,9 +14,14 @@ const MOST_DOTS = 14
 export function StepDots({ titles, step, onStep }: StepDotsProps) {
   const last = titles.length - 1
   const onKeyDown = (event: KeyboardEvent) => {
-    const to = { ArrowLeft: step - 1, ArrowDown: step - 1, ArrowRight: step + 1, ArrowUp: step + 1, Home: 0, End: last }[
-      event.key
-    ]
+    const to = {
+      ArrowLeft: step - 1,
+      ArrowDown: step - 1,
+      ArrowRight: step + 1,
+      ArrowUp: step + 1,
+      Home: 0,
+      End: last,
+    }[event.key]
     if (to === undefined) return
     event.preventDefault()
     onStep(Math.max(0, Math.min(last, to)))

@@ -17,7 +17,8 @@ export const useGuesses = create<Guesses>()(() => NONE)
 
 /** Starts afresh for another lesson. A reader who leaves a lesson and comes back keeps their answers. */
 export function guessesFor(lesson: object | null): void {
-  if (lesson !== null) useGuesses.setState(lesson === useGuesses.getState().lesson ? { atRecap: false } : { ...NONE, lesson })
+  if (lesson !== null)
+    useGuesses.setState(lesson === useGuesses.getState().lesson ? { atRecap: false } : { ...NONE, lesson })
 }
 
 export const questionKey = (step: number, question: number): string => `${step}.${question}`

@@ -159,7 +159,9 @@ async function decide(steps: readonly Step[], now: number): Promise<void> {
 /** The questions that are answered where this step begins. */
 export const decidedBy = (steps: readonly Step[], now: number): { question: Question; key: string }[] =>
   steps.flatMap(({ questions }, step) =>
-    questions.flatMap((question, i) => (question.by === now && step < now ? [{ question, key: questionKey(step, i) }] : [])),
+    questions.flatMap((question, i) =>
+      question.by === now && step < now ? [{ question, key: questionKey(step, i) }] : [],
+    ),
   )
 
 /** Records the current step in the URL and in the reader's progress. */

@@ -16,14 +16,21 @@ export function FinishDialog({ draft }: { draft: Draft }) {
   const shape = useMemo(() => checkShape(file), [file])
   return (
     <Modal title="Your lesson is ready" className="maker-finish">
-      <label>
-        Title
-        <Field label="Title of the lesson" placeholder={titleOf(draft)} value={draft.title} onChange={(title) => change((now) => ({ ...now, title }))} />
-      </label>
-      <label>
-        What to remember
-        <Field label="What to remember" placeholder="One sentence on each line, shown after the last step (optional)" lines={3} value={draft.recap} onChange={(recap) => change((now) => ({ ...now, recap }))} />
-      </label>
+      <Field
+        caption="Title"
+        label="Title of the lesson"
+        placeholder={titleOf(draft)}
+        value={draft.title}
+        onChange={(title) => change((now) => ({ ...now, title }))}
+      />
+      <Field
+        caption="What to remember"
+        label="What to remember"
+        placeholder="One sentence on each line, shown after the last step (optional)"
+        lines={3}
+        value={draft.recap}
+        onChange={(recap) => change((now) => ({ ...now, recap }))}
+      />
       {shape.ok ? <Ways file={file} /> : <p role="alert">{`${pathText(shape.problem.path)}: ${shape.problem.why}.`}</p>}
     </Modal>
   )
@@ -52,7 +59,13 @@ function Ways({ file }: { file: ScenarioFile }) {
   return (
     <>
       <div className="maker-ways">
-        <Tool className="button primary" disabled={why} onClick={() => void copy(`${page}#${link}`, 'Link copied. It holds the whole lesson, notes and answers included.')}>
+        <Tool
+          className="button primary"
+          disabled={why}
+          onClick={() =>
+            void copy(`${page}#${link}`, 'Link copied. It holds the whole lesson, notes and answers included.')
+          }
+        >
           Copy link
         </Tool>
         <Tool onClick={saveFile}>Save file</Tool>
@@ -62,7 +75,15 @@ function Ways({ file }: { file: ScenarioFile }) {
         <Tool onClick={() => void preview(true)}>Present</Tool>
       </div>
       <p role="status">{said?.text ?? 'To change it later, open the link or the file and choose Share.'}</p>
-      {said?.byHand && <input className="input" readOnly aria-label="Text to copy" value={said.byHand} onFocus={({ target }) => target.select()} />}
+      {said?.byHand && (
+        <input
+          className="input"
+          readOnly
+          aria-label="Text to copy"
+          value={said.byHand}
+          onFocus={({ target }) => target.select()}
+        />
+      )}
     </>
   )
 }

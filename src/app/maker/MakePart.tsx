@@ -19,30 +19,37 @@ export function MakePart() {
     else await (making === 'edit' ? maker.finish() : maker.makeLesson())
   }
   return (
-    <li>
-      <button type="button" className="button" onClick={() => void start()}>
-        {making === 'edit' ? 'Finish the lesson' : label}
-      </button>
-      <span className="dim">
-        {isLesson ? 'Change the words, steps and questions of this lesson.' : 'Add your own words and questions to this run.'}
-        {drafts.length > 0 && (
-          <select
-            className="select make-drafts"
-            aria-label="Continue a draft"
-            value=""
-            onChange={({ target: { value } }) => void controller().then((maker) => maker.continueDraft(value))}
-          >
-            <option value="" disabled>
-              Continue a draft…
-            </option>
-            {drafts.map((draft) => (
-              <option key={draft.id} value={draft.id}>
-                {titleOf(draft)}
-              </option>
-            ))}
-          </select>
-        )}
-      </span>
-    </li>
+    <section aria-labelledby="share-lesson">
+      <h3 id="share-lesson">Lesson</h3>
+      <ul className="share-files">
+        <li>
+          <button type="button" className="button" onClick={() => void start()}>
+            {making === 'edit' ? 'Finish the lesson' : label}
+          </button>
+          <span className="dim">
+            {isLesson
+              ? 'Change the words, steps and questions of this lesson.'
+              : 'Add your own words and questions to this run.'}
+            {drafts.length > 0 && (
+              <select
+                className="select make-drafts"
+                aria-label="Continue a draft"
+                value=""
+                onChange={({ target: { value } }) => void controller().then((maker) => maker.continueDraft(value))}
+              >
+                <option value="" disabled>
+                  Continue a draft…
+                </option>
+                {drafts.map((draft) => (
+                  <option key={draft.id} value={draft.id}>
+                    {titleOf(draft)}
+                  </option>
+                ))}
+              </select>
+            )}
+          </span>
+        </li>
+      </ul>
+    </section>
   )
 }

@@ -31,7 +31,13 @@ export function Maker() {
           <button type="button" className="button primary" onClick={() => void maker.finish()}>
             Finish
           </button>
-          <button type="button" className="icon-button quiet" aria-label="Close the editor" title="Close the editor; the draft is kept" onClick={maker.closeEditor}>
+          <button
+            type="button"
+            className="icon-button quiet"
+            aria-label="Close the editor"
+            title="Close the editor; the draft is kept"
+            onClick={maker.closeEditor}
+          >
             <Icon name="close" />
           </button>
         </div>
@@ -54,45 +60,77 @@ function StepForm({ step, number }: { step: DraftStep; number: number }) {
     <div className="maker-body">
       <div className="maker-text">
         <div className="maker-row">
-          <Field label="Title" placeholder={`Title of step ${number}`} className="maker-title" value={title} autoFocus={title === ''} onChange={(text) => edit({ title: text })} />
-          <Segments label="Write" options={SIDES} value={side} onChange={setSide} />
+          <Field
+            label="Title"
+            placeholder={`Title of step ${number}`}
+            className="maker-title"
+            value={title}
+            isFirst
+            onChange={(text) => edit({ title: text })}
+          />
+          <Segments<'words' | 'notes'> label="Write" options={SIDES} value={side} onChange={setSide} />
         </div>
         {side === 'words' ? (
-          <Field label="Words" placeholder="What should the class see here? About 30 words. **Bold** and `code` work." lines={3} value={words} onChange={(text) => edit({ words: text })} />
+          <Field
+            label="Words"
+            placeholder="What should the class see here? About 30 words. **Bold** and `code` work."
+            lines={3}
+            value={words}
+            onChange={(text) => edit({ words: text })}
+          />
         ) : (
-          <Field label="Speaker notes" placeholder="Only you see these, in the notes window while presenting." lines={3} value={notes} onChange={(text) => edit({ notes: text })} />
+          <Field
+            label="Speaker notes"
+            placeholder="Only you see these, in the notes window while presenting."
+            lines={3}
+            value={notes}
+            onChange={(text) => edit({ notes: text })}
+          />
         )}
       </div>
       <div className="maker-side">
-        {questions.map((question, i) => (
-          <QuestionForm
-            // oxlint-disable-next-line react/no-array-index-key
-            key={i}
-            question={question}
-            onChange={(next) => edit({ questions: next === null ? questions.toSpliced(i, 1) : questions.with(i, next) })}
-          />
-        ))}
-        {questions.length === 0 && (
-          <button type="button" className="maker-add" onClick={() => edit({ questions: [NEW_QUESTION] })}>
-            <b>
-              <Icon name="plus" /> Add a question
-            </b>
-            The class predicts, and the next step answers.
-          </button>
-        )}
+        <Questions questions={questions} />
         {(side === 'notes' || offer !== '') && (
-          <label className="maker-row maker-offer">
-            Next:
-            <Field label="Text of the Next button" placeholder="what happens then (optional)" value={offer} onChange={(text) => edit({ offer: text })} />
-          </label>
+          <Field
+            caption="Next:"
+            label="Text of the Next button"
+            placeholder="what happens then (optional)"
+            value={offer}
+            onChange={(text) => edit({ offer: text })}
+          />
         )}
       </div>
     </div>
   )
 }
 
+function Questions({ questions }: Pick<DraftStep, 'questions'>) {
+  const edit = maker.changeStep
+  return (
+    <>
+      {questions.map((question, i) => (
+        <QuestionForm
+          // oxlint-disable-next-line react/no-array-index-key
+          key={i}
+          question={question}
+          onChange={(next) => edit({ questions: next === null ? questions.toSpliced(i, 1) : questions.with(i, next) })}
+        />
+      ))}
+      {questions.length === 0 && (
+        <button type="button" className="maker-add" onClick={() => edit({ questions: [NEW_QUESTION] })}>
+          <b>
+            <Icon name="plus" /> Add a question
+          </b>
+          The class predicts, and the next step answers.
+        </button>
+      )}
+    </>
+  )
+}
+
 /** The time on screen, rounded as it is displayed, so that the editor renders rarely. Null while playing. */
-const useTimeText = (): string | null => useStore(({ playing, frame }) => (playing ? null : formatInstant(frame?.moment.at ?? 0)))
+const useTimeText = (): string | null =>
+  useStore(({ playing, frame }) => (playing ? null : formatInstant(frame?.moment.at ?? 0)))
 
 function Steps({ draft: { steps, open } }: { draft: Draft }) {
   return (
@@ -101,13 +139,23 @@ function Steps({ draft: { steps, open } }: { draft: Draft }) {
         {steps.map(({ title, at }, i) => (
           // oxlint-disable-next-line react/no-array-index-key
           <li key={i}>
-            <button type="button" aria-label={`Step ${i + 1}`} title={`${title} (${formatInstant(at)})`} aria-current={i === open ? 'step' : undefined} onClick={() => void maker.openStep(i)}>
+            <button
+              type="button"
+              aria-label={`Step ${i + 1}`}
+              title={`${title} (${formatInstant(at)})`}
+              aria-current={i === open ? 'step' : undefined}
+              onClick={() => void maker.openStep(i)}
+            >
               {i + 1}
             </button>
           </li>
         ))}
       </ol>
-      <Tool disabled={steps.length < MOST_STEPS ? null : `A lesson has at most ${MOST_STEPS} steps`} title="Play or drag the scrubber to a moment, then add a step there" onClick={maker.addStep}>
+      <Tool
+        disabled={steps.length < MOST_STEPS ? null : `A lesson has at most ${MOST_STEPS} steps`}
+        title="Play or drag the scrubber to a moment, then add a step there"
+        onClick={maker.addStep}
+      >
         <Icon name="plus" />
         Add step here
       </Tool>

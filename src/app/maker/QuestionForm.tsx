@@ -19,8 +19,14 @@ export function QuestionForm({ question, onChange }: QuestionFormProps) {
   return (
     <div className="maker-question">
       <div className="maker-row">
-        <Field label="Question" className="maker-ask" value={ask} autoFocus={ask === ''} onChange={(text) => edit({ ask: text })} />
-        <button type="button" className="icon-button quiet" aria-label="Remove the question" title="Remove the question" onClick={() => onChange(null)}>
+        <Field label="Question" className="maker-ask" value={ask} isFirst onChange={(text) => edit({ ask: text })} />
+        <button
+          type="button"
+          className="icon-button quiet"
+          aria-label="Remove the question"
+          title="Remove the question"
+          onClick={() => onChange(null)}
+        >
           <Icon name="close" />
         </button>
       </div>
@@ -37,7 +43,11 @@ export function QuestionForm({ question, onChange }: QuestionFormProps) {
               checked={right === i}
               onChange={() => edit({ right: i })}
             />
-            <Field label={`Choice ${i + 1}`} value={choice} onChange={(text) => edit({ choices: shown.with(i, text) })} />
+            <Field
+              label={`Choice ${i + 1}`}
+              value={choice}
+              onChange={(text) => edit({ choices: shown.with(i, text) })}
+            />
           </div>
         ))}
       </div>

@@ -23,7 +23,16 @@ export async function copySteps({ steps, until }: PlannedScenario): Promise<Draf
   for (const [i, step] of steps.entries()) {
     const { title, words, notes, offer, highlight, speed } = step
     const questions = step.questions.map((one) => copyQuestion(one, right.get(one) ?? null, i))
-    copies.push({ at: timeOf(step), title, words: unwrapped(words), notes: unwrapped(notes), offer: offer ?? '', highlight: [...highlight], speed, questions })
+    copies.push({
+      at: timeOf(step),
+      title,
+      words: unwrapped(words),
+      notes: unwrapped(notes),
+      offer: offer ?? '',
+      highlight: [...highlight],
+      speed,
+      questions,
+    })
   }
   return copies
 }

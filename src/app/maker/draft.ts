@@ -1,7 +1,12 @@
 import * as v from 'valibot'
 import type { Micros } from '../../base/units.ts'
 import { timeText } from '../../lab/scenario/scenario-export.ts'
-import { type QuestionFile, type ScenarioFile, scenarioSchema, type StepFile } from '../../lab/scenario/scenario-schema.ts'
+import {
+  type QuestionFile,
+  type ScenarioFile,
+  scenarioSchema,
+  type StepFile,
+} from '../../lab/scenario/scenario-schema.ts'
 
 const question = v.object({
   ask: v.string(),

@@ -38,7 +38,10 @@ export function change(edit: (draft: Draft) => Draft): void {
 }
 
 export const changeStep = (edit: Partial<DraftStep>): void =>
-  change((draft) => ({ ...draft, steps: draft.steps.map((step, i) => (i === draft.open ? { ...step, ...edit } : step)) }))
+  change((draft) => ({
+    ...draft,
+    steps: draft.steps.map((step, i) => (i === draft.open ? { ...step, ...edit } : step)),
+  }))
 
 /** Opens the editor on the run on screen, or on a copy of the open lesson. */
 export async function makeLesson(): Promise<void> {
@@ -49,7 +52,10 @@ export async function makeLesson(): Promise<void> {
   if (steps === null) return complain('This run does not reach every step of the lesson. Open the lesson again first.')
   const run = await runFile(Math.max(get().reached, endOf(steps)), lesson?.about ?? '')
   if (!run.ok) return complain(`${run.error}.`)
-  const [title, recap] = [lesson?.title ?? '', lesson?.recap?.map((line) => line.replaceAll(/\s+/g, ' ')).join('\n') ?? '']
+  const [title, recap] = [
+    lesson?.title ?? '',
+    lesson?.recap?.map((line) => line.replaceAll(/\s+/g, ' ')).join('\n') ?? '',
+  ]
   await openDraft({ id: String(Date.now()), run: run.value, title, recap, steps, open: lesson === null ? 0 : step })
 }
 
@@ -72,14 +78,20 @@ async function openDraft(draft: Draft): Promise<boolean> {
   const { run, until } = read.value.scenario
   leaveLink()
   useMaker.setState({ draft })
-  enterLab(lab, { making: 'edit', dialog: null, playing: false, speed: draft.steps[0]?.speed ?? lab.engine.defaults.speed })
+  enterLab(lab, {
+    making: 'edit',
+    dialog: null,
+    playing: false,
+    speed: draft.steps[0]?.speed ?? lab.engine.defaults.speed,
+  })
   await frameAfter(() => client.open(run, [], [], Math.max(until, endOf(draft.steps))))
   await openStep(Math.min(draft.open, draft.steps.length - 1))
   return true
 }
 
 /** The last step or command, whichever is later. */
-const endOf = (steps: readonly DraftStep[]): Micros => Math.max(steps.at(-1)?.at ?? 0, get().run?.commands.at(-1)?.at ?? 0)
+const endOf = (steps: readonly DraftStep[]): Micros =>
+  Math.max(steps.at(-1)?.at ?? 0, get().run?.commands.at(-1)?.at ?? 0)
 
 async function runFile(until: Micros, about: string): Promise<Result<ScenarioFile>> {
   const { lab, run, violations } = get()

@@ -44,7 +44,8 @@ export async function openAddress(search: string, fragment = '', before: string 
     await openStep(query, complaints, readWhole)
   }
   // If the scenario fails to open, an embed shows the error and a normal page falls back to a lab.
-  if (!opened && !(query.has('embed') && (id !== null || isLessonLink(fragment)))) await openNamedLab(query, seed, complaints)
+  if (!opened && !(query.has('embed') && (id !== null || isLessonLink(fragment))))
+    await openNamedLab(query, seed, complaints)
   if (query.has('present')) actions.setPresenting('on')
   if (complaints.length > 0) actions.say({ text: complaints.join(' '), tone: 'bad' })
   return false

@@ -3,6 +3,7 @@ import type { AnyLab } from '../../lab/definition/definition.ts'
 import { writeRunFile } from '../../lab/saved-runs/file.ts'
 import type { SharedRun } from '../../lab/saved-runs/shared-run.ts'
 import { Modal } from '../controls/Modal.tsx'
+import { MakePart } from '../maker/MakePart.tsx'
 import { useStore } from '../store.ts'
 import { fileName, save } from './save.ts'
 import { LinkField } from './LinkField.tsx'
@@ -30,6 +31,7 @@ export function ShareDialog() {
       {ready !== null && ready !== 'failed' && (
         <>
           <LinkPart {...ready} />
+          <MakePart />
           <Files {...ready} />
         </>
       )}

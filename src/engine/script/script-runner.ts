@@ -133,7 +133,9 @@ export class ScriptRunner {
     const next = this.#parts[this.fired.length]
     if (next === undefined || (this.fired.at(-1)?.steps ?? 0) > sim.steps) return null
     const { at, when, do: commands } = next.part
-    return sim.commandsDone === sim.commandCount || (at !== null && when === null && commands.length === 0) ? next : null
+    return sim.commandsDone === sim.commandCount || (at !== null && when === null && commands.length === 0)
+      ? next
+      : null
   }
 
   #readCondition(text: string | null): Condition | null {

@@ -153,7 +153,9 @@ const question = fields({
   when: v.optional(
     v.pipe(text, v.description('With among, a condition with {} for the choice; else what the answer Yes means.')),
   ),
-  answer: v.optional(v.pipe(text, v.description('The right choice. With conditions, the check fails if a run comes to another.'))),
+  answer: v.optional(
+    v.pipe(text, v.description('The right choice. With conditions, the check fails if a run comes to another.')),
+  ),
   by: v.optional(v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected 1 or more'))),
   why: v.optional(text),
 })
