@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
-import { USAGE } from '../../src/cli/usage.ts'
+import { allHelp } from '../../src/cli/parser.ts'
 import { formatDuration } from '../../src/base/units.ts'
 import { type AnyLab, type Predicate, type Setting } from '../../src/lab/definition/definition.ts'
 import { subjectsOf } from '../../src/lab/scenario/course.ts'
@@ -69,10 +69,10 @@ Written by \`npm run reference\` from the source. Each lab's settings, verbs and
 ## Command line
 
 \`\`\`text
-${USAGE.trim()}
+${allHelp().trim()}
 \`\`\`
 
-Exit codes: 0 if everything held, 1 if something failed, 2 if the input cannot be used.
+Output is coloured in a terminal, unless \`NO_COLOR\` is set. \`FORCE_COLOR=1\` colours it anywhere.
 
 ## Verbs of scenarios
 

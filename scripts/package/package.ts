@@ -24,7 +24,7 @@ const ENTRIES = {
   playwright: 'src/playwright/index.ts',
   netsplit: 'src/cli/main.ts',
   'hunt-worker': 'src/cli/hunt/worker.ts',
-  'check-worker': 'src/cli/program/worker.ts',
+  'check-worker': 'src/cli/check/worker.ts',
   'figures-worker': 'src/cli/figures/worker.ts',
   bench: 'bench/packed.ts',
 }

@@ -1,7 +1,7 @@
-import { createReadStream, existsSync } from 'node:fs'
-import { mkdir, readFile, stat } from 'node:fs/promises'
+import { createReadStream, existsSync, readFileSync } from 'node:fs'
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { AnyLab } from '../lab/definition/definition.ts'
 import { readScenarioFile, readSidesFile } from '../lab/scenario/scenario-file.ts'
 import { type OpenedFile, readOpenedFile } from '../lab/scenario/opened-file.ts'
@@ -10,6 +10,7 @@ import type { Sided } from '../lab/comparison/sides.ts'
 import { MAX_TRACE_FILE } from '../lab/trace/ndjson.ts'
 import { sizeProblem } from '../lab/scenario/limits.ts'
 import { BadInput } from './bad-input.ts'
+import { didYouMeanScenario } from './built-in.ts'
 import { home } from './home.ts'
 import { currentIo } from './io.ts'
 import { labsWithPrograms } from './program/labs.ts'
@@ -52,6 +53,9 @@ export function folderOf(given: string): string {
   return [home.labs, home.comparisons].map((root) => join(root, given)).find((own) => existsSync(own)) ?? given
 }
 
+export const packageVersion = (): string =>
+  (JSON.parse(readFileSync(home.manifest, 'utf8')) as { version: string }).version
+
 /** The file argument that means standard input. */
 export const STDIN = '-'
 
@@ -92,7 +96,8 @@ export async function bytesOf(file: string, expected = A_SCENARIO): Promise<Uint
   } catch (error) {
     if (error instanceof BadInput) throw error
     const { code } = error as NodeJS.ErrnoException
-    throw new BadInput(`${file}: expected ${expected}, found ${FOUND[code ?? ''] ?? `an error (${code})`}`)
+    const near = code === 'ENOENT' && expected === A_SCENARIO ? didYouMeanScenario(file) : ''
+    throw new BadInput(`${file}: expected ${expected}, found ${FOUND[code ?? ''] ?? `an error (${code})`}${near}`)
   }
 }
 
@@ -120,6 +125,21 @@ export async function makeFolder(folder: string, option: string): Promise<void> 
     const found = code === 'EEXIST' || code === 'ENOTDIR' ? 'a file' : `an error (${code})`
     throw new BadInput(`${option}: expected a folder to write into, found ${found} at “${folder}”`)
   }
+}
+
+/** Validates the path of an output file up front, so that a bad path does not waste a long run. */
+export async function expectOutput(path: string | undefined, option: string): Promise<void> {
+  if (path === undefined) return
+  await makeFolder(dirname(path), option)
+  if ((await stat(path).catch(() => null))?.isDirectory() === true)
+    throw new BadInput(`${option}: expected a file to write, found a folder at “${path}”`)
+}
+
+export async function writeOutput(path: string, option: string, content: string | Uint8Array): Promise<void> {
+  await expectOutput(path, option)
+  await writeFile(path, content).catch((error: NodeJS.ErrnoException) => {
+    throw new BadInput(`${option}: “${path}” cannot be written (${error.code})`)
+  })
 }
 
 const FOUND: Record<string, string> = { ENOENT: 'none', EISDIR: 'a folder', EACCES: 'one that may not be read' }

@@ -15,7 +15,7 @@ export interface Home {
   manifest: string
   /** The built page. */
   page: string
-  /** Entry points of the child processes for hunts, checks of programs, figures and benchmarks. */
+  /** Entry points of the child processes for hunts, checks, figures and benchmarks. */
   programs: { hunt: URL; check: URL; figures: URL; bench: URL }
 }
 
@@ -32,7 +32,7 @@ export const home: Home = {
   page: join(root, 'dist'),
   programs: {
     hunt: program('src/cli/hunt/worker.ts'),
-    check: program('src/cli/program/worker.ts'),
+    check: program('src/cli/check/worker.ts'),
     figures: program('src/cli/figures/worker.ts'),
     bench: program('bench/run.mjs'),
   },

@@ -6,6 +6,8 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>
   /** Whether standard error is a terminal, where one line can show progress. */
   readonly isTerminal: boolean
+  /** Whether standard output takes colours. */
+  readonly hasColors: boolean
   /** Calls the listener at the first Ctrl-C; a second one ends the process. Returns a function that removes it. */
   onInterrupt(listener: () => void): () => void
 }
@@ -21,10 +23,20 @@ export const processIo: Io = {
   get isTerminal() {
     return process.stderr.isTTY
   },
+  get hasColors() {
+    return wantsColors(process.env, process.stdout.isTTY)
+  },
   onInterrupt(listener) {
     process.once('SIGINT', listener)
     return () => process.off('SIGINT', listener)
   },
+}
+
+/** Follows https://no-color.org and https://force-color.org. */
+export function wantsColors(env: Io['env'], isTerminal: boolean): boolean {
+  if ((env['NO_COLOR'] ?? '') !== '') return false
+  const forced = env['FORCE_COLOR'] ?? ''
+  return forced === '' ? isTerminal && env['TERM'] !== 'dumb' : forced !== '0' && forced !== 'false'
 }
 
 /** `| head` closes the pipe early. The command then finishes silently, so that its exit code is still the verdict. */
@@ -54,5 +66,16 @@ export async function withIo<T>(io: Io, command: () => Promise<T>): Promise<T> {
     return await command()
   } finally {
     current = before
+  }
+}
+
+/** Runs work with a signal that Ctrl-C aborts. */
+export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  const interrupt = new AbortController()
+  const stopListening = current.onInterrupt(() => interrupt.abort())
+  try {
+    return await work(interrupt.signal)
+  } finally {
+    stopListening()
   }
 }

@@ -21,6 +21,7 @@ export async function netsplitWith(io: Partial<Io>, ...args: string[]): Promise<
     stdin: () => Readable.from([]),
     env: {},
     isTerminal: false,
+    hasColors: false,
     onInterrupt: () => () => {},
     ...io,
     out: (text) => {

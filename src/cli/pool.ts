@@ -3,8 +3,7 @@ import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 
 export interface TaskRunner<Task, Answer> {
-  /** Resolves to null if `dropped` is true when the task's turn comes. */
-  run(task: Task, dropped?: () => boolean): Promise<Answer | null>
+  run(task: Task): Promise<Answer>
   close(): void
 }
 
@@ -12,9 +11,9 @@ export interface TaskRunner<Task, Answer> {
 export function inlinePool<Task, Answer>(execute: (task: Task) => Promise<Answer>): TaskRunner<Task, Answer> {
   let queue: Promise<unknown> = Promise.resolve()
   return {
-    run(task, dropped = () => false) {
+    run(task) {
       // Node handles Ctrl-C only between turns of the event loop.
-      const answer = queue.then(() => setImmediate()).then(() => (dropped() ? null : execute(task)))
+      const answer = queue.then(() => setImmediate()).then(() => execute(task))
       queue = answer
       return answer
     },
@@ -39,18 +38,9 @@ export class Pool<Task extends object, Answer> {
     })
   }
 
-  /**
-   * Runs a task in the next free process; null if it was cancelled before its turn.
-   * Rejects if the process dies.
-   */
-  async run(task: Task): Promise<Answer>
-  async run(task: Task, dropped: () => boolean): Promise<Answer | null>
-  async run(task: Task, dropped: () => boolean = () => false): Promise<Answer | null> {
+  /** Runs a task in the next free process. Rejects if the process dies. */
+  async run(task: Task): Promise<Answer> {
     const child = await this.#take()
-    if (dropped()) {
-      this.#free(child)
-      return null
-    }
     const answer = await new Promise<Answer>((resolve, reject) => {
       const died = (code: number | null): void => reject(new Error(`a process of the pool ended with ${code}`))
       child.once('exit', died)

@@ -13,8 +13,22 @@ export const lineText = (text: string): string =>
     .replaceAll('##[', '##\u200B[')
 
 export function print(...lines: readonly string[]): void {
-  for (const line of lines) currentIo().out(`${lineText(line)}\n`)
+  for (const line of lines) currentIo().out(`${withVerdictInColor(lineText(line))}\n`)
 }
+
+/** The codes that start and end each style. */
+const STYLES = { bold: [1, 22], red: [31, 39], green: [32, 39], cyan: [36, 39] } as const
+
+export function paint(style: keyof typeof STYLES, text: string): string {
+  const [start, end] = STYLES[style]
+  return currentIo().hasColors ? `\u001B[${start}m${text}\u001B[${end}m` : text
+}
+
+/** Reports begin a line with its verdict. */
+const withVerdictInColor = (line: string): string =>
+  line
+    .replace(/^(passed|held)\b/, (word) => paint('green', word))
+    .replace(/(?<=^ *)(failed|violated|interrupted)\b/, (word) => paint('red', word))
 
 /** Prints a text that may have several lines. */
 export function printText(text: string): void {

@@ -27,28 +27,33 @@ export class Progress {
   readonly #line = new StatusLine()
   readonly #total: number
   readonly #before: number
+  readonly #limitMs: number
   readonly #begun = performance.now()
 
   /** `before` seeds were done by an earlier command, and do not count for the rate. */
-  constructor(total: number, before: number) {
+  constructor(total: number, before: number, limitMs = Infinity) {
     this.#total = total
     this.#before = before
+    this.#limitMs = limitMs
+  }
+
+  get isTimeUp(): boolean {
+    return performance.now() - this.#begun >= this.#limitMs
   }
 
   tell(done: number, found: number): void {
-    const rate = ((done - this.#before) * 1000) / Math.max(1, performance.now() - this.#begun)
-    this.#line.show(progressText(done, this.#total, found, rate))
+    const elapsed = Math.max(1, performance.now() - this.#begun)
+    const rate = ((done - this.#before) * 1000) / elapsed
+    const seconds = Math.min((this.#total - done) / rate, Math.max(0, this.#limitMs - elapsed) / 1000)
+    const count = this.#limitMs === Infinity ? `${done} of ${this.#total}` : done
+    const left = rate > 0 ? `, about ${timeText(seconds)} left` : ''
+    const hits = found === 0 ? 'nothing found' : `${found} broke something`
+    this.#line.show(`${count} seeds, ${rate.toFixed(rate < 10 ? 1 : 0)} a second${left}; ${hits}`)
   }
 
   end(): void {
     this.#line.clear()
   }
-}
-
-function progressText(done: number, total: number, found: number, rate: number): string {
-  const left = rate > 0 ? `, about ${timeText((total - done) / rate)} left` : ''
-  const hits = found === 0 ? 'nothing found' : `${found} broke something`
-  return `${done} of ${total} seeds, ${rate.toFixed(rate < 10 ? 1 : 0)} a second${left}; ${hits}`
 }
 
 const timeText = (seconds: number): string =>

@@ -1,4 +1,45 @@
-/** The results of all runs of one file. */
+import type { Shard } from '../shards/shard.ts'
+
+/** What the options ask of a check. */
+export interface CheckPlan {
+  /** Null for each file's or test's own seeds. */
+  seeds: { first: number; last: number } | null
+  jobs: number
+  shard: Shard
+  maxFailures: number
+  /** Aborted by Ctrl-C. */
+  signal: AbortSignal
+}
+
+/** All that a check found. The shards of one check have the same subjects, each with a part of the runs. */
+export interface CheckResult {
+  what: 'scenario' | 'test'
+  subjects: Subject[]
+  unreadable: Unreadable[]
+  /** Where Ctrl-C stopped the check; null if it finished. */
+  stopped: string | null
+}
+
+/** A file or a test of an exercise, with its runs in any order. */
+export interface Subject {
+  file: string
+  name: string
+  /** Changes with the content, the seeds and the lab's version. */
+  digest: string
+  /** Whether runs after its first failing seed do not count. */
+  stopsAtFailure?: boolean
+  runs: Run[]
+}
+
+export interface Run {
+  seed: number
+  seconds: number
+  failure: Failure | null
+  /** For a program: the shrunk run, told after the first line of `failure.told` if no smaller seed broke this check. */
+  story?: { monitor: string; lines: readonly string[] }
+}
+
+/** The counted runs of one subject. */
 export interface Checked {
   file: string
   /** The display name: an id such as `raft/leader-crash` for a built-in scenario, otherwise the path. */

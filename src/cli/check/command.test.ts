@@ -52,3 +52,35 @@ it('shows progress in a terminal, and after Ctrl-C reports the finished runs and
     `<testsuites name="netsplit" tests="${runs + 2}" failures="0" errors="1"`,
   )
 })
+
+const luck = { format: 1, lab: 'raft', title: 'Luck', seed: 1, until: '400ms', expect: ['n3 is leader'] }
+
+it('runs a single --seed, and stops at --max-failures', async () => {
+  const path = scratch().file('luck.json', JSON.stringify(luck))
+  expect((await netsplit('check', path, '--seed', '2')).stdout).toMatch(/luck\.json: seed 2\n$/)
+  const { status, stdout } = await netsplit('check', path, '--seeds', '1..1000000', '--max-failures', '2')
+  expect(status).toBe(1)
+  expect(stdout).toMatch(/stopped at --max-failures 2: 2 runs of 1 scenario done, 2 failed\n.*seeds 1, 2\n$/)
+})
+
+it('with --watch checks again after each save, also after one with errors', async () => {
+  const { folder: watched, file: save } = scratch()
+  save('a.json', JSON.stringify(luck))
+  const saves = ['{', JSON.stringify({ ...luck, expect: ['there is a leader'] })]
+  let interrupt = (): void => {}
+  const io = {
+    onInterrupt: (listener: () => void) => {
+      interrupt = listener
+      return () => {}
+    },
+    err: (text: string) => {
+      if (!text.includes('Waiting for changes')) return
+      const next = saves.shift()
+      if (next === undefined) interrupt()
+      else save('a.json', next)
+    },
+  }
+  const { status, stdout } = await netsplitWith(io, 'check', watched, '--watch')
+  expect(status).toBe(130)
+  expect(stdout).toMatch(/failed: 1 of 1 run[^]*1 file could not be read[^]*passed: 1 run of 1 scenario\n$/)
+})

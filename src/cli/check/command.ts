@@ -1,126 +1,96 @@
-import { stat, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { resolve } from 'node:path'
 import { BadInput } from '../bad-input.ts'
-import { makeFolder, readJobs, readSeeds } from '../files.ts'
-import { currentIo, INTERRUPTED } from '../io.ts'
-import { complain, printJson } from '../print.ts'
+import { expectOutput, readJobs, readSeed, readSeeds, STDIN, writeOutput } from '../files.ts'
+import { interruptible } from '../io.ts'
+import { complain } from '../print.ts'
 import { checkProgram } from '../program/check.ts'
-import { isProgram, readSubmission } from '../program/read.ts'
-import { StatusLine } from '../progress.ts'
-import type { Checked, Unreadable } from './checked.ts'
-import { annotations } from './github.ts'
+import { exercisePath, isProgram, readSubmission } from '../program/read.ts'
+import { digestOf, writeShardReport } from '../shards/report.ts'
+import { readShard } from '../shards/shard.ts'
+import { checkFiles } from './check-files.ts'
+import type { CheckPlan, CheckResult } from './checked.ts'
 import { junitXml } from './junit.ts'
-import { checkFile, type Seeds } from './run-file.ts'
+import type { CheckPart } from './merge.ts'
+import { type ReportOptions, tellCheck } from './report.ts'
 import { scenarioFiles } from './scenario-files.ts'
-import { tellChecked } from './table.ts'
+import { watch } from './watch.ts'
 
-interface Options {
-  json?: boolean | undefined
+interface Options extends ReportOptions {
   seeds?: string | undefined
-  junit?: string | undefined
-  github?: boolean | undefined
+  seed?: string | undefined
   exercise?: string | undefined
   jobs?: string | undefined
+  maxFailures?: string | undefined
+  shard?: string | undefined
+  report?: string | undefined
+  watch?: boolean | undefined
 }
 
-interface Report {
-  checked: Checked[]
-  unreadable: Unreadable[]
-  /** Where Ctrl-C stopped the check; null if it finished. */
-  stopped: string | null
-}
-
-/**
- * `check FOLDER... [--seeds A..B] [--json] [--junit FILE] [--github]`: every scenario file below the folders, or these files,
- * with its own seed or with each of a range. 0 if all passed, 1 if one failed, 2 if one cannot be read, 130 after Ctrl-C.
- */
+/** `check FOLDER...` or `check PROGRAM`: 0 if all passed, 1 if one failed, 2 if one cannot be read, 130 after Ctrl-C. */
 export async function checkCommand(given: readonly string[], options: Options): Promise<number> {
   if (given.length === 0) throw new BadInput('check: expected a FOLDER or FILE')
-  const seeds = options.seeds === undefined ? null : readSeeds(options.seeds)
-  if (options.junit !== undefined) await expectFile(options.junit)
-  if (isProgram(given[0])) return await checkSubmission(given, seeds, options)
-  for (const name of ['exercise', 'jobs'] as const)
-    if (options[name] !== undefined) throw new BadInput(`--${name}: expected a program (.js), found “${given[0]}”`)
+  if (!isProgram(given[0]) && options.exercise !== undefined)
+    throw new BadInput(`--exercise: expected a program (.js), found “${given[0]}”`)
+  if (options.watch === true && given.includes(STDIN))
+    throw new BadInput('--watch: expected files or folders, found standard input')
+  return await interruptible(async (signal) => {
+    const plan = planOf(options, signal)
+    await expectOutput(options.junit, '--junit')
+    await expectOutput(options.report, '--report')
+    const check = (): Promise<number> => checkOnce(given, plan, options)
+    if (options.watch !== true) return await check()
+    if (isProgram(given[0]))
+      return await watch(async () => [...given, exercisePath(options.exercise ?? '')], check, signal)
+    return await watch(async () => (await filesOf(given, options)).files, check, signal)
+  })
+}
+
+function planOf({ seed, seeds, jobs, shard, maxFailures }: Options, signal: AbortSignal): CheckPlan {
+  if (seed !== undefined && seeds !== undefined) throw new BadInput('--seed: expected either it or --seeds, found both')
+  if (maxFailures !== undefined && !/^[1-9]\d{0,8}$/.test(maxFailures))
+    throw new BadInput(`--max-failures: expected a whole number from 1, found “${maxFailures}”`)
+  const one = seed === undefined ? null : readSeed(seed, '--seed')
+  return {
+    seeds: one !== null ? { first: one, last: one } : seeds === undefined ? null : readSeeds(seeds),
+    jobs: readJobs(jobs),
+    shard: readShard(shard),
+    maxFailures: Number(maxFailures ?? Infinity),
+    signal,
+  }
+}
+
+async function checkOnce(given: readonly string[], plan: CheckPlan, options: Options): Promise<number> {
+  const result = await (isProgram(given[0]) ? checkSubmission : checkScenarios)(given, plan, options)
+  if (options.report !== undefined) {
+    const data: CheckPart = { ...result, maxFailures: options.maxFailures === undefined ? null : plan.maxFailures }
+    const job = digestOf([result.subjects.map(({ digest }) => digest), data.maxFailures])
+    const isFinished = result.stopped === null
+    await writeShardReport(options.report, { command: 'check', job, shard: plan.shard, isFinished, data })
+  }
+  return await tellCheck(result, plan.maxFailures, options)
+}
+
+/** The check's own report may be in the checked folder. */
+async function filesOf(given: readonly string[], { report }: Options): ReturnType<typeof scenarioFiles> {
   const { files, missing } = await scenarioFiles(given)
+  return { files: files.filter((file) => report === undefined || resolve(file) !== resolve(report)), missing }
+}
+
+async function checkScenarios(given: readonly string[], plan: CheckPlan, options: Options): Promise<CheckResult> {
+  const { files, missing } = await filesOf(given, options)
   if (files.length === 0) throw new BadInput(missing.map(({ problem }) => problem).join('\n'))
   for (const { problem } of missing) complain(problem)
-  const done = await checkFiles(files, seeds)
-  const report = { ...done, unreadable: [...missing, ...done.unreadable] }
-  await tell(report, options)
-  return report.stopped !== null ? INTERRUPTED : report.unreadable.length > 0 ? 2 : failedIn(report.checked) ? 1 : 0
+  const result = await checkFiles(files, plan)
+  return { ...result, unreadable: [...missing, ...result.unreadable] }
 }
 
-/** Checks file after file and shows the progress. Ctrl-C stops it and keeps the finished runs. */
-async function checkFiles(files: readonly string[], seeds: Seeds | null): Promise<Report> {
-  const report: Report = { checked: [], unreadable: [], stopped: null }
-  const status = new StatusLine()
-  const interrupt = new AbortController()
-  const stopListening = currentIo().onInterrupt(() => interrupt.abort())
-  for (const [i, file] of files.entries()) {
-    const place = `file ${i + 1} of ${files.length}`
-    const onRun = (current: Checked, seed: number): void => {
-      const failed = [...report.checked, current].reduce((sum, each) => sum + each.failed.length, 0)
-      status.show(`${place}, ${failed} failed; seed ${seed} of ${current.name}`)
-    }
-    try {
-      const checked = await checkFile(file, seeds, { signal: interrupt.signal, onRun, isOnlyFile: files.length === 1 })
-      if (checked.runs > 0) report.checked.push(checked)
-    } catch (error) {
-      if (!(error instanceof BadInput)) throw error
-      report.unreadable.push({ file, problem: error.message })
-      status.clear()
-      complain(error.message)
-    }
-    if (!interrupt.signal.aborted) continue
-    report.stopped = `interrupted in ${place}`
-    break
-  }
-  stopListening()
-  status.clear()
-  return report
-}
-
-/** A program that cannot be read gets a report too, so that a grader never reads the previous student's. */
-async function checkSubmission(given: readonly string[], seeds: Seeds | null, options: Options): Promise<number> {
-  const jobs = readJobs(options.jobs)
-  const { checked, stopped } = await readSubmission('check', given, options.exercise)
-    .then((submission) => checkProgram(submission, { exercise: options.exercise ?? '', seeds, jobs }))
-    .catch(async (error: unknown) => {
-      if (error instanceof BadInput && options.junit !== undefined)
-        await writeReport(options.junit, junitXml([], [{ file: given[0] ?? '', problem: error.message }]))
-      throw error
-    })
-  await tell({ checked, unreadable: [], stopped }, options, 'test')
-  return stopped !== null ? INTERRUPTED : failedIn(checked) ? 1 : 0
-}
-
-const failedIn = (checked: readonly Checked[]): boolean => checked.some(({ failed }) => failed.length > 0)
-
-/** Validates the report path up front, so that a bad path does not waste a whole check. */
-async function expectFile(junit: string): Promise<void> {
-  await makeFolder(dirname(junit), '--junit')
-  if ((await stat(junit).catch(() => null))?.isDirectory() === true)
-    throw new BadInput(`--junit: expected a file to write, found a folder at “${junit}”`)
-}
-
-/** Writes the reports, keeping GitHub annotations out of the JSON output. */
-async function tell(
-  { checked, unreadable, stopped }: Report,
-  { json, junit, github }: Options,
-  what: 'scenario' | 'test' = 'scenario',
-): Promise<void> {
-  const outcome = stopped !== null ? 'interrupted' : failedIn(checked) ? 'failed' : 'passed'
-  if (json === true) printJson({ [`${what}s`]: checked.map((each) => ({ ...each, took: undefined })), outcome })
-  else tellChecked(checked, unreadable, what, stopped)
-  if (junit !== undefined) await writeReport(junit, junitXml(checked, unreadable, stopped))
-  if (github !== true && currentIo().env['GITHUB_ACTIONS'] !== 'true') return
-  for (const line of annotations(checked, unreadable)) currentIo()[json === true ? 'err' : 'out'](`${line}\n`)
-}
-
-async function writeReport(junit: string, xml: string): Promise<void> {
+/** A program that cannot be read gets a JUnit file too, so that a grader never reads the previous student's. */
+async function checkSubmission(given: readonly string[], plan: CheckPlan, options: Options): Promise<CheckResult> {
   try {
-    await writeFile(junit, xml)
+    return await checkProgram(await readSubmission('check', given, options.exercise), options.exercise ?? '', plan)
   } catch (error) {
-    throw new BadInput(`--junit: “${junit}” cannot be written (${(error as NodeJS.ErrnoException).code})`)
+    if (error instanceof BadInput && options.junit !== undefined)
+      await writeOutput(options.junit, '--junit', junitXml([], [{ file: given[0] ?? '', problem: error.message }]))
+    throw error
   }
 }

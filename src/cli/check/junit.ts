@@ -13,8 +13,28 @@ export function junitXml(
   const suites = [...checked.map(suiteOf), ...unreadable.map((each) => errorSuite(each, READ))]
   // A partial report must not look like a pass.
   if (stopped !== null) suites.push(errorSuite({ file: 'netsplit check', problem: stopped }, 'runs to its end'))
+  return documentOf(
+    suites,
+    checked.reduce((all, { seconds }) => all + seconds, 0),
+  )
+}
+
+/** A hunt as JUnit XML: a failed case for each violated property, or one case that passed. */
+export function huntJunitXml(
+  name: string,
+  violated: readonly { monitor: string; seed: number; text: string }[],
+): string {
+  const count = { tests: Math.max(1, violated.length), failures: violated.length, errors: 0 }
+  const cases = violated.flatMap(({ monitor, seed, text }) =>
+    caseLines(name, name, escaped(monitor), 0, { why: [text], told: [`seed ${seed}: ${text}`] }),
+  )
+  const head = `  <testsuite name="hunt ${escaped(name)}"${counts(count)} time="0.000">`
+  const lines = [head, ...(cases.length > 0 ? cases : caseLines(name, name, 'nothing broke', 0)), '  </testsuite>']
+  return documentOf([{ ...count, lines }], 0)
+}
+
+function documentOf(suites: readonly Suite[], time: number): string {
   const total = { tests: sum(suites, 'tests'), failures: sum(suites, 'failures'), errors: sum(suites, 'errors') }
-  const time = checked.reduce((all, { seconds }) => all + seconds, 0)
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites name="netsplit"${counts(total)} time="${time.toFixed(3)}">`,
@@ -44,7 +64,13 @@ function suiteOf({ name, file, runs, failed, seconds, took }: Checked): Suite {
 
 const READ = 'can be read'
 
-function caseLines(name: string, file: string, title: string, seconds: number, failure?: Failure): string[] {
+function caseLines(
+  name: string,
+  file: string,
+  title: string,
+  seconds: number,
+  failure?: Pick<Failure, 'why' | 'told'>,
+): string[] {
   const place = `classname="${escaped(name)}" name="${title}" file="${escaped(file)}" time="${seconds.toFixed(3)}"`
   if (failure === undefined) return [`    <testcase ${place}/>`]
   const { why, told } = failure

@@ -1,100 +1,39 @@
 import { performance } from 'node:perf_hooks'
-import { setImmediate } from 'node:timers/promises'
 import { runSides } from '../../engine/compare/run-sides.ts'
 import { type Host, runToEnd, type ScenarioResult } from '../../engine/script/run-scenario.ts'
 import type { Skipped } from '../../engine/script/skipped.ts'
 import { readScenarioText } from '../../lab/scenario/scenario-text.ts'
 import { BadInput } from '../bad-input.ts'
 import { type FailedWords, stoppedText, wordsOfFailed } from '../scenario/failed.ts'
-import { KINDS, nameOf, openFile, scenarioIn, sidesIn } from '../files.ts'
-import { complain } from '../print.ts'
+import { nameOf, scenarioIn, sidesIn } from '../files.ts'
 import { commandFor, pageId } from '../replay.ts'
 import { failedSides, tellSides } from '../scenario/sides-table.ts'
-import { warnOfUnusedSettings } from '../scenario/unused-settings.ts'
 import { verifiedLines, verify } from '../verify.ts'
-import type { Checked, Failure } from './checked.ts'
+import type { Failure, Run } from './checked.ts'
 
-export interface Seeds {
-  first: number
-  last: number
+/** One run of a file. A saved run has its own seed. */
+export interface FileOrder {
+  file: string
+  content: { type: 'scenario' | 'sides'; text: string } | { type: 'run'; data: unknown }
+  seed: number
+  isTrusted: boolean
 }
 
-export interface CheckOptions {
-  /** Aborting drops the current run and keeps the finished ones. */
-  signal: AbortSignal
-  /** Called before each run. */
-  onRun(soFar: Checked, seed: number): void
-  isOnlyFile: boolean
-}
+export type FileAnswer = Run | { problem: string }
 
-/** Runs a scenario with its own seed or with each of a range. A saved run is verified, as `run` does it. */
-export async function checkFile(file: string, seeds: Seeds | null, options: CheckOptions): Promise<Checked> {
-  const opened = await openFile(file)
-  const checked: Checked = {
-    file: nameOf(file),
-    name: pageId(file) ?? nameOf(file),
-    runs: 0,
-    passed: 0,
-    failed: [],
-    seconds: 0,
-    took: [],
-  }
-  if (opened.type === 'scenario') return await checkScenario(checked, file, opened.text, seeds, options)
-  if (opened.type !== 'run')
-    throw new BadInput(`${nameOf(file)}: expected a scenario or a saved run, found ${KINDS[opened.type]}`)
-  if (seeds !== null) {
-    const why = `--seeds does not apply to ${nameOf(file)}: a saved run has its own seed`
-    if (options.isOnlyFile) throw new BadInput(why)
-    complain(why)
-  }
-  await timed(checked, async () => savedFailure(file, opened.data))
-  return checked
-}
-
-async function checkScenario(
-  checked: Checked,
-  file: string,
-  text: string,
-  seeds: Seeds | null,
-  { signal, onRun }: CheckOptions,
-): Promise<Checked> {
-  const sided = await sidesIn(text, file)
-  const read = sided ?? (await scenarioIn(text, file))
-  warnOfUnusedSettings(nameOf(file), text, read)
-  const own = 'sides' in read ? read.sides[0].scenario : read.scenario
-  const run = sided === null ? runSeed : runSidesOnce
-  for (const change of changes((sided ?? own).fixedSeed ? null : seeds)) {
-    const seed = change.seed ?? own.run.setup.seed
-    onRun(checked, seed)
-    // Node handles Ctrl-C only between turns of the event loop.
-    await setImmediate()
-    if (signal.aborted) break
-    await timed(checked, async () => ({
-      seed,
-      failure: await run(file, text, seed, { signal, breathe: setImmediate }),
-    })).catch((error: unknown) => {
-      if (!signal.aborted) throw error
-    })
-  }
-  return checked
-}
-
-/** Counts a run, with its outcome and how long it took. */
-async function timed(checked: Checked, run: () => Promise<{ seed: number; failure: Failure | null }>): Promise<void> {
+/** Runs a scenario with one seed. A saved run is verified, as `run` does it. */
+export async function runFile({ file, content, seed }: FileOrder, host: Host): Promise<FileAnswer> {
   const begun = performance.now()
-  const { seed, failure } = await run()
-  const seconds = (performance.now() - begun) / 1000
-  checked.runs++
-  checked.seconds += seconds
-  checked.took.push({ seed, seconds })
-  if (failure === null) checked.passed++
-  else checked.failed.push(failure)
-}
-
-/** One run with the scenario's own seed, or one with each of the range. */
-function* changes(seeds: Seeds | null): Generator<{ seed?: number }> {
-  if (seeds === null) yield {}
-  else for (let seed = seeds.first; seed <= seeds.last; seed++) yield { seed }
+  try {
+    const outcome =
+      content.type === 'run'
+        ? await savedFailure(file, content.data)
+        : { seed, failure: await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, host) }
+    return { ...outcome, seconds: (performance.now() - begun) / 1000 }
+  } catch (error) {
+    if (error instanceof BadInput) return { problem: error.message }
+    throw error
+  }
 }
 
 /** Runs one seed. Returns the failure, or null. */

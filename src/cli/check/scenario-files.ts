@@ -1,6 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { join, relative, resolve, sep } from 'node:path'
 import { BadInput } from '../bad-input.ts'
+import { didYouMeanScenario } from '../built-in.ts'
 import { fileOf, folderOf, STDIN } from '../files.ts'
 import { home } from '../home.ts'
 import { isHuntNotes } from '../hunt/notes.ts'
@@ -41,7 +42,7 @@ async function filesBelow(folder: string): Promise<string[]> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (code === 'ENOTDIR') return [folder]
-    const found = code === 'ENOENT' ? 'none' : `an error (${code})`
+    const found = code === 'ENOENT' ? `none${didYouMeanScenario(folder)}` : `an error (${code})`
     throw new BadInput(
       `${folder}: expected a folder with scenarios, a file with one, or the name of a lab, found ${found}`,
     )

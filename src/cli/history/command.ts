@@ -16,7 +16,7 @@ import { tellTransactions } from './transactions-report.ts'
 interface HistoryOptions {
   model?: string | undefined
   initial?: string | undefined
-  'max-steps'?: string | undefined
+  maxSteps?: string | undefined
   level?: string | undefined
   json?: boolean | undefined
 }
@@ -31,17 +31,18 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   // Elle's names are accepted, though the file itself shows which of the two it is.
   const isElle = options.model === 'list-append' || options.model === 'rw-register'
   const wanted = isElle ? null : readModel(options.model)
-  const maxSteps = readSteps(options['max-steps'])
+  const maxSteps = readSteps(options.maxSteps)
   const level = readLevel(options.level)
   const title = nameOf(file)
   const read = readHistoryFile(await readText(file), title)
   if (!read.ok) throw new BadInput(read.error)
   const history = read.value
   if ('transactions' in history) {
-    const odd = (['model', 'initial', 'max-steps'] as const).find(
+    const odd = (['model', 'initial', 'maxSteps'] as const).find(
       (name) => options[name] !== undefined && !(name === 'model' && isElle),
     )
-    if (odd !== undefined) throw new BadInput(`--${odd}: ${title} has transactions, which take --level`)
+    if (odd !== undefined)
+      throw new BadInput(`--${odd === 'maxSteps' ? 'max-steps' : odd}: ${title} has transactions, which take --level`)
     return tellTransactions(title, history.transactions, level ?? 'serializable', options.json === true)
   }
   if (level !== null || isElle)

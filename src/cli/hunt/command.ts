@@ -1,27 +1,30 @@
-import { mkdir, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { hashString } from '../../base/hash.ts'
-import { SETTLES } from '../../hunt/trial.ts'
-import { fewestOf, smallestOf } from '../../hunt/choice.ts'
+import { fewestOf } from '../../hunt/choice.ts'
 import { PROFILES } from '../../hunt/profile.ts'
 import type { Found, HuntAnswer, Kept, HuntTargetNames } from '../../hunt/task.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import { BadInput } from '../bad-input.ts'
-import { readJobs, readSeeds } from '../files.ts'
+import { didYouMean } from '../built-in.ts'
+import { expectOutput, readJobs, readSeeds } from '../files.ts'
 import { home } from '../home.ts'
-import { currentIo, INTERRUPTED } from '../io.ts'
+import { INTERRUPTED, interruptible } from '../io.ts'
 import { labsOnDisk } from '../loaders.ts'
 import { inlinePool, Pool, type TaskRunner } from '../pool.ts'
-import { PROGRAM_LAB } from '../../lab/exercise/exercise.ts'
+import { PROGRAM_LAB, type Seeds } from '../../lab/exercise/exercise.ts'
 import { attemptOf, expectRewinds, isProgram, readSubmission } from '../program/read.ts'
 import { type Notes, readNotes, writeNotes } from './notes.ts'
 import { Progress } from '../progress.ts'
-import { tell, tellNothing } from './report.ts'
+import { digestOf, writeShardReport } from '../shards/report.ts'
+import { readShard, type Shard } from '../shards/shard.ts'
+import { tellHunt } from './report.ts'
 import { carryOut, type HuntOrder } from './orders.ts'
-import { complain, printJson } from '../print.ts'
+import { complain } from '../print.ts'
 
 interface Options {
   seeds?: string | undefined
+  time?: string | undefined
+  junit?: string | undefined
+  report?: string | undefined
   faults?: string | undefined
   mistake?: string | undefined
   jobs?: string | undefined
@@ -39,40 +42,59 @@ type HuntPool = TaskRunner<HuntOrder, HuntAnswer>
 const PARCEL = 25
 
 /**
- * `hunt LAB [--seeds A..B] [--faults PROFILE] [--mistake NAME] [--jobs N] [--shard I/N] [--out FOLDER] [--json]`: runs the
- * lab under random faults, seed by seed, and shrinks what breaks. 0 if nothing broke, 1 if something did, 2 for bad input,
- * 130 if it was interrupted; with `--out` the same command goes on from there.
+ * `hunt LAB`: runs the lab under random faults, seed by seed, and shrinks what breaks. 0 if nothing broke, 1 if
+ * something did, 2 for bad input, 130 if it was interrupted; with `--out` the same command continues from there.
  */
 export async function huntCommand(rest: readonly string[], options: Options): Promise<number> {
   const program = await readProgram(rest, options)
   const huntTarget = await readHuntTarget(program === undefined ? rest : [PROGRAM_LAB], options)
-  const seeds = readSeeds(options.seeds ?? '1..1000')
+  const order = { huntTarget, ...(program && { program }) }
+  const timeMs = readTime(options.time)
+  const seeds = readSeeds(options.seeds ?? (timeMs === Infinity ? '1..1000' : '1..4294967295'))
   const shard = readShard(options.shard)
-  const parcels = parcelsOf(seeds, shard)
-  const notes = await begin(huntTarget, seeds, options, program)
   const jobs = readJobs(options.jobs)
+  await expectOutput(options.junit, '--junit')
+  await expectOutput(options.report, '--report')
+  const notes = await begin(huntTarget, seeds, options, program)
   const pool: HuntPool = jobs === 1 ? inlinePool(carryOut) : new Pool(home.programs.hunt, jobs)
-  const interrupt = { asked: false }
-  const stopListening = currentIo().onInterrupt(() => {
-    interrupt.asked = true
-  })
+  const total = Math.ceil((seeds.last - seeds.first + 2 - shard.index) / shard.of)
   try {
-    await run(pool, { huntTarget, ...(program && { program }) }, parcels, notes, interrupt, options.out)
-    if (interrupt.asked) {
-      const further = options.out === undefined ? '' : '; the same command goes on from here'
-      complain(`stopped after ${notes.runs} of ${parcels.flat().length} seeds${further}`)
-      return INTERRUPTED
+    const isFinished = await interruptible(async (signal) => {
+      const progress = new Progress(total, notes.runs, timeMs)
+      const parcels = parcelsOf(seeds, shard, () => signal.aborted || progress.isTimeUp)
+      await explore({ pool, jobs, order, parcels, notes, progress, out: options.out })
+      return !signal.aborted
+    })
+    const { runs, events, undecided, found } = notes
+    const data = {
+      huntTarget,
+      runs,
+      events,
+      undecided,
+      found,
+      shrunk: isFinished ? await shrinkAll(pool, order, found) : [],
     }
-    const kept = await shrinkAll(pool, { huntTarget, ...(program && { program }) }, notes.found)
-    await write(options.out, kept)
-    if (options.json === true) printJson(asData(huntTarget, notes, kept))
-    else if (kept.length === 0) tellNothing(huntTarget, notes)
-    else tell(huntTarget, notes, kept, options.out)
-    return kept.length === 0 ? 0 : 1
+    const job = digestOf({ ...notes.hunt, shard: null })
+    if (options.report !== undefined)
+      await writeShardReport(options.report, { command: 'hunt', job, shard, isFinished, data })
+    if (isFinished) return await tellHunt([data], options)
+    const further = options.out === undefined ? '' : '; the same command goes on from here'
+    complain(`stopped after ${runs}${timeMs === Infinity ? ` of ${total}` : ''} seeds${further}`)
+    return INTERRUPTED
   } finally {
-    stopListening()
     pool.close()
   }
+}
+
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
+
+/** Parses `--time` into milliseconds. */
+function readTime(text: string | undefined): number {
+  if (text === undefined) return Infinity
+  const [, count, unit = ''] = /^(\d{1,6}(?:[.,]\d+)?)\s*(s|m|min|h)$/.exec(text.trim().toLowerCase()) ?? []
+  const time = Number(count?.replace(',', '.')) * (UNIT_MS[unit] ?? 0)
+  if (time > 0) return time
+  throw new BadInput(`--time: expected a time with its unit, such as 30s, 10m or 2h, found “${text}”`)
 }
 
 /** Reads the user's program to hunt in; undefined when hunting in a lab. */
@@ -94,7 +116,8 @@ async function readHuntTarget(rest: readonly string[], { faults, mistake }: Opti
   const load = lab === undefined ? undefined : labs[lab]
   const known = Object.keys(labs).join(', ')
   if (lab === undefined || more.length > 0) throw new BadInput(`hunt: expected one LAB (${known})`)
-  if (load === undefined) throw new BadInput(`hunt: expected one of ${known}, found “${lab}”`)
+  if (load === undefined)
+    throw new BadInput(`hunt: expected one of ${known}, found “${lab}”${didYouMean(lab, Object.keys(labs))}`)
   if (faults !== undefined && !Object.hasOwn(PROFILES, faults))
     throw new BadInput(`--faults: expected one of ${Object.keys(PROFILES).join(', ')}, found “${faults}”`)
   const mistakes = (await load()).mistakes.map(({ name }) => name)
@@ -103,30 +126,15 @@ async function readHuntTarget(rest: readonly string[], { faults, mistake }: Opti
   return { lab, faults: faults ?? null, mistake: mistake ?? null }
 }
 
-function readShard(text = '1/1'): { index: number; of: number } {
-  const [, index, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(text) ?? []).map(Number)
-  if (index === undefined || of === undefined || index < 1 || index > of)
-    throw new BadInput(`--shard: expected which of how many, as in “2/5”, found “${text}”`)
-  return { index, of }
-}
-
 /** This shard's seeds in batches. Each shard takes every Nth seed, which balances the load. */
-function parcelsOf(
-  { first, last }: { first: number; last: number },
-  { index, of }: { index: number; of: number },
-): number[][] {
-  const parcels: number[][] = []
-  for (let seed = first + index - 1; seed <= last; seed += of) {
-    const parcel = parcels.at(-1)
-    if (parcel === undefined || parcel.length === PARCEL) parcels.push([seed])
-    else parcel.push(seed)
-  }
-  return parcels
+function* parcelsOf({ first, last }: Seeds, { index, of }: Shard, isOver: () => boolean): Generator<number[]> {
+  for (let start = first + index - 1; start <= last && !isOver(); start += PARCEL * of)
+    yield Array.from({ length: PARCEL }, (_, i) => start + i * of).filter((seed) => seed <= last)
 }
 
 async function begin(
   huntTarget: HuntTargetNames,
-  seeds: { first: number; last: number },
+  seeds: Seeds,
   { shard, out }: Options,
   program: Program,
 ): Promise<Notes> {
@@ -144,28 +152,31 @@ async function begin(
   return out === undefined ? fresh : await readNotes(out, fresh)
 }
 
+interface Exploring {
+  pool: HuntPool
+  jobs: number
+  order: Omit<HuntOrder, 'task'>
+  parcels: Iterable<number[]>
+  notes: Notes
+  progress: Progress
+  out: string | undefined
+}
+
 /** Runs the remaining batches in parallel on the pool. */
-async function run(
-  pool: HuntPool,
-  order: Omit<HuntOrder, 'task'>,
-  parcels: readonly number[][],
-  notes: Notes,
-  interrupt: { asked: boolean },
-  out: string | undefined,
-): Promise<void> {
+async function explore({ pool, jobs, order, parcels, notes, progress, out }: Exploring): Promise<void> {
   const done = new Set(notes.done)
-  const progress = new Progress(parcels.flat().length, notes.runs)
   let writing = Promise.resolve()
-  await Promise.all(
-    parcels.map(async (seeds) => {
-      if (done.has(seeds[0] as number)) return
-      const answer = await pool.run({ ...order, task: { type: 'explore', seeds } }, () => interrupt.asked)
-      if (answer?.type !== 'explored') return
+  const work = async (): Promise<void> => {
+    for (const seeds of parcels) {
+      if (done.has(seeds[0] as number)) continue
+      const answer = await pool.run({ ...order, task: { type: 'explore', seeds } })
+      if (answer.type !== 'explored') continue
       note(notes, seeds[0] as number, answer)
       progress.tell(notes.runs, notes.found.length)
       if (out !== undefined) writing = writing.then(() => writeNotes(out, notes))
-    }),
-  )
+    }
+  }
+  await Promise.all(Array.from({ length: jobs }, work))
   await writing
   progress.end()
 }
@@ -182,28 +193,9 @@ function note(
   notes.found = [...notes.found, ...found].toSorted((a, b) => a.seed - b.seed)
 }
 
-/** Shrinks several failing runs per property and keeps the smallest. */
+/** Shrinks several failing runs of each property. */
 async function shrinkAll(pool: HuntPool, order: Omit<HuntOrder, 'task'>, found: readonly Found[]): Promise<Kept[]> {
-  const monitors = [...new Set(found.map(({ monitor }) => monitor))]
-  return await Promise.all(
-    monitors.map(async (monitor) => {
-      const answers = await Promise.all(
-        fewestOf(found, monitor).map(({ seed }) => pool.run({ ...order, task: { type: 'shrink', seed } })),
-      )
-      const kept = answers.flatMap((answer) => (answer?.type === 'shrunk' ? [answer.kept] : []))
-      return smallestOf(kept)
-    }),
-  )
-}
-
-async function write(out: string | undefined, kept: readonly Kept[]): Promise<void> {
-  if (out === undefined) return
-  await mkdir(out, { recursive: true })
-  for (const { name, scenario } of kept)
-    await writeFile(join(out, `${name}.json`), `${JSON.stringify(scenario, null, 2)}\n`)
-}
-
-function asData(huntTarget: HuntTargetNames, { runs, events, undecided, found }: Notes, kept: readonly Kept[]): object {
-  const unsettled = found.filter(({ monitor }) => monitor === SETTLES).length
-  return { ...huntTarget, runs, events, undecided, broken: found.length, unsettled, found, kept }
+  const chosen = [...new Set(found.map(({ monitor }) => monitor))].flatMap((monitor) => fewestOf(found, monitor))
+  const answers = await Promise.all(chosen.map(({ seed }) => pool.run({ ...order, task: { type: 'shrink', seed } })))
+  return answers.flatMap((answer) => (answer.type === 'shrunk' ? [answer.kept] : []))
 }

@@ -1,16 +1,57 @@
 import { join } from 'node:path'
-import type { Notes } from './notes.ts'
+import { fewestOf, smallestOf } from '../../hunt/choice.ts'
 import type { Kept, HuntTargetNames } from '../../hunt/task.ts'
-import { printText } from '../print.ts'
+import { SETTLES } from '../../hunt/trial.ts'
+import { huntJunitXml } from '../check/junit.ts'
+import { writeOutput } from '../files.ts'
+import { printJson, printText } from '../print.ts'
+import type { Notes } from './notes.ts'
 
-export function tellNothing(huntTarget: HuntTargetNames, notes: Notes): void {
+type Totals = Pick<Notes, 'runs' | 'events' | 'undecided' | 'found'>
+
+/** What a hunt, or one shard of it, found. */
+export interface HuntPart extends Totals {
+  huntTarget: HuntTargetNames
+  shrunk: readonly Kept[]
+}
+
+interface Options {
+  json?: boolean | undefined
+  junit?: string | undefined
+  out?: string | undefined
+}
+
+/** Reports the parts as one hunt, with the smallest scenario of each violated property. Returns the exit code. */
+export async function tellHunt(parts: readonly HuntPart[], { json, junit, out }: Options): Promise<number> {
+  const { huntTarget } = parts[0] as HuntPart
+  const sum = (key: 'runs' | 'events' | 'undecided'): number => parts.reduce((all, part) => all + part[key], 0)
+  const found = parts.flatMap((part) => part.found).toSorted((a, b) => a.seed - b.seed)
+  const totals = { runs: sum('runs'), events: sum('events'), undecided: sum('undecided') }
+  const shrunk = parts.flatMap((part) => part.shrunk)
+  // The runs that one machine would shrink are among those that the shards shrank.
+  const kept = [...new Set(found.map(({ monitor }) => monitor))].map((monitor) =>
+    smallestOf(fewestOf(found, monitor).flatMap(({ seed }) => shrunk.filter((each) => each.seed === seed))),
+  )
+  if (out !== undefined)
+    for (const { name, scenario } of kept)
+      await writeOutput(join(out, `${name}.json`), '--out', `${JSON.stringify(scenario, null, 2)}\n`)
+  if (junit !== undefined)
+    await writeOutput(junit, '--junit', huntJunitXml(`${huntTarget.lab}${under(huntTarget)}`, kept))
+  const unsettled = found.filter(({ monitor }) => monitor === SETTLES).length
+  if (json === true) printJson({ ...huntTarget, ...totals, broken: found.length, unsettled, found, kept })
+  else if (kept.length === 0) tellNothing(huntTarget, { ...totals, found })
+  else tell(huntTarget, { ...totals, found }, kept, out)
+  return kept.length === 0 ? 0 : 1
+}
+
+function tellNothing(huntTarget: HuntTargetNames, notes: Totals): void {
   printText(
     `${huntTarget.lab}${under(huntTarget)}: nothing broke in ${notes.runs} runs, ${notes.events} events${openText(notes)}`,
   )
 }
 
 /** Prints each violated property with its number of seeds, an example, the shrunk scenario and how to run it. */
-export function tell(huntTarget: HuntTargetNames, notes: Notes, kept: readonly Kept[], out: string | undefined): void {
+function tell(huntTarget: HuntTargetNames, notes: Totals, kept: readonly Kept[], out: string | undefined): void {
   printText(
     `${huntTarget.lab}${under(huntTarget)}: ${notes.found.length} of ${notes.runs} runs broke something${openText(notes)}`,
   )
@@ -31,5 +72,5 @@ export function tell(huntTarget: HuntTargetNames, notes: Notes, kept: readonly K
 const under = ({ mistake, faults }: HuntTargetNames): string =>
   `${mistake === null ? '' : ` with ${mistake}`}${faults === null ? '' : ` under ${faults}`}`
 
-const openText = ({ undecided }: Notes): string =>
+const openText = ({ undecided }: Totals): string =>
   undecided === 0 ? '' : `; in ${undecided} some property was too much to decide`

@@ -8,19 +8,19 @@ import { plural } from '../../kit/text.ts'
 import type { ExerciseTest } from '../../lab/exercise/exercise.ts'
 import { readScenarioOf } from '../../lab/scenario/scenario.ts'
 import type { ScenarioFile } from '../../lab/scenario/scenario-schema.ts'
-import { freePrograms, trustPrograms } from './labs.ts'
+import { freePrograms } from './labs.ts'
 import { attemptOf, type Submission } from './read.ts'
 
 /** One piece of a program's check: run a seed of the test with this index, or explain a run that failed. */
 export type CheckTask = { type: 'run'; test: number; seed: number } | { type: 'explain'; test: number; run: Explored }
 
-export interface CheckOrder {
+export interface ProgramOrder {
   submission: Submission
   isTrusted: boolean
   task: CheckTask
 }
 
-export interface CheckAnswer {
+export interface ProgramAnswer {
   seconds: number
   /** For `run`: the run, if it failed. */
   failed: Explored | null
@@ -31,12 +31,9 @@ export interface CheckAnswer {
 /** Reading an exercise takes as long as a short run, so it is done once. */
 let prepared: { key: string; attempt: Attempt } | null = null
 
-export async function carryOut({ submission, isTrusted, task }: CheckOrder): Promise<CheckAnswer> {
+export async function carryOutForProgram({ submission, isTrusted, task }: ProgramOrder): Promise<ProgramAnswer> {
   const key = JSON.stringify([submission, isTrusted])
-  if (prepared?.key !== key) {
-    trustPrograms(isTrusted)
-    prepared = { key, attempt: await attemptOf(submission) }
-  }
+  if (prepared?.key !== key) prepared = { key, attempt: await attemptOf(submission) }
   const { attempt } = prepared
   const test = must(attempt.exercise.tests[task.test], 'the test')
   const begun = performance.now()

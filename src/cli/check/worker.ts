@@ -1,9 +1,9 @@
-import { type CheckOrder, carryOut } from './orders.ts'
+import { carryOut, type Order } from './orders.ts'
 
 /** Ctrl-C reaches workers too. The parent decides when to exit. */
 process.on('SIGINT', () => {})
 process.on('disconnect', () => process.exit())
-process.on('message', (order: CheckOrder) => {
+process.on('message', (order: Order) => {
   carryOut(order).then(
     (answer) => process.send?.(answer, undefined, {}, () => {}),
     (error: unknown) => {

@@ -1,0 +1,36 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { closest, distance } from 'fastest-levenshtein'
+import { home } from './home.ts'
+import { FOLDERS } from './replay.ts'
+
+/** The built-in scenarios, lessons and challenges of all labs and comparisons. */
+export function builtInFiles(): { id: string; folder: string; path: string }[] {
+  const labs = [home.labs, home.comparisons].flatMap((root) => readdirSync(root).map((lab) => ({ root, lab })))
+  return labs.flatMap(({ root, lab }) =>
+    FOLDERS.filter((folder) => existsSync(join(root, lab, folder))).flatMap((folder) =>
+      readdirSync(join(root, lab, folder))
+        .filter((file) => /\.(json|ya?ml)$/.test(file))
+        .map((file) => ({ id: `${lab}/${file.replace(/\.\w+$/, '')}`, folder, path: join(root, lab, folder, file) })),
+    ),
+  )
+}
+
+/** The end of an error message, if the word is close to one of these names; otherwise an empty text. */
+export function didYouMean(word: string, names: readonly string[]): string {
+  if (names.length === 0 || word.length > MAX_NAME) return ''
+  const near = names.find((name) => name.endsWith(`/${word}`)) ?? closest(word, names)
+  const isClose = near.endsWith(`/${word}`) || distance(word, near) <= Math.max(2, word.length / 4)
+  return isClose ? `; did you mean ${near}?` : ''
+}
+
+const MAX_NAME = 80
+
+/** Like `didYouMean`, among the names of built-in scenarios and their labs. */
+export function didYouMeanScenario(word: string): string {
+  const ids = builtInFiles().map(({ id }) => id)
+  return didYouMean(
+    word,
+    [...new Set([...ids, ...ids.map((id) => id.replace(/\/.*/, ''))])].filter((id) => id !== word),
+  )
+}

@@ -1,0 +1,34 @@
+import type { Checked, Failure, Run, Subject } from './checked.ts'
+
+/**
+ * Counts runs in the order of subjects and seeds, up to the last allowed failure. So the result does not depend on the
+ * order in which processes or machines finished.
+ */
+export function counted(subjects: readonly Subject[], maxFailures: number): Checked[] {
+  let allowed = maxFailures
+  return subjects.flatMap(({ file, name, stopsAtFailure = false, runs: all }) => {
+    const runs = upTo(all, Math.min(allowed, stopsAtFailure ? 1 : Infinity))
+    const failed = failuresOf(runs)
+    allowed -= failed.length
+    if (runs.length === 0) return []
+    const seconds = runs.reduce((sum, run) => sum + run.seconds, 0)
+    const took = runs.map((run) => ({ seed: run.seed, seconds: run.seconds }))
+    return { file, name, runs: runs.length, passed: runs.length - failed.length, failed, seconds, took }
+  })
+}
+
+/** The runs by seed, ending with this many failures. */
+export function upTo(runs: readonly Run[], failures: number): Run[] {
+  let left = failures
+  return runs.toSorted((a, b) => a.seed - b.seed).filter(({ failure }) => (failure === null ? left : left--) > 0)
+}
+
+function failuresOf(runs: readonly Run[]): Failure[] {
+  const monitors = new Set<string>()
+  return runs.flatMap(({ failure, story }) => {
+    if (failure === null) return []
+    if (story === undefined || monitors.has(story.monitor)) return failure
+    monitors.add(story.monitor)
+    return { ...failure, told: failure.told.toSpliced(1, 0, ...story.lines) }
+  })
+}

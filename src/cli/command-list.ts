@@ -1,0 +1,158 @@
+/** One command of the command line. Its code loads when it is called. */
+export interface CommandEntry {
+  name: string
+  /** The arguments, as the help shows them. */
+  takes: string
+  summary: string
+  /** More for the command's own help. */
+  details?: string
+  /** Flags such as `--seeds <A..B>`, with their help. `--max-steps` reaches the command as `maxSteps`. */
+  options: Readonly<Record<string, string>>
+  examples: readonly string[]
+  /** The command returns its exit code. */
+  load(): Promise<(args: readonly string[], options: never) => number | Promise<number>>
+}
+
+const JSON_OUTPUT = { '--json': 'print JSON' }
+const JOBS = { '--jobs <N>': 'the number of processes; one for each core by default' }
+const PORT = { '--port <N>': 'the port of the page; 4173 by default' }
+const EXERCISE = { '--exercise <NAME>': 'for a program (.js): a built-in exercise or an exercise file' }
+const PROGRAM = { ...EXERCISE, '--trust': 'run the program without the sandbox: faster, and with all your rights' }
+const JUNIT = { '--junit <FILE>': 'write JUnit XML for build servers' }
+const GITHUB = { '--github': 'print annotations for GitHub; always on in GitHub Actions' }
+const SHARDS = {
+  '--shard <I/N>': 'do only part I of N, so that N machines share the work',
+  '--report <FILE>': 'write a report for merge-reports',
+}
+const SCENARIOS =
+  'A scenario is a .json, .yaml or .yml file (docs/SCENARIO.md), the name of a built-in one such as raft/leader-crash, or - for standard input.'
+
+export const COMMANDS: readonly CommandEntry[] = [
+  {
+    name: 'run',
+    takes: 'FILE...',
+    summary: 'run scenarios, saved runs, SQL or a program, and tell the story',
+    details: SCENARIOS,
+    options: {
+      '--seed <S>': 'use this seed instead of the file’s',
+      '--config <FILE>': 'use the settings of a real system, such as Kafka’s server.properties',
+      '--level <LEVEL>': 'for SQL: replace the isolation levels that the file names',
+      '--only <TEST>': 'for a program: the test to run; the first by default',
+      ...PROGRAM,
+      ...JSON_OUTPUT,
+    },
+    examples: ['raft/leader-crash --seed 7', 'write-skew.sql --level serializable', 'echo.js --exercise echo'],
+    load: async () => (await import('./run.ts')).runCommand,
+  },
+  {
+    name: 'check',
+    takes: 'FOLDER...',
+    summary: 'check scenarios or a program over many seeds',
+    details: `Takes folders, files, or a lab’s name for all its scenarios. ${SCENARIOS}`,
+    options: {
+      '--seeds <A..B>': 'run each seed from A to B instead of the file’s own',
+      '--seed <S>': 'run this one seed',
+      '--max-failures <N>': 'stop after N failed runs',
+      '--watch': 'check again whenever a file changes',
+      ...JOBS,
+      ...SHARDS,
+      ...PROGRAM,
+      ...JUNIT,
+      ...GITHUB,
+      ...JSON_OUTPUT,
+    },
+    examples: ['raft --seeds 1..200', 'scenarios --watch', 'broadcast.js --exercise broadcast'],
+    load: async () => (await import('./check/command.ts')).checkCommand,
+  },
+  {
+    name: 'hunt',
+    takes: 'LAB|PROGRAM',
+    summary: 'run under random faults, and shrink what breaks to a scenario',
+    details: 'docs/HUNT.md explains the profiles and the result.',
+    options: {
+      '--seeds <A..B>': 'the seeds; 1..1000 by default',
+      '--time <TIME>': 'hunt for this long, such as 30s, 10m or 2h',
+      '--faults <PROFILE>': 'the kinds of faults; swarm by default',
+      '--mistake <NAME>': 'switch on one of the lab’s mistakes',
+      '--out <FOLDER>': 'write the scenarios there; the same command then continues after Ctrl-C',
+      ...JOBS,
+      ...SHARDS,
+      ...PROGRAM,
+      ...JUNIT,
+      ...JSON_OUTPUT,
+    },
+    examples: ['raft --mistake dirtyReads', 'ring --time 10m --out found'],
+    load: async () => (await import('./hunt/command.ts')).huntCommand,
+  },
+  {
+    name: 'merge-reports',
+    takes: 'FOLDER',
+    summary: 'combine the reports of shards into one result',
+    details: 'Reads every .json file below the folder. docs/SHARDS.md has examples for build servers and clusters.',
+    options: { '--out <FOLDER>': 'for a hunt: write the scenarios there', ...JUNIT, ...GITHUB, ...JSON_OUTPUT },
+    examples: ['reports --junit junit.xml'],
+    load: async () => (await import('./shards/merge.ts')).mergeCommand,
+  },
+  {
+    name: 'history',
+    takes: 'FILE',
+    summary: 'judge a history of operations or transactions from another system',
+    details: 'Reads Jepsen’s log, history.edn, Elle’s formats and JSON (docs/HISTORY.md).',
+    options: {
+      '--model <NAME>': 'register, cas-register, key-value or mutex',
+      '--initial <VALUE>': 'what each key held first',
+      '--max-steps <N>': 'give up after this many steps of the search',
+      '--level <LEVEL>': 'for transactions: the isolation level; serializable by default',
+      ...JSON_OUTPUT,
+    },
+    examples: ['history.edn --model cas-register'],
+    load: async () => (await import('./history/command.ts')).historyCommand,
+  },
+  {
+    name: 'serve',
+    takes: '',
+    summary: 'serve the page on this machine',
+    options: PORT,
+    examples: ['--port 8080'],
+    load: async () => (await import('./serve.ts')).serveCommand,
+  },
+  {
+    name: 'dev',
+    takes: 'PROGRAM',
+    summary: 'serve the page, and run your program again after each save',
+    options: { ...EXERCISE, ...PORT },
+    examples: ['broadcast.js --exercise broadcast'],
+    load: async () => (await import('./program/dev.ts')).devCommand,
+  },
+  {
+    name: 'labs',
+    takes: '[LAB]',
+    summary: 'list the labs with their scenarios, settings, monitors and verbs',
+    options: JSON_OUTPUT,
+    examples: ['raft'],
+    load: async () => (await import('./labs.ts')).labsCommand,
+  },
+  {
+    name: 'figures',
+    takes: '',
+    summary: 'measure published figures of the protocols, and print both',
+    options: {
+      '--lab <LAB>': 'only this lab',
+      '--only <ID>': 'only this experiment',
+      '--short': 'fewer trials',
+      '--seed <S>': 'the first seed; 1 by default',
+      ...JOBS,
+      ...JSON_OUTPUT,
+    },
+    examples: ['--lab raft --short'],
+    load: async () => (await import('./figures/command.ts')).figuresCommand,
+  },
+  {
+    name: 'bench',
+    takes: '',
+    summary: 'measure how fast the engines are on this machine',
+    options: { '--only <PARTS>': 'only these parts, separated by commas', ...JSON_OUTPUT },
+    examples: ['--json'],
+    load: async () => (await import('./bench.ts')).benchCommand,
+  },
+]
