@@ -17,10 +17,10 @@ type Snapshot = PageSnapshot & { view: RaftView }
 const BLOCKED = 'Service Worker registration blocked by Playwright'
 
 /** As a page looks to somebody who has been here before. */
-const showAllTools = (page: Page): Promise<unknown> =>
+const skipWelcome = (page: Page): Promise<unknown> =>
   page.addInitScript(() => {
     try {
-      localStorage.setItem('netsplit.tools', 'all')
+      localStorage.setItem('netsplit.welcome', 'seen')
     } catch {
       // A page without an origin has no store.
     }
@@ -43,10 +43,52 @@ export class LabPage {
   }
 
   async open(query = ''): Promise<this> {
-    await showAllTools(this.page)
+    await skipWelcome(this.page)
     await this.page.goto(`/${query}`)
     await pageReady(this.page)
     return this
+  }
+
+  /** The caption: its sentence and its hint. */
+  get caption(): Locator {
+    return this.page.getByRole('region', { name: 'Caption' })
+  }
+
+  /** Opens Inspect, at a tab or at one of the lab's further panels if a title is given. */
+  async inspect(title?: string): Promise<Locator> {
+    await expand(this.page.getByRole('banner').getByRole('button', { name: /^Inspect/ }))
+    await expect(this.page.getByRole('tab', { name: 'Events' })).toBeVisible()
+    if (title === undefined) return this.page.getByRole('tabpanel')
+    const tab = this.page.getByRole('tab', { name: title })
+    if ((await tab.count()) > 0) await tab.click()
+    else {
+      await this.page.getByRole('button', { name: 'More panels' }).click()
+      await this.page.getByRole('menuitemradio', { name: title, exact: true }).click()
+    }
+    return this.page.getByRole('tabpanel')
+  }
+
+  /** Opens Timeline: the space-time diagram, single steps, jumps, branches and held messages. */
+  async timeline(): Promise<Locator> {
+    await expand(this.page.getByRole('button', { name: 'Timeline', exact: true }))
+    await expect(this.page.getByRole('slider', { name: 'Space-time diagram' })).toBeVisible()
+    return this.page.getByRole('group', { name: 'Timeline' })
+  }
+
+  /** Opens Settings, which include the workload and the mistakes. */
+  async settings(): Promise<Locator> {
+    const drawer = this.page.getByRole('dialog', { name: 'Settings' })
+    if (await drawer.isVisible()) return drawer
+    await this.inspect()
+    await this.page.getByRole('button', { name: 'Settings', exact: true }).click()
+    return drawer
+  }
+
+  /** Chooses a topic in the header's switch. */
+  async chooseTopic(title: string): Promise<void> {
+    const topic = this.page.getByRole('group', { name: 'Topics' }).getByRole('button', { name: title, exact: true })
+    await topic.click()
+    await expect(topic).toHaveAttribute('aria-pressed', 'true')
   }
 
   server(id: string): Locator {
@@ -90,7 +132,7 @@ export class LabPage {
     await this.page.getByRole('menuitem', { name: item }).click()
   }
 
-  /** Chooses a lab by its title in the top bar's menu. */
+  /** Chooses a lab by its title in the header's menu, which opens its opening scene. */
   async chooseLab(title: string): Promise<void> {
     await this.page.getByRole('button', { name: /^Lab:/ }).click()
     await this.page.getByRole('menuitemradio').getByText(title, { exact: true }).click()
@@ -102,6 +144,10 @@ export class LabPage {
     if (box === null) throw new Error(`${id} is not on the page`)
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
   }
+}
+
+async function expand(button: Locator): Promise<void> {
+  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click()
 }
 
 /** Milliseconds by which workers and scripts are late. It exposes races that a fast machine hides. */

@@ -1,18 +1,18 @@
-import { DropTarget } from './open/DropTarget.tsx'
-import { Notice } from './page/Notice.tsx'
-import { Part } from './controls/Part.tsx'
-import { Scrubber } from './time/Scrubber.tsx'
-import { SideDrawer } from './side/SideDrawer.tsx'
-import { StageArea } from './stage/StageArea.tsx'
-import { Transport } from './time/Transport.tsx'
 import { AskWhy } from '../ui/ask-why.ts'
-import { onDemand } from '../ui/later.ts'
+import { later, onDemand } from '../ui/later.ts'
 import { actions } from './actions.ts'
-import { guideOf } from './time/next-stop.ts'
-import { useStore } from './store.ts'
-import { askWhy } from './why/ask.ts'
-import { TopBar } from './page/TopBar.tsx'
+import { Caption } from './caption/Caption.tsx'
+import { Part } from './controls/Part.tsx'
+import { Dock } from './dock/Dock.tsx'
+import { DropTarget } from './open/DropTarget.tsx'
 import { Dialogs } from './page/Dialogs.tsx'
+import { Notice } from './page/Notice.tsx'
+import { TopBar } from './page/TopBar.tsx'
+import { Welcome } from './page/Welcome.tsx'
+import { StageArea } from './stage/StageArea.tsx'
+import { useStore } from './store.ts'
+import { guideOf, isLessonNarrating } from './time/next-stop.ts'
+import { askWhy } from './why/ask.ts'
 import './app.css'
 
 /** Includes the Markdown parser, so it loads only for lessons and challenges. */
@@ -21,23 +21,23 @@ const Guide = onDemand(async () => (await import('./lesson/Lesson.tsx')).Guide)
 /** The two-lab view fills the page and is its first content, so it must not wait for the first paint. */
 const SidesView = onDemand(async () => (await import('./compare/sides/SidesView.tsx')).SidesView)
 
-const NextStep = onDemand(async () => (await import('./embed/NextStep.tsx')).NextStep)
 const Present = onDemand(async () => (await import('./present/Present.tsx')).Present)
+const SidePanel = later(async () => (await import('./side/SidePanel.tsx')).SidePanel)
 
 const closeDialog = () => actions.openDialog(null)
 const endPresentation = () => actions.setPresenting(null)
 
-/** The page: stage, side panel and time controls. With `?embed`, only the stage and time controls. */
+/** The page: header, stage, caption and dock. Inspect and Timeline exist only while they are open. */
 export function App() {
   const embedded = useStore((s) => s.embedded)
   const presenting = useStore((s) => s.presenting !== null)
   const dialogs = useStore(({ dialog, menu }) => dialog !== null || menu !== null)
   const covered = useStore((s) => s.dialog === 'sides')
-  const awaited = useStore((s) => s.frame?.awaits !== undefined)
-  const guided = useStore(({ scenario }) => guideOf(scenario))
+  const guided = useStore((s) => (s.embedded && !isLessonNarrating(s) ? null : guideOf(s.scenario)))
+  const welcome = useStore((s) => s.welcome)
+  const inspecting = useStore((s) => s.details && !s.embedded)
   // Parts that keep data of a run in their own state start again in another lab.
   const lab = useStore((s) => s.lab?.engine.id)
-  const tools = useStore((s) => s.tools)
   const wide = useStore((s) => s.lab?.view.page?.wideSide)
   return (
     <AskWhy value={askWhy}>
@@ -45,31 +45,24 @@ export function App() {
         className="shell"
         data-embedded={embedded || undefined}
         data-covered={covered || undefined}
-        data-lesson={guided && !embedded ? guided : undefined}
-        data-tools={tools}
+        data-lesson={guided ?? undefined}
+        data-welcome={welcome || undefined}
+        data-details={inspecting || undefined}
         data-wide-side={wide}
       >
         {!embedded && (
-          <Part name="The bar at the top">
+          <Part name="The header">
             <TopBar />
           </Part>
         )}
+        {welcome && <Welcome />}
         <StageArea key={`stage ${lab}`} />
-        {guided && (
-          <Part name="The text beside the stage">
-            <Guide />
-          </Part>
+        <BelowStage />
+        {inspecting && (
+          <aside id="side" className="side" aria-label="Inspect">
+            <SidePanel key={lab} />
+          </aside>
         )}
-        {!embedded && <SideDrawer key={`side ${lab}`} />}
-        <footer className="time">
-          <Part name="The controls of time">
-            <Transport />
-            {awaited && <NextStep />}
-          </Part>
-          <Part name="The diagram of time">
-            <Scrubber key={lab} />
-          </Part>
-        </footer>
         {presenting && (
           <Part name="The presentation" onClose={endPresentation}>
             <Present />
@@ -85,5 +78,33 @@ export function App() {
         {!embedded && <DropTarget />}
       </div>
     </AskWhy>
+  )
+}
+
+/** A lesson is the only narrator while it runs: its card replaces the caption and, unless Timeline is open, the dock. */
+function BelowStage() {
+  const guided = useStore((s) => isLessonNarrating(s) || (!s.embedded && guideOf(s.scenario) !== null))
+  const narrating = useStore((s) => isLessonNarrating(s))
+  const timeline = useStore((s) => s.timeline)
+  return (
+    <>
+      {guided && (
+        <div className="guide-place">
+          <Part name="The lesson">
+            <Guide />
+          </Part>
+        </div>
+      )}
+      {!narrating && (
+        <Part name="The caption">
+          <Caption />
+        </Part>
+      )}
+      {(!narrating || timeline) && (
+        <Part name="The dock">
+          <Dock />
+        </Part>
+      )}
+    </>
   )
 }

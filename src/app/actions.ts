@@ -18,6 +18,9 @@ export const DEFAULT_SEED = 108
 /** The last frame requested before Play was pressed. Stops up to that frame must not pause playback again. */
 let playedAt = 0
 
+/** The step at which a scenario paused for the user. Acting there lets the run play on. */
+let waitsAt: number | null = null
+
 const MIN_SPEED = 0.01
 
 export const actions: PageActions = {
@@ -25,7 +28,10 @@ export const actions: PageActions = {
     playedAt = client.turn
     set({ playing: true })
   },
-  pause: () => set({ playing: false }),
+  pause() {
+    waitsAt = null
+    set({ playing: false })
+  },
   toggle: () => (get().playing ? actions.pause() : actions.play()),
   setSpeed: (speed) => set({ speed: Math.max(MIN_SPEED, speed) }),
   seek(at) {
@@ -37,13 +43,13 @@ export const actions: PageActions = {
     set({ playing: false })
     client.step(by)
   },
-  dispatch(command) {
-    const moment = displayedMoment()
-    if (moment !== null) client.command(command, moment)
-  },
+  dispatch: (command) => actions.dispatchAll([command]),
   dispatchAll([first, ...also]) {
     const moment = displayedMoment()
-    if (moment !== null && first !== undefined) client.command(first, moment, also)
+    if (moment === null || first === undefined) return
+    client.command(first, moment, also)
+    if (waitsAt === moment.steps) actions.play()
+    waitsAt = null
   },
   undo: () => client.turnBack('undo'),
   redo: () => client.turnBack('redo'),
@@ -67,13 +73,14 @@ export const actions: PageActions = {
   openDialog: (dialog) => set(({ notices }) => ({ dialog, menu: null, notices: { ...notices, plain: null } })),
   setPanel: (panel) => set({ panel }),
   showDetails: (details) => set({ details }),
-  dismissHints() {
-    set({ hintsDismissed: true })
-    remember('hints', 'dismissed')
+  keepOpen(part, open) {
+    set({ [part]: open })
+    if (!get().embedded) remember(part, open ? 'open' : 'closed')
   },
-  showAllTools() {
-    set({ tools: 'all' })
-    remember('tools', 'all')
+  endWelcome() {
+    if (!get().welcome) return
+    set({ welcome: false })
+    remember('welcome', 'seen')
   },
   setTheme(theme) {
     document.documentElement.dataset['theme'] = theme
@@ -104,11 +111,12 @@ client.onFrame((moment) => {
     const played = frame.turn <= playedAt && get().playing
     set({ playing: played, step: Math.max(0, step) })
     if (!played) moveCursor(moment.at)
-  }
+    if (!played && step < 0) waitsAt = moment.steps
+  } else if (moment.steps !== waitsAt) waitsAt = null
   const stoppedAt = frame?.stoppedAt
   if (stoppedAt === undefined) return
   const { monitor, at, text } = stoppedAt
-  set({ playing: false, panel: 'checks' })
+  set({ playing: false, panel: 'checks', details: true })
   moveCursor(moment.at)
   actions.say({ text: `Stopped at ${formatInstant(at)}: ${monitor} is broken. ${asSentence(text)}`, tone: 'bad' })
 })
@@ -125,12 +133,16 @@ export async function openLab(id: string, change: { servers?: number; seed?: num
   }
   const { defaults } = lab.engine
   const setup = defaultSetup<LabTypes>(lab.engine, change.seed ?? DEFAULT_SEED, change.servers ?? defaults.servers)
-  enterLab(lab, {
-    speed: defaults.speed,
-    playing: true,
-    // A phone has no room for both the stage and the side panel.
-    ...(lab.view.page?.wideSide && innerWidth > 640 && { details: true }),
-  })
+  enterLab(
+    lab,
+    {
+      speed: defaults.speed,
+      playing: true,
+      // A phone has no room for both the stage and the side panel.
+      ...(lab.view.page?.wideSide && innerWidth > 640 && { details: true }),
+    },
+    change,
+  )
   client.open(freshRun<LabTypes>(lab.engine, setup), [], [], defaults.opensAt)
   return true
 }

@@ -7,6 +7,8 @@ import { MotionRoot } from '../ui/motion/MotionRoot.tsx'
 import { Boundary } from '../ui/Boundary.tsx'
 import { openAddress, openFragment } from './open/address.ts'
 import { followCourse } from './open/course-address.ts'
+import { followPlace } from './open/place-address.ts'
+import './time/view-speed.ts'
 import { onDemand, onFirstPaint } from '../ui/later.ts'
 import { runBefore } from './keep/tab.ts'
 import { watchMissing } from './offline/missing.ts'
@@ -47,6 +49,7 @@ async function openPage(): Promise<void> {
   const before = embedded ? null : runBefore()
   const restored = await openAddress(location.search, location.hash, before)
   followCourse()
+  if (!embedded) followPlace()
   await firstFrame
   if (!embedded) startKeeping(restored ? before : null)
   if (/[?&]dev\b/.test(location.search)) (await import('./program/follow-program.ts')).followProgram()

@@ -95,7 +95,7 @@ export interface PageState {
     | 'lab'
     | 'lesson'
     | 'settings'
-    | 'workload'
+    | 'jump'
     | 'share'
     | 'branches'
     | 'compare'
@@ -105,11 +105,11 @@ export interface PageState {
     | 'hunt'
     | null
   panel: string | null
-  /** Whether the side panel is open on narrow screens. */
+  /** Whether Inspect is open. */
   details: boolean
-  hintsDismissed: boolean
-  /** A newcomer's first page shows few tools, until all are asked for. */
-  tools: 'few' | 'all'
+  timeline: boolean
+  /** A first visit shows a headline and one action, until the user acts. */
+  welcome: boolean
   theme: Theme
   size: PageSize
   embedded: boolean
@@ -171,11 +171,12 @@ export interface PageActions {
   closeMenu(): void
   openDialog(dialog: PageState['dialog']): void
   setPanel(id: string): void
-  /** Opens or closes the side panel on narrow screens. */
+  /** Opens or closes Inspect for this visit. */
   showDetails(open: boolean): void
-  dismissHints(): void
-  /** Shows every tool, on this and on later visits. */
-  showAllTools(): void
+  /** Opens or closes Inspect or Timeline, on this and on later visits. */
+  keepOpen(part: 'details' | 'timeline', open: boolean): void
+  /** Replaces the first visit's headline with the ordinary frame. */
+  endWelcome(): void
   setTheme(theme: Theme): void
   setSize(size: PageSize): void
   setPresenting(presenting: PageState['presenting']): void

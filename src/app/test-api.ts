@@ -1,3 +1,4 @@
+import { actions } from './actions.ts'
 import type { Command } from '../kernel/command.ts'
 import type { LabTypes } from '../kernel/types.ts'
 
@@ -68,6 +69,7 @@ export function installTestApi(ready: Promise<void>): void {
   const call =
     (name: keyof TestCalls) =>
     async (...given: unknown[]): Promise<unknown> => {
+      actions.endWelcome()
       const { calls } = await import('./test-calls.ts')
       return await (calls[name] as (...given: unknown[]) => Promise<unknown>)(...given)
     }

@@ -43,12 +43,12 @@ export interface Caption {
 export interface PageOptions {
   /** The noun for the stage's processes. Defaults to servers. */
   noun?: { one: string; many: string }
-  /** How to use the stage, in at most two short lines. The default explains crashing a server and cutting links. */
+  /** For a lab without `caption`: the first one is the caption's hint. */
   hints?: readonly string[]
   /** Widens the side panel to half of the page, for example for an editor. */
   wideSide?: true
   /** Tools and tabs that have no meaning in this lab. */
-  without?: readonly ('partitions' | 'hold' | 'workload' | 'client' | 'metrics')[]
+  without?: readonly ('partitions' | 'cutButton' | 'hold' | 'workload' | 'client' | 'metrics')[]
 }
 
 /** A mark as the stage draws it, and its meaning. */
@@ -81,6 +81,8 @@ export interface LabProps<V> {
   speed?: number
   /** The display scale, for example for a projector. Defaults to 1. */
   scale?: number
+  /** Set on a first visit, where the stage shares the window with a headline. Draw only the servers. */
+  bare?: boolean
   /** The selected process, shared by the stage and the panels. */
   selected: ProcessId | null
   onSelect(id: ProcessId | null): void

@@ -1,4 +1,4 @@
-import { actions } from '../actions.ts'
+import { openScene } from '../open/open-actions.ts'
 import { isRead, type Progress, useProgress } from '../lesson/progress.ts'
 import { leaveCourse } from '../open/course-address.ts'
 import { lessonSteps } from '../open/open-step.ts'
@@ -17,7 +17,7 @@ export async function openEntry({ id, kind }: Entry): Promise<void> {
   const reached = useProgress.getState().progress[id]
   const step = reached === undefined || isRead(reached) ? null : (reached.left ?? reached.step)
   await leaveCourse()
-  if (kind === 'lab') return actions.openLab(id)
+  if (kind === 'lab') return openScene(id)
   // The lesson is still open, with whatever the reader did in it.
   if (step !== null && useStore.getState().scenario?.id === id) return
   const { openNamed } = await import('../open/open-scenario.ts')

@@ -32,6 +32,7 @@ function Finding({ broke: { monitor, seeds, first, kept }, hunt }: { broke: Brok
     if (kept === null || (await openScenario(kept.scenario)) !== null) return
     actions.openDialog(null)
     actions.setPanel('checks')
+    actions.showDetails(true)
   }
   return (
     <li data-monitor={monitor}>

@@ -1,5 +1,4 @@
 import type { LabView } from '../../ui/lab-view.ts'
-import { actions } from '../actions.ts'
 import { panelsFor } from '../side/panels-for.ts'
 import { useStore } from '../store.ts'
 import { client } from '../time/playback.ts'
@@ -9,7 +8,7 @@ import { nextFrame, painted } from '../worker/wait-for-frame.ts'
 export interface ImageSubject {
   id: string
   title: string
-  /** The panel to open first, or null if it is always visible. */
+  /** The panel to open first, or null if it is not in a panel. */
   panel: string | null
   /** Relative to the panel if there is one, otherwise to the page. */
   selector: string
@@ -50,17 +49,16 @@ const PATIENCE_MS = 4_000
 
 /** Keeps the subject rendered until `release` is called. Returns an error message if it is unavailable. */
 export async function findSubject({
+  id,
   panel,
   selector,
   absence,
 }: ImageSubject): Promise<{ element: Element; release(): void } | string> {
-  const { panel: before } = useStore.getState()
-  if (panel !== null) actions.setPanel(panel)
-  const fold = panel === null ? () => undefined : unfold()
-  const release = (): void => {
-    fold()
-    if (panel !== null) useStore.setState({ panel: before })
-  }
+  const { panel: before, details, timeline } = useStore.getState()
+  // Inspect and Timeline are rendered only while they are open.
+  if (panel !== null) useStore.setState({ panel, details: true })
+  if (id === 'space-time') useStore.setState({ timeline: true })
+  const release = (): void => useStore.setState({ panel: before, details, timeline })
   const end = performance.now() + PATIENCE_MS
   while (performance.now() < end) {
     await painted()
@@ -69,42 +67,17 @@ export async function findSubject({
       await settled()
       return { element, release }
     }
-    if (panel === null) break
   }
   release()
   return absence
 }
 
-/** Lays out a collapsed side panel invisibly, so that it can be measured. Returns an undo function. */
-function unfold(): () => void {
-  const side = document.querySelector<HTMLElement>('.side')
-  const isOpen = side !== null && side.offsetWidth > 0 && getComputedStyle(side).visibility === 'visible'
-  if (side === null || isOpen) return () => undefined
-  const before = side.style.cssText
-  Object.assign(side.style, UNSEEN)
-  return () => {
-    side.style.cssText = before
-  }
-}
-
-const UNSEEN = {
-  display: 'block',
-  visibility: 'visible',
-  position: 'fixed',
-  inset: '0 auto auto 0',
-  width: '420px',
-  height: '900px',
-  opacity: '0',
-  zIndex: '-1',
-  pointerEvents: 'none',
-}
-
 function lookFor(panel: string | null, selector: string): Element | null {
   const place = panel === null ? document : document.querySelector(`.tab-panel[aria-labelledby$="-${panel}"]`)
   const element = place?.querySelector(selector) ?? null
-  return element === null || element.matches('.panel-skeleton') || element.getBoundingClientRect().width === 0
-    ? null
-    : element
+  const isLoading =
+    element?.matches('.panel-skeleton') === true || element?.querySelector('[data-diagram="empty"]') != null
+  return element === null || isLoading || element.getBoundingClientRect().width === 0 ? null : element
 }
 
 /** Lets components measure themselves, and waits for what they then ask of the engine, such as more log entries. */

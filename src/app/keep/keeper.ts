@@ -61,7 +61,7 @@ async function keep(evenIfFresh = false): Promise<void> {
   // A fresh run has nothing to keep, but a reload must not bring back the run before it.
   if (!evenIfFresh && run?.commands.length === 0 && scenario === null) return rememberTab(id)
   if (lab === null || run === null || moment === null || client.waiting) return
-  const view = { panel, selected, speed }
+  const view = { panel: state.details ? panel : null, selected, speed }
   const kept = id
   const shared = { run, plan: planOf(state), fired, moment, view, fingerprint: null, futures: futuresOf(state) }
   const about = { id: kept, title: scenario?.title ?? FREE, savedAt: Date.now(), query: queryOfRun() }

@@ -22,20 +22,23 @@ const CONTROLS: readonly string[] = ['all', 'play', 'none']
 export async function openAddress(search: string, fragment = '', before: string | null = null): Promise<boolean> {
   const query = new URLSearchParams(cleanQuery(search))
   const complaints: string[] = []
-  useStore.setState({
-    embedded: query.has('embed'),
-    hintsDismissed: recall('hints') === 'dismissed' || query.has('embed'),
-    tools: isNewcomer(query) ? 'few' : 'all',
-  })
+  useStore.setState({ embedded: query.has('embed') })
+  if (!query.has('embed')) applyFrame(query, fragment)
   applyTheme(query.get('theme'), complaints)
   applySize(query.get('size'), complaints)
   if (query.has('embed')) applyControls(query.has('still') ? 'none' : (query.get('controls') ?? 'all'), complaints)
   const draft = query.has('embed') ? null : draftBefore()
   if (draft && (await (await import('../maker/maker-controller.ts')).continueDraft(draft))) return false
   // A kept run has no words, so a lesson link is opened again instead.
+  if (!isLessonLink(fragment) && before !== null && (await restore(before))) return true
+  await openRunOf(query, fragment, complaints)
+  return false
+}
+
+/** Opens the shared run, lesson, scenario or lab that an address names. */
+export async function openRunOf(query: URLSearchParams, fragment: string, complaints: string[] = []): Promise<void> {
   const isOwn = isLessonLink(fragment) && (await openFragment(fragment))
-  if (!isOwn && before !== null && (await restore(before))) return true
-  if (isRunLink(fragment) && (await openFragment(fragment))) return false
+  if (isRunLink(fragment) && (await openFragment(fragment))) return
   const seed = readWhole(query, 'seed', 0, 4_294_967_295, complaints)
   const id = query.get('scenario')
   const opened = isOwn || (id !== null && (await openNamedScenario(id, seed, complaints)))
@@ -48,12 +51,17 @@ export async function openAddress(search: string, fragment = '', before: string 
     await openNamedLab(query, seed, complaints)
   if (query.has('present')) actions.setPresenting('on')
   if (complaints.length > 0) actions.say({ text: complaints.join(' '), tone: 'bad' })
-  return false
 }
 
-/** A newcomer has neither chosen all tools nor dismissed the hints. */
-const isNewcomer = (query: URLSearchParams): boolean =>
-  !query.has('embed') && query.get('tools') !== 'all' && recall('tools') === null && recall('hints') === null
+/** Inspect and Timeline are as the user left them; `tools=all` opens both. Only a bare address shows the welcome. */
+function applyFrame(query: URLSearchParams, fragment: string): void {
+  const isOpen = (part: 'details' | 'timeline') => query.get('tools') === 'all' || recall(part) === 'open'
+  const isBare = !isRunLink(fragment) && !isLessonLink(fragment) && !NOT_BARE.some((name) => query.has(name))
+  const isKnown = (['welcome', 'tools', 'hints', 'details', 'timeline'] as const).some((key) => recall(key) !== null)
+  useStore.setState({ details: isOpen('details'), timeline: isOpen('timeline'), welcome: isBare && !isKnown })
+}
+
+const NOT_BARE = ['lab', 'scenario', 'servers', 'seed', 'tools', 'present', 'dev']
 
 async function restore(run: string): Promise<boolean> {
   const { restoreRun } = await import('../keep/open-kept.ts')

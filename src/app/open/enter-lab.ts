@@ -1,11 +1,16 @@
 import type { PageState } from '../state.ts'
+import { setPlace } from './place.ts'
 import { NO_RUN, useStore } from '../store.ts'
 
 /**
  * The only way to set the page's lab. It clears the previous run in the same update, because a lab's code fails on
- * another lab's frames, operations and stories. Open the new run right afterwards.
+ * another lab's frames, operations and stories. Open the new run right afterwards. `setup` goes into the address.
  */
-export function enterLab(lab: NonNullable<PageState['lab']>, change: Partial<Omit<PageState, 'lab'>>): void {
+export function enterLab(
+  lab: NonNullable<PageState['lab']>,
+  change: Partial<Omit<PageState, 'lab'>>,
+  setup: { servers?: number; seed?: number } = {},
+): void {
   const before = useStore.getState().lab
   const isAnother = before !== null && before.engine.id !== lab.engine.id
   useStore.setState({
@@ -23,4 +28,6 @@ export function enterLab(lab: NonNullable<PageState['lab']>, change: Partial<Omi
     ...(isAnother && { dialog: null, jumpTo: null, configFile: null }),
     ...change,
   })
+  const id = change.scenario?.id ?? ''
+  setPlace('run', id === '' ? { lab: lab.engine.id, ...setup } : { scenario: id })
 }

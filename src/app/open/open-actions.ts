@@ -6,6 +6,9 @@ const opening = async () => await import('./open-scenario.ts')
 /** Opens a built-in scenario, such as `raft/leader-crash`. */
 export const openBuiltIn = (id: string): void => void opening().then((code) => code.openNamed(id))
 
+/** Opens a lab at its opening scene. */
+export const openScene = (lab: string): void => void opening().then((code) => code.openFirstTopic(lab))
+
 /** Opens a user's file, such as a scenario or history. Unsupported files produce an error notice. */
 export const openUserFiles = (files: readonly File[], isFolder = false): void =>
   void import('./open-files.ts').then((code) => code.openFiles(files, isFolder))

@@ -6,6 +6,7 @@ import { engineLoaders } from './engines.ts'
 import { client } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
+import { setPlace } from './place.ts'
 import { enterLab } from './enter-lab.ts'
 
 const set = useStore.setState
@@ -16,6 +17,13 @@ export async function openNamed(id: string): Promise<void> {
   const file = await scenarioFile(id)
   if (file === null) actions.say({ text: `There is no scenario called “${id}”.`, tone: 'bad' })
   else await openScenario(file, id)
+}
+
+/** Opens the opening scene of a lab's first topic, or a fresh run if the lab has no topics. */
+export async function openFirstTopic(id: string): Promise<void> {
+  const opening = (await loadLab(id))?.engine.topics?.[0]?.opening
+  if (opening === undefined) actions.openLab(id)
+  else await openNamed(`${id}/${opening}`)
 }
 
 /** Opens a scenario file. On error, shows a notice and keeps the current run. */
@@ -51,6 +59,7 @@ async function openTwo(file: object, id: string, change: { seed?: number }): Pro
 export async function showSides(sided: Sided, id: string): Promise<string | null> {
   const { openSides } = await import('../compare/sides/open-sides.ts')
   const problem = await openSides(sided, id)
+  if (problem === null && id !== '') setPlace('sides', { scenario: id })
   return problem === null ? null : refuse(problem)
 }
 

@@ -20,7 +20,6 @@ const HuntDialog = onDemand(async () => (await import('../hunt/HuntDialog.tsx'))
 const RunsDialog = onDemand(async () => (await import('../keep/RunsDialog.tsx')).RunsDialog)
 const SettingsDialog = onDemand(async () => (await import('../settings/SettingsDialog.tsx')).SettingsDialog)
 const WhyPanel = onDemand(async () => (await import('../why/WhyPanel.tsx')).WhyPanel)
-const WorkloadDialog = onDemand(async () => (await import('../settings/WorkloadDialog.tsx')).WorkloadDialog)
 
 const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> = {
   branches: BranchesDialog,
@@ -35,7 +34,6 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   settings: SettingsDialog,
   share: ShareDialog,
   why: WhyPanel,
-  workload: WorkloadDialog,
 }
 
 /** The page's overlays: a server's menu or the open dialog. */

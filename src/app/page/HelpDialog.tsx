@@ -58,6 +58,8 @@ const KEYS: readonly { title: string; keys: readonly (readonly [keys: string, do
       ['F', 'present: full screen; then Page ↓, Page ↑, B dark, N notes'],
       ['G', 'course: lessons, labs, scenarios, challenges; then / searches'],
       ['S', 'share: a link to this moment, files'],
+      ['I', 'open or close Inspect'],
+      ['D', 'open or close Timeline, with the space-time diagram'],
       ['T', 'light or dark'],
       ['L', 'large, for a projector'],
       ['?', 'this help'],

@@ -1,8 +1,10 @@
 import { actions } from '../actions.ts'
 import { type Entry, firstOf, labsBySubject, thumbnails } from '../gallery/entries.ts'
 import { Thumbnail } from '../gallery/Thumbnail.tsx'
-import { type CloseReason, Menu, MenuItem } from '../../ui/controls/Menu.tsx'
-import { openBuiltIn } from '../open/open-actions.ts'
+import { BeforeChoice, type CloseReason, Menu, MenuItem } from '../../ui/controls/Menu.tsx'
+import { useStore } from '../store.ts'
+import { useTopics } from './topics.ts'
+import { openBuiltIn, openScene } from '../open/open-actions.ts'
 import './lab-menu.css'
 
 interface LabMenuProps {
@@ -11,21 +13,19 @@ interface LabMenuProps {
   onClose(reason: CloseReason): void
 }
 
-/** All labs by subject, each with a picture and a line. */
+/** All labs by subject, each with a picture and a line, and what the header has no room for. */
 export function LabMenu({ open, onClose }: LabMenuProps) {
   const choose = (id: string, kind: Entry['kind']) => {
     onClose('chosen')
-    if (kind === 'lab') actions.openLab(id)
+    if (kind === 'lab') openScene(id)
     else openBuiltIn(id)
-  }
-  const help = () => {
-    onClose('chosen')
-    actions.openDialog('help')
   }
   return (
     <Menu label="Labs" className="lab-menu" onClose={onClose}>
-      {/* A phone's top bar has no room for the Help button. */}
-      {innerWidth <= 640 && <MenuItem onChoose={help}>Help: legend and glossary</MenuItem>}
+      <BeforeChoice value={() => onClose('chosen')}>
+        {innerWidth <= 900 && <Topics />}
+        <PageItems />
+      </BeforeChoice>
       <div className="lab-menu-subjects">
         {labsBySubject().map(({ subject, labs }) => (
           <div key={subject} role="group" aria-label={subject}>
@@ -48,5 +48,44 @@ export function LabMenu({ open, onClose }: LabMenuProps) {
         ))}
       </div>
     </Menu>
+  )
+}
+
+function Topics() {
+  const { topics, current, choose } = useTopics()
+  if (topics.length < 2) return null
+  return (
+    <div role="group" aria-label="Topics" className="lab-menu-row">
+      {topics.map(({ id, title }) => (
+        <MenuItem key={id} checked={id === current?.id} onChoose={() => choose(id)}>
+          {title}
+        </MenuItem>
+      ))}
+    </div>
+  )
+}
+
+function PageItems() {
+  const isDark = useStore((s) => s.theme === 'night')
+  const isLarge = useStore((s) => s.size === 'projector')
+  return (
+    <div role="group" aria-label="Page" className="lab-menu-row">
+      {innerWidth <= 640 && (
+        <>
+          <MenuItem onChoose={() => actions.setPresenting('on')}>Present</MenuItem>
+          <MenuItem onChoose={() => actions.openDialog('share')}>Share</MenuItem>
+          <MenuItem onChoose={() => actions.openDialog('help')}>Help</MenuItem>
+        </>
+      )}
+      <MenuItem onChoose={() => actions.setTheme(isDark ? 'paper' : 'night')}>
+        {isDark ? 'Light theme' : 'Dark theme'}
+      </MenuItem>
+      {innerWidth > 640 && (
+        <MenuItem onChoose={() => actions.setSize(isLarge ? 'desk' : 'projector')}>
+          {isLarge ? 'Normal size' : 'Projector size'}
+        </MenuItem>
+      )}
+      <MenuItem onChoose={() => actions.openDialog('runs')}>Last runs…</MenuItem>
+    </div>
   )
 }

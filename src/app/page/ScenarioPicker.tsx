@@ -2,7 +2,6 @@ import { useRef } from 'react'
 import { onDemand } from '../../ui/later.ts'
 import { useStore } from '../store.ts'
 import { Icon } from '../../ui/icons.tsx'
-import { FREE } from './free-run.ts'
 import { useMenuButton } from '../../ui/controls/MenuButton.tsx'
 import { openUserFiles } from '../open/open-actions.ts'
 
@@ -18,10 +17,9 @@ export function ScenarioPicker() {
 
   return (
     <div className="scenario-picker">
-      <button type="button" className="button" {...button}>
-        <span className="scenario-word">Scenario:</span>
-        <span className="scenario-title">{scenario?.title ?? FREE}</span>
-        <Icon name="chevronDown" />
+      <button type="button" className="button" title={scenario?.title} {...button}>
+        Scenarios
+        <Icon name="chevronUp" />
       </button>
       {open && (
         <ScenarioMenu lab={lab} open={scenario?.id ?? null} onFile={() => chooser.current?.click()} onClose={close} />

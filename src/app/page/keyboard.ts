@@ -12,6 +12,7 @@ import { askWhyHere } from '../why/ask.ts'
 import { jump } from '../jump/jump.ts'
 
 const LEAP: Micros = 100 * MS
+const KEEPS_WELCOME = new Set([' ', '?', 'g', 't', 'escape'])
 
 /** Installs the global shortcuts, which yield to a focused element that needs the key. */
 export function installShortcuts(): void {
@@ -22,7 +23,9 @@ export function installShortcuts(): void {
 
 function onKeyDown(event: KeyboardEvent): void {
   if (event.defaultPrevented || isTakenBy(event)) return
-  if (press(event, useStore.getState())) event.preventDefault()
+  if (!press(event, useStore.getState())) return
+  event.preventDefault()
+  if (!KEEPS_WELCOME.has(event.key.toLowerCase())) actions.endWelcome()
 }
 
 function press(event: KeyboardEvent, state: Keyed): boolean {
@@ -101,7 +104,11 @@ function onPage(key: string, { theme, size, selected, menu, dialog }: Keyed): bo
     case 'l':
       return did(() => actions.setSize(size === 'projector' ? 'desk' : 'projector'))
     case 'j':
-      return did(() => document.querySelector<HTMLElement>('[data-jump]')?.click())
+      return did(() => useStore.setState({ timeline: true, dialog: 'jump' }))
+    case 'i':
+      return did(() => actions.keepOpen('details', !useStore.getState().details))
+    case 'd':
+      return did(() => actions.keepOpen('timeline', !useStore.getState().timeline))
     case 'y':
       return did(askWhyHere)
     case 'b':

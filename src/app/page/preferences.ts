@@ -1,5 +1,5 @@
 /** The storage keys of the preferences. */
-type Preference = 'hints' | 'theme' | 'size' | 'lessons' | 'tools'
+type Preference = 'theme' | 'size' | 'lessons' | 'details' | 'timeline' | 'welcome' | 'hints' | 'tools'
 
 /** Stores a preference. Ignores storage errors. */
 export function remember(key: Preference, value: string): void {

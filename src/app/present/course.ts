@@ -1,6 +1,5 @@
 import { formatInstant } from '../../base/units.ts'
 import { actions } from '../actions.ts'
-import { fillIn, progressOf } from '../stage/first-steps.ts'
 import { goToStep, frameAfter, stepCount, displayedStep, titlesOfSteps } from '../embed/steps.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -79,10 +78,8 @@ function runNotes(state: PageState): Notes {
   return { step, count, heading: told?.title ?? '', words: told?.say ?? '', notes: '', happened, next }
 }
 
-/** The lab's first-step hints that are not done yet. */
-function suggestions({ lab, frame, run, stories, operations }: PageState): string[] {
-  if (lab === null || frame === null || run === null) return []
-  const { firstSteps, outcomeText } = lab.engine
-  const { done } = progressOf(firstSteps, { run, stories, operations, cuts: frame.world.cuts.length, outcomeText })
-  return firstSteps.slice(done).map(({ text }) => fillIn(text, frame.view))
+/** The lab's hint for this moment. */
+function suggestions({ lab, frame }: PageState): string[] {
+  const hint = frame === null ? undefined : lab?.view.caption?.(frame.view, frame.world)?.hint
+  return hint === undefined ? [] : [hint]
 }

@@ -6,8 +6,8 @@ export function SettingsButton() {
     <DialogButton
       dialog="settings"
       icon={<Icon name="sliders" />}
-      className="button settings-button"
-      title="Timeouts, network, disk, presets, mistakes"
+      className="button"
+      title="Timeouts, network, disk, presets, workload, mistakes"
     >
       <span>Settings</span>
     </DialogButton>

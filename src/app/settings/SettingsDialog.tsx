@@ -12,14 +12,15 @@ import { Drawer } from '../controls/Drawer.tsx'
 import { Presets } from './Presets.tsx'
 import { SettingsAtOnce } from './SettingsAtOnce.tsx'
 import { SettingRow } from './SettingsRow.tsx'
+import { WorkloadSection } from './WorkloadSection.tsx'
 import { Switch } from '../../ui/controls/Switch.tsx'
 import { Tool } from '../../ui/Tool.tsx'
-import { type Shown, useShown } from '../controls/use-shown.ts'
+import { type Shown, useShownSlowly } from '../controls/use-shown.ts'
 import './settings.css'
 
 /** All settings, in a drawer beside the running stage. */
 export function SettingsDialog() {
-  const shown = useShown()
+  const shown = useShownSlowly()
   return <Drawer title="Settings">{shown !== null && <Settings key={shown.lab.engine.id} shown={shown} />}</Drawer>
 }
 
@@ -58,6 +59,7 @@ function Settings({ shown }: { shown: Shown }) {
           {rows(main)}
         </section>
         <SettingsAtOnce shown={shown} />
+        {shown.lab.view.page?.without?.includes('workload') !== true && <WorkloadSection shown={shown} />}
         <Disclosure title="All settings">
           {rest.map(({ id, title, fields }) => (
             <section key={id} className="settings-group" aria-labelledby={`settings-${id}`}>

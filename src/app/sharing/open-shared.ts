@@ -63,7 +63,8 @@ export async function openShared(read: ReadRun): Promise<boolean> {
     speed: view.speed,
     panel: view.panel,
     playing: false,
-    hintsDismissed: true,
+    // A phone has no room for both the stage and Inspect.
+    ...(view.panel !== null && innerWidth > 640 && { details: true }),
   })
   const here = { ...run, engine: ENGINE_VERSION, labVersion: engine.version }
   client.open(here, plan?.script ?? [], plan?.expectations ?? [], moment.at, {

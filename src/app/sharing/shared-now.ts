@@ -27,7 +27,7 @@ async function sharedOnce(): Promise<SharedRun | null> {
   const now = useStore.getState()
   if (answer.type !== 'fingerprint' || now.frame?.moment.steps !== frame.moment.steps || now.run !== run) return null
   const { panel, selected, speed } = now
-  const view = { panel, selected, speed }
+  const view = { panel: now.details ? panel : null, selected, speed }
   return { run, plan: planOf(now), fired, moment, view, fingerprint: answer.fingerprint, futures: futuresOf(now) }
 }
 

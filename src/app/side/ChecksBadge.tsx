@@ -1,35 +1,17 @@
 import { useStore } from '../store.ts'
-import { watching } from './watching.ts'
 
-/** On the tab: how many properties hold, or how many do not. */
+/** Counts broken properties and failed expectations. A missed goal of a challenge is neither. */
 export function ChecksBadge() {
-  const total = useStore((s) => watching(s).length)
-  const broken = useStore((s) => new Set(s.violations.map((violation) => violation.monitor)).size)
-  const unmet = useStore((s) => s.expectations.filter((expectation) => expectation.ok === false).length)
-  const open = useStore((s) => s.frame?.watched.filter((one) => one.undecided ?? one.unpromised).length ?? 0)
-  const bad = broken + unmet
-  if (bad > 0) {
-    return (
-      <span className="badge bad">
-        {bad}
-        <span className="badge-word"> broken</span>
-        <span className="badge-sign" aria-hidden="true">
-          {' '}
-          ✗
-        </span>
-      </span>
-    )
-  }
-  if (open > 0) {
-    return (
-      <span className="badge" title={`${total - open} of ${total} hold; the others are undecided or not promised here`}>
-        {total - open}/{total}
-      </span>
-    )
-  }
-  return total === 0 ? null : (
-    <span className="badge ok" title={`all ${total} hold`}>
-      {total} ✓
+  const broken = useStore((s) =>
+    s.violations.length === 0 ? 0 : new Set(s.violations.map(({ monitor }) => monitor)).size,
+  )
+  const unmet = useStore((s) => (s.scenario?.challenge ? 0 : s.expectations.filter(({ ok }) => ok === false).length))
+  if (broken + unmet === 0) return null
+  return (
+    <span className="badge bad">
+      {broken + unmet}
+      <span className="visually-hidden"> broken</span>
+      <span aria-hidden="true"> ✗</span>
     </span>
   )
 }

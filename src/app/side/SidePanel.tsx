@@ -1,4 +1,4 @@
-import { type ComponentType, memo } from 'react'
+import { type ComponentType, memo, useState } from 'react'
 import { onDemand } from '../../ui/later.ts'
 import type { LabProps } from '../../ui/lab-view.ts'
 import { PanelSkeleton } from '../../ui/PanelSkeleton.tsx'
@@ -7,28 +7,36 @@ import { useStore } from '../store.ts'
 import { ChecksBadge } from './ChecksBadge.tsx'
 import { Part } from '../controls/Part.tsx'
 import { Tabs } from '../../ui/controls/Tabs.tsx'
-import { type Shown, useLabProps, useShownLab, useShownSlowly } from '../controls/use-shown.ts'
+import { type Shown, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
 import { panelsFor } from './panels-for.ts'
-import { WhatJustHappened } from './WhatJustHappened.tsx'
+import { EventsPanel } from './EventsPanel.tsx'
+import { MenuItem } from '../../ui/controls/Menu.tsx'
+import { MenuButton } from '../../ui/controls/MenuButton.tsx'
+import { ScenarioPicker } from '../page/ScenarioPicker.tsx'
+import { ServerCount } from '../settings/ServerCount.tsx'
+import { SettingsButton } from '../settings/SettingsButton.tsx'
 import './side-panel.css'
 
 const ChecksPanel = onDemand(async () => (await import('./ChecksPanel.tsx')).ChecksPanel, PanelSkeleton)
 const ClientPanel = onDemand(async () => (await import('../client/ClientPanel.tsx')).ClientPanel, PanelSkeleton)
 const MetricsPanel = onDemand(async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel, PanelSkeleton)
 
-/** The side panel: recent stories on top, then the lab's panels and the built-in checks. */
+/** Inspect: one row of tabs, and below them the settings and scenarios of the lab. */
 export const SidePanel = memo(function SidePanel() {
-  const lab = useShownLab()
+  const lab = useStore((s) => s.lab)
   return (
     <>
-      <Part name="What just happened">
-        <WhatJustHappened />
-      </Part>
       {lab === null ? <PanelSkeleton /> : <Panels lab={lab} />}
+      <div className="side-foot">
+        <SettingsButton />
+        <ServerCount />
+        <ScenarioPicker />
+      </div>
     </>
   )
 })
 
+const EVENTS = 'events'
 const CHECKS = 'checks'
 const CLIENT = 'client'
 const METRICS = 'metrics'
@@ -42,17 +50,32 @@ const Panels = memo(function Panels({ lab }: { lab: Shown['lab'] }) {
     useStore((s) => s.run?.setup.config),
   )
   const has = (tab: 'client' | 'metrics') => page?.without?.includes(tab) !== true
+  const panel = panels.find(({ id }) => id === (wanted ?? (page?.wideSide && panels[0]?.id)))
+  // The lab's panels share one tab, which shows the one that was opened last.
+  const [last, setLast] = useState(panel)
+  if (panel !== undefined && panel !== last) setLast(panel)
+  const own = panels.find((one) => one === (panel ?? last)) ?? panels[0]
   const tabs = [
-    ...panels.map(({ id, title }) => ({ id, title })),
-    ...(has(CLIENT) ? [{ id: CLIENT, title: 'Client' }] : []),
+    { id: EVENTS, title: 'Events' },
+    ...(own === undefined ? [] : [{ id: own.id, title: own.title }]),
+    ...(has(CLIENT) ? [{ id: CLIENT, title: 'Clients' }] : []),
     { id: CHECKS, title: 'Checks', badge: <ChecksBadge /> },
     ...(has(METRICS) ? [{ id: METRICS, title: 'Metrics' }] : []),
   ]
-  const open = tabs.some((tab) => tab.id === wanted) ? (wanted as string) : (tabs[0] as { id: string }).id
-  const panel = panels.find(({ id }) => id === open)
+  const open = panel?.id ?? tabs.find((tab) => tab.id === wanted)?.id ?? EVENTS
+  const more = panels.length > 1 && (
+    <MenuButton label="More panels" side="below">
+      {panels.map(({ id, title }) => (
+        <MenuItem key={id} checked={id === open} onChoose={() => actions.setPanel(id)}>
+          {title}
+        </MenuItem>
+      ))}
+    </MenuButton>
+  )
   return (
-    <Tabs label="Panels" tabs={tabs} open={open} onOpen={(id) => actions.setPanel(id)}>
+    <Tabs label="Panels" tabs={tabs} open={open} onOpen={(id) => actions.setPanel(id)} beside={more}>
       <Part key={open} name="This panel">
+        {open === EVENTS && <EventsPanel />}
         {open === CLIENT && <ClientPanel />}
         {open === CHECKS && <ChecksPanel />}
         {open === METRICS && <MetricsPanel />}

@@ -18,7 +18,7 @@ function nextPause({ script, fired, frame, run }: PageState): number | undefined
 }
 
 /** A script marks its commands, and commands written by hand in a file have no `within`. */
-const isByUser = ({ scripted, within }: NonNullable<PageState['run']>['commands'][number]): boolean =>
+export const isByUser = ({ scripted, within }: NonNullable<PageState['run']>['commands'][number]): boolean =>
   scripted !== true && within !== undefined
 
 /** The kind of guide shown beside the stage. Null if the scenario is only narrated. */

@@ -33,11 +33,9 @@ import type {
  * The UI is in the lab's `view` folder and imports only types from the engine.
  */
 export interface Lab<T extends LabTypes> extends LabBase<T> {
-  /** Hints for new users, shown one at a time on the stage. */
-  readonly firstSteps: readonly FirstStep[]
-  /** The minimum cluster size for the hints. */
-  readonly firstStepsNeed: number
-  /** The maximum cluster size for the hints. Unlimited if omitted. */
+  /** Ignored, like the next two fields. The view's `caption` gives hints. */
+  readonly firstSteps?: readonly FirstStep[]
+  readonly firstStepsNeed?: number
   readonly firstStepsUpTo?: number
   /** The configuration fields that a user may set. The first three are always visible. */
   readonly settings: readonly Setting<T>[]

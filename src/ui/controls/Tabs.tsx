@@ -1,4 +1,4 @@
-import { type CSSProperties, type KeyboardEvent, type ReactNode, useId } from 'react'
+import { type KeyboardEvent, type ReactNode, useId } from 'react'
 import './tabs.css'
 
 export interface Tab {
@@ -12,11 +12,13 @@ interface TabsProps {
   tabs: readonly Tab[]
   open: string
   onOpen(id: string): void
+  /** Shown at the end of the row. */
+  beside?: ReactNode
   children: ReactNode
 }
 
 /** Standard ARIA tabs: one tab stop, and arrow keys switch tabs. */
-export function Tabs({ label, tabs, open, onOpen, children }: TabsProps) {
+export function Tabs({ label, tabs, open, onOpen, beside, children }: TabsProps) {
   const scope = useId()
   const move = (event: KeyboardEvent<HTMLElement>) => {
     const next = target(
@@ -32,30 +34,27 @@ export function Tabs({ label, tabs, open, onOpen, children }: TabsProps) {
   }
   return (
     <>
-      <div
-        className="tabs"
-        role="tablist"
-        aria-label={label}
-        style={measures(tabs)}
-        data-many={tabs.length > 6 || undefined}
-      >
-        {tabs.map((tab) => (
-          <button
-            key={tab.id}
-            id={`${scope}-${tab.id}`}
-            type="button"
-            role="tab"
-            className="tab"
-            aria-selected={tab.id === open}
-            aria-controls={`${scope}-panel`}
-            tabIndex={tab.id === open ? 0 : -1}
-            onClick={() => onOpen(tab.id)}
-            onKeyDown={move}
-          >
-            {tab.title}
-            {tab.badge}
-          </button>
-        ))}
+      <div className="tab-row">
+        <div className="tabs" role="tablist" aria-label={label}>
+          {tabs.map((tab) => (
+            <button
+              key={tab.id}
+              id={`${scope}-${tab.id}`}
+              type="button"
+              role="tab"
+              className="tab"
+              aria-selected={tab.id === open}
+              aria-controls={`${scope}-panel`}
+              tabIndex={tab.id === open ? 0 : -1}
+              onClick={() => onOpen(tab.id)}
+              onKeyDown={move}
+            >
+              {tab.title}
+              {tab.badge}
+            </button>
+          ))}
+        </div>
+        {beside}
       </div>
       <div
         id={`${scope}-panel`}
@@ -69,15 +68,6 @@ export function Tabs({ label, tabs, open, onOpen, children }: TabsProps) {
     </>
   )
 }
-
-/** CSS variables that describe how much room the tabs need. */
-function measures(tabs: readonly Tab[]): CSSProperties {
-  const letters = tabs.reduce((sum, { title, badge }) => sum + title.length + (badge === undefined ? 0 : BADGE), 0)
-  return { '--letters': letters, '--count': tabs.length, '--half': Math.ceil(tabs.length / 2) } as CSSProperties
-}
-
-/** Approximate maximum badge width, in characters. */
-const BADGE = 10
 
 function target(key: string, current: number, count: number): number | null {
   switch (key) {

@@ -15,17 +15,16 @@ import { isWalkKey, keyTarget, windowKey } from './space-time-keys.ts'
 import { split } from './space-time-known.ts'
 import { namesOf } from './space-time-names.ts'
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx'
-import { SpaceTimeStrip } from './SpaceTimeStrip.tsx'
 import { useSpaceTime } from './use-space-time.ts'
 
 /** A narrower diagram has no room for a long sentence. */
 const NARROW = 600
 
 /**
- * The space-time diagram, which is also the scrubber: a window around the cursor, and a strip for the whole run. React
+ * The space-time diagram: a window around the cursor, which also works as a slider. React
  * draws an interval wider than the window. Between two renders, everything moves by transforms.
  */
-export const SpaceTime = memo(function SpaceTime({ stripOnly }: { stripOnly: boolean }) {
+export const SpaceTime = memo(function SpaceTime() {
   const root = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
   const plot = useRef<HTMLDivElement>(null)
@@ -38,12 +37,12 @@ export const SpaceTime = memo(function SpaceTime({ stripOnly }: { stripOnly: boo
   const servers = useStore((s) => namesOf(s.frame?.world.processes, false))
   const clients = useStore((s) => namesOf(s.frame?.world.processes, true))
   const serverCount = useMemo(() => split(servers).length, [servers])
-  const drawn = useSpaceTime(root, { stripOnly, width, hidden, serverCount })
-  const { diagram, strip, feed, dense, scale, span, runSpan, rails, marks, gestures, turn } = drawn
+  const drawn = useSpaceTime(root, { width, hidden, serverCount })
+  const { diagram, feed, dense, scale, span, marks, gestures, turn } = drawn
 
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    const change = stripOnly ? undefined : windowKey(event.key, event.shiftKey)
+    const change = windowKey(event.key, event.shiftKey)
     if (change !== undefined) turn(change)
     if (change !== undefined || isWalkKey(event.key)) event.preventDefault()
     if (change !== undefined || !isWalkKey(event.key)) return
@@ -61,21 +60,18 @@ export const SpaceTime = memo(function SpaceTime({ stripOnly }: { stripOnly: boo
       className="space-time"
       role="slider"
       tabIndex={0}
-      aria-label="Moment"
+      aria-label="Space-time diagram"
       aria-valuemin={0}
       aria-valuenow={0}
       onKeyDown={onKeyDown}
     >
-      {!stripOnly && (
-        <SpaceTimeDiagram
-          handle={diagram}
-          {...{ feed, dense, servers, clients, hidden, scale, width, room, noteOf }}
-          bodyRef={body}
-          plotRef={plot}
-          {...gestures}
-        />
-      )}
-      <SpaceTimeStrip handle={strip} span={runSpan} rails={rails} {...gestures} />
+      <SpaceTimeDiagram
+        handle={diagram}
+        {...{ feed, dense, servers, clients, hidden, scale, width, room, noteOf }}
+        bodyRef={body}
+        plotRef={plot}
+        {...gestures}
+      />
     </div>
   )
 })

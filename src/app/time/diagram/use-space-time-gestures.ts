@@ -10,7 +10,7 @@ import type { WindowKey } from './space-time-keys.ts'
 import { contains } from './space-time-window.ts'
 
 /**
- * Stable pointer and key handlers for the diagram and its strip. `visible` is the window, `held` is true while the
+ * Stable pointer and key handlers for the diagram. `visible` is the window, `held` is true while the
  * playhead is dragged, and `drawing` draws an instant.
  */
 export function useSpaceTimeGestures(
@@ -30,7 +30,6 @@ export function useSpaceTimeGestures(
       seekTo.current = at
     },
     onSelect: (id: ProcessId) => actions.select(id),
-    onRail: (id: number) => actions.switchBranch(id),
     onHold(now: boolean) {
       held.current = now
       // Flush the pending seek, so that it precedes the next action, such as Play.

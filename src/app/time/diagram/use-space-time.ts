@@ -3,16 +3,15 @@ import type { Micros } from '../../../base/units.ts'
 import type { LaneMark } from '../../../lab/narration/lanes.ts'
 import { type Hidden, sentIn } from '../../../ui/lanes/geometry/columns.ts'
 import { MOST_LANES } from '../../../ui/lanes/geometry/rows.ts'
-import { around, covers, type Interval, overviewSpan, spanOf } from '../../../ui/lanes/geometry/window.ts'
-import type { StripHandle } from '../../../ui/lanes/RunStrip.tsx'
+import { around, covers, type Interval, spanOf } from '../../../ui/lanes/geometry/window.ts'
 import type { DiagramHandle } from '../../../ui/lanes/use-moving-parts.ts'
 import { useStore } from '../../store.ts'
 import { cursor } from '../playback.ts'
 import { useCursor } from '../use-cursor.ts'
-import { useRails } from '../use-rails.ts'
 import { useSpeaking } from '../use-speaking.ts'
 import { shownSpan, useDiagramView } from './diagram-view.ts'
 import { overviewFeed } from './overview-feed.ts'
+import { setDiagramWindow } from './shown-window.ts'
 import { LaneFeed, WIDEST_WITH_MESSAGES } from './space-time-feed.ts'
 import { lanesOf } from './space-time-known.ts'
 import { isKnown, nextWindow } from './space-time-window.ts'
@@ -26,17 +25,15 @@ const FIRST: Interval = { from: 0, to: spanOf(0, 1) }
 const NO_MARKS: readonly LaneMark[] = []
 
 interface Options {
-  stripOnly: boolean
   width: number
   hidden: Hidden
   serverCount: number
 }
 
-/** Moves the diagram and its strip with the cursor, and changes state only when React must draw another interval. */
+/** Moves the diagram with the cursor, and changes state only when React must draw another interval. */
 export function useSpaceTime(root: RefObject<HTMLDivElement | null>, options: Options) {
-  const { stripOnly, width } = options
+  const { width } = options
   const diagram = useRef<DiagramHandle>(null)
-  const strip = useRef<StripHandle>(null)
   const visible = useRef<Interval>(FIRST)
   const held = useRef(false)
   const before = useRef({ now: 0, playing: false })
@@ -44,29 +41,24 @@ export function useSpaceTime(root: RefObject<HTMLDivElement | null>, options: Op
   const { feed, dense, request } = useFeeds(drawing, options)
 
   const [view, setView] = useState<Interval>(() => around(FIRST))
-  const [runSpan, setRunSpan] = useState(() => overviewSpan(0))
   const [span, setSpan] = useState(spanOf(0, 1))
   const scale = useMemo(() => ({ ...view, k: Math.max(1, width) / span }), [view, width, span])
   const speed = useStore((s) => s.speed)
-  const rails = useRails()
 
   const marks = () => lanesOf(feed.known().lanes, overviewFeed.known(), dense)?.marks ?? NO_MARKS
   const speak = useSpeaking(root, marks)
   const draw = (now: Micros) => {
     const { playing, reached, frame } = useStore.getState()
     const length = shownSpan({ ...useDiagramView.getState(), width }, speed)
-    const far = Math.max(reached, now)
     visible.current = nextWindow(visible.current, length, now, { playing, held: held.current, before: before.current })
     before.current = { now, playing }
     if (length !== span || !covers(view, visible.current)) {
       setView(around(visible.current))
       setSpan(length)
     }
-    const whole = overviewSpan(rails.reduce((most, { to }) => Math.max(most, to), far))
-    if (!held.current && whole !== runSpan) setRunSpan(whole)
-    if (!stripOnly && frame !== null) request(visible.current, length, reached)
+    if (frame !== null) request(visible.current, length, reached)
     diagram.current?.place(visible.current, now, reached)
-    strip.current?.place(now, far, visible.current)
+    setDiagramWindow(visible.current)
     speak(now, reached, playing)
   }
   useCursor(draw)
@@ -77,7 +69,7 @@ export function useSpaceTime(root: RefObject<HTMLDivElement | null>, options: Op
   })
 
   const { gestures, turn } = useSpaceTimeGestures(visible, held, drawing)
-  return { diagram, strip, feed, dense, scale, span, runSpan, rails, marks, gestures, turn }
+  return { diagram, feed, dense, scale, span, marks, gestures, turn }
 }
 
 /** The diagram's data. `dense` means that counts are drawn instead of single messages. */

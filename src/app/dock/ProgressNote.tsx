@@ -12,7 +12,7 @@ export function ProgressNote() {
   const loading = useStore((s) => s.loading && s.frame !== null)
   if (progress === null)
     return loading ? (
-      <span className="late dim" role="status">
+      <span className="late dock-note" role="status">
         Loading …
       </span>
     ) : null
@@ -24,7 +24,7 @@ export function ProgressNote() {
     actions.seek(target > shownAt ? Math.max(at, shownAt) : shownAt)
   }
   return (
-    <div className="progress">
+    <div className="dock-note progress">
       <progress
         max={progress.target}
         value={progress.at}

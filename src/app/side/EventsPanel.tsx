@@ -7,15 +7,13 @@ import { useStore } from '../store.ts'
 import { askWhy } from '../why/ask.ts'
 import { foldedWords, foldStories, type Line } from './fold-stories.ts'
 import { lastStoryBy, storiesAt } from '../time/scale.ts'
-import { READING_MS, useSlowly, useThrottled } from '../controls/use-throttled.ts'
+import { READING_MS, useSlowly } from '../controls/use-throttled.ts'
 
 /** Lines in the list. A paused run has more, to scroll back through. */
-const SHOWN = { playing: 5, paused: 20 }
-/** The minimum interval between screen reader announcements. */
-const SPOKEN_MS = 2500
+const SHOWN = { playing: 14, paused: 60 }
 
 /** The latest stories up to the current moment, newest first. */
-export function WhatJustHappened() {
+export function EventsPanel() {
   const playing = useStore((s) => s.playing)
   const calm = useStore((s) => s.speed <= 0.5)
   const ready = useStore((s) => s.frame !== null)
@@ -31,8 +29,7 @@ export function WhatJustHappened() {
     if (newest !== undefined && isScrolled.current) list.current?.scrollTo({ top: 0 })
   }, [newest])
   return (
-    <section className="happened" aria-labelledby="happened-title">
-      <h2 id="happened-title">What just happened</h2>
+    <section className="happened" aria-label="What just happened">
       <Redo />
       <ol
         ref={list}
@@ -45,8 +42,9 @@ export function WhatJustHappened() {
           <Row key={line.story.seq} story={line.story} folded={foldedWords(line)} undo={line.story === undoable} />
         ))}
       </ol>
-      {recent.length === 0 && <p className="dim">{ready && (playing ? 'Nothing yet.' : 'Nothing yet. Press Play.')}</p>}
-      <Spoken text={recent[0]?.story.text ?? ''} />
+      {recent.length === 0 && (
+        <p className="dim">{ready && 'All is normal. Only routine messages have been sent so far.'}</p>
+      )}
     </section>
   )
 }
@@ -57,7 +55,7 @@ function Redo() {
   if (!redoable) return null
   return (
     <button type="button" className="link-button happened-redo" onClick={() => actions.redo()} title="Redo (Ctrl+Y)">
-      redo
+      Redo
     </button>
   )
 }
@@ -66,7 +64,8 @@ const Row = memo(function Row({ story, folded, undo }: { story: Story; folded: s
   return (
     <li data-tone={story.tone}>
       <button type="button" className="happened-row" onClick={() => actions.seek(story.at)} title="Go to this moment">
-        <span className="mono">{formatInstant(story.at)}</span>
+        <time>{formatInstant(story.at)}</time>
+        <i />
         <span>
           {story.text}
           {folded !== '' && <small className="dim"> ({folded})</small>}
@@ -79,24 +78,16 @@ const Row = memo(function Row({ story, folded, undo }: { story: Story; folded: s
         title="Why?"
         onClick={() => askWhy({ type: 'event', seq: story.seq })}
       >
-        why?
+        Why?
       </button>
       {undo && (
         <button type="button" className="link-button" onClick={() => actions.undo()} title="Undo (Ctrl+Z)">
-          undo
+          Undo
         </button>
       )}
     </li>
   )
 })
-
-function Spoken({ text }: { text: string }) {
-  return (
-    <p className="visually-hidden" aria-live="polite">
-      {useThrottled(text, SPOKEN_MS)}
-    </p>
-  )
-}
 
 interface News {
   /** The latest lines up to the current moment, newest first. */

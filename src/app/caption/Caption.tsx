@@ -1,0 +1,77 @@
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import type { Script } from '../../lab/script/script.ts'
+import { useSlowly, useThrottled } from '../controls/use-throttled.ts'
+import type { PageState } from '../state.ts'
+import { useStore } from '../store.ts'
+import { askWhy } from '../why/ask.ts'
+import { captionOf, type Told } from './caption.ts'
+import { CaptionView } from './CaptionView.tsx'
+
+/** How often the caption is chosen during playback. */
+const CHOOSE_MS = 200
+/** During playback, a sentence stays at least this long. */
+const READ_MS = { plain: 700, good: 1_200, bad: 2_500 }
+/** The minimum interval between screen reader announcements. */
+const SPOKEN_MS = 2_500
+
+const SILENT: Told = { text: '', hint: '', tone: 'plain', seq: null }
+const wholeState = (state: PageState): PageState => state
+
+/** The caption of the page's run. */
+export const Caption = memo(function Caption() {
+  const playing = useStore((s) => s.playing)
+  const state = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
+  const { lab, frame, run, script, generation, welcome, embedded } = state
+  const isReady = lab !== null && frame !== null && run?.lab === lab.engine.id
+  const { text, hint, tone, seq } = useReadable(
+    isReady ? captionOf({ ...state, lab, frame }) : SILENT,
+    generation,
+    playing,
+  )
+  const longest = useMemo(() => longestOf(script), [script])
+  const why = useCallback(() => seq !== null && askWhy({ type: 'event', seq }), [seq])
+  return (
+    <div className="caption-place">
+      <CaptionView
+        {...{ text, tone, longest }}
+        hint={welcome ? 'Five servers keep the same data, using Raft.' : hint}
+        onWhy={seq === null || welcome || embedded ? undefined : why}
+      />
+      <p className="visually-hidden" aria-live="polite">
+        {useThrottled(text, SPOKEN_MS)}
+      </p>
+    </div>
+  )
+})
+
+/** Keeps a sentence long enough to read. A pause, an action (a new `generation`) or a loss replaces it at once. */
+function useReadable(next: Told, generation: number, playing: boolean): Told {
+  const [shown, setShown] = useState({ told: next, generation })
+  const since = useRef({ shown, time: 0 })
+  const latest = useRef(next)
+  const isUrgent =
+    !playing ||
+    generation !== shown.generation ||
+    shown.told.text === '' ||
+    (next.tone === 'bad' && shown.told.tone !== 'bad')
+  const isSame = next.text === shown.told.text
+  if (isUrgent && (!isSame || generation !== shown.generation)) setShown({ told: next, generation })
+  useEffect(() => {
+    latest.current = next
+    if (since.current.shown !== shown) since.current = { shown, time: performance.now() }
+  })
+  // The timer shows whatever is newest once the sentence has had its time.
+  useEffect(() => {
+    if (isSame) return
+    const left = since.current.time + READ_MS[shown.told.tone] - performance.now()
+    const timer = setTimeout(() => setShown({ told: latest.current, generation }), Math.max(0, left))
+    return () => clearTimeout(timer)
+  }, [isSame, shown, generation])
+  return isUrgent || isSame ? next : shown.told
+}
+
+function longestOf(script: Script): { text: string; hint: string } | undefined {
+  const lengthOf = ({ title, say }: Script[number]) => (title?.length ?? 0) + (say?.length ?? 0)
+  const [part] = script.toSorted((a, b) => lengthOf(b) - lengthOf(a))
+  return part && { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
+}

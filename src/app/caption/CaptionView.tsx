@@ -1,0 +1,50 @@
+import { memo } from 'react'
+import type { Caption } from '../../ui/lab-view.ts'
+import './caption.css'
+
+interface CaptionViewProps {
+  text: string
+  hint?: string | undefined
+  tone?: Caption['tone'] | undefined
+  /** The longest words to come. Room is kept for them, so that the stage does not jump. */
+  longest?: { text: string; hint: string } | undefined
+  onWhy?: (() => void) | undefined
+}
+
+/** The one narrator: what just happened, then one thing to try. */
+export const CaptionView = memo(function CaptionView({ text, hint = '', tone, longest, onWhy }: CaptionViewProps) {
+  return (
+    <section className="caption" aria-label="Caption" data-tone={tone}>
+      <div>
+        <p className="caption-text" data-long={text.length > LONG || undefined}>
+          <span key={text}>{forPointer(text)}</span>
+          {onWhy !== undefined && (
+            <button type="button" className="link-button caption-why" title="Show the causes (Y)" onClick={onWhy}>
+              Why?
+            </button>
+          )}
+        </p>
+        {hint !== '' && <p className="caption-hint">{forPointer(hint)}</p>}
+      </div>
+      {longest !== undefined && (
+        <div className="caption-room" aria-hidden="true">
+          <p
+            className="caption-text"
+            data-long={longest.text.length > LONG || undefined}
+            data-words={`${longest.text} Why?`}
+          />
+          <p className="caption-hint" data-words={longest.hint} />
+        </div>
+      )}
+    </section>
+  )
+})
+
+/** A sentence with more characters is set smaller. */
+const LONG = 76
+
+const TOUCH = matchMedia('(pointer: coarse), (max-width: 640px)')
+
+/** Says “tap” for “click” on a touch screen. */
+export const forPointer = (text: string): string =>
+  TOUCH.matches ? text.replaceAll(/\bclick\b/g, 'tap').replaceAll(/\bClick\b/g, 'Tap') : text

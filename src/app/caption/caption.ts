@@ -1,0 +1,143 @@
+import type { Micros } from '../../base/units.ts'
+import type { Frame, Story } from '../../engine/messages.ts'
+import type { Caption } from '../../ui/lab-view.ts'
+import type { PageState } from '../state.ts'
+import { guideOf, isByUser } from '../time/next-stop.ts'
+import { lastStoryBy } from '../time/scale.ts'
+
+/** The caption's words. */
+export interface Told {
+  text: string
+  hint: string
+  tone: NonNullable<Caption['tone']>
+  /** The event that *Why?* explains. */
+  seq: number | null
+}
+
+export type Known = Pick<
+  PageState,
+  'run' | 'scenario' | 'script' | 'fired' | 'stories' | 'operations' | 'violations' | 'playing'
+> & { lab: NonNullable<PageState['lab']>; frame: Frame }
+
+type Line = Omit<Told, 'hint'>
+type Action = NonNullable<PageState['run']>['commands'][number]
+
+/**
+ * Chooses the caption. A scenario narrates until the user acts. From then on only what followed the last action
+ * counts, in this order: a refusal, a violation, the lab's own warning, the latest loss or outcome, the lab's standing
+ * sentence, the action itself, a routine event.
+ */
+export function captionOf(known: Known): Told {
+  const { lab, frame, run, stories } = known
+  const action = run?.commands.findLast((one) => isByUser(one) && one.at <= frame.moment.at)
+  const since = storiesSince(stories, frame.seq, action)
+  const violation = violationSince(known, action?.at ?? 0)
+  const narrated = action === undefined ? narration(known, since, violation?.at) : null
+  if (narrated !== null) return narrated
+  const own = lab.view.caption?.(frame.view, frame.world) ?? {}
+  const line =
+    lineOf(since.findLast(({ at, text }) => at === action?.at && text.startsWith('Not done: '))) ??
+    violation ??
+    eventOrStanding(known, since, own, action)
+  return { text: asSentence(line.text), hint: hintOf(known, own, line, since, action), tone: line.tone, seq: line.seq }
+}
+
+/** The stories from the user's last action up to the event `seq`. */
+function storiesSince(stories: readonly Story[], seq: number, action: Action | undefined): readonly Story[] {
+  const end = lastStoryBy(stories, seq) + 1
+  if (action === undefined) return stories.slice(0, end)
+  let start = end
+  const isAfter = ({ at, steps }: Story) => at > action.at || (at === action.at && steps >= (action.within ?? 0))
+  while (start > 0 && isAfter(stories[start - 1] as Story)) start--
+  const since = stories.slice(start, end)
+  // Several actions can share an instant. A request has no story of its own.
+  const own = action.command.type === 'invoke' ? -1 : since.findLastIndex(({ tone }) => tone === 'user')
+  return since.slice(Math.max(0, own))
+}
+
+function violationSince({ violations, frame }: Known, from: Micros): (Line & { at: Micros }) | null {
+  const found = violations.findLast(({ at, seq }) => at >= from && seq <= frame.seq)
+  if (found === undefined) return null
+  return { text: `${found.monitor} is broken: ${found.text}`, tone: 'bad', seq: found.seq, at: found.at }
+}
+
+/** The scenario's latest words. They give way to a violation, and to important events once the script is over. */
+function narration(known: Known, since: readonly Story[], violatedAt: Micros | undefined): Told | null {
+  const { scenario, script, fired, frame } = known
+  if (scenario === null || scenario.challenge !== null) return null
+  const past = fired.filter(({ at }) => at <= frame.moment.at)
+  const told = past.findLast(({ index }) => (script[index]?.title ?? script[index]?.say ?? null) !== null)
+  const part = told && script[told.index]
+  const important = since.findLast(isImportant)
+  if (guideOf(scenario) === null) {
+    const end = part?.pause === true ? (told?.at ?? 0) : scenario.until
+    const isOver = past.length === script.length && (important?.at ?? 0) > end
+    if (isOver || (violatedAt ?? -1) > (told?.at ?? 0)) return null
+  }
+  const { title, say } = part ?? { title: scenario.title, say: scenario.about }
+  const seq = (important ?? since.at(-1))?.seq ?? null
+  return { text: title ?? say ?? '', hint: title === null ? '' : (say ?? ''), tone: 'plain', seq }
+}
+
+function eventOrStanding(known: Known, since: readonly Story[], own: Caption, action: Action | undefined): Line {
+  const important = latestImportant(since)
+  const request = action === undefined ? null : requestOf(known, action, since, important)
+  const held = request?.held ?? lineOf(important)
+  const latest = since.at(-1)
+  const { text, tone = 'plain' } = own
+  const standing = text === undefined ? null : { text, tone, seq: held?.seq ?? latest?.seq ?? null }
+  if (standing !== null && (tone === 'bad' || (tone === 'good' && held?.tone !== 'bad' && !request?.held)))
+    return standing
+  const done = lineOf(since.find((story) => story.tone === 'user'))
+  const fresh = latest?.tone === 'user' ? done : null
+  return held ?? fresh ?? standing ?? request?.waiting ?? done ?? lineOf(latest) ?? ALL_NORMAL
+}
+
+const ALL_NORMAL: Line = { text: 'All is normal.', tone: 'plain', seq: null }
+
+/** Of a loss and an outcome at the same instant, the loss is told. */
+function latestImportant(since: readonly Story[]): Story | undefined {
+  const last = since.findLast(isImportant)
+  return since.findLast(({ at, tone }) => at === last?.at && tone === 'bad') ?? last
+}
+
+/** The state of the user's request. Its answer holds the caption, unless an important event tells more. */
+function requestOf(
+  { lab: { engine }, operations, frame }: Known,
+  { command, at }: Action,
+  since: readonly Story[],
+  important: Story | undefined,
+): { held?: Line; waiting?: Line } | null {
+  if (command.type !== 'invoke') return null
+  const asked = operations.findLast(({ client, call }) => client === command.client && call === at)
+  if (asked === undefined || asked.callSeq > frame.seq) return null
+  const what = `You asked: ${engine.operationText(asked.what)}`
+  const seq = asked.returnSeq
+  if (seq === null || seq > frame.seq) return { waiting: { text: `${what}. No answer yet`, tone: 'plain', seq: null } }
+  const { text, verdict } = engine.outcomeText(asked.outcome)
+  const tone = verdict === 'ok' ? 'good' : 'bad'
+  if (important !== undefined && (important.seq >= seq || tone === 'good')) return null
+  return { held: { text: since.find((story) => story.seq === seq)?.text ?? `${what}. Answer: ${text}`, tone, seq } }
+}
+
+function hintOf(known: Known, own: Caption, line: Line, since: readonly Story[], action: Action | undefined): string {
+  const { lab, frame, playing, scenario } = known
+  if (!playing && action?.at === frame.moment.at && line.tone === 'plain')
+    return 'Paused. Press play to see what follows.'
+  // A lesson or challenge says what to do.
+  if (guideOf(scenario) !== null) return ''
+  if (own.hint !== undefined || lab.view.caption !== undefined) return own.hint ?? ''
+  const latest = since.at(-1)
+  if (action !== undefined && latest?.tone === 'plain' && latest.seq !== line.seq) return asSentence(latest.text)
+  const { hints, noun } = lab.view.page ?? {}
+  return hints?.[0] ?? `Click a ${noun?.one ?? 'server'} to crash, restart or inspect it.`
+}
+
+const isImportant = ({ tone }: Story): boolean => tone === 'good' || tone === 'bad'
+
+function lineOf(story: Story | undefined): Line | null {
+  if (story === undefined) return null
+  return { text: story.text, tone: story.tone === 'user' ? 'plain' : story.tone, seq: story.seq }
+}
+
+const asSentence = (text: string): string => (/[.!?…:]”?$/.test(text) ? text : `${text}.`)

@@ -1,0 +1,54 @@
+import { memo } from 'react'
+import { Icon } from '../../ui/icons.tsx'
+import { later, onDemand } from '../../ui/later.ts'
+import { actions } from '../actions.ts'
+import { Part } from '../controls/Part.tsx'
+import { useStore } from '../store.ts'
+import { DockActions } from './DockActions.tsx'
+import { DockView } from './DockView.tsx'
+import { ProgressNote } from './ProgressNote.tsx'
+import { Scrubber } from './Scrubber.tsx'
+import { SpeedControl } from '../time/SpeedControl.tsx'
+import { StepButtons } from './StepButtons.tsx'
+
+const Timeline = later(async () => (await import('./Timeline.tsx')).Timeline)
+const NextStep = onDemand(async () => (await import('../embed/NextStep.tsx')).NextStep)
+
+/** The dock of the page's run. On a first visit it has only the play button. */
+export const Dock = memo(function Dock() {
+  const playing = useStore((s) => s.playing)
+  const disabled = useStore((s) => (s.frame === null ? 'the lab is loading' : null))
+  const welcome = useStore((s) => s.welcome)
+  const embedded = useStore((s) => s.embedded)
+  const awaited = useStore((s) => s.frame?.awaits !== undefined)
+  const open = useStore((s) => s.timeline)
+  const lab = useStore((s) => s.lab?.engine.id)
+  if (welcome) return <DockView {...{ playing, disabled }} onToggle={actions.toggle} />
+  const timeline = open && (
+    <div className="timeline" role="group" aria-label="Timeline">
+      <Part key={lab} name="The timeline">
+        <Timeline />
+      </Part>
+    </div>
+  )
+  return (
+    <DockView {...{ playing, disabled }} above={timeline} actions={<DockActions key={lab} />} onToggle={actions.toggle}>
+      {embedded && !open && <StepButtons />}
+      <Scrubber />
+      <SpeedControl />
+      <button
+        type="button"
+        className="button quiet opens-part dock-timeline"
+        aria-label="Timeline"
+        aria-expanded={open}
+        title="Space-time diagram, single steps, jumps, branches and held messages"
+        onClick={() => actions.keepOpen('timeline', !open)}
+      >
+        <Icon name="timeline" size={20} />
+        <span>Timeline</span>
+      </button>
+      {awaited && <NextStep />}
+      <ProgressNote />
+    </DockView>
+  )
+})

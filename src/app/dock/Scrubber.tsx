@@ -1,0 +1,95 @@
+import { memo, useEffect, useMemo, useRef, useState } from 'react'
+import { type Micros, SECOND } from '../../base/units.ts'
+import { actions } from '../actions.ts'
+import { useSlowly } from '../controls/use-throttled.ts'
+import type { PageState } from '../state.ts'
+import { useStore } from '../store.ts'
+import { onDiagramWindow } from '../time/diagram/shown-window.ts'
+import { cursor } from '../time/playback.ts'
+import { marksOf } from '../time/scale.ts'
+import { ScrubberView } from './ScrubberView.tsx'
+import { type Rail, useRails } from './use-rails.ts'
+
+/** Update interval of the marks during playback. */
+const MARKS_MS = 400
+/** The scrubber starts with room for this much real time at the lab's speed, and grows in steps. */
+const FIRST_SECONDS = 15
+const GROWTH = 1.4
+
+/** The scrubber of the page's run, with its other branches and the window of the space-time diagram. */
+export const Scrubber = memo(function Scrubber() {
+  const rails = useRails()
+  const furthest = Math.max(0, ...rails.map(({ to }) => to))
+  const wanted = useStore((s) => endOf(s, furthest))
+  // The scale stays still during a drag.
+  const [held, setHeld] = useState<Micros | null>(null)
+  const end = held ?? wanted
+  const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? MARKS_MS : 0)
+  const hasDiagram = useStore((s) => s.timeline)
+  const marks = useMemo(() => {
+    const important = stories.filter(({ tone, text }) => tone !== 'plain' || text.startsWith('The scenario '))
+    return marksOf(important, end / (innerWidth > 640 ? 36 : 9)).map(({ story }) => story)
+  }, [stories, end])
+  const onHold = (isHeld: boolean) => {
+    setHeld(isHeld ? end : null)
+    // Flush the pending seek, so that it precedes the next action, such as Play.
+    if (!isHeld) flushSeek()
+  }
+  return (
+    <ScrubberView {...{ cursor, end, marks, onHold, reached }} onSeek={held === null ? actions.seek : seekSoon}>
+      {hasDiagram && <DiagramWindow end={end} />}
+      <Rails rails={rails} end={end} />
+    </ScrubberView>
+  )
+})
+
+const storiesOf = ({ stories }: PageState) => stories
+const reached = () => useStore.getState().reached
+
+function endOf({ lab, reached }: PageState, furthest: Micros): Micros {
+  const least = FIRST_SECONDS * SECOND * (lab?.engine.defaults.speed ?? 1)
+  const steps = Math.ceil(Math.log(Math.max(1, (1.03 * Math.max(reached, furthest)) / least)) / Math.log(GROWTH))
+  return least * GROWTH ** steps
+}
+
+let pending: Micros | null = null
+
+/** A drag seeks once per painted frame. */
+function seekSoon(at: Micros): void {
+  if (pending === null) requestAnimationFrame(flushSeek)
+  pending = at
+}
+
+function flushSeek(): void {
+  if (pending !== null) actions.seek(pending)
+  pending = null
+}
+
+function DiagramWindow({ end }: { end: Micros }) {
+  const box = useRef<HTMLDivElement>(null)
+  useEffect(
+    () =>
+      onDiagramWindow(({ from, to }) => {
+        const [left, right] = [Math.min(1, from / end), Math.min(1, to / end)]
+        box.current?.style.setProperty('transform', `translateX(${100 * left}%) scaleX(${right - left})`)
+      }),
+    [end],
+  )
+  return <div ref={box} className="scrubber-window" />
+}
+
+/** Other branches are lines above the track, each rising from its fork. The keyboard reaches them under *Branches*. */
+function Rails({ rails, end }: { rails: readonly Rail[]; end: Micros }) {
+  return rails.map(({ id, name, from, to }, i) => (
+    <div
+      key={id}
+      className="scrubber-rail"
+      title={`Go to the branch “${name}”`}
+      style={{ left: `${(100 * from) / end}%`, width: `${(100 * (to - from)) / end}%`, marginTop: -6 * i }}
+      onPointerDown={(event) => {
+        event.stopPropagation()
+        actions.switchBranch(id)
+      }}
+    />
+  ))
+}
