@@ -9,9 +9,9 @@ test('a challenge is judged as one works at it, and what is handed in is verifie
 }) => {
   await lab.open('?scenario=raft/two-leaders-by-mistake')
   const task = page.getByRole('region', { name: 'Challenge' })
-  await expect(task.getByText('not yet')).toBeVisible()
-  await task.getByRole('button', { name: 'A hint' }).click()
-  await expect(task.getByText('and need six')).toBeVisible()
+  await expect(task.getByText('Not solved yet')).toBeVisible()
+  await task.getByRole('button', { name: 'Hint' }).click()
+  await expect(task.getByText('Hint 1.')).toBeVisible()
   await lab.advance(10)
   const mistakes = Object.fromEntries(MISTAKES.map((name) => [name, name === 'voteTwice']))
   await lab.dispatch({ type: 'configure', config: { mistakes } })
@@ -19,24 +19,35 @@ test('a challenge is judged as one works at it, and what is handed in is verifie
   await lab.dispatch({ type: 'fire', process: 'n2', timer: 'election' })
   await expect(task.getByText('2 of 2')).toBeVisible()
   await lab.until('violation of "Election Safety"')
-  await expect(task.getByText('✓ met')).toBeVisible()
+  await expect(task.getByRole('heading', { name: /^Solved/ })).toBeVisible()
+  await task.getByRole('textbox', { name: 'Your name' }).fill('Zoë A')
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     task.getByRole('button', { name: 'Save to hand in' }).click(),
   ])
-  expect(file.suggestedFilename()).toBe('raft-two-leaders-by-mistake-hand-in.json')
+  expect(file.suggestedFilename()).toBe('zoë-a-raft-two-leaders-by-mistake-hand-in.json')
+  await expect(task.getByText('Saved. Send this file to your teacher.')).toBeVisible()
   const data: unknown = JSON.parse(readFileSync(await file.path(), 'utf8'))
   expect(await verify(data, 'hand-in.json')).toMatchObject({ outcome: 'passed', challenge: { verdict: 'met' } })
 
-  await task.getByRole('button', { name: 'Begin again' }).click()
-  await expect(task.getByText('not yet')).toBeVisible()
-  // What a challenge counts is in reach of a hand, too: here by keys.
-  await lab.server('n3').press('Enter')
-  await page.getByRole('menuitem', { name: 'More faults' }).press('Enter')
-  await page.keyboard.press('Enter')
-  await expect
-    .poll(async () => (await lab.state()).commands)
-    .toMatchObject([{ command: { type: 'stall', process: 'n3' } }])
-  await expect(task.getByText('(not allowed)')).toBeVisible()
-  await expect(task.getByText('More was used than is allowed')).toBeVisible()
+  await task.getByRole('button', { name: 'Next challenge' }).click()
+  await expect(task.getByText('Not solved yet')).toBeVisible()
+  await expect(page).not.toHaveURL(/two-leaders-by-mistake/)
+})
+
+test('a challenge greys out what it does not allow, and Undo takes a move back', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/two-leaders-by-mistake')
+  const task = page.getByRole('region', { name: 'Challenge' })
+  await expect(task.getByText('Not solved yet')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Cut the network' })).toBeDisabled()
+  await lab.server('n3').click()
+  await expect(page.getByRole('menuitem', { name: /^Crash/ })).toBeDisabled()
+  await page.keyboard.press('Escape')
+
+  // A program can still send anything, and is judged for it.
+  await lab.dispatch({ type: 'crash', process: 'n3' })
+  await expect(task.getByText('That move is not allowed')).toBeVisible()
+  await task.getByRole('button', { name: 'Undo' }).click()
+  await expect(task.getByText('Not solved yet')).toBeVisible()
+  await expect(lab.server('n3')).toHaveAttribute('data-status', 'up')
 })

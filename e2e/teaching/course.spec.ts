@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
+import { lessonOf } from './lesson-card.ts'
 
 function partsOf(page: Page) {
   const course = page.getByRole('dialog', { name: 'Course' })
@@ -19,7 +20,7 @@ test('the course continues a lesson at the step where it was left @journey', asy
   await lab.open('?course')
   await course.getByRole('button', { name: 'Start: The two generals problem' }).click()
   await expect(lesson).toContainText('Step 1 of')
-  await lesson.getByRole('button', { name: /^Step 3:/ }).click()
+  await lessonOf(page).goTo(3)
   await expect(page).toHaveURL(/\?scenario=generals\/two-generals&step=3$/)
   await lab.open()
   await page.keyboard.press('g')
@@ -179,13 +180,20 @@ test('the menu of labs has them by subject, each with a picture and a line', asy
   await expect(page.getByRole('button', { name: 'Lab: Gossip' })).toBeFocused()
 })
 
-test('the last step of a lesson leads to the next lesson, and other labs still offer theirs', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/elections')
-  const lesson = page.getByRole('region', { name: 'Lesson' })
-  await lesson.getByRole('button', { name: /What to read/ }).click()
-  await lesson.getByRole('button', { name: 'Next lesson' }).click()
-  await expect(lesson).toContainText(/Lesson 3\.2.*Step 1 of/)
-  await page.getByRole('button', { name: 'Lab: Raft' }).click()
-  await page.getByRole('menuitemradio', { name: /^Gossip/ }).click()
-  await expect(page.getByRole('button', { name: 'Start here: lesson 1.3' })).toBeVisible()
+test('the recap leads to the next lesson, and Back returns to the course', async ({ lab, page }) => {
+  const { course, lesson } = partsOf(page)
+  await lab.open('?lab=ping&course')
+  await course.getByRole('button', { name: /^Leader election/ }).click()
+  await expect(page).toHaveURL(/\?scenario=raft\/elections&step=1$/)
+  await lesson.getByRole('slider').press('End')
+  await lesson.getByRole('button', { name: 'Finish' }).click()
+  await lesson.getByRole('button', { name: 'Next lesson: Log replication' }).click()
+  await expect(page).toHaveURL(/\?scenario=raft\/replication&step=1$/)
+  await page.goBack()
+  await expect(page).toHaveURL(/raft\/elections/)
+  await page.goBack()
+  await expect(course).toBeVisible()
+  await course.getByRole('button', { name: 'Back to Ping' }).click()
+  await expect(course).toBeHidden()
+  await expect(page).toHaveURL(/\?lab=ping$/)
 })

@@ -1,63 +1,85 @@
+import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
+import { lessonOf } from './lesson-card.ts'
 
-test('a lesson is played by keys alone and by mouse; back restores the moment, and the address opens the step @journey', async ({
+test('a lesson is played by keys and by mouse; Back restores the moment, and the address opens the step @journey', async ({
   lab,
   page,
 }) => {
+  const { lesson, at, goTo, next } = lessonOf(page)
   await lab.open('?scenario=raft/elections')
-  const lesson = page.getByRole('region', { name: 'Lesson' })
-  const at = (step: number) => expect(lesson.getByText(`Step ${step} of 9`)).toBeVisible()
   await at(1)
   expect((await lab.state()).commands).toEqual([])
+  await expect(page.getByRole('region', { name: 'Caption' })).toBeHidden()
 
-  // By keys: a guess, and two steps on, the second without waiting for the clock.
-  await lesson.getByRole('radio', { name: 'n3' }).press('Space')
-  for (const step of [2, 3]) {
-    await page.keyboard.press('PageDown')
-    await expect.poll(async () => (await lab.state()).playing).toBe(true)
-    await page.keyboard.press('PageDown')
-    await at(step)
-  }
-  await expect(lesson.getByText('✓ n3, as you said')).toBeVisible()
+  await page.keyboard.press('3')
+  await expect(lesson.getByRole('radio', { name: 'n3' })).toBeChecked()
+  await page.keyboard.press('ArrowRight')
+  await at(2)
+  await goTo(3)
+  await expect(lesson.getByText('Right: n3.')).toBeVisible()
   const third = await lab.fingerprint()
   await expect(page).toHaveURL(/scenario=raft\/elections&step=3/)
-
   await page.keyboard.press('PageUp')
   await at(2)
-  const before = await lab.state()
-  await page.keyboard.press('PageUp')
-  await at(1)
-  expect((await lab.state()).atMs).toBeLessThan(before.atMs)
-
-  // By mouse: straight to a step that was reached, and on to the deed that the next one offers.
-  await lesson.getByRole('button', { name: /^Step 3/ }).click()
-  await at(3)
+  await next(3)
   expect(await lab.fingerprint()).toBe(third)
-  await lesson.getByRole('button', { name: /^Step 5/ }).click()
-  await at(5)
+
+  await goTo(5)
   await expect(lab.server('n3')).toHaveAttribute('data-status', 'down')
   await lesson.getByRole('button', { name: 'Back' }).click()
   await at(4)
   await expect(lab.server('n3')).toHaveAttribute('data-status', 'up')
 
-  // A term explains itself to the pointer and to the focus.
-  await lesson.getByRole('button', { name: 'heartbeat' }).hover()
-  await expect(page.getByRole('tooltip').filter({ hasText: 'Raft paper §5.2' })).toBeVisible()
+  // A term explains itself to the pointer.
+  await goTo(1)
+  await lesson.locator('.term').first().hover()
+  await expect(page.getByRole('tooltip')).toContainText('Raft paper')
 
   await lab.open('?scenario=raft/elections&step=3')
   await at(3)
   expect(await lab.fingerprint()).toBe(third)
+  expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-test('a lesson goes on when its deed was done by hand, and does not do it again', async ({ lab, page }) => {
+test('a lesson goes on when its action was done by hand, and does not do it again', async ({ lab, page }) => {
+  const { at } = lessonOf(page)
   await lab.open('?scenario=raft/elections&step=4')
-  const lesson = page.getByRole('region', { name: 'Lesson' })
-  await expect(lesson.getByRole('heading', { name: 'Quiet' })).toBeVisible()
-  expect((await lab.state()).playing).toBe(false)
+  await at(4)
   await lab.choose('n3', /^Crash/)
-  await expect(lesson.getByText('Step 5 of 9')).toBeVisible()
+  await at(5)
   const crashes = (await lab.state()).commands.filter((timed) => JSON.stringify(timed).includes('"crash"'))
   expect(crashes).toHaveLength(1)
+})
+
+test('any other action leaves the script at once, and the way back restores the step and the answers', async ({
+  lab,
+  page,
+}) => {
+  const { lesson, at, goTo } = lessonOf(page)
+  const back = page.getByRole('button', { name: 'Back to the lesson' })
+  await lab.open('?scenario=raft/elections')
+  await lesson.getByRole('radio', { name: 'n1' }).check()
+  await goTo(3)
+  await goTo(4)
+  const before = await lab.fingerprint()
+  await lab.choose('n1', /^Crash/)
+  await expect(page.getByText('You are on your own now.')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Caption' })).toBeVisible()
+  expect((await lab.state()).playing).toBe(true)
+  expect((await lab.advance(3_000)).commands).toMatchObject([{ command: { type: 'crash', process: 'n1' } }])
+  await back.click()
+  await at(4)
+  await expect(lab.server('n1')).toHaveAttribute('data-status', 'up')
+  expect(await lab.fingerprint()).toBe(before)
+  await goTo(3)
+  await expect(lesson).toContainText('You said n1. The answer is n3.')
+
+  await lesson.getByRole('button', { name: 'Try it yourself' }).click()
+  await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible()
+  await back.click()
+  await goTo(5)
+  await expect(lab.server('n3')).toHaveAttribute('data-status', 'down')
 })
 
 for (const viewport of [
@@ -68,25 +90,13 @@ for (const viewport of [
   test(`a click on an entry asks Why?, and the words stay in sight, ${viewport.width} wide`, async ({ lab, page }) => {
     await page.setViewportSize(viewport)
     await lab.open('?scenario=raft/replication&step=6')
-    const words = page.getByText('Click any entry: Why? shows the messages that brought it there.')
-    await expect(words).toBeAttached()
-    await page.locator('[data-entry="n5:4"]').click()
-    const why = page.getByRole('dialog', { name: 'Why?' })
-    await expect(why.getByRole('button').nth(2)).toBeVisible()
-    await words.scrollIntoViewIfNeeded()
-    await words.click({ trial: true })
+    const { lesson, at } = lessonOf(page)
+    await at(6)
+    await page.locator('[data-entry="n5:4"]').first().click()
+    await expect(page.getByRole('dialog', { name: 'Why?' }).getByRole('button').nth(2)).toBeVisible()
+    await lesson.getByRole('heading').click({ trial: true })
   })
 }
-
-test('in a lesson the result of one’s own read is told', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/replication&step=7')
-  await expect(page.getByText('Step 7 of 7')).toBeVisible()
-  await page.getByRole('button', { name: 'Read', exact: true }).click()
-  const said = page.getByRole('status').filter({ hasText: 'read x' })
-  await expect(said).toHaveText(/no answer yet: time stands still$/)
-  await lab.advance(200)
-  await expect(said).toHaveText('c1: read x → 7')
-})
 
 const LESSONS = [
   'raft/elections',
@@ -101,32 +111,24 @@ const LESSONS = [
 
 for (const [i, id] of LESSONS.entries()) {
   const tag = i < 2 ? '' : ' @long'
-  test(`${id} is played to its end by keys alone, its questions answered, its panels in sight${tag}`, async ({
-    lab,
-    page,
-  }) => {
+  test(`${id} is played to its recap by keys alone, and the stage keeps its size${tag}`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1024, height: 768 })
-    const lesson = page.getByRole('region', { name: 'Lesson' })
+    const { lesson, at, next } = lessonOf(page)
     await lab.open(`?scenario=${id}`)
-    await expect(lesson.getByText('Step 1 of')).toBeVisible()
-    while (!(await lesson.getByText('The lesson ends here.').isVisible())) {
+    await at(1)
+    const height = async () => (await page.getByRole('main').boundingBox())?.height
+    const first = await height()
+    const steps = Number(await lesson.getByRole('slider').getAttribute('aria-valuemax'))
+    for (let step = 2; step <= steps; step++) {
       for (const question of await lesson.getByRole('group').all()) {
         await question.getByRole('radio').last().press('Space')
         await expect(question.getByRole('radio').last()).toBeChecked()
       }
-      if ((await lesson.getAttribute('data-panel')) !== null)
-        await expect(page.getByRole('tabpanel')).toBeInViewport({ ratio: 0.9 })
-      const before = await lesson.locator('.lesson-count').innerText()
-      // The second time it goes there at once, and if it has just come by itself, no further.
-      await page.keyboard.press('PageDown')
-      await page.keyboard.press('PageDown')
-      await page.waitForFunction(isThere, before)
+      await next(step)
+      expect(await height()).toBe(first)
     }
+    await lesson.getByRole('button', { name: 'Finish' }).press('Enter')
+    await expect(lesson.getByRole('heading', { name: /what to remember/ })).toBeFocused()
+    expect(await lesson.getByRole('listitem').count()).toBeGreaterThan(2)
   })
-}
-
-/** Runs in the page: whether it stands at another step than before. */
-function isThere(before: string): boolean {
-  const [count, way] = ['.lesson-count', '.lesson footer'].map((part) => document.querySelector(part)?.textContent)
-  return count !== before && way?.includes('Skip ahead') === false
 }

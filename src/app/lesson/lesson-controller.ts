@@ -166,7 +166,8 @@ export const decidedBy = (steps: readonly Step[], now: number): { question: Ques
 
 /** Records the current step in the URL and in the reader's progress. */
 function nameStep(): void {
-  const { scenario, step, embedded } = get()
+  const { scenario, step, embedded, detour } = get()
+  if (detour !== null) return
   if (!embedded && scenario !== null && scenario.steps.length > 0 && scenario.id !== '')
     rememberStep(scenario.id, step + 1, scenario.steps.length)
   if (embedded || location.hash !== '') return
