@@ -125,7 +125,10 @@ test('at 1280 × 720 a speaker drives the lab from its dock, and no text is unde
   await lab.until('there is a leader')
   await present(page)
   const leader = await lab.leader()
-  await page.getByRole('group', { name: 'Tools' }).getByRole('button', { name: /^Crash/ }).click()
+  await page
+    .getByRole('group', { name: 'Tools' })
+    .getByRole('button', { name: /^Crash/ })
+    .click()
   await expect(lab.server(leader)).toHaveAttribute('data-status', 'down')
   await lab.server('n1').click()
   await expect(page.getByRole('menu')).toBeVisible()

@@ -21,6 +21,8 @@ const Guide = onDemand(async () => (await import('./lesson/Lesson.tsx')).Guide)
 /** The two-lab view fills the page and is its first content, so it must not wait for the first paint. */
 const SidesView = onDemand(async () => (await import('./compare/sides/SidesView.tsx')).SidesView)
 
+const WayBack = onDemand(async () => (await import('./lesson/WayBack.tsx')).WayBack)
+const Maker = onDemand(async () => (await import('./maker/Maker.tsx')).Maker)
 const Present = onDemand(async () => (await import('./present/Present.tsx')).Present)
 const SidePanel = later(async () => (await import('./side/SidePanel.tsx')).SidePanel)
 
@@ -86,16 +88,16 @@ function BelowStage() {
   const guided = useStore((s) => isLessonNarrating(s) || (!s.embedded && guideOf(s.scenario) !== null))
   const narrating = useStore((s) => isLessonNarrating(s))
   const timeline = useStore((s) => s.timeline)
+  const editing = useStore((s) => s.making === 'edit' && s.presenting === null)
+  const astray = useStore((s) => s.detour !== null)
   return (
     <>
-      {guided && (
+      {(guided || editing || astray) && (
         <div className="guide-place">
-          <Part name="The lesson">
-            <Guide />
-          </Part>
+          <Part name="The lesson">{editing ? <Maker /> : astray ? <WayBack /> : <Guide />}</Part>
         </div>
       )}
-      {!narrating && (
+      {!narrating && !editing && (
         <Part name="The caption">
           <Caption />
         </Part>

@@ -2,6 +2,7 @@ import { formatInstant } from '../base/units.ts'
 import type { LabTypes } from '../kernel/types.ts'
 import { isLessonLink, isRunLink } from '../lab/saved-runs/address-text.ts'
 import { defaultSetup, freshRun } from '../lab/definition/setup.ts'
+import { whyForbidden } from '../ui/forbidden.ts'
 import { labIds, loadLab } from './open/catalogue.ts'
 import { client, displayedMoment, moveCursor } from './time/playback.ts'
 import { remember } from './page/preferences.ts'
@@ -44,7 +45,12 @@ export const actions: PageActions = {
     client.step(by)
   },
   dispatch: (command) => actions.dispatchAll([command]),
-  dispatchAll([first, ...also]) {
+  dispatchAll(commands) {
+    const why = commands.map(whyForbidden).find(Boolean)
+    if (why) actions.say({ text: `${why}.`, tone: 'plain' })
+    else actions.apply(commands)
+  },
+  apply([first, ...also]) {
     const moment = displayedMoment()
     if (moment === null || first === undefined) return
     client.command(first, moment, also)

@@ -142,6 +142,8 @@ export interface PageActions {
   dispatch(command: Command<LabTypes>): void
   /** Several commands at one instant, undone as one. */
   dispatchAll(commands: readonly Command<LabTypes>[]): void
+  /** Like `dispatchAll`, even if a challenge forbids them. Programs use it, and are judged afterwards. */
+  apply(commands: readonly Command<LabTypes>[]): void
   undo(): void
   redo(): void
   /** Switches branch at the same instant. */

@@ -38,7 +38,7 @@ export const calls: TestCalls = {
 }
 
 async function dispatch(command: Command<LabTypes>): Promise<PageSnapshot> {
-  const why = await order(command, (asked) => waitForFrame(() => actions.dispatch(asked)))
+  const why = await order(command, (asked) => waitForFrame(() => actions.apply([asked])))
   if (why !== null) throw new Error(`${command?.type}${why}`)
   return snapshot()
 }

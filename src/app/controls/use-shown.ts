@@ -1,6 +1,7 @@
-import { useMemo } from 'react'
+import { useMemo, useSyncExternalStore } from 'react'
 import type { Frame } from '../../engine/messages.ts'
 import type { Cursor, LabProps } from '../../ui/lab-view.ts'
+import { onResize, presentingScale } from '../present/scale.ts'
 import { cursor } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
 import { actions } from '../actions.ts'
@@ -83,8 +84,12 @@ const followed: Cursor = {
   },
 }
 
-/** The drawing scale: 1, or more in projector mode. */
-export const useScale = (): number => useStore((s) => (s.size === 'projector' ? PROJECTOR_SCALE : 1))
+/** The drawing scale: 1, or more in projector mode and while presenting. */
+export function useScale(): number {
+  const presenting = useStore((s) => s.presenting !== null)
+  const usual = useStore((s) => (s.size === 'projector' ? PROJECTOR_SCALE : 1))
+  return useSyncExternalStore(onResize, () => (presenting ? presentingScale() : usual))
+}
 
 export function useLabProps({ frame }: Shown): LabProps<unknown> {
   const playing = useStore((s) => s.playing)

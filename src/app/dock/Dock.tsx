@@ -1,6 +1,7 @@
 import { memo } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { later, onDemand } from '../../ui/later.ts'
+import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
 import { Part } from '../controls/Part.tsx'
 import { useStore } from '../store.ts'
@@ -20,6 +21,7 @@ export const Dock = memo(function Dock() {
   const disabled = useStore((s) => (s.frame === null ? 'the lab is loading' : null))
   const welcome = useStore((s) => s.welcome)
   const embedded = useStore((s) => s.embedded)
+  const presenting = useStore((s) => s.presenting !== null)
   const awaited = useStore((s) => s.frame?.awaits !== undefined)
   const open = useStore((s) => s.timeline)
   const lab = useStore((s) => s.lab?.engine.id)
@@ -33,7 +35,7 @@ export const Dock = memo(function Dock() {
   )
   return (
     <DockView {...{ playing, disabled }} above={timeline} actions={<DockActions key={lab} />} onToggle={actions.toggle}>
-      {embedded && !open && <StepButtons />}
+      {(embedded || presenting) && !open && <StepButtons />}
       <Scrubber />
       <SpeedControl />
       <button
@@ -47,6 +49,11 @@ export const Dock = memo(function Dock() {
         <Icon name="timeline" size={20} />
         <span>Timeline</span>
       </button>
+      {presenting && (
+        <Tool className="button quiet" title="End the presentation" onClick={() => actions.setPresenting(null)}>
+          End <kbd aria-hidden="true">Esc</kbd>
+        </Tool>
+      )}
       {awaited && <NextStep />}
       <ProgressNote />
     </DockView>

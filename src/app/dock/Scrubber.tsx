@@ -1,5 +1,6 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react'
 import { type Micros, SECOND } from '../../base/units.ts'
+import { onDemand } from '../../ui/later.ts'
 import { actions } from '../actions.ts'
 import { useSlowly } from '../controls/use-throttled.ts'
 import type { PageState } from '../state.ts'
@@ -9,6 +10,8 @@ import { cursor } from '../time/playback.ts'
 import { marksOf } from '../time/scale.ts'
 import { ScrubberView } from './ScrubberView.tsx'
 import { type Rail, useRails } from './use-rails.ts'
+
+const StepPins = onDemand(async () => (await import('../maker/StepPins.tsx')).StepPins)
 
 /** Update interval of the marks during playback. */
 const MARKS_MS = 400
@@ -25,6 +28,7 @@ export const Scrubber = memo(function Scrubber() {
   const [held, setHeld] = useState<Micros | null>(null)
   const end = held ?? wanted
   const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? MARKS_MS : 0)
+  const isEditing = useStore((s) => s.making === 'edit')
   const hasDiagram = useStore((s) => s.timeline)
   const marks = useMemo(() => {
     const important = stories.filter(({ tone, text }) => tone !== 'plain' || text.startsWith('The scenario '))
@@ -38,6 +42,7 @@ export const Scrubber = memo(function Scrubber() {
   return (
     <ScrubberView {...{ cursor, end, marks, onHold, reached }} onSeek={held === null ? actions.seek : seekSoon}>
       {hasDiagram && <DiagramWindow end={end} />}
+      {isEditing && <StepPins end={end} />}
       <Rails rails={rails} end={end} />
     </ScrubberView>
   )

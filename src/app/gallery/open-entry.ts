@@ -1,6 +1,5 @@
-import { openScene } from '../open/open-actions.ts'
 import { isRead, type Progress, useProgress } from '../lesson/progress.ts'
-import { leaveCourse } from '../open/course-address.ts'
+import { leaveCourse, passThroughCourse } from '../open/course-address.ts'
 import { lessonSteps } from '../open/open-step.ts'
 import { useStore } from '../store.ts'
 import type { Entry } from './entries.ts'
@@ -16,12 +15,10 @@ export function nextLesson(progress: Progress): Entry | undefined {
 export async function openEntry({ id, kind }: Entry): Promise<void> {
   const reached = useProgress.getState().progress[id]
   const step = reached === undefined || isRead(reached) ? null : (reached.left ?? reached.step)
-  await leaveCourse()
-  if (kind === 'lab') return openScene(id)
-  // The lesson is still open, with whatever the reader did in it.
-  if (step !== null && useStore.getState().scenario?.id === id) return
-  const { openNamed } = await import('../open/open-scenario.ts')
-  await openNamed(id)
+  // The lesson is still open at that step.
+  if (step !== null && useStore.getState().scenario?.id === id) return await leaveCourse()
+  const { openFirstTopic, openNamed } = await import('../open/open-scenario.ts')
+  await passThroughCourse(() => (kind === 'lab' ? openFirstTopic(id) : openNamed(id)))
   if (step === null || step === 1) return
   const { steps, seek } = await lessonSteps()
   seek(Math.min(step, steps) - 1)

@@ -5,9 +5,11 @@ import type { Challenge as Task, Judged } from '../../lab/scenario/challenge.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
+import { forPointer } from '../caption/CaptionView.tsx'
 import { openBuiltIn } from '../open/open-actions.ts'
 import type { PlannedScenario } from '../state.ts'
 import { useStore } from '../store.ts'
+import { isByUser } from '../time/next-stop.ts'
 import { handIn } from './hand-in.ts'
 import { scrollable } from './scrollable.ts'
 import { TOOL_WORDS } from './tool-words.ts'
@@ -41,7 +43,7 @@ function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
   const { hints, impossible } = task
   /** How many hints were asked for. The one after the last is the reason why it cannot be done. */
   const [asked, setAsked] = useState(0)
-  const hasMoved = useStore((s) => s.run?.commands.some(({ scripted }) => scripted !== true) === true)
+  const hasMoved = useStore((s) => s.run?.commands.some(isByUser) === true)
   const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
   if (impossible !== null && asked > hints.length)
     texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
@@ -99,7 +101,7 @@ function Moves({ judged: { uses } }: { judged: Judged }) {
       {counted.map(({ tool, used, most }) => (
         <li key={tool} data-over={used > (most ?? 0) || undefined}>
           {TOOL_WORDS[tool].name} <b>{most === 0 ? 'not allowed' : `${used} of ${most}`}</b>
-          {most !== 0 && <small>{TOOL_WORDS[tool].place}</small>}
+          {most !== 0 && <small>{forPointer(TOOL_WORDS[tool].place)}</small>}
         </li>
       ))}
       {free.length > 0 && <li className="challenge-free">Unlimited: {free.join(', ')}</li>}

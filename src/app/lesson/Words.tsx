@@ -2,6 +2,7 @@ import scenarios from 'virtual:scenarios'
 import { lexer, type Token, type Tokens } from 'marked'
 import { Fragment, type ReactNode, useMemo } from 'react'
 import { type Glossary, piecesOf } from '../../lab/definition/glossary.ts'
+import { forPointer } from '../caption/CaptionView.tsx'
 import { TermNote } from './TermNote.tsx'
 
 /**
@@ -11,7 +12,7 @@ import { TermNote } from './TermNote.tsx'
 export function Words({ text, glossary, onOpen }: { text: string; glossary: Glossary; onOpen?: (id: string) => void }) {
   return useMemo(() => {
     const said = new Set<string>()
-    return <>{blocks(lexer(text), { glossary, said, onOpen })}</>
+    return <>{blocks(lexer(forPointer(text)), { glossary, said, onOpen })}</>
   }, [text, glossary, onOpen])
 }
 

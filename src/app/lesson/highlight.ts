@@ -10,7 +10,7 @@ export function highlight(things: readonly string[], leader: string | null): voi
 
 function rule(thing: string, leader: string | null): string {
   const [kind = '', name = ''] = thing.split(' ')
-  if (kind === 'message') return `.flight[data-type="${name}"] { filter: drop-shadow(0 0 5px var(--accent)); }`
+  if (kind === 'message') return `.stage-area [data-type="${name}"] rect { stroke: var(--ink); stroke-width: 2; }`
   if (kind === 'entry') return `[data-entry$=":${name}"] { ${OUTLINE} }`
   if (kind === 'panel') return ''
   const server = kind === 'leader' ? leader : kind
@@ -18,8 +18,8 @@ function rule(thing: string, leader: string | null): string {
   return `[data-server="${server}"] .server-focus { ${RING} }`
 }
 
-const OUTLINE = 'outline: 2px solid var(--accent); outline-offset: 1px;'
-const RING = 'stroke: var(--accent); stroke-width: 2; stroke-dasharray: 3 5; stroke-linecap: round;'
+const OUTLINE = 'outline: 2px solid var(--ink); outline-offset: 2px; border-radius: 10px;'
+const RING = 'stroke: var(--ink); stroke-width: 2;'
 
 /** The panel that a step wants beside the stage. */
 export const panelOf = (things: readonly string[]): string | null =>

@@ -107,7 +107,8 @@ export function follow(): () => void {
   if (frame !== null) keepUp(frame.moment)
   const unsubscribe = useStore.subscribe((state, before) => {
     if (before.playing && !state.playing && state.step > before.step) cameAt = performance.now()
-    if (state.step !== before.step || state.scenario !== before.scenario) nameStep()
+    // A new lesson gets its history entry right after this change.
+    if (state.step !== before.step || state.scenario !== before.scenario) queueMicrotask(nameStep)
     if (state.scenario !== before.scenario) guessesFor(state.scenario)
     else if (state.step !== before.step) useGuesses.setState({ atRecap: false })
     forgetRehearsal(state, before)
@@ -117,7 +118,6 @@ export function follow(): () => void {
     client.beforeCommand = null
     stop()
     unsubscribe()
-    nameStep()
   }
 }
 
@@ -166,20 +166,15 @@ export const decidedBy = (steps: readonly Step[], now: number): { question: Ques
 
 /** Records the current step in the URL and in the reader's progress. */
 function nameStep(): void {
-  const { scenario, step, embedded, detour } = get()
-  if (detour !== null) return
-  if (!embedded && scenario !== null && scenario.steps.length > 0 && scenario.id !== '')
-    rememberStep(scenario.id, step + 1, scenario.steps.length)
-  if (embedded || location.hash !== '') return
+  const { scenario, step, embedded } = get()
+  if (embedded || scenario === null || scenario.steps.length === 0 || scenario.id === '') return
+  rememberStep(scenario.id, step + 1, scenario.steps.length)
   const query = new URLSearchParams(location.search)
-  if (scenario !== null && scenario.steps.length > 0 && scenario.id !== '') {
-    query.set('scenario', scenario.id)
-    query.set('step', String(step + 1))
-  } else if (query.has('step')) {
-    query.delete('step')
-    if (scenario === null || scenario.id === '') query.delete('scenario')
-    else query.set('scenario', scenario.id)
-  } else return
-  const text = query.toString().replaceAll('%2F', '/')
-  history.replaceState(null, '', `${location.pathname}${text === '' ? '' : `?${text}`}`)
+  if (location.hash !== '' || query.get('scenario') !== scenario.id) return
+  query.set('step', String(step + 1))
+  const text = query
+    .toString()
+    .replaceAll('%2F', '/')
+    .replaceAll(/=(?=&|$)/g, '')
+  history.replaceState(history.state, '', `${location.pathname}?${text}`)
 }

@@ -30,7 +30,7 @@ export function followCourse(): void {
   if (namesCourse()) history.replaceState(history.state, '', addressWith('course'))
   else if (first === 'course') history.pushState(ADDED, '', addressWith('course'))
   useStore.subscribe(({ dialog }, before) => {
-    if (dialog === before.dialog || (dialog === 'course') === namesCourse()) return
+    if (isPassing || dialog === before.dialog || (dialog === 'course') === namesCourse()) return
     if (dialog === 'course') history.pushState(ADDED, '', addressWith('course'))
     else history.replaceState(null, '', addressWith())
   })
@@ -38,6 +38,17 @@ export function followCourse(): void {
     if (namesCourse()) actions.openDialog('course')
     else if (useStore.getState().dialog === 'course') actions.openDialog(null)
   })
+}
+
+let isPassing = false
+
+/** Closes the Course page for what `open` shows, and keeps its history entry, so that Back returns to it. */
+export async function passThroughCourse(open: () => Promise<unknown>): Promise<void> {
+  isPassing = true
+  actions.openDialog(null)
+  await open().finally(() => (isPassing = false))
+  // The run behind the course was chosen, so nothing has added an entry.
+  if (namesCourse() && !useStore.getState().embedded) history.pushState(null, '', addressWith())
 }
 
 let leaving: Promise<unknown> | null = null

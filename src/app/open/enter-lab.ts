@@ -11,7 +11,7 @@ export function enterLab(
   change: Partial<Omit<PageState, 'lab'>>,
   setup: { servers?: number; seed?: number } = {},
 ): void {
-  const before = useStore.getState().lab
+  const { lab: before, dialog } = useStore.getState()
   const isAnother = before !== null && before.engine.id !== lab.engine.id
   useStore.setState({
     ...NO_RUN,
@@ -25,7 +25,8 @@ export function enterLab(
     panel: null,
     foreign: null,
     mix: null,
-    ...(isAnother && { dialog: null, jumpTo: null, configFile: null }),
+    // Going back to the Course page also opens the run behind it.
+    ...(isAnother && { dialog: dialog === 'course' ? dialog : null, jumpTo: null, configFile: null }),
     ...change,
   })
   const id = change.scenario?.id ?? ''

@@ -2,9 +2,11 @@ import { useEffect, useRef, useState } from 'react'
 import { useMark } from '../../ui/use-mark.ts'
 import { actions } from '../actions.ts'
 import { useStore } from '../store.ts'
+import { isLessonNarrating } from '../time/next-stop.ts'
 import { goBack, goOn } from './course.ts'
 import { isAnythingOpen, keepFullScreen } from './full-screen.ts'
 import { followWithNotes, openNotes } from './notes-window.ts'
+import { onResize, presentingScale } from './scale.ts'
 import { drawTrail } from './trail.ts'
 import './present.css'
 
@@ -19,6 +21,9 @@ export function Present() {
   const isAwake = useAwake()
   useMark(place, '.shell', 'data-presenting')
   useMark(place, '.shell', 'data-awake', isAwake)
+  const isFree = useStore((s) => s.scenario === null)
+  useMark(place, '.shell', 'data-free', isFree)
+  const hasDock = useStore((s) => !isLessonNarrating(s))
   useFullScreen()
   useEffect(followWithNotes, [])
   useClicker()
@@ -39,7 +44,9 @@ export function Present() {
       <div className="present-tools">
         <Key name="N" title="Speaker notes, in a window of their own" onClick={openNotes} label="Notes" />
         <Key name="B" title="Black out the screen" onClick={() => actions.setPresenting('blank')} label="Dark" />
-        <Key name="Esc" title="End the presentation" onClick={() => actions.setPresenting(null)} label="End" />
+        {!hasDock && (
+          <Key name="Esc" title="End the presentation" onClick={() => actions.setPresenting(null)} label="End" />
+        )}
       </div>
     </aside>
   )
@@ -120,16 +127,24 @@ function clicked({ key, timeStamp, target }: KeyboardEvent): boolean {
 /** Switches to the large size, and to full screen if the browser allows it. */
 function useFullScreen(): void {
   useEffect(() => {
-    const { size } = useStore.getState()
+    const { size, timeline } = useStore.getState()
+    const { style } = document.documentElement
+    const fit = () => style.setProperty('--scale', String(presentingScale()))
     const show = (to: typeof size) => {
       document.documentElement.dataset['size'] = to
       useStore.setState({ size: to })
     }
     show('projector')
+    useStore.setState({ timeline: false })
+    fit()
+    const stop = onResize(fit)
     const leave = keepFullScreen(() => actions.setPresenting(null))
     return () => {
       leave()
+      stop()
+      style.removeProperty('--scale')
       show(size)
+      useStore.setState({ timeline })
     }
   }, [])
 }

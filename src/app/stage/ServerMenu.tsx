@@ -1,6 +1,7 @@
 import { Fragment, useLayoutEffect, useRef, useState } from 'react'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Action, Offers } from '../../ui/lab-view.ts'
+import { whyForbidden } from '../../ui/forbidden.ts'
 import { useLate } from '../../ui/later.ts'
 import type { PageState } from '../state.ts'
 import { actions } from '../actions.ts'
@@ -58,7 +59,7 @@ function MenuAt({ menu, shown: { lab, frame }, offers }: MenuProps & { offers: O
   const item = (action: Action & { shortcut?: string | undefined }) => (
     <MenuItem
       key={action.id}
-      disabled={action.disabled}
+      disabled={whyForbidden(action.command) ?? action.disabled}
       shortcut={action.shortcut}
       onChoose={(byKey) => choose(action, byKey)}
     >

@@ -50,6 +50,10 @@ export function toolOf(lab: AnyLab, command: Command<LabTypes>): Tool | null {
       return null
     case 'link':
       return command.settings.hold === false ? null : command.settings.hold === true ? 'hold' : 'network'
+    case 'network':
+      // The Hold switch holds every link at once.
+      if (Object.keys(command.settings).join() !== 'hold') return 'network'
+      return command.settings.hold === true ? 'hold' : null
     case 'message':
     case 'inject':
       return 'message'
