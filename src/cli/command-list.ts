@@ -110,10 +110,16 @@ export const COMMANDS: readonly CommandEntry[] = [
   },
   {
     name: 'serve',
-    takes: '',
-    summary: 'serve the page on this machine',
-    options: PORT,
-    examples: ['--port 8080'],
+    takes: '[raft --http]',
+    summary: 'serve the page on this machine, or a Raft cluster for curl',
+    details: 'docs/HTTP.md describes the requests.',
+    options: {
+      ...PORT,
+      '--http': 'run a Raft cluster in real time, with an HTTP port for each server',
+      '--http-ports <A,B,C>': 'the servers’ ports; 8180,8280,8380 by default',
+      '--save <FILE>': 'save the cluster’s run when it ends',
+    },
+    examples: ['--port 8080', 'raft --http'],
     load: async () => (await import('./serve.ts')).serveCommand,
   },
   {

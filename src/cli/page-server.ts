@@ -1,5 +1,5 @@
 import { createReadStream, existsSync, statSync } from 'node:fs'
-import { createServer, type Server, type ServerResponse } from 'node:http'
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname, join, normalize, sep } from 'node:path'
 import { BadInput } from './bad-input.ts'
@@ -12,7 +12,7 @@ export interface PageServer {
 }
 
 /** Handles an extra route. Returns false if it does not match the path. */
-export type Also = (path: string, response: ServerResponse) => boolean
+export type Also = (path: string, response: ServerResponse, request: IncomingMessage) => boolean
 
 /**
  * Serves the built page on loopback only. Port 0 picks a free port. Rejects if the page is not built or the port is in
@@ -21,12 +21,11 @@ export type Also = (path: string, response: ServerResponse) => boolean
 export async function servePage(port = 0, also: Also = () => false): Promise<PageServer> {
   if (!existsSync(join(home.page, 'index.html')))
     throw new BadInput(`${home.page}: expected the built page, found none; npm run build makes it`)
-  const server = createServer(({ url = '/', method }, response) => {
-    if (method !== 'GET' && method !== 'HEAD') response.writeHead(405).end()
-    else {
-      const { pathname } = new URL(url, 'http://localhost')
-      if (!also(pathname, response)) answer(pathname, response)
-    }
+  const server = createServer((request, response) => {
+    const [path = '/'] = (request.url ?? '/').split('?')
+    if (also(path, response, request)) return
+    if (request.method === 'GET' || request.method === 'HEAD') answer(path, response)
+    else response.writeHead(405).end()
   })
   await listen(server, port)
   const { port: taken } = server.address() as AddressInfo
@@ -76,16 +75,18 @@ const TYPES: Readonly<Record<string, string>> = {
   '.webmanifest': 'application/manifest+json',
 }
 
-function listen(server: Server, port: number): Promise<void> {
+/** Listens on loopback. Errors name the `option` that chose the port. */
+export function listen(server: Server, port: number, option = '--port'): Promise<void> {
   return new Promise((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) =>
-      reject(error.code === 'EADDRINUSE' ? new BadInput(`--port: ${port} is taken, choose another`) : error),
-    )
+    server.once('error', (error: NodeJS.ErrnoException) => {
+      const why = { EADDRINUSE: 'is taken', EACCES: 'needs more rights' }[error.code ?? '']
+      reject(why === undefined ? error : new BadInput(`${option}: ${port} ${why}, choose another`))
+    })
     server.listen(port, '127.0.0.1', resolve)
   })
 }
 
-function close(server: Server): Promise<void> {
+export function close(server: Server): Promise<void> {
   server.closeAllConnections()
   return new Promise((resolve) => server.close(() => resolve()))
 }

@@ -123,7 +123,7 @@ export type LeaderReply<T extends LabTypes> =
 export interface LeaderClientOptions<T extends LabTypes, State> extends Exchange<T> {
   readonly timers: { readonly retry: T['timer']; readonly deadline: T['timer'] }
   /** The wait before a request is sent again; null sends it only once. */
-  retryAfter(config: T['config']): Micros | null
+  retryAfter(config: T['config'], what: T['operation']): Micros | null
   /** The wait before an operation is given up. */
   deadline(config: T['config']): Micros
   /** The initial state. Fields that the lab adds must be replaced, not changed in place. */
@@ -138,6 +138,8 @@ export interface LeaderClientOptions<T extends LabTypes, State> extends Exchange
   /** Null ignores the message. */
   reply(from: ProcessId, message: T['message'], env: Env<T>): LeaderReply<T> | null
   timedOut(attempt: Attempt<T['operation']>): T['outcome']
+  /** An outcome that ends the operation at a redirect. Null or omitted follows the redirect. */
+  redirected?(attempt: Attempt<T['operation']>, leader: ProcessId | null): T['outcome'] | null
   onAnswer?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome']): void
   onRedirect?(attempt: Attempt<T['operation']>, leader: ProcessId | null, env: Env<T>): void
   onRetry?(attempt: Attempt<T['operation']>, to: ProcessId, env: Env<T>): void
@@ -162,6 +164,8 @@ export function leaderClient<T extends LabTypes, State extends T['state'] & Lead
         options.onAnswer?.(self, current, reply.outcome)
         complete(options, self, current, reply.outcome, env)
       } else if (from === current.asked) {
+        const outcome = options.redirected?.(current, reply.leader) ?? null
+        if (outcome !== null) return complete(options, self, current, outcome, env)
         current.refused = true
         options.onRedirect?.(current, reply.leader, env)
         self.leader = reply.leader
@@ -213,7 +217,7 @@ function ask<T extends LabTypes, State>(
   attempt.silence ||= !attempt.refused
   attempt.refused = false
   env.send(server, options.request(attempt, env))
-  const wait = options.retryAfter(env.config)
+  const wait = options.retryAfter(env.config, attempt.what)
   if (wait !== null)
     env.setTimer(options.timers.retry, wait, { from: server, types: options.replies, asked: options.requests })
 }

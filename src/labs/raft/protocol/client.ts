@@ -11,7 +11,7 @@ export const client = leaderClient<Raft, ClientState>({
   requests: ['ClientRequest'],
   replies: ['ClientReply', 'NotLeader'],
   timers: { retry: 'retry', deadline: 'timeout' },
-  retryAfter: (config) => config.clientRetry,
+  retryAfter: (config, { direct }) => (direct === true ? null : config.clientRetry),
   deadline: (config) => config.clientTimeout,
   start: () => ({ kind: 'client', leader: null, current: null, waiting: [], last: null }),
 
@@ -32,6 +32,9 @@ export const client = leaderClient<Raft, ClientState>({
     const outcome = { type: 'ok', result, from, served } as const
     return { type: 'answer', serial, outcome, fromLeader: goesToLeader(served.mode, env) }
   },
+
+  redirected: ({ what, asked }, leader) =>
+    what.direct === true ? { type: 'failed', why: `${asked} is not the leader`, leader } : null,
 
   timedOut({ asked, refused, silence, what }) {
     if (!refused || silence) return { type: 'unknown', why: `no answer in time; last asked ${asked}` }

@@ -6,6 +6,8 @@ import type { Command, Result } from './store.ts'
 export interface Operation {
   readonly command: Command
   readonly via?: ProcessId
+  /** Sends the request once, as HTTP does: no retry, and a redirect ends the operation. */
+  readonly direct?: boolean
   /** Overrides the configured read mode. */
   readonly read?: ReadMode
 }
@@ -14,8 +16,8 @@ export interface Operation {
 export type Outcome =
   | { readonly type: 'ok'; readonly result: Result; readonly from: ProcessId; readonly served: Served }
   /**
-   * Definitely had no effect: a read that every contacted server refused. Never used for writes, because a duplicated
-   * request could still reach a server that has become leader.
+   * Definitely had no effect: a read that every contacted server refused, or a direct request that was redirected to
+   * `leader`. Not used for other writes, because an earlier copy could still reach a server that has become leader.
    */
-  | { readonly type: 'failed'; readonly why: string }
+  | { readonly type: 'failed'; readonly why: string; readonly leader?: ProcessId | null }
   | { readonly type: 'unknown'; readonly why: string }
