@@ -53,6 +53,7 @@ async function openPage(): Promise<void> {
   await firstFrame
   if (!embedded) startKeeping(restored ? before : null)
   if (/[?&]dev\b/.test(location.search)) (await import('./program/follow-program.ts')).followProgram()
+  if (/[?&]live\b/.test(location.search)) (await import('./live/follow-cluster.ts')).followCluster()
   await keepForOffline()
 }
 

@@ -4,6 +4,7 @@ import { later, onDemand } from '../../ui/later.ts'
 import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
 import { Part } from '../controls/Part.tsx'
+import { LiveButton } from '../live/LiveButton.tsx'
 import { useStore } from '../store.ts'
 import { DockActions } from './DockActions.tsx'
 import { DockView } from './DockView.tsx'
@@ -37,6 +38,7 @@ export const Dock = memo(function Dock() {
     <DockView {...{ playing, disabled }} above={timeline} actions={<DockActions key={lab} />} onToggle={actions.toggle}>
       {(embedded || presenting) && !open && <StepButtons />}
       <Scrubber />
+      <LiveButton />
       <SpeedControl />
       <button
         type="button"

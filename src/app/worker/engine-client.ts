@@ -27,6 +27,14 @@ const MAX_DEATHS = 3
 /** A request that is answered by a frame, without the numbers that the client adds. */
 type Request = ToEngine extends infer M ? (M extends { turn: number } ? Omit<M, 'run' | 'turn'> : never) : never
 
+/** Another process that owns the run. It gets the user's commands, and the page only repeats what it did. */
+export interface RunOwner {
+  command(commands: readonly Command<LabTypes>[]): void
+  turnBack(): void
+  /** The page opens another run. */
+  release(): void
+}
+
 /**
  * The page's end of the engine protocol. It numbers requests, drops outdated answers, and replaces a failed engine with
  * a new one that restores the run.
@@ -52,6 +60,7 @@ export class EngineClient {
 
   /** Called before each of the user's commands is sent. */
   beforeCommand: (() => void) | null = null
+  owner: RunOwner | null = null
 
   constructor() {
     this.#port = this.#open()
@@ -84,6 +93,7 @@ export class EngineClient {
     at: Micros,
     how: { fired?: readonly Fired[]; steps?: number; stopAtPart?: number; tree?: Tree } = {},
   ): void {
+    this.owner?.release()
     this.#expectations = expectations
     this.#window = {}
     this.#change(
@@ -132,14 +142,21 @@ export class EngineClient {
   /** Does something at a moment; whatever was known of the time after it is out of date. */
   command(command: Command<LabTypes>, at: Moment, also: readonly Command<LabTypes>[] = []): void {
     this.beforeCommand?.()
+    if (this.owner !== null) return this.owner.command([command, ...also])
     const place = this.#acting ? null : at
     this.#acting = true
     const keeps = useStore.getState().reached > at.at
     this.#change({ type: 'command', at: place, command, also, keeps, window: this.#window }, { reached: at.at })
   }
 
+  /** Repeats a command of the run's owner at its exact moment. */
+  repeat(command: Command<LabTypes>, at: Moment): void {
+    this.#change({ type: 'command', at, command, window: this.#window }, { reached: at.at })
+  }
+
   /** Takes back the last thing that was done, or does it again. */
   turnBack(what: 'undo' | 'redo'): void {
+    if (this.owner !== null) return this.owner.turnBack()
     this.#change({ type: what, window: this.#window }, { reached: 0 })
   }
 
