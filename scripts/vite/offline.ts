@@ -5,7 +5,7 @@ import { plainScript } from './plain-script.ts'
 
 const SOURCE = 'src/app/offline/service-worker.ts'
 /** What a page never asks for by itself: maps of the source, the published schema, licences. */
-const FOR_THE_PAGE = /\.(js|css|woff2|svg)$/
+const FOR_THE_PAGE = /\.(js|css|woff2|svg|png|webp)$/
 
 /** Writes `sw.js` beside the built page: the service worker with the list of all that it keeps. */
 export function offline(): Plugin {

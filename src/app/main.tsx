@@ -11,6 +11,7 @@ import { followPlace } from './open/place-address.ts'
 import './time/view-speed.ts'
 import { onDemand, onFirstPaint } from '../ui/later.ts'
 import { runBefore } from './keep/tab.ts'
+import { openManual } from './manual/open-manual.ts'
 import { watchMissing } from './offline/missing.ts'
 import { painted } from './worker/wait-for-frame.ts'
 import { installTestApi } from './test-api.ts'
@@ -50,6 +51,8 @@ async function openPage(): Promise<void> {
   const restored = await openAddress(location.search, location.hash, before)
   followCourse()
   if (!embedded) followPlace()
+  const manual = new URLSearchParams(location.search).get('manual')
+  if (manual !== null) openManual(manual === '' ? undefined : manual, location.hash.slice(1))
   await firstFrame
   if (!embedded) startKeeping(restored ? before : null)
   if (/[?&]dev\b/.test(location.search)) (await import('./program/follow-program.ts')).followProgram()

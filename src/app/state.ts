@@ -88,6 +88,7 @@ export interface PageState {
   menu: { process: ProcessId; x: number; y: number } | null
   dialog:
     | 'help'
+    | 'manual'
     | 'config'
     | 'course'
     | 'cut'

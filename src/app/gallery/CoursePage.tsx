@@ -2,6 +2,7 @@ import { type KeyboardEvent, memo, type RefObject, useDeferredValue, useEffect, 
 import { Segments } from '../../ui/controls/Segments.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { useModal } from '../controls/use-modal.ts'
+import { openManual } from '../manual/open-manual.ts'
 import { leaveCourse } from '../open/course-address.ts'
 import { useStore } from '../store.ts'
 import { Card } from './Card.tsx'
@@ -120,6 +121,9 @@ function Header({ onGlossary }: { onGlossary(): void }) {
       <b>Netsplit</b>
       <span aria-hidden="true">/</span>
       <b>Course</b>
+      <button type="button" className="button quiet" onClick={() => openManual('TEACHING')}>
+        For teachers
+      </button>
       <button type="button" className="button quiet course-wide" onClick={onGlossary}>
         Glossary
       </button>

@@ -14,6 +14,7 @@ const HeldMessagesPanel = onDemand(
   async () => (await import('../held-messages/HeldMessagesPanel.tsx')).HeldMessagesPanel,
 )
 const CoursePage = onDemand(async () => (await import('../gallery/CoursePage.tsx')).CoursePage)
+const ManualPage = onDemand(async () => (await import('../manual/ManualPage.tsx')).ManualPage)
 const HelpDialog = onDemand(async () => (await import('./HelpDialog.tsx')).HelpDialog)
 const ShareDialog = onDemand(async () => (await import('../sharing/ShareDialog.tsx')).ShareDialog)
 const HuntDialog = onDemand(async () => (await import('../hunt/HuntDialog.tsx')).HuntDialog)
@@ -30,6 +31,7 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   held: HeldMessagesPanel,
   help: HelpDialog,
   hunt: HuntDialog,
+  manual: ManualPage,
   runs: RunsDialog,
   settings: SettingsDialog,
   share: ShareDialog,

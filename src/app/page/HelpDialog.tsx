@@ -2,6 +2,7 @@ import type { Sign } from '../../ui/lab-view.ts'
 import { useLate } from '../../ui/later.ts'
 import { Modal } from '../controls/Modal.tsx'
 import { allTerms } from '../gallery/terms.ts'
+import { openManual } from '../manual/open-manual.ts'
 import { useStore } from '../store.ts'
 import './help-dialog.css'
 
@@ -73,6 +74,11 @@ export function HelpDialog() {
   const lab = useStore((s) => s.lab)
   return (
     <Modal title="Help" className="help-dialog">
+      <p>
+        <button type="button" className="button" onClick={() => openManual()}>
+          Open the manual
+        </button>
+      </p>
       {lab !== null && (
         <>
           <Legend load={lab.view.legend} />

@@ -1,0 +1,26 @@
+import { expect, test } from '../support/lab-page.ts'
+
+test('Help leads to the manual, whose search and links stay inside it', async ({ lab, page }) => {
+  await lab.open('?lab=ping')
+  await page.getByRole('button', { name: 'Help', exact: true }).click()
+  await page.getByRole('button', { name: 'Open the manual' }).click()
+  const manual = page.getByRole('dialog', { name: 'Manual' })
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Using the page')
+  await manual.getByRole('searchbox').fill('max-failures watch')
+  await manual.getByRole('link', { name: /Checking many$/ }).click()
+  await expect(manual.getByRole('heading', { name: 'Checking many' })).toBeFocused()
+  await manual.getByRole('article').getByRole('link', { name: 'many machines' }).click()
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Checking on many machines')
+  await page.keyboard.press('Escape')
+  await expect(manual).toBeHidden()
+  expect(lab.said).toEqual([])
+})
+
+test('the course has the page for teachers one click away, and an address names any page', async ({ lab, page }) => {
+  const title = page.getByRole('dialog', { name: 'Manual' }).getByRole('heading', { level: 1 })
+  await lab.open('?course')
+  await page.getByRole('button', { name: 'For teachers' }).click()
+  await expect(title).toContainText('Teaching')
+  await lab.open('?manual=raft')
+  await expect(title).toHaveText('Raft')
+})

@@ -1,0 +1,106 @@
+import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { Icon } from '../../ui/icons.tsx'
+import { actions } from '../actions.ts'
+import { useModal } from '../controls/use-modal.ts'
+import { useManual } from './open-manual.ts'
+import { CONTENTS, type Page, PAGES } from './pages.ts'
+import { addressOf, htmlOf } from './render.ts'
+import { searchManual } from './search.ts'
+import './manual.css'
+
+const close = () => actions.openDialog(null)
+
+/** The manual, rendered from the files in `docs` and the labs' READMEs. It fills the window. */
+export function ManualPage() {
+  const dialog = useModal()
+  const place = useManual()
+  const [query, setQuery] = useState('')
+  const page = PAGES.find(({ id }) => id.toLowerCase() === place.page.toLowerCase())
+  // The lab below is not painted meanwhile.
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-manual', true)
+    return () => document.documentElement.removeAttribute('data-manual')
+  }, [])
+  const followLink = (event: MouseEvent) => {
+    const href = (event.target as Element).closest('a')?.getAttribute('href') ?? ''
+    const [, id, anchor = ''] = /^\?manual=([^#]+)(?:#(.*))?$/.exec(href) ?? []
+    if (id === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return
+    event.preventDefault()
+    setQuery('')
+    useManual.setState({ page: id, anchor })
+  }
+  return (
+    <dialog ref={dialog} className="manual" aria-label="Manual" onCancel={close} onClick={followLink}>
+      <div className="manual-header">
+        <b>Manual</b>
+        <label>
+          <Icon name="search" />
+          <input
+            type="search"
+            aria-label="Search the manual"
+            placeholder="Search: embed, grade, seed"
+            value={query}
+            onChange={(event) => setQuery(event.target.value)}
+          />
+        </label>
+        <button type="button" className="button" title="Close the manual (Esc)" onClick={close}>
+          Close
+        </button>
+      </div>
+      <div className="manual-columns">
+        {query.trim() !== '' && <Results query={query} />}
+        {query.trim() === '' && page !== undefined && <Article page={page} place={place} />}
+        {query.trim() === '' && page === undefined && (
+          <p className="manual-text">The manual has no page called “{place.page}”. Choose one from the contents.</p>
+        )}
+        <Contents current={page} />
+      </div>
+    </dialog>
+  )
+}
+
+function Article({ page, place }: { page: Page; place: { anchor: string } }) {
+  const article = useRef<HTMLElement>(null)
+  const html = useMemo(() => ({ __html: htmlOf(page) }), [page])
+  // Following a link moves the focus and the view to its heading.
+  useEffect(() => {
+    const headings = [...(article.current?.querySelectorAll<HTMLElement>('[data-anchor]') ?? [])]
+    const heading = headings.find(({ dataset }) => dataset['anchor'] === place.anchor) ?? headings[0]
+    heading?.focus({ preventScroll: true })
+    heading?.scrollIntoView()
+  }, [place])
+  // oxlint-disable-next-line react/no-danger -- the project's own files, with their HTML escaped
+  return <article ref={article} className="manual-text" dangerouslySetInnerHTML={html} />
+}
+
+function Results({ query }: { query: string }) {
+  const hits = useMemo(() => searchManual(query), [query])
+  return (
+    <div className="manual-text manual-results">
+      <p role="status">{hits.length === 0 ? 'No section has all these words.' : `${hits.length} found`}</p>
+      {hits.map(({ page, heading, anchor, excerpt }) => (
+        <p key={`${page.id} ${anchor} ${excerpt}`}>
+          <a href={addressOf(page.id, anchor)}>{anchor === '' ? page.title : `${page.title}: ${heading}`}</a>
+          {excerpt}
+        </p>
+      ))}
+    </div>
+  )
+}
+
+function Contents({ current }: { current: Page | undefined }) {
+  return (
+    <nav aria-label="Contents of the manual">
+      {CONTENTS.map(({ title, pages }) => (
+        <section key={title}>
+          <h2>{title}</h2>
+          {pages.map((page) => (
+            <a key={page.id} href={addressOf(page.id)} aria-current={page === current ? 'page' : undefined}>
+              {page.title}
+            </a>
+          ))}
+        </section>
+      ))}
+    </nav>
+  )
+}

@@ -1,0 +1,47 @@
+export interface Page {
+  /** `TEACHING` for docs/TEACHING.md, `raft` for that lab's README, `raft/reference` for its reference. */
+  id: string
+  /** The file's path in the repository, which its links are relative to. */
+  path: string
+  title: string
+  text: string
+}
+
+const FILES = import.meta.glob<string>(['/docs/*.md', '/src/labs/*/{README,REFERENCE}.md'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+function idOf(path: string): string {
+  const [, folder = '', name = ''] = /([^/]+)\/([^/]+)\.md$/.exec(path) ?? []
+  if (folder === 'docs') return name
+  return name === 'README' ? folder : `${folder}/reference`
+}
+
+export const PAGES: readonly Page[] = Object.entries(FILES).map(([path, source]) => {
+  const text = source.replaceAll('\r\n', '\n')
+  return { id: idOf(path), path, title: /^# (.+)/m.exec(text)?.[1]?.replaceAll('`', '') ?? idOf(path), text }
+})
+
+const FIRST = ['GUIDE', 'TEACHING', 'SHARING', 'EMBED', 'SCENARIO', 'EXERCISE']
+const LAST = ['ARCHITECTURE', 'LAB', 'PERFORMANCE']
+const named = (ids: readonly string[]): Page[] => ids.flatMap((id) => PAGES.filter((page) => page.id === id))
+
+/** The table of contents. A lab's reference is reached from the search and from links. */
+export const CONTENTS: readonly { title: string; pages: readonly Page[] }[] = [
+  { title: 'Learning and teaching', pages: named(FIRST) },
+  { title: 'Labs', pages: PAGES.filter(({ path }) => path.endsWith('/README.md')) },
+  {
+    title: 'For engineers',
+    pages: PAGES.filter(({ id, path }) => path.startsWith('/docs/') && ![...FIRST, ...LAST].includes(id)),
+  },
+  { title: 'For contributors', pages: named(LAST) },
+]
+
+/** The anchor of a heading, as GitHub makes it. */
+export const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-')
