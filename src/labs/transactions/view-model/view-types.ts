@@ -22,20 +22,40 @@ export interface DatabaseView {
   /** The level of the newest transaction, or the default. */
   level: Level
   method: Method
-  /** The SQL of the plan names isolation levels, so that choosing another must override them. */
+  /** Some statements name isolation levels, so that choosing another must override them. */
   planNamesLevels: boolean
   sessions: readonly SessionView[]
   /** The session with the next statement of the plan; null if no session can send one. */
   turn: ProcessId | null
   /** The last statements of all sessions, in the order they were sent. */
   lines: readonly LineView[]
-  tables: readonly { name: string; columns: readonly string[] }[]
+  /** `keys` are the columns that name a row. */
+  tables: readonly { name: string; columns: readonly string[]; keys: readonly string[] }[]
   rows: readonly RowView[]
   graph: GraphView
   /** The same statements at every level; null unless the window asks for it, empty if the run cannot be replayed. */
   levels: readonly LevelView[] | null
-  /** The run's SQL as one script; null unless the window asks for it, empty if the run has none. */
-  script: string | null
+  ring: RingView
+}
+
+/** The transactions that the stage draws around the table: those of a cycle, and the latest of each other session. */
+export interface RingView {
+  nodes: readonly NodeView[]
+  edges: readonly EdgeView[]
+  /** The anomaly that these statements show at a weaker level, but not in this run. `edges` are then those of that level. */
+  prevented: string | null
+  /** The same statements at each level, once the transactions have ended and some level shows an anomaly. */
+  ladder: readonly { level: Level; anomaly: string | null }[]
+  /** After an anomaly: the answer that the first query would get now, if it has changed. */
+  recheck: string | null
+}
+
+export interface NodeView {
+  id: TransactionId
+  session: ProcessId
+  /** The session's name, unless the ring has two of its transactions. */
+  name: string
+  state: 'idle' | 'running' | 'committed' | 'aborted'
 }
 
 export interface SessionView {
@@ -49,8 +69,8 @@ export interface SessionView {
   busy: boolean
   /** The transactions that its statement waits for. */
   waitsFor: readonly TransactionId[]
-  /** Its remaining statements of the plan. */
-  next: readonly { n: number; statement: Statement; text: string }[]
+  /** Its remaining statements of the plan. `n` counts within the session, and `turn` within the plan. */
+  next: readonly { n: number; turn: number; statement: Statement; text: string }[]
 }
 
 export interface LineView {
@@ -80,6 +100,8 @@ export interface VersionView {
   committed: boolean
   /** Transactions whose snapshot shows it. */
   seenBy: readonly TransactionId[]
+  /** Other recent transactions that have read it. */
+  readBy?: readonly TransactionId[]
 }
 
 export interface GraphView {

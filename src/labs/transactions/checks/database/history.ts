@@ -174,6 +174,12 @@ export const isIdle = (history: History): boolean => history.transactions.every(
 
 const isKnown = (history: History, by: TransactionId): boolean => history.transactions.some(({ id }) => id === by)
 
+/** Whether a search finds this version of a row. */
+export function finds(where: Searched['where'], key: string, value: Written['value']): boolean {
+  if (typeof where === 'string') return typeof value === 'number' && meets(where, { id: key, value })
+  return typeof value === 'object' && value !== null && matches(where, key, value)
+}
+
 /** Between a search and the writers of a row, whether the search matched it or not. */
 function edgesOfRead(
   reader: TransactionId,
@@ -181,10 +187,7 @@ function edgesOfRead(
   key: string,
   versions: readonly Written[],
 ): Dependency[] {
-  const isFound = ({ value }: Written): boolean => {
-    if (typeof where === 'string') return typeof value === 'number' && meets(where, { id: key, value })
-    return typeof value === 'object' && value !== null && matches(where, key, value)
-  }
+  const isFound = ({ value }: Written): boolean => finds(where, key, value)
   const seen = saw.find(({ row }) => row === key)
   const place = seen === undefined ? -1 : versions.findLastIndex(({ write }) => write <= seen.write)
   const now = versions[place]

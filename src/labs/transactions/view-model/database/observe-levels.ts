@@ -17,27 +17,35 @@ import { valueOf } from './rows-view.ts'
 
 /** Replays the run's statements at every level with both methods. Empty if the run cannot be replayed. */
 export function levelsOf(world: World<Database>): readonly LevelView[] {
+  const plan = sentPlan(world)
+  if (plan === null) return []
+  return METHODS.flatMap((method) => LEVELS.map((level) => viewLevel(plan, { method, level }, world.config)))
+}
+
+/** The statements of the run in the order they were sent; null if the run cannot be replayed. */
+export function sentPlan(world: World<Database>): Plan | null {
   const sessions = world.ids('client').map((session) => ({ session, state: sessionState(world, session) }))
-  if (sessions.some(({ state }) => state?.replayable !== true)) return []
+  if (sessions.some(({ state }) => state?.replayable !== true)) return null
   const sent = sessions
-    .flatMap(({ session, state }) => (state?.lines ?? []).map((line) => ({ ...line, session })))
+    .flatMap(({ session, state }) => (state?.lines ?? []).map(({ statement, at }) => ({ session, statement, at })))
     .filter(({ statement }) => statementProblem(statement) === null)
     .toSorted((a, b) => a.at - b.at)
   // Serializable may abort a transaction as late as its commit, so open ones are committed.
   const commits = sessions.flatMap(({ session, state }) =>
     state?.open?.over === false ? [{ session, statement: { type: 'commit' } } as const] : [],
   )
-  const { config } = world
-  return METHODS.flatMap((method) =>
-    LEVELS.map((level) =>
-      viewLevel([...sent, ...commits], { method, level, overrideLevel: true, trigger: config.trigger }, config),
-    ),
-  )
+  return [...sent, ...commits]
 }
 
-function viewLevel(plan: Plan, rules: Rules, config: TransactionsConfig): LevelView {
-  const { store, turns, events } = replay(plan, rules, config)
-  const history = remember(emptyHistory(initialRows(openStore(config))), events, plan.length)
+type Isolation = Pick<Rules, 'method' | 'level'>
+
+export function replayAt(plan: Plan, isolation: Isolation, config: TransactionsConfig) {
+  const { store, turns, events } = replay(plan, { ...isolation, overrideLevel: true, trigger: config.trigger }, config)
+  return { store, turns, history: remember(emptyHistory(initialRows(openStore(config))), events, plan.length) }
+}
+
+function viewLevel(plan: Plan, rules: Isolation, config: TransactionsConfig): LevelView {
+  const { store, turns, history } = replayAt(plan, rules, config)
   const answers = turns
     .flatMap((turn) => turn.answers)
     .filter(({ answer }) => answer.type !== 'aborted' || answer.why !== 'over')

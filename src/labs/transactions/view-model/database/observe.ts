@@ -2,23 +2,23 @@ import type { ProcessId, World } from '../../../../kernel/types.ts'
 import type { Window } from '../../../../lab/definition/definition.ts'
 import { emptyHistory } from '../../checks/database/history.ts'
 import { outcomeText, shownText } from '../../narration/database/words.ts'
-import { DEFAULT_CONFIG, type TransactionsConfig } from '../../protocol/config.ts'
+import { DEFAULT_CONFIG } from '../../protocol/config.ts'
 import { waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Store } from '../../protocol/database/store/types.ts'
 import { answersOf } from '../../protocol/database/session.ts'
 import { computed } from '../../protocol/database/statements/computed.ts'
-import { orderOf, planOf } from '../../protocol/database/statements/plan.ts'
+import { orderOf } from '../../protocol/database/statements/plan.ts'
 import { sqlOf } from '../../protocol/database/statements/read.ts'
-import { statementText } from '../../protocol/database/statements/statement.ts'
 import { sessionOf } from '../../scripting/database/names.ts'
 import type { Database } from '../../types.ts'
 import type { DatabaseView, LineView, SessionView, TransactionsView } from '../view-types.ts'
 import { viewGraph } from './graph-view.ts'
 import { levelsOf } from './observe-levels.ts'
-import { viewRows } from './rows-view.ts'
+import { viewRing } from './ring-view.ts'
+import { viewRows, withHistory } from './rows-view.ts'
 import { databaseState, sessionState } from './states.ts'
 
-/** The database, its sessions and its rows. The window may ask for the replay at all `levels`, and for the `script`. */
+/** The database, its sessions and its rows. The window may ask for the replay at all `levels`. */
 export function observe(world: World<Database>, window: Window = {}): TransactionsView {
   const database = viewDatabase(world, window)
   const level = database.graph.anomaly?.excludedFrom ?? 'a stricter level'
@@ -48,8 +48,8 @@ function viewDatabase(world: World<Database>, window: Window): DatabaseView {
     status: world.status('db'),
     level: state?.history.transactions.at(-1)?.level ?? config.level,
     method: config.method,
-    planNamesLevels: orderOf(config.plan).some(({ statement }) => {
-      const sql = statement.type === 'sql' ? sqlOf(statement) : null
+    planNamesLevels: [...orderOf(config.plan), ...ids.flatMap((id) => sessionState(world, id)?.lines ?? [])].some(({ statement }) => {
+      const sql = sqlOf(statement)
       return sql !== null && 'modes' in sql && sql.modes.level !== undefined
     }),
     sessions: ids.map((id) => viewSession(world, id, state?.store)),
@@ -58,23 +58,16 @@ function viewDatabase(world: World<Database>, window: Window): DatabaseView {
       .flatMap((id) => linesOf(world, id, state?.store))
       .toSorted((a, b) => a.at - b.at)
       .slice(-LINES),
-    tables: (state?.store.catalog.tables ?? []).map(({ name, columns }) => ({
+    tables: (state?.store.catalog.tables ?? []).map(({ name, columns, primaryKey }) => ({
       name,
+      keys: columns.filter((_, i) => (primaryKey ?? []).includes(i)).map((one) => one.name),
       columns: columns.map((one) => one.name),
     })),
-    rows: state === null ? [] : viewRows(state.store),
+    rows: state === null ? [] : viewRows(state.store).map((row) => withHistory(row, state.store, state.history)),
     graph: viewGraph(state?.history ?? emptyHistory([]), config.method),
     levels: window['levels'] === 1 ? levelsOf(world) : null,
-    script: window['script'] === 1 ? scriptOf(config) : null,
+    ring: viewRing(world),
   }
-}
-
-/** The run's SQL as one script; empty if its plan has short statements. */
-function scriptOf({ schema, plan }: TransactionsConfig): string {
-  const steps = orderOf(plan)
-  if (steps.length === 0 || steps.some(({ statement }) => statement.type !== 'sql')) return ''
-  const lines = steps.map(({ session, statement }) => `${statementText(statement)}; -- ${session}`)
-  return [...(schema === '' ? [] : [`${schema};`]), ...lines].join('\n')
 }
 
 /** The session with the next planned statement; busy sessions are skipped. */
@@ -95,7 +88,7 @@ const LINES = 60
 function viewSession(world: World<Database>, id: ProcessId, store: Store | undefined): SessionView {
   const state = sessionState(world, id)
   const wait = store?.waits.find(({ by }) => sessionOf(by) === id)
-  const plan = planOf(world.config.plan, id)
+  const plan = orderOf(world.config.plan).flatMap(({ session, statement }, turn) => (session === id ? [{ statement, turn }] : []))
   return {
     id,
     status: world.status(id),
@@ -103,7 +96,7 @@ function viewSession(world: World<Database>, id: ProcessId, store: Store | undef
     over: state?.open?.over === true,
     busy: (state?.current ?? null) !== null,
     waitsFor: store === undefined || wait === undefined ? [] : waitsFor(store, wait.by),
-    next: plan.map((statement, n) => ({ n, statement, text: shownText(statement) })).slice(state?.next ?? 0),
+    next: plan.map(({ statement, turn }, n) => ({ n, turn, statement, text: shownText(statement) })).slice(state?.next ?? 0),
   }
 }
 

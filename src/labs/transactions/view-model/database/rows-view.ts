@@ -1,3 +1,4 @@
+import { finds, type History } from '../../checks/database/history.ts'
 import { byPlace, committedTuples, isVisible } from '../../protocol/database/store/heap.ts'
 import { covers } from '../../protocol/database/store/locks.ts'
 import type { Store, Tuple } from '../../protocol/database/store/types.ts'
@@ -5,7 +6,7 @@ import { valueText } from '../../protocol/database/sql/values.ts'
 import type { RowView, VersionView } from '../view-types.ts'
 
 /** A version in short: its values without the columns that name the row. A single integer stays a number. */
-export function valueOf({ catalog }: Store, { table, values, key }: Tuple): number | string {
+export function valueOf({ catalog }: Store, { table, values, key }: Pick<Tuple, 'table' | 'values' | 'key'>): number | string {
   const primaryKey = catalog.tables.find(({ name }) => name === table)?.primaryKey ?? null
   const others = values.filter((value, i) =>
     primaryKey === null ? i > 0 || !key.endsWith(valueText(value)) : !primaryKey.includes(i),
@@ -36,6 +37,24 @@ export function viewRows(store: Store): RowView[] {
       const last = versions.at(-1)
       return last?.value !== null || !last.committed || versions.some(({ seenBy }) => seenBy.length > 0)
     })
+}
+
+/** Adds the readers of each version, and the previous version if the store has already removed it. */
+export function withHistory(row: RowView, store: Store, { versions, transactions }: History): RowView {
+  const written = versions.get(row.id) ?? []
+  const before = written[written.findIndex(({ by }) => by === row.versions[0]?.by) - 1]
+  const all = [...row.versions]
+  if (typeof before?.value === 'object' && before.value !== null) {
+    const value = valueOf(store, { ...before.value, key: row.id })
+    all.unshift({ value, cells: before.value.values.map(valueText), by: before.by, committed: true, seenBy: [] })
+  }
+  const readersOf = (writer: string): string[] => {
+    const value = written.find(({ by }) => by === writer)?.value ?? null
+    const hasRead = ({ where, saw }: History['transactions'][number]['reads'][number]): boolean =>
+      saw.some(({ row: key, by }) => key === row.id && by === writer) && finds(where, row.id, value)
+    return transactions.filter(({ id, reads }) => id !== writer && reads.some(hasRead)).map(({ id }) => id)
+  }
+  return { ...row, versions: all.map((version) => ({ ...version, readBy: readersOf(version.by) })) }
 }
 
 /** An uncommitted insert has no lock of its own, but blocks others like one. */

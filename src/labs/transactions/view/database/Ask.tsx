@@ -3,18 +3,21 @@ import { Tool } from '../../../../ui/Tool.tsx'
 import type { DatabaseProps } from './props.ts'
 
 /** Any statement, for any session. */
-export function Ask({ database, dispatch }: DatabaseProps) {
+export function Ask({ database, dispatch, onRun }: DatabaseProps & { onRun(): void }) {
   const [session, setSession] = useState(database.sessions[0]?.id ?? '')
-  const [text, setText] = useState('read x')
+  const [text, setText] = useState('')
   return (
     <form
       className="tx-ask"
       aria-label="Ask the database"
       onSubmit={(event) => {
         event.preventDefault()
-        if (text.trim() !== '') dispatch({ type: 'invoke', client: session, operation: { type: 'text', text } })
+        if (text.trim() === '') return
+        dispatch({ type: 'invoke', client: session, operation: { type: 'text', text } })
+        onRun()
       }}
     >
+      <strong>Or run one statement now</strong>
       <select
         className="select"
         aria-label="Session"
@@ -29,6 +32,7 @@ export function Ask({ database, dispatch }: DatabaseProps) {
         className="input"
         aria-label="Statement"
         title="SQL, or begin, read x, find value > 5, write x = 5, add x 10, update value = value + 1 where id = x, insert z = 30, remove value = 20, commit, rollback"
+        placeholder={`SELECT * FROM ${database.tables[0]?.name ?? 't'}`}
         spellCheck={false}
         autoCapitalize="off"
         maxLength={2000}

@@ -1,107 +1,83 @@
-import { MoreTools } from '../../../../ui/MoreTools.tsx'
+import { capitalize } from '../../../../kit/text.ts'
+import { MenuItem } from '../../../../ui/controls/Menu.tsx'
+import { onDemand } from '../../../../ui/later.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { TransactionsConfig } from '../../protocol/config.ts'
-import { Ask } from './Ask.tsx'
-import type { DatabaseProps } from './props.ts'
+import { LEVELS } from '../../protocol/database/statements/statement.ts'
+import { MenuTool } from '../MenuTool.tsx'
+import { exampleOf, EXAMPLES } from './examples.ts'
+import { type DatabaseProps, replayAt } from './props.ts'
 import { runNext } from './run-next.ts'
-import { EXAMPLES } from './examples.ts'
+import { openEditor, useSqlDraft } from './sql-draft.ts'
 
-const LEVELS = ['read uncommitted', 'read committed', 'repeatable read', 'serializable'].map((level) => ({
-  value: level,
-  text: level,
-}))
+const SqlDialog = onDemand(async () => (await import('./Sql.tsx')).SqlDialog)
+
 const METHODS = [
-  { value: 'versions', text: 'versions (PostgreSQL)' },
-  { value: 'locks', text: 'locks (SQL Server)' },
-]
+  ['versions', 'Row versions, as in PostgreSQL'],
+  ['locks', 'Locks, as in SQL Server'],
+] as const
 
-/** Chooses the statements and their isolation. Another level or method runs the same statements again. */
+/** Chooses the statements and their isolation, and offers the next thing to do. */
 export function DatabaseBar(props: DatabaseProps) {
   const { database, world, begin } = props
-  const { plan, rows, level, schema } = world.config as TransactionsConfig
-  const example = EXAMPLES.findIndex((one) => one.plan === plan && one.rows === rows && schema === '')
-  const again = (config: object): void => begin?.({ config })
-  const replay = (config: object): void => begin?.({ config, replay: true })
-  const shared = { disabled: begin === undefined }
+  const config = world.config as TransactionsConfig
+  const isEditing = useSqlDraft(({ isOpen }) => isOpen)
+  const example = exampleOf(config)
+  const fixed = begin === undefined ? 'The setup is fixed here' : null
   return (
     <>
-      <Next {...props} />
-      <Tool disabled={begin === undefined ? 'not here' : null} onClick={() => again({})}>
-        Start over
+      <MenuTool label="Example" text={example?.name ?? 'Example'}>
+        {EXAMPLES.map(({ name, story, plan, schema, level, method = 'versions' }) => (
+          <MenuItem key={name} checked={name === example?.name} detail={story} disabled={fixed} onChoose={() => begin?.({ config: { plan, schema, level, method, rows: 'x = 100', overrideLevel: false, trigger: false } })}>
+            {name}
+          </MenuItem>
+        ))}
+        <hr className="menu-line" />
+        <MenuItem disabled={fixed} onChoose={() => begin?.({ config: {} })}>
+          Start over
+        </MenuItem>
+      </MenuTool>
+      <Tool popup="dialog" onClick={() => openEditor(config)}>
+        Edit SQL
       </Tool>
-      <Choice
-        {...shared}
-        label="Example"
-        value={String(example)}
-        among={[
-          ...(example === -1 ? [{ value: '-1', text: 'Your statements' }] : []),
-          ...EXAMPLES.map(({ name }, i) => ({ value: String(i), text: name })),
-        ]}
-        onChange={(value) => {
-          const next = EXAMPLES[Number(value)]
-          if (next !== undefined)
-            again({ plan: next.plan, rows: next.rows, schema: '', overrideLevel: false, trigger: false })
-        }}
-      />
-      <Choice
-        {...shared}
-        label="Isolation level"
-        value={level}
-        among={LEVELS}
-        onChange={(value) => replay({ level: value, overrideLevel: database.planNamesLevels })}
-      />
-      <Choice
-        {...shared}
-        label="Isolation by"
-        value={database.method}
-        among={METHODS}
-        onChange={(method) => replay({ method })}
-      />
-      <MoreTools>
-        <Ask {...props} />
-      </MoreTools>
+      <MenuTool label="Isolation level" text={capitalize(database.level)}>
+        {LEVELS.map((level) => (
+          <MenuItem key={level} checked={level === database.level} disabled={fixed} onChoose={() => replayAt(level, props)}>
+            {capitalize(level)}
+          </MenuItem>
+        ))}
+        <hr className="menu-line" />
+        {METHODS.map(([method, text]) => (
+          <MenuItem key={method} checked={method === database.method} disabled={fixed} onChoose={() => begin?.({ config: { method }, replay: true })}>
+            {text}
+          </MenuItem>
+        ))}
+      </MenuTool>
+      <NextAction {...props} />
+      {isEditing && <SqlDialog {...props} />}
     </>
   )
 }
 
-/** Runs the next statement of the plan. Sessions that wait are skipped. */
-function Next({ database, dispatch }: DatabaseProps) {
-  const { sessions, turn } = database
+/** Runs the next planned statement; at the end of the plan, replays it at the level that prevents its anomaly. */
+function NextAction(props: DatabaseProps) {
+  const { database, dispatch, begin } = props
+  const { sessions, turn, graph, level } = database
   const session = sessions.find(({ id }) => id === turn)
-  const next = session?.next[0]
-  return (
-    <Tool
-      title={`In the written order, the next statement is ${turn}: ${next?.text}`}
-      disabled={next === undefined ? 'No session can run a statement now' : null}
-      onClick={() => session !== undefined && dispatch(runNext(session))}
-    >
-      Run next
+  const cure = graph.anomaly?.final === true ? graph.anomaly.excludedFrom : null
+  if (begin === undefined || sessions.some(({ next, busy }) => next.length > 0 || busy))
+    return (
+      <Tool className="button primary" title={`${turn}: ${session?.next[0]?.text}`} disabled={session === undefined ? 'No session can run a statement now' : null} onClick={() => session !== undefined && dispatch(runNext(session))}>
+        Run next
+      </Tool>
+    )
+  return cure === null || cure === level ? (
+    <Tool className="button primary" onClick={() => begin({ config: {} })}>
+      Start over
     </Tool>
-  )
-}
-
-interface ChoiceProps {
-  label: string
-  value: string
-  among: readonly { readonly value: string; readonly text: string }[]
-  disabled: boolean
-  onChange(value: string): void
-}
-
-function Choice({ label, value, among, disabled, onChange }: ChoiceProps) {
-  return (
-    <select
-      className="select"
-      aria-label={label}
-      value={value}
-      disabled={disabled}
-      onChange={({ target }) => onChange(target.value)}
-    >
-      {among.map((one) => (
-        <option key={one.value} value={one.value}>
-          {one.text}
-        </option>
-      ))}
-    </select>
+  ) : (
+    <Tool className="button primary" onClick={() => replayAt(cure, props)}>
+      Replay as {cure}
+    </Tool>
   )
 }

@@ -1,55 +1,38 @@
+import { memo } from 'react'
+import { Presence } from '../../../../ui/motion/Appear.tsx'
 import { Surface } from '../../../../ui/stage/Surface.tsx'
 import type { Size } from '../../../../ui/use-size.ts'
-import { Columns } from './Columns.tsx'
-import { Graph } from './Graph.tsx'
-import type { DatabaseProps } from './props.ts'
-import { shownSessions, spaceFor } from './space.ts'
+import { Ladder } from './Ladder.tsx'
+import type { DatabaseProps, PartProps } from './props.ts'
+import { Arrows, Nodes } from './Ring.tsx'
+import { spaceFor } from './space.ts'
+import { Statements } from './Statements.tsx'
 import { Table } from './Table.tsx'
-import { Waits } from './Waits.tsx'
-import { Verdict } from './Verdict.tsx'
-import './database.css'
 
-/** The sessions as columns of statements, the rows between them, and the dependency graph below. */
-export function DatabaseStage(props: DatabaseProps) {
-  const { database, scale } = props
-  const sessions = shownSessions(database)
-  const ids = sessions.map(({ id }) => id)
-  const over = (room: Size) => <Verdict database={database} box={spaceFor(room, ids).graph} />
+/** The statements of the sessions, the table between them, and around it the dependencies of their transactions. */
+export function DatabaseStage({ database, scale, dispatch, begin, selected, onSelect, onOpenMenu }: DatabaseProps) {
+  const props = { database, dispatch, selected, onSelect, onOpenMenu, ...(begin !== undefined && { begin }) }
   return (
-    <Surface
-      label="Sessions, the table between them, and the dependencies of their transactions"
-      scale={scale}
-      className="tx-stage"
-      over={over}
-    >
-      {(room) => {
-        const space = spaceFor(room, ids)
-        return (
-          <>
-            <defs>
-              <pattern id="tx-stripes" width={8} height={8} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-                <rect className="tx-stripe" width={4} height={8} />
-              </pattern>
-              <marker
-                id="tx-arrow"
-                viewBox="0 0 8 8"
-                refX={7}
-                refY={4}
-                markerWidth={10}
-                markerHeight={10}
-                markerUnits="userSpaceOnUse"
-                orient="auto"
-              >
-                <path d="M0 0 8 4 0 8z" fill="context-stroke" />
-              </marker>
-            </defs>
-            <Waits database={database} sessions={sessions} space={space} />
-            <Table {...props} box={space.table} />
-            <Graph graph={database.graph} box={space.graph} />
-            <Columns {...props} sessions={sessions} space={space} />
-          </>
-        )
-      }}
+    <Surface label="Sessions, the table between them, and the dependencies of their transactions" scale={scale} className="drawing tx-stage">
+      {(room) => <Picture {...props} room={room} state={JSON.stringify(database)} />}
     </Surface>
   )
 }
+
+/** Every frame brings a new view, so `state` says whether it has changed. */
+const Picture = memo(
+  function Picture({ room, ...rest }: Omit<PartProps, 'space'> & { room: Size; state: string }) {
+    const props = { ...rest, space: spaceFor(room) }
+    const { ring, graph } = props.database
+    return (
+      <>
+        <Arrows ring={ring} isFinal={graph.anomaly?.final === true} space={props.space} />
+        <Table {...props} />
+        <Nodes {...props} />
+        <Statements {...props} />
+        <Presence>{ring.ladder.length > 0 && <Ladder {...props} />}</Presence>
+      </>
+    )
+  },
+  (a, b) => a.state === b.state && a.room === b.room && a.selected === b.selected && a.dispatch === b.dispatch,
+)

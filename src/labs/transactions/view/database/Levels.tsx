@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { LevelView, TransactionsView } from '../../view-model/view-types.ts'
+import '../tools.css'
 
 /** The same statements in the same order, at every level. */
 export function Levels(props: LabProps<TransactionsView>) {
@@ -16,7 +17,7 @@ export function Levels(props: LabProps<TransactionsView>) {
   const { levels, lines } = database
   return (
     <section className="section tx-levels">
-      <h3 className="section-title">Which level would have prevented this?</h3>
+      <h3 className="section-title">The same statements at each level</h3>
       {lines.length === 0 || levels === null ? (
         <p>Run some statements first. Then this table shows their result at each level.</p>
       ) : levels.length === 0 ? (

@@ -1,5 +1,6 @@
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { TransactionsView } from '../../view-model/view-types.ts'
+import '../tools.css'
 
 /** The graph in sentences. */
 export function Order({ view }: LabProps<TransactionsView>) {

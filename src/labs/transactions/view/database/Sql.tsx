@@ -4,12 +4,32 @@ import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { SqlPlan } from '../../studies/sql/sql-plan.ts'
 import type { TransactionsView } from '../../view-model/view-types.ts'
-import { draftOf, EXAMPLE, useSqlDraft } from './sql-draft.ts'
+import type { TransactionsConfig } from '../../protocol/config.ts'
+import { Ask } from './Ask.tsx'
+import { draftOfRun, EXAMPLE, useSqlDraft } from './sql-draft.ts'
 import { Findings, SqlBox } from './SqlBox.tsx'
+import '../tools.css'
 
 type Props = LabProps<TransactionsView>
 
 const set = useSqlDraft.setState
+
+const close = (): void => set({ isOpen: false })
+
+/** The editor, large enough to have two sessions side by side. */
+export function SqlDialog(props: Props) {
+  const dialog = useRef<HTMLDialogElement>(null)
+  // Only a script can open a dialog as a modal one.
+  useEffect(() => dialog.current?.showModal(), [])
+  return (
+    <dialog ref={dialog} className="tx-dialog" aria-label="Edit SQL" onClose={close}>
+      <Tool className="button tx-close" onClick={() => dialog.current?.close()}>
+        Close
+      </Tool>
+      <Sql {...props} />
+    </dialog>
+  )
+}
 
 /** Sessions as SQL: a box for each, or one script whose comments name them. */
 export function Sql(props: Props) {
@@ -21,15 +41,17 @@ export function Sql(props: Props) {
         Create and fill up to 4 tables, then write the transactions. Give each session its own box, or paste a whole
         script into the first box and name the sessions in comments: <code>COMMIT; -- T1</code>
       </p>
+      <div className="tx-sql-boxes">
       {Object.entries(texts).map(([session, text]) => (
         <SqlBox
           key={session}
           session={session}
           text={text}
           findings={findings.filter(({ at }) => at?.box === session)}
-          onChange={(changed) => set({ texts: { ...texts, [session]: changed } })}
+          onChange={(changed) => set({ texts: { ...texts, [session]: changed }, isEdited: true })}
         />
       ))}
+</div>
       <label>
         Initial rows (optional)
         <input
@@ -41,22 +63,19 @@ export function Sql(props: Props) {
       </label>
       <Findings findings={findings.filter(({ at }) => at === null)} />
       <Tools {...props} />
+      {props.view.database !== null && <Ask {...props} database={props.view.database} onRun={close} />}
     </section>
   )
 }
 
-function Tools({ view, begin, study, setWindow }: Props) {
+function Tools({ world, begin, study }: Props) {
   const { texts, rows, findings } = useSqlDraft()
   const [isReading, setReading] = useState(false)
   const stop = useRef<() => void>(() => undefined)
   // Stops the reader when the panel closes.
   useEffect(() => () => stop.current(), [])
   const isEmpty = Object.values(texts).join('') === ''
-  const script = view.database?.script ?? null
-  // The engine sends the run's SQL only while it can be copied into the boxes. A new run resets the window.
-  useEffect(() => {
-    if (isEmpty === (script === null)) setWindow({ script: Number(isEmpty) })
-  }, [setWindow, isEmpty, script])
+  const ofRun = draftOfRun(world.config as TransactionsConfig)
   const finish = (found: SqlPlan['findings']): void => {
     setReading(false)
     set({ findings: found })
@@ -77,6 +96,7 @@ function Tools({ view, begin, study, setWindow }: Props) {
           const plan = result as SqlPlan
           finish(plan.findings)
           if (plan.problems.length === 0) begin?.({ config: plan.config })
+          if (plan.findings.length === 0) close()
         },
       },
     )
@@ -87,14 +107,14 @@ function Tools({ view, begin, study, setWindow }: Props) {
   }
   return (
     <div className="tx-sql-tools">
-      <Tool disabled={begin === undefined ? 'not here' : null} onClick={read}>
+      <Tool className="button primary" disabled={begin === undefined ? 'not here' : null} onClick={read}>
         {isReading ? 'Reading…' : 'Load into the sessions'}
       </Tool>
       {isEmpty && <Tool onClick={() => set(EXAMPLE)}>Fill in an example</Tool>}
-      {isEmpty && script !== null && script !== '' && (
-        <Tool onClick={() => set(draftOf({ T1: script }))}>Edit this run’s SQL</Tool>
+      {isEmpty && ofRun !== null && (
+        <Tool onClick={() => set(ofRun)}>Edit this run’s SQL</Tool>
       )}
-      {!isEmpty && <span>{[...count('problem'), ...count('note')].join(', ')}</span>}
+      {!isEmpty && <span role="status">{[...(findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []), ...count('problem'), ...count('note')].join(', ')}</span>}
     </div>
   )
 }

@@ -1,175 +1,146 @@
-import { hueColor, hueInk } from '../../../../ui/hue.ts'
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
-import type { RowView, VersionView } from '../../view-model/view-types.ts'
-import type { DatabaseProps } from './props.ts'
-import { type Box, fit, hueOf } from './space.ts'
+import type { DatabaseView, RowView, VersionView } from '../../view-model/view-types.ts'
+import { fit, Label, Padlock, paint } from '../Label.tsx'
+import { opensMenu, type PartProps } from './props.ts'
+import { showsReasons } from './Ring.tsx'
+import { type Space, toneOf } from './space.ts'
 
-const HEAD = 30
-const CARD = { narrowest: 58, widest: 170, height: 24 }
-const STEP = 27
-
-/** The rows, each with its versions in a stack, the newest on top; locks above them, snapshots as lines through them. */
-export function Table(props: DatabaseProps & { box: Box }) {
-  const { database, box } = props
-  // In a low box the stacks stand beside the name of the level, not below it.
-  const left = box.height < 130 ? 130 : 10
-  const width = cardWidth(database.rows, box.width - left - 10)
-  const fits = Math.max(1, Math.floor((box.width - left - 10) / (width + 8)))
-  // If not all rows fit, those that transactions have touched come first.
-  const chosen = database.rows.toSorted((a, b) => Number(isTouched(b)) - Number(isTouched(a))).slice(0, fits)
-  const rows = database.rows.filter((row) => chosen.includes(row))
-  const most = Math.max(1, Math.floor((box.height - (left > 10 ? 0 : HEAD) - 42) / STEP))
-  const apart = (box.width - left - 10) / Math.max(1, rows.length)
-  const ground = box.height - 24
-  const stacks = rows.map((row, i) => ({ row, shown: row.versions.slice(-most), x: left + apart * (i + 0.5) }))
-  return (
-    <g className="tx-table" transform={`translate(${box.x} ${box.y})`}>
-      <rect className="tx-ground" width={box.width} height={box.height} rx={8} />
-      <Database {...props} />
-      <Snapshots stacks={stacks} ground={ground} width={box.width} />
-      {stacks.map((stack) => (
-        <Stack key={stack.row.id} {...stack} ground={ground} width={width} />
-      ))}
-      {database.rows.length > fits && (
-        <text className="tx-more" x={box.width - 10} y={box.height - 7}>
-          and {database.rows.length - fits} more
-        </text>
-      )}
-    </g>
-  )
+/** Inside the ring. If not all rows fit, those that transactions have touched come first. */
+function gridOf({ rows }: DatabaseView, space: Space) {
+  const { size, ring } = space
+  const width = Math.min(size(420, 300), 2 * (ring.rx - ring.radius - size(36, 16)))
+  const room = 2 * (ring.ry - (showsReasons(space) ? size(76, 58) : 24))
+  const [head, foot, pad] = [size(88, 48), size(50, 26), size(24, 12)]
+  const tall = size(64, 46)
+  const hasNotes = head + foot + Math.min(rows.length, 3) * tall <= room
+  const pitch = hasNotes ? tall : size(44, 32)
+  const count = Math.max(1, Math.floor((room - head - foot) / pitch))
+  const chosen = rows.toSorted((a, b) => Number(isTouched(b)) - Number(isTouched(a))).slice(0, count)
+  const first = pad + (width - 2 * pad) * 0.27
+  const gap = size(40, 22)
+  return {
+    rows: rows.filter((row) => chosen.includes(row)),
+    height: head + foot + Math.max(1, chosen.length) * pitch,
+    cell: { width: (width - pad - first - gap) / 2, height: pitch - size(10, 5), hasNotes },
+    ...{ width, head, foot, pad, pitch, first, gap },
+  }
 }
+type Grid = ReturnType<typeof gridOf>
 
 const isTouched = ({ versions, locks }: RowView): boolean =>
-  locks.length > 0 || versions.some(({ by }) => by !== 'start')
+  locks.length > 0 || versions.some(({ by, readBy = [] }) => by !== 'start' || readBy.length > 0)
 
-/** Wide enough for the longest value and name, unless narrower cards let more rows fit. */
-function cardWidth(rows: readonly RowView[], room: number): number {
-  const wanted = rows.flatMap(({ id, versions }) => [
-    id.length * 7.5,
-    ...versions.map(({ value }) => String(value).length * 7.5 + 28),
-  ])
-  const most = Math.max(110, Math.min(CARD.widest, room / rows.length - 8))
-  return Math.min(most, Math.max(CARD.narrowest, ...wanted))
-}
-
-function Database({ database, selected, onSelect, onOpenMenu }: DatabaseProps) {
-  const { status, level } = database
+/** The rows with their last two versions. Pressing the table opens the menu of the database. */
+export function Table(props: PartProps) {
+  const { database, space, selected } = props
+  const { status, level, tables } = database
+  const { size, small, ring } = space
+  const grid = gridOf(database, space)
+  const { width, height, head, pad, first } = grid
+  const [table] = tables.length === 1 ? tables : []
+  const font = size(16, small)
+  const columns = (isKey: boolean): string => table?.columns.filter((name) => table.keys.includes(name) === isKey).join(', ') ?? ''
   return (
-    <Mark
-      id="db"
-      label={`Database, ${status}, ${level}`}
-      selected={selected === 'db'}
-      className="tx-db"
-      data={{ 'data-server': 'db', 'data-status': status }}
-      onPress={(element) => {
-        onSelect('db')
-        const { right, top } = element.getBoundingClientRect()
-        onOpenMenu('db', { x: right + 6, y: top })
-      }}
-    >
-      <rect x={6} y={5} width={status === 'up' ? level.length * 6.6 + 44 : 90} height={22} rx={5} />
-      <path d="M14 12c0-3 12-3 12 0v8c0 3-12 3-12 0zc0 3 12 3 12 0" />
-      <text x={32} y={20}>
-        {status === 'up' ? level : status}
-      </text>
-    </Mark>
-  )
-}
-
-interface StackOf {
-  row: RowView
-  shown: readonly VersionView[]
-  x: number
-}
-
-function Stack({ row, shown, x, ground, width }: StackOf & { ground: number; width: number }) {
-  const top = ground - shown.length * STEP
-  const writer = row.locks.find(({ writes }) => writes)
-  const readers = row.locks.filter(({ writes }) => !writes).map(({ by }) => by)
-  return (
-    <g transform={`translate(${x} 0)`} data-row={row.id} role="img" aria-label={describeRow(row)}>
-      <title>{describeRow(row)}</title>
-      {shown.toReversed().map((version, i) => (
-        <Card
-          key={`${version.by} ${shown.length - i}`}
-          version={version}
-          y={top + i * STEP}
-          old={i > 0}
-          width={width}
-        />
-      ))}
-      <text className="tx-row" y={ground + 16}>
-        {fit(row.id, width + 6, 7)}
-      </text>
-      {writer !== undefined && (
-        <g className="tx-key" transform={`translate(${-width / 2} ${top - 7})`}>
-          <path d="M4-4a4 4 0 1 0 0 1h8v3h2v-3h2v-1z" />
-          <text x={20}>{writer.by}</text>
+    <g transform={`translate(${ring.x - width / 2} ${ring.y - height / 2})`}>
+      <Mark id="db" label={`Database, ${status}, ${level}`} selected={selected === 'db'} data={{ 'data-server': 'db', 'data-status': status }} onPress={opensMenu('db', props)}>
+        <rect width={width} height={height} rx={size(20, 14)} fill={paint(status === 'down' ? 'bad-soft' : 'panel')} stroke={paint(status === 'down' ? 'bad' : 'line-strong')} />
+        <Label x={pad} y={size(42, 22)} size={size(24, 17)} weight={700} anchor="start">
+          {status === 'up' ? fit(database.tables.length === 1 && table?.name !== 't' ? (table?.name ?? '') : 'Database', 22) : `Database is ${status}`}
+        </Label>
+        <Label x={pad} y={head - size(13, 7)} size={font} tone="dim" anchor="start" isMono>
+          {fit(columns(true), (first - pad) / (font * 0.6) - 0.5)}
+        </Label>
+        <Label x={first} y={head - size(13, 7)} size={font} tone="dim" anchor="start" isMono>
+          {fit(columns(false), (width - pad - first) / (font * 0.6))}
+        </Label>
+        <Footer {...{ database, grid, space }} />
+      </Mark>
+      {grid.rows.map((row, i) => (
+        <g key={row.id} className="tx-row" transform={`translate(0 ${head + i * grid.pitch})`} data-row={row.id} role="img" aria-label={describeRow(row)}>
+          <Row row={row} grid={grid} space={space} />
         </g>
-      )}
-      {readers.length > 0 && (
-        <text className="tx-readers" y={top - (writer === undefined ? 7 : 20)}>
-          read lock {readers.join(', ')}
-        </text>
-      )}
+      ))}
     </g>
   )
 }
 
-function Card({ version, y, old, width }: { version: VersionView; y: number; old: boolean; width: number }) {
-  const { value, by, committed } = version
-  const hue = by === 'start' ? null : hueOf(by)
+function Footer({ database: { rows, ring, status }, grid, space }: { database: DatabaseView; grid: Grid; space: Space }) {
+  const font = space.size(18, space.small)
+  const length = (grid.width - 16) / (font * 0.52)
+  const hidden = rows.length - grid.rows.length
+  const rechecks = [`The same query now gives ${ring.recheck}`, `Same query now: ${ring.recheck}`, `Now: ${ring.recheck}`]
+  const recheck = ring.recheck === null ? undefined : rechecks.find((text) => text.length <= length)
+  const note = hidden > 0 ? `+${hidden} more` : rows.length === 0 && status === 'up' ? 'no rows' : ''
   return (
-    <g
-      className="tx-card"
-      data-committed={committed || undefined}
-      data-old={old || undefined}
-      transform={`translate(${-width / 2} ${y})`}
-    >
-      <rect width={width} height={CARD.height} rx={4} style={{ stroke: hueColor(hue) }} />
-      <text x={hue === null ? width / 2 : 6} y={16} data-middle={hue === null || undefined}>
-        {fit(String(value ?? 'gone'), width - (hue === null ? 8 : 24), 7)}
-      </text>
-      {hue !== null && (
-        <>
-          <rect
-            x={width - 20}
-            y={3}
-            width={17}
-            height={CARD.height - 6}
-            rx={3}
-            style={{ fill: hueColor(hue), stroke: 'none' }}
-          />
-          <text className="tx-writer" x={width - 11.5} y={15.5} style={{ fill: hueInk(hue) }}>
-            {by.slice(0, 2)}
-          </text>
-        </>
-      )}
-    </g>
+    <Label x={grid.width / 2} y={grid.height - grid.foot / 2 + font * 0.2} size={font} weight={recheck === undefined ? 450 : 660} tone={recheck === undefined ? 'dim' : 'bad'}>
+      {recheck ?? note}
+    </Label>
   )
 }
 
-/** A line through the versions that each snapshot sees. */
-function Snapshots({ stacks, ground, width }: { stacks: readonly StackOf[]; ground: number; width: number }) {
-  const readers = [...new Set(stacks.flatMap(({ shown }) => shown.flatMap(({ seenBy }) => seenBy)))]
-  return readers.map((by, n) => {
-    const shift = (n - (readers.length - 1) / 2) * 5
-    const points = stacks.flatMap(({ shown, x }) => {
-      const place = shown.findIndex(({ seenBy }) => seenBy.includes(by))
-      return place === -1 ? [] : [{ x, y: ground - (place + 1) * STEP + CARD.height / 2 + shift }]
-    })
-    const isRight = hueOf(by) > 1
-    const ends = [{ x: 4, y: points[0]?.y ?? 0 }, ...points, { x: width - 4, y: points.at(-1)?.y ?? 0 }]
-    const label = isRight ? ends.at(-1) : ends[0]
-    return (
-      <g key={by} className="tx-snapshot" data-by={n} style={{ color: hueColor(hueOf(by)) }}>
-        <polyline points={ends.map(({ x, y }) => `${x},${y}`).join(' ')} />
-        <text x={label?.x} y={(label?.y ?? 0) - shift - 9} textAnchor={isRight ? 'end' : 'start'}>
-          {by} sees
-        </text>
-      </g>
-    )
-  })
+function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; grid: Grid; space: Space }) {
+  const shown = row.versions.slice(-2)
+  const middle = cell.height / 2
+  const font = Math.max(space.small, Math.min(space.size(22, 17), (first - pad - 6) / (row.id.length * 0.6)))
+  const newest = toneOf(shown.at(-1)?.by ?? '')
+  const lockX = first + shown.length * (cell.width + gap) - gap - 2
+  return (
+    <>
+      <Label x={pad} y={middle + font * 0.35} size={font} weight={660} anchor="start">
+        {fit(row.id, (first - pad) / (font * 0.55))}
+      </Label>
+      {shown.length > 1 && <path className="tx-line-art" d={`M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`} stroke={paint(newest)} strokeWidth={2.5} />}
+      <Presence>
+        {shown.map((version, i) => (
+          <Appear key={version.by} x={first + i * (cell.width + gap)} y={0} falls={!version.committed}>
+            <Version version={version} isNewest={i === shown.length - 1} cell={cell} space={space} />
+          </Appear>
+        ))}
+        {row.locks.slice(0, 3).map(({ by, writes }, i) => (
+          <Appear key={`lock ${by} ${writes}`} x={lockX - i * 18} y={7}>
+            <g transform={`scale(${space.size(38, 26) / (writes ? 100 : 125)})`} opacity={writes ? 1 : 0.7}>
+              <Padlock tone={toneOf(by)} />
+            </g>
+          </Appear>
+        ))}
+      </Presence>
+    </>
+  )
+}
+
+function Version({ version, isNewest, cell, space }: { version: VersionView; isNewest: boolean; cell: Grid['cell']; space: Space }) {
+  const { value, by, committed } = version
+  const { width, height, hasNotes } = cell
+  const tone = toneOf(by)
+  const isSolid = committed && isNewest && by !== 'start'
+  const text = String(value ?? 'deleted')
+  const font = Math.max(space.small, Math.min(space.size(20, 15), (width - 10) / (text.length * 0.6)))
+  const note = hasNotes ? noteOf(version, isNewest) : ''
+  return (
+    <>
+      <rect className="tx-fades" width={width} height={height} rx={space.size(12, 8)} fill={paint(isSolid ? tone : `${tone}-soft`)} stroke={committed ? 'none' : paint(tone)} strokeWidth={2} strokeDasharray="5 4" />
+      <Label x={width / 2} y={height / 2 + (note === '' ? font * 0.35 : -2)} size={font} weight={600} tone={isSolid ? 'on-strong' : 'ink'} isMono>
+        {fit(text, (width - 6) / (font * 0.6))}
+      </Label>
+      <Label x={width / 2} y={height / 2 + space.size(17, 14)} size={space.small} tone={isSolid ? 'on-strong' : 'dim'}>
+        {note}
+      </Label>
+    </>
+  )
+}
+
+/** Who wrote the version, or else who has read it, or whose snapshot shows it. */
+function noteOf({ by, seenBy, readBy = [] }: VersionView, isNewest: boolean): string {
+  const names = (ids: readonly string[], one: string, many: string): string => {
+    const sessions = [...new Set(ids.map((id) => id.slice(0, 2)))]
+    return sessions.length === 1 ? `${sessions[0]} ${one}` : `${sessions.length === 2 ? 'both' : sessions.length} ${many}`
+  }
+  const others = seenBy.filter((id) => id !== by)
+  if (!isNewest && others.length > 0) return names(others, 'sees', 'see')
+  if (by !== 'start' && (isNewest ? others.length === 0 : readBy.length < 2)) return `by ${by.slice(0, 2)}`
+  if (readBy.length > 0) return names(readBy, 'read', 'read')
+  return others.length > 0 ? names(others, 'sees', 'see') : ''
 }
 
 function describeRow({ id, versions, locks }: RowView): string {

@@ -1,51 +1,33 @@
-import type { Sign } from '../../../../ui/lab-view.ts'
+import type { Sign as LegendSign } from '../../../../ui/lab-view.ts'
+import { Padlock, paint, Sign } from '../Label.tsx'
 
-export const legend: readonly Sign[] = [
+const box = { x: -26, y: -14, width: 52, height: 28, rx: 8, stroke: paint('blue'), strokeWidth: 2 }
+
+export const legend: readonly LegendSign[] = [
   {
     sign: (
-      <g className="tx-next" data-free>
-        <rect x={-28} y={-12} width={56} height={24} rx={5} />
-        <path d="M-18-5l8 5-8 5z" />
-        <text x={-4} y={4}>
-          read
-        </text>
-      </g>
+      <>
+        <rect {...box} fill={paint('panel')} />
+        <path d="M6,-7l12,7 -12,7z" fill={paint('blue')} />
+      </>
     ),
     says: 'The next statement of a session. Click it to run it.',
   },
   {
-    sign: (
-      <g className="tx-card">
-        <rect x={-25} y={-12} width={50} height={24} rx={4} style={{ stroke: 'var(--term-1)' }} />
-        <text x={0} y={4} data-middle>
-          130
-        </text>
-      </g>
-    ),
-    says: 'A version of a row, in the colour of its writer; dashed until that transaction commits.',
+    sign: <rect {...box} fill={paint('blue-soft')} strokeDasharray="5 4" />,
+    says: 'A version of a row, in the colour of its writer. It is dashed until that transaction commits.',
   },
   {
     sign: (
-      <g className="tx-key" transform="translate(-8 2) scale(1.4)">
-        <path d="M4-4a4 4 0 1 0 0 1h8v3h2v-3h2v-1z" />
+      <g transform="translate(0 5) scale(0.55)">
+        <Padlock tone="blue" />
       </g>
     ),
-    says: 'A transaction has locked the row until it ends.',
+    says: 'A lock, in the colour of the transaction or order that holds it. A small, pale one is a read lock.',
   },
   {
-    sign: (
-      <g className="tx-snapshot" style={{ color: 'var(--term-1)' }}>
-        <polyline points="-26,8 0,-8 26,-8" />
-      </g>
-    ),
-    says: 'The snapshot of a transaction: which version of each row it sees.',
+    sign: <path className="tx-line-art" d="M-24,8Q0,-18 24,8m-11,-2l11,2 0,-11" stroke={paint('bad')} strokeWidth={3} />,
+    says: 'One transaction must come before another. Red arrows form a cycle: no serial order gives this result.',
   },
-  {
-    sign: (
-      <g className="tx-edge">
-        <path d="M-24 0H22" markerEnd="url(#tx-arrow)" />
-      </g>
-    ),
-    says: 'This transaction has to come before that one. ww: both wrote a row. wr: the second read what the first wrote. rw: the first read it before the second changed it.',
-  },
+  { sign: <Sign name="cross" tone="bad" scale={1.5} />, says: 'On a transaction: it was aborted. On a level: it allows the anomaly.' },
 ]

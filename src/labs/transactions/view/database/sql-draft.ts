@@ -1,4 +1,7 @@
 import { create } from 'zustand'
+import type { TransactionsConfig } from '../../protocol/config.ts'
+import { orderOf } from '../../protocol/database/statements/plan.ts'
+import { statementText } from '../../protocol/database/statements/statement.ts'
 import type { Finding, SqlRequest } from '../../studies/sql/sql-plan.ts'
 
 export interface SqlDraft extends SqlRequest {
@@ -29,5 +32,23 @@ ${goOffCall('Alice')}`,
   T2: goOffCall('Bob'),
 })
 
-/** Kept outside the panel, which a new run unmounts. */
-export const useSqlDraft = create<SqlDraft>(() => draftOf({}))
+/** Kept outside the editor, which a new run unmounts. `isEdited` protects the user's text from being replaced. */
+export const useSqlDraft = create(() => ({ ...draftOf({}), isOpen: false, isEdited: false }))
+
+export function openEditor(config: TransactionsConfig): void {
+  useSqlDraft.setState(({ isEdited }) => ({ isOpen: true, ...(!isEdited && draftOfRun(config)) }))
+}
+
+/** The run's SQL: a box for each session if they take turns, or else one script. Null if it has short statements. */
+export function draftOfRun({ schema, plan }: TransactionsConfig): SqlDraft | null {
+  const steps = orderOf(plan)
+  if (steps.length === 0 || steps.some(({ statement }) => statement.type !== 'sql')) return null
+  const sessions = [...new Set(steps.map(({ session }) => session))].toSorted()
+  const takeTurns = steps.every(({ session }, i) => session === sessions[i % sessions.length])
+  const texts: Record<string, string> = { T1: schema === '' ? '' : `${schema.replaceAll(/;\s*(?=INSERT|CREATE)/g, ';\n')};\n\n` }
+  for (const { session, statement } of steps) {
+    const box = takeTurns ? session : 'T1'
+    texts[box] = `${texts[box] ?? ''}${statementText(statement)};${takeTurns ? '' : ` -- ${session}`}\n`
+  }
+  return draftOf(texts)
+}

@@ -3,6 +3,7 @@ import type { LabProps } from '../../../../ui/lab-view.ts'
 import { DataTable } from '../../../../ui/controls/DataTable.tsx'
 import { Facts } from '../../../../ui/Facts.tsx'
 import type { CustomerView, ShopView } from '../../view-model/shop/view-types.ts'
+import '../tools.css'
 
 type Props = LabProps<unknown> & { shop: ShopView }
 

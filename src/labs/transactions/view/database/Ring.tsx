@@ -1,0 +1,146 @@
+import { m } from 'framer-motion'
+import { Move } from '../../../../ui/motion/Move.tsx'
+import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
+import type { EdgeView, NodeView, RingView } from '../../view-model/view-types.ts'
+import { describeSession } from '../describe.ts'
+import { fit, Label, paint, Sign } from '../Label.tsx'
+import { opensMenu, type PartProps } from './props.ts'
+import { type Space, toneOf } from './space.ts'
+
+const pointAt = ({ ring: { x, y, rx, ry } }: Space, angle: number, reach = 1) => ({
+  x: x - rx * reach * Math.cos(angle),
+  y: y - ry * reach * Math.sin(angle),
+})
+
+/** Whether the arrows have room for their reasons, between their labels and the table. */
+export const showsReasons = ({ ring }: Space): boolean => ring.ry >= 180
+
+/** The dependencies around the table. An arrow points to the transaction that must come later. */
+export function Arrows({ ring, isFinal, space }: { ring: RingView; isFinal: boolean; space: Space }) {
+  const label = `Dependencies: ${ring.edges.flatMap(({ says }) => says).join('; ') || 'none'}`
+  return (
+    <g role="img" aria-label={label}>
+      {ring.edges.map((edge) => {
+        const tone = !edge.inCycle || ring.prevented !== null ? 'dim' : isFinal ? 'bad' : 'warn'
+        return <Arrow key={`${edge.from} ${edge.to}`} {...{ edge, ring, tone, space }} />
+      })}
+    </g>
+  )
+}
+
+function Arrow({ edge, ring, tone, space }: { edge: EdgeView; ring: RingView; tone: string; space: Space }) {
+  const { size } = space
+  const points = arcOf(edge, ring.nodes, space)
+  const [before, end, middle] = [points.at(-4), points.at(-1), points[points.length >> 1]]
+  if (before === undefined || end === undefined || middle === undefined) return null
+  const turn = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI
+  const isBroken = ring.prevented !== null && edge.inCycle && ring.nodes.some(({ state }) => state === 'aborted')
+  return (
+    <g className="tx-edge" data-in-cycle={edge.inCycle || undefined} data-closes={edge.closes || undefined}>
+      <title>{edge.says.join('; ')}</title>
+      <m.path
+        key={String(isBroken)}
+        className="tx-line-art"
+        d={`M${points.slice(0, -2).map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join('L')}`}
+        stroke={paint(tone)}
+        strokeWidth={tone === 'dim' ? size(3, 2.5) : size(5, 3.5)}
+        {...(isBroken ? { strokeDasharray: '2 9' } : { initial: { pathLength: 0 }, animate: { pathLength: 1 } })}
+      />
+      <path d="M0,0l-13,-7v14z" fill={paint(tone)} transform={`translate(${end.x} ${end.y}) rotate(${turn}) scale(${size(17, 11) / 10})`} />
+      <g transform={`translate(${middle.x} ${middle.y})`}>
+        <Reason {...{ edge, ring, tone, space }} isBelow={middle.y > space.ring.y} />
+      </g>
+    </g>
+  )
+}
+
+/** Along the ring to the next transaction; any other arrow swerves inwards, clear of those it passes. */
+function arcOf({ from, to }: EdgeView, nodes: readonly NodeView[], space: Space) {
+  const { length } = nodes
+  const [a = 0, b = 0] = [from, to].map((id) => nodes.findIndex((node) => node.id === id))
+  const forwards = (b - a + length) % length
+  const steps = forwards <= length / 2 ? forwards : forwards - length
+  const angle = (share: number): number => ((a + steps * share) / length) * 2 * Math.PI
+  const ends = [0, 1].map((share) => pointAt(space, angle(share)))
+  return Array.from({ length: 161 }, (_, i) =>
+    pointAt(space, angle(i / 160), steps === 1 ? 1 : 1 - 0.24 * Math.sin((Math.PI * i) / 160) ** 0.6),
+  ).filter(({ x, y }) => ends.every((one) => Math.hypot(one.x - x, one.y - y) > space.ring.radius + 8))
+}
+
+function Reason(props: { edge: EdgeView; ring: RingView; tone: string; space: Space; isBelow: boolean }) {
+  const { edge, ring, tone, space, isBelow } = props
+  const { size, small } = space
+  const isPair = ring.nodes.length === 2
+  const text = isPair ? `${ring.nodes.find(({ id }) => id === edge.from)?.name} must come first` : fit(edge.kinds[0] ?? '', 10)
+  const font = isPair ? size(20, 15) : size(15, small)
+  const [width, height] = [text.length * font * 0.55 + 22, font * 1.9]
+  const lead = size(22, 18)
+  const reasons = isPair && showsReasons(space) ? edge.says.slice(0, 2) : []
+  return (
+    <>
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} fill={paint('panel')} stroke={paint(tone)} strokeWidth={2} />
+      <Label y={font * 0.35} size={font} weight={680} tone={tone}>
+        {text}
+      </Label>
+      {[...reasons.entries()].map(([i, reason]) => (
+        <Label key={i} y={isBelow ? -height / 2 - 14 - (reasons.length - 1 - i) * lead : height / 2 + 4 + (i + 1) * lead} size={size(17, small)} tone="dim">
+          {fit(reason, 40)}
+        </Label>
+      ))}
+    </>
+  )
+}
+
+/** The transactions on the ring. Pressing one opens the menu of its session. */
+export function Nodes(props: PartProps) {
+  const { database, space, selected } = props
+  const { nodes } = database.ring
+  return (
+    <Marks label="Sessions" ids={nodes.map(({ name }) => name)}>
+      {nodes.map((node, i) => {
+        const session = database.sessions.find(({ id }) => id === node.session)
+        return session === undefined ? null : (
+          <Move key={node.name} {...pointAt(space, (i / nodes.length) * 2 * Math.PI)}>
+            <Mark
+              id={node.name}
+              label={describeSession(session)}
+              selected={selected === session.id}
+              data={{ 'data-session': session.id, 'data-status': session.status, 'data-state': node.state }}
+              onPress={opensMenu(session.id, props)}
+            >
+              <Node node={node} isUp={session.status === 'up'} space={space} />
+            </Mark>
+          </Move>
+        )
+      })}
+    </Marks>
+  )
+}
+
+function Node({ node: { id, name, state }, isUp, space }: { node: NodeView; isUp: boolean; space: Space }) {
+  const { radius } = space.ring
+  const tone = isUp ? toneOf(id) : 'grey'
+  const font = name.length > 2 ? space.size(22, 15) : space.size(28, 20)
+  const isSolid = state === 'committed'
+  return (
+    <>
+      <circle
+        className="tx-fades"
+        r={radius - 1.5}
+        fill={paint(isSolid ? tone : state === 'aborted' ? 'bad-soft' : `${tone}-soft`)}
+        stroke={state === 'idle' ? 'none' : paint(state === 'aborted' ? 'bad' : tone)}
+        strokeWidth={3}
+        strokeDasharray={state === 'running' ? '7 5' : undefined}
+      />
+      <Label y={font * 0.36} size={font} weight={700} tone={isSolid ? 'on-strong' : tone}>
+        {name}
+      </Label>
+      {(state === 'aborted' || !isUp) && (
+        <g transform={`translate(${radius * 0.62} ${-radius * 0.72}) scale(${radius / 36})`}>
+          <circle r={15} fill={paint('bad')} stroke={paint('stage')} strokeWidth={3} />
+          <Sign name="cross" tone="on-strong" scale={0.85} />
+        </g>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,50 @@
+import { capitalize, listOf } from '../../../../kit/text.ts'
+import type { Caption } from '../../../../ui/lab-view.ts'
+import type { TransactionsConfig } from '../../protocol/config.ts'
+import type { AnomalyView, DatabaseView } from '../../view-model/view-types.ts'
+import { exampleOf } from './examples.ts'
+
+const MEANINGS: Readonly<Record<string, string>> = {
+  'lost update': 'both read the same value, and one write overwrote the other',
+  'write skew': 'each session changed a row that the other one relied on',
+  'read skew': 'a session saw one row before a change and another after it',
+  'non-repeatable read': 'a session read the same row twice and got two values',
+  phantom: 'a search missed a row that another session added or changed',
+  'dirty read': 'a session read a value that was never committed',
+}
+
+export function databaseCaption(database: DatabaseView, config: TransactionsConfig): Caption {
+  const { status, sessions, lines, ring, graph, level, turn } = database
+  if (status !== 'up') return { text: `The database is ${status}.`, hint: 'Click the table to bring it back.' }
+  if (graph.anomaly?.final === true) return anomalyCaption(graph.anomaly, database, config)
+  const waiter = sessions.find(({ waitsFor }) => waitsFor.length > 0)
+  if (waiter !== undefined) {
+    const holders = listOf(waiter.waitsFor)
+    return { text: `${waiter.id} waits for a lock that ${holders} holds.`, hint: `Run ${holders} to its end. What happens to ${waiter.id}?` }
+  }
+  const aborted = listOf(ring.nodes.filter(({ state }) => state === 'aborted').map(({ name }) => name), { empty: '' })
+  if (ring.prevented !== null) {
+    const how = aborted === '' ? '' : `: ${aborted} is aborted and must try again`
+    return { text: `${capitalize(level)} prevents the ${ring.prevented}${how}.`, hint: 'Click a weaker level to compare, or choose another example.', tone: 'good' }
+  }
+  if (graph.anomaly !== null)
+    return { text: 'The arrows form a cycle: each transaction must come before the other.', hint: 'Now commit both. Does the database notice?' }
+  if (lines.length === 0)
+    return { text: exampleOf(config)?.story ?? 'Several sessions use the same rows at once.', hint: turn === null ? 'Click “Edit SQL” to give them statements.' : 'Click the statements marked ▶, taking turns. Can you make it go wrong?' }
+  if (turn !== null) return { hint: 'Click a statement marked ▶. Let both sessions read before either commits.' }
+  if (aborted !== '' || ring.nodes.some(({ state }) => state === 'running') || (graph.order?.length ?? 0) < 2) return {}
+  return { text: `No anomaly: the result is the same as running ${graph.order?.join(', then ')}.`, hint: 'Start over, and let the sessions take turns.', tone: 'good' }
+}
+
+function anomalyCaption({ name, excludedFrom }: AnomalyView, database: DatabaseView, config: TransactionsConfig): Caption {
+  const example = exampleOf(config)
+  const isAsPlanned = example?.name.toLowerCase() === name && database.lines.length <= example.plan.split(/[|;]/).length
+  const meaning = (isAsPlanned ? example.outcome : undefined) ?? MEANINGS[name] ?? 'no serial order gives this result'
+  const system = database.method === 'versions' ? 'PostgreSQL' : 'SQL Server'
+  const cure = excludedFrom === 'serializable' ? 'only SERIALIZABLE' : excludedFrom?.toUpperCase()
+  return {
+    text: `${capitalize(name)}: ${meaning}.`,
+    hint: cure === undefined ? '' : `In ${system}, ${cure} prevents it. Replay at that level: what changes?`,
+    tone: 'bad',
+  }
+}
