@@ -89,7 +89,6 @@ export const lab = labWithVariants<Transactions>(
     about: {
       title: 'Transactions',
       says: 'Interleave statements at each isolation level, or run a coffee shop with two-phase commit or sagas.',
-      sees: '{sees}',
       subject: 'Data',
     },
     protocol: { size },
@@ -118,15 +117,7 @@ export const lab = labWithVariants<Transactions>(
     label,
     hue,
     mayReplace: () => 'messages cannot be edited in this lab',
-    // The view fills in the hints of its variant.
-    firstSteps: [
-      {
-        text: '{tries}',
-        command: 'invoke',
-        told: /^(Lost update|Non-repeatable|Read skew|Write skew|Phantom)|has the drink$/,
-      },
-      { text: '{then}', command: 'begin', told: /is aborted: |hears no decision/ },
-    ],
+    firstSteps: [],
     firstStepsNeed: 1,
     predicates,
     requests,

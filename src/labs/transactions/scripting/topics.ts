@@ -15,19 +15,19 @@ export const topics: readonly Topic<Transactions>[] = [
   {
     id: 'isolation',
     title: 'Isolation',
-    opening: 'lost-update',
+    opening: 'intro',
     includes: ({ config }) => config.layout === 'database',
   },
   {
     id: 'two-phase',
     title: 'Two-phase commit',
-    opening: 'shop-two-phase-blocked',
+    opening: 'intro-two-phase',
     includes: ({ config }) => config.layout === 'shop' && config.commit === 'twoPhase',
   },
   {
     id: 'sagas',
     title: 'Sagas',
-    opening: 'shop-saga-machine-breaks',
+    opening: 'intro-sagas',
     includes: ({ config }) => config.layout === 'shop' && config.commit === 'saga',
   },
 ]

@@ -8,10 +8,6 @@ import type { Method, TransactionId } from '../protocol/database/store/types.ts'
 /** The view as plain data. Its size does not grow with the run. */
 export interface TransactionsView {
   layout: Layout
-  /** The texts for newcomers: a description and two suggestions. */
-  sees: string
-  tries: string
-  then: string
   /** Null in the other layout. */
   database: DatabaseView | null
   shop: ShopView | null

@@ -3,9 +3,11 @@ import { afterFirstPaint, later, onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { TransactionsConfig } from '../protocol/config.ts'
 import type { TransactionsView } from '../view-model/view-types.ts'
+import { databaseCaption } from './database/caption.ts'
 import { DatabaseStage } from './database/DatabaseStage.tsx'
 import { describe } from './describe.ts'
-import './shop/shop.css'
+import { shopCaption } from './shop/caption.ts'
+import './stage.css'
 
 type Props = LabProps<TransactionsView>
 
@@ -24,11 +26,13 @@ const isDatabase = (config: object): boolean => !isShop(config)
 export const view: LabView<TransactionsView> = {
   Stage,
   Bar,
+  caption: ({ database, shop }, { config }) =>
+    database === null ? shop && shopCaption(shop) : databaseCaption(database, config as TransactionsConfig),
   panels: [
     { id: 'levels', title: 'Levels', isFor: isDatabase, Component: Levels },
     { id: 'order', title: 'Order', isFor: isDatabase, Component: Order },
     { id: 'sql', title: 'SQL', isFor: isDatabase, Component: Sql },
-    { id: 'books', title: 'Books', isFor: isShop, Component: inShop(Books) },
+    { id: 'books', title: 'Accounts', isFor: isShop, Component: inShop(Books) },
     { id: 'disks', title: 'Disks', isFor: isShop, Component: inShop(Disks) },
   ],
   actions: afterFirstPaint(async () => {
@@ -38,7 +42,6 @@ export const view: LabView<TransactionsView> = {
   page: {
     noun: { one: 'process', many: 'processes' },
     without: ['partitions', 'metrics'],
-    hints: ['Click anything on the stage to act on it'],
   },
   legend: async () => {
     const [ofDatabase, ofShop] = await Promise.all([import('./database/legend.tsx'), import('./shop/legend.tsx')])

@@ -17,6 +17,7 @@ import {
   preparedAt,
   serviceOf,
 } from '../../view-model/shop/states.ts'
+import { nameOf } from './labels.ts'
 
 /** *Why?* in the shop: why nobody gets coffee, and who may still say no. */
 export const explainer: Explainer<Shop> = { whyNot, rule }
@@ -47,7 +48,7 @@ function lastFailure(world: World<Shop>, id: ProcessId): WhyNot | null {
   if (last?.why == null) return null
   const how = world.config.commit === 'saga' ? 'compensated the finished steps' : 'aborted the transaction'
   return {
-    question: `Why did order ${last.order} fail?`,
+    question: `Why did ${nameOf(id)}’s order fail?`,
     reasons: [{ text: `The desk ${how}: ${last.why}.`, about: [id] }],
   }
 }
@@ -67,12 +68,12 @@ function noCoffee(world: World<Shop>, id: ProcessId): WhyNot | null {
   const isCustomer = customerOf(world, id) !== null
   const waiting = world.ids('client').filter((one) => customerOf(world, one)?.current != null)
   if (waiting.length === 0 || (isCustomer && !waiting.includes(id))) return null
-  const question = isCustomer ? `Why is ${id} still waiting?` : 'Why are customers waiting?'
+  const question = isCustomer ? `Why is ${nameOf(id)} still waiting?` : 'Why are customers waiting?'
   const reasons = [...lockReasons(world), ...brokenReasons(world)]
   const progress = (isCustomer ? [id] : waiting).map((customer): Reason => {
     const order = customerOf(world, customer)?.current?.order
     const ticket = openTickets(world).find((one) => one.order === order)
-    return { text: `Order ${order} ${progressOf(world, ticket)}.`, about: [customer] }
+    return { text: `${nameOf(customer)}’s order (${order}) ${progressOf(world, ticket)}.`, about: [customer] }
   })
   return { question, reasons: [...reasons, ...progress] }
 }

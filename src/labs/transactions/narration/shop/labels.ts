@@ -28,12 +28,13 @@ export function label(message: ShopMessage): string {
   }
 }
 
-/** Colours votes and decisions by outcome. Compensations have the colour of an abort. */
-export function hue(message: ShopMessage): number | null {
-  if (message.type === 'Vote') return message.yes ? 3 : 2
-  if (message.type === 'Decision') return message.commit ? 3 : 2
-  return message.type === 'Command' && message.undo ? 2 : null
-}
+/** A message has the colour of the customer whose order it is about. */
+export const hue = (message: ShopMessage): number | null => ('order' in message ? Number(message.order[1]) || null : null)
+
+const NAMES = ['Ada', 'Ben', 'Cleo', 'Dev', 'Eli']
+
+/** The name of a customer, from their id (`c1`) or from one of their orders (`c1-2`). */
+export const nameOf = (id: string): string => NAMES[Number(id[1]) - 1] ?? id
 
 export const operationText = ({ drink }: ShopOperation): string => `order ${drink}`
 
@@ -43,10 +44,10 @@ export const outcomeText = (outcome: Exclude<ShopOutcome, { type: 'unknown' }>) 
     : ({ text: `sorry: ${outcome.why}`, verdict: 'failed' } as const)
 
 export function actionText(action: ShopAction, on: ProcessId): string {
-  if (action.type === 'leave') return `let ${on} leave`
+  if (action.type === 'leave') return `let ${nameOf(on)} leave`
   if (action.type === 'crashAfterVotes') return 'set the desk to crash as soon as it has all votes'
-  if (action.type === 'frother') return action.works ? `repaired the machine of ${on}` : `broke the machine of ${on}`
-  return `blocked the card of ${action.customer}`
+  if (action.type === 'frother') return `${action.works ? 'repaired' : 'broke'} the milk frother of machine ${on[1]}`
+  return `blocked ${nameOf(action.customer)}’s card`
 }
 
 export const aDrink = (drink: Drink): string => (drink === 'latte' ? 'a latte' : 'an espresso')

@@ -5,77 +5,73 @@ import type { Sentence } from '../../../../lab/narration/sentence.ts'
 import type { ShopNote } from '../../protocol/shop/notes.ts'
 import type { Step } from '../../protocol/shop/steps.ts'
 import type { Shop } from '../../types.ts'
-import { aDrink } from './labels.ts'
+import { aDrink, nameOf } from './labels.ts'
 
 /** The sentences of the shop. */
 export function story(event: Event<Shop>): Sentence | null {
   if (event.type === 'noted') return noteSentence(event.process, event.note)
   if (event.type !== 'completed') return null
   const { process: id, outcome } = event
-  if (outcome.type === 'served') return say(`${id} has the drink`, [id], 'good')
+  const name = nameOf(id)
+  if (outcome.type === 'served') return say(`${name} has the drink and has paid for it`, [id], 'good')
   return outcome.type === 'sorry'
-    ? say(`${id} gets no coffee and has paid nothing: ${outcome.why}`, [id], 'bad')
-    : say(`${id} leaves without an answer, and does not know whether it was paid`, [id], 'bad')
+    ? say(`${name} gets no coffee (${outcome.why}) and has paid nothing in the end`, [id], 'bad')
+    : say(`${name} leaves without an answer, and may have paid`, [id], 'bad')
 }
 
-/** The customer who placed an order. */
-const customerOfOrder = (order: string): ProcessId => order.split('-')[0] as string
-
 function noteSentence(id: ProcessId, note: ShopNote): Sentence | null {
-  const { order } = note
+  const name = nameOf(note.order)
+  const order = `${name}’s order`
   switch (note.type) {
     case 'received':
-      return say(`${customerOfOrder(order)} orders ${aDrink(note.drink)} (${order})`, [customerOfOrder(order), id])
+      return say(`${name} orders ${aDrink(note.drink)}`, [note.order.slice(0, 2), id])
     case 'decided':
       return note.commit
-        ? say(`All have voted yes: the desk decides to commit ${order}`, [id], 'good')
-        : say(`The desk aborts ${order}: ${note.why ?? 'no vote'}`, [id], 'bad')
+        ? say(`All four voted yes, so the coordinator commits ${order}`, [id], 'good')
+        : say(`The coordinator aborts ${order}: ${note.why ?? 'no vote'}`, [id], 'bad')
     case 'prepared':
-      return say(`${id} votes yes to ${order}, and may not take it back`, [id])
+      return say(`The ${id} is prepared: it votes yes to ${order} and cannot take that back`, [id])
     case 'inDoubt':
-      if (note.asks > 1) return null
-      return say(`${id} has voted yes to ${order} and hears no decision. It keeps its lock and asks`, [id], 'bad')
+      return note.asks > 1 ? null : say(`The ${id} voted yes to ${order} and hears no decision. It keeps its lock`, [id], 'bad')
     case 'finished':
-      return note.alone ? say(`${id} aborts ${order} on its own`, [id]) : null
+      if (note.commit) return null
+      return note.alone ? say(`The ${id} aborts ${order} on its own`, [id]) : say(`The ${id} aborts ${order} and releases its lock`, [id])
     case 'stepDone':
-      return say(DONE[note.step](order), [id])
+      return say(DONE[note.step](name), [id])
     case 'stepUndone':
-      return say(UNDONE[note.step](order), [id], 'bad')
+      return say(`Compensation: ${UNDONE[note.step](name)}`, [id], 'good')
     case 'stepRefused':
-      return say(`${id} says no to ${order}: ${note.why}`, [id], 'bad')
+      return say(`${order} fails at the ${id}: ${note.why}`, [id], 'bad')
     case 'repeated':
       return say(`The desk gets no answer for ${order} and retries with the same key`, [id])
-    case 'ended':
-      return note.well ? null : say(`${order} is cancelled`, [id])
     default:
-      return cupSentence(id, note)
+      return cupSentence(id, note, name)
   }
 }
 
-const DONE: Readonly<Record<Step, (order: string) => string>> = {
-  pay: (order) => `${customerOfOrder(order)} has paid for ${order}`,
-  enqueue: (order) => `The stock gives beans for ${order}, and a cup joins the queue`,
-  make: (order) => `${order} is made`,
-  deliver: (order) => `${order} is handed over`,
+const DONE: Readonly<Record<Step, (name: string) => string>> = {
+  pay: (name) => `${name} has paid: the till commits this step on its own`,
+  enqueue: (name) => `The stock gives beans for ${name}’s drink, and a cup joins the queue`,
+  make: (name) => `${name}’s drink is made`,
+  deliver: (name) => `${name}’s drink is handed over`,
 }
-const UNDONE: Readonly<Record<Step, (order: string) => string>> = {
-  pay: (order) => `${customerOfOrder(order)} gets the money for ${order} back`,
-  enqueue: (order) => `The stock compensates ${order}`,
-  make: (order) => `The bar cancels ${order}`,
-  deliver: (order) => `${order} is taken back`,
+const UNDONE: Readonly<Record<Step, (name: string) => string>> = {
+  pay: (name) => `the till refunds ${name}`,
+  enqueue: (name) => `the stock undoes its step for ${name}`,
+  make: (name) => `the bar cancels ${name}’s drink`,
+  deliver: (name) => `${name}’s drink is taken back`,
 }
 
-function cupSentence(id: ProcessId, note: ShopNote): Sentence | null {
-  const { order } = note
+function cupSentence(id: ProcessId, note: ShopNote, name: string): Sentence | null {
   switch (note.type) {
     case 'broke':
-      return say(`The machine of ${note.barista} cannot make ${order}`, [note.barista], 'bad')
+      return say(`Machine ${note.barista[1]} cannot froth milk for ${name}’s latte`, [note.barista])
     case 'gone':
-      return say(`${note.barista} does not finish ${order} in time`, [note.barista], 'bad')
+      return say(`Barista ${note.barista[1]} does not finish ${name}’s drink in time`, [note.barista], 'bad')
     case 'poured':
-      return say(`A drink for ${order} is poured away`, [id], 'bad')
+      return say(`A drink for ${name} is poured away: no database can unmake a coffee`, [id], 'bad')
     case 'writtenOff':
-      return say(`Nobody fetches ${order}: it is written off`, [id], 'bad')
+      return say(`Nobody fetches ${name}’s drink, so it is written off`, [id], 'bad')
     default:
       return null
   }

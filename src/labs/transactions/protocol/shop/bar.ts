@@ -15,11 +15,12 @@ export function queue(self: ServiceState, { order, customer, drink }: Work): voi
   self.cups = { ...self.cups, [order]: { order, customer, drink, state: 'waits', failed: [] } }
 }
 
-/** Assigns waiting cups to free baristas. A failed cup goes to the other barista. */
+/** Assigns waiting cups to free baristas. A failed cup goes to the other barista, if there is one. */
 export function assignCups(self: ServiceState, env: Env<Shop>): void {
+  const onDuty = BARISTAS.slice(0, env.config.baristas)
   for (const cup of Object.values(self.cups)) {
     if (cup.state !== 'waits' || Object.values(self.assigned).includes(cup.order)) continue
-    const barista = BARISTAS.find((id) => self.assigned[id] === undefined && id !== cup.failed.at(-1))
+    const barista = onDuty.find((id) => self.assigned[id] === undefined && (onDuty.length === 1 || id !== cup.failed.at(-1)))
     if (barista === undefined) continue
     self.assigned = { ...self.assigned, [barista]: cup.order }
     env.send(barista, { type: 'Make', order: cup.order, drink: cup.drink })
@@ -33,6 +34,7 @@ export function onMade(self: ServiceState, barista: ProcessId, order: string, wo
   if (hand === order || hand === AWAY) free(self, barista, env)
   const cup = self.cups[order]
   env.note({ type: works ? 'made' : 'broke', order, barista })
+  if (works) self.madeAt = [...self.madeAt.slice(1 - MEASURED), env.elapsed()]
   if (cup?.state === 'waits') return works ? settle(self, cup, 'made', env) : fail(self, cup, barista, env)
   // The other barista has already made the drink, or the order was cancelled.
   if (!works) return
@@ -51,6 +53,9 @@ export function onTimeout(self: ServiceState, barista: ProcessId, env: Env<Shop>
   const cup = self.cups[order]
   if (cup?.state === 'waits') fail(self, cup, barista, env)
 }
+
+/** The number of drinks over which throughput is measured. */
+export const MEASURED = 5
 
 const AWAY = ''
 /** How long the bar waits before it retries an absent barista. */

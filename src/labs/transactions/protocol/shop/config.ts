@@ -29,6 +29,8 @@ export interface ShopConfig {
   /** Saga: how long the stock's transaction for a latte stays open. */
   milkTime: Micros
   makeTime: Micros
+  /** How many of the two baristas are given cups. */
+  baristas: number
   /** How often a failed drink is retried. */
   remakes: number
   /** The wait before an unclaimed drink is written off. */
@@ -63,6 +65,7 @@ export const SHOP_DEFAULTS: ShopConfig = {
   payTime: ms(100),
   milkTime: 0,
   makeTime: ms(300),
+  baristas: 2,
   remakes: 2,
   pickup: seconds(5),
   customerPatience: seconds(10),

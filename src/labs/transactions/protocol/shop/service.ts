@@ -24,6 +24,8 @@ export const service: Process<Shop, ServiceState> = {
       assigned: {},
       unsynced: [],
       unsent: [],
+      votes: tasks.map(({ order }) => ({ order, at: env.elapsed() })),
+      madeAt: [],
     }
     for (const { order } of tasks) participant.awaitDecision(order, env)
     for (const offer of Object.values(books.offers)) shelf.wait(offer, env)

@@ -97,6 +97,9 @@ export interface ServiceState {
   unsynced: readonly { readonly write: WriteId; readonly notes: readonly ShopNote[] }[]
   /** With `publish: both`: notifications that are committed but not sent yet. */
   unsent: readonly OutboxRow[]
+  /** Its last yes votes and, at the bar, when the last drinks were made. Kept only for the stage and for predicates. */
+  votes: readonly { readonly order: string; readonly at: Micros }[]
+  madeAt: readonly Micros[]
 }
 
 export interface BaristaState {

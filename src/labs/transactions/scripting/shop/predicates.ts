@@ -14,6 +14,7 @@ import {
   preparedAt,
   rowOf,
   serviceOf,
+  throughputOf,
 } from '../../view-model/shop/states.ts'
 
 /** A number in the books of a service. */
@@ -113,6 +114,12 @@ export const predicates: readonly Predicate<Shop>[] = [
     pattern: 'CLIENT has had NUMBER drinks',
     says: 'Drinks handed over to the customer.',
     holds: (world, [customer, count]) => customerOf(world, customer as string)?.cups === Number(count),
+  },
+  {
+    pattern: 'the bar makes at least NUMBER drinks a second',
+    says: 'The throughput, measured over the last five drinks.',
+    noted: true,
+    holds: (world, [count]) => (throughputOf(world) ?? 0) >= Number(count),
   },
   counted('the drawer has NUMBER coins', 'What the till has taken.', 'till', 'drawer'),
   counted('the stock has NUMBER beans', 'Each drink takes one.', 'stock', 'beans'),

@@ -95,6 +95,14 @@ export const settings: readonly Setting<Shop>[] = [
     live: true,
   },
   {
+    key: 'baristas',
+    label: 'Baristas',
+    says: 'How many baristas are on duty. Making a drink is the slowest step, so they set the throughput of a saga.',
+    source: 'Hohpe 2004',
+    kind: count(1, 2),
+    live: true,
+  },
+  {
     key: 'remakes',
     label: 'Remakes',
     says: 'How often a failed drink is retried, each time by the other barista.',

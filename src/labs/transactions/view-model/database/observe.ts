@@ -2,7 +2,6 @@ import type { ProcessId, World } from '../../../../kernel/types.ts'
 import type { Window } from '../../../../lab/definition/definition.ts'
 import { emptyHistory } from '../../checks/database/history.ts'
 import { outcomeText, shownText } from '../../narration/database/words.ts'
-import { DEFAULT_CONFIG } from '../../protocol/config.ts'
 import { waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Store } from '../../protocol/database/store/types.ts'
 import { answersOf } from '../../protocol/database/session.ts'
@@ -20,24 +19,7 @@ import { databaseState, sessionState } from './states.ts'
 
 /** The database, its sessions and its rows. The window may ask for the replay at all `levels`. */
 export function observe(world: World<Database>, window: Window = {}): TransactionsView {
-  const database = viewDatabase(world, window)
-  const level = database.graph.anomaly?.excludedFrom ?? 'a stricter level'
-  return {
-    layout: 'database',
-    ...(world.config.plan === DEFAULT_CONFIG.plan ? FIRST_LOOK : OTHER_LOOK),
-    then: `Choose ${level} below. The same statements run again: which session waits or is aborted?`,
-    database,
-    shop: null,
-  }
-}
-
-const FIRST_LOOK = {
-  sees: 'x is 100. Session T1 wants to add 30 and T2 wants to add 20.',
-  tries: 'Click the statements marked ▸ in any order. Let both read x before either commits. Does x reach 150?',
-}
-const OTHER_LOOK = {
-  sees: 'Several sessions use the same rows at once.',
-  tries: 'Click the statements marked ▸ in any order. Can you find an order that goes wrong?',
+  return { layout: 'database', database: viewDatabase(world, window), shop: null }
 }
 
 function viewDatabase(world: World<Database>, window: Window): DatabaseView {

@@ -1,4 +1,6 @@
+import { SECOND } from '../../../../base/units.ts'
 import type { ProcessId, World } from '../../../../kernel/types.ts'
+import { MEASURED } from '../../protocol/shop/bar.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import type { Books, CustomerState, DeskState, ServiceState, ShopState, Ticket } from '../../protocol/shop/state.ts'
 import type { Shop } from '../../types.ts'
@@ -41,4 +43,11 @@ export function preparedByAll(world: World<Shop>): string | null {
 export function openTickets(world: World<Shop>): readonly Ticket[] {
   const disk = world.durable('desk')
   return Object.values(deskOf(world)?.tickets ?? (disk?.kind === 'desk' ? disk.tickets : {}))
+}
+
+/** Drinks per second, over the last few; null until there are enough. */
+export function throughputOf(world: World<Shop>): number | null {
+  const times = serviceOf(world, 'bar')?.madeAt ?? []
+  const span = (times.at(-1) ?? 0) - (times[0] ?? 0)
+  return times.length < MEASURED || span === 0 ? null : ((times.length - 1) * SECOND) / span
 }

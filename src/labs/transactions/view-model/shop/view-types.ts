@@ -1,7 +1,6 @@
+import type { Micros } from '../../../../base/units.ts'
 import type { ProcessId, Status } from '../../../../kernel/types.ts'
 import type { Drink, Service, ShopConfig } from '../../protocol/shop/config.ts'
-import type { Stamp } from '../../protocol/shop/state.ts'
-import type { Step } from '../../protocol/shop/steps.ts'
 
 /** The shop's view as plain data. Its size does not grow with the run. */
 export interface ShopView {
@@ -18,8 +17,8 @@ export interface ShopView {
   readonly outbox: readonly { readonly number: number; readonly order: string }[]
   /** The durable state of the desk and each service, as text. */
   readonly disks: readonly { readonly id: ProcessId; readonly lines: readonly string[] }[]
-  /** Whether messages fly over the counter. */
-  readonly showsMessages: boolean
+  /** Drinks per second; null until it can be measured. */
+  readonly throughput: number | null
 }
 
 export interface CustomerView {
@@ -32,29 +31,36 @@ export interface CustomerView {
   readonly drink: Drink | null
   /** `away`, in the line, or on the way to the shelf. */
   readonly place: 'away' | 'line' | 'shelf'
-  /** When the customer joined the line. */
-  readonly since: number
+  readonly hasOrdered: boolean
 }
 
 export interface TicketView {
   readonly order: string
   readonly customer: ProcessId
-  readonly drink: Drink
+  /** Null if nobody remembers it. */
+  readonly drink: Drink | null
+  /** `lost`: the desk forgot it in a crash, and a service still works on it. */
   readonly state: 'open' | 'undoing' | 'done' | 'writtenOff' | 'failed' | 'lost'
-  /** The state of each step, from left to right. */
-  readonly stamps: readonly { readonly step: Step | 'receive'; readonly stamp: Stamp }[]
-  /** The services that hold a lock for it. */
-  readonly locks: readonly Service[]
-  /** A prepared participant has asked for the decision without an answer. */
-  readonly inDoubt: boolean
-  readonly coin: 'purse' | 'tray' | 'drawer'
-  readonly cup: CupView
+  /** The order at each service, in the order of the steps. */
+  readonly cells: readonly CellView[]
+  /** What the desk's disk says about it. */
+  readonly log: string
+  /** Since when a prepared participant waits for a decision that is overdue, or whose coordinator is down. */
+  readonly blockedSince: Micros | null
   readonly why: string | null
 }
-/** Where an order's cup is. In the `row` it waits for a barista; on the `counter` it is made. */
-export type CupView =
-  | { readonly at: 'none' | 'row' | 'counter' | 'shelf' | 'customer' | 'gone' }
-  | { readonly at: 'machine'; readonly barista: ProcessId }
+
+export interface CellView {
+  readonly service: Service
+  /** A saga's step, or the work and the vote of two-phase commit. `done` is a committed step, or a yes. */
+  readonly first: 'open' | 'waits' | 'works' | 'ready' | 'done' | 'failed' | 'silent'
+  /** A saga's compensation, or the decision. `due` has been asked for, or is awaited. */
+  readonly second: 'none' | 'due' | 'undone' | 'committed'
+  /** Failed attempts to make the drink. */
+  readonly failures: number
+  /** The drink was made in vain. */
+  readonly isWasted: boolean
+}
 
 export interface ServiceView {
   readonly id: Service | 'desk'
@@ -69,6 +75,7 @@ export interface MachineView {
   readonly id: ProcessId
   readonly status: Status
   readonly works: boolean
+  readonly isOnDuty: boolean
   readonly makes: string | null
 }
 

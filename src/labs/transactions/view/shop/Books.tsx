@@ -2,6 +2,7 @@ import { plural } from '../../../../kit/text.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { DataTable } from '../../../../ui/controls/DataTable.tsx'
 import { Facts } from '../../../../ui/Facts.tsx'
+import { nameOf } from '../../narration/shop/labels.ts'
 import type { CustomerView, ShopView } from '../../view-model/shop/view-types.ts'
 import '../tools.css'
 
@@ -14,7 +15,7 @@ const PROTOCOLS = {
 }
 
 const activityOf = ({ place, drink, order }: CustomerView): string =>
-  place === 'away' ? 'at a table' : `${place === 'line' ? 'waits for' : 'fetches'} ${drink} (${order})`
+  place === 'away' ? 'wants nothing' : `${place === 'line' ? 'waits for' : 'fetches'} ${drink} (${order})`
 
 /** Money, beans, drinks and customers. */
 export function Books({ shop, onSelect }: Props) {
@@ -22,7 +23,7 @@ export function Books({ shop, onSelect }: Props) {
   return (
     <>
       <section className="section">
-        <h3 className="section-title">Books</h3>
+        <h3 className="section-title">Accounts</h3>
         <p className="shop-says">The desk coordinates each order; b1 and b2 are baristas. {PROTOCOLS[shop.commit]}</p>
         <Facts
           facts={[
@@ -45,7 +46,7 @@ export function Books({ shop, onSelect }: Props) {
               title: 'Who',
               cell: ({ id }) => (
                 <button type="button" className="link-button" onClick={() => onSelect(id)}>
-                  {id}
+                  {nameOf(id)} ({id})
                 </button>
               ),
             },

@@ -1,115 +1,83 @@
-import { useMemo } from 'react'
+import { memo, useCallback } from 'react'
+import { SECOND } from '../../../../base/units.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import { arranged } from '../../../../ui/stage/arrangement.ts'
-import type { FlightShape } from '../../../../ui/stage/flight-marks.ts'
-import type { Layout } from '../../../../ui/stage/layout.ts'
-import { Stage } from '../../../../ui/stage/Stage.tsx'
-import { useStage } from '../../../../ui/stage/stage-context.ts'
-import type { Flying } from '../../../../lab/narration/world-view.ts'
+import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
+import type { Room } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import type { ShopConfig } from '../../protocol/shop/config.ts'
-import type { CustomerView, ShopView } from '../../view-model/shop/view-types.ts'
-import { describeInShop } from './describe.ts'
-import { customerSpots, floorPlan, type StationId, STATIONS } from './floor-plan.ts'
-import { Orders } from './Orders.tsx'
-import { Customer, Station } from './Station.tsx'
-import { CoinsAndCups } from './CoinsAndCups.tsx'
+import { SERVICE_OF, stepsOf } from '../../protocol/shop/steps.ts'
+import type { ShopView } from '../../view-model/shop/view-types.ts'
+import { CounterTop, Customer, Desk, type PartProps, Station } from './Counter.tsx'
+import { floorPlan, type FloorPlan } from './floor-plan.ts'
+import { focusOf } from './focus.ts'
+import { Track } from './Track.tsx'
+import { COMMANDS } from './words.ts'
+import './shop.css'
 
-/** The counter from the desk to the shelf, the orders above it, and the customers in front of it. */
+const least = (narrow: boolean) => (narrow ? { width: 370, height: 400 } : { width: 860, height: 360 })
+
+/** The desk above the counter with its four services, and below them the progress of one order. */
 export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
-  const { shop, world } = props
-  const arrange = useFloor(shop.customers)
-  const seen = shop.showsMessages ? world : { ...world, flights: [], lost: [] }
-  const { makeTime } = world.config as ShopConfig
+  const { shop, world, selected, at } = props
+  const { payFirst } = world.config as ShopConfig
+  const customers = Math.max(1, shop.customers.findLastIndex(({ hasOrdered }) => hasOrdered) + 1)
+  const layOut = useCallback(
+    (room: Room) => floorPlan(room, stepsOf({ payFirst }).map((step) => SERVICE_OF[step]), customers),
+    [payFirst, customers],
+  )
+  const ticket = focusOf(shop, selected)
+  const blocked = ticket?.blockedSince == null ? null : (Math.max(0, at - ticket.blockedSince) / SECOND).toFixed(1)
+  const state = JSON.stringify([{ ...shop, disks: null, tickets: null }, ticket, blocked])
   return (
-    <Stage
-      {...props}
-      world={seen}
-      arrange={arrange}
-      partitions={false}
-      describe={(id) => describeInShop(shop, id)}
-      renderServer={({ id }, layout) => renderMark(shop, id, layout, makeTime)}
-      data={(id) => ({ 'data-place': shop.customers.find((one) => one.id === id)?.place })}
-      shape={shapeOf}
-      below={<Counter />}
-      above={
-        <>
-          <Orders view={shop} />
-          <CoinsAndCups view={shop} />
-        </>
-      }
-    />
+    <Scene {...props} label="The coffee shop" plan={layOut} least={least} cuts="none" message={lookOf} mostPills={8}>
+      {(plan) => <Picture {...{ shop, ticket, plan, blocked, state }} />}
+    </Scene>
   )
 }
 
-/** The arrangement changes only when a customer moves. */
-function useFloor(customers: readonly CustomerView[]) {
-  const places = JSON.stringify(customers.map(({ id, place, since }) => ({ id, place, since })))
-  return useMemo(() => {
-    const standing = JSON.parse(places) as readonly CustomerView[]
-    return arranged((_processes, room) => {
-      const plan = floorPlan(room)
-      const spots = customerSpots(plan, standing)
-      for (const id of STATIONS) spots.set(id, plan.stations[id])
-      return { radius: plan.radius, spots }
-    })
-  }, [places])
-}
+/** Every frame brings a new view, so `state` says whether it has changed. */
+const Picture = memo(
+  function Picture({ blocked, ...props }: PartProps & { blocked: string | null; state: string }) {
+    const { shop, plan } = props
+    return (
+      <>
+        <CounterTop plan={plan} />
+        <Desk {...props} />
+        {plan.services.map((id) => (
+          <Station key={id} id={id} {...props} />
+        ))}
+        {shop.customers.map((customer) => (
+          <Customer key={customer.id} customer={customer} shop={shop} plan={plan} />
+        ))}
+        <Track {...props} blocked={blocked} />
+      </>
+    )
+  },
+  (a, b) => a.state === b.state && a.plan === b.plan,
+)
 
-function renderMark(shop: ShopView, id: string, { radius }: Layout, makeTime: number) {
-  const customer = shop.customers.find((one) => one.id === id)
-  if (customer !== undefined) {
-    const { status, place, drink, coins, cups } = customer
-    return <Customer {...{ id, radius, status, place, drink, coins, cups }} />
+/** Commands, votes and decisions are pills. Routine answers are dots. */
+const lookOf: LookOf = ({ type, label, to }, plan) => {
+  const { narrow } = plan as FloorPlan
+  switch (type) {
+    case 'Do':
+    case 'Command':
+      return { text: COMMANDS[to]?.[label.startsWith('undo') ? 'undo' : 'do'][Number(narrow)] }
+    case 'Prepare':
+      return { text: 'prepare?' }
+    case 'Inquire':
+      return { text: narrow ? 'decision?' : 'commit or abort?' }
+    case 'Done':
+    case 'Event':
+      return { text: ['done', 'busy', 'undone', 'poured'].includes(label) ? undefined : 'failed', hollow: true }
+    case 'Order':
+    case 'Sorry':
+    case 'Ready':
+    case 'Cup':
+    case 'Vote':
+    case 'Decision':
+      return { text: label }
+    default:
+      return { hollow: true }
   }
-  const machine = shop.machines.find((one) => one.id === id)
-  if (machine !== undefined) {
-    const { status, works } = machine
-    const word = works ? id : 'broken'
-    return <Station {...{ radius, status, works, makeTime, word }} id={id as StationId} count={null} isLocked={false} />
-  }
-  const service = shop.services.find((one) => one.id === id)
-  const isLocked = service?.lockedFor != null
-  const count = id === 'till' ? shop.books.drawer : id === 'stock' ? shop.books.beans : null
-  return (
-    <Station
-      id={id as StationId}
-      radius={radius}
-      status={service?.status ?? 'up'}
-      count={count}
-      isLocked={isLocked}
-      word={id}
-    />
-  )
 }
-
-function Counter() {
-  const { layout } = useStage()
-  const { stations, counterTop, radius, isSmall } = floorPlan(layout)
-  const margin = radius * (isSmall ? 1.3 : 1.8)
-  const x = stations.desk.x - margin
-  return (
-    <rect
-      className="shop-counter"
-      x={x}
-      y={counterTop + radius * 2.1}
-      width={Math.max(0, stations.shelf.x + margin - x)}
-      height={radius * 1.15}
-      rx={6}
-      aria-hidden="true"
-    />
-  )
-}
-
-const SHAPES: Readonly<Record<string, FlightShape>> = {
-  Order: 'ask',
-  Inquire: 'ask',
-  Vote: 'vote',
-  Decision: 'parcel',
-  Ack: 'ack',
-  Taken: 'ack',
-  Thanks: 'ack',
-  Done: 'answer',
-  Event: 'answer',
-  Sorry: 'no',
-}
-const shapeOf = ({ type }: Flying): FlightShape => SHAPES[type] ?? 'arrow'

@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
+import { nameOf } from '../../narration/shop/labels.ts'
 import type { ShopView } from '../../view-model/shop/view-types.ts'
 
 /** A process in words, for its accessible name. */
@@ -7,7 +8,7 @@ export function describeInShop(view: ShopView, id: ProcessId): string {
   if (customer !== undefined) {
     const { place, drink, coins, cups, status } = customer
     const does = place === 'away' ? 'orders nothing' : place === 'line' ? `waits for ${drink}` : `fetches ${drink}`
-    return `${id}, a customer, ${status === 'up' ? does : status}, ${coins} coins, ${cups} drinks so far`
+    return `${nameOf(id)} (${id}), a customer, ${status === 'up' ? does : status}, ${coins} coins, ${cups} drinks so far`
   }
   const machine = view.machines.find((one) => one.id === id)
   if (machine !== undefined) {

@@ -1,73 +1,132 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import type { Spot } from '../../../../ui/stage/arrangement.ts'
 import type { Point } from '../../../../ui/stage/geometry.ts'
-import type { Size } from '../../../../ui/use-size.ts'
-import type { CustomerView } from '../../view-model/shop/view-types.ts'
+import { bent, type Plan, type Room, type Route, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
+import { CUSTOMERS, isBarista, type Service } from '../../protocol/shop/config.ts'
 
-/** The layout: orders on top, the counter in the middle, customers below. */
-export interface FloorPlan {
-  isSmall: boolean
-  /** The radius of a station. */
-  radius: number
-  /** The centre of each station. Its stamps are drawn above it. */
-  stations: Readonly<Record<StationId, Point>>
-  counterTop: number
-  /** The orders: the last row, the distance to the one above, and how many fit. */
-  rows: { bottom: number; height: number; count: number }
-  floor: number
+/** The height of a service's drawing and of a customer, at scale 1. */
+const ART = 146
+const PERSON = 138
+
+interface Floor {
+  narrow: boolean
+  width: number
+  /** A size at 1440 × 690, scaled to this room but not below `least`. */
+  size(full: number, least: number): number
+  small: number
+  desk: Point & { width: number; height: number }
+  /** The scale of the drawings, and the point on which service `i` stands. */
+  art: number
+  foot(i: number): Point
+  /** The distance between two services. */
+  pitch: number
+  /** The height of the counter's front, with the names. */
+  front: number
+  /** The stamp of service `i` in row 0 or 1. On a phone the rows are columns. */
+  cell(i: number, row: number): Point
+  queue: { left: number; right: number; ground: number; scale: number }
 }
 
-export const STATIONS = ['desk', 'till', 'stock', 'bar', 'b1', 'b2', 'shelf'] as const
-export type StationId = (typeof STATIONS)[number]
+export interface FloorPlan extends Floor, Plan {
+  services: readonly Service[]
+  /** The scale of a customer, and the distance between two. */
+  person: { scale: number; pitch: number }
+}
 
-/** The margin above the first row. */
-const TOP = 14
-/** Positions along the counter, from 0 to 1. */
-const COLUMNS = { desk: 0, till: 0.19, stock: 0.37, bar: 0.55, machines: 0.775, shelf: 1 }
-
-export function floorPlan({ width, height }: Size): FloorPlan {
-  const isSmall = width < 560
-  const radius = Math.max(13, Math.min(34, width / 29, height / 14.5))
-  const left = isSmall ? 58 : Math.max(110, width * 0.13)
-  const right = width - (isSmall ? 26 : Math.max(96, width * 0.11))
-  const at = (share: number): number => left + (right - left) * share
-  const floor = height - radius - (isSmall ? 14 : 22)
-  const y = floor - radius * (isSmall ? 3.6 : 4.1)
-  const machines = at(COLUMNS.machines)
-  const apart = radius * 1.35
-  const bottom = y - radius * 2.75
-  const rowHeight = isSmall ? 19 : 27
+function wideFloor({ width, height }: Room): Floor {
+  const zoom = Math.min(1.25, width / 1380, height / 690)
+  const size = (full: number, least: number): number => Math.max(least, Math.round(full * zoom))
+  const span = Math.min(width, 1800)
+  const left = (width - span) / 2 + span * 0.225
+  const pitch = (span * 0.775 - 28) / 4
+  const [rowHeight, front, deskHeight] = [size(104, 62), size(94, 56), size(100, 54)]
+  const spare = Math.max(0, height - 700 * Math.max(zoom, 0.56))
+  const counter = height - spare * 0.3 - 2 * rowHeight - size(20, 6) - front
+  const deskTop = size(12, 3) + spare * 0.2
+  const art = Math.min(zoom * 1.2, pitch / 250, (counter - deskTop - deskHeight - size(100, 58)) / ART)
+  const foot = (i: number): Point => ({ x: left + pitch * (i + 0.5), y: counter })
   return {
-    isSmall,
-    radius,
-    stations: {
-      desk: { x: at(COLUMNS.desk), y },
-      till: { x: at(COLUMNS.till), y },
-      stock: { x: at(COLUMNS.stock), y },
-      bar: { x: at(COLUMNS.bar), y },
-      b1: { x: machines - apart, y },
-      b2: { x: machines + apart, y },
-      shelf: { x: at(COLUMNS.shelf), y },
-    },
-    counterTop: y - radius * 1.5,
-    rows: { bottom, height: rowHeight, count: Math.max(1, Math.floor((bottom - TOP) / rowHeight) + 1) },
-    floor,
+    ...{ narrow: false, width, size, small: 14, art, foot, pitch, front },
+    desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: Math.max(350, pitch * 1.7), height: deskHeight },
+    cell: (i, row) => ({ x: foot(i).x, y: counter + front + size(44, 24) + row * rowHeight }),
+    queue: { left: (width - span) / 2 + 16, right: left - 22, ground: counter + size(16, 8), scale: art * 1.08 },
   }
 }
 
-/** The line starts at the desk. Customers without an order sit at the tables. */
-export function customerSpots(plan: FloorPlan, customers: readonly CustomerView[]): Map<ProcessId, Spot> {
-  const { stations, radius, floor } = plan
-  const step = radius * 2.25
-  const line = customers.filter(({ place }) => place === 'line').toSorted((a, b) => a.since - b.since)
-  const called = customers.filter(({ place }) => place === 'shelf')
-  return new Map(
-    customers.map((customer, i): [ProcessId, Spot] => {
-      if (customer.place === 'line')
-        return [customer.id, { x: stations.desk.x + line.indexOf(customer) * step, y: floor }]
-      if (customer.place === 'shelf')
-        return [customer.id, { x: stations.shelf.x - called.indexOf(customer) * step, y: floor }]
-      return [customer.id, { x: stations.bar.x + (i - 0.6) * radius * 1.75, y: floor }]
-    }),
-  )
+function narrowFloor({ width, height }: Room): Floor {
+  const top = 126
+  const pitch = (height - top) / 4
+  const art = Math.min(0.52, (pitch - 32) / ART)
+  const foot = (i: number): Point => ({ x: 62, y: top + pitch * (i + 1) - 28 })
+  return {
+    ...{ narrow: true, width, size: (_full, least) => least, small: 13, art, foot, pitch, front: 26 },
+    desk: { x: (width + 176) / 2, y: 38, width: width - 192, height: 64 },
+    cell: (i, row) => ({ x: row === 0 ? 184 : width - 28, y: foot(i).y - (ART * art) / 2 + 8 }),
+    queue: { left: 4, right: 180, ground: 56, scale: 0.38 },
+  }
+}
+
+/** Customers on the left, the desk on top, and the services along the counter. On a phone the counter runs downwards. */
+export function floorPlan(room: Room, services: readonly Service[], customers: number): FloorPlan {
+  const floor = room.narrow ? narrowFloor(room) : wideFloor(room)
+  const { desk, art, foot, front, queue } = floor
+  const spots = new Map<ProcessId, Spot>([['desk', desk]])
+  const width = room.narrow ? 108 : floor.pitch - 40
+  for (const [i, id] of services.entries()) {
+    const { x, y } = foot(i)
+    // The machines above the bar are processes of their own.
+    const height = (id === 'bar' ? -12 : ART * art) + front
+    spots.set(id, { x, y: y + front - 4 - height / 2, width, height: height - 4 })
+    if (id !== 'bar') continue
+    for (const [n, barista] of ['b1', 'b2'].entries())
+      spots.set(barista, { x: x + (n - 0.5) * 112 * art, y: y - 70 * art, width: 96 * art, height: 136 * art })
+  }
+  const pitch = Math.min((queue.right - queue.left) / customers, 100 * queue.scale + 14)
+  const scale = Math.min(queue.scale, pitch / 74)
+  for (const [i, id] of CUSTOMERS.slice(0, customers).entries()) {
+    const x = (queue.left + queue.right) / 2 + ((customers - 1) / 2 - i) * pitch
+    spots.set(id, { x, y: queue.ground - (PERSON * scale) / 2, width: 64 * scale, height: PERSON * scale })
+  }
+  const plan = { ...floor, services, spots, person: { scale, pitch } }
+  return { ...plan, route: (from, to) => routeOf(plan, from, to) ?? reversed(routeOf(plan, to, from)) }
+}
+
+const reversed = (route: Route | undefined): Route | undefined => route && ((share) => route(1 - share))
+
+/** A curve from `a` to `b` around the corner `c`. */
+const around =
+  (a: Point, c: Point, b: Point): Route =>
+  (t) => {
+    const [ofA, ofB] = [(1 - t) * (1 - t) * (1 - 0.6 * t), t * t * (0.4 + 0.6 * t)]
+    const ofC = 1 - ofA - ofB
+    return { x: a.x * ofA + c.x * ofC + b.x * ofB, y: a.y * ofA + c.y * ofC + b.y * ofB }
+  }
+
+/** The path in one direction only. */
+function routeOf(plan: FloorPlan, from: ProcessId, to: ProcessId): Route | undefined {
+  const { narrow, desk, services, spots, foot, art, queue, person } = plan
+  const [i, j] = [from, to].map((id) => services.indexOf(id as Service)) as [number, number]
+  const door = (n: number): Point => ({ x: foot(n).x + (narrow ? 62 : 0), y: foot(n).y - ART * art * (narrow ? 0.6 : 1) - 6 })
+  const spot = spots.get(to)
+  if (spot === undefined) return undefined
+  if (from === 'desk' && j >= 0) return deskRoute(plan, j, door(j))
+  if (i >= 0 && j > i) return bent(door(i), door(j), narrow ? 0.1 : 0.22 / (j - i))
+  if (from === 'bar' && isBarista(to)) return straight({ x: foot(i).x, y: foot(i).y + 6 }, spot)
+  if (to[0] !== 'c') return undefined
+  if (from === 'shelf') return narrow ? bent(door(i), spot, -0.08) : straight({ x: foot(i).x, y: foot(i).y }, { x: spot.x, y: foot(i).y })
+  if (from !== 'desk') return undefined
+  if (narrow) return bent({ x: desk.x - desk.width / 4, y: desk.y + desk.height / 2 }, { x: spot.x, y: queue.ground + 24 }, 0.14)
+  const y = desk.y - desk.height * 0.25
+  return around({ x: desk.x - desk.width / 2, y }, { x: spot.x, y }, { x: spot.x, y: queue.ground - PERSON * person.scale - 6 })
+}
+
+function deskRoute({ narrow, desk, foot, art }: FloorPlan, i: number, door: Point): Route {
+  const bottom = desk.y + desk.height / 2
+  if (narrow) {
+    const start = { x: desk.x - desk.width / 2 + 16, y: bottom }
+    const end = i === 0 ? { x: foot(0).x, y: foot(0).y - ART * art - 2 } : { x: 130, y: door.y }
+    return i === 0 ? bent(start, end, 0.04) : around(start, { x: 132, y: bottom + 40 }, end)
+  }
+  if (i === 1 || i === 2) return straight({ x: door.x, y: bottom }, door)
+  const y = desk.y + desk.height * 0.1
+  return around({ x: desk.x + ((i === 0 ? -1 : 1) * desk.width) / 2, y }, { x: door.x, y }, door)
 }

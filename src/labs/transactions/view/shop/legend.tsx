@@ -1,31 +1,32 @@
-import type { Sign } from '../../../../ui/lab-view.ts'
-import { Coin, Cup, Padlock } from './signs.tsx'
-import { Customer } from './Station.tsx'
+import type { Sign as LegendSign } from '../../../../ui/lab-view.ts'
+import { paint, Sign, type SignName } from '../Label.tsx'
+import { Coins, Person } from './art.tsx'
+import './shop.css'
 
-const locked = { color: 'var(--warn)' }
+const stamp = (name: SignName) => (
+  <>
+    <circle r={18} fill={paint('blue')} />
+    <Sign name={name} tone="on-strong" />
+  </>
+)
 
-export const shopLegend: readonly Sign[] = [
-  {
-    sign: <Customer id="c1" radius={26} status="up" place="line" drink="latte" coins={40} cups={0} />,
-    says: 'A customer in the line, and what they want. Pale ones sit at the tables.',
-  },
-  { sign: <Coin size={13} />, says: 'What a drink costs: in the purse, on the tray or in the drawer.' },
-  { sign: <Cup size={16} drink="latte" isFull />, says: 'A drink. An empty cup waits for a barista.' },
+export const shopLegend: readonly LegendSign[] = [
   {
     sign: (
-      <g className="shop-stamp" data-stamp="done">
-        <circle r={10} />
-        <path d="M-3.6 .2L-1 3L4 -3" />
+      <g transform="translate(0 27) scale(0.4)">
+        <Person tone="blue" />
       </g>
     ),
-    says: 'This step of an order is done. Hollow: not committed yet. A red line: it was undone.',
+    says: 'A customer. Their order’s messages, locks and stamps have their colour. Click one to follow that order.',
   },
   {
     sign: (
-      <g style={locked}>
-        <Padlock size={16} />
+      <g transform="translate(0 22)">
+        <Coins tone="blue" isOpen />
       </g>
     ),
-    says: 'Two-phase commit: everything on this chain is locked for one order.',
+    says: 'The coins, beans or cup of an order: dashed until they are committed.',
   },
+  { sign: stamp('tick'), says: 'A saga’s step has committed. In two-phase commit: a yes vote, and below it the commit.' },
+  { sign: stamp('undo'), says: 'A compensation: a new transaction that undoes a step of a saga.' },
 ]

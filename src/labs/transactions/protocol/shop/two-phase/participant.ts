@@ -52,6 +52,7 @@ export function onPrepare(self: ServiceState, order: string, env: Env<Shop>): vo
   if (phase === 'aborted') end(self, order, false, true, env)
   if (isReady) {
     change(self, order, { state: 'prepared' })
+    self.votes = [...self.votes.slice(-5), { order, at: env.elapsed() }]
     env.cancelTimer(`idle ${order}`)
     write(self, { prepared: { ...self.books.prepared, [order]: workOf(task) } }, [{ type: 'prepared', order }], env)
     awaitDecision(order, env)

@@ -1,0 +1,25 @@
+format: 1
+lab: transactions
+title: A latte that cannot be made
+topic: sagas
+about: The payment and the beans are committed before the machines fail. The saga undoes both, last one first.
+seed: 1
+speed: 0.13
+setup:
+  network: { latency: 40ms }
+  config: { layout: shop, commit: saga, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, remakes: 1, customerPatience: 60s }
+script:
+  - at: 1ms
+    title: A saga commits one step at a time, each in its own database.
+    say: Ada pays, and the stock gives beans. But both milk frothers are broken.
+    do: [{ break: b1 }, { break: b2 }, { order: latte, client: c1, as: latte }]
+  - when: the order of c1 is at make
+  - when: the stock has 10 beans
+    delay: 66ms
+    pause: true
+    title: The latte failed, so the saga undoes its steps, last one first.
+    say: The beans are back and the refund is on its way. Crash the desk. Is Ada still refunded?
+expect:
+  - latte was refused and c1 has 40 coins and the stock has 10 beans
+  - always no violation
+until: 1s

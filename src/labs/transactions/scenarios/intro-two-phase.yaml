@@ -1,0 +1,29 @@
+format: 1
+lab: transactions
+title: One latte, four databases
+topic: two-phase commit
+about: Each service does its part under a lock and votes. The coordinator commits only if all four say yes.
+seed: 1
+speed: 0.12
+setup:
+  network: { latency: 40ms }
+  config: { layout: shop, commit: twoPhase, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, voteTimeout: 250ms, retryAfter: 2s, customerPatience: 60s }
+script:
+  - at: 1ms
+    title: Ada’s latte must commit in four databases, or in none.
+    say: Each service does its part and locks what it has changed.
+    do: { order: latte, client: c1, as: latte }
+  - { at: 300ms, do: { order: espresso, client: c2 } }
+  - { at: 380ms, do: { order: latte, client: c3 } }
+  - when: the order of c1 is at deliver
+    delay: 80ms
+    title: "Phase 1: the coordinator asks each service whether it can commit."
+  - when: everything is locked
+    delay: 18ms
+    pause: true
+    title: All four vote yes. Now only the coordinator may decide.
+    say: Press Play to see the commit, or click “Crash after votes”. Who decides then?
+expect:
+  - latte was served
+  - always no violation
+until: 2600ms

@@ -1,0 +1,120 @@
+import type { Micros } from '../../../../base/units.ts'
+import type { World } from '../../../../kernel/types.ts'
+import { SERVICES, type Service } from '../../protocol/shop/config.ts'
+import { lookUp } from '../../protocol/shop/ledger.ts'
+import type { Ticket } from '../../protocol/shop/state.ts'
+import { keyOf, SERVICE_OF, STEP_OF, stepsOf } from '../../protocol/shop/steps.ts'
+import type { Shop } from '../../types.ts'
+import { booksOf, customerOf, deskOf, openTickets, preparedAt, serviceOf } from './states.ts'
+import type { CellView, TicketView } from './view-types.ts'
+
+/** Ended orders, then open ones. After a crash of the coordinator, some are known only to the participants. */
+export function ticketsOf(world: World<Shop>): readonly TicketView[] {
+  const known = [...(deskOf(world)?.past ?? []), ...openTickets(world)]
+  if (world.config.commit === 'saga') return known.map((ticket) => viewSaga(world, ticket))
+  const atServices = SERVICES.flatMap((id) => [
+    ...(booksOf(world, id)?.ended.recent ?? []).map(([order]) => order),
+    ...preparedAt(world, id),
+    ...(serviceOf(world, id)?.tasks ?? []).map(({ order }) => order),
+  ])
+  const forgotten = [...new Set(atServices)].filter((order) => !known.some((ticket) => ticket.order === order))
+  return [
+    ...forgotten.map((order) => viewTwoPhase(world, order, undefined)),
+    ...known.map((ticket) => viewTwoPhase(world, ticket.order, ticket)),
+  ]
+}
+
+const servicesOf = (world: World<Shop>): Service[] => stepsOf(world.config).map((step) => SERVICE_OF[step])
+
+const answerAt = (world: World<Shop>, id: Service, order: string) => {
+  const books = booksOf(world, id)
+  return books === null ? undefined : lookUp(books.answers, keyOf(order, STEP_OF[id]))
+}
+
+const isWrittenOff = (world: World<Shop>, order: string): boolean => answerAt(world, 'shelf', order)?.why != null
+
+function failuresAt(world: World<Shop>, id: Service, order: string, hasFailed: boolean): number {
+  if (id !== 'bar') return 0
+  return hasFailed ? world.config.remakes + 1 : (serviceOf(world, id)?.cups[order]?.failed.length ?? 0)
+}
+
+function viewSaga(world: World<Shop>, ticket: Ticket): TicketView {
+  const { order, customer, drink, course, steps, why } = ticket
+  const services = servicesOf(world)
+  const stamps = services.map((id) => steps[STEP_OF[id]])
+  const pivot = services.findIndex((id, i) => stamps[i] === 'refused' || why?.startsWith(`${id} `) === true)
+  const current = stamps.findIndex((stamp) => stamp !== 'done')
+  const due = course === 'back' ? stamps.findLastIndex((stamp) => stamp === 'asked' || stamp === 'done') : -1
+  const cells = services.map((service, i): CellView => {
+    const answer = answerAt(world, service, order)?.answer
+    const isUndone = answer === 'undone' || answer === 'poured' || stamps[i] === 'undone'
+    const isWorking = i === current || serviceOf(world, service)?.cups[order] !== undefined
+    const first = firstOfSaga({ isFailed: answer === 'refused', isDone: answer === 'done', isWorking, pivot, i })
+    return {
+      service,
+      first,
+      second: isUndone ? 'undone' : i === due ? 'due' : 'none',
+      failures: failuresAt(world, service, order, first === 'failed'),
+      isWasted: ticket.wasted || answer === 'poured',
+    }
+  })
+  const ending = why === null ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
+  const state = course === 'ended' ? ending : course === 'back' ? 'undoing' : 'open'
+  const log = { open: `step ${current + 1} of 4`, undoing: 'compensating', failed: 'cancelled', done: 'finished', writtenOff: 'finished' }[state]
+  return { order, customer, drink, state, cells, log, blockedSince: null, why }
+}
+
+/** `pivot` is the step at which the saga turned back, or −1. */
+function firstOfSaga(step: Record<'isFailed' | 'isDone' | 'isWorking', boolean> & { pivot: number; i: number }): CellView['first'] {
+  if (step.isFailed) return 'failed'
+  if (step.i === step.pivot) return 'silent'
+  if (step.isDone || step.i < step.pivot) return 'done'
+  return step.isWorking && step.pivot === -1 ? 'works' : 'open'
+}
+
+function viewTwoPhase(world: World<Shop>, order: string, ticket: Ticket | undefined): TicketView {
+  const customer = order.slice(0, 2)
+  const cells = servicesOf(world).map((service) => twoPhaseCell(world, service, order, ticket))
+  const isCommitted = ticket?.course === 'committed' || cells.some(({ second }) => second === 'committed')
+  const isHeld = cells.some(({ second }) => second === 'due') || SERVICES.some((id) => taskAt(world, id, order) !== undefined)
+  const ending = isCommitted ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
+  const state = ticket === undefined ? (isHeld ? 'lost' : ending) : ticket.course === 'ended' && !isHeld ? ending : 'open'
+  const current = customerOf(world, customer)?.current
+  return {
+    order,
+    customer,
+    drink: ticket?.drink ?? (current?.order === order ? current.drink : null),
+    state,
+    cells,
+    // Presumed abort: an abort is never logged.
+    log: isCommitted ? 'commit' : 'no decision',
+    blockedSince: blockedSince(world, order),
+    why: ticket?.why ?? null,
+  }
+}
+
+const taskAt = (world: World<Shop>, id: Service, order: string) =>
+  serviceOf(world, id)?.tasks.find((task) => task.order === order)
+
+function twoPhaseCell(world: World<Shop>, service: Service, order: string, ticket: Ticket | undefined): CellView {
+  const books = booksOf(world, service)
+  const end = books === null ? undefined : lookUp(books.ended, order)
+  const isPrepared = preparedAt(world, service).includes(order)
+  const hasVoted = isPrepared || end === 'committed' || serviceOf(world, service)?.votes.some((vote) => vote.order === order) === true
+  const isRefused = ticket?.steps[STEP_OF[service]] === 'refused'
+  const work = taskAt(world, service, order)?.state ?? 'open'
+  return {
+    service,
+    first: hasVoted || work === 'prepared' ? 'done' : isRefused || ticket?.why === `${service} votes no` ? 'failed' : work,
+    second: end === undefined ? (isPrepared ? 'due' : 'none') : end === 'committed' ? 'committed' : 'undone',
+    failures: failuresAt(world, service, order, isRefused),
+    isWasted: false,
+  }
+}
+
+function blockedSince(world: World<Shop>, order: string): Micros | null {
+  const waiting = SERVICES.filter((id) => taskAt(world, id, order)?.state === 'prepared')
+  const isOverdue = world.status('desk') === 'down' || waiting.some((id) => (taskAt(world, id, order)?.asks ?? 0) > 0)
+  const times = waiting.flatMap((id) => serviceOf(world, id)?.votes.find((vote) => vote.order === order)?.at ?? [])
+  return isOverdue && times.length > 0 ? Math.max(...times) : null
+}

@@ -1,0 +1,169 @@
+import { capitalize } from '../../../../kit/text.ts'
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { nameOf } from '../../narration/shop/labels.ts'
+import type { Service } from '../../protocol/shop/config.ts'
+import type { CustomerView, MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
+import { Label, Padlock, paint } from '../Label.tsx'
+import { Bean, Clipboard, Coins, Cup, Machine, Person, Sack, Shelf, Till, toneOf } from './art.tsx'
+import { describeInShop } from './describe.ts'
+import type { FloorPlan } from './floor-plan.ts'
+import { holdingOf } from './words.ts'
+
+export interface PartProps {
+  shop: ShopView
+  /** The order that the stage follows. */
+  ticket: TicketView | undefined
+  plan: FloorPlan
+}
+
+const statusOf = ({ services }: ShopView, id: string) => services.find((one) => one.id === id)?.status ?? 'up'
+
+export function CounterTop({ plan: { narrow, foot, pitch, front, size } }: { plan: FloorPlan }) {
+  if (narrow) return [0, 1, 2, 3].map((i) => <rect key={i} x={6} y={foot(i).y} width={114} height={5} rx={2.5} fill={paint('line-strong')} />)
+  const { x, y } = foot(-0.5)
+  const board = size(16, 8)
+  return (
+    <>
+      <rect x={x} y={y + 2} width={4 * pitch} height={front - 2} rx={12} fill={paint('grey-soft')} />
+      <rect x={x - 14} y={y} width={4 * pitch + 28} height={board} rx={board / 2} fill={paint('line-strong')} />
+    </>
+  )
+}
+
+export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: PartProps) {
+  const status = statusOf(shop, 'desk')
+  const isDown = status === 'down'
+  const { width, height } = desk
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: size(20, 14) }
+  const x = box.x + size(96, 52)
+  const log = { width: size(152, 116), height: height - size(30, 10) }
+  const tone = ticket === undefined || ticket.log === 'no decision' ? 'grey' : toneOf(ticket.customer)
+  const role = shop.commit === 'saga' ? 'orchestrator' : 'coordinator'
+  return (
+    <Server id="desk" label={`${describeInShop(shop, 'desk')}, the ${role}`} status={status}>
+      {isDown ? <rect {...box} fill={paint('bad-soft')} stroke={paint('bad')} strokeWidth={2.5} /> : <Card {...box} />}
+      <g transform={`translate(${box.x + size(52, 27)} 1) scale(${size(100, 58) / 100})`}>
+        <Clipboard isDown={isDown} />
+      </g>
+      <Label x={x} y={-3} size={size(24, 20)} weight={700} anchor="start">
+        Order desk
+      </Label>
+      <Label x={x} y={size(23, 16)} size={size(16, small)} tone={isDown ? 'bad' : 'dim'} weight={isDown ? 640 : 450} anchor="start">
+        {status === 'up' ? role : `${role}, ${isDown ? 'crashed' : status}`}
+      </Label>
+      {!narrow && (
+        <g transform={`translate(${width / 2 - log.width / 2 - size(15, 5)} 0)`}>
+          <rect x={-log.width / 2} y={-log.height / 2} {...log} rx={size(12, 10)} fill={paint(isDown ? 'panel' : `${tone}-soft`)} />
+          <Label y={-size(7, 4)} size={small} tone="dim">
+            log on disk
+          </Label>
+          <Label y={size(17, 14)} size={size(17, small)} weight={660}>
+            {ticket?.log ?? 'empty'}
+          </Label>
+        </g>
+      )}
+    </Server>
+  )
+}
+
+export function Station({ id, ...props }: PartProps & { id: Service }) {
+  const { shop, plan } = props
+  const { size, narrow, small, art, front } = plan
+  const foot = plan.foot(plan.services.indexOf(id))
+  const status = statusOf(shop, id)
+  const { text, isBad } = holdingOf(id, shop)
+  return (
+    <>
+      <Server id={id} label={describeInShop(shop, id)} status={status}>
+        <g transform={`translate(0 ${foot.y - (plan.spots.get(id)?.y ?? 0)})`}>
+          <g transform={`translate(0 -1) scale(${art})`} opacity={status === 'down' ? 0.35 : 1}>
+            {id === 'till' && <Till />}
+            {id === 'stock' && <Sack isEmpty={shop.books.beans === 0} />}
+            {id === 'shelf' && <Shelf />}
+          </g>
+          <Label y={narrow ? 23 : front * 0.52} size={size(24, narrow ? 18 : 20)} weight={700} tone={status === 'down' ? 'bad' : 'ink'}>
+            {capitalize(id)}
+          </Label>
+          {!narrow && (
+            <Label y={front * 0.83} size={size(16, small)} tone={isBad ? 'bad' : 'dim'} weight={isBad ? 620 : 450}>
+              {text}
+            </Label>
+          )}
+          <StatusBadge status={status} x={size(56, 42)} y={narrow ? 17 : front * 0.4} r={size(13, 10)} />
+        </g>
+      </Server>
+      {id === 'bar' && shop.machines.map((machine) => <Barista key={machine.id} machine={machine} shop={shop} art={art} />)}
+      <g className="tx-row" transform={`translate(${foot.x} ${foot.y - 1}) scale(${art})`} aria-hidden="true">
+        <Belongings id={id} {...props} />
+      </g>
+    </>
+  )
+}
+
+function Barista({ machine: { id, status, works, makes, isOnDuty }, shop, art }: { machine: MachineView; shop: ShopView; art: number }) {
+  return (
+    <Server id={id} label={`${describeInShop(shop, id)}${isOnDuty ? '' : ', off duty'}`} status={status}>
+      <g transform={`translate(0 ${70 * art - 1}) scale(${art})`} opacity={status === 'down' || !isOnDuty ? 0.22 : 1}>
+        <Machine isBroken={!works} pours={makes === null ? null : toneOf(makes)} />
+      </g>
+      <StatusBadge status={status} x={0} y={0} />
+    </Server>
+  )
+}
+
+const THINGS = {
+  till: { x: 100, y: 1, Thing: Coins },
+  stock: { x: 92, y: 0, Thing: Bean },
+  shelf: { x: 6, y: -14, Thing: Cup },
+}
+
+/** The padlock of the order that holds the service, and that order's coins, beans or cup. */
+function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
+  const lockedFor = shop.services.find((one) => one.id === id)?.lockedFor ?? null
+  const cell = ticket?.cells.find(({ service }) => service === id)
+  const isKept = cell?.second !== 'undone' && (id === 'shelf' ? cell?.first === 'works' : cell?.first === 'done')
+  const fetcher = id === 'shelf' ? shop.customers.find(({ place }) => place === 'shelf')?.order : undefined
+  const owner = fetcher ?? lockedFor ?? (isKept ? ticket?.order : undefined)
+  const thing = id === 'bar' ? undefined : THINGS[id]
+  return (
+    <Presence>
+      {thing !== undefined && owner !== undefined && (
+        <Appear key={owner} x={thing.x} y={thing.y}>
+          <thing.Thing tone={toneOf(owner)} isOpen={owner === lockedFor} />
+        </Appear>
+      )}
+      {lockedFor !== null && (
+        <Appear key={`lock ${lockedFor}`} x={id === 'bar' ? -100 : -72} y={-30}>
+          <Padlock tone={toneOf(lockedFor)} />
+        </Appear>
+      )}
+    </Presence>
+  )
+}
+
+export function Customer({ customer, shop, plan }: Omit<PartProps, 'ticket'> & { customer: CustomerView }) {
+  const { id, status, place, coins } = customer
+  const { size, narrow, small, person, queue, front, foot } = plan
+  const top = plan.spots.get(id)?.y ?? 0
+  const isRoomy = person.pitch >= 62
+  const isLone = !plan.spots.has('c2')
+  const note = place === 'away' || isLone ? `${coins} coins` : 'waits'
+  return (
+    <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
+      <g transform={`translate(0 ${queue.ground - top}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
+        <Person tone={toneOf(id)} />
+      </g>
+      <Label y={(narrow ? queue.ground + 16 : foot(0).y + front * 0.52) - top} size={isRoomy && !narrow ? size(22, 18) : small} weight={700}>
+        {nameOf(id)}
+      </Label>
+      {!narrow && (isRoomy || note === 'waits') && (
+        <Label y={foot(0).y + front * 0.83 - top} size={isRoomy ? size(16, small) : small} tone="dim">
+          {note}
+        </Label>
+      )}
+      <StatusBadge status={status} x={0} y={0} />
+    </Server>
+  )
+}
