@@ -3,8 +3,8 @@ format: 1
 lab: transactions
 title: Overdraw the pair
 about: |
-  The bank lets either account go below zero, if both together do not. A trigger checks that with every change, and refuses what
-  breaks the rule. The level is **repeatable read**. Bring x + y below zero.
+  Accounts x and y must not be below zero together, and the database checks that on every write. The level is
+  **repeatable read**. Click the statements in an order that breaks the rule.
 topic: isolation
 difficulty: medium
 seed: 1
@@ -15,10 +15,11 @@ setup:
     rows: x = 50, y = 50
     plan: 'T1: begin; write y = -40; commit | T2: begin; write x = -40; commit'
 challenge:
-  goal: { text: x + y is below zero, expect: x + y is below 0 }
+  goal: { text: Bring x + y below zero, expect: x + y is below 0 }
   tools: { ask: 12 }
+  why: Each check saw only its own snapshot, and the sessions wrote different rows, so neither was stopped. This is **write skew**. Serializable would abort one of them.
   hints:
-    - One after the other, the second session is refused. What does the trigger see?
+    - One after the other, the second session is refused. What does the check see?
     - It sees what its transaction sees, and that is a **snapshot**.
     - Let both sessions write before either commits.
 until: 60s

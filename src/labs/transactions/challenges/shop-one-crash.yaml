@@ -3,18 +3,19 @@ format: 1
 lab: transactions
 title: Stop the shop with one crash
 about: |
-  Four customers come again and again, and the shop serves them by **two-phase commit**. Bring it to a standstill for five seconds,
-  with **one crash**. Till, stock, bar and shelf must all be locked.
+  The shop serves its customers by **two-phase commit**. Block it with **one crash**: click a part of the shop to crash it.
 topic: two-phase commit
 difficulty: easy
 seed: 1
 setup:
+  network: { latency: 30ms }
   config: { layout: shop, commit: twoPhase, guests: 4 }
 challenge:
-  goal: { text: Everything is locked for 5 seconds, expect: everything has been locked for 5 seconds }
+  goal: { text: Keep all four services locked for 5 seconds, expect: everything has been locked for 5 seconds }
   tools: { crash: 1, ask: any }
+  why: After voting yes, a participant may neither commit nor abort on its own. Only the coordinator knows the decision, so its crash blocks them all.
   hints:
     - A participant that voted yes waits for the decision. Who makes it?
     - Before the votes everybody may still give up, and after the decision everybody knows it. The moment between them is short.
-    - Pause when a drink is ready on the counter, and go on in single steps until all four have a thick line in the diagram.
+    - Pause when all four say “Voted yes” and the desk’s log still says “no decision”. Then crash the desk.
 until: 15s

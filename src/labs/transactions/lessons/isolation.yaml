@@ -12,131 +12,129 @@ about: Two sessions write what they have computed. The isolation level decides w
 topic: isolation
 seed: 1
 setup:
-  config: { rows: 'x = 100, a = 50, b = 50', plan: '' }
+  config:
+    schema: CREATE TABLE accounts (name text PRIMARY KEY, balance int); INSERT INTO accounts VALUES ('Ann', 100), ('Ben', 50)
+    plan: ''
+
+recap:
+  - An **isolation level** says which anomalies concurrent transactions may show. A cycle of dependencies means that no serial order explains the result.
+  - "**Read committed** allows a **lost update**: two transactions read the same value, and one write overwrites the other."
+  - In PostgreSQL, **repeatable read** gives each transaction a snapshot, and aborts the second writer of a row.
+  - "A snapshot still allows **write skew**: each transaction changes a different row that the other has read."
+  - "**Serializable** prevents all of these. The application must retry the transactions that it aborts."
 
 steps:
-  - title: Two sessions, one number
+  - title: Two sessions, one account
     words: |
-      x is 100. Session T1 wants to add 30 to it, and T2 wants to add 20. Each reads x, computes the new value itself, and writes it.
-
-      Each does so in a **transaction**, at the level that most databases start with: **read committed**.
+      Ann has 100. Session T1 wants to add 30, and T2 wants to add 20. Each uses a **transaction** at **read committed**, PostgreSQL’s default **isolation level**.
     notes: |
       Ask who has written such code: read a counter, add one, save the object. Every object-relational mapper does it.
-    highlight: [T1]
-    speed: 0.05
-    offer: Both begin, and read x
-    do: [{ T1: begin read committed; read x, as: one }, { T2: begin read committed; read x, as: two }]
+    speed: 0.03
+    offer: Both begin and read
+    do:
+      - { T1: "sql BEGIN; SELECT balance FROM accounts WHERE name = 'Ann'", as: one }
+      - { T2: "sql BEGIN; SELECT balance FROM accounts WHERE name = 'Ann'", as: two }
 
   - when: one succeeded and two succeeded
     delay: 5ms
     title: Both have read 100
     words: |
-      T2 is faster: it writes 120 and commits. Then T1 writes 130 and commits. Neither gets an error.
+      Each application now computes the new balance itself. T2 is faster: it writes 120 and commits its **transaction**. Then T1 writes 130 and commits.
     notes: |
       Collect the guesses first. Somebody always says 150.
-    speed: 0.05
-    offer: T2 writes and commits, then T1
-    do: { T2: write x = 120; commit, as: faster }
+    speed: 0.03
+    offer: Both write and commit
+    do: { T2: "UPDATE accounts SET balance = 120 WHERE name = 'Ann'; sql COMMIT", as: faster }
     then:
-      - { when: faster succeeded, delay: 10ms, do: { T1: write x = 130; commit, as: slower } }
+      - { when: faster succeeded, delay: 10ms, do: { T1: "UPDATE accounts SET balance = 130 WHERE name = 'Ann'; sql COMMIT", as: slower } }
     questions:
-      - ask: What is x in the end?
+      - ask: What does Ann have in the end?
         choices:
-          - { text: "150", when: row x is 150 }
-          - { text: "130", when: row x is 130 }
-          - { text: "120", when: row x is 120 }
-        why: T1 computed 130 from the 100 that it had read. T2’s update is lost.
+          - { text: "150", when: row Ann is 150 }
+          - { text: "130", when: row Ann is 130 }
+          - { text: "120", when: row Ann is 120 }
+        why: T1 computed 130 from the 100 that it had read. T2’s 20 are lost.
 
   - when: slower succeeded
     delay: 10ms
     title: A lost update
     words: |
-      The arrows say which transaction must come first. T1 read x before T2 wrote it, so T1 was first. T2 wrote x before T1 did, so T2 was
-      first. That is a cycle: no order of the two gives this outcome. This anomaly is called a **lost update**.
-
-      At **repeatable read** each transaction has a **snapshot** of its own. Let us do the same there.
+      The red arrows form a cycle: each must come first, so no serial order explains this **lost update**. At **repeatable read**, each transaction reads a **snapshot**: the data as at its start.
     notes: |
-      Read the arrows aloud, one after the other. The panel “Levels” shows what the same statements do at every level.
-    highlight: [panel levels]
-    speed: 0.05
+      Read the arrows aloud. T1 read before T2 wrote, so T1 was first; T2 wrote before T1 did, so T2 was first.
+    speed: 0.03
     offer: The same at repeatable read
-    do: [{ T1: begin repeatable read; read x, as: three }, { T2: begin repeatable read; read x, as: four }]
+    do:
+      - { T1: "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT balance FROM accounts WHERE name = 'Ann'", as: three }
+      - { T2: "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT balance FROM accounts WHERE name = 'Ann'", as: four }
     then:
-      - { when: three succeeded and four succeeded, delay: 5ms, do: { T2: write x = 150; commit, as: first } }
-      - { when: first succeeded, delay: 10ms, do: { T1: write x = 160; commit, as: second } }
+      - { when: three succeeded and four succeeded, delay: 5ms, do: { T2: "UPDATE accounts SET balance = 150 WHERE name = 'Ann'; sql COMMIT", as: first } }
+      - { when: first succeeded, delay: 10ms, do: { T1: "UPDATE accounts SET balance = 160 WHERE name = 'Ann'; sql COMMIT", as: second } }
     questions:
-      - ask: T2 writes first and commits. What happens when T1 writes?
+      - ask: Again T2 commits first. What happens when T1 writes?
         choices:
-          - { text: It overwrites x again, when: second succeeded }
-          - { text: It is aborted and may try again, when: second was aborted }
+          - { text: It overwrites, when: second succeeded }
+          - { text: It is aborted, when: second was aborted }
           - { text: It waits for ever, when: T1 waits }
-        why: x has changed since the snapshot of T1. The database aborts T1 rather than lose the 20.
+        why: The row has changed since T1’s snapshot. The database aborts T1 rather than lose the 20.
 
   - when: second was aborted
     delay: 10ms
     title: Two careful withdrawals
     words: |
-      T1 has to begin again, and then nothing is lost.
-
-      Now two accounts, a and b, with 50 each. Either may go below zero, as long as **both together** do not. Two sessions want to take
-      90, one from each account. Each looks at both accounts first.
+      T1 is crossed out and must retry. Next, a rule: Ann and Ben **together** must not go below zero. Two sessions check the sum in their **snapshot**, then take 150 from one account each.
     notes: |
-      On its own, each withdrawal is fine: 100 − 90 is 10.
-    speed: 0.05
-    offer: Both look, and then take 90
+      On its own, each withdrawal is fine: 200 − 150 is 50.
+    speed: 0.03
+    offer: Both check, then take 150
     do:
-      - { T1: "rollback; begin repeatable read; find id in (a, b)", as: five }
-      - { T2: "begin repeatable read; find id in (a, b)", as: six }
+      - { T1: "sql ROLLBACK; BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT sum(balance) FROM accounts", as: five }
+      - { T2: "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT sum(balance) FROM accounts", as: six }
     then:
-      - { when: five succeeded and six succeeded, delay: 5ms, do: { T1: write b = -40; commit, as: left } }
-      - { when: left succeeded, delay: 10ms, do: { T2: write a = -40; commit, as: right } }
+      - { when: five succeeded and six succeeded, delay: 5ms, do: { T1: "UPDATE accounts SET balance = balance - 150 WHERE name = 'Ann'; sql COMMIT", as: left } }
+      - { when: left succeeded, delay: 10ms, do: { T2: "UPDATE accounts SET balance = balance - 150 WHERE name = 'Ben'; sql COMMIT", as: right } }
     questions:
-      - ask: What do a and b add up to in the end?
+      - ask: What is the sum in the end?
         choices:
-          - { text: "10, because one of them is aborted", when: row a is 50 or row b is 50 }
-          - { text: "−80", when: row a is -40 and row b is -40 }
-        why: They have changed different rows, so neither found its own row changed.
+          - { text: "50", when: row Ann is 150 or row Ben is 50 }
+          - { text: "−100", when: row Ann is 0 and row Ben is -100 }
+        why: They changed different rows, so neither found its own row changed.
 
   - when: right succeeded
     delay: 10ms
     title: Write skew
     words: |
-      Both accounts are at −40. There was no dirty read, no non-repeatable read and no **phantom**. And still no order of the
-      two explains it: this is **write skew**.
-
-      Only **serializable** excludes it. We put 50 back into each account and try once more.
+      Each changed a row that the other had read, and the rule is broken. This is **write skew**. In PostgreSQL, only **serializable** prevents it. We refill the accounts and try that.
     notes: |
       What Oracle calls serializable is a snapshot, and allows this. Names do not help; the list of anomalies does.
-    speed: 0.05
+    speed: 0.03
     offer: The same at serializable
-    do: { T1: "update value = 50 where id in (a, b)", as: refill }
+    do: { T1: "UPDATE accounts SET balance = 100", as: refill }
     then:
       - when: refill succeeded
         delay: 5ms
         do:
-          - { T1: "begin serializable; find id in (a, b)", as: seven }
-          - { T2: "begin serializable; find id in (a, b)", as: eight }
-      - { when: seven succeeded and eight succeeded, delay: 5ms, do: { T1: write b = -40; commit, as: safe } }
-      - { when: safe succeeded, delay: 10ms, do: { T2: write a = -40; commit, as: late } }
+          - { T1: "BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(balance) FROM accounts", as: seven }
+          - { T2: "BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT sum(balance) FROM accounts", as: eight }
+      - { when: seven succeeded and eight succeeded, delay: 5ms, do: { T1: "UPDATE accounts SET balance = balance - 150 WHERE name = 'Ann'; sql COMMIT", as: safe } }
+      - { when: safe succeeded, delay: 10ms, do: { T2: "UPDATE accounts SET balance = balance - 150 WHERE name = 'Ben'; sql COMMIT", as: late } }
     questions:
-      - ask: Which transaction is aborted?
+      - ask: T1 commits first. Which transaction is aborted?
         choices:
-          - { text: "T1, which commits first", when: safe was aborted }
-          - { text: "T2, which commits second", when: late was aborted }
+          - { text: T1, when: safe was aborted }
+          - { text: T2, when: late was aborted }
           - { text: Neither, when: safe succeeded and late succeeded }
-        why: Nobody had to wait. But T2 would close the cycle, and has to begin again. Then it sees −40, and its check fails.
+        why: T2 would close the cycle, so it must retry. Then it sees a sum of 50, and its check fails.
 
   - when: late was aborted
     delay: 10ms
     title: What to read
     words: |
-      An **isolation level** is a list of anomalies that may still happen. At the stricter levels, your application must be ready to retry.
+      A stricter **isolation level** trades anomalies for retries. Read [Hermitage](https://github.com/ept/hermitage),
+      [A Critique of ANSI SQL Isolation Levels](https://arxiv.org/abs/cs/0701157) and PostgreSQL’s
+      [Transaction Isolation](https://www.postgresql.org/docs/current/transaction-iso.html).
 
-      - Martin Kleppmann, [Hermitage](https://github.com/ept/hermitage): what the levels of real databases do. This lab passes the same tests.
-      - Berenson and others, [A Critique of ANSI SQL Isolation Levels](https://arxiv.org/abs/cs/0701157)
-      - PostgreSQL, [Transaction Isolation](https://www.postgresql.org/docs/current/transaction-iso.html)
-
-      **Try on your own:** *Overdraw the pair*, *A passed test that hides write skew*, *A phantom*.
+      **Try on your own:** *Overdraw the pair*, *Two doctors go home*, *A phantom*.
     notes: |
       For the next lesson: what if the rows are in four databases? The challenge *Overdraw the pair* makes good homework.
 expect:

@@ -13,50 +13,54 @@ topic: sagas
 seed: 1
 fixedSeed: true
 setup:
-  config: { layout: shop, commit: saga, guests: 0, beans: 100, retryAfter: 100ms, pickup: 1s }
+  network: { latency: 20ms }
+  config: { layout: shop, commit: saga, guests: 0, beans: 10, payTime: 10ms, makeTime: 70ms, retryAfter: 100ms, pickup: 500ms }
+
+recap:
+  - A **saga** is a sequence of local transactions. Each commits on its own, so no lock is held across services.
+  - If a step fails, the finished steps are **compensated** in reverse order. A compensation is a new transaction, not a rollback.
+  - "A saga has no isolation: others can see half of an order."
+  - Commands are retried, so each carries an **idempotency key**. The key also stops a command that arrives after its compensation.
+  - "There are three answers to a failure: **retry**, **compensate**, or **write off** the loss."
 
 steps:
   - title: One step at a time
     words: |
-      Real coffee shops lock nothing. An order is a **saga**: pay, take beans, make, hand over. Each step commits
-      immediately, in one service’s database.
+      Real coffee shops lock nothing. An order is a **saga**: pay, take beans, make, hand over. Each step commits at once in its own database. The desk, the orchestrator, sends the commands.
     notes: |
-      Compare it with the lesson before: the next customer pays while the first latte is being made.
+      Compare it with two-phase commit: here the next customer can pay while the first latte is being made.
     highlight: [desk]
-    speed: 0.05
-    offer: c1 orders a latte
+    speed: 0.04
+    offer: Ada orders a latte
     do: { order: latte, client: c1, as: latte }
 
   - when: the order of c1 is at make
+    delay: 30ms
     title: Paid, and no coffee yet
     words: |
-      The coins are in the drawer, and 99 beans are left. For a moment everybody can see half of an order.
-
-      Now the milk frothers of both machines break.
+      Two steps are committed: the till holds Ada’s coins, and her beans are taken. Everybody can see half of this **saga**. Now both milk frothers break.
     notes: |
-      That is the price: no isolation. Ask who could be misled by the 99.
+      That is the price: no isolation. Ask who could be misled by the count of beans.
     highlight: [b1, b2]
-    speed: 0.1
-    offer: Break both frothers
+    speed: 0.07
+    offer: Break both machines
     do: [{ break: b1 }, { break: b2 }]
     questions:
       - ask: There will be no latte. What is undone first?
         choices:
-          - { text: The payment, when: the stock has 99 beans and c1 has 40 coins }
-          - { text: The beans, when: the stock has 100 beans and c1 has 36 coins }
+          - { text: The payment, when: the stock has 9 beans and c1 has 40 coins }
+          - { text: The beans, when: the stock has 10 beans and c1 has 36 coins }
         why: Steps are undone in reverse order, because a step may depend on earlier ones.
 
-  - when: the stock has 100 beans or c1 has 40 coins
+  - when: the stock has 10 beans or c1 has 40 coins
+    delay: 33ms
     title: Compensation
     words: |
-      The latte was tried three times. Then the desk **compensates**: the beans go back, and now the coins.
-
-      A refund is not a rollback. It is a payment in the other direction, and both are in the books.
+      After three failures the order turns back. Each finished step gets a **compensation**: a new transaction, such as this refund. Next, Ben’s command to pay is delayed, so the desk gives up.
     notes: |
       Ask what happens if the refund set the drawer to what it held before. The scenario *A refund that restores the old balance* shows it.
-    highlight: [panel books]
-    speed: 0.05
-    offer: c2 orders, and the command is late
+    speed: 0.07
+    offer: Ben orders an espresso
     do: { order: espresso, client: c2, as: espresso }
     then:
       - when: the order of c2 is at pay
@@ -64,60 +68,50 @@ steps:
         do: [{ delay: desk > till by 500ms }, { loss: desk > till 100% }]
       - { when: the order of c2 is at pay, delay: 250ms, do: { loss: desk > till 0% } }
     questions:
-      - ask: The command to pay is on its way for half a second. The desk gives up and sends an undo, which arrives first. Will c2 have paid in the end?
+      - ask: The refund overtakes the command to pay. Will Ben be charged in the end?
         by: 2
         when: c2 has 36 coins
-        why: The till remembers the key of an undo for which it had nothing to undo. The late command finds it, and has no effect.
+        why: The till remembers that this order was cancelled. The late command finds the key, and has no effect.
 
   - when: espresso was refused
-    delay: 20ms
+    delay: 5ms
     title: The undo came first
     words: |
-      The till had nothing to undo. It has stored the order’s **key** anyway.
-
-      The command to pay is still on its way.
+      The till had nothing to refund. It stored the order’s **idempotency key** anyway: the name by which it recognises a command. The command to pay is still on its way.
     notes: |
-      Open “Disks” beside the stage: the key says “undone”. Seata forgot it once (#2711), and the late command took effect.
-    highlight: [panel disks]
+      Open “Disks” under Inspect: the key says “undone”. Seata forgot it once (#2711), and the late command took effect.
     speed: 0.1
     offer: Wait for the command
 
-  - delay: 350ms
+  - delay: 250ms
     title: The customer leaves
     words: |
-      The command has arrived, and c2 still has 40 coins.
-
-      Now c3 orders an espresso, and leaves before it is ready.
+      The late command changed nothing: Ben still has 40 coins. Now Cleo orders an espresso and leaves before it is ready. No **compensation** can unmake a coffee.
     notes: |
       It can be neither sold again nor unmade. Let the room choose.
     highlight: [shelf]
-    speed: 0.15
-    offer: c3 orders and leaves
+    speed: 0.12
+    offer: Cleo orders and leaves
     do: { order: espresso, client: c3 }
     then:
       - { when: the order of c3 is at make, do: { leave: c3 } }
     questions:
-      - ask: What does the shop do with the espresso that nobody fetches?
+      - ask: What does the shop do with an espresso that nobody fetches?
         choices:
-          - { text: It pays the money back, when: c3 has 40 coins }
-          - { text: It writes the drink off, when: 1 drinks were written off and c3 has 36 coins }
-          - { text: It makes another one, when: the stock has 98 beans }
+          - { text: Refund it, when: c3 has 40 coins }
+          - { text: Write it off, when: 1 drinks were written off and c3 has 36 coins }
+          - { text: Make another, when: the stock has 8 beans }
         why: Some losses are cheaper to bear than to prevent.
 
   - when: the order of c3 is over
     delay: 20ms
     title: What to read
     words: |
-      A saga has three ways to handle a failure:
+      A **saga** retries, compensates or writes off. Read Hohpe’s
+      [Starbucks Does Not Use Two-Phase Commit](https://www.enterpriseintegrationpatterns.com/ramblings/18_starbucks.html), and
+      [Transactional outbox](https://microservices.io/patterns/data/transactional-outbox.html) for how the stock notifies the bar.
 
-      - **write off** a loss that is cheaper than preventing it: a drink that nobody fetches;
-      - **retry** a step that can be repeated, with the same **key**: a barista who faints;
-      - **compensate** when the order cannot finish: no milk, so the money goes back.
-
-      [Starbucks Does Not Use Two-Phase Commit](https://www.enterpriseintegrationpatterns.com/ramblings/18_starbucks.html) (Hohpe 2004) describes
-      them at a real counter. [Transactional outbox](https://microservices.io/patterns/data/transactional-outbox.html) explains how the stock notifies the bar.
-
-      **Try on your own:** the scenarios *The barista faints* and *The last beans*.
+      **Try on your own:** *The barista faints*, *The last beans*.
     notes: |
       The scenario *Commit, crash, no message* shows why the stock keeps its message in the same transaction.
 

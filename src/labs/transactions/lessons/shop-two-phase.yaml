@@ -13,79 +13,75 @@ topic: two-phase commit
 seed: 1
 fixedSeed: true
 setup:
-  config: { layout: shop, commit: twoPhase, guests: 0, customerPatience: 60s }
+  network: { latency: 40ms }
+  config: { layout: shop, commit: twoPhase, guests: 0, beans: 10, payTime: 10ms, makeTime: 150ms, retryAfter: 5s, customerPatience: 60s }
+
+recap:
+  - "**Two-phase commit** makes one transaction atomic across several databases: all commit, or all abort."
+  - In **phase 1** the coordinator asks each participant to prepare. A participant writes its work to disk, keeps its locks and votes.
+  - In **phase 2** the coordinator logs “commit” if all voted yes, and announces its decision. Otherwise it aborts.
+  - A participant that voted yes may not decide alone. If the coordinator crashes then, the protocol **blocks**.
+  - With **presumed abort**, a coordinator that has no record of a transaction answers “abort”.
 
 steps:
   - title: All or nothing
     words: |
-      A latte changes four databases: the till takes coins, the stock gives beans, the bar makes it, the shelf hands it over.
-
-      With **two-phase commit** these are one transaction. The desk is its **coordinator**, the four others are **participants**. Each does
-      its part and locks what it has changed, until all know how it ends.
+      Ada’s latte changes four databases: till, stock, bar and shelf. **Two-phase commit** makes all four commit, or none. They are the **participants**, and the order desk is the **coordinator**.
     notes: |
       Ask what could go wrong without it: paid and no coffee, coffee and not paid. Everybody has seen one of them.
     highlight: [desk]
-    speed: 0.05
-    offer: c1 orders a latte
+    speed: 0.07
+    offer: Ada orders a latte
     do: { order: latte, client: c1, as: latte }
 
   - when: the order of c1 is at make
-    title: One lock for everything
+    delay: 95ms
+    title: Work under locks
     words: |
-      c1 has put the coins on the tray, and the drawer is locked. The latte takes a while.
-
-      Nobody has **voted** yet, so each of the four may still say no.
+      Each **participant** does its part and locks what it changed: see the blue padlocks. Ada’s coins and beans are dashed, because nothing is committed yet.
     notes: |
-      Point at the chain: it holds the till, the stock and the bar for one order. The drawer still counts 0.
+      Nobody has voted, so each of the four may still say no. The drawer still counts 0.
     highlight: [till]
-    speed: 0.05
-    offer: c2 orders an espresso
+    speed: 0.07
+    offer: Ben orders an espresso
     do: { order: espresso, client: c2, as: espresso }
     questions:
-      - ask: c2 wants an espresso. Will c2 have paid before the latte is made?
+      - ask: Will Ben have paid before Ada’s latte is made?
         when: c2 has 36 coins
-        why: The drawer is locked for the order of c1. c2 waits at the till.
+        why: The till is locked for Ada’s order, so Ben waits.
 
   - when: everything is locked
-    title: Everybody has said yes
+    delay: 18ms
+    title: "Phase 1: all vote yes"
     words: |
-      The latte is ready. The desk has asked for the votes, and all four are on their way: yes.
-
-      A yes is a promise. The **participant** has its work and its lock on disk, and must be able to commit from now on.
+      The desk asked “prepare?”. Each **participant** wrote its work to disk and **voted** yes: a promise that it can commit. In phase 2 the desk would announce its decision.
     notes: |
-      Let the room answer before you go on. Most say “anybody, as long as nothing is decided”.
-    highlight: [panel disks]
-    speed: 0.1
-    offer: The desk crashes
+      Ask who may still say no. Only the desk: the others have given their word.
+    speed: 0.25
+    offer: Crash the desk
     do: { crash: desk }
     unless: desk is down
     questions:
-      - ask: Who may still say no to the latte?
-        among: [till, bar, shelf, desk]
-        when: "{} may still say no"
-        why: The desk has not decided. The others have given their word.
-      - ask: The desk crashes. What will the till do?
+      - ask: The desk crashes before it decides. What will the till do?
         choices:
-          - { text: Take the coins, when: till has committed }
-          - { text: Give them back after a while, when: till has aborted }
-          - { text: "Keep everything locked, and ask", when: till has voted yes }
+          - { text: Commit, when: till has committed }
+          - { text: Abort after a timeout, when: till has aborted }
+          - { text: Keep its lock and wait, when: till has voted yes }
         why: Another participant may have heard “commit”, or “abort”. The till cannot know, so it may do neither.
 
   - when: everything has been locked for 1 seconds
+    delay: 18ms
     title: The shop is blocked
     words: |
-      The four are **in doubt**. They can neither hand over the latte nor return the coins.
-
-      A timeout does not help: a participant that guesses may contradict the others.
+      The four are **in doubt**: they ask for the decision, and nobody answers. A timeout cannot help, because a **participant** that guesses may contradict the others.
     notes: |
-      Press “why?” on the desk: “Who may still say no?”. Real databases keep such transactions for days; an administrator finds them.
-    highlight: [shelf]
-    speed: 0.05
-    offer: The desk comes back
+      Real databases keep such transactions for days, until an administrator finds them.
+    speed: 0.06
+    offer: Restart the desk
     do: { restart: desk }
     unless: desk is up
     questions:
-      - ask: The desk is back, and finds no decision on its disk. Will c1 get the latte?
+      - ask: The desk finds no decision in its log. Will Ada get her latte?
         when: c1 has had 1 drinks
         why: The desk logs a commit before announcing it. With no record, it can safely abort.
 
@@ -93,13 +89,10 @@ steps:
     delay: 50ms
     title: What to read
     words: |
-      **Presumed abort**: no record means no. The latte is poured away, because no database can unmake a coffee.
+      No record means abort: **presumed abort**. Read Gray and Lamport’s
+      [Consensus on Transaction Commit](https://www.microsoft.com/en-us/research/publication/consensus-on-transaction-commit/) for what it takes not to block.
 
-      - [Consensus on Transaction Commit](https://www.microsoft.com/en-us/research/publication/consensus-on-transaction-commit/) (Gray &
-        Lamport 2006): two-phase commit in a page, and what it takes not to block.
-      - [Two-phase commit protocol](https://en.wikipedia.org/wiki/Two-phase_commit_protocol).
-
-      **Try on your own:** the scenarios *The desk had decided* and *Ask the others*. Then *Sagas*.
+      **Try on your own:** *One latte, four databases*, *The desk had decided*, *Ask the others*.
     notes: |
       The challenge *Stop the shop with one crash* asks for the right moment.
 

@@ -14,6 +14,8 @@ script:
     say: Ada pays, and the stock gives beans. But both milk frothers are broken.
     do: [{ break: b1 }, { break: b2 }, { order: latte, client: c1, as: latte }]
   - when: the order of c1 is at make
+    title: Ada has paid, but the machines cannot make her latte.
+    say: The first two steps are committed. No rollback can take them back.
   - when: the stock has 10 beans
     delay: 66ms
     pause: true

@@ -2,6 +2,7 @@ import type { Glossary } from '../../../../lab/definition/glossary.ts'
 
 const GRAY = 'Gray & Lamport 2006, “Consensus on Transaction Commit”'
 const SAGAS = 'Garcia-Molina & Salem 1987, “Sagas”'
+const HOHPE = 'Hohpe 2004, “Starbucks Does Not Use Two-Phase Commit”'
 
 /** Terms of two-phase commit and sagas. */
 export const glossary: Glossary = [
@@ -60,5 +61,20 @@ export const glossary: Glossary = [
     term: 'outbox',
     says: 'A table of outgoing messages. Each is written in the same transaction as the change it reports, and resent until acknowledged.',
     source: 'Richardson, Transactional outbox',
+  },
+  {
+    term: 'throughput',
+    says: 'The amount of work finished per unit of time. Latency is how long one piece of work takes.',
+    source: HOHPE,
+  },
+  {
+    term: 'bottleneck',
+    says: 'The slowest of several steps that work at the same time. It alone limits their throughput.',
+    source: HOHPE,
+  },
+  {
+    term: 'asynchronous',
+    says: 'The sender hands work over, for example to a queue, and goes on without waiting for the result.',
+    source: HOHPE,
   },
 ]

@@ -67,7 +67,7 @@ function NextAction(props: DatabaseProps) {
   const cure = graph.anomaly?.final === true ? graph.anomaly.excludedFrom : null
   if (begin === undefined || sessions.some(({ next, busy }) => next.length > 0 || busy))
     return (
-      <Tool className="button primary" title={`${turn}: ${session?.next[0]?.text}`} disabled={session === undefined ? 'No session can run a statement now' : null} onClick={() => session !== undefined && dispatch(runNext(session))}>
+      <Tool className="button primary" uses="ask" title={`${turn}: ${session?.next[0]?.text}`} disabled={session === undefined ? 'No session can run a statement now' : null} onClick={() => session !== undefined && dispatch(runNext(session))}>
         Run next
       </Tool>
     )

@@ -12,6 +12,7 @@ export function ShopBar(props: Props) {
   return (
     <>
       <Tool
+        uses="ask"
         title="For an espresso, click a customer"
         disabled={guest === undefined ? 'All customers wait for a drink' : null}
         onClick={() => dispatch({ type: 'invoke', client: guest ?? '', operation: { type: 'order', drink: 'latte' } })}
