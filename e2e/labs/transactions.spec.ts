@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import type { Page } from '@playwright/test'
 import type { TransactionsView } from '../../src/labs/transactions/view-model/view-types.ts'
+import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 
 const database = async (lab: LabPage) =>
@@ -23,7 +24,9 @@ test('a user loses an update by keyboard, and sees which level would have preven
   await run('T1', 'commit')
   await run('T2', 'commit')
   expect((await database(lab)).graph.anomaly).toMatchObject({ name: 'lost update', final: true })
-  await expect(page.locator('.tx-edge[data-closes]')).toContainText('ww')
+  await expect(page.locator('.tx-edge[data-closes]')).toContainText('T1 wrote x before T2')
+  await expect(page.getByRole('button', { name: /^repeatable read prevents it/ })).toBeVisible()
+  await lab.inspect('Levels')
   await expect(page.getByRole('row', { name: /^read committed \(now\) ✕ lost update/ })).toBeVisible()
   await page
     .getByRole('row', { name: /^repeatable read ✓ none; T2 aborted/ })
@@ -47,7 +50,7 @@ async function runNext(lab: LabPage, page: Page, times: number): Promise<void> {
 
 test('pasted SQL has its problems beside their lines, and the boxes take turns', async ({ lab, page }) => {
   await lab.open('?lab=transactions')
-  await page.getByRole('tab', { name: 'SQL' }).click()
+  await page.getByRole('button', { name: 'Edit SQL' }).click()
   const one = page.getByLabel('SQL of T1')
   await one.fill('begin; -- T1\nselect * from a join b;')
   await page.getByRole('button', { name: 'Load into the sessions' }).click()
@@ -64,7 +67,7 @@ test('pasted SQL has its problems beside their lines, and the boxes take turns',
   await expect(
     page.getByRole('img', { name: 'T1: SELECT count(*) FROM doctors WHERE on_call = true. count = 2' }),
   ).toBeVisible()
-  await expect(page.locator('.tx-verdict')).toContainText('allowed at repeatable read')
+  await expect(lab.caption).toContainText('only SERIALIZABLE prevents it')
 })
 
 test('an opened SQL file runs again in the same order at another level', async ({ lab, page }) => {
@@ -72,21 +75,36 @@ test('an opened SQL file runs again in the same order at another level', async (
   await page.getByLabel('Scenario file').setInputFiles(DOCTORS)
   await expect(page.getByRole('button', { name: /^T1, run next: BEGIN ISOLATION LEVEL/ })).toBeVisible()
   await runNext(lab, page, 8)
-  await page.getByRole('combobox', { name: 'Isolation level', exact: true }).selectOption('serializable')
+  await page.getByRole('button', { name: /^Isolation level/ }).click()
+  await page.getByRole('menuitemradio', { name: 'Serializable' }).click()
   await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toMatch(/^ERROR 40001/)
   expect((await database(lab)).lines).toHaveLength(8)
-  await page.getByRole('tab', { name: 'SQL' }).click()
-  await page.getByRole('button', { name: 'Edit this run’s SQL' }).click()
-  await expect(page.getByLabel('SQL of T1')).toHaveValue(/^CREATE TABLE doctors[^]*COMMIT; -- T2$/)
+  await expect(page.locator('[data-session="T2"][data-state="aborted"]')).toBeVisible()
+  await expect(page.locator('.tx-edge[data-in-cycle]')).toHaveCount(2)
+  await page.getByRole('button', { name: 'Edit SQL' }).click()
+  await expect(page.getByLabel('SQL of T1')).toHaveValue(/^CREATE TABLE doctors[^]*'Alice';\nCOMMIT;\n$/)
+  await page.getByRole('textbox', { name: 'Statement' }).fill('SELECT count(*) FROM doctors WHERE on_call')
+  await page.getByRole('button', { name: 'Run', exact: true }).click()
+  await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toBe('count = 1')
 })
 
 test('the coffee shop blocks when its coordinator crashes after the votes', async ({ lab, page }) => {
-  await lab.open('?lab=transactions')
-  await page.getByRole('button', { name: 'To the coffee shop' }).click()
-  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click()
+  await lab.open('?scenario=transactions/intro-two-phase')
+  await lab.seek(600)
   await page.getByRole('button', { name: 'Crash after votes' }).click()
-  await page.evaluate(() => window.netsplit.runUntil('everything has been locked for 1 seconds'))
-  await expect(page.getByRole('listitem', { name: /locked at till, stock, bar, shelf/ })).toContainText('no decision')
+  await expect(lab.caption).toContainText('The coordinator crashed. Four services voted yes')
+  await expect(page.getByRole('img', { name: /^Ada’s order.*Blocked$/ })).toContainText('Blocked for')
   await page.getByRole('button', { name: 'Restart the desk' }).click()
-  await page.evaluate(() => window.netsplit.runUntil('till has aborted'))
+  await expect(page.getByRole('img', { name: /^Ada’s order. till: voted yes, aborted/ })).toBeVisible()
+  expect((await axeOf(page).analyze()).violations).toEqual([])
+})
+
+test('a saga refunds once, although its orchestrator crashes on the way', async ({ lab, page }) => {
+  await lab.open('?scenario=transactions/intro-sagas')
+  await lab.seek(705)
+  await expect(page.getByRole('img', { name: /till: paid, refunding; stock: beans taken, beans returned/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Crash the desk' }).click()
+  await expect(lab.caption).toContainText('Ada is refunded')
+  await page.getByRole('button', { name: 'Restart the desk' }).click()
+  await expect(page.getByRole('button', { name: /^Ada \(c1\), a customer, orders nothing, 40 coins/ })).toBeVisible()
 })

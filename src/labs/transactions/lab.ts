@@ -117,8 +117,6 @@ export const lab = labWithVariants<Transactions>(
     label,
     hue,
     mayReplace: () => 'messages cannot be edited in this lab',
-    firstSteps: [],
-    firstStepsNeed: 1,
     predicates,
     requests,
     studies: { sql: async () => (await import('./studies/sql/sql-plan.ts')).sqlPlan },

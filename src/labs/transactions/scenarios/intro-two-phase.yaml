@@ -7,7 +7,7 @@ seed: 1
 speed: 0.12
 setup:
   network: { latency: 40ms }
-  config: { layout: shop, commit: twoPhase, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, voteTimeout: 250ms, retryAfter: 2s, customerPatience: 60s }
+  config: { layout: shop, commit: twoPhase, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, voteTimeout: 150ms, retryAfter: 2s, customerPatience: 10s }
 script:
   - at: 1ms
     title: Ada’s latte must commit in four databases, or in none.
@@ -22,7 +22,7 @@ script:
     delay: 18ms
     pause: true
     title: All four vote yes. Now only the coordinator may decide.
-    say: Press Play to see the commit, or click “Crash after votes”. Who decides then?
+    say: Click “Crash after votes”. Or press Play to see the commit.
 expect:
   - latte was served
   - always no violation

@@ -7,10 +7,13 @@ import { fit, Label, paint, Sign } from '../Label.tsx'
 import { opensMenu, type PartProps } from './props.ts'
 import { type Space, toneOf } from './space.ts'
 
-const pointAt = ({ ring: { x, y, rx, ry } }: Space, angle: number, reach = 1) => ({
-  x: x - rx * reach * Math.cos(angle),
-  y: y - ry * reach * Math.sin(angle),
-})
+/** On a phone the ring is squarer, to pass the corners of the table. */
+function pointAt({ ring: { x, y, rx, ry }, isNarrow }: Space, angle: number, reach = 1) {
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
+  const power = isNarrow ? 2.7 : 2.1
+  const stretch = reach / (Math.abs(cos) ** power + Math.abs(sin) ** power) ** (1 / power)
+  return { x: x - rx * stretch * cos, y: y - ry * stretch * sin }
+}
 
 /** Whether the arrows have room for their reasons, between their labels and the table. */
 export const showsReasons = ({ ring }: Space): boolean => ring.ry >= 180
@@ -83,7 +86,7 @@ function Reason(props: { edge: EdgeView; ring: RingView; tone: string; space: Sp
         {text}
       </Label>
       {[...reasons.entries()].map(([i, reason]) => (
-        <Label key={i} y={isBelow ? -height / 2 - 14 - (reasons.length - 1 - i) * lead : height / 2 + 4 + (i + 1) * lead} size={size(17, small)} tone="dim">
+        <Label key={i} y={isBelow ? -height / 2 - size(24, 18) - (reasons.length - 1 - i) * lead : height / 2 + size(13, 9) + (i + 1) * lead} size={size(17, small)} tone="dim">
           {fit(reason, 40)}
         </Label>
       ))}

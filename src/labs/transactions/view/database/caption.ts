@@ -2,7 +2,7 @@ import { capitalize, listOf } from '../../../../kit/text.ts'
 import type { Caption } from '../../../../ui/lab-view.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import type { AnomalyView, DatabaseView } from '../../view-model/view-types.ts'
-import { exampleOf } from './examples.ts'
+import { exampleOf } from '../../view-model/database/examples.ts'
 
 const MEANINGS: Readonly<Record<string, string>> = {
   'lost update': 'both read the same value, and one write overwrote the other',
@@ -44,7 +44,7 @@ function anomalyCaption({ name, excludedFrom }: AnomalyView, database: DatabaseV
   const cure = excludedFrom === 'serializable' ? 'only SERIALIZABLE' : excludedFrom?.toUpperCase()
   return {
     text: `${capitalize(name)}: ${meaning}.`,
-    hint: cure === undefined ? '' : `In ${system}, ${cure} prevents it. Replay at that level: what changes?`,
+    hint: cure === undefined ? '' : `In ${system}, ${cure} prevents it. Replay and see.`,
     tone: 'bad',
   }
 }

@@ -14,7 +14,7 @@ export function spaceFor({ width, height }: Size) {
   /** A size at 1440 × 660, scaled to this room but not below `least`. */
   const size = (full: number, least: number): number => (isNarrow ? least : Math.max(least, Math.round(full * zoom)))
   const small = isNarrow ? 13 : 14
-  const ladder = { height: size(92, 62), top: height - size(92, 62) }
+  const ladder = { height: size(92, 62), top: height - size(104, 68) }
   const font = size(18, small)
   const radius = size(42, 23)
   const spine = size(40, 18)

@@ -1,11 +1,13 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { distance } from '../../../../ui/stage/geometry.ts'
+import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { nameOf } from '../../narration/shop/labels.ts'
 import type { Service } from '../../protocol/shop/config.ts'
 import type { CustomerView, MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { Label, Padlock, paint } from '../Label.tsx'
+import { Label, Padlock, paint, Sign } from '../Label.tsx'
 import { Bean, Clipboard, Coins, Cup, Machine, Person, Sack, Shelf, Till, toneOf } from './art.tsx'
 import { describeInShop } from './describe.ts'
 import type { FloorPlan } from './floor-plan.ts'
@@ -30,6 +32,23 @@ export function CounterTop({ plan: { narrow, foot, pitch, front, size } }: { pla
       <rect x={x - 14} y={y} width={4 * pitch + 28} height={board} rx={board / 2} fill={paint('line-strong')} />
     </>
   )
+}
+
+/** Joins the desk to each participant that waits for its decision. A cross shows that nobody is there to give it. */
+export function Waits({ shop, ticket, plan }: PartProps) {
+  if (ticket?.blockedSince == null) return null
+  return ticket.cells.map(({ service, second }) => {
+    const route = second === 'due' ? plan.route?.('desk', service) : undefined
+    if (!route) return null
+    const start = Math.min(0.3, 20 / distance(route(0), route(1)))
+    const isDown = statusOf(shop, 'desk') === 'down'
+    return (
+      <g key={service} aria-hidden="true">
+        <path className="wire" data-dashed d={pathOf(route, isDown ? 1.8 * start : 0)} style={{ color: paint(toneOf(ticket.customer)), strokeOpacity: 0.7 }} />
+        {isDown && (!plan.narrow || service === 'stock') && <Sign name="cross" tone="bad" {...route(start)} scale={plan.size(11, 8) / 10} />}
+      </g>
+    )
+  })
 }
 
 export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: PartProps) {

@@ -5,6 +5,9 @@ import type { ShopView } from '../../view-model/shop/view-types.ts'
 
 type Props = LabProps<unknown> & { shop: ShopView }
 
+/** Words that a phone leaves out. */
+const wide = (text: string) => <span className="tx-wide">{text}</span>
+
 /** Orders a drink, and injects the faults that show each protocol best. Challenges do not offer those. */
 export function ShopBar(props: Props) {
   const { shop, dispatch, begin } = props
@@ -17,7 +20,7 @@ export function ShopBar(props: Props) {
         disabled={guest === undefined ? 'All customers wait for a drink' : null}
         onClick={() => dispatch({ type: 'invoke', client: guest ?? '', operation: { type: 'order', drink: 'latte' } })}
       >
-        Order a latte
+        <span>Order{wide(' a latte')}</span>
       </Tool>
       {begin !== undefined && (shop.commit === 'saga' ? <Machines {...props} /> : <AskOthers {...props} />)}
       {begin !== undefined && <Crash {...props} />}
@@ -30,7 +33,7 @@ function Machines({ shop, dispatch }: Props) {
   const set = (process: string) => ({ type: 'act', process, action: { type: 'frother', works } }) as const
   return (
     <Tool title="Without its milk frother, a machine makes espresso but no latte" onClick={() => dispatch(set('b1'), [set('b2')])}>
-      {works ? 'Repair' : 'Break'} machines
+      <span>{works ? 'Repair' : 'Break'}{wide(' machines')}</span>
     </Tool>
   )
 }
@@ -39,11 +42,12 @@ function AskOthers({ world, dispatch }: Props) {
   const { askOthers } = world.config as ShopConfig
   return (
     <Tool
+      label="Ask each other"
       pressed={askOthers}
       title="A service that hears no decision also asks the other services for it"
       onClick={() => dispatch({ type: 'configure', config: { askOthers: !askOthers } })}
     >
-      Ask each other
+      <span>Ask{wide(' each other')}</span>
     </Tool>
   )
 }

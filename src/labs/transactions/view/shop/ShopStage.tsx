@@ -7,7 +7,7 @@ import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import type { ShopConfig } from '../../protocol/shop/config.ts'
 import { SERVICE_OF, stepsOf } from '../../protocol/shop/steps.ts'
 import type { ShopView } from '../../view-model/shop/view-types.ts'
-import { CounterTop, Customer, Desk, type PartProps, Station } from './Counter.tsx'
+import { CounterTop, Customer, Desk, type PartProps, Station, Waits } from './Counter.tsx'
 import { floorPlan, type FloorPlan } from './floor-plan.ts'
 import { focusOf } from './focus.ts'
 import { Track } from './Track.tsx'
@@ -42,6 +42,7 @@ const Picture = memo(
     return (
       <>
         <CounterTop plan={plan} />
+        <Waits {...props} />
         <Desk {...props} />
         {plan.services.map((id) => (
           <Station key={id} id={id} {...props} />

@@ -8,11 +8,15 @@ export function shopCaption(shop: ShopView): Caption {
   const ticket = focusOf(shop)
   const isDown = shop.services.some(({ id, status }) => id === 'desk' && status === 'down')
   if (ticket?.blockedSince != null) return blockedCaption(shop, ticket, isDown)
-  if (isDown)
-    return shop.commit === 'saga'
-      ? { text: 'The orchestrator crashed. Its log on disk says where each order stands.', hint: 'Restart the desk. Does it carry on from there?', tone: 'bad' }
-      : { text: 'The coordinator is down, so no order can commit.', hint: 'Restart the desk.', tone: 'bad' }
+  if (isDown) return { ...crashCaption(shop, ticket), tone: 'bad' }
   return shop.commit === 'saga' ? sagaCaption(shop, ticket) : twoPhaseCaption(shop, ticket)
+}
+
+function crashCaption({ commit }: ShopView, ticket: TicketView | undefined): Caption {
+  if (commit === 'twoPhase') return { text: 'The coordinator is down, so no new order can commit.', hint: 'Restart the desk.' }
+  if (ticket?.state === 'undoing' && ticket.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone'))
+    return { text: `${nameOf(ticket.customer)} is refunded, but the desk crashed before it heard that.`, hint: 'Restart the desk. It will send the refund again: is it paid twice?' }
+  return { text: 'The orchestrator crashed. Its log on disk says where each order stands.', hint: 'Restart the desk. Does it carry on from there?' }
 }
 
 function blockedCaption({ customers }: ShopView, { cells, customer, drink }: TicketView, isDown: boolean): Caption {
@@ -39,7 +43,9 @@ function sagaCaption({ machines }: ShopView, ticket: TicketView | undefined): Ca
   const isBroken = machines.every(({ works }) => !works)
   if (ticket?.state === 'undoing')
     return { text: `${nameOf(ticket.customer)}’s ${ticket.drink} failed, so the saga undoes its steps, last one first.`, hint: 'Crash the desk. Is the order still undone?' }
-  if (isBroken) return { hint: 'Both milk frothers are broken: espresso works, latte fails. Repair them and order again.' }
+  if (isBroken && ticket?.state === 'failed') return { hint: 'Each finished step was undone exactly once. Repair the machines and order again.' }
+  if (isBroken && ticket?.state === 'open') return { hint: 'Both milk frothers are broken: espresso works, latte fails.' }
+  if (isBroken) return { text: 'Both machines are broken: they make espresso, but no latte.', hint: 'Order a latte. What happens to the money?' }
   if (ticket === undefined) return { text: 'A saga commits one step at a time, each in its own database.', hint: 'Order a latte, and watch its steps.' }
   return { hint: 'Break the machines and order a latte. What happens to the money?' }
 }

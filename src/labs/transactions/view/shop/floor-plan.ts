@@ -54,7 +54,7 @@ function wideFloor({ width, height }: Room): Floor {
 
 function narrowFloor({ width, height }: Room): Floor {
   const top = 126
-  const pitch = (height - top) / 4
+  const pitch = (height - top - 8) / 4
   const art = Math.min(0.52, (pitch - 32) / ART)
   const foot = (i: number): Point => ({ x: 62, y: top + pitch * (i + 1) - 28 })
   return {

@@ -46,7 +46,7 @@ export function holdingOf(id: Service, { services, books, machines, customers }:
   if (status !== 'up') return { text: status === 'down' ? 'crashed' : status, isBad: true }
   const broken = machines.filter(({ works }) => !works).length
   if (id === 'bar' && broken > 0) return { text: broken === 1 ? 'one frother broken' : 'broken: espresso only', isBad: true }
-  if (lockedFor !== null) return { text: `locked for ${nameOf(lockedFor)}${waiting > 0 ? `, ${waiting} wait${waiting === 1 ? 's' : ''}` : ''}` }
+  if (lockedFor !== null) return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `locked for ${nameOf(lockedFor)}` }
   if (id === 'till') return { text: `holds ${plural(books.drawer, 'coin')}` }
   if (id === 'stock') return { text: `beans for ${plural(books.beans, 'drink')}` }
   if (id === 'bar') return { text: plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'barista') }
