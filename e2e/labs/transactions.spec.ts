@@ -102,7 +102,9 @@ test('the coffee shop blocks when its coordinator crashes after the votes', asyn
 test('a saga refunds once, although its orchestrator crashes on the way', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-sagas')
   await lab.seek(705)
-  await expect(page.getByRole('img', { name: /till: paid, refunding; stock: beans taken, beans returned/ })).toBeVisible()
+  await expect(
+    page.getByRole('img', { name: /till: paid, refunding; stock: beans taken, beans returned/ }),
+  ).toBeVisible()
   await page.getByRole('button', { name: 'Crash the desk' }).click()
   await expect(lab.caption).toContainText('Ada is refunded')
   await page.getByRole('button', { name: 'Restart the desk' }).click()

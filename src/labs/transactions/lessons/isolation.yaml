@@ -59,7 +59,7 @@ steps:
     delay: 10ms
     title: A lost update
     words: |
-      The red arrows form a cycle: each must come first, so no serial order explains this **lost update**. At **repeatable read**, each transaction reads a **snapshot**: the data as at its start.
+      Each must come first: no order explains this **lost update**. At **repeatable read**, each reads a fixed **snapshot** of the data.
     notes: |
       Read the arrows aloud. T1 read before T2 wrote, so T1 was first; T2 wrote before T1 did, so T2 was first.
     speed: 0.03
@@ -82,7 +82,7 @@ steps:
     delay: 10ms
     title: Two careful withdrawals
     words: |
-      T1 is crossed out and must retry. Next, a rule: Ann and Ben **together** must not go below zero. Two sessions check the sum in their **snapshot**, then take 150 from one account each.
+      A new rule: the sum must not go below zero. Each session checks it in its **snapshot**, then takes 150 from one account.
     notes: |
       On its own, each withdrawal is fine: 200 − 150 is 50.
     speed: 0.03
@@ -104,7 +104,7 @@ steps:
     delay: 10ms
     title: Write skew
     words: |
-      Each changed a row that the other had read, and the rule is broken. This is **write skew**. In PostgreSQL, only **serializable** prevents it. We refill the accounts and try that.
+      Each changed a row that the other had read: **write skew**. We refill the accounts and try **serializable**.
     notes: |
       What Oracle calls serializable is a snapshot, and allows this. Names do not help; the list of anomalies does.
     speed: 0.03

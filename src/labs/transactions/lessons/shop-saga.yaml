@@ -56,7 +56,7 @@ steps:
     delay: 33ms
     title: Compensation
     words: |
-      After three failures the order turns back. Each finished step gets a **compensation**: a new transaction, such as this refund. Next, Ben’s command to pay is delayed, so the desk gives up.
+      Each finished step gets a **compensation**: a new transaction, such as this refund. Next, Ben’s command to pay is delayed.
     notes: |
       Ask what happens if the refund set the drawer to what it held before. The scenario *A refund that restores the old balance* shows it.
     speed: 0.07
@@ -68,7 +68,7 @@ steps:
         do: [{ delay: desk > till by 500ms }, { loss: desk > till 100% }]
       - { when: the order of c2 is at pay, delay: 250ms, do: { loss: desk > till 0% } }
     questions:
-      - ask: The refund overtakes the command to pay. Will Ben be charged in the end?
+      - ask: The desk gives up, and its refund arrives first. Will Ben be charged in the end?
         by: 2
         when: c2 has 36 coins
         why: The till remembers that this order was cancelled. The late command finds the key, and has no effect.
@@ -86,7 +86,7 @@ steps:
   - delay: 250ms
     title: The customer leaves
     words: |
-      The late command changed nothing: Ben still has 40 coins. Now Cleo orders an espresso and leaves before it is ready. No **compensation** can unmake a coffee.
+      Ben was not charged. Now Cleo orders an espresso and leaves. No **compensation** can unmake a coffee.
     notes: |
       It can be neither sold again nor unmade. Let the room choose.
     highlight: [shelf]

@@ -56,7 +56,7 @@ steps:
   - delay: 1ms
     title: A cashier and a barista
     words: |
-      Now the cashier only takes the money, puts a cup in a queue, and turns to the next customer. One barista works through the queue. This is **asynchronous** processing.
+      Now the cashier only takes the money, queues a cup on the machine, and turns to the next customer. One barista works through the queue. This is **asynchronous** processing.
     notes: |
       Watch the till: all five have paid while the second latte is still being made.
     highlight: [till, b1]
@@ -105,7 +105,7 @@ steps:
       - ask: How many drinks a second with two baristas?
         choices:
           - { text: Still 3, when: the bar makes at least 3 drinks a second and not the bar makes at least 4 drinks a second }
-          - { text: About 6, when: the bar makes at least 6 drinks a second and not the bar makes at least 7 drinks a second }
+          - { text: 6 to 7, when: the bar makes at least 6 drinks a second and not the bar makes at least 7 drinks a second }
           - { text: About 10, when: the bar makes at least 9 drinks a second }
         why: Two baristas make twice as many. From four on, the cashier would be the bottleneck.
 

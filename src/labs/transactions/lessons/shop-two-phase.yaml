@@ -54,7 +54,7 @@ steps:
     delay: 18ms
     title: "Phase 1: all vote yes"
     words: |
-      The desk asked “prepare?”. Each **participant** wrote its work to disk and **voted** yes: a promise that it can commit. In phase 2 the desk would announce its decision.
+      Each **participant** is prepared: its work is on disk. Its yes **vote** promises that it can commit. Phase 2 is the desk’s decision.
     notes: |
       Ask who may still say no. Only the desk: the others have given their word.
     speed: 0.25
@@ -73,7 +73,7 @@ steps:
     delay: 18ms
     title: The shop is blocked
     words: |
-      The four are **in doubt**: they ask for the decision, and nobody answers. A timeout cannot help, because a **participant** that guesses may contradict the others.
+      The four are **in doubt**, and nobody answers. A timeout cannot help: one that guesses may contradict the others.
     notes: |
       Real databases keep such transactions for days, until an administrator finds them.
     speed: 0.06

@@ -8,7 +8,7 @@ setup:
   config: { layout: shop, commit: saga, guests: 0 }
 script:
   - { at: 10ms, do: { order: latte, client: c1, as: coffee } }
-  - { when: the order of c1 is at make, title: c1 leaves, do: { leave: c1 } }
+  - { when: the order of c1 is at make, title: Ada leaves, do: { leave: c1 } }
 expect:
   - 1 drinks were written off and the drawer has 4 coins
   - always no violation

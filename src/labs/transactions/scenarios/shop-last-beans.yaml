@@ -2,14 +2,14 @@ format: 1
 lab: transactions
 title: The last beans
 topic: sagas
-about: c1 takes the last beans, and c2 is told that there are none. Then the order of c1 fails. There are beans, and nobody has coffee.
+about: Ada takes the last beans, and Ben is told that there are none. Then Ada’s order fails. There are beans, and nobody has coffee.
 seed: 1
 setup:
   config: { layout: shop, commit: saga, guests: 0, beans: 1 }
 script:
   - { at: 5ms, do: [{ break: b1 }, { break: b2 }] }
   - { at: 10ms, do: { order: latte, client: c1, as: first } }
-  - { at: 50ms, title: c2 wants an espresso, do: { order: espresso, client: c2, as: second } }
+  - { at: 50ms, title: Ben wants an espresso, do: { order: espresso, client: c2, as: second } }
 expect:
   - second was refused and the stock has 0 beans
   - first was refused and the stock has 1 beans

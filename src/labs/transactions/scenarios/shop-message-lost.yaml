@@ -2,7 +2,7 @@ format: 1
 lab: transactions
 title: Commit, crash, no message
 topic: outbox
-about: The stock commits and crashes before it notifies the bar. c1 has paid and the beans are taken, but no coffee is made.
+about: The stock commits and crashes before it notifies the bar. Ada has paid and the beans are taken, but no coffee is made.
 seed: 1
 setup:
   mistakes: [sendAfterCommit]

@@ -2,7 +2,7 @@ format: 1
 lab: transactions
 title: A refund that restores the old balance
 topic: sagas
-about: The frothers are broken, and c1 gets the money back. The drawer is set to what it held before, and the coins of c2 vanish.
+about: The frothers are broken, and Ada gets the money back. The drawer is set to what it held before, and Ben’s coins vanish.
 seed: 1
 setup:
   mistakes: [restoreBalance]

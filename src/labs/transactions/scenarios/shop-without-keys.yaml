@@ -9,8 +9,8 @@ setup:
   config: { layout: shop, commit: saga, guests: 0 }
 script:
   - { at: 10ms, do: { order: latte, client: c1, as: coffee } }
-  - { when: b1 makes a drink, delay: 200ms, title: b1 faints, do: { pause: b1 } }
-  - { when: b2 makes a drink, delay: 298ms, title: b1 wakes up, do: { resume: b1 } }
+  - { when: b1 makes a drink, delay: 200ms, title: Barista 1 faints, do: { pause: b1 } }
+  - { when: b2 makes a drink, delay: 298ms, title: Barista 1 wakes up, do: { resume: b1 } }
 expect:
   - violation of "Charged Once"
   - c1 has had 2 drinks

@@ -27,10 +27,12 @@ function sessionsAndRows({ sessions, lines, rows, ring }: DatabaseView): Shape[]
       }),
     ),
   )
-  const edges = ring.edges.slice(0, 2).flatMap((_, i): Shape[] => [
-    { line: [58, 48 + i * 24, 100, 16 + i * 88] },
-    { line: [100, 16 + i * 88, 142, 48 + i * 24] },
-  ])
+  const edges = ring.edges
+    .slice(0, 2)
+    .flatMap((_, i): Shape[] => [
+      { line: [58, 48 + i * 24, 100, 16 + i * 88] },
+      { line: [100, 16 + i * 88, 142, 48 + i * 24] },
+    ])
   return [...columns, { box: [71, 38, 58, 44] }, ...versions, ...edges]
 }
 
@@ -46,7 +48,9 @@ function counter({ services, tickets }: ShopView): Shape[] {
   const hue = Number(ticket?.customer[1]) || null
   const steps = (ticket?.cells ?? []).flatMap(({ first, second }, i): Shape[] => [
     { dot: [34 + i * 44, 86, 7], hue, look: first === 'done' ? 'filled' : first === 'failed' ? 'down' : 'dashed' },
-    ...(second === 'none' ? [] : [{ dot: [34 + i * 44, 106, 7], hue, look: second === 'due' ? 'dashed' : 'filled' } as const]),
+    ...(second === 'none'
+      ? []
+      : [{ dot: [34 + i * 44, 106, 7], hue, look: second === 'due' ? 'dashed' : 'filled' } as const]),
   ])
   return [{ box: [10, 68, 180, 4], look: 'filled' }, ...stations, ...steps]
 }

@@ -52,7 +52,10 @@ export function Sign({ name, tone, x = 0, y = 0, scale = 1, turn = 0 }: SignProp
 export function Padlock({ tone }: { tone: string }) {
   return (
     <>
-      <path d="M-22,-21v-5a22,22 0 0 1 44,0v5q7,1 7,13v24q0,13 -13,13h-32q-13,0 -13,-13v-24q0,-12 7,-13z" fill={paint('stage')} />
+      <path
+        d="M-22,-21v-5a22,22 0 0 1 44,0v5q7,1 7,13v24q0,13 -13,13h-32q-13,0 -13,-13v-24q0,-12 7,-13z"
+        fill={paint('stage')}
+      />
       <path className="tx-line-art" d="M-14,-14v-12a14,14 0 0 1 28,0v12" stroke={paint(tone)} strokeWidth={7} />
       <rect x={-24} y={-16} width={48} height={40} rx={9} fill={paint(tone)} />
       <path className="tx-line-art" d="M0,-2a2.5,2.5 0 1 0 .1,0M0,0v11" stroke={paint('on-strong')} strokeWidth={5} />
@@ -67,5 +70,7 @@ export const fit = (text: string, length: number): string =>
 /** Breaks a text into lines of at most this many characters, at spaces where it can. */
 export function wrap(text: string, length: number): string[] {
   const most = Math.max(4, Math.floor(length))
-  return (text.match(new RegExp(String.raw`\S.{0,${most - 1}}(?=\s|$)|\S{${most}}`, 'g')) ?? []).map((line) => line.trim())
+  return (text.match(new RegExp(String.raw`\S.{0,${most - 1}}(?=\s|$)|\S{${most}}`, 'g')) ?? []).map((line) =>
+    line.trim(),
+  )
 }

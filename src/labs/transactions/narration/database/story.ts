@@ -6,13 +6,15 @@ import type { Sentence } from '../../../../lab/narration/sentence.ts'
 import { cycleText } from './cycle-words.ts'
 import { sessionOf } from '../../scripting/database/names.ts'
 import type { DatabaseNote } from '../../protocol/database/notes.ts'
-import { databaseState } from '../../view-model/database/states.ts'
+import { sqlOf } from '../../protocol/database/statements/read.ts'
+import { viewRing } from '../../view-model/database/ring-view.ts'
+import { databaseState, sessionState } from '../../view-model/database/states.ts'
 import { dependencies } from '../../checks/database/history.ts'
 import type { DatabaseOutcome } from '../../protocol/database/state.ts'
 import type { Abort } from '../../protocol/database/statements/statement.ts'
 import type { TransactionEvent, TransactionId } from '../../protocol/database/store/types.ts'
 import type { Database } from '../../types.ts'
-import { operationText, outcomeText, shownText } from './words.ts'
+import { isRoutine, operationText, outcomeText, preventedText, rowText, shownText } from './words.ts'
 
 /** The sentences of the database. Crashes and cuts are described in the same way for all labs. */
 export function story(event: Event<Database>, world: World<Database>): Sentence | null {
@@ -20,7 +22,7 @@ export function story(event: Event<Database>, world: World<Database>): Sentence 
     case 'invoked':
       return say(`${event.process}: ${operationText(event.what)}`, [event.process])
     case 'completed':
-      return tellOutcome(event.process, event.outcome)
+      return tellOutcome(event.process, event.outcome, world)
     case 'noted':
       return tellNote(event.note, world)
     default:
@@ -60,7 +62,7 @@ function tellAnomaly(events: readonly TransactionEvent[], world: World<Database>
 export function abortText(by: TransactionId, why: Abort, because: TransactionId | null): string {
   switch (why) {
     case 'deadlock':
-      return `${by} is aborted: deadlock`
+      return `${by} is aborted: deadlock. It would wait for a transaction that waits for it`
     case 'changed':
       return `${by} is aborted: ${because} changed the row after ${by} took its snapshot`
     case 'dangerous':
@@ -74,10 +76,31 @@ export function abortText(by: TransactionId, why: Abort, because: TransactionId 
   }
 }
 
-function tellOutcome(session: ProcessId, outcome: DatabaseOutcome): Sentence | null {
+function tellOutcome(session: ProcessId, outcome: DatabaseOutcome, world: World<Database>): Sentence | null {
   const { text, verdict } = outcomeText(outcome)
-  if (outcome.type === 'done') return null
-  return say(`${session} gets: ${text}`, [session], verdict === 'ok' ? 'plain' : 'bad')
+  const line = sessionState(world, session)?.lines.findLast((one) => one.outcome === outcome)
+  const type = line && (sqlOf(line.statement)?.type ?? line.statement.type)
+  const hasEnded = type === 'commit' || outcome.type === 'aborted'
+  const prevented = hasEnded ? preventedText(viewRing(world), levelIn(world)) : null
+  if (prevented !== null) return say(prevented, [session], 'good')
+  if (line === undefined || !isRoutine(text))
+    return say(`${session} gets: ${text}`, [session], verdict === 'ok' ? 'plain' : 'bad')
+  if (type === 'begin') return say(`${session} begins a transaction`, [session])
+  if (type === 'commit') return say(`${session} commits, and releases its locks`, [session])
+  if (type === 'rollback') return say(`${session} rolls back`, [session])
+  const history = databaseState(world)?.history
+  const rows = [...(history?.versions ?? [])]
+    .filter(([, all]) => all.at(-1)?.by === line.transaction)
+    .map(([key]) => rowText(key))
+  const isOpen = history?.transactions.some(({ id, state }) => id === line.transaction && state === 'running') === true
+  const changed = listOf(rows, { empty: 'no row', max: 3 })
+  return say(
+    `${session} has changed ${changed}${isOpen && rows.length > 0 ? ' under a lock, and has not committed yet' : ''}`,
+    [session],
+  )
 }
+
+const levelIn = (world: World<Database>): string =>
+  databaseState(world)?.history.transactions.at(-1)?.level ?? world.config.level
 
 const sessions = (...transactions: readonly TransactionId[]): ProcessId[] => [...new Set(transactions.map(sessionOf))]

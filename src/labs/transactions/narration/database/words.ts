@@ -1,3 +1,4 @@
+import { capitalize, listOf } from '../../../../kit/text.ts'
 import type { DatabaseOperation, DatabaseOutcome } from '../../protocol/database/state.ts'
 import { type Abort, type Statement, statementText } from '../../protocol/database/statements/statement.ts'
 
@@ -71,4 +72,21 @@ export const ABORTS: Readonly<Record<Abort, string>> = {
   error: 'error',
   lost: 'connection lost',
   over: 'earlier error',
+}
+
+/** Whether an answer says no more than that the statement has run. */
+export const isRoutine = (answer: string): boolean =>
+  /^(?:done|BEGIN|COMMIT|SET|START TRANSACTION|(?:UPDATE|DELETE|INSERT 0) 1)$/.test(answer)
+
+interface Prevention {
+  prevented: string | null
+  nodes: readonly { name: string; state: string }[]
+}
+
+/** Which anomaly the level has prevented, and at whose cost; null if none. */
+export function preventedText({ prevented, nodes }: Prevention, level: string): string | null {
+  const aborted = nodes.filter(({ state }) => state === 'aborted').map(({ name }) => name)
+  const cost =
+    aborted.length === 0 || prevented === 'dirty read' ? '' : `: ${listOf(aborted)} is aborted and must try again`
+  return prevented === null ? null : `${capitalize(level)} prevents the ${prevented}${cost}`
 }

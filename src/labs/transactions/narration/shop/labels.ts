@@ -29,7 +29,8 @@ export function label(message: ShopMessage): string {
 }
 
 /** A message has the colour of the customer whose order it is about. */
-export const hue = (message: ShopMessage): number | null => ('order' in message ? Number(message.order[1]) || null : null)
+export const hue = (message: ShopMessage): number | null =>
+  'order' in message ? Number(message.order[1]) || null : null
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dev', 'Eli']
 

@@ -32,10 +32,14 @@ function noteSentence(id: ProcessId, note: ShopNote): Sentence | null {
     case 'prepared':
       return say(`The ${id} is prepared: it votes yes to ${order} and cannot take that back`, [id])
     case 'inDoubt':
-      return note.asks > 1 ? null : say(`The ${id} voted yes to ${order} and hears no decision. It keeps its lock`, [id], 'bad')
+      return note.asks > 1
+        ? null
+        : say(`The ${id} voted yes to ${order} and hears no decision. It keeps its lock`, [id], 'bad')
     case 'finished':
       if (note.commit) return null
-      return note.alone ? say(`The ${id} aborts ${order} on its own`, [id]) : say(`The ${id} aborts ${order} and releases its lock`, [id])
+      return note.alone
+        ? say(`The ${id} aborts ${order} on its own`, [id])
+        : say(`The ${id} aborts ${order} and releases its lock`, [id])
     case 'stepDone':
       return say(DONE[note.step](name), [id])
     case 'stepUndone':

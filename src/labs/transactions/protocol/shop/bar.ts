@@ -1,7 +1,7 @@
 import { seconds } from '../../../../base/units.ts'
 import type { Env, ProcessId } from '../../../../kernel/types.ts'
 import { added, without, write } from './books.ts'
-import { BARISTAS } from './config.ts'
+import { baristasOnDuty } from './config.ts'
 import { lookUp, withEntry } from './ledger.ts'
 import type { Work } from './messages.ts'
 import type { ShopNote } from './notes.ts'
@@ -17,10 +17,12 @@ export function queue(self: ServiceState, { order, customer, drink }: Work): voi
 
 /** Assigns waiting cups to free baristas. A failed cup goes to the other barista, if there is one. */
 export function assignCups(self: ServiceState, env: Env<Shop>): void {
-  const onDuty = BARISTAS.slice(0, env.config.baristas)
+  const onDuty = baristasOnDuty(env.config)
   for (const cup of Object.values(self.cups)) {
     if (cup.state !== 'waits' || Object.values(self.assigned).includes(cup.order)) continue
-    const barista = onDuty.find((id) => self.assigned[id] === undefined && (onDuty.length === 1 || id !== cup.failed.at(-1)))
+    const barista = onDuty.find(
+      (id) => self.assigned[id] === undefined && (onDuty.length === 1 || id !== cup.failed.at(-1)),
+    )
     if (barista === undefined) continue
     self.assigned = { ...self.assigned, [barista]: cup.order }
     env.send(barista, { type: 'Make', order: cup.order, drink: cup.drink })

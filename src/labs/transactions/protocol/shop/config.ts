@@ -29,7 +29,7 @@ export interface ShopConfig {
   /** Saga: how long the stock's transaction for a latte stays open. */
   milkTime: Micros
   makeTime: Micros
-  /** How many of the two baristas are given cups. */
+  /** Saga: how many of the two baristas are given cups. */
   baristas: number
   /** How often a failed drink is retried. */
   remakes: number
@@ -85,3 +85,6 @@ export type Service = (typeof SERVICES)[number]
 export const BARISTAS = ['b1', 'b2'] as const
 export const isBarista = (id: string): boolean => (BARISTAS as readonly string[]).includes(id)
 export const CUSTOMERS = ['c1', 'c2', 'c3', 'c4', 'c5'] as const
+
+export const baristasOnDuty = ({ commit, baristas }: ShopConfig): readonly string[] =>
+  commit === 'saga' ? BARISTAS.slice(0, baristas) : BARISTAS

@@ -101,6 +101,7 @@ export const settings: readonly Setting<Shop>[] = [
     source: 'Hohpe 2004',
     kind: count(1, 2),
     live: true,
+    applies: isSaga,
   },
   {
     key: 'remakes',

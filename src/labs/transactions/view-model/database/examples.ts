@@ -10,8 +10,10 @@ export interface Example extends Pick<TransactionsConfig, 'plan' | 'level'> {
   method?: TransactionsConfig['method']
 }
 
-const DOCTORS = "CREATE TABLE doctors (name text PRIMARY KEY, on_call boolean); INSERT INTO doctors VALUES ('Alice', true), ('Bob', true)"
-const ACCOUNTS = "CREATE TABLE accounts (name text PRIMARY KEY, balance int); INSERT INTO accounts VALUES ('Ann', 50), ('Ben', 50)"
+const DOCTORS =
+  "CREATE TABLE doctors (name text PRIMARY KEY, on_call boolean); INSERT INTO doctors VALUES ('Alice', true), ('Bob', true)"
+const ACCOUNTS =
+  "CREATE TABLE accounts (name text PRIMARY KEY, balance int); INSERT INTO accounts VALUES ('Ann', 50), ('Ben', 50)"
 const COUNT = 'SELECT count(*) FROM doctors WHERE on_call = true'
 const leave = (name: string): string => `UPDATE doctors SET on_call = false WHERE name = '${name}'`
 const look = (name: string): string => `SELECT balance FROM accounts WHERE name = '${name}'`

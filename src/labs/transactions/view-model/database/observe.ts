@@ -30,10 +30,12 @@ function viewDatabase(world: World<Database>, window: Window): DatabaseView {
     status: world.status('db'),
     level: state?.history.transactions.at(-1)?.level ?? config.level,
     method: config.method,
-    planNamesLevels: [...orderOf(config.plan), ...ids.flatMap((id) => sessionState(world, id)?.lines ?? [])].some(({ statement }) => {
-      const sql = sqlOf(statement)
-      return sql !== null && 'modes' in sql && sql.modes.level !== undefined
-    }),
+    planNamesLevels: [...orderOf(config.plan), ...ids.flatMap((id) => sessionState(world, id)?.lines ?? [])].some(
+      ({ statement }) => {
+        const sql = sqlOf(statement)
+        return sql !== null && 'modes' in sql && sql.modes.level !== undefined
+      },
+    ),
     sessions: ids.map((id) => viewSession(world, id, state?.store)),
     turn: turnOf(world),
     lines: ids
@@ -70,7 +72,9 @@ const LINES = 60
 function viewSession(world: World<Database>, id: ProcessId, store: Store | undefined): SessionView {
   const state = sessionState(world, id)
   const wait = store?.waits.find(({ by }) => sessionOf(by) === id)
-  const plan = orderOf(world.config.plan).flatMap(({ session, statement }, turn) => (session === id ? [{ statement, turn }] : []))
+  const plan = orderOf(world.config.plan).flatMap(({ session, statement }, turn) =>
+    session === id ? [{ statement, turn }] : [],
+  )
   return {
     id,
     status: world.status(id),
@@ -78,7 +82,9 @@ function viewSession(world: World<Database>, id: ProcessId, store: Store | undef
     over: state?.open?.over === true,
     busy: (state?.current ?? null) !== null,
     waitsFor: store === undefined || wait === undefined ? [] : waitsFor(store, wait.by),
-    next: plan.map(({ statement, turn }, n) => ({ n, turn, statement, text: shownText(statement) })).slice(state?.next ?? 0),
+    next: plan
+      .map(({ statement, turn }, n) => ({ n, turn, statement, text: shownText(statement) }))
+      .slice(state?.next ?? 0),
   }
 }
 

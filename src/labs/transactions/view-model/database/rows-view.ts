@@ -6,7 +6,10 @@ import { valueText } from '../../protocol/database/sql/values.ts'
 import type { RowView, VersionView } from '../view-types.ts'
 
 /** A version in short: its values without the columns that name the row. A single integer stays a number. */
-export function valueOf({ catalog }: Store, { table, values, key }: Pick<Tuple, 'table' | 'values' | 'key'>): number | string {
+export function valueOf(
+  { catalog }: Store,
+  { table, values, key }: Pick<Tuple, 'table' | 'values' | 'key'>,
+): number | string {
   const primaryKey = catalog.tables.find(({ name }) => name === table)?.primaryKey ?? null
   const others = values.filter((value, i) =>
     primaryKey === null ? i > 0 || !key.endsWith(valueText(value)) : !primaryKey.includes(i),

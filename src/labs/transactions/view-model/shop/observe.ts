@@ -1,7 +1,7 @@
 import type { ProcessId, World } from '../../../../kernel/types.ts'
 import type { LaneStyle } from '../../../../lab/definition/definition.ts'
 import { moneyIn } from '../../protocol/shop/books.ts'
-import { BARISTAS, CUSTOMERS, SERVICES, type Service } from '../../protocol/shop/config.ts'
+import { BARISTAS, baristasOnDuty, CUSTOMERS, SERVICES, type Service } from '../../protocol/shop/config.ts'
 import { diskLines } from '../../narration/shop/disk-lines.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import type { Shop } from '../../types.ts'
@@ -22,6 +22,7 @@ export function lane(world: World<Shop>, id: ProcessId): LaneStyle {
 
 function viewShop(world: World<Shop>): ShopView {
   const { commit, publish } = world.config
+  const bar = serviceOf(world, 'bar')
   return {
     commit,
     publish,
@@ -40,6 +41,9 @@ function viewShop(world: World<Shop>): ShopView {
     },
     outbox: (booksOf(world, 'stock')?.outbox ?? []).map(({ number, order }) => ({ number, order })),
     disks: ['desk', ...SERVICES].map((id) => ({ id, lines: diskLines(world.durable(id)) })),
+    queue: Object.values(bar?.cups ?? {})
+      .filter(({ order, state }) => state === 'waits' && !Object.values(bar?.assigned ?? {}).includes(order))
+      .map(({ order }) => order),
     throughput: throughputOf(world),
   }
 }
@@ -75,5 +79,11 @@ function viewService(world: World<Shop>, id: Service | 'desk'): ServiceView {
 
 function viewMachine(world: World<Shop>, id: ProcessId): MachineView {
   const self = baristaOf(world, id)
-  return { id, status: world.status(id), works: self?.works ?? true, isOnDuty: id === 'b1' || world.config.baristas > 1, makes: self?.makes[0]?.order ?? null }
+  return {
+    id,
+    status: world.status(id),
+    works: self?.works ?? true,
+    isOnDuty: baristasOnDuty(world.config).includes(id),
+    makes: self?.makes[0]?.order ?? null,
+  }
 }

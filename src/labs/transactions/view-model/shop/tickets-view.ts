@@ -60,12 +60,20 @@ function viewSaga(world: World<Shop>, ticket: Ticket): TicketView {
   })
   const ending = why === null ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
   const state = course === 'ended' ? ending : course === 'back' ? 'undoing' : 'open'
-  const log = { open: `step ${current + 1} of 4`, undoing: 'compensating', failed: 'cancelled', done: 'finished', writtenOff: 'finished' }[state]
+  const log = {
+    open: `step ${current + 1} of 4`,
+    undoing: 'compensating',
+    failed: 'cancelled',
+    done: 'finished',
+    writtenOff: 'finished',
+  }[state]
   return { order, customer, drink, state, cells, log, blockedSince: null, why }
 }
 
 /** `pivot` is the step at which the saga turned back, or −1. */
-function firstOfSaga(step: Record<'isFailed' | 'isDone' | 'isWorking', boolean> & { pivot: number; i: number }): CellView['first'] {
+function firstOfSaga(
+  step: Record<'isFailed' | 'isDone' | 'isWorking', boolean> & { pivot: number; i: number },
+): CellView['first'] {
   if (step.isFailed) return 'failed'
   if (step.i === step.pivot) return 'silent'
   if (step.isDone || step.i < step.pivot) return 'done'
@@ -76,9 +84,11 @@ function viewTwoPhase(world: World<Shop>, order: string, ticket: Ticket | undefi
   const customer = order.slice(0, 2)
   const cells = servicesOf(world).map((service) => twoPhaseCell(world, service, order, ticket))
   const isCommitted = ticket?.course === 'committed' || cells.some(({ second }) => second === 'committed')
-  const isHeld = cells.some(({ second }) => second === 'due') || SERVICES.some((id) => taskAt(world, id, order) !== undefined)
+  const isHeld =
+    cells.some(({ second }) => second === 'due') || SERVICES.some((id) => taskAt(world, id, order) !== undefined)
   const ending = isCommitted ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
-  const state = ticket === undefined ? (isHeld ? 'lost' : ending) : ticket.course === 'ended' && !isHeld ? ending : 'open'
+  const state =
+    ticket === undefined ? (isHeld ? 'lost' : ending) : ticket.course === 'ended' && !isHeld ? ending : 'open'
   const current = customerOf(world, customer)?.current
   return {
     order,
@@ -100,12 +110,14 @@ function twoPhaseCell(world: World<Shop>, service: Service, order: string, ticke
   const books = booksOf(world, service)
   const end = books === null ? undefined : lookUp(books.ended, order)
   const isPrepared = preparedAt(world, service).includes(order)
-  const hasVoted = isPrepared || end === 'committed' || serviceOf(world, service)?.votes.some((vote) => vote.order === order) === true
+  const hasVoted =
+    isPrepared || end === 'committed' || serviceOf(world, service)?.votes.some((vote) => vote.order === order) === true
   const isRefused = ticket?.steps[STEP_OF[service]] === 'refused'
   const work = taskAt(world, service, order)?.state ?? 'open'
   return {
     service,
-    first: hasVoted || work === 'prepared' ? 'done' : isRefused || ticket?.why === `${service} votes no` ? 'failed' : work,
+    first:
+      hasVoted || work === 'prepared' ? 'done' : isRefused || ticket?.why === `${service} votes no` ? 'failed' : work,
     second: end === undefined ? (isPrepared ? 'due' : 'none') : end === 'committed' ? 'committed' : 'undone',
     failures: failuresAt(world, service, order, isRefused),
     isWasted: false,

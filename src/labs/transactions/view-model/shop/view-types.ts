@@ -17,6 +17,8 @@ export interface ShopView {
   readonly outbox: readonly { readonly number: number; readonly order: string }[]
   /** The durable state of the desk and each service, as text. */
   readonly disks: readonly { readonly id: ProcessId; readonly lines: readonly string[] }[]
+  /** The orders whose cups wait for a barista. */
+  readonly queue: readonly string[]
   /** Drinks per second; null until it can be measured. */
   readonly throughput: number | null
 }

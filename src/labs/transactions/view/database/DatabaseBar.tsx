@@ -28,7 +28,17 @@ export function DatabaseBar(props: DatabaseProps) {
     <>
       <MenuTool label="Example" text={example?.name ?? 'Example'}>
         {EXAMPLES.map(({ name, story, plan, schema, level, method = 'versions' }) => (
-          <MenuItem key={name} checked={name === example?.name} detail={story} disabled={fixed} onChoose={() => begin?.({ config: { plan, schema, level, method, rows: 'x = 100', overrideLevel: false, trigger: false } })}>
+          <MenuItem
+            key={name}
+            checked={name === example?.name}
+            detail={story}
+            disabled={fixed}
+            onChoose={() =>
+              begin?.({
+                config: { plan, schema, level, method, rows: 'x = 100', overrideLevel: false, trigger: false },
+              })
+            }
+          >
             {name}
           </MenuItem>
         ))}
@@ -42,13 +52,23 @@ export function DatabaseBar(props: DatabaseProps) {
       </Tool>
       <MenuTool label="Isolation level" text={capitalize(database.level)}>
         {LEVELS.map((level) => (
-          <MenuItem key={level} checked={level === database.level} disabled={fixed} onChoose={() => replayAt(level, props)}>
+          <MenuItem
+            key={level}
+            checked={level === database.level}
+            disabled={fixed}
+            onChoose={() => replayAt(level, props)}
+          >
             {capitalize(level)}
           </MenuItem>
         ))}
         <hr className="menu-line" />
         {METHODS.map(([method, text]) => (
-          <MenuItem key={method} checked={method === database.method} disabled={fixed} onChoose={() => begin?.({ config: { method }, replay: true })}>
+          <MenuItem
+            key={method}
+            checked={method === database.method}
+            disabled={fixed}
+            onChoose={() => begin?.({ config: { method }, replay: true })}
+          >
             {text}
           </MenuItem>
         ))}
@@ -67,7 +87,13 @@ function NextAction(props: DatabaseProps) {
   const cure = graph.anomaly?.final === true ? graph.anomaly.excludedFrom : null
   if (begin === undefined || sessions.some(({ next, busy }) => next.length > 0 || busy))
     return (
-      <Tool className="button primary" uses="ask" title={`${turn}: ${session?.next[0]?.text}`} disabled={session === undefined ? 'No session can run a statement now' : null} onClick={() => session !== undefined && dispatch(runNext(session))}>
+      <Tool
+        className="button primary"
+        uses="ask"
+        title={`${turn}: ${session?.next[0]?.text}`}
+        disabled={session === undefined ? 'No session can run a statement now' : null}
+        onClick={() => session !== undefined && dispatch(runNext(session))}
+      >
         Run next
       </Tool>
     )

@@ -13,7 +13,11 @@ import { Table } from './Table.tsx'
 export function DatabaseStage({ database, scale, dispatch, begin, selected, onSelect, onOpenMenu }: DatabaseProps) {
   const props = { database, dispatch, selected, onSelect, onOpenMenu, ...(begin !== undefined && { begin }) }
   return (
-    <Surface label="Sessions, the table between them, and the dependencies of their transactions" scale={scale} className="drawing tx-stage">
+    <Surface
+      label="Sessions, the table between them, and the dependencies of their transactions"
+      scale={scale}
+      className="drawing tx-stage"
+    >
       {(room) => <Picture {...props} room={room} state={JSON.stringify(database)} />}
     </Surface>
   )

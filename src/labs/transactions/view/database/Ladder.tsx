@@ -20,13 +20,34 @@ export function Ladder(props: PartProps) {
         {ladder.map(({ level, anomaly }, i) => {
           const isNow = level === database.level
           const verdict = anomaly === null ? 'prevents it' : 'allows it'
-          const lines = pitch < font * 8.8 ? capitalize(level).split(' ') : [capitalize(level), isNow && pitch > font * 9.6 ? `${verdict} (this run)` : verdict]
+          const lines =
+            pitch < font * 8.8
+              ? capitalize(level).split(' ')
+              : [capitalize(level), isNow && pitch > font * 9.6 ? `${verdict} (this run)` : verdict]
           return (
-            <Mark key={level} id={level} label={`${level} ${verdict}; replay at this level`} at={{ x: i * pitch - reach, y: 0 }} selected={isNow} onPress={() => replayAt(level, props)}>
+            <Mark
+              key={level}
+              id={level}
+              label={`${level} ${verdict}; replay at this level`}
+              at={{ x: i * pitch - reach, y: 0 }}
+              selected={isNow}
+              onPress={() => replayAt(level, props)}
+            >
               <rect x={-pitch / 2} y={-r - 4} width={pitch} height={space.ladder.height - 10} fill="transparent" />
-              {isNow && <circle r={r + 3.5} fill={paint('stage')} stroke={paint(anomaly === null ? 'ok' : 'bad')} strokeWidth={1.5} />}
+              {isNow && (
+                <circle
+                  r={r + 3.5}
+                  fill={paint('stage')}
+                  stroke={paint(anomaly === null ? 'ok' : 'bad')}
+                  strokeWidth={1.5}
+                />
+              )}
               <circle r={r} fill={paint(anomaly === null ? 'ok' : isNow ? 'bad' : 'bad-soft')} />
-              <Sign name={anomaly === null ? 'tick' : 'cross'} tone={anomaly === null || isNow ? 'on-strong' : 'bad'} scale={r / 17} />
+              <Sign
+                name={anomaly === null ? 'tick' : 'cross'}
+                tone={anomaly === null || isNow ? 'on-strong' : 'bad'}
+                scale={r / 17}
+              />
               <Label y={r + font + 5} size={font} weight={isNow ? 700 : 480}>
                 {lines[0]}
               </Label>

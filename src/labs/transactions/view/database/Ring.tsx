@@ -44,12 +44,19 @@ function Arrow({ edge, ring, tone, space }: { edge: EdgeView; ring: RingView; to
       <m.path
         key={String(isBroken)}
         className="tx-line-art"
-        d={`M${points.slice(0, -2).map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join('L')}`}
+        d={`M${points
+          .slice(0, -2)
+          .map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`)
+          .join('L')}`}
         stroke={paint(tone)}
         strokeWidth={tone === 'dim' ? size(3, 2.5) : size(5, 3.5)}
         {...(isBroken ? { strokeDasharray: '2 9' } : { initial: { pathLength: 0 }, animate: { pathLength: 1 } })}
       />
-      <path d="M0,0l-13,-7v14z" fill={paint(tone)} transform={`translate(${end.x} ${end.y}) rotate(${turn}) scale(${size(17, 11) / 10})`} />
+      <path
+        d="M0,0l-13,-7v14z"
+        fill={paint(tone)}
+        transform={`translate(${end.x} ${end.y}) rotate(${turn}) scale(${size(17, 11) / 10})`}
+      />
       <g transform={`translate(${middle.x} ${middle.y})`}>
         <Reason {...{ edge, ring, tone, space }} isBelow={middle.y > space.ring.y} />
       </g>
@@ -74,19 +81,42 @@ function Reason(props: { edge: EdgeView; ring: RingView; tone: string; space: Sp
   const { edge, ring, tone, space, isBelow } = props
   const { size, small } = space
   const isPair = ring.nodes.length === 2
-  const text = isPair ? `${ring.nodes.find(({ id }) => id === edge.from)?.name} must come first` : fit(edge.kinds[0] ?? '', 10)
+  const text = isPair
+    ? `${ring.nodes.find(({ id }) => id === edge.from)?.name} must come first`
+    : fit(edge.kinds[0] ?? '', 10)
   const font = isPair ? size(20, 15) : size(15, small)
   const [width, height] = [text.length * font * 0.55 + 22, font * 1.9]
   const lead = size(22, 18)
-  const reasons = isPair && showsReasons(space) ? edge.says.slice(0, 2) : []
+  const reasons =
+    isPair && showsReasons(space)
+      ? edge.says.flatMap((reason) => (space.ring.rx < 250 ? reason.split(/ (?=before T\d \w)/) : reason)).slice(0, 2)
+      : []
   return (
     <>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} fill={paint('panel')} stroke={paint(tone)} strokeWidth={2} />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
+        fill={paint('panel')}
+        stroke={paint(tone)}
+        strokeWidth={2}
+      />
       <Label y={font * 0.35} size={font} weight={680} tone={tone}>
         {text}
       </Label>
       {[...reasons.entries()].map(([i, reason]) => (
-        <Label key={i} y={isBelow ? -height / 2 - size(24, 18) - (reasons.length - 1 - i) * lead : height / 2 + size(13, 9) + (i + 1) * lead} size={size(17, small)} tone="dim">
+        <Label
+          key={i}
+          y={
+            isBelow
+              ? -height / 2 - size(24, 18) - (reasons.length - 1 - i) * lead
+              : height / 2 + size(13, 9) + (i + 1) * lead
+          }
+          size={size(17, small)}
+          tone="dim"
+        >
           {fit(reason, 40)}
         </Label>
       ))}

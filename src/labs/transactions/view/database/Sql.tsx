@@ -42,16 +42,16 @@ export function Sql(props: Props) {
         script into the first box and name the sessions in comments: <code>COMMIT; -- T1</code>
       </p>
       <div className="tx-sql-boxes">
-      {Object.entries(texts).map(([session, text]) => (
-        <SqlBox
-          key={session}
-          session={session}
-          text={text}
-          findings={findings.filter(({ at }) => at?.box === session)}
-          onChange={(changed) => set({ texts: { ...texts, [session]: changed }, isEdited: true })}
-        />
-      ))}
-</div>
+        {Object.entries(texts).map(([session, text]) => (
+          <SqlBox
+            key={session}
+            session={session}
+            text={text}
+            findings={findings.filter(({ at }) => at?.box === session)}
+            onChange={(changed) => set({ texts: { ...texts, [session]: changed }, isEdited: true })}
+          />
+        ))}
+      </div>
       <label>
         Initial rows (optional)
         <input
@@ -111,10 +111,16 @@ function Tools({ world, begin, study }: Props) {
         {isReading ? 'Reading…' : 'Load into the sessions'}
       </Tool>
       {isEmpty && <Tool onClick={() => set(EXAMPLE)}>Fill in an example</Tool>}
-      {isEmpty && ofRun !== null && (
-        <Tool onClick={() => set(ofRun)}>Edit this run’s SQL</Tool>
+      {isEmpty && ofRun !== null && <Tool onClick={() => set(ofRun)}>Edit this run’s SQL</Tool>}
+      {!isEmpty && (
+        <span role="status">
+          {[
+            ...(findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []),
+            ...count('problem'),
+            ...count('note'),
+          ].join(', ')}
+        </span>
       )}
-      {!isEmpty && <span role="status">{[...(findings.length > 0 && count('problem').length === 0 ? ['Loaded'] : []), ...count('problem'), ...count('note')].join(', ')}</span>}
     </div>
   )
 }

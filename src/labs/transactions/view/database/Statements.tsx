@@ -31,7 +31,12 @@ export function Statements({ database, space, dispatch }: PartProps) {
                 {face}
               </Mark>
             ) : (
-              <g role="img" aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : says}`} data-session={id} data-state={state}>
+              <g
+                role="img"
+                aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : says}`}
+                data-session={id}
+                data-state={state}
+              >
                 <title>{says === '' ? text : `${text}: ${says}`}</title>
                 {face}
               </g>
@@ -51,10 +56,22 @@ function Spine({ side, cards, space }: { side: number; cards: readonly PlacedCar
   const edge = (side === 0 ? -1 : 1) * size(16, 10)
   return (
     <g aria-hidden="true">
-      <Label x={x + edge} y={top - size(34, 18)} size={size(24, 19)} weight={700} tone={ids.length > 1 ? 'ink' : toneOf(ids[0] ?? '')} anchor={side === 0 ? 'start' : 'end'}>
+      <Label
+        x={x + edge}
+        y={top - size(34, 18)}
+        size={size(24, 19)}
+        weight={700}
+        tone={ids.length > 1 ? 'ink' : toneOf(ids[0] ?? '')}
+        anchor={side === 0 ? 'start' : 'end'}
+      >
         {ids.length > 1 ? `Sessions ${ids.toSorted().join(', ')}` : `Session ${ids[0]}`}
       </Label>
-      <path className="tx-line-art" d={`M${x},${top - 8}V${bottom - 28}m-5,-7l5,7 5,-7`} stroke={paint('line-strong')} strokeWidth={2} />
+      <path
+        className="tx-line-art"
+        d={`M${x},${top - 8}V${bottom - 28}m-5,-7l5,7 5,-7`}
+        stroke={paint('line-strong')}
+        strokeWidth={2}
+      />
       <Label x={x} y={bottom - 8} size={size(15, small)} tone="dim">
         time
       </Label>
@@ -68,7 +85,15 @@ function Face({ card, space }: { card: PlacedCard; space: Space }) {
   const { font, width } = space.cards
   const tone = toneOf(session)
   const isCommit = state === 'done' && /^commit/i.test(text) && !says.startsWith('ROLLBACK')
-  const edge = { failed: 'bad', waits: 'warn', unknown: 'warn', next: tone, asked: tone, done: 'line', later: 'line-strong' }[state]
+  const edge = {
+    failed: 'bad',
+    waits: 'warn',
+    unknown: 'warn',
+    next: tone,
+    asked: tone,
+    done: 'line',
+    later: 'line-strong',
+  }[state]
   const middle = pad + lead / 2
   const corner = width - inset - font / 2
   return (
@@ -83,19 +108,36 @@ function Face({ card, space }: { card: PlacedCard; space: Space }) {
         strokeDasharray={state === 'later' || state === 'waits' ? '5 4' : undefined}
       />
       {[...rows.entries()].map(([i, row]) => (
-        <Label key={i} x={inset} y={middle + i * lead + font * 0.35} size={font} weight={500} tone={state === 'later' ? 'dim' : 'ink'} anchor="start" isMono>
+        <Label
+          key={i}
+          x={inset}
+          y={middle + i * lead + font * 0.35}
+          size={font}
+          weight={500}
+          tone={state === 'later' ? 'dim' : 'ink'}
+          anchor="start"
+          isMono
+        >
           {state === 'later' ? row : <Code text={row} tone={tone} />}
         </Label>
       ))}
       {card.answer.length > 0 && <Answer card={card} space={space} />}
-      {state === 'next' && <path className="tx-play" d="M-6,-8l14,8 -14,8z" transform={`translate(${corner} ${middle}) scale(${font / 16})`} fill={paint(tone)} />}
+      {state === 'next' && (
+        <path
+          className="tx-play"
+          d="M-6,-8l14,8 -14,8z"
+          transform={`translate(${corner} ${middle}) scale(${font / 16})`}
+          fill={paint(tone)}
+        />
+      )}
       {isCommit && <Sign name="tick" tone={tone} x={corner - (space.isNarrow ? 24 : 0)} y={middle} scale={font / 17} />}
       {card.number !== null && <Ordinal card={card} y={middle} space={space} />}
     </>
   )
 }
 
-const KEYWORD = /\b([A-Z]{2,}|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
+const KEYWORD =
+  /\b([A-Z]{2,}|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
 
 function Code({ text, tone }: { text: string; tone: string }) {
   return [...text.split(KEYWORD).entries()].map(([i, part]) =>
@@ -118,9 +160,23 @@ function Answer({ card: { rows, answer, state, session }, space }: { card: Place
   const width = Math.min(space.cards.width - 2 * inset + 6, longest * answerFont * 0.56 + 22)
   return (
     <>
-      <rect x={inset - 3} y={top} width={width} height={(answer.length + 0.15) * lead} rx={lead * 0.55} fill={paint(ground)} />
+      <rect
+        x={inset - 3}
+        y={top}
+        width={width}
+        height={(answer.length + 0.15) * lead}
+        rx={lead * 0.55}
+        fill={paint(ground)}
+      />
       {[...answer.entries()].map(([i, row]) => (
-        <Label key={i} x={inset - 3 + width / 2} y={top + (i + 0.57) * lead + answerFont * 0.35} size={answerFont} weight={640} tone={ink}>
+        <Label
+          key={i}
+          x={inset - 3 + width / 2}
+          y={top + (i + 0.57) * lead + answerFont * 0.35}
+          size={answerFont}
+          weight={640}
+          tone={ink}
+        >
           {row}
         </Label>
       ))}

@@ -1,3 +1,4 @@
+import { m } from 'framer-motion'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
 import type { DatabaseView, RowView, VersionView } from '../../view-model/view-types.ts'
@@ -23,7 +24,13 @@ function gridOf({ rows }: DatabaseView, space: Space) {
     rows: rows.filter((row) => chosen.includes(row)),
     height: head + foot + Math.max(1, chosen.length) * pitch,
     cell: { width: (width - pad - first - gap) / 2, height: pitch - size(10, 5), hasNotes },
-    ...{ width, head, foot, pad, pitch, first, gap },
+    width,
+    head,
+    foot,
+    pad,
+    pitch,
+    first,
+    gap,
   }
 }
 type Grid = ReturnType<typeof gridOf>
@@ -40,13 +47,28 @@ export function Table(props: PartProps) {
   const { width, height, head, pad, first } = grid
   const [table] = tables.length === 1 ? tables : []
   const font = size(16, small)
-  const columns = (isKey: boolean): string => table?.columns.filter((name) => table.keys.includes(name) === isKey).join(', ') ?? ''
+  const columns = (isKey: boolean): string =>
+    table?.columns.filter((name) => table.keys.includes(name) === isKey).join(', ') ?? ''
   return (
     <g transform={`translate(${ring.x - width / 2} ${ring.y - height / 2})`}>
-      <Mark id="db" label={`Database, ${status}, ${level}`} selected={selected === 'db'} data={{ 'data-server': 'db', 'data-status': status }} onPress={opensMenu('db', props)}>
-        <rect width={width} height={height} rx={size(20, 14)} fill={paint(status === 'down' ? 'bad-soft' : 'panel')} stroke={paint(status === 'down' ? 'bad' : 'line-strong')} />
+      <Mark
+        id="db"
+        label={`Database, ${status}, ${level}`}
+        selected={selected === 'db'}
+        data={{ 'data-server': 'db', 'data-status': status }}
+        onPress={opensMenu('db', props)}
+      >
+        <rect
+          width={width}
+          height={height}
+          rx={size(20, 14)}
+          fill={paint(status === 'down' ? 'bad-soft' : 'panel')}
+          stroke={paint(status === 'down' ? 'bad' : 'line-strong')}
+        />
         <Label x={pad} y={size(42, 22)} size={size(24, 17)} weight={700} anchor="start">
-          {status === 'up' ? fit(database.tables.length === 1 && table?.name !== 't' ? (table?.name ?? '') : 'Database', 22) : `Database is ${status}`}
+          {status === 'up'
+            ? fit(database.tables.length === 1 && table?.name !== 't' ? (table?.name ?? '') : 'Database', 22)
+            : `Database is ${status}`}
         </Label>
         <Label x={pad} y={head - size(13, 7)} size={font} tone="dim" anchor="start" isMono>
           {fit(columns(true), (first - pad) / (font * 0.6) - 0.5)}
@@ -57,7 +79,14 @@ export function Table(props: PartProps) {
         <Footer {...{ database, grid, space }} />
       </Mark>
       {grid.rows.map((row, i) => (
-        <g key={row.id} className="tx-row" transform={`translate(0 ${head + i * grid.pitch})`} data-row={row.id} role="img" aria-label={describeRow(row)}>
+        <g
+          key={row.id}
+          className="tx-row"
+          transform={`translate(0 ${head + i * grid.pitch})`}
+          data-row={row.id}
+          role="img"
+          aria-label={describeRow(row)}
+        >
           <Row row={row} grid={grid} space={space} />
         </g>
       ))}
@@ -65,15 +94,33 @@ export function Table(props: PartProps) {
   )
 }
 
-function Footer({ database: { rows, ring, status }, grid, space }: { database: DatabaseView; grid: Grid; space: Space }) {
+function Footer({
+  database: { rows, ring, status, level },
+  grid,
+  space,
+}: {
+  database: DatabaseView
+  grid: Grid
+  space: Space
+}) {
   const font = space.size(18, space.small)
   const length = (grid.width - 16) / (font * 0.52)
   const hidden = rows.length - grid.rows.length
-  const rechecks = [`The same query now gives ${ring.recheck}`, `Same query now: ${ring.recheck}`, `Now: ${ring.recheck}`]
+  const rechecks = [
+    `The same query now gives ${ring.recheck}`,
+    `Same query now: ${ring.recheck}`,
+    `Now: ${ring.recheck}`,
+  ]
   const recheck = ring.recheck === null ? undefined : rechecks.find((text) => text.length <= length)
-  const note = hidden > 0 ? `+${hidden} more` : rows.length === 0 && status === 'up' ? 'no rows' : ''
+  const note = hidden > 0 ? `+${hidden} more` : rows.length === 0 && status === 'up' ? 'no rows' : `level: ${level}`
   return (
-    <Label x={grid.width / 2} y={grid.height - grid.foot / 2 + font * 0.2} size={font} weight={recheck === undefined ? 450 : 660} tone={recheck === undefined ? 'dim' : 'bad'}>
+    <Label
+      x={grid.width / 2}
+      y={grid.height - grid.foot / 2 + font * 0.2}
+      size={font}
+      weight={recheck === undefined ? 450 : 660}
+      tone={recheck === undefined ? 'dim' : 'bad'}
+    >
       {recheck ?? note}
     </Label>
   )
@@ -84,17 +131,29 @@ function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; gr
   const middle = cell.height / 2
   const font = Math.max(space.small, Math.min(space.size(22, 17), (first - pad - 6) / (row.id.length * 0.6)))
   const newest = toneOf(shown.at(-1)?.by ?? '')
-  const lockX = first + shown.length * (cell.width + gap) - gap - 2
+  const lockX = first + 2 * cell.width + gap - 2
   return (
     <>
       <Label x={pad} y={middle + font * 0.35} size={font} weight={660} anchor="start">
         {fit(row.id, (first - pad) / (font * 0.55))}
       </Label>
-      {shown.length > 1 && <path className="tx-line-art" d={`M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`} stroke={paint(newest)} strokeWidth={2.5} />}
+      {shown.length > 1 && (
+        <path
+          className="tx-line-art"
+          d={`M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`}
+          stroke={paint(newest)}
+          strokeWidth={2.5}
+        />
+      )}
       <Presence>
         {shown.map((version, i) => (
           <Appear key={version.by} x={first + i * (cell.width + gap)} y={0} falls={!version.committed}>
-            <Version version={version} isNewest={i === shown.length - 1} cell={cell} space={space} />
+            <Version
+              version={version}
+              isNewest={i === shown.length - 1}
+              cell={shown.length > 1 ? cell : { ...cell, width: 2 * cell.width + gap }}
+              space={space}
+            />
           </Appear>
         ))}
         {row.locks.slice(0, 3).map(({ by, writes }, i) => (
@@ -109,7 +168,17 @@ function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; gr
   )
 }
 
-function Version({ version, isNewest, cell, space }: { version: VersionView; isNewest: boolean; cell: Grid['cell']; space: Space }) {
+function Version({
+  version,
+  isNewest,
+  cell,
+  space,
+}: {
+  version: VersionView
+  isNewest: boolean
+  cell: Grid['cell']
+  space: Space
+}) {
   const { value, by, committed } = version
   const { width, height, hasNotes } = cell
   const tone = toneOf(by)
@@ -119,8 +188,25 @@ function Version({ version, isNewest, cell, space }: { version: VersionView; isN
   const note = hasNotes ? noteOf(version, isNewest) : ''
   return (
     <>
-      <rect className="tx-fades" width={width} height={height} rx={space.size(12, 8)} fill={paint(isSolid ? tone : `${tone}-soft`)} stroke={committed ? 'none' : paint(tone)} strokeWidth={2} strokeDasharray="5 4" />
-      <Label x={width / 2} y={height / 2 + (note === '' ? font * 0.35 : -2)} size={font} weight={600} tone={isSolid ? 'on-strong' : 'ink'} isMono>
+      <m.rect
+        className="tx-fades"
+        initial={false}
+        animate={{ width }}
+        height={height}
+        rx={space.size(12, 8)}
+        fill={paint(isSolid ? tone : `${tone}-soft`)}
+        stroke={committed ? 'none' : paint(tone)}
+        strokeWidth={2}
+        strokeDasharray="5 4"
+      />
+      <Label
+        x={width / 2}
+        y={height / 2 + (note === '' ? font * 0.35 : -2)}
+        size={font}
+        weight={600}
+        tone={isSolid ? 'on-strong' : 'ink'}
+        isMono
+      >
         {fit(text, (width - 6) / (font * 0.6))}
       </Label>
       <Label x={width / 2} y={height / 2 + space.size(17, 14)} size={space.small} tone={isSolid ? 'on-strong' : 'dim'}>
@@ -134,7 +220,9 @@ function Version({ version, isNewest, cell, space }: { version: VersionView; isN
 function noteOf({ by, seenBy, readBy = [] }: VersionView, isNewest: boolean): string {
   const names = (ids: readonly string[], one: string, many: string): string => {
     const sessions = [...new Set(ids.map((id) => id.slice(0, 2)))]
-    return sessions.length === 1 ? `${sessions[0]} ${one}` : `${sessions.length === 2 ? 'both' : sessions.length} ${many}`
+    return sessions.length === 1
+      ? `${sessions[0]} ${one}`
+      : `${sessions.length === 2 ? 'both' : sessions.length} ${many}`
   }
   const others = seenBy.filter((id) => id !== by)
   if (!isNewest && others.length > 0) return names(others, 'sees', 'see')

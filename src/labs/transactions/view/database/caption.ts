@@ -1,5 +1,6 @@
 import { capitalize, listOf } from '../../../../kit/text.ts'
 import type { Caption } from '../../../../ui/lab-view.ts'
+import { preventedText } from '../../narration/database/words.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import type { AnomalyView, DatabaseView } from '../../view-model/view-types.ts'
 import { exampleOf } from '../../view-model/database/examples.ts'
@@ -20,23 +21,37 @@ export function databaseCaption(database: DatabaseView, config: TransactionsConf
   const waiter = sessions.find(({ waitsFor }) => waitsFor.length > 0)
   if (waiter !== undefined) {
     const holders = listOf(waiter.waitsFor)
-    return { text: `${waiter.id} waits for a lock that ${holders} holds.`, hint: `Run ${holders} to its end. What happens to ${waiter.id}?` }
+    return {
+      text: `${waiter.id} waits for a lock that ${holders} holds.`,
+      hint: `Run ${holders} to its end. What happens to ${waiter.id}?`,
+    }
   }
-  const aborted = listOf(ring.nodes.filter(({ state }) => state === 'aborted').map(({ name }) => name), { empty: '' })
-  if (ring.prevented !== null) {
-    const how = aborted === '' ? '' : `: ${aborted} is aborted and must try again`
-    return { text: `${capitalize(level)} prevents the ${ring.prevented}${how}.`, hint: 'Click a weaker level to compare, or choose another example.', tone: 'good' }
-  }
+  const prevented = preventedText(ring, level)
+  if (prevented !== null)
+    return { text: `${prevented}.`, hint: 'Click a weaker level to compare, or choose another example.', tone: 'good' }
   if (graph.anomaly !== null)
-    return { text: 'The arrows form a cycle: each transaction must come before the other.', hint: 'Now commit both. Does the database notice?' }
+    return { hint: 'The arrows form a cycle: each must come before the other. Commit both. Does the database notice?' }
   if (lines.length === 0)
-    return { text: exampleOf(config)?.story ?? 'Several sessions use the same rows at once.', hint: turn === null ? 'Click “Edit SQL” to give them statements.' : 'Click the statements marked ▶, taking turns. Can you make it go wrong?' }
-  if (turn !== null) return { hint: 'Click a statement marked ▶. Let both sessions read before either commits.' }
-  if (aborted !== '' || ring.nodes.some(({ state }) => state === 'running') || (graph.order?.length ?? 0) < 2) return {}
-  return { text: `No anomaly: the result is the same as running ${graph.order?.join(', then ')}.`, hint: 'Start over, and let the sessions take turns.', tone: 'good' }
+    return {
+      text: exampleOf(config)?.story ?? 'Several sessions use the same rows at once.',
+      hint:
+        turn === null
+          ? 'Click “Edit SQL” to give them statements.'
+          : 'Click the statements marked ▶, taking turns. Can you make it go wrong?',
+    }
+  if (turn !== null) return { hint: 'Click a statement marked ▶, and let the sessions take turns.' }
+  if (ring.nodes.some(({ state }) => state === 'running' || state === 'aborted') || (graph.order?.length ?? 0) < 2)
+    return {}
+  return {
+    hint: `No anomaly: this is the same as running ${graph.order?.join(', then ')}. Start over, and let them take turns.`,
+  }
 }
 
-function anomalyCaption({ name, excludedFrom }: AnomalyView, database: DatabaseView, config: TransactionsConfig): Caption {
+function anomalyCaption(
+  { name, excludedFrom }: AnomalyView,
+  database: DatabaseView,
+  config: TransactionsConfig,
+): Caption {
   const example = exampleOf(config)
   const isAsPlanned = example?.name.toLowerCase() === name && database.lines.length <= example.plan.split(/[|;]/).length
   const meaning = (isAsPlanned ? example.outcome : undefined) ?? MEANINGS[name] ?? 'no serial order gives this result'

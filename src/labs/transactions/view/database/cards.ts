@@ -1,3 +1,4 @@
+import { isRoutine } from '../../narration/database/words.ts'
 import type { DatabaseView, LineView } from '../../view-model/view-types.ts'
 import { fit, wrap } from '../Label.tsx'
 import type { Space } from './space.ts'
@@ -12,6 +13,8 @@ export interface Card {
   number: number | null
   /** Its answer in full, or what it waits for. */
   says: string
+  /** Its transaction is not on the ring. */
+  isPast?: boolean
   rows: readonly string[]
   answer: readonly string[]
   height: number
@@ -19,26 +22,33 @@ export interface Card {
 export type PlacedCard = Card & { x: number; y: number }
 
 const MOST_ROWS = 5
-const CLAUSE = /\s+(?=(?:FROM|SET|WHERE|VALUES|ORDER BY|RETURNING|ON CONFLICT|ISOLATION)\b)/i
-/** Answers that say nothing beyond the tick. */
-const ROUTINE = /^(?:done|BEGIN|COMMIT|SET|START TRANSACTION|(?:UPDATE|DELETE|INSERT 0) 1)$/
+const CLAUSE = /\s+(?=(?:FROM|SET|WHERE|VALUES|ORDER BY|RETURNING|ON CONFLICT)\b)|(?<=ISOLATION LEVEL)\s+/i
 
 export const sideOf = (session: string): number => (Number(session[1]) + 1) % 2
 
 export function metricsOf({ size, cards: { font } }: Space) {
-  return { lead: Math.max(font + 3, size(26, 16)), pad: size(13, 4), inset: size(18, 7), answerFont: size(17, font > 13 ? 14 : 13) }
+  return {
+    lead: Math.max(font + 3, size(26, 16)),
+    pad: size(13, 4),
+    inset: size(18, 7),
+    answerFont: size(17, font > 13 ? 14 : 13),
+  }
 }
 
-/** Places the statements in one order of time. If they do not fit, it leaves out the last planned ones, then the oldest. */
+/** Places the statements in one order of time. If they do not fit, it leaves out earlier transactions, the last planned statements, then the oldest. */
 export function placeCards(database: DatabaseView, space: Space): PlacedCard[] {
   const { size, cards: box } = space
   const fits = (placed: readonly PlacedCard[]): boolean => placed.every(({ y, height }) => y + height <= box.bottom)
-  const all = cardsOf(database, space)
+  const every = cardsOf(database, space)
+  const all = fits(stack(every, space, size(22, 8), size(12, 5))) ? every : every.filter(({ isPast }) => !isPast)
   const roomy = stack(all, space, size(42, 10), size(30, 6))
   if (fits(roomy)) return roomy
   for (let cards = all; ; ) {
     const placed = stack(cards, space, size(22, 8), size(12, 5))
-    const surplus = cards.findLast(({ state }) => state === 'later') ?? cards[0]
+    const surplus =
+      cards.findLast(({ state }) => state === 'later') ??
+      cards.find(({ state, text }) => state === 'done' && /^begin$/i.test(text)) ??
+      cards[0]
     if (fits(placed) || cards.length <= 1) return placed
     cards = cards.filter((card) => card !== surplus)
   }
@@ -55,22 +65,26 @@ function stack(cards: readonly Card[], { cards: { top, left } }: Space, lag: num
   })
 }
 
-function cardsOf({ lines, sessions }: DatabaseView, space: Space): Card[] {
+function cardsOf({ lines, sessions, ring }: DatabaseView, space: Space): Card[] {
   const counts = new Map<string, number>()
-  const sharesSides = sessions.some(({ id, next }) => id > 'T2' && (next.length > 0 || lines.some((line) => line.session === id)))
+  const sharesSides = sessions.some(
+    ({ id, next }) => id > 'T2' && (next.length > 0 || lines.some((line) => line.session === id)),
+  )
   const card = (session: string, text: string, state: Card['state'], says: string, number: number | null): Card => {
     counts.set(session, (counts.get(session) ?? 0) + 1)
     const body = bodyOf(sharesSides ? `${session}: ${text}` : text, says, space)
     return { key: `${session} ${counts.get(session)}`, session, text, state, says, number, ...body }
   }
-  const waitOf = (session: string): string => `waits for ${sessions.find(({ id }) => id === session)?.waitsFor.join(', ')}`
+  const waitOf = (session: string): string =>
+    `waits for ${sessions.find(({ id }) => id === session)?.waitsFor.join(', ')}`
   const planned = sessions
     .flatMap(({ id, next }) => next.slice(0, 12).map(({ text, turn }, i) => ({ id, text, turn, isNext: i === 0 })))
     .toSorted((a, b) => a.turn - b.turn)
   return [
-    ...lines.map(({ session, text, state, answer }, i) =>
-      card(session, text, state, state === 'waits' ? waitOf(session) : (answer ?? ''), i + 1),
-    ),
+    ...lines.map(({ session, transaction, text, state, answer }, i) => ({
+      ...card(session, text, state, state === 'waits' ? waitOf(session) : (answer ?? ''), i + 1),
+      isPast: state !== 'asked' && transaction !== '' && !ring.nodes.some(({ id }) => id === transaction),
+    })),
     ...planned.map(({ id, text, isNext }) => card(id, text, isNext ? 'next' : 'later', '', null)),
   ]
 }
@@ -81,8 +95,16 @@ function bodyOf(text: string, says: string, space: Space): Pick<Card, 'rows' | '
   const length = room / (space.cards.font * 0.6)
   // The first line leaves room for the play mark, the tick or the number.
   const [head = '', ...clauses] = text.split(CLAUSE)
-  const rows = cut([...wrap(head, length - 2), ...clauses.flatMap((clause) => wrap(clause, length))], MOST_ROWS)
-  const answer = ROUTINE.test(says) ? [] : cut(wrap(brief(says), (room - 12) / (answerFont * 0.55)), 3)
+  const rows = cut(
+    [
+      ...wrap(head, length - 2),
+      ...clauses.flatMap((clause) =>
+        (clause.length > length ? clause.split(/(?<= =) /) : [clause]).flatMap((part) => wrap(part, length)),
+      ),
+    ],
+    MOST_ROWS,
+  )
+  const answer = isRoutine(says) ? [] : cut(wrap(brief(says), (room - 12) / (answerFont * 0.55)), 3)
   return { rows, answer, height: (rows.length + answer.length + (answer.length > 0 ? 0.4 : 0)) * lead + 2 * pad }
 }
 

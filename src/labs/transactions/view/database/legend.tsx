@@ -26,8 +26,13 @@ export const legend: readonly LegendSign[] = [
     says: 'A lock, in the colour of the transaction or order that holds it. A small, pale one is a read lock.',
   },
   {
-    sign: <path className="tx-line-art" d="M-24,8Q0,-18 24,8m-11,-2l11,2 0,-11" stroke={paint('bad')} strokeWidth={3} />,
+    sign: (
+      <path className="tx-line-art" d="M-24,8Q0,-18 24,8m-11,-2l11,2 0,-11" stroke={paint('bad')} strokeWidth={3} />
+    ),
     says: 'One transaction must come before another. Red arrows form a cycle: no serial order gives this result.',
   },
-  { sign: <Sign name="cross" tone="bad" scale={1.5} />, says: 'On a transaction: it was aborted. On a level: it allows the anomaly.' },
+  {
+    sign: <Sign name="cross" tone="bad" scale={1.5} />,
+    says: 'On a transaction: it was aborted. On a level: it allows the anomaly.',
+  },
 ]

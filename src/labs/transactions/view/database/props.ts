@@ -5,7 +5,10 @@ import type { Space } from './space.ts'
 
 export type DatabaseProps = LabProps<TransactionsView> & { database: DatabaseView }
 
-export type PartProps = Pick<DatabaseProps, 'database' | 'dispatch' | 'begin' | 'selected' | 'onSelect' | 'onOpenMenu'> & {
+export type PartProps = Pick<
+  DatabaseProps,
+  'database' | 'dispatch' | 'begin' | 'selected' | 'onSelect' | 'onOpenMenu'
+> & {
   space: Space
 }
 

@@ -29,7 +29,13 @@ export function spaceFor({ width, height }: Size) {
     size,
     small,
     ladder,
-    ring: { x: width / 2, y: ringHeight / 2 + size(8, 2), rx: Math.min(across, Math.max(170, ry * 1.7)), ry, radius },
+    ring: {
+      x: width / 2,
+      y: ringHeight / 2 + size(8, 2),
+      rx: Math.min(across, Math.max(170, ry * 1.7)),
+      ry: Math.min(ry, across * 1.05),
+      radius,
+    },
     cards: {
       font,
       spine,

@@ -45,7 +45,9 @@ export function draftOfRun({ schema, plan }: TransactionsConfig): SqlDraft | nul
   if (steps.length === 0 || steps.some(({ statement }) => statement.type !== 'sql')) return null
   const sessions = [...new Set(steps.map(({ session }) => session))].toSorted()
   const takeTurns = steps.every(({ session }, i) => session === sessions[i % sessions.length])
-  const texts: Record<string, string> = { T1: schema === '' ? '' : `${schema.replaceAll(/;\s*(?=INSERT|CREATE)/g, ';\n')};\n\n` }
+  const texts: Record<string, string> = {
+    T1: schema === '' ? '' : `${schema.replaceAll(/;\s*(?=INSERT|CREATE)/g, ';\n')};\n\n`,
+  }
   for (const { session, statement } of steps) {
     const box = takeTurns ? session : 'T1'
     texts[box] = `${texts[box] ?? ''}${statementText(statement)};${takeTurns ? '' : ` -- ${session}`}\n`

@@ -23,7 +23,10 @@ export interface PartProps {
 const statusOf = ({ services }: ShopView, id: string) => services.find((one) => one.id === id)?.status ?? 'up'
 
 export function CounterTop({ plan: { narrow, foot, pitch, front, size } }: { plan: FloorPlan }) {
-  if (narrow) return [0, 1, 2, 3].map((i) => <rect key={i} x={6} y={foot(i).y} width={114} height={5} rx={2.5} fill={paint('line-strong')} />)
+  if (narrow)
+    return [0, 1, 2, 3].map((i) => (
+      <rect key={i} x={6} y={foot(i).y} width={114} height={5} rx={2.5} fill={paint('line-strong')} />
+    ))
   const { x, y } = foot(-0.5)
   const board = size(16, 8)
   return (
@@ -44,8 +47,15 @@ export function Waits({ shop, ticket, plan }: PartProps) {
     const isDown = statusOf(shop, 'desk') === 'down'
     return (
       <g key={service} aria-hidden="true">
-        <path className="wire" data-dashed d={pathOf(route, isDown ? 1.8 * start : 0)} style={{ color: paint(toneOf(ticket.customer)), strokeOpacity: 0.7 }} />
-        {isDown && (!plan.narrow || service === 'stock') && <Sign name="cross" tone="bad" {...route(start)} scale={plan.size(11, 8) / 10} />}
+        <path
+          className="wire"
+          data-dashed
+          d={pathOf(route, isDown ? 1.8 * start : 0)}
+          style={{ color: paint(toneOf(ticket.customer)), strokeOpacity: 0.7 }}
+        />
+        {isDown && (!plan.narrow || service === 'stock') && (
+          <Sign name="cross" tone="bad" {...route(start)} scale={plan.size(11, 8) / 10} />
+        )}
       </g>
     )
   })
@@ -69,12 +79,25 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
       <Label x={x} y={-3} size={size(24, 20)} weight={700} anchor="start">
         Order desk
       </Label>
-      <Label x={x} y={size(23, 16)} size={size(16, small)} tone={isDown ? 'bad' : 'dim'} weight={isDown ? 640 : 450} anchor="start">
+      <Label
+        x={x}
+        y={size(23, 16)}
+        size={size(16, small)}
+        tone={isDown ? 'bad' : 'dim'}
+        weight={isDown ? 640 : 450}
+        anchor="start"
+      >
         {status === 'up' ? role : `${role}, ${isDown ? 'crashed' : status}`}
       </Label>
       {!narrow && (
         <g transform={`translate(${width / 2 - log.width / 2 - size(15, 5)} 0)`}>
-          <rect x={-log.width / 2} y={-log.height / 2} {...log} rx={size(12, 10)} fill={paint(isDown ? 'panel' : `${tone}-soft`)} />
+          <rect
+            x={-log.width / 2}
+            y={-log.height / 2}
+            {...log}
+            rx={size(12, 10)}
+            fill={paint(isDown ? 'panel' : `${tone}-soft`)}
+          />
           <Label y={-size(7, 4)} size={small} tone="dim">
             log on disk
           </Label>
@@ -102,7 +125,12 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
             {id === 'stock' && <Sack isEmpty={shop.books.beans === 0} />}
             {id === 'shelf' && <Shelf />}
           </g>
-          <Label y={narrow ? 23 : front * 0.52} size={size(24, narrow ? 18 : 20)} weight={700} tone={status === 'down' ? 'bad' : 'ink'}>
+          <Label
+            y={narrow ? 23 : front * 0.52}
+            size={size(24, narrow ? 18 : 20)}
+            weight={700}
+            tone={status === 'down' ? 'bad' : 'ink'}
+          >
             {capitalize(id)}
           </Label>
           {!narrow && (
@@ -113,7 +141,8 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
           <StatusBadge status={status} x={size(56, 42)} y={narrow ? 17 : front * 0.4} r={size(13, 10)} />
         </g>
       </Server>
-      {id === 'bar' && shop.machines.map((machine) => <Barista key={machine.id} machine={machine} shop={shop} art={art} />)}
+      {id === 'bar' &&
+        shop.machines.map((machine) => <Barista key={machine.id} machine={machine} shop={shop} art={art} />)}
       <g className="tx-row" transform={`translate(${foot.x} ${foot.y - 1}) scale(${art})`} aria-hidden="true">
         <Belongings id={id} {...props} />
       </g>
@@ -121,7 +150,15 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
   )
 }
 
-function Barista({ machine: { id, status, works, makes, isOnDuty }, shop, art }: { machine: MachineView; shop: ShopView; art: number }) {
+function Barista({
+  machine: { id, status, works, makes, isOnDuty },
+  shop,
+  art,
+}: {
+  machine: MachineView
+  shop: ShopView
+  art: number
+}) {
   return (
     <Server id={id} label={`${describeInShop(shop, id)}${isOnDuty ? '' : ', off duty'}`} status={status}>
       <g transform={`translate(0 ${70 * art - 1}) scale(${art})`} opacity={status === 'down' || !isOnDuty ? 0.22 : 1}>
@@ -139,7 +176,7 @@ const THINGS = {
 }
 
 /** The padlock of the order that holds the service, and that order's coins, beans or cup. */
-function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
+function Belongings({ id, shop, ticket, plan }: PartProps & { id: Service }) {
   const lockedFor = shop.services.find((one) => one.id === id)?.lockedFor ?? null
   const cell = ticket?.cells.find(({ service }) => service === id)
   const isKept = cell?.second !== 'undone' && (id === 'shelf' ? cell?.first === 'works' : cell?.first === 'done')
@@ -153,8 +190,15 @@ function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
           <thing.Thing tone={toneOf(owner)} isOpen={owner === lockedFor} />
         </Appear>
       )}
+      {(id === 'bar' ? shop.queue.slice(0, 5) : []).map((order, i) => (
+        <Appear key={order} x={-20 - i * 34} y={-139}>
+          <g transform="scale(0.62)">
+            <Cup tone={toneOf(order)} isOpen={false} />
+          </g>
+        </Appear>
+      ))}
       {lockedFor !== null && (
-        <Appear key={`lock ${lockedFor}`} x={id === 'bar' ? -100 : -72} y={-30}>
+        <Appear key={`lock ${lockedFor}`} x={id === 'bar' && !plan.narrow ? -100 : -72} y={-30}>
           <Padlock tone={toneOf(lockedFor)} />
         </Appear>
       )}
@@ -174,7 +218,11 @@ export function Customer({ customer, shop, plan }: Omit<PartProps, 'ticket'> & {
       <g transform={`translate(0 ${queue.ground - top}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
         <Person tone={toneOf(id)} />
       </g>
-      <Label y={(narrow ? queue.ground + 16 : foot(0).y + front * 0.52) - top} size={isRoomy && !narrow ? size(22, 18) : small} weight={700}>
+      <Label
+        y={(narrow ? queue.ground + 16 : foot(0).y + front * 0.52) - top}
+        size={isRoomy && !narrow ? size(22, 18) : small}
+        weight={700}
+      >
         {nameOf(id)}
       </Label>
       {!narrow && (isRoomy || note === 'waits') && (

@@ -10,10 +10,20 @@ import type { FloorPlan } from './floor-plan.ts'
 const xy = ({ x, y }: Point): string => `${x},${y}`
 
 function Road({ d, tone, plan }: { d: string; tone: string; plan: FloorPlan }) {
-  return <m.path className="tx-line-art" d={d} stroke={paint(`${tone}-soft`)} strokeWidth={plan.size(28, 19)} initial={{ pathLength: 0 }} animate={{ pathLength: 1 }} />
+  return (
+    <m.path
+      className="tx-line-art"
+      d={d}
+      stroke={paint(`${tone}-soft`)}
+      strokeWidth={plan.size(28, 19)}
+      initial={{ pathLength: 0 }}
+      animate={{ pathLength: 1 }}
+    />
+  )
 }
 
-export const between = (plan: FloorPlan, from: number, to: number, row: number): string => `M${xy(plan.cell(from, row))}L${xy(plan.cell(to, row))}`
+export const between = (plan: FloorPlan, from: number, to: number, row: number): string =>
+  `M${xy(plan.cell(from, row))}L${xy(plan.cell(to, row))}`
 
 /** Joins neighbours that have both voted yes, or have both learnt the decision. */
 export function PhaseRoads({ ticket: { cells, customer }, plan }: { ticket: TicketView; plan: FloorPlan }) {
@@ -21,9 +31,15 @@ export function PhaseRoads({ ticket: { cells, customer }, plan }: { ticket: Tick
     const pair = cells.slice(i, i + 2)
     return (
       <g key={i}>
-        {pair.every(({ first }) => first === 'done') && <Road d={between(plan, i, i + 1, 0)} tone={toneOf(customer)} plan={plan} />}
-        {pair.every(({ second }) => second === 'committed') && <Road d={between(plan, i, i + 1, 1)} tone={toneOf(customer)} plan={plan} />}
-        {pair.every(({ second }) => second === 'undone') && <Road d={between(plan, i, i + 1, 1)} tone="bad" plan={plan} />}
+        {pair.every(({ first }) => first === 'done') && (
+          <Road d={between(plan, i, i + 1, 0)} tone={toneOf(customer)} plan={plan} />
+        )}
+        {pair.every(({ second }) => second === 'committed') && (
+          <Road d={between(plan, i, i + 1, 1)} tone={toneOf(customer)} plan={plan} />
+        )}
+        {pair.every(({ second }) => second === 'undone') && (
+          <Road d={between(plan, i, i + 1, 1)} tone="bad" plan={plan} />
+        )}
       </g>
     )
   })
@@ -36,7 +52,12 @@ export function SagaRoad({ ticket: { cells, customer, why, state }, plan }: { ti
   const near = cells.findIndex(({ second }) => second !== 'none')
   const isBack = why !== null && near >= 0
   const turn = plan.narrow ? 90 : 0
-  const tag = state === 'undoing' && near < far ? { i: near + 0.5, row: 1 } : state === 'open' && far > 0 ? { i: far - 0.5, row: 0 } : null
+  const tag =
+    state === 'undoing' && near < far
+      ? { i: near + 0.5, row: 1 }
+      : state === 'open' && far > 0
+        ? { i: far - 0.5, row: 0 }
+        : null
   return (
     <>
       {isBack && <Road d={bendAt(plan, far)} tone={tone} plan={plan} />}
@@ -45,7 +66,9 @@ export function SagaRoad({ ticket: { cells, customer, why, state }, plan }: { ti
           {i < far && <Road d={between(plan, i, i + 1, 0)} tone={tone} plan={plan} />}
           {i < far && <Sign name="chevron" tone={tone} {...plan.cell(i + 0.5, 0)} turn={turn} />}
           {isBack && i < far && i >= near && <Road d={between(plan, i + 1, i, 1)} tone={tone} plan={plan} />}
-          {isBack && i < far && i >= near && <Sign name="chevron" tone={tone} {...plan.cell(i + 0.5, 1)} turn={turn + 180} />}
+          {isBack && i < far && i >= near && (
+            <Sign name="chevron" tone={tone} {...plan.cell(i + 0.5, 1)} turn={turn + 180} />
+          )}
         </g>
       ))}
       <Presence>
@@ -86,4 +109,3 @@ function Tag({ name, tone, isBack, plan }: { name: string; tone: string; isBack:
     </>
   )
 }
-

@@ -32,8 +32,14 @@ function Machines({ shop, dispatch }: Props) {
   const works = shop.machines.some((machine) => !machine.works)
   const set = (process: string) => ({ type: 'act', process, action: { type: 'frother', works } }) as const
   return (
-    <Tool title="Without its milk frother, a machine makes espresso but no latte" onClick={() => dispatch(set('b1'), [set('b2')])}>
-      <span>{works ? 'Repair' : 'Break'}{wide(' machines')}</span>
+    <Tool
+      title="Without its milk frother, a machine makes espresso but no latte"
+      onClick={() => dispatch(set('b1'), [set('b2')])}
+    >
+      <span>
+        {works ? 'Repair' : 'Break'}
+        {wide(' machines')}
+      </span>
     </Tool>
   )
 }
@@ -42,12 +48,12 @@ function AskOthers({ world, dispatch }: Props) {
   const { askOthers } = world.config as ShopConfig
   return (
     <Tool
-      label="Ask each other"
       pressed={askOthers}
       title="A service that hears no decision also asks the other services for it"
       onClick={() => dispatch({ type: 'configure', config: { askOthers: !askOthers } })}
     >
-      <span>Ask{wide(' each other')}</span>
+      {wide('Ask each other')}
+      <span className="tx-narrow">Ask others</span>
     </Tool>
   )
 }
@@ -56,7 +62,10 @@ function Crash({ shop, dispatch }: Props) {
   const isDown = shop.services.some(({ id, status }) => id === 'desk' && status === 'down')
   if (isDown || shop.commit === 'saga')
     return (
-      <Tool className="button primary" onClick={() => dispatch({ type: isDown ? 'restart' : 'crash', process: 'desk' })}>
+      <Tool
+        className="button primary"
+        onClick={() => dispatch({ type: isDown ? 'restart' : 'crash', process: 'desk' })}
+      >
         {isDown ? 'Restart' : 'Crash'} the desk
       </Tool>
     )

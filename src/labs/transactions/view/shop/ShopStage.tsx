@@ -22,7 +22,12 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   const { payFirst } = world.config as ShopConfig
   const customers = Math.max(1, shop.customers.findLastIndex(({ hasOrdered }) => hasOrdered) + 1)
   const layOut = useCallback(
-    (room: Room) => floorPlan(room, stepsOf({ payFirst }).map((step) => SERVICE_OF[step]), customers),
+    (room: Room) =>
+      floorPlan(
+        room,
+        stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
+        customers,
+      ),
     [payFirst, customers],
   )
   const ticket = focusOf(shop, selected)

@@ -1,6 +1,7 @@
 import { scaleLinear } from 'd3'
 import { m } from 'framer-motion'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { nameOf } from '../../narration/shop/labels.ts'
 import { MEASURED } from '../../protocol/shop/bar.ts'
 import type { CellView } from '../../view-model/shop/view-types.ts'
 import { Label, paint, Sign, type SignName } from '../Label.tsx'
@@ -22,18 +23,56 @@ export function Track({ shop, ticket, plan, blocked }: PartProps & { blocked: st
   const showsRate = isSaga && !isBack && shop.throughput !== null
   const label = ticket === undefined ? 'No order yet' : ticketText(ticket, isSaga)
   return (
-    <g role="img" aria-label={showsRate ? `${label}. ${shop.throughput.toFixed(1)} drinks a second` : label} className="shop-track" data-state={ticket?.state}>
-      {isSaga ? <Heading plan={plan} row={0} names={['Steps', 'Steps', 'each commits on its own']} /> : <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', 'a yes is a promise']} />}
+    <g
+      role="img"
+      aria-label={showsRate ? `${label}. ${shop.throughput.toFixed(1)} drinks a second` : label}
+      className="shop-track"
+      data-state={ticket?.state}
+    >
+      {isSaga ? (
+        <Heading
+          plan={plan}
+          row={0}
+          names={[
+            ticket !== undefined && plan.spots.has('c2') ? `${nameOf(ticket.customer)}’s steps` : 'Steps',
+            'Steps',
+            'each commits on its own',
+          ]}
+        />
+      ) : (
+        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', 'a yes is a promise']} />
+      )}
       {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
       {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
       {showsRate && <Throughput rate={shop.throughput} plan={plan} />}
-      <path className="tx-line-art" d={between(plan, 0, 3, 0)} stroke={paint('line-strong')} strokeWidth={3} strokeDasharray="0 9" />
-      {ticket !== undefined && (isSaga ? <SagaRoad key={ticket.order} ticket={ticket} plan={plan} /> : <PhaseRoads key={ticket.order} ticket={ticket} plan={plan} />)}
+      <path
+        className="tx-line-art"
+        d={between(plan, 0, 3, 0)}
+        stroke={paint('line-strong')}
+        strokeWidth={3}
+        strokeDasharray="0 9"
+      />
+      {ticket !== undefined &&
+        (isSaga ? (
+          <SagaRoad key={ticket.order} ticket={ticket} plan={plan} />
+        ) : (
+          <PhaseRoads key={ticket.order} ticket={ticket} plan={plan} />
+        ))}
       {cells.map((cell, i) => (
         <g key={cell.service}>
-          <Stamp {...{ plan, i }} row={0} {...FIRST[cell.first](tone)} label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)} />
+          <Stamp
+            {...{ plan, i }}
+            row={0}
+            {...FIRST[cell.first](tone)}
+            label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)}
+          />
           {(isSaga ? cell.second !== 'none' : !isBand) && (
-            <Stamp {...{ plan, i }} row={1} {...secondLook(cell, tone, isSaga)} label={blocked !== null && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)} />
+            <Stamp
+              {...{ plan, i }}
+              row={1}
+              {...secondLook(cell, tone, isSaga)}
+              label={blocked !== null && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)}
+            />
           )}
         </g>
       ))}
@@ -64,7 +103,15 @@ function secondLook({ second }: CellView, tone: string, isSaga: boolean): Look {
   return FIRST[({ none: 'open', committed: 'done', undone: 'failed' } as const)[second]](tone)
 }
 
-function Stamp({ plan, i, row, tone, sign, isSolid = false, label }: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
+function Stamp({
+  plan,
+  i,
+  row,
+  tone,
+  sign,
+  isSolid = false,
+  label,
+}: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
   const { size, narrow } = plan
   const { x, y } = plan.cell(i, row)
   const r = size(22, narrow ? 17 : 14)
@@ -74,7 +121,9 @@ function Stamp({ plan, i, row, tone, sign, isSolid = false, label }: Look & { pl
     <g transform={`translate(${x} ${y})`}>
       <circle r={r} fill={paint('panel')} stroke={paint(tone)} strokeWidth={2} strokeDasharray="3 2" pathLength={70} />
       <m.circle initial={false} animate={{ scale: isSolid ? 1 : 0 }} r={r + 1.5} fill={paint(tone)} />
-      {sign !== undefined && <Sign name={sign} tone={isSolid ? 'on-strong' : tone} scale={r / (sign === 'hourglass' ? 26 : 18)} />}
+      {sign !== undefined && (
+        <Sign name={sign} tone={isSolid ? 'on-strong' : tone} scale={r / (sign === 'hourglass' ? 26 : 18)} />
+      )}
       {lines.map((line, n) => (
         <Label
           key={line}
@@ -93,12 +142,27 @@ function Stamp({ plan, i, row, tone, sign, isSolid = false, label }: Look & { pl
 }
 
 /** `names` are the heading, the heading on a phone, and a note. */
-function Heading({ plan, row, names: [name, short, note] }: { plan: FloorPlan; row: number; names: readonly string[] }) {
+function Heading({
+  plan,
+  row,
+  names: [name, short, note],
+}: {
+  plan: FloorPlan
+  row: number
+  names: readonly string[]
+}) {
   const { narrow, size, queue, small } = plan
   const { x, y } = plan.cell(0, row)
   if (narrow)
     return (
-      <Label x={x + (row === 0 ? -12 : 18)} y={Math.min(y - 32, 128)} size={14} tone="dim" weight={620} anchor={row === 0 ? 'start' : 'end'}>
+      <Label
+        x={x + (row === 0 ? -12 : 18)}
+        y={Math.min(y - 32, 128)}
+        size={14}
+        tone="dim"
+        weight={620}
+        anchor={row === 0 ? 'start' : 'end'}
+      >
         {short}
       </Label>
     )
@@ -122,16 +186,42 @@ function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
   const font = size(24, 19)
   return (
     <Appear x={narrow ? a.x - 34 : (a.x + b.x) / 2} y={narrow ? (a.y + b.y) / 2 : a.y + size(10, 8)}>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={narrow ? 22 : height / 2} fill={paint('panel')} stroke={paint('warn')} strokeWidth={2.5} strokeDasharray="8 7" />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={narrow ? 22 : height / 2}
+        fill={paint('panel')}
+        stroke={paint('warn')}
+        strokeWidth={2.5}
+        strokeDasharray="8 7"
+      />
       <Sign name="hourglass" tone="warn" x={narrow ? 0 : -font * 11.4} y={narrow ? -52 : 0} scale={font / 21} />
-      <Label x={narrow ? 0 : -font * 10.3} y={narrow ? -8 : font * 0.35} size={font} tone="warn" weight={700} anchor={narrow ? 'middle' : 'start'}>
+      <Label
+        x={narrow ? 0 : -font * 10.3}
+        y={narrow ? -8 : font * 0.35}
+        size={font}
+        tone="warn"
+        weight={700}
+        anchor={narrow ? 'middle' : 'start'}
+      >
         {narrow ? 'Blocked' : `Blocked for ${seconds} s`}
       </Label>
-      {(narrow ? [`for ${seconds} s`, 'none may', 'decide alone'] : ['no prepared service may decide alone']).map((line, n) => (
-        <Label key={line} x={narrow ? 0 : -font * 0.6} y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6} size={size(17, small)} tone="dim" anchor={narrow ? 'middle' : 'start'}>
-          {line}
-        </Label>
-      ))}
+      {(narrow ? [`for ${seconds} s`, 'none may', 'decide alone'] : ['no prepared service may decide alone']).map(
+        (line, n) => (
+          <Label
+            key={line}
+            x={narrow ? 0 : -font * 0.6}
+            y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6}
+            size={size(17, small)}
+            tone="dim"
+            anchor={narrow ? 'middle' : 'start'}
+          >
+            {line}
+          </Label>
+        ),
+      )}
     </Appear>
   )
 }
@@ -145,7 +235,15 @@ function Throughput({ rate, plan }: { rate: number; plan: FloorPlan }) {
   return (
     <>
       <Heading plan={plan} row={1} names={['Throughput', 'Throughput', `over the last ${MEASURED} drinks`]} />
-      <m.line className="tx-line-art" x1={start.x} y1={start.y} initial={false} animate={{ x2: end.x, y2: end.y }} stroke={paint('teal')} strokeWidth={size(36, 24)} />
+      <m.line
+        className="tx-line-art"
+        x1={start.x}
+        y1={start.y}
+        initial={false}
+        animate={{ x2: end.x, y2: end.y }}
+        stroke={paint('teal')}
+        strokeWidth={size(36, 24)}
+      />
       <Appear x={end.x + (narrow ? 0 : size(34, 24))} y={end.y + (narrow ? -40 : size(9, 7))}>
         <Label y={0} size={size(26, 20)} weight={700} anchor={narrow ? 'middle' : 'start'}>
           {narrow ? rate.toFixed(1) : `${rate.toFixed(1)} drinks a second`}

@@ -21,19 +21,28 @@ const owned = ({ tone, isOpen }: Owned) => ({
 })
 
 export function Coins(owner: Owned) {
-  return [0, 1, 2, 3].map((i) => <rect key={i} x={-21 + (i % 2) * 4} y={-12 - i * 11} width={40} height={11} rx={5} {...owned(owner)} />)
+  return [0, 1, 2, 3].map((i) => (
+    <rect key={i} x={-21 + (i % 2) * 4} y={-12 - i * 11} width={40} height={11} rx={5} {...owned(owner)} />
+  ))
 }
 
 export function Bean({ transform = 'translate(0 -16) rotate(70)', ...owner }: Owned & { transform?: string }) {
   return (
     <g transform={transform}>
       <ellipse rx={15} ry={21} {...owned(owner)} />
-      <path className="tx-line-art" d="M1,-18c-9,12 7,24 -2,36" stroke={paint(owner.isOpen ? owner.tone : 'stage')} strokeWidth={2.5} />
+      <path
+        className="tx-line-art"
+        d="M1,-18c-9,12 7,24 -2,36"
+        stroke={paint(owner.isOpen ? owner.tone : 'stage')}
+        strokeWidth={2.5}
+      />
     </g>
   )
 }
 
-export const Cup = (owner: Owned) => <path d="M-15,-1l-5,-46h40l-5,46zM-23,-47v-7h4l2,-6h34l2,6h4v7z" {...owned(owner)} />
+export const Cup = (owner: Owned) => (
+  <path d="M-15,-1l-5,-46h40l-5,46zM-23,-47v-7h4l2,-6h34l2,6h4v7z" {...owned(owner)} />
+)
 
 export function Till() {
   return (
@@ -44,7 +53,16 @@ export function Till() {
       <rect x={-74} y={-34} width={148} height={34} rx={7} fill={paint('grey-soft')} />
       <path d="M-14,-17h28" />
       {[0, 1, 2, 3, 4, 5, 6, 7].map((i) => (
-        <rect key={i} x={-41 + (i % 4) * 22} y={-81 + (i >> 2) * 19} width={16} height={12} rx={4} fill={paint(i === 7 ? 'dim' : 'line-strong')} stroke="none" />
+        <rect
+          key={i}
+          x={-41 + (i % 4) * 22}
+          y={-81 + (i >> 2) * 19}
+          width={16}
+          height={12}
+          rx={4}
+          fill={paint(i === 7 ? 'dim' : 'line-strong')}
+          stroke="none"
+        />
       ))}
     </g>
   )
@@ -55,8 +73,12 @@ const HEAP = ['translate(-26 -124) rotate(-60)', 'translate(26 -124) rotate(50)'
 export function Sack({ isEmpty }: { isEmpty: boolean }) {
   return (
     <g className="shop-art">
-      {!isEmpty && HEAP.map((place) => <Bean key={place} tone="dim" isOpen={false} transform={`${place} scale(0.8)`} />)}
-      <path d="M-48,-100c-14,30 -20,62 -14,86q4,14 20,14h84q16,0 20,-14c6,-24 0,-56 -14,-86z" fill={paint('gold-soft')} />
+      {!isEmpty &&
+        HEAP.map((place) => <Bean key={place} tone="dim" isOpen={false} transform={`${place} scale(0.8)`} />)}
+      <path
+        d="M-48,-100c-14,30 -20,62 -14,86q4,14 20,14h84q16,0 20,-14c6,-24 0,-56 -14,-86z"
+        fill={paint('gold-soft')}
+      />
       <rect x={-56} y={-120} width={112} height={22} rx={11} fill={paint('gold-soft')} />
       <Bean tone="dim" isOpen={false} transform="translate(0 -48) rotate(30) scale(1.2)" />
     </g>
@@ -96,7 +118,11 @@ export function Shelf() {
       <rect x={-66} y={-112} width={132} height={102} fill={paint('grey-soft')} />
       <rect x={-78} y={-14} width={156} height={14} rx={5} />
       {[0, 1, 2, 3, 4].map((i) => (
-        <path key={i} d={`M${-65 + i * 26},-142h26L${-48 + i * 32},-110a16,14 0 0 1 -32,0z`} fill={paint(i % 2 === 0 ? 'gold-soft' : 'panel')} />
+        <path
+          key={i}
+          d={`M${-65 + i * 26},-142h26L${-48 + i * 32},-110a16,14 0 0 1 -32,0z`}
+          fill={paint(i % 2 === 0 ? 'gold-soft' : 'panel')}
+        />
       ))}
     </g>
   )
@@ -105,7 +131,10 @@ export function Shelf() {
 export function Person({ tone }: { tone: string }) {
   return (
     <g className="shop-art" style={{ stroke: paint(tone) }}>
-      <path d="M-32,-8v-42a32,34 0 0 1 64,0v42q0,7 -7,7h-50q-7,0 -7,-7zM-17,-44v42m34,-42v42" fill={paint(`${tone}-soft`)} />
+      <path
+        d="M-32,-8v-42a32,34 0 0 1 64,0v42q0,7 -7,7h-50q-7,0 -7,-7zM-17,-44v42m34,-42v42"
+        fill={paint(`${tone}-soft`)}
+      />
       <circle cy={-110} r={26} />
       <path d="M-26,-109a26,26 0 0 1 50,-11q-8,0 -14,-6q-8,7 -25,7q-2,9 -11,10z" fill={paint(tone)} />
       <path d="M-2,-107h0m16,0h0" strokeWidth={5.5} />
@@ -115,7 +144,14 @@ export function Person({ tone }: { tone: string }) {
 
 /** The desk's sign, centred on the origin: a clipboard, or a bolt after a crash. */
 export function Clipboard({ isDown }: { isDown: boolean }) {
-  if (isDown) return <path className="shop-art" d="M7,-34l-28,39h18l-5,29 29,-41h-19z" style={{ fill: paint('bad'), stroke: paint('bad') }} />
+  if (isDown)
+    return (
+      <path
+        className="shop-art"
+        d="M7,-34l-28,39h18l-5,29 29,-41h-19z"
+        style={{ fill: paint('bad'), stroke: paint('bad') }}
+      />
+    )
   return (
     <g className="shop-art">
       <rect x={-24} y={-29} width={48} height={62} rx={7} />

@@ -13,10 +13,20 @@ export function shopCaption(shop: ShopView): Caption {
 }
 
 function crashCaption({ commit }: ShopView, ticket: TicketView | undefined): Caption {
-  if (commit === 'twoPhase') return { text: 'The coordinator is down, so no new order can commit.', hint: 'Restart the desk.' }
-  if (ticket?.state === 'undoing' && ticket.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone'))
-    return { text: `${nameOf(ticket.customer)} is refunded, but the desk crashed before it heard that.`, hint: 'Restart the desk. It will send the refund again: is it paid twice?' }
-  return { text: 'The orchestrator crashed. Its log on disk says where each order stands.', hint: 'Restart the desk. Does it carry on from there?' }
+  if (commit === 'twoPhase')
+    return { text: 'The coordinator is down, so no new order can commit.', hint: 'Restart the desk.' }
+  if (
+    ticket?.state === 'undoing' &&
+    ticket.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone')
+  )
+    return {
+      text: `${nameOf(ticket.customer)} is refunded, but the desk crashed before it heard that.`,
+      hint: 'Restart the desk. It will send the refund again: is it paid twice?',
+    }
+  return {
+    text: 'The orchestrator crashed. Its log on disk says where each order stands.',
+    hint: 'Restart the desk. Does it carry on from there?',
+  }
 }
 
 function blockedCaption({ customers }: ShopView, { cells, customer, drink }: TicketView, isDown: boolean): Caption {
@@ -26,26 +36,54 @@ function blockedCaption({ customers }: ShopView, { cells, customer, drink }: Tic
   const queue = others.length === 0 ? '' : `${listOf(others, { max: 2 })} must wait too. `
   return {
     text: `${isDown ? 'The coordinator crashed' : 'No decision has arrived'}. ${capitalize(voters)} voted yes and can neither commit nor abort.`,
-    hint: isDown ? `${queue}Restart the desk. Does ${nameOf(customer)} get the ${drink ?? 'drink'}?` : `${queue}They keep their locks and ask the desk again.`,
+    hint: isDown
+      ? `${queue}Restart the desk. Does ${nameOf(customer)} get the ${drink ?? 'drink'}?`
+      : `${queue}They keep their locks and ask the desk again.`,
     tone: 'bad',
   }
 }
 
 function twoPhaseCaption({ crashesAfterVotes }: ShopView, ticket: TicketView | undefined): Caption {
   if (crashesAfterVotes) return { hint: 'The desk will crash as soon as an order has four yes votes.' }
-  if (ticket === undefined) return { text: 'An order must commit in four databases, or in none.', hint: 'Order a latte, and watch the two phases.' }
+  if (ticket === undefined)
+    return {
+      text: 'An order must commit in four databases, or in none.',
+      hint: 'Order a latte, and watch the two phases.',
+    }
   if (ticket.state === 'failed' && ticket.why === null)
-    return { text: `The desk’s log had no decision, so ${nameOf(ticket.customer)}’s order is aborted everywhere.`, hint: 'This rule is called presumed abort. Order another latte to see a commit.', tone: 'bad' }
-  return { hint: ticket.state === 'open' ? 'Try “Crash after votes”: who can decide without the coordinator?' : 'Order a latte, then click “Crash after votes”.' }
+    return {
+      text: `The desk’s log had no decision, so ${nameOf(ticket.customer)}’s order is aborted everywhere.`,
+      hint: 'This rule is called presumed abort. Order another latte to see a commit.',
+      tone: 'bad',
+    }
+  return {
+    hint:
+      ticket.state === 'open'
+        ? 'Try “Crash after votes”: who can decide without the coordinator?'
+        : 'Order a latte, then click “Crash after votes”.',
+  }
 }
 
 function sagaCaption({ machines }: ShopView, ticket: TicketView | undefined): Caption {
   const isBroken = machines.every(({ works }) => !works)
   if (ticket?.state === 'undoing')
-    return { text: `${nameOf(ticket.customer)}’s ${ticket.drink} failed, so the saga undoes its steps, last one first.`, hint: 'Crash the desk. Is the order still undone?' }
-  if (isBroken && ticket?.state === 'failed') return { hint: 'Each finished step was undone exactly once. Repair the machines and order again.' }
-  if (isBroken && ticket?.state === 'open') return { hint: 'Both milk frothers are broken: espresso works, latte fails.' }
-  if (isBroken) return { text: 'Both machines are broken: they make espresso, but no latte.', hint: 'Order a latte. What happens to the money?' }
-  if (ticket === undefined) return { text: 'A saga commits one step at a time, each in its own database.', hint: 'Order a latte, and watch its steps.' }
+    return {
+      text: `${nameOf(ticket.customer)}’s ${ticket.drink} failed, so the saga undoes its steps, last one first.`,
+      hint: 'Crash the desk. Is the order still undone?',
+    }
+  if (isBroken && ticket?.state === 'failed')
+    return { hint: 'Each finished step was undone exactly once. Repair the machines and order again.' }
+  if (isBroken && ticket?.state === 'open')
+    return { hint: 'Both milk frothers are broken: espresso works, latte fails.' }
+  if (isBroken)
+    return {
+      text: 'Both machines are broken: they make espresso, but no latte.',
+      hint: 'Order a latte. What happens to the money?',
+    }
+  if (ticket === undefined)
+    return {
+      text: 'A saga commits one step at a time, each in its own database.',
+      hint: 'Order a latte, and watch its steps.',
+    }
   return { hint: 'Break the machines and order a latte. What happens to the money?' }
 }

@@ -45,7 +45,14 @@ function wideFloor({ width, height }: Room): Floor {
   const art = Math.min(zoom * 1.2, pitch / 250, (counter - deskTop - deskHeight - size(100, 58)) / ART)
   const foot = (i: number): Point => ({ x: left + pitch * (i + 0.5), y: counter })
   return {
-    ...{ narrow: false, width, size, small: 14, art, foot, pitch, front },
+    narrow: false,
+    width,
+    size,
+    small: 14,
+    art,
+    foot,
+    pitch,
+    front,
     desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: Math.max(350, pitch * 1.7), height: deskHeight },
     cell: (i, row) => ({ x: foot(i).x, y: counter + front + size(44, 24) + row * rowHeight }),
     queue: { left: (width - span) / 2 + 16, right: left - 22, ground: counter + size(16, 8), scale: art * 1.08 },
@@ -58,7 +65,14 @@ function narrowFloor({ width, height }: Room): Floor {
   const art = Math.min(0.52, (pitch - 32) / ART)
   const foot = (i: number): Point => ({ x: 62, y: top + pitch * (i + 1) - 28 })
   return {
-    ...{ narrow: true, width, size: (_full, least) => least, small: 13, art, foot, pitch, front: 26 },
+    narrow: true,
+    width,
+    size: (_full, least) => least,
+    small: 13,
+    art,
+    foot,
+    pitch,
+    front: 26,
     desk: { x: (width + 176) / 2, y: 38, width: width - 192, height: 64 },
     cell: (i, row) => ({ x: row === 0 ? 184 : width - 28, y: foot(i).y - (ART * art) / 2 + 8 }),
     queue: { left: 4, right: 180, ground: 56, scale: 0.38 },
@@ -105,18 +119,27 @@ const around =
 function routeOf(plan: FloorPlan, from: ProcessId, to: ProcessId): Route | undefined {
   const { narrow, desk, services, spots, foot, art, queue, person } = plan
   const [i, j] = [from, to].map((id) => services.indexOf(id as Service)) as [number, number]
-  const door = (n: number): Point => ({ x: foot(n).x + (narrow ? 62 : 0), y: foot(n).y - ART * art * (narrow ? 0.6 : 1) - 6 })
+  const door = (n: number): Point => ({
+    x: foot(n).x + (narrow ? 62 : 0),
+    y: foot(n).y - ART * art * (narrow ? 0.6 : 1) - 6,
+  })
   const spot = spots.get(to)
   if (spot === undefined) return undefined
   if (from === 'desk' && j >= 0) return deskRoute(plan, j, door(j))
   if (i >= 0 && j > i) return bent(door(i), door(j), narrow ? 0.1 : 0.22 / (j - i))
   if (from === 'bar' && isBarista(to)) return straight({ x: foot(i).x, y: foot(i).y + 6 }, spot)
   if (to[0] !== 'c') return undefined
-  if (from === 'shelf') return narrow ? bent(door(i), spot, -0.08) : straight({ x: foot(i).x, y: foot(i).y }, { x: spot.x, y: foot(i).y })
+  if (from === 'shelf')
+    return narrow ? bent(door(i), spot, -0.08) : straight({ x: foot(i).x, y: foot(i).y }, { x: spot.x, y: foot(i).y })
   if (from !== 'desk') return undefined
-  if (narrow) return bent({ x: desk.x - desk.width / 4, y: desk.y + desk.height / 2 }, { x: spot.x, y: queue.ground + 24 }, 0.14)
+  if (narrow)
+    return bent({ x: desk.x - desk.width / 4, y: desk.y + desk.height / 2 }, { x: spot.x, y: queue.ground + 24 }, 0.14)
   const y = desk.y - desk.height * 0.25
-  return around({ x: desk.x - desk.width / 2, y }, { x: spot.x, y }, { x: spot.x, y: queue.ground - PERSON * person.scale - 6 })
+  return around(
+    { x: desk.x - desk.width / 2, y },
+    { x: spot.x, y },
+    { x: spot.x, y: queue.ground - PERSON * person.scale - 6 },
+  )
 }
 
 function deskRoute({ narrow, desk, foot, art }: FloorPlan, i: number, door: Point): Route {

@@ -27,6 +27,9 @@ export const shopLegend: readonly LegendSign[] = [
     ),
     says: 'The coins, beans or cup of an order: dashed until they are committed.',
   },
-  { sign: stamp('tick'), says: 'A saga’s step has committed. In two-phase commit: a yes vote, and below it the commit.' },
+  {
+    sign: stamp('tick'),
+    says: 'A saga’s step has committed. In two-phase commit: a yes vote, and below it the commit.',
+  },
   { sign: stamp('undo'), says: 'A compensation: a new transaction that undoes a step of a saga.' },
 ]

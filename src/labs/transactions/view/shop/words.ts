@@ -5,18 +5,63 @@ import type { CellView, ShopView, TicketView } from '../../view-model/shop/view-
 
 /* The labels of stamps. A bar marks where a phone breaks the line. */
 
-const STEPS: Readonly<Record<Service, Record<'open' | 'works' | 'done' | 'failed' | 'never' | 'due' | 'undone', string>>> = {
-  till: { open: 'Pay', works: 'Paying', done: 'Paid', failed: 'Card|declined', never: 'Never|paid', due: 'Refunding', undone: 'Refunded' },
-  stock: { open: 'Take|beans', works: 'Taking|beans', done: 'Beans|taken', failed: 'No beans', never: 'No beans|taken', due: 'Returning|beans', undone: 'Beans|returned' },
-  bar: { open: 'Make', works: 'Making', done: 'Made', failed: 'Failed', never: 'Never|made', due: 'Cancelling', undone: 'Cancelled' },
-  shelf: { open: 'Hand|over', works: 'On the|shelf', done: 'Handed|over', failed: 'Failed', never: 'Never|delivered', due: 'Cancelling', undone: 'Cancelled' },
+const STEPS: Readonly<
+  Record<Service, Record<'open' | 'works' | 'done' | 'failed' | 'never' | 'due' | 'undone', string>>
+> = {
+  till: {
+    open: 'Pay',
+    works: 'Paying',
+    done: 'Paid',
+    failed: 'Card|declined',
+    never: 'Never|paid',
+    due: 'Refunding',
+    undone: 'Refunded',
+  },
+  stock: {
+    open: 'Take|beans',
+    works: 'Taking|beans',
+    done: 'Beans|taken',
+    failed: 'No beans',
+    never: 'No beans|taken',
+    due: 'Returning|beans',
+    undone: 'Beans|returned',
+  },
+  bar: {
+    open: 'Make',
+    works: 'Making',
+    done: 'Made',
+    failed: 'Failed',
+    never: 'Never|made',
+    due: 'Cancelling',
+    undone: 'Cancelled',
+  },
+  shelf: {
+    open: 'Hand|over',
+    works: 'On the|shelf',
+    done: 'Handed|over',
+    failed: 'Failed',
+    never: 'Never|delivered',
+    due: 'Cancelling',
+    undone: 'Cancelled',
+  },
 }
-const VOTES = { open: '', waits: 'Waits for|the lock', works: 'Working', ready: 'Not voted|yet', done: 'Voted|yes', silent: '' }
+const VOTES = {
+  open: '',
+  waits: 'Waits for|the lock',
+  works: 'Working',
+  ready: 'Not voted|yet',
+  done: 'Voted|yes',
+  silent: '',
+}
 const DECISIONS = { none: '', due: 'Prepared', committed: 'Committed', undone: 'Aborted' }
 
 const failed = (times: number): string => `Failed|${['once', 'twice'][times - 1] ?? `${times} times`}`
 
-export function firstLabel({ service, first, failures }: CellView, { state }: Pick<TicketView, 'state'>, isSaga: boolean): string {
+export function firstLabel(
+  { service, first, failures }: CellView,
+  { state }: Pick<TicketView, 'state'>,
+  isSaga: boolean,
+): string {
   if (failures > 0 && first !== 'done' && first !== 'ready') return failed(failures)
   if (!isSaga) return first === 'failed' ? 'Said no' : VOTES[first]
   if (first === 'silent') return 'No answer'
@@ -41,16 +86,26 @@ export function ticketText(ticket: TicketView, isSaga: boolean): string {
 }
 
 /** What a service holds, below its name. */
-export function holdingOf(id: Service, { services, books, machines, customers }: ShopView): { text: string; isBad?: true } {
+export function holdingOf(
+  id: Service,
+  { services, books, machines, customers, queue }: ShopView,
+): { text: string; isBad?: true } {
   const { status = 'up', lockedFor = null, waiting = 0 } = services.find((one) => one.id === id) ?? {}
   if (status !== 'up') return { text: status === 'down' ? 'crashed' : status, isBad: true }
   const broken = machines.filter(({ works }) => !works).length
-  if (id === 'bar' && broken > 0) return { text: broken === 1 ? 'one frother broken' : 'broken: espresso only', isBad: true }
-  if (lockedFor !== null) return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `locked for ${nameOf(lockedFor)}` }
+  if (id === 'bar' && broken > 0)
+    return { text: broken === 1 ? 'one frother broken' : 'broken: espresso only', isBad: true }
+  if (lockedFor !== null)
+    return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `locked for ${nameOf(lockedFor)}` }
   if (id === 'till') return { text: `holds ${plural(books.drawer, 'coin')}` }
   if (id === 'stock') return { text: `beans for ${plural(books.beans, 'drink')}` }
-  if (id === 'bar') return { text: plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'barista') }
-  return { text: customers.some(({ place }) => place === 'shelf') ? 'a drink is ready' : `${books.fetched} handed over` }
+  if (id === 'bar')
+    return {
+      text: `${plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'barista')}${queue.length > 0 ? `, ${queue.length} queued` : ''}`,
+    }
+  return {
+    text: customers.some(({ place }) => place === 'shelf') ? 'a drink is ready' : `${books.fetched} handed over`,
+  }
 }
 
 /** The text on a command's pill: in full, and for a phone. */
