@@ -29,21 +29,7 @@ export function Track({ shop, ticket, plan, blocked }: PartProps & { blocked: st
       className="shop-track"
       data-state={ticket?.state}
     >
-      {isSaga ? (
-        <Heading
-          plan={plan}
-          row={0}
-          names={[
-            ticket !== undefined && plan.spots.has('c2') ? `${nameOf(ticket.customer)}’s steps` : 'Steps',
-            'Steps',
-            'each commits on its own',
-          ]}
-        />
-      ) : (
-        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', 'a yes is a promise']} />
-      )}
-      {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
-      {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
+      <Headings {...{ ticket, plan, isSaga, isBack }} />
       {showsRate && <Throughput rate={shop.throughput} plan={plan} />}
       <path
         className="tx-line-art"
@@ -138,6 +124,28 @@ function Stamp({
         </Label>
       ))}
     </g>
+  )
+}
+
+function Headings({ ticket, plan, isSaga, isBack }: Omit<PartProps, 'shop'> & { isSaga: boolean; isBack: boolean }) {
+  return (
+    <>
+      {isSaga ? (
+        <Heading
+          plan={plan}
+          row={0}
+          names={[
+            ticket !== undefined && plan.spots.has('c2') ? `${nameOf(ticket.customer)}’s steps` : 'Steps',
+            'Steps',
+            'each commits on its own',
+          ]}
+        />
+      ) : (
+        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', 'a yes is a promise']} />
+      )}
+      {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
+      {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
+    </>
   )
 }
 
