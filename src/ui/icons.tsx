@@ -51,7 +51,7 @@ const SHAPES = {
       <circle cx="7.5" cy="12" r="1" fill="currentColor" />
     </>
   ),
-  timeline: path('M1.5 3.5h13M1.5 12.5h13M3.5 3.5l3.5 9 3-9 2.5 6'),
+  timeline: path('M1.5 3h7M5 8h9.5M3 13h7.5'),
   fork: path('M2 11h5.5c3 0 2.5-6 6.5-6M2 11h12'),
   scissors: (
     <>

@@ -7,7 +7,7 @@ import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { onDiagramWindow } from '../time/diagram/shown-window.ts'
 import { cursor } from '../time/playback.ts'
-import { marksOf } from '../time/scale.ts'
+import { isMarked, marksOf } from '../time/scale.ts'
 import { ScrubberView } from './ScrubberView.tsx'
 import { type Rail, useRails } from './use-rails.ts'
 
@@ -31,7 +31,7 @@ export const Scrubber = memo(function Scrubber() {
   const isEditing = useStore((s) => s.making === 'edit')
   const hasDiagram = useStore((s) => s.timeline)
   const marks = useMemo(() => {
-    const important = stories.filter(({ tone, text }) => tone !== 'plain' || text.startsWith('The scenario '))
+    const important = stories.filter(isMarked)
     return marksOf(important, end / (innerWidth > 640 ? 36 : 9)).map(({ story }) => story)
   }, [stories, end])
   const onHold = (isHeld: boolean) => {

@@ -48,3 +48,6 @@ function countOf(stories: readonly Story[], isSo: (story: Story) => boolean): nu
   }
   return low
 }
+
+/** Whether a story gets a mark on the scrubber and in the diagram: a loss, an outcome, or a command. */
+export const isMarked = ({ tone, text }: Story): boolean => tone !== 'plain' || text.startsWith('The scenario ')

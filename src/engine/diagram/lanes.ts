@@ -107,6 +107,7 @@ export class LaneRecorder {
       type: message.type,
       label,
       hue,
+      ...(this.#lab.payload?.(message) === null && { routine: true }),
       sentAt,
       endedAt: arrivesAt,
       arrivesAt,

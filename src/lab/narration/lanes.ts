@@ -60,6 +60,8 @@ export interface LaneMessage {
   type: string
   label: string
   hue: number | null
+  /** Set if the lab says that it carries no data, like a heartbeat. */
+  routine?: true
   sentAt: Micros
   /** When it arrived or was lost; the interval's end if it was still in flight. */
   endedAt: Micros

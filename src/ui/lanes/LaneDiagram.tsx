@@ -1,6 +1,8 @@
 import { type CSSProperties, memo, useMemo, useRef } from 'react'
 import type { LaneDiagramProps } from './lane-diagram-props.ts'
 import { LaneAxis } from './LaneAxis.tsx'
+import { labelsOf } from './geometry/events.ts'
+import { EventNames } from './LaneEvents.tsx'
 import { LaneNames } from './LaneNames.tsx'
 import { LanePlot } from './LanePlot.tsx'
 import { LaneTip } from './LaneTip.tsx'
@@ -12,11 +14,12 @@ import './lanes.css'
 
 /** A lane for each process, time from left to right. React draws what is known; the playhead and the window only move it. */
 export const LaneDiagram = memo(function LaneDiagram(props: LaneDiagramProps) {
-  const { lanes, rows, scale, width, size, room, selected, past, noteOf, ref, bodyRef } = props
+  const { lanes, rows, scale, width, size, room, selected, past, events, noteOf, ref, bodyRef } = props
   const root = useRef<HTMLDivElement>(null)
   const ticks = useMemo(() => ticksOf(scale, scale.k), [scale])
   const { segments, live } = useSegments(props)
   const cuts = useMemo(() => (lanes?.spans ?? []).filter(({ process }) => process === null), [lanes])
+  const labels = useMemo(() => labelsOf(events, scale, size), [events, scale, size])
   const placed = useRef<Placed | null>(null)
   const still = { scale, ticks, width, cuts, knownTo: lanes?.to ?? null, noteOf }
   const { note, keep, keepWord } = useMovingParts(ref, placed, still)
@@ -30,6 +33,11 @@ export const LaneDiagram = memo(function LaneDiagram(props: LaneDiagramProps) {
       style={{ '--names': names } as CSSProperties}
       {...pointer}
     >
+      <div className="lane-events">
+        <svg ref={keep('events')} className="lane-layer" width={xOf(scale, scale.to)} height="100%">
+          <EventNames labels={labels} lanes={lanes} />
+        </svg>
+      </div>
       <div className="lane-axis">
         <svg ref={keep('axis')} className="lane-layer" width={xOf(scale, scale.to)} height="100%">
           <LaneAxis ticks={ticks} scale={scale} />
@@ -38,7 +46,7 @@ export const LaneDiagram = memo(function LaneDiagram(props: LaneDiagramProps) {
       <div ref={bodyRef} className="lane-body" data-scrolls={rows.height > room + 1 || undefined}>
         <div className="lane-inner" style={{ height: rows.height }}>
           <LaneNames rows={rows} selected={selected} size={size} />
-          <LanePlot {...props} ref={area} {...{ keep, keepWord, ticks, segments, live, cuts, look }} />
+          <LanePlot {...props} ref={area} {...{ keep, keepWord, labels, segments, live, cuts, look }} />
         </div>
       </div>
       <div className="lane-heads">

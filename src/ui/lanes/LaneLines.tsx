@@ -1,6 +1,6 @@
 import { memo, useId } from 'react'
 import type { LanePiece, Lanes, LaneSpan } from '../../lab/narration/lanes.ts'
-import { hueColor } from '../hue.ts'
+import { hueColor, hueSoft } from '../hue.ts'
 import { type Row, type Rows, thickness } from './geometry/rows.ts'
 import { type TimeScale, xOf } from './geometry/scale.ts'
 import { crossesOf, type Segment, strandsOf } from './geometry/segments.ts'
@@ -27,12 +27,13 @@ export const LaneLines = memo(function LaneLines({ lanes, rows, scale, segments,
         </pattern>
       </defs>
       {lanes.spans.map((span) => drawSpan(span, drawing))}
-      <Messages segments={segments} />
       {rows.list.map((row) => (
         <g key={row.id} data-lane={row.id}>
           {lanes.pieces.filter(({ process }) => process === row.id).map((piece) => drawPiece(piece, row, drawing))}
         </g>
       ))}
+      <Messages segments={segments} />
+      {lanes.pieces.map((piece) => namePiece(piece, drawing))}
     </>
   )
 })
@@ -43,13 +44,25 @@ type Drawing = Omit<LaneLinesProps, 'segments'> & { hatch: string }
 /** A span that is open at the end of the data extends to the edge. An overlay hides the unknown part. */
 const endOf = (to: number, { lanes, scale }: Drawing): number => xOf(scale, to >= lanes.to ? scale.to : to)
 
-function drawSpan({ process, type, from, to }: LaneSpan, drawing: Drawing) {
+function drawSpan({ process, type, from, to, links }: LaneSpan, drawing: Drawing) {
   const { rows, scale, hatch } = drawing
   const key = `${process} ${type} ${from}`
   const x = xOf(scale, from)
   const width = Math.max(0.5, endOf(to, drawing) - x)
-  if (process === null)
-    return <rect key={key} className="lane-cut" data-span="cut" x={x} y={0} width={width} height={rows.height} />
+  if (process === null) {
+    // A dotted line runs between neighbouring lanes that cannot reach each other.
+    const lines = rows.list.flatMap(({ id, y, height }, i) => {
+      const next = rows.list[i + 1]?.id
+      const isCut = links.some((link) => (link.from === id && link.to === next) || (link.from === next && link.to === id))
+      return isCut ? [`M${x} ${y + height / 2}h${width}`] : []
+    })
+    return (
+      <g key={key}>
+        <rect className="lane-cut" data-span="cut" x={x} y={0} width={width} height={rows.height} />
+        <path className="lane-cut-line" d={lines.join('')} />
+      </g>
+    )
+  }
   const row = rows.byId.get(process)
   if (row === undefined) return null
   const height = Math.max(8, row.height * 0.62)
@@ -74,6 +87,11 @@ function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
   const x = xOf(scale, piece.from)
   const to = endOf(piece.to, drawing)
   if (to < x + 0.2) return null
+  if (isBand(piece, row, dense)) {
+    const height = Math.min(22, row.height * 0.8)
+    const box = { x, y: row.y - height / 2, width: to - x, height, rx: 5 }
+    return <rect key={piece.from} className="lane-band" data-weight={piece.weight} {...box} fill={hueSoft(piece.hue)} />
+  }
   const widths = thickness(dense ? 0 : row.height)
   return (
     <path
@@ -87,6 +105,27 @@ function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
   )
 }
 
+/** A special role, such as leader, is a band with its name, if the lane has room for letters. */
+const isBand = ({ weight }: LanePiece, { height }: Row, dense: boolean): boolean =>
+  weight !== 'thin' && height >= 18 && !dense
+
+/** The width of a letter, and the distance at which a long band repeats its name. */
+const LETTER = 7.2
+const REPEAT = 560
+
+function namePiece(piece: LanePiece, drawing: Drawing) {
+  const row = drawing.rows.byId.get(piece.process)
+  if (row === undefined || !isBand(piece, row, drawing.dense)) return null
+  const start = xOf(drawing.scale, piece.from) + 14
+  const room = endOf(piece.to, drawing) - start - piece.label.length * LETTER
+  const places = Array.from({ length: Math.max(0, Math.ceil(room / REPEAT)) }, (_, i) => start + i * REPEAT)
+  return places.map((x) => (
+    <text key={`${piece.process} ${x}`} className="lane-band-name" x={Math.round(x)} y={row.y}>
+      {piece.label}
+    </text>
+  ))
+}
+
 /** The colour of messages without a term or owner, such as client requests. They are drawn fainter. */
 const PLAIN = hueColor(null)
 
@@ -98,16 +137,22 @@ interface MessagesProps {
 
 /** One path per colour: thousands of elements would be slow. */
 export const Messages = memo(function Messages({ segments, others = 0 }: MessagesProps) {
-  const dense = Math.max(0.35, Math.min(0.85, 1.1 - segments.length / 3_000))
+  const dense = Math.max(0.35, Math.min(1, 1.1 - segments.length / 3_000))
+  const routine = segments.filter(({ message }) => message.routine === true)
+  const data = segments.filter(({ message }) => message.routine !== true)
   return (
     <>
       <g className="lane-messages" data-messages={segments.length} opacity={dense}>
-        {strandsOf(segments).map(({ color, count, d }) => (
+        {strandsOf(routine).map(({ color, count, d }) => (
+          <path key={`routine ${color}`} d={d} stroke={color} data-count={count} data-routine="" />
+        ))}
+        {strandsOf(data).map(({ color, count, d }) => (
           <path key={color} d={d} stroke={color} data-count={count} data-plain={color === PLAIN || undefined} />
         ))}
       </g>
-      <path className="lane-lost" d={crossesOf(segments)} />
-      {segments.length + others <= FEW && <Ends segments={segments} others={others} />}
+      <path className="lane-lost" data-routine="" d={crossesOf(routine)} />
+      <path className="lane-lost" d={crossesOf(data, 3.5)} />
+      {data.length + others <= FEW && <Ends segments={data} others={others} />}
     </>
   )
 })
@@ -124,7 +169,7 @@ function Ends({ segments, others }: Required<MessagesProps>) {
   return (
     <g className="lane-ends">
       {segments.map(({ message, x2, y2, lost }) =>
-        lost ? null : <circle key={message.id} cx={x2.toFixed(1)} cy={y2} r={2.2} fill={hueColor(message.hue)} />,
+        lost ? null : <circle key={message.id} cx={x2.toFixed(1)} cy={y2} r={2.8} fill={hueColor(message.hue)} />,
       )}
       {named.map((one) => (
         <text key={one.message.id} transform={alongOf(one)} dy={-3}>

@@ -1,12 +1,13 @@
 import type { Ref } from 'react'
 import type { LaneSpan } from '../../lab/narration/lanes.ts'
 import { CausalPast } from './CausalPast.tsx'
-import { LaneGrid } from './LaneAxis.tsx'
+import type { EventLabel } from './geometry/events.ts'
+import { EventDots } from './LaneEvents.tsx'
 import { LaneColumns } from './LaneColumns.tsx'
 import type { LaneDiagramProps } from './lane-diagram-props.ts'
 import { LaneLines, Messages } from './LaneLines.tsx'
 import { LaneMarks } from './LaneMarks.tsx'
-import { type Ticks, xOf } from './geometry/scale.ts'
+import { xOf } from './geometry/scale.ts'
 import type { Segment } from './geometry/segments.ts'
 import type { Look } from './use-look.ts'
 import type { MovingParts } from './use-moving-parts.ts'
@@ -16,7 +17,7 @@ interface LanePlotProps
   ref: Ref<HTMLDivElement>
   keep: MovingParts['keep']
   keepWord: MovingParts['keepWord']
-  ticks: Ticks
+  labels: readonly EventLabel[]
   /** Messages that have ended, and those under way. */
   segments: readonly Segment[]
   live: readonly Segment[]
@@ -24,17 +25,14 @@ interface LanePlotProps
   look: Look | null
 }
 
-/** The plot's layers: grid, lines up to the current time, marks, and an overlay that dims the future. */
+/** The plot's layers: lines up to the current time, marks, and an overlay that dims the future. */
 export function LanePlot(props: LanePlotProps) {
-  const { lanes, overview, dense, hidden, rows, scale, past, segments, live, cuts, look, ticks } = props
+  const { lanes, overview, dense, hidden, rows, scale, past, segments, live, cuts, look, labels } = props
   const { keep, keepWord, ref, plotRef } = props
   const layer = { className: 'lane-layer', width: xOf(scale, scale.to), height: rows.height }
   return (
     <div ref={ref} className="lane-plot">
       <div ref={plotRef} className="lane-measure" />
-      <svg ref={keep('grid')} {...layer}>
-        <LaneGrid ticks={ticks} scale={scale} height={rows.height} />
-      </svg>
       <div ref={keep('clip')} className="lane-clip">
         <svg ref={keep('lines')} {...layer} data-diagram={lanes === null ? 'empty' : 'drawn'}>
           {overview !== null && lanes !== null && (dense || rows.rest !== null) && (
@@ -48,6 +46,7 @@ export function LanePlot(props: LanePlotProps) {
         </svg>
       </div>
       <svg ref={keep('marks')} {...layer}>
+        <EventDots {...{ labels, lanes, rows }} />
         {cuts.map(({ from }, i) => (
           <text key={from} ref={keepWord(i)} className="lane-word" y={9}>
             cut

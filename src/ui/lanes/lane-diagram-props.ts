@@ -4,6 +4,7 @@ import type { ProcessId } from '../../kernel/types.ts'
 import type { Hop } from '../../lab/narration/explain.ts'
 import type { LaneMessage, Lanes, Overview } from '../../lab/narration/lanes.ts'
 import type { Hidden } from './geometry/columns.ts'
+import type { LaneEvent } from './geometry/events.ts'
 import type { Rows } from './geometry/rows.ts'
 import type { TimeScale } from './geometry/scale.ts'
 import type { DiagramHandle } from './use-moving-parts.ts'
@@ -28,6 +29,8 @@ export interface LaneDiagramProps {
   selected: ProcessId | null
   /** The causal chain of the current “Why?” question. */
   past: readonly Hop[]
+  /** Important events, to be named above the lanes. */
+  events: readonly LaneEvent[]
   /** A note about the visible interval, or null. */
   noteOf(window: Interval): string | null
   onSeek(at: Micros): void

@@ -5,7 +5,7 @@ import type { Interval } from './geometry/window.ts'
 /** Moves elements on every painted frame, using only transforms. */
 export interface Moving {
   axis: SVGSVGElement | null
-  grid: SVGSVGElement | null
+  events: SVGSVGElement | null
   clip: HTMLElement | null
   lines: SVGSVGElement | null
   marks: SVGSVGElement | null
@@ -50,7 +50,7 @@ export function move(
   const head = snap((now - window.from) * scale.k)
   const edge = snap(Math.min(width, Math.max(0, (Math.max(now, reached) - window.from) * scale.k)))
   shift(moving.axis, x)
-  shift(moving.grid, x)
+  shift(moving.events, x)
   shift(moving.marks, x)
   shift(moving.clip, edge - width)
   shift(moving.lines, x - (edge - width))

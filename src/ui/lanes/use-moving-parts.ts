@@ -34,7 +34,7 @@ export function useMovingParts(
 ) {
   const moving = useRef<Moving>({
     axis: null,
-    grid: null,
+    events: null,
     clip: null,
     lines: null,
     marks: null,

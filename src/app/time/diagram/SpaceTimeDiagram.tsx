@@ -10,6 +10,7 @@ import { layoutCrowd, layoutRows, MOST_LANES, type Rows } from '../../../ui/lane
 import type { PageState } from '../../state.ts'
 import { useStore } from '../../store.ts'
 import { useWhy } from '../../why/ask.ts'
+import { isMarked } from '../scale.ts'
 import { overviewFeed } from './overview-feed.ts'
 import type { LaneFeed } from './space-time-feed.ts'
 import { lanesOf, split } from './space-time-known.ts'
@@ -17,6 +18,7 @@ import { useScale } from '../../controls/use-shown.ts'
 import { useSlowly } from '../../controls/use-throttled.ts'
 
 const READ_MS = 60
+const EVENTS_MS = 200
 
 /** Minimum height for client lanes, and the extra height that aggregated columns need. */
 const ROOM_FOR_CLIENTS = 80
@@ -58,9 +60,11 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
     [servers, selected, active, hidden, room, size],
   )
   const past = useWhy(({ answer }) => (answer === null || typeof answer === 'string' ? NO_HOPS : answer.hops))
+  const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? EVENTS_MS : 0)
+  const events = useMemo(() => stories.filter(isMarked), [stories])
   // Omit the counts if all messages are drawn as lines.
   const counted = dense || rows.rest !== null ? overview : null
-  const diagram = { ...drawn, ref: handle, lanes, overview: counted, rows, size, selected, past }
+  const diagram = { ...drawn, ref: handle, lanes, overview: counted, rows, size, selected, past, events }
   return <LiveDiagram feed={feed} diagram={diagram} />
 }
 
@@ -78,6 +82,7 @@ function LiveDiagram({ feed, diagram }: { feed: LaneFeed; diagram: Omit<LaneDiag
 }
 
 const frameOf = ({ frame }: PageState): PageState['frame'] => frame
+const storiesOf = ({ stories }: PageState) => stories
 const nothing = (): null => null
 
 function rowsOf(

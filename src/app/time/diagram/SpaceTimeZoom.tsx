@@ -13,6 +13,7 @@ export function SpaceTimeZoom() {
   const speed = useStore((s) => s.speed)
   // The whole run may have become longer.
   const widest = useStore(() => isWidest(view, speed))
+  const span = useStore(() => shownSpan(view, speed))
   return (
     <div className="zoom" role="group" aria-label="Time shown in the diagram" data-pinned={view.pinned || undefined}>
       {view.pinned && (
@@ -43,7 +44,7 @@ export function SpaceTimeZoom() {
         disabled={widest ? 'the whole run is shown' : null}
         onClick={() => zoomBy(2)}
       />
-      <output title="Simulated time from edge to edge of the diagram">{roughly(shownSpan(view, speed))}</output>
+      <output title="Simulated time from edge to edge of the diagram">{roughly(span)}</output>
       <Button
         label="Show less time"
         title="Less time (wheel, or + in the diagram)"

@@ -1,8 +1,9 @@
 import { create } from 'zustand'
 import type { Micros } from '../../../base/units.ts'
 import { type Hidden, NOTHING_HIDDEN } from '../../../ui/lanes/geometry/columns.ts'
-import { LEAST_SPAN, overviewSpan, spanOf } from '../../../ui/lanes/geometry/window.ts'
+import { fitted, LEAST_SPAN, overviewSpan, spanOf } from '../../../ui/lanes/geometry/window.ts'
 import { useStore } from '../../store.ts'
+import { lastActivity } from './activity.ts'
 
 /** A narrower diagram shows half as much time, or lines would only cover each other. */
 const NARROW = 600
@@ -29,7 +30,7 @@ export const useDiagramView = create<DiagramView>()(() => ({
 }))
 
 /** The visible duration at the default zoom. */
-const ownSpan = (speed: number, width: number): number => spanOf(speed, 1) / (width > 0 && width < NARROW ? 2 : 1)
+const ownSpan = (speed: number, width: number): number => fitted(spanOf(speed, 1) / (width > 0 && width < NARROW ? 2 : 1), lastActivity())
 
 /** The maximum visible duration. */
 function mostSpan(own: Micros): Micros {

@@ -1,6 +1,7 @@
 import type { Micros } from '../../../base/units.ts'
 import type { Lanes } from '../../../lab/narration/lanes.ts'
 import { follow, type Interval, zoomed } from '../../../ui/lanes/geometry/window.ts'
+import { lastActivity } from './activity.ts'
 import { follow as followCursor, useDiagramView } from './diagram-view.ts'
 
 interface Now {
@@ -21,7 +22,10 @@ export function nextWindow(window: Interval, length: Micros, now: Micros, { play
     }
     followCursor()
   }
-  return follow(window, length, now, held ? 'held' : playing ? 'playing' : 'paused')
+  // The window stays with the events when the clock runs on without any, and shows them all if they fit.
+  const end = lastActivity()
+  if (!held && end <= length && useDiagramView.getState().zoom === 1) return { from: 0, to: length }
+  return follow(window, length, playing ? Math.min(now, end) : now, held ? 'held' : playing ? 'playing' : 'paused')
 }
 
 export const contains = ({ from, to }: Interval, at: Micros): boolean => from <= at && at <= to

@@ -21,8 +21,8 @@ export interface Rows {
 export const GUTTER = 11
 /** Lower lanes would be one surface. */
 const LEAST = 5
-/** The row height that a name of 11 pixels needs. */
-const LETTER = 10.5
+/** The row height that a name of 13 pixels needs. */
+const LETTER = 12
 const MOST = 40
 const CLIENT = 15
 

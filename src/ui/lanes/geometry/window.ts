@@ -24,6 +24,14 @@ const clamp = (x: number, low: number, high: number): number => Math.min(Math.ma
 export const spanOf = (speed: number, zoom: number): Micros =>
   Math.round(BASE_SPAN * clamp(speed / BASE_SPEED, 1, MOST) * zoom)
 
+/** Shrinks a window in steps until the events up to `end` fill most of it. */
+export function fitted(span: Micros, end: Micros): Micros {
+  const steps = Math.floor(Math.log((AHEAD * span) / Math.max(1, end)) / Math.log(FIT_STEP))
+  return Math.round(span / FIT_STEP ** clamp(steps, 0, MOST_FIT_STEPS))
+}
+const FIT_STEP = 1.4
+const MOST_FIT_STEPS = 8
+
 /** The window of this length in which the cursor keeps its place. */
 function resized({ from, to }: Interval, span: Micros, now: Micros): Interval {
   if (to - from === span) return { from, to }
@@ -66,7 +74,7 @@ export const around = ({ from, to }: Interval): Interval => ({
 
 export const covers = (outer: Interval, { from, to }: Interval): boolean => outer.from <= from && to <= outer.to
 
-/** The duration that the run strip covers. It grows in steps, so that redraws are rare. */
+/** The duration of the widest window. It grows in steps, so that redraws are rare. */
 export function overviewSpan(reached: Micros): Micros {
   const step = Math.ceil(Math.log(Math.max(1, (reached * 1.02) / (2 * SECOND))) / Math.log(1.2))
   return 2 * SECOND * 1.2 ** step

@@ -1,0 +1,47 @@
+import type { Micros } from '../../../base/units.ts'
+import type { Sentence } from '../../../lab/narration/sentence.ts'
+import { type TimeScale, xOf } from './scale.ts'
+
+/** An important event, named above the lanes. */
+export interface LaneEvent extends Sentence {
+  seq: number
+  at: Micros
+}
+
+export interface EventLabel {
+  event: LaneEvent
+  words: string
+  x: number
+  /** The label's centre, which differs from `x` at the left edge. */
+  middle: number
+  half: number
+}
+
+const MOST_LETTERS = 30
+/** The width of a letter at 14 px, and the least gap between labels. */
+const LETTER = 7.6
+const GAP = 12
+const RANK: Record<Sentence['tone'], number> = { bad: 0, user: 0, plain: 1, good: 2 }
+
+/** The first clause of a sentence: “n1 wins term 2 with 3 of 5 votes” becomes “n1 wins term 2”. */
+export function shortWords(text: string): string {
+  const [clause = ''] = text.replace(/^(You|The scenario) /, '').split(/[:;.] | \(| with | because |, (?!\w+\d)/)
+  if (clause.length <= MOST_LETTERS) return clause.replace(/\.$/, '')
+  return `${clause.slice(0, Math.max(12, clause.lastIndexOf(' ', MOST_LETTERS)))} …`
+}
+
+/** Labels for as many events as have room. Losses and actions come first. `size` scales the letters. */
+export function labelsOf(events: readonly LaneEvent[], scale: TimeScale, size = 1): EventLabel[] {
+  const labels: EventLabel[] = []
+  const drawn = events.filter(({ at }) => at >= scale.from && at <= scale.to)
+  for (const event of drawn.toSorted((a, b) => RANK[a.tone] - RANK[b.tone])) {
+    const x = xOf(scale, event.at)
+    if (labels.some((other) => Math.abs(other.middle - x) < other.half + GAP)) continue
+    const words = shortWords(event.text)
+    const half = (words.length * LETTER * size) / 2
+    const middle = Math.max(half, x)
+    if (labels.every((other) => Math.abs(other.middle - middle) >= other.half + half + GAP))
+      labels.push({ event, words, x, middle, half })
+  }
+  return labels
+}
