@@ -25,6 +25,12 @@ test('no part of the worker imports code that needs a document @journey', () => 
   expect([...chunks].filter((name) => name === chunkOf('src/app/main.tsx') || name.startsWith('react-'))).toEqual([])
 })
 
+test('the features of framer-motion load after the start @journey', () => {
+  const features = chunkOf('framer-motion/dist/es/render/dom/features-animation.mjs')
+  const animator = chunkOf('motion-dom/dist/es/animation/JSAnimation.mjs')
+  for (const lab of labsOnPage) expect([features, animator].filter((chunk) => startChunks(lab).has(chunk))).toEqual([])
+})
+
 test('the script that the budget counts is enough for a first command', async ({ page }) => {
   const counted = startChunks('ping')
   // All other scripts stay pending.

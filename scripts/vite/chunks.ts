@@ -22,6 +22,8 @@ function startChunk(file: string, context: Rolldown.ChunkingContext): string | n
   if (starts.length === 0 || file.endsWith('src/engine/worker.ts')) return null
   // A file for each package, so that importing `d3` loads only the packages that are used.
   const library = /.*node_modules\/(?:@[^/]+\/)?([^/]+)/.exec(file)?.[1]
+  // Its index imports every feature. Rolldown sees which are used at the start, and leaves the rest to load lazily.
+  if (library !== undefined && /motion/.test(library)) return null
   if (library !== undefined) return /^(react|scheduler|zustand)/.test(library) ? 'react' : library
   // Decided by folder, because a worker's lazy parts import some modules that only the page starts with.
   const isEngine = !NEEDS_DOCUMENT.test(file)

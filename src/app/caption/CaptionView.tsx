@@ -16,14 +16,14 @@ export const CaptionView = memo(function CaptionView({ text, hint = '', tone, lo
   return (
     <section className="caption" aria-label="Caption" data-tone={tone}>
       <div>
-        <p className="caption-text" data-long={text.length > LONG || undefined}>
-          <span key={text}>{forPointer(text)}</span>
+        <div className="caption-text" data-long={text.length > LONG || undefined}>
+          {text !== '' && <h2 key={text}>{forPointer(text)}</h2>}
           {onWhy !== undefined && (
             <button type="button" className="link-button caption-why" title="Show the causes (Y)" onClick={onWhy}>
               Why?
             </button>
           )}
-        </p>
+        </div>
         {hint !== '' && <p className="caption-hint">{forPointer(hint)}</p>}
       </div>
       {longest !== undefined && (

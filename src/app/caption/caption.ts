@@ -70,8 +70,8 @@ function narration(known: Known, since: readonly Story[], violatedAt: Micros | u
   const part = told && script[told.index]
   const important = since.findLast(isImportant)
   if (guideOf(scenario) === null) {
-    const end = part?.pause === true ? (told?.at ?? 0) : scenario.until
-    const isOver = past.length === script.length && (important?.at ?? 0) > end
+    const hasEnded = past.length === script.length && (part?.pause === true || frame.moment.at > scenario.until)
+    const isOver = hasEnded && (important?.at ?? 0) > (told?.at ?? 0)
     if (isOver || (violatedAt ?? -1) > (told?.at ?? 0)) return null
   }
   const { title, say } = part ?? { title: scenario.title, say: scenario.about }

@@ -1,4 +1,4 @@
-import { useMemo, useSyncExternalStore } from 'react'
+import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { Frame } from '../../engine/messages.ts'
 import type { Cursor, LabProps } from '../../ui/lab-view.ts'
 import { onResize, presentingScale } from '../present/scale.ts'
@@ -18,9 +18,22 @@ export function useShown(): Shown | null {
   return useStore(shownOf)
 }
 
-/** The displayed lab, without re-rendering on every frame. */
-export function useShownLab(): Shown['lab'] | null {
-  return useStore(labOf)
+/**
+ * Keeps the last picture while the next run of the same lab opens, so that nothing flashes and views keep their state.
+ * The caller is keyed by the lab.
+ */
+export function useKept(shown: Shown | null): Shown | null {
+  const [kept] = useState(() => new Kept())
+  return kept.or(shown)
+}
+
+/** State would render every frame twice. */
+class Kept {
+  #last: Shown | null = null
+  or(shown: Shown | null): Shown | null {
+    this.#last = shown ?? this.#last
+    return this.#last
+  }
 }
 
 /** The lab and frame, throttled during playback. For text, not animation. */
@@ -28,8 +41,6 @@ export function useShownSlowly(): Shown | null {
   const pace = useStore((s) => (s.playing ? READING_MS : 0))
   return useSlowly(shownOf, pace)
 }
-
-const labOf = (state: PageState): Shown['lab'] | null => shownOf(state)?.lab ?? null
 
 let last: Shown | null = null
 

@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
 import { Part } from '../controls/Part.tsx'
-import { type Shown, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
+import { type Shown, useKept, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
 import { heal } from '../network/heal.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -22,7 +22,7 @@ export const DockActions = memo(function DockActions() {
 })
 
 function SlowBar() {
-  const shown = useShownSlowly()
+  const shown = useKept(useShownSlowly())
   return shown === null ? null : <LabBar shown={shown} />
 }
 
@@ -50,8 +50,8 @@ function CutOrHeal() {
   )
 }
 
-const offersCut = ({ lab, frame }: PageState): boolean =>
-  frame !== null && lab?.view.page?.without?.some((tool) => tool === 'partitions' || tool === 'cutButton') !== true
+const offersCut = ({ lab }: PageState): boolean =>
+  lab !== null && lab.view.page?.without?.some((tool) => tool === 'partitions' || tool === 'cutButton') !== true
 
 function healAll(): void {
   const { frame } = useStore.getState()

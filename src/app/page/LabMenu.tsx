@@ -2,6 +2,7 @@ import { actions } from '../actions.ts'
 import { type Entry, firstOf, labsBySubject, thumbnails } from '../gallery/entries.ts'
 import { Thumbnail } from '../gallery/Thumbnail.tsx'
 import { BeforeChoice, type CloseReason, Menu, MenuItem } from '../../ui/controls/Menu.tsx'
+import { chooseFile } from '../open/FileChooser.tsx'
 import { useStore } from '../store.ts'
 import { useTopics } from './topics.ts'
 import { openBuiltIn, openScene } from '../open/open-actions.ts'
@@ -85,6 +86,7 @@ function PageItems() {
           {isLarge ? 'Normal size' : 'Projector size'}
         </MenuItem>
       )}
+      <MenuItem onChoose={chooseFile}>Open a file…</MenuItem>
       <MenuItem onChoose={() => actions.openDialog('runs')}>Last runs…</MenuItem>
     </div>
   )

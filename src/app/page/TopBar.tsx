@@ -1,6 +1,7 @@
 import { memo } from 'react'
 import { actions } from '../actions.ts'
 import { DialogButton } from '../controls/DialogButton.tsx'
+import { FileChooser } from '../open/FileChooser.tsx'
 import { ChecksBadge } from '../side/ChecksBadge.tsx'
 import { useStore } from '../store.ts'
 import { LabPicker } from './LabPicker.tsx'
@@ -31,6 +32,7 @@ export const TopBar = memo(function TopBar() {
       >
         ?
       </button>
+      <FileChooser />
     </header>
   )
 })

@@ -3,7 +3,7 @@ import { MessageReaderContext } from '../../ui/stage/flights/message-reader.ts'
 import { messageReader } from './message-reader.ts'
 import { useStore } from '../store.ts'
 import { Part } from '../controls/Part.tsx'
-import { type Shown, useLabProps, useShown } from '../controls/use-shown.ts'
+import { type Shown, useKept, useLabProps, useShown } from '../controls/use-shown.ts'
 import './stage-area.css'
 
 /** The lab's stage, and nothing else. */
@@ -30,7 +30,7 @@ function Name() {
 
 /** The only part that re-renders on every frame. */
 function Slot() {
-  const shown = useShown()
+  const shown = useKept(useShown())
   return shown === null ? <Loading /> : <LabStage shown={shown} />
 }
 

@@ -53,7 +53,9 @@ function drawSpan({ process, type, from, to, links }: LaneSpan, drawing: Drawing
     // A dotted line runs between neighbouring lanes that cannot reach each other.
     const lines = rows.list.flatMap(({ id, y, height }, i) => {
       const next = rows.list[i + 1]?.id
-      const isCut = links.some((link) => (link.from === id && link.to === next) || (link.from === next && link.to === id))
+      const isCut = links.some(
+        (link) => (link.from === id && link.to === next) || (link.from === next && link.to === id),
+      )
       return isCut ? [`M${x} ${y + height / 2}h${width}`] : []
     })
     return (
@@ -105,7 +107,7 @@ function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
   )
 }
 
-/** A special role, such as leader, is a band with its name, if the lane has room for letters. */
+/** A special role, such as leader, is a band, if the lane has room for letters. */
 const isBand = ({ weight }: LanePiece, { height }: Row, dense: boolean): boolean =>
   weight !== 'thin' && height >= 18 && !dense
 
@@ -115,12 +117,18 @@ const REPEAT = 560
 
 function namePiece(piece: LanePiece, drawing: Drawing) {
   const row = drawing.rows.byId.get(piece.process)
-  if (row === undefined || !isBand(piece, row, drawing.dense)) return null
-  const start = xOf(drawing.scale, piece.from) + 14
+  if (row === undefined || piece.weight !== 'bold' || !isBand(piece, row, drawing.dense)) return null
+  const start = xOf(drawing.scale, piece.from) + 24
   const room = endOf(piece.to, drawing) - start - piece.label.length * LETTER
   const places = Array.from({ length: Math.max(0, Math.ceil(room / REPEAT)) }, (_, i) => start + i * REPEAT)
   return places.map((x) => (
-    <text key={`${piece.process} ${x}`} className="lane-band-name" x={Math.round(x)} y={row.y}>
+    <text
+      key={`${piece.process} ${x}`}
+      className="lane-band-name"
+      x={Math.round(x)}
+      y={row.y}
+      stroke={hueSoft(piece.hue)}
+    >
       {piece.label}
     </text>
   ))

@@ -43,7 +43,7 @@ export function useLook(root: RefObject<HTMLElement | null>, placed: RefObject<P
 
   const corner = () => {
     const box = area.current?.getBoundingClientRect()
-    return { left: box?.left ?? 0, top: box?.top ?? 0 }
+    return { left: box?.left ?? 0, top: box?.top ?? 0, bottom: box?.bottom ?? 0 }
   }
   const instantAt = (clientX: number): Micros => {
     const window = placed.current?.window ?? scale
@@ -67,9 +67,9 @@ export function useLook(root: RefObject<HTMLElement | null>, placed: RefObject<P
     },
     isInside: (clientX) => clientX >= corner().left,
     isHandle: ({ clientX, clientY }) => {
-      const { left, top } = corner()
+      const { left, top, bottom } = corner()
       const { window, now } = placed.current ?? { window: scale, now: 0 }
-      return clientY < top || Math.abs(clientX - left - (now - window.from) * scale.k) <= GRIP
+      return clientY < top || clientY > bottom || Math.abs(clientX - left - (now - window.from) * scale.k) <= GRIP
     },
     onClick: (event) => {
       const { found, at } = lookAt(event)

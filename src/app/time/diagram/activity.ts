@@ -1,9 +1,10 @@
 import type { Micros } from '../../../base/units.ts'
+import type { Frame } from '../../../engine/messages.ts'
 import { spanOf } from '../../../ui/lanes/geometry/window.ts'
 import type { PageState } from '../../state.ts'
 import { useStore } from '../../store.ts'
 
-/** The latest instant seen at which an event was due soon. */
+/** The latest instant seen with a message in flight or a timer about to expire. */
 let busyAt: Micros = 0
 
 useStore.subscribe((state, before) => {
@@ -11,7 +12,10 @@ useStore.subscribe((state, before) => {
 })
 
 /** The instant after which nothing is known to happen. In many labs the clock runs on long after the story has ended. */
-export function lastActivity({ frame, stories, speed, reached }: PageState = useStore.getState()): Micros {
-  if (frame !== null && frame.until - frame.moment.at < spanOf(speed, 1) / 2) busyAt = Math.max(busyAt, frame.until)
-  return Math.min(reached + spanOf(speed, 1) / 100, Math.max(busyAt, stories.at(-1)?.at ?? 0))
+export function lastActivity({ frame, stories, speed }: PageState = useStore.getState()): Micros {
+  if (frame !== null && frame.moment.at > busyAt && isBusy(frame, spanOf(speed, 1) / 2)) busyAt = frame.moment.at
+  return Math.max(busyAt, stories.at(-1)?.at ?? 0)
 }
+
+const isBusy = ({ world, moment }: Frame, soon: Micros): boolean =>
+  world.flights.length > 0 || world.processes.some(({ timers }) => timers.some(({ dueAt }) => dueAt < moment.at + soon))

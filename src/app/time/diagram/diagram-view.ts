@@ -30,7 +30,8 @@ export const useDiagramView = create<DiagramView>()(() => ({
 }))
 
 /** The visible duration at the default zoom. */
-const ownSpan = (speed: number, width: number): number => fitted(spanOf(speed, 1) / (width > 0 && width < NARROW ? 2 : 1), lastActivity())
+const ownSpan = (speed: number, width: number): number =>
+  fitted(spanOf(speed, 1) / (width > 0 && width < NARROW ? 2.8 : 1.4), lastActivity())
 
 /** The maximum visible duration. */
 function mostSpan(own: Micros): Micros {

@@ -9,7 +9,13 @@ it.each([
 ])('shortens “%s”', (text, words) => expect(shortWords(text)).toBe(words))
 
 it('labels the loss where two events have room for one label, and nothing outside the interval', () => {
-  const event = (at: number, tone: LaneEvent['tone']): LaneEvent => ({ seq: at, at, tone, text: 'n1 did it', about: [] })
+  const event = (at: number, tone: LaneEvent['tone']): LaneEvent => ({
+    seq: at,
+    at,
+    tone,
+    text: 'n1 did it',
+    about: [],
+  })
   const events = [event(300, 'good'), event(320, 'bad'), event(600, 'good'), event(2_000, 'bad')]
   expect(labelsOf(events, { from: 0, to: 1_000, k: 1 }).map(({ x }) => x)).toEqual([320, 600])
 })

@@ -12,7 +12,7 @@ export interface EventLabel {
   event: LaneEvent
   words: string
   x: number
-  /** The label's centre, which differs from `x` at the left edge. */
+  /** The label's centre, which may lie beside `x`. */
   middle: number
   half: number
 }
@@ -39,9 +39,11 @@ export function labelsOf(events: readonly LaneEvent[], scale: TimeScale, size = 
     if (labels.some((other) => Math.abs(other.middle - x) < other.half + GAP)) continue
     const words = shortWords(event.text)
     const half = (words.length * LETTER * size) / 2
-    const middle = Math.max(half, x)
-    if (labels.every((other) => Math.abs(other.middle - middle) >= other.half + half + GAP))
-      labels.push({ event, words, x, middle, half })
+    // Centred if there is room, else to either side of its line.
+    const middle = [x, x + half - GAP, x - half + GAP]
+      .map((place) => Math.max(half, place))
+      .find((place) => labels.every((other) => Math.abs(other.middle - place) >= other.half + half + GAP))
+    if (middle !== undefined) labels.push({ event, words, x, middle, half })
   }
   return labels
 }

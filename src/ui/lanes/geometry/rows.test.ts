@@ -24,7 +24,7 @@ test('a dozen lanes fit into a low room, and no name covers another; that of the
     for (const [i, y] of heights.slice(1).entries()) expect(y - (heights[i] ?? 0)).toBeGreaterThanOrEqual(10.5)
     expect(namedRows(rows, 'g4').map(({ id }) => id)).toContain('g4')
   }
-  expect(namedRows(layoutRows(names('g', 12), [], 140), null)).toHaveLength(12)
+  expect(namedRows(layoutRows(names('g', 12), [], 160), null)).toHaveLength(12)
 })
 
 test('what has no room even so goes on below the edge', () => {

@@ -1,0 +1,25 @@
+import { openUserFiles } from './open-actions.ts'
+
+const ID = 'file-chooser'
+
+/** Opens the browser's dialog for choosing a file. */
+export const chooseFile = (): void => document.getElementById(ID)?.click()
+
+/** The hidden field behind *Open a file…*. It outlives the menus that offer it. */
+export function FileChooser() {
+  return (
+    <input
+      id={ID}
+      type="file"
+      hidden
+      accept=".json,.yaml,.yml,.js,.mjs,.ndjson,.jsonl,.sql"
+      aria-label="Scenario file"
+      onChange={({ currentTarget }) => {
+        const [file] = currentTarget.files ?? []
+        if (file !== undefined) openUserFiles([file])
+        // Reset, so that choosing the same file again fires a change event.
+        currentTarget.value = ''
+      }}
+    />
+  )
+}
