@@ -16,6 +16,8 @@ for (const name of labsOnPage) {
     expect(after.world).toMatchObject({
       processes: expect.arrayContaining([expect.objectContaining({ id: server, status: 'down' })]),
     })
+    await lab.inspect()
+    await lab.timeline()
     expect((await axeOf(page).analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
     expect((await lab.seek(before.atMs)).world).toEqual(before.world)
     expect(await lab.fingerprint()).toBe(untouched)

@@ -24,7 +24,6 @@ test('by keyboard alone: crash the leader, see the next, cut the network, write,
   await expect.poll(async () => ((await lab.state()).world as { cuts: unknown[] }).cuts.length).toBeGreaterThan(0)
 
   await page.keyboard.press('w')
-  await page.keyboard.type('9')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await lab.state()).operations.length).toBe(1)
   await page.keyboard.press('Escape')
@@ -48,11 +47,11 @@ test('Space plays and pauses after a button was clicked, and presses one that Ta
   page,
 }) => {
   await lab.open()
-  await page.getByRole('button', { name: 'Read', exact: true }).click()
+  await page.getByRole('button', { name: /^Read \w+$/ }).click()
   await page.keyboard.press('Space')
   await expect.poll(async () => (await lab.state()).playing).toBe(false)
   await expect.poll(async () => (await lab.state()).operations.length).toBe(1)
-  await page.getByRole('button', { name: 'Write', exact: true }).focus()
+  await page.getByRole('button', { name: 'Request options' }).focus()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Space')
   await expect.poll(async () => (await lab.state()).operations.length).toBe(2)
@@ -80,19 +79,19 @@ test('says in words what happens', async ({ lab, page }) => {
   ).toBeAttached()
 })
 
-test('on a projector the details stand beside the stage, and cover nothing of it', async ({ lab, page }) => {
+test('in a narrow window Inspect lies over the stage, which keeps its size', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   await lab.open()
   await lab.seek(900)
-  await page.getByRole('button', { name: 'Details' }).click()
-  const side = await page.getByRole('complementary', { name: 'Details' }).boundingBox()
-  if (side === null) throw new Error('the details have no place')
-  for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) expect((await lab.place(id)).x).toBeLessThan(side.x)
-  await lab.server('n2').click()
+  const before = await lab.place('n2')
+  await lab.inspect()
+  expect(await lab.place('n2')).toEqual(before)
+  await expect(lab.caption).toBeInViewport({ ratio: 1 })
+  await lab.server('n5').click()
   await expect(page.getByRole('menuitem', { name: /^Crash/ })).toBeVisible()
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Details' }).press('Enter')
-  await expect(page.getByRole('complementary', { name: 'Details' })).toBeHidden()
+  await page.getByRole('button', { name: 'Inspect' }).press('Enter')
+  await expect(page.getByRole('complementary', { name: 'Inspect' })).toBeHidden()
 })
 
 test('on a phone nothing in the top bar covers another, and each lab can be opened', async ({ lab, page }) => {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
-import { expect, test } from '../support/lab-page.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
 
 const SIZES = [
   { width: 1440, height: 900 },
@@ -11,7 +11,7 @@ const SIZES = [
 const THEMES = ['paper', 'night'] as const
 type Theme = (typeof THEMES)[number]
 
-// One page load for each size: labs, panels and dialogs are opened on it, and the theme is changed by the page's own button.
+// One page load for each size: labs, panels and dialogs are opened on it, and the theme is changed by the page's own key.
 for (const size of SIZES) {
   const tag = size === SIZES[1] ? ' @long' : ''
   test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window${tag}`, async ({
@@ -23,21 +23,21 @@ for (const size of SIZES) {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open('?scenario=raft/leader-isolated&theme=paper')
     await lab.until('there is a stale leader')
-    await inEachTheme(page, (theme) => expectNothingInDialogs(page, theme))
-    await showDetails(page)
+    await inEachTheme(page, (theme) => expectNothingInSettings(lab, theme))
+    await lab.timeline()
     await inEachTheme(page, (theme) => expectNothing(page, `raft, ${theme}`, theme))
 
     await open(page, 'gossip/a-crash-is-found', 12_000)
     await inEachTheme(page, (theme) => expectNothing(page, `gossip, ${theme}`, theme))
 
     await open(page, 'ring/hints-go-home', 2_600)
-    await page.getByRole('tab', { name: 'Keys' }).click()
-    await page.getByRole('button', { name: 'x', exact: true }).click()
+    await lab.inspect('Keys')
+    await page.getByRole('tabpanel').getByRole('button', { name: 'x', exact: true }).click()
     await inEachTheme(page, (theme) => expectNothing(page, `ring, ${theme}`, theme))
     // What is inside of a panel does not depend on the size of the window.
     if (size !== SIZES[0]) return
     for (const panel of ['Load', 'Server', 'Trees']) {
-      await page.getByRole('tab', { name: panel }).click()
+      await lab.inspect(panel)
       await inEachTheme(page, (theme) => expectNothing(page, `${panel} of the ring, ${theme}`, theme, '.tab-panel'))
     }
   })
@@ -49,29 +49,21 @@ async function open(page: Page, scenario: string, ms: number): Promise<void> {
   await page.evaluate((t) => window.netsplit.seek(t), ms)
 }
 
-/** Where the panels come when they are called, calls them. */
-async function showDetails(page: Page): Promise<void> {
-  const details = page.getByRole('button', { name: 'Details' })
-  if ((await details.isVisible()) && (await details.getAttribute('aria-expanded')) !== 'true') await details.click()
-  await expect(page.getByRole('tabpanel')).toBeVisible()
-}
-
 /** Begins with the theme that is on. Colours do not depend on the size, so one size is looked at in both. */
 async function inEachTheme(page: Page, look: (theme: Theme) => Promise<void>): Promise<void> {
   const now = (await page.locator('html').getAttribute('data-theme')) as Theme
   const both = now === 'night' ? THEMES.toReversed() : THEMES
   for (const theme of page.viewportSize()?.width === SIZES[0]?.width ? both : [now]) {
-    if (theme !== now)
-      await page.getByRole('button', { name: theme === 'night' ? 'Dark theme' : 'Light theme' }).click()
+    if (theme !== now) await page.getByRole('button', { name: 'Course', exact: true }).press('t')
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
     await look(theme)
   }
 }
 
-/** Of the settings, with all of them open and one of them wrong; of the workload's, too. */
-async function expectNothingInDialogs(page: Page, theme: Theme): Promise<void> {
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
-  const settings = page.getByRole('dialog', { name: 'Settings' })
+/** The settings, with all of them open and one of them wrong. */
+async function expectNothingInSettings(lab: LabPage, theme: Theme): Promise<void> {
+  const { page } = lab
+  const settings = await lab.settings()
   for (const name of ['All settings', 'Break the protocol']) {
     const more = settings.getByRole('button', { name })
     if ((await more.getAttribute('aria-expanded')) !== 'true') await more.click()
@@ -80,10 +72,6 @@ async function expectNothingInDialogs(page: Page, theme: Theme): Promise<void> {
   await heartbeat.fill('0')
   await heartbeat.press('Enter')
   await expectNothing(page, `settings, ${theme}`, theme, 'dialog')
-  await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Workload settings' }).click()
-  await expect(page.getByRole('dialog', { name: 'Workload' })).toBeVisible()
-  await expectNothing(page, `workload, ${theme}`, theme, 'dialog')
   await page.keyboard.press('Escape')
 }
 

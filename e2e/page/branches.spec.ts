@@ -4,7 +4,7 @@ test('acting in the past keeps the future as a branch: switched to, named, delet
   lab,
   page,
 }) => {
-  await lab.open('?lab=raft')
+  await lab.open('?lab=raft&tools=all')
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n1' })
   await lab.seek(2_000)
@@ -26,8 +26,8 @@ test('acting in the past keeps the future as a branch: switched to, named, delet
   await expect.poll(() => lab.fingerprint()).toBe(main)
   expect((await lab.state()).commands).toHaveLength(1)
 
-  // The rail on the strip goes back.
-  await page.locator('.run-strip-rail-other').click()
+  // The rail on the scrubber goes back.
+  await page.locator('.scrubber-rail').click()
   await expect.poll(() => lab.fingerprint()).toBe(other)
   await page.keyboard.press('b')
   await expect(dialog).toContainText('Parts at 1.000 s')

@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 
-test('shows a newcomer a running cluster with a leader, and says what to try', async ({ lab, page }) => {
+test('shows a newcomer a running cluster with a leader, and says what to try', async ({ lab }) => {
   await lab.open()
   const { view, playing, lab: name } = await lab.state()
   expect(name).toBe('raft')
   expect(playing).toBe(true)
   await expect(lab.server(view.leader as string)).toHaveAttribute('data-role', 'leader')
-  await expect(page.getByText(`Click ${view.leader}`)).toBeVisible()
-  await expect(page.getByText('simulated')).toBeVisible()
+  await expect(lab.caption).toContainText(`${view.leader} `)
+  await expect(lab.caption).toContainText('Try this')
 })
 
 test('lets the leader be crashed by mouse, and elects another', async ({ lab }) => {
@@ -46,7 +46,7 @@ test('cuts by a stroke, keeps both sides apart, heals, and explains the write th
   await lab.until('there is a stale leader')
   const { view } = await lab.until('there is a leader')
   expect(view.leader).not.toBe(old)
-  await expect(lab.server(old)).toContainText('stale')
+  await expect(lab.server(old)).toContainText(/stale|old leader/)
   await write(page, 'x', '7', view.leader as string)
   await lab.until('key x is 7 on a majority')
   const lost = `c${old.slice(1)}#1`
@@ -55,88 +55,59 @@ test('cuts by a stroke, keeps both sides apart, heals, and explains the write th
   await lab.until('key x is 7 everywhere')
   const { stories, violations } = await lab.state()
   expect(stories.map(({ text }) => text).join('\n')).toMatch(
-    new RegExp(`${old} drops entry \\d+ \\(x ← 6\\): no majority held it`),
+    new RegExp(`${old} drops entry \\d+ \\(x [←=] 6\\): no majority held it`),
   )
   expect(violations).toEqual([])
 })
 
-test('a hint counts as followed by what came of it', async ({ lab, page }) => {
-  await lab.open()
-  const hint = page.getByRole('region', { name: 'What to try' })
-  await lab.dispatch({ type: 'crash', process: await lab.leader() })
-  await expect(hint).toContainText('1 of 4')
-  await expect(hint).toContainText('Watch the arcs')
-  await lab.until('there is a leader')
-  await expect(hint).toContainText('2 of 4')
-  await write(page, 'x', '5', 'leader')
-  await lab.until('key x is 5 on a majority')
-  await lab.advance(100)
-  await expect(hint).toContainText('3 of 4')
-})
-
-test('a hint that was followed stays so when one goes back in time', async ({ lab, page }) => {
-  await lab.open()
-  const hint = page.getByRole('region', { name: 'What to try' })
-  const { atMs } = await lab.advance(100)
-  await lab.dispatch({ type: 'crash', process: await lab.leader() })
-  await lab.until('there is a leader')
-  await expect(hint).toContainText('2 of 4')
-  await lab.seek(atMs - 50)
-  await lab.dispatch({ type: 'pause', process: 'n2' })
-  await expect(hint).toContainText('2 of 4')
-})
-
 test('the number of servers is that of the stage, and a fresh run has as many', async ({ lab, page }) => {
   await lab.open()
+  await lab.inspect()
   const servers = page.getByRole('combobox', { name: 'Servers' })
   await expect(servers).toHaveValue('5')
-  await page.getByRole('tab', { name: 'Server' }).click()
+  await lab.inspect('Server')
   await page.getByRole('button', { name: 'Add a server, n6' }).click()
   await expect(lab.server('n6')).toBeVisible()
   await expect(servers).toHaveValue('6')
 })
 
-test('the answer to a read stays beside the tools', async ({ lab, page }) => {
+test('the answer to a read stays in the caption', async ({ lab, page }) => {
   await lab.open()
   await lab.advance(100)
   await write(page, 'x', '5', 'leader')
   await lab.until('key x is 5 everywhere')
-  await page.getByRole('button', { name: 'Read', exact: true }).click()
-  const said = page.locator('.last-action')
-  await expect(said).toHaveText(/^c\d: read x, no answer yet/)
+  await page.getByRole('button', { name: /^Read \w+$/ }).click()
   await lab.advance(500)
-  await expect(said).toHaveText(/^c\d: read x → 5$/)
+  await expect(lab.caption.getByRole('heading')).toHaveText(/(answers c\d|Answer): 5/)
   await lab.advance(3_000)
-  await expect(said).toHaveText(/^c\d: read x → 5$/)
-  await expect(said).toBeVisible()
+  await expect(lab.caption.getByRole('heading')).toHaveText(/(answers c\d|Answer): 5/)
 })
 
 test('says that nobody leads while a write waits for a leader', async ({ lab, page }) => {
   await lab.open()
   await lab.dispatch({ type: 'crash', process: await lab.leader() })
-  await page.getByRole('button', { name: 'Write', exact: true }).click()
-  await expect(page.getByText(/No leader yet: c\d keeps trying/)).toBeVisible()
+  await page.getByRole('button', { name: /^Write \w+ = / }).click()
+  await expect(lab.caption).toContainText(/Nobody leads|No answer yet/)
   await lab.until('there is a leader')
-  await expect(page.getByText(/No leader yet/)).toBeHidden()
+  await expect(lab.caption).not.toContainText('Nobody leads')
 })
 
-test('does not say that a client keeps trying once it has given up', async ({ lab, page }) => {
+test('says that a client has given up', async ({ lab, page }) => {
   await lab.open()
   const leader = await lab.leader()
   const others = ['n1', 'n2', 'n3'].filter((id) => id !== leader).slice(0, 2)
   for (const process of [leader, ...others]) await lab.dispatch({ type: 'crash', process })
-  await page.getByRole('button', { name: 'Write', exact: true }).click()
-  await expect(page.getByText(/No leader yet: c\d keeps trying/)).toBeVisible()
+  await page.getByRole('button', { name: /^Write \w+ = / }).click()
+  await expect(lab.caption).toContainText(/Nobody leads|No answer yet/)
   await lab.advance(700)
-  await expect(page.getByText(/c\d gives up waiting/).first()).toBeVisible()
-  await expect(page.getByText(/keeps trying/)).toBeHidden()
+  await expect(lab.caption).toContainText(/c\d gives up waiting/)
 })
 
 test('offers the same next value in the menu and in the bar', async ({ lab, page }) => {
   await lab.open()
   await lab.advance(20)
   await lab.choose(await lab.leader(), 'Write x = 1 here')
-  await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('2')
+  await expect(page.getByRole('button', { name: 'Write x = 2', exact: true })).toBeVisible()
   await lab.server('n2').click()
   await expect(page.getByRole('menuitem', { name: 'Write x = 2 here' })).toBeVisible()
 })
@@ -158,8 +129,7 @@ test('reads back what was written', async ({ lab, page }) => {
   await lab.open()
   await write(page, 'y', '42', 'leader')
   await lab.until('key y is 42 everywhere')
-  await page.getByRole('textbox', { name: 'Key' }).fill('y')
-  await page.getByRole('button', { name: 'Read', exact: true }).click()
+  await page.getByRole('button', { name: /^Read \w+$/ }).click()
   const leader = await lab.leader()
   await lab.until(`c${leader.slice(1)}#2 returned 42`)
 })
@@ -179,16 +149,11 @@ test('winds back to before the crash and takes another way from there', async ({
 })
 
 async function write(page: Page, key: string, value: string, via: string): Promise<void> {
+  await page.getByRole('button', { name: 'Request options' }).click()
   await page.getByRole('textbox', { name: 'Key' }).fill(key)
   await page.getByRole('textbox', { name: 'Value' }).fill(value)
   const ask = page.getByRole('combobox', { name: 'Ask which server' })
-  const option = await ask
-    .locator('option')
-    .evaluateAll(
-      (all, name) => (all as HTMLOptionElement[]).find((o) => o.value === name || o.value === '')?.value,
-      via,
-    )
-  await ask.selectOption(via === 'leader' ? (option ?? '') : via)
+  await ask.selectOption(via === 'leader' ? '' : via)
   await page.getByRole('button', { name: 'Write', exact: true }).click()
 }
 

@@ -13,7 +13,7 @@ test('held messages are let in, put in another order and dropped, by drag and by
   await lab.open()
   await lab.seek(1_500)
   const leader = await lab.leader()
-  await page.getByRole('button', { name: 'Hold messages' }).first().click()
+  await (await lab.timeline()).getByRole('button', { name: 'Hold messages' }).click()
   const panel = page.getByRole('dialog', { name: 'Messages in hand' })
   await expect(panel).toBeVisible()
   await lab.advance(400)

@@ -7,7 +7,7 @@ test('hunts in the background, waits when told, and opens what it found on the s
 }) => {
   await lab.open()
   await page.keyboard.press('Space')
-  await page.getByRole('tab', { name: 'Checks' }).click()
+  await lab.inspect('Checks')
   await page.getByRole('button', { name: 'Hunt …' }).click()
   const dialog = page.getByRole('dialog', { name: 'Hunt' })
   await dialog.getByLabel('A mistake on purpose').selectOption('noDeduplication')

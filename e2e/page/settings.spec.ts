@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test'
+import type { Locator } from '@playwright/test'
 import type { RaftConfig } from '../../src/labs/raft/protocol/config.ts'
 import type { WorldView } from '../../src/lab/narration/world-view.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
@@ -7,20 +7,13 @@ import { delayWorkers } from '../support/lag.ts'
 const worldOf = async (lab: LabPage) => (await lab.state()).world as WorldView
 const configOf = async (lab: LabPage) => (await worldOf(lab)).config as RaftConfig
 
-async function openSettings(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Settings', exact: true }).click()
-  const dialog = page.getByRole('dialog', { name: 'Settings' })
-  await expect(dialog).toBeVisible()
-  return dialog
-}
-
 const number = (within: Locator, name: string) => within.getByRole('spinbutton', { name, exact: true })
 
-test('a change is a command at the instant on screen, and is undone like one @journey', async ({ lab, page }) => {
+test('a change is a command at the instant on screen, and is undone like one @journey', async ({ lab }) => {
   await lab.open()
   const { atMs } = await lab.seek(700)
-  const dialog = await openSettings(page)
-  await expect(dialog.getByRole('spinbutton')).toHaveCount(8)
+  const dialog = await lab.settings()
+  await expect(dialog.getByRole('region', { name: 'At hand' }).getByRole('spinbutton')).toHaveCount(8)
   await number(dialog, 'Heartbeat every').fill('45')
   await number(dialog, 'Heartbeat every').press('Enter')
   await expect.poll(async () => (await configOf(lab)).heartbeatInterval).toBe(45_000)
@@ -34,9 +27,9 @@ test('a change is a command at the instant on screen, and is undone like one @jo
   expect((await lab.state()).commands).toEqual([])
 })
 
-test('a number out of range gets one sentence, and the run goes on', async ({ lab, page }) => {
+test('a number out of range gets one sentence, and the run goes on', async ({ lab }) => {
   await lab.open()
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   const before = (await lab.state()).atMs
   const field = number(dialog, 'Heartbeat every')
   await field.fill('0')
@@ -60,7 +53,7 @@ test('a number out of range gets one sentence, and the run goes on', async ({ la
 test('a comma stands before a fraction, in every field for a number', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   const loss = number(dialog, 'Message loss')
   const type = async (text: string) => {
     await loss.click()
@@ -80,10 +73,10 @@ test('a comma stands before a fraction, in every field for a number', async ({ l
   await expect.poll(async () => (await worldOf(lab)).network.loss).toBe(0.04)
 })
 
-test('the WAN preset changes latencies and timeouts, and one undo takes it back', async ({ lab, page }) => {
+test('the WAN preset changes latencies and timeouts, and one undo takes it back', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   await expect(dialog.getByRole('button', { name: 'Lecture' })).toHaveAttribute('aria-pressed', 'true')
   await dialog.getByRole('button', { name: 'WAN' }).click()
   await expect(dialog.getByRole('button', { name: 'WAN' })).toHaveAttribute('aria-pressed', 'true')
@@ -95,12 +88,12 @@ test('the WAN preset changes latencies and timeouts, and one undo takes it back'
   expect((await lab.state()).commands).toEqual([])
 })
 
-test('all settings have a range, a source and a mark; some wait for a fresh run', async ({ lab, page }) => {
+test('all settings have a range, a source and a mark; some wait for a fresh run', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   await dialog.getByRole('button', { name: 'All settings' }).click()
-  for (const says of await dialog.locator('[data-setting] .setting-says').allTextContents())
+  for (const says of await dialog.locator('.settings-more [data-setting] .setting-says').allTextContents())
     expect(says).toMatch(/ · .*(live|needs a fresh run)$/)
   const servers = number(dialog, 'Number of servers')
   await servers.fill('3')
@@ -114,9 +107,9 @@ test('all settings have a range, a source and a mark; some wait for a fresh run'
 test('a mistake leads to a violation, and the run stops there if asked', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
-  await page.getByRole('tab', { name: /Checks/ }).click()
+  await lab.inspect('Checks')
   await page.getByRole('switch', { name: 'Stop at the first violation' }).click()
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   await dialog.getByRole('button', { name: 'Break the protocol' }).click()
   await dialog.getByRole('switch', { name: 'Vote twice in a term' }).click()
   await expect(dialog.getByRole('switch', { name: 'Vote twice in a term' })).toHaveAttribute('aria-checked', 'true')
@@ -142,10 +135,10 @@ test('a mistake leads to a violation, and the run stops there if asked', async (
   await expect.poll(async () => (await lab.state()).atMs).toBe(atMs)
 })
 
-test('timers that are aligned expire together', async ({ lab, page }) => {
+test('timers that are aligned expire together', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
-  const dialog = await openSettings(page)
+  const dialog = await lab.settings()
   await dialog.getByRole('button', { name: 'Align timers' }).click()
   const dues = async () =>
     (await worldOf(lab)).processes.flatMap(({ timers }) =>
@@ -238,16 +231,15 @@ test('a message to a server that is down cannot be delivered, and says why', asy
   await expect(page.locator(`[data-message="${id}"]`)).toBeFocused()
 })
 
-test('the workload has a rate, a mix and keys, which change while it runs', async ({ lab, page }) => {
+test('the workload has a rate, a mix and keys, which change while it runs', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
-  await page.getByRole('button', { name: 'Workload settings' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Workload' })
+  const dialog = (await lab.settings()).getByRole('region', { name: 'Workload' })
   await number(dialog, 'Rate').fill('50')
   await number(dialog, 'Rate').press('Enter')
   await dialog.getByLabel('Distribution of the keys').selectOption('zipf')
   expect((await lab.state()).commands).toEqual([])
-  await dialog.getByRole('button', { name: 'Start' }).click()
+  await dialog.getByRole('switch', { name: 'Workload' }).click()
   await expect.poll(async () => (await worldOf(lab)).workload).toMatchObject({ rate: 50, distribution: 'zipf' })
   await number(dialog, 'Share of reads').fill('101')
   await number(dialog, 'Share of reads').press('Enter')
@@ -255,13 +247,14 @@ test('the workload has a rate, a mix and keys, which change while it runs', asyn
   await number(dialog, 'Share of reads').fill('100')
   await number(dialog, 'Share of reads').press('Enter')
   await expect.poll(async () => (await worldOf(lab)).workload).toMatchObject({ readShare: 1 })
-  await dialog.getByRole('button', { name: 'Stop' }).click()
+  await dialog.getByRole('switch', { name: 'Workload' }).click()
   await expect.poll(async () => (await worldOf(lab)).workload).toBeNull()
 })
 
 test('by keyboard alone: open, change the loss, close, and be where one was', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
+  await lab.inspect()
   const button = page.getByRole('button', { name: 'Settings', exact: true })
   await button.focus()
   await page.keyboard.press('Enter')
@@ -293,7 +286,7 @@ for (const viewport of [
     await page.setViewportSize(viewport)
     await lab.open()
     await lab.seek(700)
-    const dialog = await openSettings(page)
+    const dialog = await lab.settings()
     const side = await dialog.boundingBox()
     if (side === null) throw new Error('the settings have no place')
     for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {

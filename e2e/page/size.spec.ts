@@ -17,20 +17,19 @@ const painted = (page: Page, selector: string): Promise<number> =>
       return element instanceof SVGGraphicsElement ? size * (element.getScreenCTM()?.a ?? 1) : size
     })
 
-test('the projector size makes type and marks larger, is remembered, and goes away again by its key', async ({
-  lab,
-  page,
-}) => {
+test('the projector size makes type larger, is remembered, and goes away again by its key', async ({ lab, page }) => {
   await lab.open()
-  const letters = ['.raft-name', '.clock time', '.labs .button', '.happened h2']
+  await lab.seek(500)
+  const letters = ['.clock', '.labs .button', '.caption h2']
   const before = await Promise.all(letters.map((selector) => painted(page, selector)))
-  await page.getByRole('button', { name: 'Projector size' }).click()
+  await page.getByRole('button', { name: /^Lab:/ }).click()
+  await page.getByRole('menuitem', { name: 'Projector size' }).click()
   await expect(page.locator('html')).toHaveAttribute('data-size', 'projector')
   for (const [i, selector] of letters.entries())
     await expect.poll(() => painted(page, selector)).toBeGreaterThanOrEqual(1.2 * (before[i] as number))
   await page.reload()
   await pageReady(page)
-  await expect(page.getByRole('button', { name: 'Projector size' })).toHaveAttribute('aria-pressed', 'true')
+  await expect(page.locator('html')).toHaveAttribute('data-size', 'projector')
   await page.keyboard.press('l')
   await expect(page.locator('html')).toHaveAttribute('data-size', 'desk')
 })
@@ -45,18 +44,18 @@ for (const screen of SCREENS) {
       return { x: scrollWidth - clientWidth, y: scrollHeight - clientHeight }
     })
     expect(overflow).toEqual({ x: 0, y: 0 })
-    for (const bar of ['.top-bar', '.transport', '.stage-foot']) await expectTidy(page, bar)
+    for (const bar of ['.top-bar', '.dock']) await expectTidy(page, bar)
     for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) await expect(lab.server(id)).toBeInViewport({ ratio: 0.99 })
   })
 }
 
 test('beside a lesson the rows keep inside at every width, at both sizes', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/elections&step=3')
+  await lab.open('?scenario=raft/elections&step=3&tools=all')
   for (const size of ['desk', 'projector']) {
     await expect(page.locator('html')).toHaveAttribute('data-size', size)
     for (const width of [1024, 1152, 1280, 1366, 1440]) {
       await page.setViewportSize({ width, height: 720 })
-      for (const bar of ['.top-bar', '.transport']) await expectTidy(page, bar)
+      for (const bar of ['.top-bar', '.dock']) await expectTidy(page, bar)
     }
     await page.keyboard.press('l')
   }
@@ -76,7 +75,9 @@ test('a server is clicked and a link cut where they are seen, at projector size'
   await page.mouse.move(middle.x, middle.y, { steps: 4 })
   await page.mouse.move(middle.x + across.x, middle.y + across.y, { steps: 4 })
   await page.mouse.up()
-  await expect(page.locator('[data-link="n1>n2"]')).toHaveAttribute('data-cut', 'both')
+  await expect
+    .poll(async () => ((await lab.state()).world as { cuts: unknown[] }).cuts)
+    .toContainEqual({ from: 'n1', to: 'n2' })
 })
 
 /** What stands in a bar stays inside of it and beside each other. */

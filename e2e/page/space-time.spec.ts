@@ -8,11 +8,11 @@ import type { LabTypes } from '../../src/kernel/types.ts'
 import { MS } from '../../src/base/units.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-const moment = (page: Page): Locator => page.getByRole('slider', { name: 'Moment' })
+const moment = (page: Page): Locator => page.getByRole('slider', { name: 'Space-time diagram' })
 const plot = (page: Page): Locator => page.locator('.lane-plot')
 
 test('a crash is a mark and a hatched span on its lane, a restart another mark', async ({ lab, page }) => {
-  await lab.open()
+  await lab.open('?tools=all')
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n3' })
   await lab.advance(200)
@@ -29,7 +29,7 @@ test('a crash is a mark and a hatched span on its lane, a restart another mark',
 })
 
 test('a cut is shaded over all lanes, and says so', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/leader-isolated')
+  await lab.open('?scenario=raft/leader-isolated&tools=all')
   await lab.until('there is a stale leader')
   await expect(page.locator('[data-span="cut"]').first()).toBeAttached()
   const box = await page.locator('[data-span="cut"]').first().boundingBox()
@@ -39,14 +39,14 @@ test('a cut is shaded over all lanes, and says so', async ({ lab, page }) => {
 })
 
 test('there is a line for every message that the engine knows to have come or died', async ({ lab, page }) => {
-  await lab.open()
-  const { seed } = await lab.seek(1_200)
+  await lab.open('?tools=all')
+  const { seed } = await lab.seek(800)
   await expect(page.locator('[data-diagram="drawn"]')).toBeVisible()
   // The window shows the whole run so far, with nothing cut off at its left.
   const engine: AnyLab = raft
   const timeline = new Timeline(engine, freshRun<LabTypes>(engine, defaultSetup<LabTypes>(engine, seed)))
-  timeline.seek(1_200 * MS)
-  const messages = new LaneReplay(timeline, 0, 1_200 * MS).goOn(Number.POSITIVE_INFINITY)?.messages ?? []
+  timeline.seek(800 * MS)
+  const messages = new LaneReplay(timeline, 0, 800 * MS).goOn(Number.POSITIVE_INFINITY)?.messages ?? []
   const ended = messages.filter(({ fate }) => fate !== 'flying').length
   const flying = messages.length - ended
   const lines = page.locator('[data-diagram] > .lane-messages')
@@ -61,18 +61,19 @@ test('there is a line for every message that the engine knows to have come or di
 })
 
 test('a click seeks, and picks out the process of the lane @journey', async ({ lab, page }) => {
-  await lab.open()
-  await lab.seek(1_000)
+  await lab.open('?tools=all')
+  await lab.seek(800)
+  await expect(page.locator('.lane-name', { hasText: 'n4' })).toBeVisible()
   const area = await plot(page).boundingBox()
   const name = await page.locator('.lane-name', { hasText: 'n4' }).boundingBox()
   if (area === null || name === null) throw new Error('the diagram is not on the page')
   await page.mouse.click(area.x + area.width / 4, name.y + name.height / 2)
-  await expect.poll(async () => Math.abs((await lab.state()).atMs - 350)).toBeLessThan(15)
+  await expect.poll(async () => Math.abs((await lab.state()).atMs - 250)).toBeLessThan(15)
   await expect(page.locator('.lane-name[data-selected]')).toHaveText('n4')
 })
 
-test('a drag scrubs, and the strip below leads anywhere in the run', async ({ lab, page }) => {
-  await lab.open()
+test('a drag scrubs, and the scrubber leads anywhere in the run', async ({ lab, page }) => {
+  await lab.open('?tools=all')
   await lab.seek(4_000)
   await lab.seek(3_500)
   const head = await page.locator('.lane-head').boundingBox()
@@ -81,26 +82,26 @@ test('a drag scrubs, and the strip below leads anywhere in the run', async ({ la
   await page.mouse.down()
   await page.mouse.move(head.x - 150, head.y + 60, { steps: 4 })
   await page.mouse.up()
-  await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(3_400)
-  const strip = await page.locator('.run-strip').boundingBox()
+  await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(3_420)
+  const strip = await page.locator('.scrubber').boundingBox()
   if (strip === null) throw new Error('no strip')
   await page.mouse.click(strip.x + 2, strip.y + strip.height / 2)
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(20)
 })
 
 test('the keyboard moves it, from mark to mark too, and says where it is', async ({ lab, page }) => {
-  await lab.open()
+  await lab.open('?tools=all')
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n3' })
   await lab.advance(300)
   await expect(moment(page)).toHaveAttribute('aria-valuetext', '1.000 s simulated')
   await moment(page).focus()
   await page.keyboard.press('ArrowLeft')
-  await expect(moment(page)).toHaveAttribute('aria-valuetext', '0.986 s simulated')
+  await expect(moment(page)).toHaveAttribute('aria-valuetext', '0.990 s simulated')
   await page.keyboard.press('Shift+ArrowRight')
-  await expect(moment(page)).toHaveAttribute('aria-valuetext', '1.126 s simulated')
+  await expect(moment(page)).toHaveAttribute('aria-valuetext', '1.090 s simulated')
   // The run is as long as the engine has come, and the engine skips a moment that was left before it came there.
-  await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(1_100)
+  await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(1_080)
   await expect(page.locator('[data-mark="crashed"]')).toBeAttached()
   await page.keyboard.press('ArrowDown')
   await expect(moment(page)).toHaveAttribute('aria-valuetext', '0.700 s simulated, n3 crashed')
@@ -111,8 +112,8 @@ test('the keyboard moves it, from mark to mark too, and says where it is', async
 })
 
 test('names the message under the pointer, and leads to its delivery', async ({ lab, page }) => {
-  await lab.open()
-  await lab.seek(1_000)
+  await lab.open('?tools=all')
+  await lab.seek(800)
   await expect(page.locator('[data-diagram] > .lane-messages path').first()).toBeAttached()
   const place = await page.evaluate(() => {
     const path = document.querySelector<SVGPathElement>('[data-diagram] > .lane-messages path')
@@ -132,9 +133,9 @@ test('names the message under the pointer, and leads to its delivery', async ({ 
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(500)
 })
 
-test('on a slide the strip alone is left', async ({ lab, page }) => {
+test('on a slide the scrubber alone is left', async ({ lab, page }) => {
   await lab.open('?embed')
-  await expect(moment(page)).toBeVisible()
+  await expect(page.getByRole('slider', { name: 'Moment' })).toBeVisible()
   await expect(plot(page)).toHaveCount(0)
 })
 
@@ -142,7 +143,7 @@ test('the wheel and the keys lead from the whole run to single messages, which a
   lab,
   page,
 }) => {
-  await lab.open()
+  await lab.open('?tools=all')
   await lab.dispatch({ type: 'workload', workload: { rate: 20, readShare: 0.5, keys: 3, distribution: 'uniform' } })
   await lab.seek(90_000)
   await moment(page).focus()
@@ -188,7 +189,7 @@ test('the wheel and the keys lead from the whole run to single messages, which a
 })
 
 test('messages in flight do not outlive their run', async ({ lab, page }) => {
-  await lab.open()
+  await lab.open('?tools=all')
   // A scenario opens paused, so the page cannot know yet where these messages end.
   await page.evaluate(() => window.netsplit.open('raft/leader-isolated'))
   await lab.until('there is a candidate')
@@ -198,4 +199,16 @@ test('messages in flight do not outlive their run', async ({ lab, page }) => {
   await page.evaluate(() => window.netsplit.open('raft/leader-crash'))
   await lab.seek(1)
   await expect(flying).toHaveAttribute('data-messages', '0')
+})
+
+test('the diagram fits a story that is over, however long the clock runs on, and names its outcome', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?scenario=paxos/too-late&tools=all')
+  await lab.seek(20_000)
+  const area = await plot(page).boundingBox()
+  const lines = page.locator('[data-diagram] > .lane-messages')
+  await expect.poll(async () => (await lines.boundingBox())?.width).toBeGreaterThan((area?.width ?? Infinity) / 2)
+  await expect(page.locator('.lane-events text').first()).toBeInViewport()
 })

@@ -41,19 +41,20 @@ test('runs as fast as it goes, and can be stopped', async ({ lab, page }) => {
   // Late answers must not make it ask for ever less time.
   await delayWorkers(page, 60)
   await lab.open()
-  await page.getByRole('button', { name: /max/i }).click()
+  await page.getByRole('button', { name: /^Speed/ }).click()
+  await page.getByRole('button', { name: 'max', exact: true }).click()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(20_000)
   await page.keyboard.press('Space')
   const { atMs } = await lab.state()
   expect((await lab.advance(10)).atMs).toBeGreaterThanOrEqual(atMs)
 })
 
-test('takes back the last command', async ({ lab, page }) => {
+test('takes back the last command', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n2' })
   await lab.advance(200)
-  await page.getByRole('button', { name: /undo/i }).first().click()
+  await (await lab.inspect()).getByRole('button', { name: 'Undo' }).click()
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'up')
   expect((await lab.state()).commands).toEqual([])
 })

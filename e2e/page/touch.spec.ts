@@ -7,6 +7,8 @@ test('on a phone everything that a gesture does has a button, too', async ({ lab
   await lab.open('?lab=raft')
   await lab.seek(2_000)
 
+  await lab.timeline()
+
   // The diagram: less and more of the run, along it, and back.
   const zoom = page.getByRole('group', { name: 'Time shown in the diagram' })
   const shown = zoom.locator('output')
@@ -65,7 +67,7 @@ test('on a phone everything that a gesture does has a button, too', async ({ lab
   // The axis of what clients asked is dragged like the diagram, and Play hears the next tap.
   await lab.dispatch({ type: 'workload', workload: { rate: 25, readShare: 0.5, keys: 3, distribution: 'uniform' } })
   await lab.advance(500)
-  await page.getByRole('button', { name: 'Details' }).tap()
+  await page.getByRole('button', { name: 'Inspect' }).tap()
   await page.getByRole('tab', { name: 'Client' }).tap()
   const axis = page.locator('.history-axis')
   await axis.scrollIntoViewIfNeeded()

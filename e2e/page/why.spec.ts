@@ -5,7 +5,7 @@ test('the chain of an election leads, link by link, to the crash that the user o
   lab,
   page,
 }) => {
-  await lab.open()
+  await lab.open('?tools=all')
   const old = await lab.leader()
   await page.keyboard.press('Space')
   await lab.choose(old, 'Crash')
@@ -48,7 +48,7 @@ test('an entry that is not committed: by key, the panel names the servers that a
   await lab.dispatch({ type: 'invoke', client: leader.replace('n', 'c'), operation })
   const { view } = await lab.advance(120)
   const index = view.servers.find(({ id }) => id === leader)?.lastIndex ?? 0
-  await page.locator(`[data-entry="${leader}:${index}"]`).press('Enter')
+  await page.locator(`[data-entry="${leader}:${index}"]`).first().press('Enter')
   const panel = page.getByRole('dialog', { name: 'Why?' })
   const whyNot = panel.locator('.why section', { hasText: `Why is entry ${index} not committed?` })
   await expect(whyNot).toContainText(`${cut[0]}, ${cut[1]} and ${cut[2]} are cut off from ${leader}.`)
@@ -61,7 +61,7 @@ test('an entry that is not committed: by key, the panel names the servers that a
 test('an answer closes when another run of the same lab opens', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(500)
-  await page.locator('.happened-why').first().click()
+  await (await lab.inspect()).getByRole('button', { name: /^Why/ }).first().click()
   await expect(page.getByRole('dialog', { name: 'Why?' })).toBeVisible()
   await page.evaluate(() => window.netsplit.open('raft/leader-crash'))
   await expect(page.getByRole('dialog', { name: 'Why?' })).toBeHidden()

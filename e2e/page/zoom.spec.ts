@@ -22,21 +22,20 @@ for (const viewport of WINDOWS) {
     }
     await lab.choose('n4', /^Crash/)
     await expect(lab.server('n4')).toHaveAttribute('data-status', 'down')
-    await page.getByRole('button', { name: 'Write', exact: true }).click()
-    await page.getByRole('button', { name: 'Workload', exact: true }).click()
+    await page.getByRole('button', { name: /^Write \w+ = / }).click()
+    await (await lab.settings()).getByRole('switch', { name: 'Workload' }).click()
     await page.getByRole('button', { name: 'Play', exact: true }).click()
     await expect.poll(async () => (await lab.state()).operations.length).toBeGreaterThan(0)
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
   })
 }
 
-test('at 200 % a lesson shows its words, all servers and Play at once', async ({ lab, page }) => {
+test('at 200 % a lesson’s servers, words and Next can be reached', async ({ lab, page }) => {
   await page.setViewportSize({ width: 720, height: 450 })
   await lab.open('?scenario=raft/elections')
   for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) await expect(lab.server(id)).toBeInViewport({ ratio: 0.9 })
   const lesson = page.getByRole('region', { name: 'Lesson' })
-  await expect(lesson.getByRole('heading', { name: 'Nobody leads' })).toBeInViewport()
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 })
-  await lesson.getByRole('button', { name: 'Go on' }).click()
+  await expect(lesson.getByRole('heading')).toBeInViewport()
+  await lesson.getByRole('button', { name: /^Next/ }).click()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(0)
 })

@@ -114,7 +114,7 @@ test('answers quickly in a long run, with what happened last, and judges it by w
   const early = await lab.seek(5_000)
   expect(early.operations.length).toBeGreaterThanOrEqual(20)
   expect(early.stories.at(-1)?.atMs).toBeGreaterThan(4_900)
-  await page.getByRole('tab', { name: 'Client' }).click()
+  await lab.inspect('Clients')
   await expect(page.getByText('The engine checked every answer as the run went.')).toBeVisible()
   await expect(page.getByRole('status').filter({ hasText: /^Linearizable$/ })).toBeVisible()
 })

@@ -24,7 +24,7 @@ test('opens what was copied out of a sentence', async ({ lab, page }) => {
   }
 })
 
-test('shows in ?embed the stage and the transport, and nothing else', async ({ lab, page }) => {
+test('shows in ?embed the stage, the caption and the dock, and nothing else', async ({ lab, page }) => {
   await lab.open('?embed&scenario=raft/leader-crash')
   await expect(page.getByRole('banner')).toHaveCount(0)
   await expect(lab.server('n1')).toBeVisible()

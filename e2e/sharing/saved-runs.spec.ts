@@ -48,7 +48,7 @@ for (const release of readdirSync(SAVED).filter((name) => existsSync(join(SAVED,
     const kept = readFileSync(join(SAVED, release, 'kept-runs.json'), 'utf8')
     await page.addInitScript((runs) => localStorage.setItem('netsplit.runs', runs), kept)
     await lab.open('?lab=ping')
-    await page.getByRole('button', { name: /^Scenario/ }).click()
+    await page.getByRole('button', { name: /^Lab:/ }).click()
     await page.getByRole('menuitem', { name: /Last runs/ }).click()
     const dialog = page.getByRole('dialog', { name: 'Last runs' })
     await expect(dialog.getByRole('button', { name: /^Open / })).toHaveCount((JSON.parse(kept) as unknown[]).length)

@@ -56,7 +56,7 @@ test('opens a JSON file that is dropped on the page, with the fingerprint that i
   writeFileSync(file, json)
   await lab.open('?lab=ping')
   await drop(page, file)
-  await expect(page.getByRole('button', { name: /Scenario:/ })).toContainText(whole.title)
+  await expect(page.getByRole('banner')).toContainText(whole.title)
   await expect.poll(async () => (await lab.state()).lab).toBe('raft')
   const expected = await runScenario(whole)
   await lab.seek(expected.simulatedMs)
@@ -100,7 +100,8 @@ test('opens a YAML file by keyboard through the scenario list', async ({ lab, pa
   // Before the page opens: a browser takes a while to hand its dialogs to the test.
   const chosen = page.waitForEvent('filechooser').then((chooser) => chooser.setFiles(file))
   await lab.open()
-  const button = page.getByRole('button', { name: /Scenario:/ })
+  await lab.inspect()
+  const button = page.getByRole('button', { name: 'Scenarios' })
   await button.focus()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('menuitemradio', { name: /^Free run/ })).toBeFocused()
@@ -108,7 +109,7 @@ test('opens a YAML file by keyboard through the scenario list', async ({ lab, pa
   await expect(page.getByRole('menuitem', { name: /Open a file/ })).toBeFocused()
   await page.keyboard.press('Enter')
   await chosen
-  await expect(button).toContainText('One of my own')
+  await expect(page.getByRole('banner')).toContainText('One of my own')
   await expect(button).toBeFocused()
 })
 
@@ -175,5 +176,5 @@ test('refuses a folder, and several files', async ({ lab, page }, info) => {
   await expect(alert).toHaveText('Expected one scenario file, found 2 files.')
   await drop(page, files[0] as string)
   await expect(alert).toBeHidden()
-  await expect(page.getByRole('button', { name: /Scenario:/ })).toContainText(whole.title)
+  await expect(page.getByRole('banner')).toContainText(whole.title)
 })

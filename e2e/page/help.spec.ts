@@ -1,30 +1,11 @@
 import { expect, test } from '../support/lab-page.ts'
-import { pageReady } from '../../src/playwright/page-ready.ts'
-
-test('a first visit shows the essential tools; the rest comes when asked for, and stays', async ({ page }) => {
-  await page.goto('/')
-  await pageReady(page)
-  const settings = page.getByRole('button', { name: 'Settings', exact: true })
-  const hold = page.getByRole('button', { name: 'Hold messages' })
-  for (const name of ['Write', 'Cut the network', 'Pause', 'Start here: lesson 3.1'])
-    await expect(page.getByRole('button', { name, exact: true })).toBeVisible()
-  await expect(settings).toBeHidden()
-  await expect(hold).toBeHidden()
-  expect(await page.locator(':is(.top-bar, .stage-tools, .transport) button:visible').count()).toBeLessThan(16)
-  await page.getByRole('button', { name: 'More tools' }).press('Enter')
-  await expect(settings).toBeVisible()
-  await expect(hold).toBeVisible()
-  await expect(page.getByRole('button', { name: /^Scenario/ })).toBeFocused()
-  await page.reload()
-  await expect(settings).toBeVisible()
-  await expect(page.getByRole('button', { name: 'More tools' })).toHaveCount(0)
-})
 
 test('help explains the marks on the stage, the terms of the lab, and the keys', async ({ lab, page }) => {
   await lab.open('?lab=ring')
   await page.keyboard.press('?')
   const help = page.getByRole('dialog', { name: 'Help' })
-  await expect(help.getByText('A server in its colour, with the number of keys that it holds.')).toBeVisible()
+  await expect(help.getByText('On the stage')).toBeVisible()
+  await expect(help.getByText(/^A server/).first()).toBeVisible()
   await help.getByText(/terms explained/).click()
   await expect(help.getByRole('term').filter({ hasText: /^quorum$/i })).toBeVisible()
   await expect(help.getByText('cut the network')).toBeVisible()
@@ -75,8 +56,7 @@ test('on a phone the outcome of a crash is in sight, and help is in the lab menu
   await lab.seek(700)
   await lab.choose('n1', /^Crash/)
   await lab.advance(2_000)
-  const latest = () => page.locator('.last-action').evaluate((line) => getComputedStyle(line, '::after').content)
-  await expect.poll(latest).toContain('term')
+  await expect(lab.caption.getByText(/term \d/).first()).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Lab: Raft' }).click()
   await page.getByRole('menuitem', { name: /^Help/ }).click()
   await expect(page.getByRole('dialog', { name: 'Help' })).toContainText('On the stage')

@@ -1,0 +1,115 @@
+import type { Page } from '@playwright/test'
+import { pageReady } from '../../src/playwright/page-ready.ts'
+import { expect, test } from '../support/lab-page.ts'
+
+const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' })
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+test('a first visit says what the site is and offers one action, once @journey', async ({ lab, page }) => {
+  await page.goto('/')
+  await expect(welcome(page)).toContainText(/Distributed systems.*\d+ lessons and \d+ labs/)
+  await expect(page.locator('button:visible')).toHaveCount(6)
+  await button(page, 'Crash the leader').click()
+  await expect(welcome(page)).toBeHidden()
+  await expect(page.locator('[data-server][data-status="down"]')).toBeFocused()
+  await lab.until('there is a leader')
+  await expect(lab.caption).toContainText(/wins term \d/)
+  await lab.caption.getByRole('button', { name: 'Why?' }).click()
+  await expect(page.getByRole('dialog', { name: 'Why?' })).toContainText('You crashed')
+  await page.goto('/?theme=night')
+  await expect(button(page, 'Timeline')).toBeVisible()
+})
+
+test('a link to a lab has no welcome, and a call of window.netsplit ends it', async ({ lab, page }) => {
+  await page.goto('/?lab=raft')
+  await expect(button(page, 'Timeline')).toBeVisible()
+  await page.goto('/')
+  await pageReady(page)
+  await expect(welcome(page)).toBeVisible()
+  expect(await lab.state()).toMatchObject({ lab: 'raft', seed: 108, playing: true })
+  await expect(welcome(page)).toBeHidden()
+})
+
+test('Inspect and Timeline do not exist while closed, and stay as the user left them', async ({ lab, page }) => {
+  const parts = page.locator('.side, .space-time')
+  await lab.open()
+  await expect(parts).toHaveCount(0)
+  await lab.inspect()
+  await lab.timeline()
+  await lab.open('?lab=ping')
+  await expect(parts).toHaveCount(2)
+  await page.keyboard.press('i')
+  await lab.open()
+  await expect(page.locator('.space-time')).toBeVisible()
+  await expect(parts).toHaveCount(1)
+  await lab.open('?tools=all')
+  await expect(parts).toHaveCount(2)
+})
+
+test('the address follows the lab and the topic, and Back returns @journey', async ({ lab, page }) => {
+  const labNow = async () => (await lab.state()).lab
+  await lab.open('?theme=night')
+  await lab.chooseLab('Paxos')
+  await expect(page).toHaveURL(/\?scenario=paxos\/[\w-]+&theme=night$/)
+  const first = page.url()
+  const topics = page.getByRole('group', { name: 'Topics' }).getByRole('button')
+  await topics.nth(1).click()
+  await expect(page).not.toHaveURL(first)
+  await page.goBack()
+  await expect(topics.first()).toHaveAttribute('aria-pressed', 'true')
+  await page.goBack()
+  await expect.poll(labNow).toBe('raft')
+  await page.goForward()
+  await expect.poll(labNow).toBe('paxos')
+  await page.goForward()
+  await page.reload()
+  await expect(topics.nth(1)).toHaveAttribute('aria-pressed', 'true')
+})
+
+const SCENE = {
+  format: 1,
+  lab: 'raft',
+  title: 'A scene',
+  seed: 1,
+  speed: 2,
+  script: [{ when: 'there is a leader', title: 'The key moment', say: 'Click the leader.', pause: true }],
+  until: '2s',
+}
+
+test('a scene waits at its key moment, and plays on when the user acts', async ({ lab, page }) => {
+  await lab.open()
+  await page.evaluate(async (scene) => void (await window.netsplit.open(scene)), SCENE)
+  await expect(button(page, 'Speed: 2×')).toBeVisible()
+  await page.evaluate(async () => void (await window.netsplit.play()))
+  await expect(lab.caption).toContainText('The key moment')
+  await expect(button(page, 'Play')).toBeVisible()
+  const { atMs } = await lab.state()
+  await lab.choose(await lab.leader(), /^Crash/)
+  await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(atMs + 100)
+  await expect(lab.caption).not.toContainText('The key moment')
+})
+
+test('a comparison of two labs leaves the speed and the address behind it as they were', async ({ lab, page }) => {
+  await lab.open('?lab=paxos')
+  const speed = await page.getByRole('button', { name: /^Speed/ }).textContent()
+  await page.getByRole('button', { name: /^Lab:/ }).click()
+  await page.getByRole('group', { name: 'Side by side' }).getByRole('menuitemradio').first().click()
+  await expect(page).toHaveURL(/scenario=cap\//)
+  await page.keyboard.press('Escape')
+  await expect(page).toHaveURL(/\?lab=paxos$/)
+  await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(speed ?? '')
+})
+
+test('the scrubber marks important events; a press near one and the keys go to it', async ({ lab, page }) => {
+  await lab.open()
+  await lab.seek(700)
+  await lab.dispatch({ type: 'crash', process: 'n3' })
+  await lab.advance(300)
+  const scrubber = page.getByRole('slider', { name: 'Moment' })
+  await scrubber.getByTitle('You crashed n3').click({ position: { x: 3, y: 6 } })
+  await expect(scrubber).toHaveAttribute('aria-valuetext', '0.700 s simulated, You crashed n3')
+  await scrubber.press('ArrowDown')
+  await expect(scrubber).toHaveAttribute('aria-valuetext', /wins term 1/)
+  await scrubber.press('End')
+  await expect.poll(async () => (await lab.state()).atMs).toBe(1_000)
+})

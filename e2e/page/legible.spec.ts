@@ -1,0 +1,68 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { labsOnDisk } from '../../src/cli/loaders.ts'
+import { builtIn, labsOnPage } from '../support/built-in.ts'
+import { expect, test } from '../support/lab-page.ts'
+import { illegible } from '../support/legibility.ts'
+import { lessonOf } from '../teaching/lesson-card.ts'
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
+
+for (const name of labsOnPage) {
+  test(`the opening scenes of ${name} are legible at their key moment @journey`, async ({ lab, page }) => {
+    const topics = (await labsOnDisk()[name]?.())?.topics ?? []
+    expect(topics).not.toEqual([])
+    await lab.open(`?lab=${name}`)
+    const findings: string[] = []
+    for (const { opening } of topics) {
+      const { id = '', path = '' } = builtIn(name, 'scenarios').find((one) => one.id === `${name}/${opening}`) ?? {}
+      await page.evaluate(async (scene) => void (await window.netsplit.open(scene)), id)
+      if (/\bpause: true/.test(readFileSync(path, 'utf8'))) {
+        await page.evaluate(async () => void (await window.netsplit.play(100)))
+        await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+      } else await lab.advance(500)
+      findings.push(...(await illegible(page, id)))
+    }
+    expect(findings).toEqual([])
+  })
+}
+
+const COMPARISONS = join(import.meta.dirname, '../../src/comparisons')
+const lessons = [
+  ...labsOnPage.flatMap((name) => builtIn(name, 'lessons').map(({ id }) => id)),
+  ...readdirSync(COMPARISONS).flatMap((name) => {
+    const folder = join(COMPARISONS, name, 'lessons')
+    return existsSync(folder) ? readdirSync(folder).map((file) => `${name}/${file.replace(/\.\w+$/, '')}`) : []
+  }),
+]
+
+for (const id of lessons) {
+  test(`every step of the lesson ${id} is legible`, async ({ lab, page }) => {
+    test.setTimeout(150_000)
+    await lab.open(`?scenario=${id}`)
+    const { lesson, at } = lessonOf(page)
+    const dots = lesson.getByRole('slider')
+    const steps = Number(await dots.getAttribute('aria-valuemax'))
+    const findings: string[] = []
+    for (let step = 1; step <= steps; step++) {
+      if (step > 1) await dots.press('ArrowRight')
+      await at(step)
+      findings.push(...(await illegible(page, `step ${step}`)))
+    }
+    expect(findings).toEqual([])
+  })
+}
+
+test('the first visit is legible, and the check finds tiny, cut-off and overlapping text', async ({ page }) => {
+  await page.goto('/')
+  await page.getByRole('button', { name: 'Pause' }).click()
+  expect(await illegible(page, 'first visit')).toEqual([])
+  await page.setContent(`<p style="font-size: 11px">tiny</p><p style="width: 20px; overflow: hidden">shortened</p>
+    <svg><text x="9" y="20">one</text><text x="14" y="22">two</text></svg>${'<button>Go</button>'.repeat(21)}`)
+  expect((await illegible(page, 'planted')).slice(0, 4).map((finding) => finding.split(': ')[1])).toEqual([
+    '“tiny” has 11.0 px',
+    '“shortened” is cut off',
+    '“one” overlaps “two”',
+    '21 controls outside the stage',
+  ])
+})

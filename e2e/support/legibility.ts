@@ -1,0 +1,121 @@
+import type { Page } from '@playwright/test'
+
+const SIZES = [
+  { width: 1440, height: 900 },
+  { width: 1024, height: 768 },
+  { width: 390, height: 844 },
+]
+const LEAST_PX = 13
+const MOST_CONTROLS = 20
+
+interface Box {
+  left: number
+  right: number
+  top: number
+  bottom: number
+}
+
+/** One line of one text node. */
+interface Line extends Box {
+  node: number
+  words: string
+  px: number
+  /** Part of it lies outside the window, or outside a box that cannot be scrolled. */
+  isCut: boolean
+  /** It belongs to a message in flight, which may pass over anything. */
+  moves: boolean
+}
+
+/** What makes the paused page hard to read at each window size, in words. `where` begins each finding. */
+export async function illegible(page: Page, where: string): Promise<string[]> {
+  const findings: string[] = []
+  // Starting with the current size saves one layout.
+  for (const size of page.viewportSize()?.width === SIZES[0]?.width ? SIZES : SIZES.toReversed()) {
+    await page.setViewportSize(size)
+    let found = await findingsOf(page)
+    // A stage measures itself and may ask the engine for more, so only what stays counts.
+    for (let tries = 0; found.length > 0 && tries < 6; tries++) found = await findingsOf(page)
+    findings.push(...found.map((finding) => `${where}, ${size.width} wide: ${finding}`))
+  }
+  return findings
+}
+
+async function findingsOf(page: Page): Promise<string[]> {
+  const { controls, isTooWide } = await page.evaluate(measurePage)
+  const lines = await page.evaluate(linesOnScreen)
+  const still = lines.filter(({ moves }) => !moves)
+  const found = [
+    ...lines.filter(({ px }) => px < LEAST_PX - 0.25).map(({ words, px }) => `“${words}” has ${px.toFixed(1)} px`),
+    ...still.filter(({ isCut }) => isCut).map(({ words }) => `“${words}” is cut off`),
+    ...still.flatMap((a) => still.filter((b) => overlap(a, b)).map((b) => `“${a.words}” overlaps “${b.words}”`)),
+    ...(controls > MOST_CONTROLS ? [`${controls} controls outside the stage`] : []),
+    ...(isTooWide ? ['the page is wider than the window'] : []),
+    ...(lines.length === 0 ? ['no text'] : []),
+  ]
+  return [...new Set(found)]
+}
+
+/** The same words twice are a halo or a cross-fade. A line's box is about a fifth higher than its letters on each side. */
+function overlap(a: Line, b: Line): boolean {
+  if (a.node >= b.node || a.words === b.words) return false
+  const across = Math.min(a.right, b.right) - Math.max(a.left, b.left)
+  const down = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
+  return across > 2 && down > 1 + (a.bottom - a.top + b.bottom - b.top) / 5
+}
+
+/** Runs in the page, after three painted frames. */
+async function measurePage(): Promise<{ controls: number; isTooWide: boolean }> {
+  await document.fonts.ready
+  for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)
+  const controls = [...document.querySelectorAll('button, a[href], input, select, textarea, [role="slider"]')].filter(
+    (control) => control.closest('.stage-slot, svg') === null && control.checkVisibility({ visibilityProperty: true }),
+  )
+  return { controls: controls.length, isTooWide: document.documentElement.scrollWidth > innerWidth }
+}
+
+/** Runs in the page. */
+function linesOnScreen(): Line[] {
+  /** The part of the window in which an element can be seen, or null if it is only for screen readers. */
+  const viewOf = (element: Element): (Box & { scrolls: boolean }) | null => {
+    const view = { left: 0, top: 0, right: innerWidth, bottom: innerHeight, scrolls: false }
+    for (let box: Element | null = element; box !== null; box = box.parentElement) {
+      const { overflow, clipPath } = getComputedStyle(box)
+      if (clipPath === 'inset(50%)') return null
+      if (overflow === 'visible') continue
+      const edges = box.getBoundingClientRect()
+      for (const side of ['left', 'top'] as const) view[side] = Math.max(view[side], edges[side])
+      for (const side of ['right', 'bottom'] as const) view[side] = Math.min(view[side], edges[side])
+      view.scrolls ||= /auto|scroll/.test(overflow)
+    }
+    return view
+  }
+  const texts = [...document.body.querySelectorAll(':not(script, style, option, title)')]
+    .filter((element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+    .flatMap((element) => [...element.childNodes].filter((child) => child instanceof Text && child.data.trim() !== ''))
+  return texts.flatMap((text, node) => {
+    const element = text.parentElement as Element
+    const view = viewOf(element)
+    if (view === null) return []
+    const { a = 1, b = 0 } = (element instanceof SVGGraphicsElement && element.getScreenCTM()) || {}
+    const px = Number.parseFloat(getComputedStyle(element).fontSize) * Math.hypot(a, b)
+    const about = {
+      node,
+      px,
+      words: (text.textContent ?? '').trim().slice(0, 40),
+      moves: element.closest('[data-message]') !== null,
+    }
+    const range = new Range()
+    range.selectNode(text)
+    return [...range.getClientRects()].flatMap(({ left, right, top, bottom, width, height }) => {
+      const seen = {
+        left: Math.max(left, view.left),
+        right: Math.min(right, view.right),
+        top: Math.max(top, view.top),
+        bottom: Math.min(bottom, view.bottom),
+      }
+      const [wide, high] = [seen.right - seen.left, seen.bottom - seen.top]
+      const isCut = !view.scrolls && (wide < width - 2 || high < height * 0.75)
+      return wide > 1 && high > 1 ? [{ ...about, ...seen, isCut }] : []
+    })
+  })
+}
