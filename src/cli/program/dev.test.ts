@@ -15,7 +15,9 @@ it('tells a page what a file holds when it opens and after each save, errors inc
   const complaints = vi.spyOn(processIo, 'err').mockImplementation(() => {})
   writeFileSync(file, 'server({})')
   const { answer, close } = await followFile([file], { exercise: 'echo' })
-  const server = createServer(({ url = '' }, response) => void (answer(url, response) || response.end('a page')))
+  const server = createServer(
+    (request, response) => void (answer(request.url ?? '', response, request) || response.end('a page')),
+  )
   await new Promise<void>((ready) => server.listen(0, '127.0.0.1', ready))
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   expect(await (await fetch(address)).text()).toBe('a page')
