@@ -3,6 +3,7 @@ import type { Lab } from '../../lab/definition/definition.ts'
 import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
+import { payload } from './narration/payload.ts'
 import { actionText, story } from './narration/story.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { digest, hue, label, size } from './protocol/messages.ts'
@@ -24,7 +25,7 @@ export const lab: Lab<Gossip> = {
   handling: ms(1),
   about: {
     title: 'Gossip',
-    says: 'Who is there? Servers find crashes and spread the news by rumour: SWIM as memberlist runs it, with Lifeguard.',
+    says: 'Servers pass news to a few others at random, and ping each other to detect crashes (the SWIM protocol).',
     sees: 'These servers find out who is alive by asking each other; the moving marks are messages.',
     subject: 'Membership and placement',
   },
@@ -52,6 +53,7 @@ export const lab: Lab<Gossip> = {
   operationText: ({ rumour }) => `tell ${rumour}`,
   outcomeText: ({ type }) => ({ text: type === 'told' ? 'spreading' : 'known already', verdict: 'ok' }),
   label,
+  payload,
   hue,
   observe,
   firstSteps: [
@@ -77,7 +79,7 @@ export const lab: Lab<Gossip> = {
   firstStepsNeed: 7,
   // Large clusters are drawn as unnamed dots, so the hints do not apply.
   firstStepsUpTo: MAX_MATRIX,
-  topics: [{ id: 'membership', title: 'Membership', opening: 'a-crash-is-found', includes: () => true }],
+  topics: [{ id: 'membership', title: 'Membership', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets,
   monitors,

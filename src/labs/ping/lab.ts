@@ -49,7 +49,7 @@ export const lab: Lab<Ping> = {
   operationText: ({ via }) => `ping ${via ?? 'now'}`,
   outcomeText,
   label,
-  hue: () => null,
+  hue: () => 1,
   observe,
   firstSteps: [
     {
@@ -65,7 +65,7 @@ export const lab: Lab<Ping> = {
     },
   ],
   firstStepsNeed: 2,
-  topics: [{ id: 'ping', title: 'Ping', opening: 'a-server-crashes', includes: () => true }],
+  topics: [{ id: 'ping', title: 'Ping', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets: PRESETS,
   monitors,

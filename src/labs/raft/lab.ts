@@ -7,7 +7,7 @@ import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { contents } from './narration/contents.ts'
-import { label, operationText, outcomeText } from './narration/labels.ts'
+import { label, operationText, outcomeText, payload } from './narration/labels.ts'
 import { actionText, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
@@ -33,7 +33,7 @@ export const lab: Lab<Raft> = {
   handling: ms(1),
   about: {
     title: 'Raft',
-    says: 'A replicated log under a leader that its servers elect (Ongaro & Ousterhout 2014).',
+    says: 'Servers elect a leader, which copies every write to a majority of their logs.',
     sees: 'These servers keep copies of one log. {leader} leads; the moving marks are messages.',
     subject: 'Consensus',
   },
@@ -61,6 +61,7 @@ export const lab: Lab<Raft> = {
   operationText,
   outcomeText,
   label,
+  payload,
   hue: (message: Message) => ('term' in message ? message.term : null),
   observe,
   firstSteps: [
@@ -84,7 +85,7 @@ export const lab: Lab<Raft> = {
     },
   ],
   firstStepsNeed: 3,
-  topics: [{ id: 'consensus', title: 'Consensus', opening: 'leader-crash', includes: () => true }],
+  topics: [{ id: 'consensus', title: 'Consensus', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets,
   atOnce,

@@ -1,15 +1,18 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react'
 import type { Micros } from '../../base/units.ts'
+import type { Flying } from '../../lab/narration/world-view.ts'
 import type { LabProps } from '../lab-view.ts'
 import { type Size, useSize } from '../use-size.ts'
 import { useTheme } from '../use-theme.ts'
-import { clearCanvas, type Dot, paintDots, paintFlights, paletteOf } from './paint-dots.ts'
+import { clearCanvas, type ColourName, type Dot, paintDots, paintFlights, paletteOf } from './paint-dots.ts'
 
 export interface DotFieldProps
-  extends Pick<LabProps<unknown>, 'world' | 'cursor' | 'selected' | 'onSelect' | 'onOpenMenu'> {
+  extends Pick<LabProps<unknown>, 'cursor' | 'scale' | 'selected' | 'onSelect' | 'onOpenMenu'> {
   /** Describes the dots for screen readers. */
   label: string
-  className?: string
+  /** The messages to draw, and their colour. */
+  flights: readonly Flying[]
+  flightColour: ColourName
   /** Lays out the dots. Keep the function stable while their appearance is unchanged. */
   dots(room: Size): readonly Dot[]
 }
@@ -19,7 +22,7 @@ export interface DotFieldProps
  * its menu. The caller should also describe the selection in text.
  */
 export function DotField(props: DotFieldProps) {
-  const { label, className = '', dots: dotsFor, world, cursor } = props
+  const { label, dots: dotsFor, flights, flightColour, cursor, scale = 1 } = props
   const surface = useRef<HTMLDivElement>(null)
   const still = useRef<HTMLCanvasElement>(null)
   const moving = useRef<HTMLCanvasElement>(null)
@@ -30,25 +33,27 @@ export function DotField(props: DotFieldProps) {
   // Dots rarely change between frames, so they have their own canvas.
   useEffect(() => {
     const context = clearCanvas(still.current, size)
-    if (context !== null) paintDots(context, paletteOf(theme), dots)
-  }, [size, dots, theme])
+    if (context !== null) paintDots(context, paletteOf(theme), dots, scale)
+  }, [size, dots, theme, scale])
   // Messages move with each painted frame.
   useEffect(() => {
     const context = clearCanvas(moving.current, size)
     if (context === null || size === null) return
-    context.fillStyle = paletteOf(theme)('--accent')
+    context.strokeStyle = paletteOf(theme)(flightColour)
+    context.lineWidth = 1.5
+    context.globalAlpha = 0.6
     const draw = (now: Micros) => {
       context.clearRect(0, 0, size.width, size.height)
-      paintFlights(context, places, world.flights, now)
+      paintFlights(context, places, flights, now)
     }
     draw(cursor.now())
     return cursor.subscribe(draw)
-  }, [cursor, size, places, world.flights, theme])
+  }, [cursor, size, places, flights, flightColour, theme])
 
   return (
     <div
       ref={surface}
-      className={`dot-field ${className}`}
+      className="dot-field"
       role="application"
       aria-label={`${label}; arrow keys pick one, Enter says what can be done`}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a widget of its own keys, as its role says

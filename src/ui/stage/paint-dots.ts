@@ -56,7 +56,7 @@ export function clearCanvas(canvas: HTMLCanvasElement | null, size: Size | null)
 }
 
 /** Draws all dots of one colour as one path, because colour changes are slow on a canvas. */
-export function paintDots(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[]): void {
+export function paintDots(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[], scale: number): void {
   const byColour = new Map<Dot['colour'], Dot[]>()
   for (const dot of dots) {
     const alike = byColour.get(dot.colour)
@@ -86,7 +86,7 @@ export function paintDots(context: CanvasRenderingContext2D, colour: Palette, do
     dots.filter((dot) => dot.ring === 'strong'),
     4,
   )
-  paintLabels(context, colour, dots)
+  paintLabels(context, colour, dots, scale)
 }
 
 function trace(context: CanvasRenderingContext2D, dots: readonly Dot[], grow: number): void {
@@ -97,8 +97,8 @@ function trace(context: CanvasRenderingContext2D, dots: readonly Dot[], grow: nu
   }
 }
 
-function paintLabels(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[]): void {
-  context.font = `600 12px ${colour('--font-sans')}`
+function paintLabels(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[], scale: number): void {
+  context.font = `640 ${15 * scale}px ${colour('--font-sans')}`
   context.textBaseline = 'middle'
   context.lineWidth = 4
   context.strokeStyle = colour('--stage')
@@ -111,9 +111,9 @@ function paintLabels(context: CanvasRenderingContext2D, colour: Palette, dots: r
 }
 
 /** Most messages that are drawn at once. */
-export const MOST_FLIGHTS = 400
+const MOST_FLIGHTS = 160
 
-/** Messages under way between dots, as small squares; an even sample where there are too many. */
+/** Messages under way between dots, as short streaks; an even sample where there are too many. */
 export function paintFlights(
   context: CanvasRenderingContext2D,
   dots: ReadonlyMap<string, Dot>,
@@ -121,6 +121,7 @@ export function paintFlights(
   now: Micros,
 ): void {
   const step = Math.max(1, Math.ceil(flights.length / MOST_FLIGHTS))
+  context.beginPath()
   for (let i = 0; i < flights.length; i += step) {
     const flight = flights[i]
     if (flight === undefined || now < flight.sentAt || now > flight.endsAt) continue
@@ -128,6 +129,9 @@ export function paintFlights(
     const b = dots.get(flight.to)
     if (a === undefined || b === undefined) continue
     const share = (now - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt)
-    context.fillRect(a.x + (b.x - a.x) * share - 1.5, a.y + (b.y - a.y) * share - 1.5, 3, 3)
+    const tail = Math.max(0, share - 0.08)
+    context.moveTo(a.x + (b.x - a.x) * tail, a.y + (b.y - a.y) * tail)
+    context.lineTo(a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share)
   }
+  context.stroke()
 }

@@ -18,16 +18,13 @@ setup:
   config: { dynamicSuspicion: false }
 
 steps:
-  - title: Nobody watches over the cluster
+  - title: Servers watch each other
     words: |
-      Eight servers, no leader, no central list. Every second each server pings one other, in its own random order, and expects an
-      answer.
-
-      So the cost of watching is one message a second for each server, however many there are. What does it take to notice
-      that one is gone?
+      Eight servers, and no leader. Every second, each sends a **ping** to one other and expects an answer. That costs
+      each server the same, however large the cluster is.
     notes: |
-      Ask how many messages a second it takes if each of a thousand servers watches all others. Then point at the tab
-      *Beliefs*: 56 squares, one for each belief of one server about another, and all are true.
+      Ask how many messages a second it takes if each of a thousand servers watches all others. *Inspect*, then
+      *Beliefs*, shows 56 squares, one for each belief of one server about another.
     speed: 0.5
     offer: Crash g5
     do: { crash: g5 }
@@ -36,11 +33,10 @@ steps:
   - delay: 100ms
     title: g5 is down
     words: |
-      It said nothing. Somebody will **probe** it in the next seconds: each server goes through all others in a shuffled order,
-      so no one is overlooked for long.
+      g5 has crashed without telling anyone, so seven beliefs are wrong. Each server pings the others in its own
+      shuffled order, so somebody will soon try g5.
     notes: |
-      Point at the column of g5 in *Beliefs*: seven red frames, seven servers that still believe it alive. Let the room
-      bet who notices first, and say that each server goes through the others in a shuffled order of its own.
+      Point at the card: seven servers still believe that g5 is alive. Let the room bet who notices first.
     highlight: [g5]
     speed: 0.5
     questions:
@@ -52,11 +48,8 @@ steps:
   - when: somebody believes g5 is suspect
     title: A suspicion, not a verdict
     words: |
-      No answer to the ping. Then three others were asked to ping g5 too, in an **indirect probe**, because only that one link might
-      be bad. Still nothing. So the server does not say that g5 is dead; it says that g5 is
-      **suspect**.
-
-      A suspect stays a member and has a few seconds to object.
+      g5 did not answer g1, nor the three servers that g1 asked to try (an **indirect probe**). So g1 **suspects** it.
+      g5 has until its ring runs out to object.
     notes: |
       Point at g1, which asked g5 itself, then had three others ask, and only then speaks of a suspicion. Ask why the
       detour: one bad link must accuse nobody. That g1 marks down its own health is Lifeguard, and comes at the end.
@@ -68,25 +61,21 @@ steps:
         why: News rides on every ping and is sent to three more servers five times a second.
 
   - when: everyone believes g5 is suspect or somebody believes g5 is dead
-    title: A rumour
+    title: The news spreads by gossip
     words: |
-      Each server passes **rumours** on to a few others, a bounded number of times. With each round about as many more know it as
-      knew it before, so the number of rounds grows with the logarithm of the cluster.
-
-      The tab *Beliefs* shows what each server believes about the others.
+      The speech bubbles mark who has heard. Each server tells a few others at random: **gossip**. The number who know
+      multiplies each round, so n servers need about log n rounds.
     notes: |
-      It took 0.3 s from the first suspicion until all had heard of it; point at the column that is now of one colour.
-      Ask how much longer a thousand servers would take; the number of rounds grows with the logarithm only.
-    highlight: [panel beliefs, g5]
+      It took 0.3 s from the first suspicion until all had heard of it; point at the curve. Ask how much longer a
+      thousand servers would take; the number of rounds grows with the logarithm only.
+    highlight: [g5]
     speed: 1
 
   - when: everyone believes g5 is dead
-    title: Dead
+    title: Declared dead
     words: |
-      Nobody refuted, the time was up, and death is a rumour like any other.
-
-      But a **failure detector** over a network can only guess: slow and dead look alike. So what if the guess is wrong? g5 comes
-      back, and g3 is *paused*, as by a long garbage collection.
+      g5 never objected, so it is declared dead. But a **failure detector** can only guess: slow and dead look alike.
+      Next g5 returns, and g3 pauses, as in a long garbage collection.
     notes: |
       Between suspicion and death lay 4 s, the time to object. Ask what else looks like a crash, and collect answers
       before you go on: a garbage collection, a full queue, a slow disk, a pulled cable.
@@ -100,12 +89,10 @@ steps:
         do: { pause: g3 }
 
   - when: everyone believes g3 is suspect
-    title: Accused while it sleeps
+    title: A wrong suspicion
     words: |
-      All suspect g3, which is well and only asleep. The suspicion names g3 and its **incarnation**, 1.
-
-      When it wakes up, it learns that it is suspected. What can it do? If another server could clear it by saying “alive, 1”, old
-      news could do so too, and a dead server would never stay dead.
+      Everyone suspects g3, which is only paused. The suspicion names its **incarnation**, a version number that is
+      now 1. Saying “alive in 1” would not help: that could be old news.
     notes: |
       Point at g3, which is well. Ask why no other server may clear its name: an old “alive” would then undo a true
       death. Many expect a heartbeat to settle it; SWIM has none.
@@ -124,14 +111,11 @@ steps:
   - when: all live servers agree and nobody suspects anybody
     title: Alive, in a higher incarnation
     words: |
-      Only g3 itself may raise its **incarnation**. It did, and said “alive, 2”. That is **refutation**, and it is why SWIM
-      suspects a server before declaring it dead.
-
-      There is a price: the longer suspects are given, the later real crashes are found. **Lifeguard** adds a rule: a
-      server that hears no answers doubts *itself* first.
+      g3 raised its incarnation to 2, which only it may do, and gossiped “alive”. The higher number wins: a
+      **refutation**. More time to refute means fewer mistakes, but slower detection.
     notes: |
-      Point at the incarnations below the names: 2 for g3, and 2 for g5, which had to refute its own death when it came
-      back. Ask for the price of patience: real crashes are found later.
+      Point at the incarnations beside the servers: 2 for g3, and 2 for g5, which had to refute its own death when it
+      came back. **Lifeguard** adds a rule: a server that hears no answers doubts itself first.
     highlight: [g3]
 
   - delay: 1ms
@@ -148,6 +132,18 @@ steps:
     notes: |
       The two scenarios fill another half hour: the same stalled server without Lifeguard and with it. Let the room
       count the false deaths.
+
+recap:
+  - >-
+    A **failure detector** cannot tell a crashed server from a slow one. Longer timeouts mean fewer mistakes but
+    slower detection.
+  - >-
+    In **SWIM**, each server pings one other per period, and asks a few others to try (**indirect probe**) before it
+    suspects it.
+  - >-
+    A suspect is declared dead unless it **refutes** the suspicion with a higher **incarnation** number.
+  - >-
+    **Gossip** reaches n servers in O(log n) rounds, with a constant load on each server and no coordinator.
 
 expect:
   - { text: g5 is found, expect: everyone believes g5 is dead }

@@ -185,9 +185,9 @@ function forgottenSentence({ nodes }: Of<'forgets'>, world: World<Gossip>): Sent
 function spreadSentence(id: ProcessId, { rumour }: Of<'hears'>, world: World<Gossip>): Sentence | null {
   const live = world.ids('server').filter((other) => isLive(world, other))
   const know = live.filter((other) => world.state(other)?.rumours.has(rumour)).length
-  if (know === live.length) return say(`${rumour} has reached all ${live.length} servers`, [id], 'good')
+  if (know === live.length) return say(`The rumour “${rumour}” has reached all ${live.length} servers`, [id], 'good')
   return know === Math.ceil(live.length / 2)
-    ? say(`${rumour} has reached ${know} of ${live.length} servers`, [id])
+    ? say(`The rumour “${rumour}” has reached ${know} of ${live.length} servers`, [id])
     : null
 }
 

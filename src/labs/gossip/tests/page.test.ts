@@ -55,11 +55,11 @@ it('after a long cut a rejoin turns to the other half, and why says that each ha
   const healed = timeline.chronicle.stories.findLast(({ text }) => text === 'You healed the network')
   expect(await said({ type: 'event', seq: healed?.seq ?? 0 })).toMatch(apart)
   const rejoin = gossipActions(view(), 'g1').find(({ id }) => id === 'join')
-  expect(rejoin?.label).toBe('Rejoin by g5')
+  expect(rejoin?.label).toBe('Rejoin through g5')
   timeline.act(rejoin?.command as never)
   timeline.seek(seconds(120))
   expect(isTrue('all live servers agree')).toBe(true)
-  expect(gossipActions(view(), 'g1').find(({ id }) => id === 'join')?.label).toBe('Rejoin by its seeds')
+  expect(gossipActions(view(), 'g1').find(({ id }) => id === 'join')?.label).toBe('Rejoin g1')
 })
 
 it('what is believed of a paused server is neither true nor false, and is not passed over', () => {

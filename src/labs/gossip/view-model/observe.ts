@@ -38,6 +38,7 @@ export function observe(world: World<Gossip>, window: Window): GossipView {
     matrix,
     rumours,
     news: small ? latestNews(world, ids) : null,
+    origin: latest === undefined ? null : (ids.find((_, i) => states[i]?.rumours.get(latest)?.from === ids[i]) ?? null),
     wrong: matrix === null ? null : countWrong(world, ids, matrix),
     totals: totalsOf(states),
     traffic: trafficOf(world, states),

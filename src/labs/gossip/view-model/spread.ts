@@ -4,7 +4,7 @@ import { holdsBeliefs } from './beliefs.ts'
 import type { Member } from '../protocol/member-list.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Gossip } from '../types.ts'
-import type { SpreadView } from './view-types.ts'
+import type { NewsView, SpreadView } from './view-types.ts'
 
 const MAX_RUMOURS = 4
 
@@ -25,7 +25,7 @@ export function rumoursOf(states: readonly (ServerState | null)[]): SpreadView[]
 }
 
 /** The most recent belief change, and when each other server adopted it. */
-export function latestNews(world: World<Gossip>, ids: readonly ProcessId[]): SpreadView | null {
+export function latestNews(world: World<Gossip>, ids: readonly ProcessId[]): NewsView | null {
   let latest: { about: ProcessId; member: Member } | null = null
   for (const holder of ids) {
     for (const [about, member] of world.state(holder)?.members.changed() ?? []) {
@@ -37,8 +37,9 @@ export function latestNews(world: World<Gossip>, ids: readonly ProcessId[]): Spr
   const live = ids.filter((id) => id !== about && holdsBeliefs(world.state(id)))
   const same = live.flatMap((id) => {
     const held = world.state(id)?.members.get(about)
-    return held?.standing === member.standing && held.incarnation === member.incarnation ? [held.since] : []
+    return held?.standing === member.standing && held.incarnation === member.incarnation ? [{ id, at: held.since }] : []
   })
   const text = `${about} is ${member.standing}, incarnation ${member.incarnation}`
-  return { text, at: same.toSorted((x, y) => x - y), of: live.length }
+  const at = same.map((one) => one.at).toSorted((x, y) => x - y)
+  return { text, at, of: live.length, about, standing: member.standing, holders: same.map(({ id }) => id) }
 }

@@ -13,7 +13,9 @@ export interface GossipView {
   matrix: readonly string[] | null
   rumours: readonly SpreadView[]
   /** The latest belief about a server that is still spreading or has spread last. */
-  news: SpreadView | null
+  news: NewsView | null
+  /** The running server that heard the latest rumour from nobody, or null. */
+  origin: ProcessId | null
   /** Beliefs that are not true, and how many beliefs there are; null above `MAX_MATRIX`. */
   wrong: { beliefs: number; of: number } | null
   totals: { suspicions: number; deaths: number; refutations: number; probes: number; failedProbes: number }
@@ -68,6 +70,12 @@ export interface SpreadView {
   at: readonly Micros[]
   /** Servers that could know it. */
   of: number
+}
+export interface NewsView extends SpreadView {
+  about: ProcessId
+  standing: Standing
+  /** The servers that believe it. */
+  holders: readonly ProcessId[]
 }
 /** In the last full second of a server's clock. */
 export interface Sent {

@@ -95,7 +95,7 @@ function Legend({ beside }: { beside: boolean }) {
       ))}
       <li data-standing="wrong">
         <i />
-        not so
+        wrong belief
       </li>
     </ul>
   )

@@ -1,35 +1,63 @@
-import { Icon } from '../../../ui/icons.tsx'
+import { memo } from 'react'
+import type { ProcessId } from '../../../kernel/types.ts'
+import { SplitButton } from '../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import type { GossipView } from '../view-model/view-types.ts'
-import { act, gossipActions } from './actions.ts'
-import { actionTarget, nextRumour } from './describe.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import type { GossipView } from '../view-model/view-types.ts'
+import { act } from './actions.ts'
+import { actionTarget, nextRumour } from './describe.ts'
 
-/** Controls to start a rumour, leave or join. They act on the selected server, or the first running one. */
-export function GossipBar({ view, selected, dispatch }: LabProps<GossipView>) {
-  const server = actionTarget(view, selected)
-  const about = selected ?? server?.id ?? ''
-  const offered = gossipActions(view, about).filter(({ id }) => id === 'leave' || id === 'join')
+const SIZES = [8, 12, 30, 60, 300, 1000]
+
+/** Start a rumour, crash or restart a server, and choose the size. They act on the selected server, or the first. */
+export function GossipBar({ view, selected, dispatch, begin }: LabProps<GossipView>) {
   return (
-    <div className="gossip-bar" role="group" aria-label="Rumours and members">
-      <Tool
-        className="button primary"
-        disabled={server === undefined ? 'no server of the cluster runs' : null}
-        onClick={() => server !== undefined && dispatch(act(server.id, { type: 'tell', rumour: nextRumour(view) }))}
-      >
-        <Icon name="pencil" size={14} />
-        Start a rumour at {server?.id ?? 'a server'}
-      </Tool>
-      {offered.map(({ id, label, disabled, command }) => (
-        <Tool key={id} disabled={disabled} title={SAYS[id] ?? ''} onClick={() => dispatch(command)}>
-          {about}: {label.toLowerCase()}
-        </Tool>
-      ))}
-    </div>
+    <Controls
+      target={actionTarget(view, selected)?.id ?? null}
+      down={view.servers.find(({ status }) => status === 'down')?.id ?? null}
+      rumour={nextRumour(view)}
+      size={view.servers.length}
+      dispatch={dispatch}
+      begin={begin}
+    />
   )
 }
 
-const SAYS: Readonly<Record<string, string>> = {
-  leave: 'It tells the others that it leaves, and nobody has to suspect it',
-  join: 'It exchanges all that it believes with its seeds, the first servers of the cluster',
-}
+const Controls = memo(function Controls(props: {
+  target: ProcessId | null
+  down: ProcessId | null
+  rumour: string
+  size: number
+  dispatch: LabProps<GossipView>['dispatch']
+  begin: LabProps<GossipView>['begin']
+}) {
+  const { target, down, rumour, size, dispatch, begin } = props
+  const disabled = target === null ? 'no server is running' : null
+  return (
+    <>
+      <Tool disabled={disabled} title={`Start the rumour “${rumour}” at ${target}`} onClick={() => target !== null && dispatch(act(target, { type: 'tell', rumour }))}>
+        New rumour
+      </Tool>
+      {down === null ? (
+        <Tool disabled={disabled} onClick={() => target !== null && dispatch({ type: 'crash', process: target })}>
+          Crash {target}
+        </Tool>
+      ) : (
+        <Tool onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+      )}
+      {begin !== undefined && (
+        <SplitButton label={`${size.toLocaleString('en')} servers`} optionsLabel="Start again with this many servers">
+          {(close) => (
+            <div className="split-row">
+              {SIZES.map((servers) => (
+                <Tool key={servers} pressed={servers === size} onClick={() => { close(); begin({ servers }) }}>
+                  {servers.toLocaleString('en')}
+                </Tool>
+              ))}
+            </div>
+          )}
+        </SplitButton>
+      )}
+    </>
+  )
+})

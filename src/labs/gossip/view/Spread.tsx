@@ -4,7 +4,7 @@ import { formatDuration } from '../../../base/units.ts'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { useSize } from '../../../ui/use-size.ts'
 import type { GossipView, SpreadView } from '../view-model/view-types.ts'
-import { unsynchronizedSpread, inStep, serfsEstimate } from './theory.ts'
+import { inStep, type Pace, paceOf, serfsEstimate, unsynchronizedSpread } from './theory.ts'
 
 /** Plots the spread of recent rumours and news against the theoretical curve. */
 export function Spread({ view, at }: LabProps<GossipView>) {
@@ -37,18 +37,6 @@ export function Spread({ view, at }: LabProps<GossipView>) {
       </section>
     </>
   )
-}
-
-interface Pace {
-  round: number
-  /** The number of servers that each informed server reaches per round, early in the spread. */
-  fanout: number
-  serf: boolean
-}
-
-function paceOf({ mode, gossipInterval, gossipNodes, rumourInterval }: GossipView['settings']): Pace {
-  if (mode === 'memberlist') return { round: gossipInterval, fanout: gossipNodes, serf: true }
-  return { round: rumourInterval, fanout: mode === 'push-pull' ? 2 : 1, serf: false }
 }
 
 function Legend({ serf }: { serf: boolean }) {

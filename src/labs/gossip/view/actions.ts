@@ -16,12 +16,12 @@ export function gossipActions(view: GossipView, id: ProcessId): readonly Action[
   const stranger = strangerTo(view, id)
   const leaves = server.phase === 'leaving' ? `${id} is leaving` : null
   return [
-    { id: 'tell', label: `Start rumour ${rumour} here`, disabled: gone, command: act(id, { type: 'tell', rumour }) },
+    { id: 'tell', label: `Start the rumour “${rumour}” here`, disabled: gone, command: act(id, { type: 'tell', rumour }) },
     { id: 'probe', label: 'Probe now', disabled: gone, command: act(id, { type: 'probeNow' }) },
     { id: 'leave', label: 'Leave', disabled: gone ?? leaves, command: act(id, { type: 'leave' }) },
     {
       id: 'join',
-      label: server.phase === 'left' ? 'Join again' : `Rejoin by ${stranger ?? 'its seeds'}`,
+      label: server.phase === 'left' ? 'Join again' : `Rejoin ${stranger === null ? id : `through ${stranger}`}`,
       disabled: server.status !== 'up' ? `${id} is ${server.status}` : leaves,
       // Its seeds may be on its own side of a cut that has healed.
       command: act(id, stranger === null ? { type: 'join' } : { type: 'join', via: stranger }),

@@ -23,12 +23,6 @@ export function reputationOf({ suspectedBy, deadTo }: ServerView): string {
   return suspectedBy > 0 ? `suspect to ${suspectedBy}` : ''
 }
 
-/** Like `reputationOf`, with the symbols of the belief matrix. */
-export function signOf({ suspectedBy, deadTo }: ServerView): string {
-  if (deadTo > 0) return `× ${deadTo}`
-  return suspectedBy > 0 ? `? ${suspectedBy}` : ''
-}
-
 /** Summarizes how many beliefs are true. Paused and stalled servers are mentioned separately. */
 export function truthText({ wrong, servers }: Pick<GossipView, 'wrong' | 'servers'>): string {
   if (wrong === null) return ''
@@ -69,10 +63,19 @@ export function actionTarget(view: GossipView, selected: ProcessId | null): Serv
   return picked !== undefined && runs(picked) ? picked : view.servers.find(runs)
 }
 
-export const areWrong = (beliefs: number): string => (beliefs === 1 ? 'is wrong' : 'are wrong')
+const areWrong = (beliefs: number): string => (beliefs === 1 ? 'is wrong' : 'are wrong')
 
-/** The next unused rumour name: `r1`, `r2` and so on. */
-export function nextRumour(view: GossipView): string {
-  const taken = view.rumours.map(({ text }) => Number(/^r(\d+)$/.exec(text)?.[1] ?? 0))
-  return `r${Math.max(0, ...taken) + 1}`
+const RUMOURS = ['deploy', 'reload', 'backup', 'upgrade']
+
+const rumourName = (n: number): string =>
+  `${RUMOURS[n % RUMOURS.length]}${n < RUMOURS.length ? '' : Math.floor(n / RUMOURS.length) + 1}`
+
+/** The inverse of `rumourName`; −1 for any other name. */
+export function rumourNumber(text: string): number {
+  const [, word = '', round] = /^([a-z]+)(\d*)$/.exec(text) ?? []
+  return RUMOURS.includes(word) ? RUMOURS.indexOf(word) + RUMOURS.length * (Number(round || 1) - 1) : -1
 }
+
+/** The next unused rumour name: `deploy`, `reload` and so on, then `deploy2`. */
+export const nextRumour = ({ rumours }: GossipView): string =>
+  rumourName(Math.max(-1, ...rumours.map(({ text }) => rumourNumber(text))) + 1)

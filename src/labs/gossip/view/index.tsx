@@ -3,10 +3,11 @@ import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { GossipView } from '../view-model/view-types.ts'
 import { gossipActions } from './actions.ts'
+import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
 import './gossip.css'
 import { GossipBar } from './GossipBar.tsx'
-import { GossipStage } from './GossipStage.tsx'
+import { GossipStage } from './stage/GossipStage.tsx'
 
 const Beliefs = onDemand(async () => (await import('./Beliefs.tsx')).Beliefs, PanelSkeleton)
 const Spread = onDemand(async () => (await import('./Spread.tsx')).Spread, PanelSkeleton)
@@ -15,6 +16,7 @@ const GossipServer = onDemand(async () => (await import('./GossipServer.tsx')).G
 export const view: LabView<GossipView> = {
   Stage: GossipStage,
   Bar: GossipBar,
+  caption,
   panels: [
     { id: 'beliefs', title: 'Beliefs', Component: Beliefs },
     { id: 'spread', title: 'Spread', Component: Spread },

@@ -1,35 +1,15 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { FlightSign } from '../../../ui/stage/FlightSign.tsx'
-import { GossipMark, type GossipMarkProps } from './GossipMark.tsx'
+import { Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { type Face, Seat } from './stage/Seat.tsx'
 
-const PLAIN: GossipMarkProps = {
-  id: 'g1',
-  radius: 20,
-  roomy: false,
-  out: { x: 0, y: -1 },
-  status: 'up',
-  phase: 'member',
-  believed: 'alive',
-  focused: false,
-  knows: false,
-  word: '',
-  sign: '',
-  incarnation: 0,
-  dueAt: null,
-  full: 1,
-}
+const PLAIN: Face = { r: 20, name: null, status: 'up', believed: 'alive', heard: null, colour: '--violet' }
 
 export const legend: readonly Sign[] = [
-  { sign: <GossipMark {...PLAIN} />, says: 'A server that most believe to be alive.' },
-  {
-    sign: <GossipMark {...PLAIN} focused />,
-    says: 'The server through whose eyes you look. Click another to change it.',
-  },
-  {
-    sign: <GossipMark {...PLAIN} believed="suspect" />,
-    says: 'A suspect. Its ring runs out until it is declared dead.',
-  },
-  { sign: <GossipMark {...PLAIN} believed="dead" status="down" />, says: 'A server that is down or has left.' },
-  { sign: <GossipMark {...PLAIN} knows />, says: 'It has heard the latest rumour.' },
-  { sign: <FlightSign shape="arrow" hue={3} />, says: 'A probe; the hollow one is its acknowledgement.' },
+  { sign: <Seat {...PLAIN} />, says: 'A server. Click it to see the cluster as it does.' },
+  { sign: <Seat {...PLAIN} heard="rumour" />, says: 'It has heard the latest rumour.' },
+  { sign: <Seat {...PLAIN} heard="news" colour="--orange" />, says: 'It has heard the latest news about another server.' },
+  { sign: <Seat {...PLAIN} believed="suspect" />, says: 'A suspect. It is declared dead when its ring runs out.' },
+  { sign: <Seat {...PLAIN} believed="dead" />, says: 'A server that is believed dead, or has left.' },
+  { sign: <Seat {...PLAIN} status="down" />, says: 'A server that has really crashed.' },
+  { sign: <Pill text="ping" color="var(--grey)" hollow />, says: 'A ping. Above 12 servers, only unanswered ones are shown.' },
 ]

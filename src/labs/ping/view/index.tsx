@@ -1,16 +1,15 @@
 import { formatDuration } from '../../../base/units.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { type Column, DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { Action, LabProps, LabView } from '../../../ui/lab-view.ts'
+import type { Action, Caption, LabProps, LabView } from '../../../ui/lab-view.ts'
 import { type ProcessMark, viewOfMarks } from '../../../ui/stage/view-of-marks.tsx'
 import type { PingView, ServerView } from '../view-model/view-types.ts'
 import { Tool } from '../../../ui/Tool.tsx'
-// oxlint-disable-next-line import/no-unassigned-import -- styles have no name
-import './ping.css'
 
 export const view: LabView<PingView> = {
   ...viewOfMarks(marks, { Pong: 'ack', PingNow: 'ask', PingReport: 'answer' }),
   Bar: PingBar,
+  caption,
   panels: [{ id: 'counts', title: 'Counts', Component: Counts }],
   actions: async () => (view, id) => [pingActions(view, id)],
 }
@@ -37,27 +36,33 @@ function marks(view: PingView, id: ProcessId): ProcessMark {
   if (status !== 'up') return { says: status, hue: 1 }
   return {
     says: `pings ${neighbour}, ${answered} answered, ${missed} missed`,
-    text: `${answered} ok`,
+    text: `${answered} ${answered === 1 ? 'pong' : 'pongs'}`,
     warning: missed > 0 ? `${missed} missed` : undefined,
     hue: 1,
   }
 }
 
-/** A client asks a server to ping now. */
-function PingBar({ view, world, dispatch }: LabProps<PingView>) {
+function caption({ servers }: PingView): Caption {
+  const down = servers.find(({ status }) => status === 'down')
+  const asker = servers.find(({ neighbour, status }) => neighbour === down?.id && status === 'up')
+  if (down === undefined || asker === undefined) {
+    return { text: 'Each server pings the next one and counts the answers.', hint: 'Try this: click a server and crash it.' }
+  }
+  return {
+    text: `${asker.id} gets no answer from ${down.id}. It cannot tell a crash from a cut link.`,
+    hint: `Try this: click ${down.id} and restart it.`,
+  }
+}
+
+/** A client asks the selected server, or the first one, to ping now. */
+function PingBar({ view, world, selected, dispatch }: LabProps<PingView>) {
+  const via = selected ?? view.servers[0]?.id
+  const client = world.processes.find(({ beside }) => beside === via)?.id
+  const ask = () => client !== undefined && dispatch({ type: 'invoke', client, operation: { type: 'pingNow', via } })
   return (
-    <div className="ping-bar" role="group" aria-label="Client">
-      {view.servers.map(({ id }) => {
-        const client = world.processes.find((process) => process.beside === id)?.id
-        const ask = () =>
-          client !== undefined && dispatch({ type: 'invoke', client, operation: { type: 'pingNow', via: id } })
-        return (
-          <Tool key={id} disabled={client === undefined ? `no client is beside ${id}` : null} onClick={ask}>
-            Ask {id} to ping
-          </Tool>
-        )
-      })}
-    </div>
+    <Tool disabled={client === undefined ? `no client is beside ${via}` : null} onClick={ask}>
+      Ask {via} to ping
+    </Tool>
   )
 }
 

@@ -18,16 +18,14 @@ servers: 5
 steps:
   - title: Nobody leads
     words: |
-      Five servers must keep one **replicated log**. First they need a leader, and nobody appoints one.
-
-      Each is a **follower** and waits. The outer arc around a server counts down its **election timeout**, chosen at random from 150 to
-      300 ms. Nothing has been sent yet. The first server to time out starts an election.
+      Five **followers** wait for a leader. The ring around each is its **election timeout**, a random 150 to 300 ms.
+      The first to run out starts an election.
     notes: |
-      Let the room look at the arcs before you go on, and ask for a show of hands for each server. Each server picks its
+      Let the room look at the rings before you go on, and ask for a show of hands for each server. Each server picks its
       own timeout, again each time; many mistake it for a shared clock.
     speed: 0.05
     questions:
-      - ask: Compare the outer arcs; two are almost equal. Which server will lead first? Step 3 has the answer.
+      - ask: Compare the rings. Which server will lead first?
         among: servers
         when: "{} is leader"
         by: 2
@@ -37,10 +35,8 @@ steps:
     delay: 10ms
     title: A candidate asks for votes
     words: |
-      A timeout has run out. The server does three things at once: it begins a new **term**, it becomes a **candidate** and
-      votes for itself, and it sends `RequestVote` to all others.
-
-      A term is a number that only grows. It is how servers tell old news from new without a common clock.
+      n3 timed out. It becomes a **candidate**, starts a new **term** (a numbered round of leadership), votes for
+      itself, and asks the others with `RequestVote`. The dots count its votes.
     notes: |
       Point at the four `RequestVote` that leave n3, and at the dots above it: one is filled, its own vote. Ask how many
       more it needs. Many expect that somebody hands the terms out; each candidate simply counts up by itself.
@@ -56,14 +52,8 @@ steps:
     delay: 12ms
     title: Three of five are a majority
     words: |
-      Each server gives **one vote per term**: to the first candidate that asks and whose log is not behind its own. All logs are empty
-      here, so the first request wins; *Raft’s safety rules* shows what the second condition is for.
-
-      Three votes of five are a **majority**, and any two majorities share a server. That server would have had to vote twice
-      for a term to have two leaders.
-
-      The leader at once sends `AppendEntries` to everybody. The first carries a **no-op**, an entry that changes no
-      data. Empty ones are **heartbeats**: each resets the follower’s timeout.
+      Each server gives **one vote per term**. Three of five are a **majority**, so n3 leads. Any two majorities share
+      a server, so a term cannot have two leaders.
     notes: |
       Point at n1, which campaigned 14 ms after n3 and is a candidate still, with its own vote alone. Ask why it cannot
       win this term any more. The usual mistake is “a majority of those who answer”: it is a majority of all five.
@@ -71,14 +61,12 @@ steps:
     speed: 0.1
 
   - delay: 278ms
-    title: Quiet
+    title: Heartbeats keep the leader in place
     words: |
-      This is how a healthy cluster looks: a heartbeat every 60 ms resets every timeout, so the term stays the same. All followers have
-      entry 1, the no-op.
-
-      Now break it. You can click the leader and choose *Crash*, or use the button.
+      The moving dots are **heartbeats**. Each refills a follower’s ring, so nobody starts an election. The `start` in
+      each log is a **no-op**: a new leader’s first entry.
     notes: |
-      Point at the arcs: each heartbeat refills them before they run out. Ask how long it will take until somebody
+      Point at the rings: each heartbeat refills them before they run out. Ask how long it will take until somebody
       notices the crash; an election timeout, and in this run 153 ms.
     highlight: [leader]
     speed: 0.1
@@ -94,14 +82,11 @@ steps:
     delay: 60ms
     title: Another term, another leader
     words: |
-      Nobody told them. The heartbeats stopped, a follower timed out, and a candidate won **term 2** with votes from the remaining
-      servers.
-
-      The old leader has its term, its vote and its log on disk. It has forgotten that it was the leader.
+      The heartbeats stopped, a follower timed out, and it won **term 2**. Colour shows the term. The crashed n3 keeps
+      its term, vote and log on disk, but not its role.
     notes: |
-      Point at the colours, which are the terms, and at the diagram below, where nobody leads for a while. Ask what n3
-      will remember when it is back: its term, its vote and its log are on disk (Figure 2 of the paper), its role is
-      not.
+      Point at the colours, which are the terms. Ask what n3 will remember when it is back: its term, its vote and its
+      log are on disk (Figure 2 of the paper), its role is not.
     highlight: [leader]
     speed: 0.1
     offer: Restart the old leader
@@ -117,25 +102,23 @@ steps:
 
   - when: 5 servers are up
     delay: 250ms
-    title: It follows
+    title: The higher term wins
     words: |
-      A server that hears of a **higher term** adopts it and becomes a follower, whatever its role. A message of a lower
-      term is refused. This one rule removes old leaders everywhere.
-
-      Next we let two servers time out at the same moment, with the leader gone.
+      n3 is back as a follower. A server that hears of a **higher term** adopts it and follows, whatever its role was.
+      Messages from lower terms are refused.
     notes: |
       Point at n3, a follower of term 2 by now. Before you go on, let the room count how many votes n2 and n4 can still
       get: there are two servers left to ask.
     highlight: [n3]
     speed: 0.05
-    offer: Crash the leader, and let n2 and n4 campaign together
+    offer: Crash it and start two elections
     do:
       - crash: leader
       - timeout: n2
       - timeout: n4
     unless: not there is a leader
     questions:
-      - ask: Next the leader crashes, and two of the other four campaign. Will term 3 have a leader?
+      - ask: The leader crashes, and n2 and n4 campaign together. Will term 3 have a leader?
         when: there is a leader in term 3
         why: Each candidate voted for itself and got one more vote at most. Two of five are no majority.
 
@@ -143,11 +126,8 @@ steps:
     delay: 90ms
     title: A split vote
     words: |
-      Both began term 3 and each has voted for itself. All logs are equal, so each of the two others voted for the candidate that
-      asked first. Nobody has three.
-
-      A term without a leader is allowed. It only costs time. Randomness breaks the tie: both have picked a **new**
-      random timeout, and those differ.
+      n2 and n4 each have two votes in term 3, and nobody has three: a **split vote**. It only costs time. Both pick a
+      new random timeout and try again.
     notes: |
       Point at the dots: n2 has the vote of n5, n4 that of n3, two each. The usual worry is two leaders; there is none.
       Ask what happens if both draw the same timeout again: the same once more, and nothing is lost but time.
@@ -161,13 +141,10 @@ steps:
 
   - when: there is a leader
     delay: 60ms
-    title: Chance decides
+    title: Random timeouts break the tie
     words: |
-      One timed out early enough to collect its votes before anybody else woke up. In the measurements of the Raft paper, 5 ms of
-      randomness brought the median downtime to 287 ms; with none, elections took longer than ten seconds (§9.3).
-
-      **You have seen** how a leader is elected: one random timer, one number that grows, one vote per term, and the fact that
-      two majorities meet. *Raft’s safety rules* explains which logs a voter accepts.
+      One timer ran out well before the others, so that server collected a majority first. Random timeouts make
+      repeated split votes unlikely.
     notes: |
       n2 timed out 160 ms after its first attempt, and n4 was still waiting. Ask how much randomness is enough: with 5
       ms of it the paper measured a median of 287 ms without a leader, with none more than ten seconds (§9.3).
@@ -186,6 +163,20 @@ steps:
     notes: |
       Leave this on the screen while questions come. If there is time, open the scenario *An election without end* and
       ask what it lacks: with the same timeout everywhere, all campaign at once, term after term.
+
+recap:
+  - >-
+    A server is a **follower**, a **candidate** or a **leader**. A follower that hears no heartbeat within its
+    election timeout becomes a candidate.
+  - >-
+    A candidate increments its **term**, votes for itself and sends `RequestVote`. It wins with a **majority** of
+    all servers.
+  - >-
+    Each server votes once per term and any two majorities overlap, so a term has **at most one leader**.
+  - >-
+    A server that sees a higher term adopts it and becomes a follower.
+  - >-
+    **Random timeouts** resolve split votes. A cluster of 2f + 1 servers survives f crashes.
 
 expect:
   - always no violation

@@ -18,11 +18,8 @@ setup:
 steps:
   - title: Three voters, and a fourth beside them
     words: |
-      Who counts for a **majority**? That is written in the **configuration**. Here it names n1, n2 and n3. n4 runs, and nobody
-      sends it anything.
-
-      A configuration cannot be changed by telling one server after the other: for a while some would count a majority of
-      three and others one of four, and two leaders could be elected. So it is an **entry** of the log.
+      The **configuration** says who counts for a **majority**: here n1, n2 and n3, but not n4. If servers disagreed
+      about it, two leaders could win. So it changes through the log.
     notes: |
       Point at n4, which runs and is sent nothing. Ask who decides how many make a majority; “the leader” is the trap,
       for then who would elect it?
@@ -38,12 +35,12 @@ steps:
   - when: entry 20 is committed
     title: A log to catch up with
     words: |
-      Twenty entries and more. If n4 became a voter now, it would count for majorities and hold nothing: with one other server
-      down, writes would wait until it has the whole log.
+      The logs are twenty entries long, and n4 has none. If it voted now, one crash would stop all writes until it had
+      caught up.
     notes: |
       Ask what would happen if n4 voted at once and n3 crashed: a majority of four is three, n4 holds nothing yet, and
       writes would wait until it has the whole log (thesis §4.2.1).
-    highlight: [panel logs, n4]
+    highlight: [n4]
     speed: 0.2
     offer: Let n4 ask to join
     do:
@@ -59,25 +56,21 @@ steps:
   - when: n4 is a learner or n4 is a voter
     title: A learner
     words: |
-      The leader logged a configuration with n4 as a **learner**, and will send it the log, four entries a message. Go on and
-      watch: one message goes ahead, to find out where n4 stands, and then the rest follow without waiting.
-
-      A configuration is in force as soon as a server has it **in its log**, committed or not. Otherwise nobody could tell by
-      which majority to commit it.
+      n1 has logged n4 as a **learner**, which receives the log but has no vote. A configuration takes effect as soon
+      as it is **in a server’s log**, even before it is committed.
     notes: |
       Point at the entry *+n4 (learner)* in the row of n1 alone: it is not committed, and it counts already. Other
       entries take effect when they are committed, this kind when it is in the log; that is the question which comes
       most often.
-    highlight: [panel logs, n4]
+    highlight: [n4]
     speed: 0.1
 
   - when: n4 is a voter and the configuration is settled
     delay: 80ms
     title: Four voters
     words: |
-      n4 had all that is committed, so the leader logged one more configuration. Four servers vote now.
-
-      Do four servers survive more crashes than three?
+      n4 has caught up, so n1 logged one more configuration that makes it a voter. Do four servers survive more
+      crashes than three?
     notes: |
       Point at the two entries by which n4 came in, first as a learner and then as a voter. Ask for the majority of four
       before anybody reads on; many say two.
@@ -94,10 +87,10 @@ steps:
         why: A majority of four is three. Four servers survive one crash, as three do.
 
   - delay: 400ms
-    title: Even numbers buy nothing
+    title: A fourth voter adds no fault tolerance
     words: |
-      Two of four wait. With three servers one may crash, with four one, with five two. The fourth server costs a copy and
-      makes the majority larger, so clusters have odd sizes.
+      `x = 5` stays dashed: two of four are no majority. Three servers survive one crash, four also one, and five two.
+      That is why clusters have odd sizes.
     notes: |
       Point at the last entry, dashed, in the rows of n1 and n4: two of four. Let the room fill in the table: 3 servers
       survive 1 crash, 4 survive 1, 5 survive 2.
@@ -112,8 +105,8 @@ steps:
     delay: 100ms
     title: The leader has to go
     words: |
-      Back to three. The machine of n1 is to be replaced, and n1 is the leader. It logs the configuration without itself,
-      and waits until a majority of the *others* commits it.
+      Now n1, the leader, is to be retired. It can log a configuration without itself, and must then wait for a
+      majority of the *others*.
     notes: |
       Point at the earlier write, committed meanwhile. Then ask what a leader should do with its own vote while it
       removes itself: it leads a group to which it no longer belongs, and does not count itself (thesis §4.2.2).
@@ -134,10 +127,8 @@ steps:
     delay: 120ms
     title: Removed by itself
     words: |
-      n1 stepped down once the configuration n2, n3, n4 was committed. n2 campaigned, here at once, and leads.
-
-      One server at a time is enough for most changes: two configurations that differ by one server have overlapping majorities.
-      For larger steps there is **joint consensus**, in which everything needs a majority of the old servers *and* of the new.
+      n1 stepped down once its removal was committed, and n2 leads. Changing one server at a time keeps old and new
+      majorities overlapping. Larger changes need **joint consensus**: a majority of both.
     notes: |
       Point at n1, no member any more. Ask why one server at a time is safe: each majority of the old and each of the
       new configuration share a server. The method had a hole that was found in 2015; it is on the next step’s list.
@@ -156,6 +147,18 @@ steps:
     notes: |
       The hole is a good exercise: two leaders, each with a change of one server, and two majorities that share nobody.
       Let the room look for it on paper, then open the scenario *The bug of 2015*.
+
+recap:
+  - >-
+    The **configuration** is a log entry. It takes effect as soon as a server has it in its log.
+  - >-
+    Adding or removing **one server at a time** is safe, because any old majority and any new majority overlap.
+  - >-
+    **Joint consensus** allows larger changes: decisions need a majority of the old and of the new servers.
+  - >-
+    A new server first catches up as a **learner**, without a vote.
+  - >-
+    An even number of voters survives no more crashes than the odd number below it.
 
 expect:
   - always no violation

@@ -14,12 +14,10 @@ seed: 1
 servers: 5
 
 steps:
-  - title: The obvious way, and what is wrong with it
+  - title: Can the leader answer alone?
     words: |
-      The leader has applied all that it committed. So it could answer a read from its own store, at once and alone. What
+      A leader has applied every write that it committed. So it could answer a read alone, from its own data. What
       could go wrong?
-
-      First we wait for a leader.
     notes: |
       Ask first what could go wrong if a leader answers from its own store, and write the answers down; you will come
       back to them at step 6. “It may be slow” comes at once; the one that counts is “it may not lead any more”.
@@ -29,7 +27,8 @@ steps:
     delay: 20ms
     title: A value to read
     words: |
-      A client writes x = 5, and we wait until all five servers have it.
+      There is a leader, and every log holds its `start` entry. Now a client writes `x = 5`, and all five servers
+      store it.
     notes: |
       A short step. From here on every server holds x = 5, and that is what will make the wrong answer look right.
     highlight: [leader]
@@ -41,11 +40,11 @@ steps:
     delay: 40ms
     title: Cut the leader off
     words: |
-      Now the leader alone is cut off from the other servers. Its own client stays with it. Nobody is told: neither the leader
-      nor the client can tell a cut from a slow network.
+      Every log holds `x = 5`. Now we cut the leader off, together with its client. Neither is told: a cut looks just
+      like a slow network.
     notes: |
-      Point at the leader and its client, which the cut leaves together. Ask whether the leader can find out: only by
-      answers that do not come. There will be an argument whether two leaders are allowed; in two terms they are.
+      The cut leaves the leader and its client together. Ask whether the leader can find out: only by answers that do
+      not come. There will be an argument whether two leaders are allowed; in two terms they are.
     highlight: [leader]
     speed: 0.1
     offer: Isolate the leader
@@ -60,12 +59,10 @@ steps:
     delay: 60ms
     title: A stale leader
     words: |
-      The majority has elected a leader of a later **term**. The old one still leads its own term: a **stale leader**. It
-      cannot commit anything without a majority. So writes are safe. And reads?
-
-      A client of the majority writes x = 7 first.
+      Two crowns: the majority has elected a leader for a later **term**. The old one is a **stale leader**. It cannot
+      commit, so writes are safe. What about reads?
     notes: |
-      Point at the two crowns, one of them hollow, and at the terms. Ask what the old leader can still do: accept
+      Point at the two crowns and their colours, which are the terms. Ask what the old leader can still do: accept
       writes, and wait.
     highlight: [leader]
     speed: 0.1
@@ -74,10 +71,10 @@ steps:
 
   - when: second succeeded
     delay: 20ms
-    title: A read of the old leader
+    title: Read from the old leader
     words: |
-      x = 7 is written, and its client knows it. Now the client beside the *old* leader reads x, and the old leader answers
-      from its own store, asking nobody.
+      `x = 7` is committed, and its client knows it. The old leader’s log still ends at `x = 5`. Now its client reads
+      x, and it answers without asking anyone.
     notes: |
       The other client has been told that x = 7 is written; say so again, since all depends on it. Some expect that the
       cut will prevent an answer; the client and the old leader are on the same side of it.
@@ -95,14 +92,11 @@ steps:
   - when: dirty succeeded or dirty failed
     title: "Not linearizable"
     words: |
-      No single copy of the data could have given this answer: the history is not **linearizable**. The tab *Client* draws the proof.
-
-      **ReadIndex** is the cure: before it answers, the leader notes its **commitIndex** and asks a **majority** whether it
-      still leads. That is one round of heartbeats, and no entry in the log.
+      The client got 5 after 7 was written. One single copy could never do that: the read is not **linearizable**.
+      With **ReadIndex**, a leader first asks a majority whether it still leads.
     notes: |
-      Point at the tab *Client*: the write had ended before the read began, and no order of the two explains a 5. Ask
-      where the fault lies: not in the log and not in the election, but in how the read was answered.
-    highlight: [panel client]
+      Open *Inspect*, then *Clients*: the write had ended before the read began, and no order of the two explains a 5.
+      Ask where the fault lies: not in the log and not in the election, but in how the read was answered.
     speed: 0.1
     offer: Read x there by ReadIndex
     do: { read: x, via: stale, mode: readIndex, as: careful }
@@ -112,12 +106,10 @@ steps:
         why: It asks, and no majority answers. No answer is better than a wrong one.
 
   - delay: 300ms
-    title: Silence is right
+    title: No answer is the right answer
     words: |
-      The old leader waits for a majority that does not come. Its client will give up or go to another server. Safety never
-      needed the leader to know that it is old; it needed it to *ask*.
-
-      Now heal the network, and read from the new leader in the same way.
+      The old leader waits for a majority that never answers, so its client gets nothing. That is safe: no answer is
+      better than a wrong one.
     notes: |
       Point at the old leader, which still waits. Ask which is worse for a bank, no answer or a wrong one. When the
       network is whole again, the old leader hears of the later term and steps down.
@@ -133,11 +125,8 @@ steps:
     delay: 40ms
     title: And a lease?
     words: |
-      x = 7, after one round trip. A **lease** saves even that: a leader that heard from a majority a moment ago knows that
-      nobody can be elected before the shortest **election timeout** is over, and answers alone until then.
-
-      This relies on clocks. If one runs slow, the lease outlasts the timeout, and the dirty read is back. So Raft's thesis
-      proposes ReadIndex first.
+      The new leader answers 7 after one round trip. A **lease** saves even that: the leader answers alone until
+      another could have been elected. But a slow clock breaks a lease.
     notes: |
       Ask what a lease takes for granted: that the leader’s clock does not run slower than those of the others by more
       than a margin. etcd’s Raft answers by ReadIndex unless told otherwise (`ReadOnlySafe`).
@@ -154,6 +143,17 @@ steps:
       the challenge *Outlive a lease*. Then *Membership changes*.
     notes: |
       The challenge *Outlive a lease* is the exercise for this lesson: one clock, one cut, no mistake in the protocol.
+
+recap:
+  - >-
+    A read is **linearizable** if it reflects every write that finished before it began.
+  - >-
+    A **stale leader** cannot commit writes, but it can return old values if it answers reads alone.
+  - >-
+    **ReadIndex**: the leader notes its commit index, confirms with a majority that it still leads, and answers once
+    it has applied that index.
+  - >-
+    A **lease** avoids that round trip, but is safe only if clock drift is bounded.
 
 expect:
   - { text: The dirty read is stale, expect: dirty returned 5 }

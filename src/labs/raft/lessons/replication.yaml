@@ -18,15 +18,11 @@ setup:
 steps:
   - title: A log on every server
     words: |
-      The **log** is a list of commands. If all servers carry out the same commands in the same order, they hold the same
-      data. So the whole task is to agree on the list.
-
-      The tab *Logs* shows all five, entry by entry. They are empty. Election timeouts are long in this lesson, so that
-      nobody campaigns by itself.
+      A **log** is a list of commands. Servers that run the same commands in the same order hold the same data. Each
+      row of the card is one server’s log, still empty.
     notes: |
       Point at the five empty rows: the whole lesson takes place there. Ask what could differ between the copies if
       every server accepted writes by itself. Nobody campaigns by itself here, so there is time.
-    highlight: [panel logs]
     speed: 0.1
     offer: Let n1 campaign
     do: { timeout: n1 }
@@ -36,17 +32,12 @@ steps:
     delay: 20ms
     title: The first entry does nothing
     words: |
-      A new leader first logs a **no-op**, an entry that changes no data. All five have it. An entry carries the **term** of the leader that created
-      it; here 1, shown by its colour.
-
-      The leader **commits** an entry of its own term once a majority has it on disk, and with it all entries before. It keeps
-      count: the label beside each follower names the last entry that it has confirmed (`matchIndex`).
-      *Raft’s safety rules* explains why the term matters.
+      n1 leads and has logged `start`, a **no-op** that changes no data. An entry is **committed**, and turns solid,
+      once the leader knows that a **majority** has stored it.
     notes: |
-      Point at the colour of the cells, which is the term, and at the labels beside the followers on the stage. Ask for
-      hands on the question, yes or no; many take “written” for “written everywhere”, and the next step shows the
-      difference.
-    highlight: [panel logs, entry 1]
+      Point at the colour of the cells, which is the term. Ask for hands on the question; many take “written” for
+      “written everywhere”, and the next step shows the difference.
+    highlight: [entry 1]
     speed: 0.03
     offer: Write x = 5
     do: { write: x = 5, via: n1, as: first }
@@ -56,17 +47,14 @@ steps:
         why: The answer goes out when the leader knows of a majority. The others learn of the commit with the next message.
 
   - when: first succeeded
-    title: Told before everybody knows
+    title: The client hears before all followers do
     words: |
-      The leader logged the entry, sent it in `AppendEntries`, heard that two more have it on disk, and three of five were
-      enough: **commitIndex** went to 2, the leader applied the entry and answered.
-
-      The followers hold the entry and do not know yet that it is committed. The vertical line in each log marks the last entry
-      that the server knows to be committed.
+      n1 sent `x = 5` in `AppendEntries`. Once two followers had stored it, n1 committed it and answered. Dashed
+      copies belong to followers that do not know that yet.
     notes: |
-      Point at the vertical line: in the row of n1 it is after entry 2, in the others before it. Ask when the
-      followers will learn of the commit: with the next `AppendEntries`, a heartbeat at the latest.
-    highlight: [panel logs, entry 2]
+      Point at entry 2: solid in the row of n1, dashed in the others. Ask when the followers will learn of the commit:
+      with the next `AppendEntries`, a heartbeat at the latest.
+    highlight: [entry 2]
     speed: 0.05
     offer: Cut n4 and n5 off, and write x = 6
     do:
@@ -81,13 +69,13 @@ steps:
     delay: 30ms
     title: Three are enough
     words: |
-      Entry 3 is on n1, n2 and n3, and the client has its answer. n4 and n5 are behind, and nobody waits for them. That is
-      why a slow server does not slow the cluster.
+      `x = 6` is on n1, n2 and n3, a majority, so it is committed. Nobody waits for n4 and n5. That is why a slow
+      server does not slow the cluster.
     notes: |
       Point at the rows of n4 and n5, which end with entry 2, and at the crosses on the stage where messages die. Ask
       whether these two logs are wrong: no, only short. The usual slip is to count three of those who are reachable; it
       is three of five.
-    highlight: [panel logs, entry 3]
+    highlight: [entry 3]
     speed: 0.1
     offer: Cut n3 off as well, and write x = 7
     do:
@@ -101,15 +89,12 @@ steps:
   - when: third is unknown
     title: Two are not
     words: |
-      n1 and n2 have entry 4 in their logs, and it stays uncommitted: the leader waits. The client has waited 600 ms and given
-      up. It got neither yes nor no: the outcome is **unknown**.
-
-      A client that reports a failure here would be lying, and one that writes again would need to know whether the first
-      write still counts.
+      Only n1 and n2 have `x = 7`, so it stays dashed. The client has given up after 600 ms without a yes or a no: the
+      outcome is **unknown**.
     notes: |
       Point at entry 4, dashed, in two rows. Ask what the client’s program should do now. Two wrong answers come up: to
       report a failure, and to send the write again without a serial number (thesis §6.3).
-    highlight: [panel logs, entry 4]
+    highlight: [entry 4]
     speed: 0.05
     offer: Heal the network
     do: { heal: all }
@@ -122,18 +107,15 @@ steps:
         why: The entry is in the leader’s log, and a leader never removes an entry of its own. Unknown may mean done.
 
   - when: key x is 7 everywhere
-    title: Unknown, and done
+    title: An unknown write may still succeed
     words: |
-      n1 still led, so it went on sending. n4 lacked entries 3 and 4: each `AppendEntries` names the **entry before** the new
-      ones by number and term, a follower without it refuses, and the leader goes back until they agree. This **consistency
-      check** is the reason that two logs with one entry in common are the same up to it.
-
-      Click any entry: *Why?* shows the messages that brought it there.
+      n1 kept sending, and `x = 7` is committed. Each `AppendEntries` names the entry before the new ones. A follower
+      that lacks it refuses, and the leader goes back: the **consistency check**.
     notes: |
       Point at the rows of n4 and n5, which caught up without being asked. Then click entry 4 in the row of n1:
       *Why?* leads back to a client that has long given up. In the row of n5 it leads to a heartbeat that came through
       once the cut was healed.
-    highlight: [panel logs, entry 4]
+    highlight: [entry 4]
 
   - delay: 1ms
     title: What to read
@@ -148,6 +130,20 @@ steps:
     notes: |
       Hand out Figure 2 of the paper and let the room find the rule behind each step. The scenario *A minority cannot
       commit* shows the other ending, in which the write is lost.
+
+recap:
+  - >-
+    **State machine replication**: servers that apply the same log in the same order hold the same data.
+  - >-
+    The leader appends a command and sends it in `AppendEntries`. An entry of its own term is **committed** once a
+    majority has stored it.
+  - >-
+    Followers learn of a commit from the leader’s next message.
+  - >-
+    The **consistency check** gives *Log Matching*: two logs with the same index and term at one entry are equal up
+    to it.
+  - >-
+    A write that times out has an **unknown** outcome. It may still be committed later.
 
 expect:
   - { text: The write that hung is committed in the end, expect: key x is 7 everywhere }

@@ -16,12 +16,10 @@ setup:
   config: { electionTimeoutMin: 8s, electionTimeoutMax: 16s, maxEntriesPerMessage: 1, clientRetry: 10s }
 
 steps:
-  - title: A promise to keep
+  - title: A committed entry must survive
     words: |
-      A client that was told “written” must find its write under every later leader. So every later leader must have every
-      **committed** entry. The paper calls that **Leader Completeness**, and two rules guarantee it.
-
-      We begin with n1 as leader. Election timeouts are long, so that nobody campaigns by itself.
+      Once a write is **committed**, every later leader must have it. This is called **Leader Completeness**, and two
+      rules guarantee it. In this lesson, you decide who campaigns.
     notes: |
       Say the promise in one sentence first: an acknowledged write is never lost. Figure 8 comes in the
       second half and needs the first rule; take your time until step 4.
@@ -39,13 +37,12 @@ steps:
     delay: 60ms
     title: n5 missed a write
     words: |
-      x = 1 is entry 2, committed by n1 to n4. n5 has one entry and knows nothing of it.
-
-      Now the worst case: the leader crashes, the network heals, and of all servers n5 is the first to campaign.
+      `x = 1` is committed on n1 to n4, but n5 was cut off and missed it. Now the worst case: the leader crashes, and
+      n5 campaigns first.
     notes: |
       Point at the row of n5, one entry short, and ask for hands and for a reason. The usual wrong one is that its term
       is old; as soon as it campaigns, its term is the newest of all.
-    highlight: [panel logs, n5]
+    highlight: [n5]
     speed: 0.05
     offer: Crash n1, heal, and let n5 campaign
     do:
@@ -59,18 +56,15 @@ steps:
 
   - when: n5 is candidate and n5 is in term 2
     delay: 120ms
-    title: The first rule
+    title: Rule 1, the election restriction
     words: |
-      Refused, by all three. `RequestVote` carries the number and term of the candidate’s last entry, and a server votes only
-      for a log that is at least as **up-to-date** as its own: a later last term wins, then the longer log.
-
-      A committed entry is on a majority; a winner needs a majority; the two share a server, and that server says no to
-      any candidate that lacks the entry.
+      All three refuse. A server votes only for a log at least as **up-to-date** as its own: the later last term wins,
+      then the longer log. Every majority includes someone with `x = 1`.
     notes: |
       Point at the dots above n5: three refusals, and its own vote. Draw the two majorities on the board, the one that
       holds the entry and the one that n5 would need; they share a server. Its attempt has used up term 2, so n2 will
       run for term 3.
-    highlight: [panel logs, n5]
+    highlight: [n5]
     speed: 0.1
     offer: Let n2 campaign
     do: { timeout: n2 }
@@ -80,14 +74,11 @@ steps:
     delay: 50ms
     title: n2 leads, with the entry
     words: |
-      n2 has x = 1 and wins. n5 is brought up to date. Is that all? Almost. There is one case in which an entry is on a
-      majority and still not safe. The paper draws it in its **Figure 8**, and we play it.
-
-      First, n1 returns. Then n2 accepts x = 2 while it can reach only n1.
+      n2 has `x = 1`, wins, and brings n5 up to date. But an entry can be on a majority and still not be safe. We now
+      play that case, **Figure 8** of the Raft paper.
     notes: |
       Here the lesson turns: all so far was one rule, and Figure 8 is the case that it leaves open. Point at the row of
       n1, which has two entries on its disk where the others have three. From here on it is five moves.
-    highlight: [panel logs]
     speed: 0.2
     offer: Restart n1, cut n1 and n2 off, write x = 2
     do: { restart: n1 }
@@ -102,13 +93,12 @@ steps:
     delay: 20ms
     title: Figure 8 (a)
     words: |
-      Entry 4 with x = 2 is of term 3, on two of five servers. Not committed, and nobody was told anything.
-
-      n2 crashes. n5 campaigns among n3 and n4, whose logs are as long as its own.
+      n2 copied `x = 2`, entry 4 of term 3, only to n1. It is not committed. Next n2 crashes, and n5 asks n3 and n4
+      for their votes.
     notes: |
       Point at entry 4, dashed, in the rows of n1 and n2. To compare with the paper: n2 plays its S1, n1 its S2,
       the others have their own numbers. Ask whether n5 may win although it lacks the entry; the voters lack it, too.
-    highlight: [panel logs, entry 4]
+    highlight: [entry 4]
     speed: 0.1
     offer: Crash n2, and let n5 campaign
     do:
@@ -122,14 +112,12 @@ steps:
   - when: n5 is leader
     title: Figure 8 (b)
     words: |
-      n5 leads term 4 and puts its own entry 4 in its log. Before anybody receives it, n5 is cut off and crashes.
-
-      Then the network heals, except for the link between n2 and n4, and n2 comes back and campaigns. n3 has already voted in term
-      4, so it needs a second try.
+      n5 wins term 4 and logs its own entry 4. Before anyone receives it, n5 crashes too. Then n2 returns and
+      campaigns until it wins.
     notes: |
       Point at the row of n5: another entry 4, of another colour, on one disk. Ask which of the two is of the later
       term. Do not hurry the next move: n2 needs two attempts, because n3 has given its vote of term 4 to n5.
-    highlight: [panel logs, n5]
+    highlight: [n5]
     speed: 0.1
     offer: Crash n5, bring n2 back as leader
     do: { cut: n5 | others }
@@ -148,14 +136,12 @@ steps:
   - when: n2 is leader and n3 holds 4 entries
     title: Figure 8 (c)
     words: |
-      n2 leads again, in term 5, and goes on where it stopped. n3 has just put entry 4 on its disk: **n1, n2 and n3 hold x = 2,
-      three of five.** The entry is of term 3, though, and the leader’s own term is 5.
-
-      Entries travel one by one in this lesson, so n2’s entry of term 5 is not there yet.
+      n2 leads term 5 and has copied `x = 2` to n3. **Three of five** hold it now. But look at the colours: the entry
+      is from term 3.
     notes: |
       Count aloud: n1, n2 and n3 hold x = 2, three of five. This is the question of the whole lesson, so let everybody
       answer before you go on. Point at the colours: the entry is of term 3, the leader of term 5.
-    highlight: [panel logs, entry 4]
+    highlight: [entry 4]
     speed: 0.03
     offer: Let the news reach n2, then crash it
     then:
@@ -173,16 +159,14 @@ steps:
 
   - when: n2 is down and nothing is cut
     delay: 10ms
-    title: The second rule
+    title: Rule 2, commit only in your own term
     words: |
-      n2 knew that three of five hold entry 4, and did **not** call it committed. It waits for one of its **own term**: with
-      that, all before it are committed, too.
-
-      Why so careful? n5 comes back, with another entry 4, of term 4.
+      n2 did **not** commit entry 4: it is still dashed. A leader counts copies only for entries of its **own term**.
+      Why so careful? n5 has another entry 4, from term 4.
     notes: |
-      Point at the vertical lines, none of which has moved past entry 4. Ask what n2 would have told its client if it had
-      counted copies alone, and keep the answer for the next step.
-    highlight: [panel logs, entry 4]
+      Point at entry 4, which is dashed in every row. Ask what n2 would have told its client if it had counted copies
+      alone, and keep the answer for the next step.
+    highlight: [entry 4]
     speed: 0.1
     offer: Restart n5, and let it campaign
     do:
@@ -201,14 +185,12 @@ steps:
     delay: 300ms
     title: Figure 8 (d)
     words: |
-      n5 won by the first rule, and made the others drop x = 2. Had n2 committed it at (c), an acknowledged write would now be
-      lost. The second rule prevents just this.
-
-      With an entry of term 5 on a majority, n5 could not have won: its last term would have been the older one.
+      n5 won, because its last term is the later one, and overwrote `x = 2` on every running server. Had n2 committed
+      that entry, an acknowledged write would now be lost.
     notes: |
       Point at entry 4: x = 2 is gone from every row but that of n2, which is down. Ask how n2 could have made it safe:
       by bringing one entry of term 5 to a majority, which then has the later last term.
-    highlight: [panel logs, entry 4]
+    highlight: [entry 4]
 
   - delay: 1ms
     title: What to read
@@ -223,6 +205,18 @@ steps:
     notes: |
       If somebody doubts the second rule, open the scenario *Figure 8: a majority is not enough*, which switches it off,
       and let the checks speak. The proof is in §5.4.3.
+
+recap:
+  - >-
+    **Leader Completeness**: every later leader has every committed entry.
+  - >-
+    **Election restriction**: a server votes only for a candidate whose log is at least as up-to-date as its own
+    (later last term, then longer log).
+  - >-
+    A leader commits by counting copies only for entries of its **own term**. Earlier entries are committed with
+    them.
+  - >-
+    An uncommitted entry can be overwritten, even if a majority holds it (Figure 8).
 
 expect:
   - { text: x = 2 is never applied, expect: always not key x is 2 somewhere }

@@ -43,6 +43,43 @@ const LABELS: Record<Message['type'], string> = {
   JoinReply: 'join reply',
 }
 
+/** A command's text as the stage and the caption show it: `x = 5`, and `start` for a new leader's no-op. */
+export const plainText = (text: string): string =>
+  text === 'no-op' ? 'start' : text.replace(' ← … ', ' += ').replace(' ← ', ' = ')
+
+/** The text on a message's pill. An accepted AppendEntries gives its match index; heartbeats have none. */
+export function payload(message: Message): string | null {
+  switch (message.type) {
+    case 'AppendEntries': {
+      const [first, second] = message.entries
+      if (first === undefined) return null
+      return second === undefined ? plainText(commandText(first.command)) : `${message.entries.length} entries`
+    }
+    case 'AppendEntriesReply':
+      return message.success ? String(message.matchIndex) : 'no'
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return message.voteGranted ? 'yes' : 'no'
+    case 'ClientRequest':
+      return plainText(commandText(message.command))
+    case 'ClientReply':
+      return resultText(message.result)
+    case 'InstallSnapshot':
+      return message.data === '' ? null : 'snapshot'
+    default:
+      return PAYLOADS[message.type] ?? null
+  }
+}
+
+const PAYLOADS: Partial<Record<Message['type'], string>> = {
+  RequestVote: 'vote?',
+  PreVote: 'pre-vote?',
+  TimeoutNow: 'take over',
+  ReadIndex: 'ReadIndex',
+  NotLeader: 'not leader',
+  JoinRequest: 'join?',
+}
+
 export function resultText(result: Result): string {
   switch (result.type) {
     case 'done':

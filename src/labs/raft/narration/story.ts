@@ -8,7 +8,7 @@ import type { Note } from '../protocol/notes.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import { commandText } from '../protocol/store.ts'
 import type { Action, Raft } from '../types.ts'
-import { configText, resultText } from './labels.ts'
+import { configText, operationText, plainText, resultText } from './labels.ts'
 import { splitVoteText, tooFewText, votesText } from './votes.ts'
 
 /** This lab's stories. Generic events, such as commands, crashes and cuts, are narrated elsewhere. */
@@ -21,9 +21,9 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
       return tooFew === null ? null : say(tooFew, [event.process], 'bad')
     }
     case 'invoked':
-      return say(`${event.process} asks${via(event.what)}: ${commandText(event.what.command)}`, [event.process])
+      return say(`Client ${event.process} asks${via(event.what)}: ${plainText(operationText(event.what))}`, [event.process])
     case 'completed':
-      return tellOutcome(event.process, event.operation, event.outcome)
+      return tellOutcome(event.process, event.outcome, world)
     default:
       return null
   }
@@ -91,7 +91,7 @@ function tellNote(id: ProcessId, note: PlainNote): Sentence | null {
         note.candidate,
       ])
     case 'askedAgain':
-      return say(`${id} has no answer from ${note.from} and asks ${note.to} again: ${note.text}`, [
+      return say(`${id} has no answer from ${note.from} and asks ${note.to} again: ${plainText(note.text)}`, [
         id,
         note.from,
         note.to,
@@ -142,14 +142,14 @@ type Truncated = Extract<Note, { type: 'truncated' }>
 /** Only a correct cluster guarantees that no majority held the dropped entries. */
 function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): string {
   const asked = note.entries.filter((entry) => entry.client !== '')
-  const lost = (asked.length === 0 ? note.entries : asked).map((entry) => entry.text).join(', ')
+  const lost = (asked.length === 0 ? note.entries : asked).map((entry) => plainText(entry.text)).join(', ')
   const where =
     note.entries.length === 1 ? `entry ${note.from}` : `entries ${note.from} to ${note.from + note.entries.length - 1}`
   const one = note.entries.length === 1
   const wrong = Object.values(world.config.mistakes).includes(true)
   const why = wrong
     ? `${one ? 'it is' : 'they are'} not in the log of ${note.leader}, which leads term ${note.term}`
-    : `no majority held ${one ? 'it' : 'them'}, and ${note.leader}’s log rules in term ${note.term}`
+    : `no majority held ${one ? 'it' : 'them'}, so the log of ${note.leader}, the leader, wins`
   return `${id} drops ${where} (${lost}): ${why}`
 }
 
@@ -179,20 +179,23 @@ function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>
   }
 }
 
-function tellOutcome(client: ProcessId, operation: string, outcome: Outcome): Sentence {
-  const about = outcome.type === 'ok' ? [client, outcome.from] : [client]
+function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): Sentence {
   switch (outcome.type) {
     case 'ok':
-      return say(
-        `${outcome.from} answers ${client}: ${resultText(outcome.result)}${servedText(outcome)}`,
-        about,
-        'good',
-      )
+      return say(answerText(client, outcome, world), [client, outcome.from], 'good')
     case 'failed':
-      return say(`${client} gives up ${operation}: ${outcome.why}`, [client], 'bad')
+      return say(`Client ${client} gives up its read: ${outcome.why}`, [client], 'bad')
     case 'unknown':
-      return say(`${client} gives up waiting (${outcome.why}): the outcome of ${operation} is unknown`, [client], 'bad')
+      return say(`Client ${client} gives up waiting (${outcome.why}): its write may or may not count`, [client], 'bad')
   }
+}
+
+function answerText(client: ProcessId, outcome: Extract<Outcome, { type: 'ok' }>, world: World<Raft>): string {
+  const state = world.state(client)
+  const last = state?.kind === 'client' ? state.last : null
+  const what = last === null ? 'The request' : plainText(operationText(last.what))
+  const answer = `${outcome.from} answers client ${client}: ${resultText(outcome.result)}`
+  return outcome.result.type === 'value' ? `${answer}${servedText(outcome)}` : `${what} is committed, and ${answer}`
 }
 
 const CAMPAIGNS: Record<Extract<Note, { type: 'becameCandidate' }>['after'], string> = {
@@ -202,8 +205,8 @@ const CAMPAIGNS: Record<Extract<Note, { type: 'becameCandidate' }>['after'], str
 }
 
 /** Describes how a read was served: mode, log index and term. */
-function servedText({ result, served: { mode, index, term } }: Extract<Outcome, { type: 'ok' }>): string {
-  return result.type === 'value' ? ` (${READ_NAMES[mode]}, as of entry ${index}, in term ${term})` : ''
+function servedText({ served: { mode, index, term } }: Extract<Outcome, { type: 'ok' }>): string {
+  return ` (${READ_NAMES[mode]}, as of entry ${index}, in term ${term})`
 }
 
 const READ_NAMES: Record<ReadMode, string> = {

@@ -21,6 +21,8 @@ import type {
 /** Maximum entries per window, and maximum keys or sessions per store. */
 const MAX_ENTRIES = 400
 const MAX_KEYS = 40
+/** The stage shows at most this many indexes. */
+const RECENT = 7
 
 /** `window.firstIndex` and `window.entries` select the visible part of the logs. Defaults to the end. */
 export function observe(world: World<Raft>, window: Window): RaftView {
@@ -32,7 +34,7 @@ export function observe(world: World<Raft>, window: Window): RaftView {
   const { electionTimeoutMax, heartbeatInterval, readMode } = world.config
   const leading = leader === null ? null : serverState(world, leader)
   return {
-    servers: ids.map((id) => viewServer(world, id, leading?.currentTerm ?? 0, firstIndex, count)),
+    servers: ids.map((id) => viewServer(world, id, leading?.currentTerm ?? 0, { first: firstIndex, count, longest })),
     clients: world.ids('client').map((id) => viewClient(world, id)),
     leader,
     firstIndex,
@@ -58,13 +60,22 @@ export function serverState(world: World<Raft>, id: ProcessId): ServerState | nu
   return state !== null && state.kind === 'server' ? state : null
 }
 
-function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, first: number, count: number): ServerView {
+interface Shown {
+  first: number
+  count: number
+  longest: number
+}
+
+function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown: Shown): ServerView {
+  const { first, count, longest } = shown
   const state = serverState(world, id)
   const kept = world.durable(id)
   const log = logOf(world, id)
   const synced = state === null || kept === null ? lastIndex(log) : log.sharedPrefix(kept.log)
   const commitIndex = state?.commitIndex ?? 0
   const lastApplied = state?.lastApplied ?? 0
+  const entries = (from: number, to: number) =>
+    log.slice(from, to).map((entry) => viewEntry(entry, commitIndex, lastApplied, synced))
   return {
     id,
     status: world.status(id),
@@ -79,7 +90,8 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, first
     lastApplied,
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
-    entries: log.slice(first - 1, first - 1 + count).map((entry) => viewEntry(entry, commitIndex, lastApplied, synced)),
+    entries: entries(first - 1, first - 1 + count),
+    recent: entries(Math.max(0, longest - RECENT), longest),
     disk: {
       term: kept?.currentTerm ?? 0,
       votedFor: kept?.votedFor ?? null,

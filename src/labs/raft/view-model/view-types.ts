@@ -36,6 +36,8 @@ export interface ServerView {
   lastTerm: number
   /** The log entries in the window. Read from disk while the server is down. */
   entries: readonly EntryView[]
+  /** Its entries among the last few indexes of the longest log, for the stage. */
+  recent: readonly EntryView[]
   /** The state that would survive a crash. */
   disk: DiskView
   /** As a leader: for each other server. */

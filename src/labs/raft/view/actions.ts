@@ -10,8 +10,13 @@ export function clientBeside({ clients }: RaftView, server: ProcessId): ProcessI
   return clients.find(({ id }) => id.slice(1) === server.slice(1))?.id ?? null
 }
 
+export interface Problem {
+  field: 'key' | 'value'
+  says: string
+}
+
 /** Validates a command. Returns the invalid field and a message, or null. */
-export function problemOf(command: Command): { field: 'key' | 'value'; says: string } | null {
+export function problemOf(command: Command): Problem | null {
   if ('key' in command && !/^\w{1,12}$/.test(command.key)) {
     return { field: 'key', says: 'A key is 1 to 12 letters, digits or _.' }
   }

@@ -14,7 +14,7 @@ export function describeServer(view: RaftView, _world: WorldView, id: ProcessId)
   return `${id}, ${condition}${joint} term ${server.term}${votes}`
 }
 
-/** The status label below a server's mark. */
+/** A server's role or status. */
 export function conditionOf({ status, role, stale, configuration, id }: ServerView): string {
   if (status !== 'up' || role === null) return status === 'up' ? 'starting' : status
   if (role === 'leader' && stale) return 'leader (stale)'

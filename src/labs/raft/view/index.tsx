@@ -3,6 +3,7 @@ import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { RaftView } from '../view-model/view-types.ts'
 import { RaftBar } from './bar/RaftBar.tsx'
+import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
 import { serverActions } from './server-actions.ts'
 import { RaftStage } from './stage/RaftStage.tsx'
@@ -14,6 +15,7 @@ const RaftServer = onDemand(async () => (await import('./server/RaftServer.tsx')
 export const view: LabView<RaftView> = {
   Stage: RaftStage,
   Bar: RaftBar,
+  caption,
   panels: [
     { id: 'logs', title: 'Logs', Component: RaftLogs },
     { id: 'server', title: 'Server', Component: RaftServer },

@@ -1,67 +1,33 @@
 import { hueColor } from '../../../ui/hue.ts'
 import type { Sign } from '../../../ui/lab-view.ts'
-import { FlightSign } from '../../../ui/stage/FlightSign.tsx'
-import { CROWN } from './stage/crown.ts'
-import { RaftMark, type RaftMarkProps } from './stage/RaftMark.tsx'
+import { Crown, Disc, Person, Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Votes } from './stage/RaftMark.tsx'
 
-const PLAIN: RaftMarkProps = {
-  id: 'n1',
-  radius: 20,
-  roomy: false,
-  condition: '',
-  role: 'follower',
-  status: 'up',
-  stale: false,
-  term: 2,
-  votes: '',
-  tally: '',
-  timed: false,
-  full: 1,
-}
-
-const LEADER: RaftMarkProps = { ...PLAIN, role: 'leader' }
-const CANDIDATE: RaftMarkProps = { ...PLAIN, radius: 18, role: 'candidate', votes: 'ggp' }
+const color = hueColor(1)
 
 export const legend: readonly Sign[] = [
   {
     sign: (
-      <>
-        <RaftMark {...LEADER} />
-        <path
-          className="raft-crown filled"
-          d={CROWN}
-          transform="translate(0 -36)"
-          style={{ fill: hueColor(2), stroke: hueColor(2) }}
-        />
-      </>
+      <g transform="translate(0 7)">
+        <Crown y={-22} size={0.55} color={color} />
+        <Disc r={19} name="n1" color={color} filled />
+      </g>
     ),
-    says: 'The leader. The colour stands for the term.',
-  },
-  {
-    sign: <RaftMark {...PLAIN} />,
-    says: 'A follower. The ring runs out when it has not heard from a leader for too long.',
-  },
-  {
-    sign: <RaftMark {...CANDIDATE} />,
-    says: 'A candidate, with a dot for each vote: granted, refused or still open.',
-  },
-  { sign: <RaftMark {...PLAIN} status="down" />, says: 'A server that is down.' },
-  {
-    sign: <path className="raft-crown" d={CROWN} style={{ stroke: hueColor(2) }} />,
-    says: 'A hollow crown: a leader that another has replaced without its knowing.',
+    says: 'The leader. Colour stands for the term, on servers, messages and log entries.',
   },
   {
     sign: (
-      <text className="raft-spoke" y={4}>
-        entry 4
-      </text>
+      <g className="raft-mark" data-small>
+        <path className="arc" d="M0 -25A25 25 0 1 1 -25 0" stroke={color} />
+        <Disc r={19} name="n2" color={color} />
+      </g>
     ),
-    says: '“has entry 4” on a link: the last entry that this follower has confirmed. Select a server to see it as “match”, with the “next” entry to send.',
+    says: 'A follower. The ring is its election timer, which every heartbeat resets.',
   },
-  { sign: <FlightSign shape="arrow" />, says: 'A heartbeat: AppendEntries without entries.' },
-  { sign: <FlightSign shape="parcel" />, says: 'AppendEntries with entries of the log.' },
-  { sign: <FlightSign shape="ack" />, says: 'Its acknowledgement.' },
-  { sign: <FlightSign shape="ballot" />, says: 'A candidate asks for a vote.' },
-  { sign: <FlightSign shape="vote" />, says: 'A vote; with a cross, a refusal.' },
-  { sign: <FlightSign shape="ask" />, says: 'A client asks; the hollow square is the answer.' },
+  { sign: <Votes votes="ggpr" y={0} size={5} color={color} />, says: 'A candidate’s votes: granted, open or refused.' },
+  { sign: <Disc r={19} name="n3" color={color} status="down" />, says: 'A crashed server. Its log stays on its disk.' },
+  { sign: <Pill text="x = 5" color={color} />, says: 'AppendEntries with an entry. “start” is a new leader’s no-op.' },
+  { sign: <Pill text="yes" color={color} hollow />, says: 'A reply: a vote, or “stored” for an entry.' },
+  { sign: <Pill color={color} />, says: 'A heartbeat. Its reply is a hollow dot.' },
+  { sign: <Person />, says: 'A client, with its request or the value that it has read.' },
 ]

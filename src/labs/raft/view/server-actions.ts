@@ -19,7 +19,7 @@ function raftActions(view: RaftView, id: ProcessId): readonly Action[] {
   const command = (what: Command): KernelCommand<LabTypes> => invoke(client ?? id, what, id, mode)
   const noClient = client === null ? `no client is beside ${id}` : null
   const noWrite =
-    noClient ?? (problemOf({ type: 'put', key, value }) === null ? null : 'the bar below has no valid write')
+    noClient ?? (problemOf({ type: 'put', key, value }) === null ? null : 'the key or value under Write is not valid')
   return [
     {
       id: 'timeout',

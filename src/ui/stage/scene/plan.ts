@@ -7,6 +7,8 @@ export interface Room extends Size {
   narrow: boolean
 }
 
+export type { Standing } from '../layout.ts'
+
 /** A mark's centre and size: a circle with `r`, or a card with `width` and `height`. */
 export type Spot = Point & ({ r: number } | Size)
 

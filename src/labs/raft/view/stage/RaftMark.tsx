@@ -1,106 +1,96 @@
+import { AnimatePresence, m } from 'framer-motion'
 import { memo } from 'react'
 import type { Micros } from '../../../../base/units.ts'
-import type { ProcessId, Status } from '../../../../kernel/types.ts'
-import { hueColor, hueInk } from '../../../../ui/hue.ts'
+import type { ProcessId } from '../../../../kernel/types.ts'
+import { hueColor } from '../../../../ui/hue.ts'
 import { TimerArc } from '../../../../ui/stage/arc.tsx'
-import type { Role } from '../../protocol/state.ts'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Crown, Disc } from '../../../../ui/stage/scene/shapes.tsx'
 import type { ServerView } from '../../view-model/view-types.ts'
-import { campaigns } from '../describe.ts'
-import { VotePips } from './VotePips.tsx'
+import { campaigns, conditionOf } from '../describe.ts'
+import { crownHeight, type RaftPlan } from './plan.ts'
 
 /** Primitive props only, so that an unchanged mark skips rendering. */
-export interface RaftMarkProps {
-  id: ProcessId
-  radius: number
-  /** Whether there is room for the word below the mark. */
-  roomy: boolean
-  condition: string
-  role: Role | null
-  status: Status
-  stale: boolean
-  term: number
-  /** A letter for each voter: `g` granted, `r` refused, `p` pending. Empty for all but candidates. */
+interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'stale' | 'term'> {
+  r: number
+  /** The accessible name. */
+  label: string
+  /** The role or status written beside the mark; may be empty. */
+  word: string
+  above: boolean
+  /** Whether it is the leader of the highest term. */
+  leads: boolean
   votes: string
-  /** `2 of 3` votes; empty likewise. */
-  tally: string
-  /** Whether its election timer is running, and the maximum timeout. */
-  timed: boolean
-  full: Micros
+  /** Whether it is a learner or not a member. */
+  voteless: boolean
+  /** The longest election timeout. */
+  timeout: Micros
 }
 
-/** Draws a Raft server. Shape, colour and label show its role; an arc shows its election timer. */
-export const RaftMark = memo(function RaftMark({ timed, full, ...looks }: RaftMarkProps) {
-  const { id, radius, role, status, term } = looks
-  const down = status === 'down'
-  const ring = radius + 7
+export function markOf(server: ServerView, { r, crowded }: RaftPlan) {
+  const { id, role, status, stale, term } = server
+  const condition = conditionOf(server)
+  const word = WORDS[condition] ?? (crowded && condition === 'follower' ? '' : condition)
+  const voteless = condition === 'learner' || condition === 'not a member'
+  return { id, role, status, stale, term, r, word, votes: votesOf(server), voteless }
+}
+
+const WORDS: Readonly<Record<string, string>> = { down: 'crashed', 'leader (stale)': 'old leader', 'not a member': 'non-member' }
+
+/** A server. A leader is filled and crowned; the ring around any other is its election timer. */
+export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
+  const { id, r, label, word, above, leads, role, status, stale, term, votes, voteless, timeout } = props
+  const color = hueColor(term)
+  const isLeader = role === 'leader'
+  const hat = isLeader || votes !== '' ? crownHeight(r) + 5 : r * 0.15 + 11
+  const data = { 'data-role': role ?? 'none', 'data-term': term, 'data-leader': leads || undefined, 'data-stale': stale || undefined }
   return (
-    <g className="raft-mark" data-look={lookOf(looks)}>
-      <circle className="arc-track" r={ring} />
-      {role !== 'leader' && !down && timed && (
-        <TimerArc radius={ring} process={id} timer="election" full={full} color={hueColor(term)} />
-      )}
-      <Body {...looks} />
-    </g>
+    <Server id={id} label={label} status={status} data={data}>
+      <g className="raft-mark" data-voteless={voteless || undefined} data-small={r < 40 || undefined}>
+        <AnimatePresence initial={false}>
+          {isLeader && (
+            <m.g key={term}>
+              <circle className="raft-ripple" r={r} fill={color} />
+              <m.g initial={{ y: -26, opacity: 0 }} animate={{ y: 0, opacity: 1 }} exit={{ y: 10, rotate: 35, opacity: 0 }}>
+                <Crown y={-r - 5} size={r / 48} color={color} />
+              </m.g>
+            </m.g>
+          )}
+        </AnimatePresence>
+        {!isLeader && status !== 'down' && (
+          <TimerArc radius={r + 3 + r * 0.1} process={id} timer="election" full={timeout} color={color} />
+        )}
+        <Disc r={r} name={id} sub={`term ${term}`} color={color} filled={isLeader} status={status} />
+        {votes !== '' && <Votes votes={votes} y={-r - crownHeight(r) * 0.5 - 6} size={r < 40 ? 4.5 : 7} color={color} />}
+        <text className="raft-role mid" data-strong={isLeader || votes !== '' || undefined} y={above ? -r - hat : r + r * 0.15 + 22}>
+          {word}
+        </text>
+      </g>
+    </Server>
   )
 })
 
-function Body(props: Omit<RaftMarkProps, 'timed' | 'full'>) {
-  const { id, radius, roomy, condition, role, status, term, votes, tally } = props
-  const down = status === 'down'
-  const leads = role === 'leader' && !down
-  const color = down ? 'var(--field)' : hueColor(term)
+/** A dot for each voter: filled if it has granted its vote, crossed if it has refused, and empty until it answers. */
+export function Votes({ votes, y, size, color }: { votes: string; y: number; size: number; color: string }) {
+  const arm = size * 0.45
   return (
-    <>
-      {leads && <circle className="arc" r={radius + 7} style={{ stroke: color }} />}
-      <circle className="raft-body" r={radius} style={{ stroke: color, fill: leads ? color : 'var(--panel)' }} />
-      {down && <circle className="raft-hatch" r={radius - 1.5} fill="url(#raft-hatch)" />}
-      <g style={{ color: leads ? hueInk(term) : down ? 'var(--dim)' : 'var(--ink)' }}>
-        <text
-          className="raft-name"
-          y={roomy ? (radius < 32 ? 0 : -1) : -1}
-          data-small={radius < 32 || undefined}
-          data-tiny={!roomy || undefined}
-        >
-          {id}
-        </text>
-        <text className="raft-term" y={radius < 32 ? (roomy ? 13 : 10) : 15} data-small={radius < 32 || undefined}>
-          {roomy && radius >= 24 ? `term ${term}` : `t${term}`}
-        </text>
-      </g>
-      {(status === 'paused' || status === 'stalled') && <Bars radius={radius} />}
-      {votes !== '' && <VotePips votes={votes} radius={radius} color={color} />}
-      {roomy && (
-        <text className="raft-role" y={radius + 25}>
-          {votes !== '' && status === 'up' ? `${condition} · ${tally}` : condition}
-        </text>
-      )}
-    </>
+    <g className="raft-votes" style={{ color }}>
+      {[...votes].map((vote, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- the position is the voter
+        <g key={i} data-vote={vote} transform={`translate(${(i - (votes.length - 1) / 2) * size * 2.7} ${y})`}>
+          <circle r={size} />
+          {vote === 'r' && <path d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />}
+        </g>
+      ))}
+    </g>
   )
 }
 
-/** Learners and non-members look different from followers. */
-function lookOf({ status, role, condition }: Pick<RaftMarkProps, 'status' | 'role' | 'condition'>): string {
-  if (status === 'down') return 'down'
-  if (condition === 'learner' || condition === 'not a member') return 'learner'
-  return role ?? 'follower'
-}
-
-/** The candidate's votes as one letter per voter, starting with its own. */
-export function votesOf(candidate: ServerView): string {
+/** A letter for each voter: `g` granted, then `p` pending, then `r` refused. Empty for all but candidates. */
+function votesOf(candidate: ServerView): string {
   if (!campaigns(candidate) || candidate.configuration === null) return ''
   const { voters, outgoing } = candidate.configuration
   const letter = (id: ProcessId) =>
     candidate.votesGranted.includes(id) ? 'g' : candidate.votesRefused.includes(id) ? 'r' : 'p'
-  const others = [...new Set([...voters, ...outgoing])].filter((id) => id !== candidate.id)
-  return [candidate.id, ...others].map(letter).join('')
-}
-
-function Bars({ radius }: { radius: number }) {
-  const at = radius * 0.72
-  return (
-    <g className="raft-bars" transform={`translate(${at} ${-at})`}>
-      <circle r={11} />
-      <path d="M-3 -4.5V4.5M3 -4.5V4.5" />
-    </g>
-  )
+  return [...new Set([...voters, ...outgoing])].map(letter).toSorted().join('')
 }

@@ -1,110 +1,90 @@
-import { useCallback, useMemo } from 'react'
+import { memo } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
+import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import type { FlightShape } from '../../../../ui/stage/flight-marks.ts'
-import type { Layout } from '../../../../ui/stage/layout.ts'
-import { Stage } from '../../../../ui/stage/Stage.tsx'
+import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { campaigns, conditionOf, describeServer, tallyOf } from '../describe.ts'
-import { Crowns } from './Crowns.tsx'
-import { RaftMark, votesOf } from './RaftMark.tsx'
-import { spokeBoxes, Spokes } from './Spokes.tsx'
+import { describeServer } from '../describe.ts'
+import { Clients } from './Clients.tsx'
+import { LogCard } from './LogCard.tsx'
+import { isUpper, planBare, planWithLogs, type RaftPlan } from './plan.ts'
+import { markOf, RaftMark } from './RaftMark.tsx'
+import './raft-stage.css'
 
-/** A Raft cluster: terms by colour, roles by form, elections by their arcs and votes. */
+const least = (narrow: boolean) => (narrow ? { width: 320, height: 400 } : { width: 720, height: 320 })
+const leastBare = () => ({ width: 300, height: 260 })
+
+/** The cluster and its logs. Colour stands for the term everywhere. */
 export function RaftStage(props: LabProps<RaftView>) {
-  const { view, world } = props
-  const servers = useMemo(() => new Map(view.servers.map((s) => [s.id, s])), [view])
-  const { leader } = view
-  const digits = String(view.lastIndex + 1).length
-  const obstacles = useCallback((layout: Layout) => spokeBoxes(leader, layout, digits), [leader, digits])
+  const { view, world, bare = false } = props
+  const termOf = (group: readonly ProcessId[]) =>
+    Math.max(0, ...view.servers.map(({ id, term }) => (group.includes(id) ? term : 0)))
   return (
-    <Stage
+    <Scene
       {...props}
-      describe={(id) => describeServer(view, world, id)}
-      data={(id) => dataOf(id)}
-      renderServer={(process, { radius, roomy }) => {
-        const server = servers.get(process.id)
-        if (server === undefined) return null
-        return (
-          <RaftMark
-            id={server.id}
-            radius={radius}
-            roomy={roomy}
-            condition={conditionOf(server)}
-            role={server.role}
-            status={server.status}
-            stale={server.stale}
-            term={server.term}
-            votes={votesOf(server)}
-            tally={campaigns(server) ? tallyOf(server) : ''}
-            timed={process.timers.some(({ timer }) => timer === 'election')}
-            full={view.settings.electionTimeoutMax}
-          />
-        )
-      }}
-      shape={shapeOf}
-      caption={(id) => view.clients.find((c) => c.id === id)?.text ?? null}
-      groupHue={hueOf}
-      obstacles={obstacles}
-      below={
+      label="The cluster"
+      plan={bare ? planBare : planWithLogs}
+      least={bare ? leastBare : least}
+      message={(flight) => lookOf(flight, view)}
+      island={(group) => hueColor(termOf(group))}
+      under={(plan) => <Followings view={view} plan={plan} cuts={world.cuts} />}
+    >
+      {(plan, room) => (
         <>
-          {HATCH}
-          <Spokes view={view} detailed={props.selected !== null} />
+          <Clients clients={view.clients} world={world} plan={plan} />
+          {view.servers.map((server) => (
+            <RaftMark
+              key={server.id}
+              {...markOf(server, plan)}
+              label={describeServer(view, world, server.id)}
+              above={isUpper(plan, server.id)}
+              leads={server.id === view.leader}
+              timeout={view.settings.electionTimeoutMax}
+            />
+          ))}
+          {plan.logs !== null && <LogCard view={view} box={plan.logs} narrow={room.narrow} />}
         </>
-      }
-      above={
-        <Crowns servers={view.servers} leader={view.servers.find((s) => s.id === leader && s.status !== 'down')} />
-      }
-    />
+      )}
+    </Scene>
   )
-
-  function dataOf(id: ProcessId) {
-    const server = servers.get(id)
-    return {
-      'data-role': server?.role ?? 'none',
-      'data-term': server?.term,
-      'data-leader': id === view.leader || undefined,
-      'data-stale': server?.stale || undefined,
-    }
-  }
-
-  /** A group has the colour of its latest term. */
-  function hueOf(group: readonly ProcessId[]): number {
-    return Math.max(0, ...group.map((id) => servers.get(id)?.term ?? 0))
-  }
 }
 
-/** The fill pattern for crashed servers. */
-const HATCH = (
-  <defs>
-    <pattern id="raft-hatch" width={7} height={7} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-      <path d="M0 0V7" stroke="var(--line-strong)" strokeWidth={2} />
-    </pattern>
-  </defs>
-)
+/** A link from each leader to the servers that follow it, on a disc in the colour of the leader's term. */
+function Followings({ view, plan, cuts }: { view: RaftView; plan: RaftPlan; cuts: LabProps<RaftView>['world']['cuts'] }) {
+  const { ring, centre } = plan
+  const term = view.servers.find(({ id }) => id === view.leader)?.term ?? null
+  return (
+    <g aria-hidden="true">
+      {ring !== null && cuts.length === 0 && (
+        <ellipse className="raft-ring" cx={centre.x} cy={centre.y} {...ring} style={{ color: hueColor(term) }} />
+      )}
+      {view.servers.map(({ id, leaderId, role }) => {
+        const leader = view.servers.find((server) => server.id === leaderId && server.role === 'leader')
+        if (role !== 'follower' || leader === undefined) return null
+        const isCut = cuts.some(({ from, to }) => from === leader.id && to === id)
+        return isCut ? null : <Following key={id} from={leader.id} to={id} color={hueColor(leader.term)} />
+      })}
+    </g>
+  )
+}
 
-/** An AppendEntries that carries nothing is a heartbeat: 48 bytes on the wire. */
-const EMPTY_APPEND = 48
+const Following = memo(Wire)
 
-function shapeOf({ type, bytes, label }: Flying): FlightShape {
-  switch (type) {
-    case 'AppendEntries':
-      return bytes > EMPTY_APPEND ? 'parcel' : 'arrow'
-    case 'RequestVote':
-    case 'PreVote':
-      return 'ballot'
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-      return label.startsWith('no ') ? 'no' : 'vote'
-    case 'AppendEntriesReply':
-      return 'ack'
-    case 'ClientRequest':
-    case 'ReadIndex':
-      return 'ask'
-    case 'NotLeader':
-      return 'refusal'
-    default:
-      return 'answer'
+const LONGEST_PILL = 14
+
+/** Entries and votes are pills. Heartbeats and their replies are dots. */
+function lookOf({ type, from, to, payload = null }: Flying, view: RaftView): Look {
+  const text = payload !== null && payload.length > LONGEST_PILL ? `${payload.slice(0, LONGEST_PILL - 1)}…` : payload
+  const hollow = type.endsWith('Reply') || type === 'NotLeader'
+  if (type === 'ClientRequest' || type === 'ClientReply' || type === 'NotLeader') {
+    // The path between a client and its own server is too short for a pill.
+    const isNear = from.slice(1) === to.slice(1)
+    return { text: isNear ? undefined : (text ?? undefined), color: 'var(--ink)', ink: 'var(--stage)', hollow }
   }
+  if (type !== 'AppendEntriesReply' || text === 'no') return { text: text ?? undefined, hollow }
+  const known = view.servers.find(({ id }) => id === to)?.followers.find(({ id }) => id === from)?.matchIndex
+  return { text: known !== undefined && Number(text) > known ? 'stored' : undefined, hollow }
 }

@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: gossip
+title: A rumour spreads
+about: One of thirty servers hears a rumour. Each server that knows it tells three others, picked at random.
+topic: rumours
+# The key moment depends on whom the servers pick.
+seed: 1
+fixedSeed: true
+servers: 30
+speed: 0.1
+setup:
+  network: { latency: { uniform: [70ms, 100ms] } }
+
+script:
+  - at: 0ms
+    title: g1 hears the rumour “deploy” and passes it on.
+    say: Every 200 ms, each server that knows it tells three others, picked at random.
+    do: { tell: deploy, to: g1 }
+
+  - when: rumour deploy has reached 12 servers
+    pause: true
+    title: Each server that has heard the rumour tells three more, picked at random.
+    say: "Nobody is in charge. Try this: crash g1. Does the rumour die with it?"
+
+expect:
+  - { text: The rumour reaches everyone, expect: rumour deploy has reached everyone, within: 2s }
+  - always no violation
+
+until: 5s

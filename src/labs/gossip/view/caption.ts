@@ -1,0 +1,43 @@
+import { formatDuration } from '../../../base/units.ts'
+import type { WorldView } from '../../../lab/narration/world-view.ts'
+import type { Caption } from '../../../ui/lab-view.ts'
+import type { GossipView, ServerView } from '../view-model/view-types.ts'
+import { truthOf } from './describe.ts'
+
+/** Where the cluster stands, and one thing to try. */
+export function caption(view: GossipView, { cuts }: WorldView): Caption {
+  const { servers, settings, rumours } = view
+  const [rumour] = rumours
+  const doubted = servers.find(({ suspectedBy }) => suspectedBy > 0)
+  const down = servers.find(({ status }) => status === 'down')
+  const hint = hintOf(view, doubted ?? down, cuts.length > 0)
+  if (rumour !== undefined && rumour.at.length < rumour.of) {
+    const how = settings.mode === 'memberlist' ? `Each tells ${settings.gossipNodes} more, picked at random.` : ''
+    return { text: `${rumour.at.length} of ${rumour.of} servers have heard “${rumour.text}”. ${how}`.trim(), hint }
+  }
+  if (doubted !== undefined) {
+    return { text: `${doubted.id} is suspected. It will be declared dead unless it refutes that in time.`, hint }
+  }
+  const wronged = servers.filter((server) => server.deadTo > 0 && truthOf(server) === 'there')
+  if (wronged.length > 0) {
+    const who = wronged.length === 1 ? `${wronged[0]?.id} is` : `${wronged.length} servers are`
+    return { text: `${who} running, but believed dead by others.`, hint }
+  }
+  if (down === undefined) {
+    return { text: `Each server pings another every ${formatDuration(settings.probeInterval)}. Nobody is suspected.`, hint }
+  }
+  const text = down.believed === 'alive' ? 'has crashed, and nobody has noticed yet' : 'is down, and the others know it'
+  return { text: `${down.id} ${text}.`, hint }
+}
+
+function hintOf({ rumours, focus }: GossipView, troubled: ServerView | undefined, isCut: boolean): string {
+  if (isCut) return 'No message crosses the cut. Try this: heal the network and see whether the sides find each other.'
+  if (troubled?.status === 'down') {
+    return troubled.deadTo > 0
+      ? `Try this: restart ${troubled.id}. How does it convince the others that it is alive?`
+      : 'Detecting a crash takes a few seconds of simulated time. Try this: raise the speed.'
+  }
+  if (focus !== null) return `You see the cluster as ${focus} sees it.`
+  if (rumours.length === 0) return 'Try this: start a rumour and watch it spread.'
+  return 'Try this: choose 1,000 servers. Does a rumour take much longer?'
+}

@@ -1,0 +1,128 @@
+import { useEffect } from 'react'
+import type { ProcessId } from '../../../../kernel/types.ts'
+import type { Flying, WorldView } from '../../../../lab/narration/world-view.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { clamp } from '../../../../ui/stage/geometry.ts'
+import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
+import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import type { Standing } from '../../protocol/roster.ts'
+import type { GossipView, ServerView } from '../../view-model/view-types.ts'
+import { describeServer } from '../describe.ts'
+import { NEWS_COLOURS, rumourColour, type Subject, subjectOf } from '../subject.ts'
+import { CrowdStage } from './CrowdStage.tsx'
+import { type GossipPlan, MOST_ON_RING, planOf } from './plan.ts'
+import { SeatMark } from './Seat.tsx'
+import { SpreadCard } from './SpreadCard.tsx'
+import './gossip-stage.css'
+
+const least = (narrow: boolean) => (narrow ? { width: 330, height: 420 } : { width: 760, height: 340 })
+
+/** The cluster as the selected server, or the majority, sees it, and how far the latest rumour has spread. */
+export function GossipStage(props: LabProps<GossipView>) {
+  const { view, world, at, selected, setWindow } = props
+  const place = view.servers.findIndex(({ id }) => id === selected)
+  // The engine's view data depends on the focused server.
+  useEffect(() => setWindow({ focus: place }), [place, setWindow])
+  const subject = subjectOf(view)
+  if (view.matrix === null) return <CrowdStage {...props} subject={subject} />
+  return (
+    <Scene {...props} label="The cluster" plan={planOf} least={least} mostPills={9} message={(flight) => lookOf(flight, view, world, subject)}>
+      {(plan, room) => (
+        <>
+          <Seats {...props} subject={subject} plan={plan} room={room} />
+          <SpreadCard view={view} subject={subject} now={at} box={plan.card} narrow={room.narrow} />
+        </>
+      )}
+    </Scene>
+  )
+}
+
+/** With more servers to point out than this, names and notes would crowd the picture. */
+const MOST_NAMED = 4
+/** Above this speed, a sender would only flash. */
+const SLOW = 0.15
+
+function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: GossipPlan; room: Room }) {
+  const { view, world, at, playing, speed = 0, selected, subject, plan, room } = props
+  const isRing = view.servers.length <= MOST_ON_RING
+  const senders = new Set(
+    subject?.news === null && (!playing || speed <= SLOW)
+      ? world.flights.filter((flight) => flight.type === 'Gossip' && flight.payload === subject.words && flight.sentAt <= at).map(({ from }) => from)
+      : [],
+  )
+  const notes = view.servers.map((server) => noteOf(server, view, subject, isRing && !room.narrow))
+  const isNoted = (isRing && !room.narrow) || notes.filter((note) => note !== '').length <= MOST_NAMED
+  return view.servers.map((server, i) => {
+    const { id, status, phase } = server
+    const note = isNoted ? (notes[i] ?? '') : ''
+    const sends = senders.has(id) && senders.size <= MOST_NAMED
+    const isNamed = isRing || sends || note !== '' || id === selected
+    const r = isNamed ? plan.named : plan.r
+    const { x, y } = plan.spots.get(id) ?? plan.centre
+    const half = textWidth(note, room.narrow ? 13 : 16) / 2 + 4
+    const isAbove = isRing ? y < plan.centre.y - 1 : y > plan.centre.y * 1.6
+    return (
+      <SeatMark
+        key={id}
+        {...{ id, status, phase, r, note, sends }}
+        {...suspicionOf(server, view)}
+        label={describeServer(view, id)}
+        name={isNamed ? id : null}
+        believed={beliefOf(server, view.focus)}
+        heard={heardBy(server, subject)}
+        colour={subject?.colour ?? '--violet'}
+        noteX={clamp(x, half, room.width - half) - x}
+        noteY={isAbove ? -r - 14 : r + 24}
+      />
+    )
+  })
+}
+
+/** Without a viewpoint, a single doubter is enough to mark a server. */
+function beliefOf({ believed, suspectedBy, deadTo }: ServerView, focus: ProcessId | null): ServerView['believed'] {
+  if (focus !== null || believed !== 'alive') return believed
+  return suspectedBy + deadTo > 0 ? 'suspect' : 'alive'
+}
+
+function heardBy({ id, knows }: ServerView, subject: Subject | null): 'rumour' | 'news' | null {
+  if (subject?.news) return subject.news.holders.includes(id) ? 'news' : null
+  return knows ? 'rumour' : null
+}
+
+function suspicionOf({ id, patience }: ServerView, { focused }: GossipView) {
+  const own = focused?.suspicions.find(({ node }) => node === id)
+  if (own?.dueAt != null) return { dueAt: own.dueAt, full: own.dueAt - own.startedAt }
+  return patience ?? { dueAt: null, full: 1 }
+}
+
+function noteOf(server: ServerView, view: GossipView, subject: Subject | null, isDetailed: boolean): string {
+  const { id, status, phase, believed, suspectedBy, deadTo, incarnation } = server
+  if (phase === 'left' || believed === 'left') return 'has left'
+  if (believed === 'dead') return 'declared dead'
+  if (view.focus === null && deadTo > 0) return `dead to ${deadTo}`
+  if (believed === 'suspect' || (view.focus === null && suspectedBy > 0)) return 'suspected'
+  if (status !== 'up') return status === 'down' ? 'crashed' : status
+  if (phase !== 'member') return phase
+  if (id === view.origin && subject?.news === null) return 'began here'
+  return incarnation > 1 && (isDetailed || subject?.news?.about === id) ? `incarnation ${incarnation}` : ''
+}
+
+const NEWS = /^g\d+ (alive|suspect|dead|left)$/
+const PROBES: Readonly<Record<string, string>> = { Ping: 'ping', IndirectPing: 'ping for me', StreamPing: 'ping' }
+
+/** The subject travels as pills. Pings are shown in a small cluster, and elsewhere only if they go unanswered. */
+function lookOf({ type, from, to, payload = null }: Flying, view: GossipView, world: WorldView, subject: Subject | null): Look | null {
+  const isRing = view.servers.length <= MOST_ON_RING
+  const isRumourSpreading = subject?.news === null && subject.spread.at.length < subject.spread.of
+  if (payload !== null) {
+    const standing = NEWS.exec(payload)?.[1] as Standing | undefined
+    const color = `var(${standing === undefined ? rumourColour(payload) : NEWS_COLOURS[standing]})`
+    return { text: standing === undefined || !isRumourSpreading ? payload.slice(0, 16) : undefined, color }
+  }
+  const isUnanswered =
+    view.servers.some(({ id, status }) => id === to && status !== 'up') ||
+    world.cuts.some((link) => link.from === from && link.to === to)
+  if (!isRing && !isUnanswered && type !== 'IndirectPing') return null
+  return { text: isRumourSpreading ? undefined : PROBES[type], color: 'var(--grey)', hollow: true }
+}

@@ -1,0 +1,54 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: raft
+title: Two leaders, two logs
+about: A leader commits a write, is cut off, and accepts another that it cannot commit. The majority goes on without it.
+topic: replication
+# The words name the winner of this seed.
+seed: 4
+fixedSeed: true
+servers: 5
+speed: 0.05
+# The client of the old leader gives up before the cut heals, so it does not send its write again.
+setup:
+  config: { clientTimeout: 240ms }
+
+script:
+  - at: 0ms
+    title: Five servers elect a leader. n1 asks for votes first.
+    say: Three votes out of five are a majority.
+    do: { timeout: n1 }
+
+  - when: n1 is leader
+    delay: 30ms
+    title: n1 leads. It copies each write to the other servers’ logs.
+    say: An entry is committed, and turns solid, once a majority has stored it.
+    do: { write: x = 3, via: n1, as: first }
+
+  - when: entry 2 is committed everywhere
+    delay: 10ms
+    title: The network splits. n1 can copy x = 5 only to n2.
+    say: Two of five are no majority. The other three hear no heartbeats, and their timers run out.
+    do:
+      - cut: n1 n2 | others
+      - { write: x = 5, via: n1, as: second }
+
+  - when: there is a stale leader
+    title: The other three have elected a leader for term 2.
+    say: They are a majority, so they can go on without n1 and n2.
+
+  - when: entry 3 is committed
+    do: { write: x = 7, via: leader, as: third }
+
+  - when: n3 holds 4 entries
+    delay: 8ms
+    pause: true
+    title: n3 has won term 2 and is copying x = 7 to its side.
+    say: "n1 is cut off and still thinks it leads. Try this: heal the network. What happens to x = 5?"
+
+expect:
+  - { text: The majority commits its write, expect: third succeeded }
+  - { text: The minority never does, expect: always not key x is 5 somewhere }
+  - always no violation
+
+until: 5s
