@@ -14,7 +14,6 @@ import { presets } from './scripting/presets.ts'
 import { SETTINGS } from './scripting/settings.ts'
 import { verbs } from './scripting/verbs.ts'
 import type { Gossip } from './types.ts'
-import { MAX_MATRIX } from './view-model/beliefs.ts'
 import { lane } from './view-model/lane.ts'
 import { observe } from './view-model/observe.ts'
 
@@ -26,7 +25,6 @@ export const lab: Lab<Gossip> = {
   about: {
     title: 'Gossip',
     says: 'Servers pass news to a few others at random, and ping each other to detect crashes (the SWIM protocol).',
-    sees: 'These servers find out who is alive by asking each other; the moving marks are messages.',
     subject: 'Membership and placement',
   },
   protocol: { roles: { server }, size, digest },
@@ -56,29 +54,6 @@ export const lab: Lab<Gossip> = {
   payload,
   hue,
   observe,
-  firstSteps: [
-    {
-      text: 'Click g5, then Crash: the others find out by themselves.',
-      command: 'crash',
-      told: /believe that (\w+) is dead/,
-      meanwhile: 'Somebody probes it, has no answer, asks others, and suspects it. It has some seconds to refute.',
-    },
-    {
-      text: 'Drag a stroke around three servers to cut them off from the others.',
-      command: 'cut',
-      told: /declares (\w+) dead/,
-      meanwhile: 'Each side suspects the other.',
-    },
-    {
-      text: 'Heal: the dead are still told the news, and refute it.',
-      command: 'mend',
-      told: /refutes .* it is alive in incarnation (\d+)/,
-      closes: 'A higher incarnation, here $1, beats what was said before.',
-    },
-  ],
-  firstStepsNeed: 7,
-  // Large clusters are drawn as unnamed dots, so the hints do not apply.
-  firstStepsUpTo: MAX_MATRIX,
   topics: [{ id: 'membership', title: 'Membership', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets,

@@ -23,7 +23,6 @@ export const lab: Lab<Ping> = {
   about: {
     title: 'Ping',
     says: 'Servers in a ring ask each other whether they are there: the smallest whole lab.',
-    sees: 'Each server asks the next one whether it is there; the moving marks are messages.',
   },
   protocol: { roles: { server, client }, size },
   defaults: {
@@ -51,20 +50,6 @@ export const lab: Lab<Ping> = {
   label,
   hue: () => 1,
   observe,
-  firstSteps: [
-    {
-      text: 'Click a2, then Crash: a1 soon misses its answers.',
-      command: 'crash',
-      told: /has no answer from/,
-    },
-    {
-      text: 'Cut one direction of a link: who misses answers now, and who does not?',
-      command: 'cut',
-      told: /(\w+) has no answer from (\w+)/,
-      closes: '$1 misses the answers of $2: a ping needs both directions.',
-    },
-  ],
-  firstStepsNeed: 2,
   topics: [{ id: 'ping', title: 'Ping', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets: PRESETS,

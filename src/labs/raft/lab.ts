@@ -34,7 +34,6 @@ export const lab: Lab<Raft> = {
   about: {
     title: 'Raft',
     says: 'Servers elect a leader, which copies every write to a majority of their logs.',
-    sees: 'These servers keep copies of one log. {leader} leads; the moving marks are messages.',
     subject: 'Consensus',
   },
   protocol: { roles: { server, client }, size, digest },
@@ -64,27 +63,6 @@ export const lab: Lab<Raft> = {
   payload,
   hue: (message: Message) => ('term' in message ? message.term : null),
   observe,
-  firstSteps: [
-    {
-      text: 'Click {leader}, then Crash: the others elect a new leader.',
-      command: 'crash',
-      told: /wins term/,
-      meanwhile: 'Watch the arcs: the server whose arc runs out first asks the others for their votes.',
-    },
-    {
-      text: 'Write a value with the bar below, and watch it spread.',
-      command: 'invoke',
-      meanwhile: 'The leader sends it to all. The client has its answer once a majority holds it.',
-    },
-    { text: 'Drag a stroke around {leader} to cut it off from the others.', command: 'cut' },
-    {
-      text: 'Write on both sides of the cut, then Heal, and see which write survives.',
-      command: 'mend',
-      told: /drops entr.* \((.+)\): (no majority held (?:it|them))/,
-      closes: '$1 was lost: $2.',
-    },
-  ],
-  firstStepsNeed: 3,
   topics: [{ id: 'consensus', title: 'Consensus', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets,

@@ -15,6 +15,9 @@ setup:
 challenge:
   goal: { text: A server that is up is believed dead by another, expect: 1 deaths were declared and some live server is believed dead }
   tools: { stall: 1 }
+  why: >-
+    The stalled server read no answers, so it suspected healthy servers, and it did not read their refutations
+    either. A **failure detector** cannot tell whose fault a silence is.
   hints:
     - A server that reads no answers thinks that nobody answers.
     - A suspect has about four seconds. Give it time.

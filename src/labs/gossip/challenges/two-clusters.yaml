@@ -18,6 +18,9 @@ challenge:
     after: 2min
     within: 20s
   tools: { cut: 1 }
+  why: >-
+    Each side declared the other dead and later forgot it. Servers gossip only with members that they know, so
+    healing the network is not enough: one must join again.
   hints:
     - How long do the dead hear what is said about them?
     - A short cut heals by itself. Wait until each side has forgotten the other.

@@ -60,7 +60,7 @@ function PingBar({ view, world, selected, dispatch }: LabProps<PingView>) {
   const client = world.processes.find(({ beside }) => beside === via)?.id
   const ask = () => client !== undefined && dispatch({ type: 'invoke', client, operation: { type: 'pingNow', via } })
   return (
-    <Tool disabled={client === undefined ? `no client is beside ${via}` : null} onClick={ask}>
+    <Tool uses="ask" disabled={client === undefined ? `no client is beside ${via}` : null} onClick={ask}>
       Ask {via} to ping
     </Tool>
   )

@@ -12,6 +12,9 @@ servers: 5
 challenge:
   goal: { text: A later leader lacks a write that a client was told to be done, expect: violation of "Kept Promises" }
   tools: { mistake: 1, cut: 1, ask: any, timer: 1 }
+  why: >-
+    The leader answered before a **majority** had stored the entry. The others could then elect a leader without it.
+    That is why Raft answers only after the commit.
   hints:
     - When may a leader answer a client? Look for a mistake that lets it answer earlier.
     - Cut the leader off from the others *before* the write, and ask the client beside it.

@@ -14,6 +14,9 @@ setup:
 challenge:
   goal: { text: A read returns less than what a client had been told before, expect: violation of "Fresh Reads" }
   tools: { clock: 1, cut: 1, ask: any }
+  why: >-
+    A **lease** is measured on the leader’s own clock. On a slow clock it outlasts the others’ election timeout, so
+    the old leader still answers after a new one has committed a write.
   hints:
     - Whose clock has to be wrong, and which way, for a lease to last too long?
     - Slow the leader’s clock down, cut the leader off, write to the new leader, and read from the old one at once.

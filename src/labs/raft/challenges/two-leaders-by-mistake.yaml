@@ -3,8 +3,7 @@ format: 1
 lab: raft
 title: Two leaders in one term, by mistake
 about: |
-  The same with **one mistake** switched on, no crash and no cut: two servers that lead the same term. You may let two timers
-  expire.
+  Make two servers lead the same term. You may switch on **one mistake** and let two timers expire, but not crash or cut.
 topic: elections
 difficulty: easy
 seed: 1
@@ -12,6 +11,9 @@ servers: 5
 challenge:
   goal: { text: Two servers lead the same term, expect: violation of "Election Safety" }
   tools: { mistake: 1, timer: 2 }
+  why: >-
+    Two majorities always share a server. If that server votes twice in one term, both candidates win. **One vote
+    per term** is the rule that prevents it.
   hints:
     - Two candidates of one term want five votes between them, and need six.
     - Which mistake makes a server give two? Then let two timers expire at the same instant.

@@ -14,6 +14,9 @@ challenge:
     text: A majority has applied x = 5, and its client knows nothing
     expect: key x is 5 on a majority and (c1#1 is unknown or c2#1 is unknown or c3#1 is unknown or c4#1 is unknown or c5#1 is unknown)
   tools: { ask: 1, cut: 1 }
+  why: >-
+    The entry reached a **majority** before the cut, so every later leader has it. Only the answer was lost. A
+    timeout never tells a client that its write has failed.
   hints:
     - Stop the leader from answering the client, but only after a majority has the entry.
     - Entries take 20 to 30 ms to the followers, and so do their answers back. Step through it, and cut between the two.

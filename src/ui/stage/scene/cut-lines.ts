@@ -28,8 +28,10 @@ export function separate(
   const along = { x: -best.way.y, y: best.way.x }
   const base = add(ORIGIN, best.way, best.offset)
   const all = [...these, ...those]
-  let from = Math.min(...all.map((spot) => dot(spot, along) - reachOf(spot, along))) - 12
-  let to = Math.max(...all.map((spot) => dot(spot, along) + reachOf(spot, along))) + 12
+  // A ring's line ends before the labels around it.
+  const overhang = (spot: Spot) => ('r' in spot && all.length > 3 ? 0 : reachOf(spot, along) + 12)
+  let from = Math.min(...all.map((spot) => dot(spot, along) - overhang(spot)))
+  let to = Math.max(...all.map((spot) => dot(spot, along) + overhang(spot)))
   for (const [axis, size] of [['x', area.width] as const, ['y', area.height] as const]) {
     if (Math.abs(along[axis]) < 1e-6) continue
     const ends = [area[axis], area[axis] + size].map((edge) => (edge - base[axis]) / along[axis])

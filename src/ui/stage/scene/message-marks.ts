@@ -98,7 +98,8 @@ export class MessageMarks {
     for (const mark of this.#marks.values()) {
       if (mark === null) continue
       const { flight, parts, route, length, width } = mark
-      const isLost = 'why' in flight && now >= flight.endsAt && now < flight.endsAt + FADE
+      const fade = width === 0 ? FADE / 3 : FADE
+      const isLost = 'why' in flight && now >= flight.endsAt && now < flight.endsAt + fade
       if (!isLost && !isUnderWay(flight, now)) {
         setState(mark, 'away')
         continue
@@ -107,9 +108,9 @@ export class MessageMarks {
       const at = route(share)
       parts.body.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`)
       parts.trail.setAttribute('d', pathOf(route, Math.max(0, share - TRAIL / length), share, 4))
-      if (isLost) parts.all.setAttribute('opacity', Math.min(1, 1.6 * (1 - (now - flight.endsAt) / FADE)).toFixed(2))
+      if (isLost) parts.all.setAttribute('opacity', Math.min(1, 1.6 * (1 - (now - flight.endsAt) / fade)).toFixed(2))
       const box = boxAround(at, width / 2, fontSize - 2)
-      const isClear = Math.min(share, 1 - share) * length > Math.min(16, length * 0.15)
+      const isClear = Math.min(share, 1 - share) * length > Math.min(width * 0.4, length * 0.2)
       const isPill =
         !isLost &&
         width > 0 &&

@@ -51,7 +51,7 @@ export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
 })
 
 const BUBBLE = 'M-5 -8h10a5 5 0 0 1 5 5v4a5 5 0 0 1 -5 5h-6l-6 5v-5.4a5 5 0 0 1 -3 -4.6v-4a5 5 0 0 1 5 -5z'
-const RACK = 'M-7.5 -4.5h15M-7.5 4.5h15'
+const RACK = [-8, 1].map((y) => `M-8 ${y}h16q2 0 2 2v3q0 2 -2 2h-16q-2 0 -2 -2v-3q0 -2 2 -2zm2 2a1.5 1.5 0 1 0 .01 0z`).join('')
 
 /** A server: filled once it has heard the rumour, orange while suspected, and dashed when believed dead. */
 export function Seat({ r, name, status, believed, heard, colour }: Face) {

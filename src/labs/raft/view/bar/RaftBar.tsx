@@ -62,19 +62,19 @@ const Controls = memo(function Controls(props: Cluster & Pick<LabProps<RaftView>
   const at = draft.via === null ? '' : ` at ${draft.via}`
   return (
     <>
-      <SplitButton label={`Write ${key} = ${value}${at}`} optionsLabel="Request options" onPress={(open) => ask({ type: 'put', key, value }) || open()}>
+      <SplitButton uses="ask" label={`Write ${key} = ${value}${at}`} optionsLabel="Request options" onPress={(open) => ask({ type: 'put', key, value }) || open()}>
         {(close) => <RequestOptions {...props} problem={problem} onEdit={() => setProblem(null)} onAsk={(command) => ask(command) && close()} />}
       </SplitButton>
-      <Tool disabled={problemOf({ type: 'get', key })?.says ?? null} onClick={() => ask({ type: 'get', key })}>
+      <Tool uses="ask" disabled={problemOf({ type: 'get', key })?.says ?? null} onClick={() => ask({ type: 'get', key })}>
         Read {key}
         {mode !== null && ` (${READ_NAMES[mode]})`}
       </Tool>
       {down === null ? (
-        <Tool disabled={leader === null ? 'there is no leader' : null} onClick={() => leader !== null && dispatch({ type: 'crash', process: leader })}>
+        <Tool uses="crash" className="button raft-fault" disabled={leader === null ? 'there is no leader' : null} onClick={() => leader !== null && dispatch({ type: 'crash', process: leader })}>
           Crash leader
         </Tool>
       ) : (
-        <Tool onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+        <Tool uses="restart" className="button raft-fault" onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
       )}
     </>
   )
