@@ -1,5 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import type { ToolName } from '../forbidden.ts'
 import { Icon } from '../icons.tsx'
+import { Tool } from '../Tool.tsx'
 import { useOutsidePress } from './Menu.tsx'
 import './split-button.css'
 
@@ -7,6 +9,8 @@ interface SplitButtonProps {
   /** The button's text. */
   label: ReactNode
   primary?: boolean
+  /** The tool that a challenge may forbid. */
+  uses?: ToolName
   /** Without it, the whole button opens the options. */
   onPress?(open: () => void): void
   /** The accessible name of the options and of the arrow that opens them. */
@@ -16,7 +20,7 @@ interface SplitButtonProps {
 }
 
 /** A button for the dock, with its options in a popover above it. */
-export function SplitButton({ label, primary = false, onPress, optionsLabel, children }: SplitButtonProps) {
+export function SplitButton({ label, primary = false, uses, onPress, optionsLabel, children }: SplitButtonProps) {
   const [isOpen, setOpen] = useState(false)
   const [opener, setOpener] = useState<HTMLButtonElement | null>(null)
   const close = () => {
@@ -27,9 +31,13 @@ export function SplitButton({ label, primary = false, onPress, optionsLabel, chi
   return (
     <div className="split-button">
       {onPress !== undefined && (
-        <button type="button" className={`${className} split-main`} onClick={() => onPress(() => setOpen(true))}>
+        <Tool
+          {...(uses && { uses })}
+          className={`${className} split-main`}
+          onClick={() => onPress(() => setOpen(true))}
+        >
           {label}
-        </button>
+        </Tool>
       )}
       <button
         ref={setOpener}

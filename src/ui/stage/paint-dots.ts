@@ -56,7 +56,12 @@ export function clearCanvas(canvas: HTMLCanvasElement | null, size: Size | null)
 }
 
 /** Draws all dots of one colour as one path, because colour changes are slow on a canvas. */
-export function paintDots(context: CanvasRenderingContext2D, colour: Palette, dots: readonly Dot[], scale: number): void {
+export function paintDots(
+  context: CanvasRenderingContext2D,
+  colour: Palette,
+  dots: readonly Dot[],
+  scale: number,
+): void {
   const byColour = new Map<Dot['colour'], Dot[]>()
   for (const dot of dots) {
     const alike = byColour.get(dot.colour)

@@ -5,12 +5,12 @@ title: A rumour spreads
 about: One of thirty servers hears a rumour. Each server that knows it tells three others, picked at random.
 topic: rumours
 # The key moment depends on whom the servers pick.
-seed: 1
+seed: 38
 fixedSeed: true
 servers: 30
-speed: 0.1
+speed: 0.06
 setup:
-  network: { latency: { uniform: [70ms, 100ms] } }
+  network: { latency: { uniform: [50ms, 65ms] } }
 
 script:
   - at: 0ms
@@ -18,9 +18,9 @@ script:
     say: Every 200 ms, each server that knows it tells three others, picked at random.
     do: { tell: deploy, to: g1 }
 
-  - when: rumour deploy has reached 12 servers
+  - at: 298ms
     pause: true
-    title: Each server that has heard the rumour tells three more, picked at random.
+    title: g13 and g16 each pass the rumour to three servers picked at random.
     say: "Nobody is in charge. Try this: crash g1. Does the rumour die with it?"
 
 expect:

@@ -35,22 +35,48 @@ const Controls = memo(function Controls(props: {
   const disabled = target === null ? 'no server is running' : null
   return (
     <>
-      <Tool uses="act" disabled={disabled} title={`Start the rumour “${rumour}” at ${target}`} onClick={() => target !== null && dispatch(act(target, { type: 'tell', rumour }))}>
+      <Tool
+        uses="act"
+        disabled={disabled}
+        title={`Start the rumour “${rumour}” at ${target}`}
+        onClick={() => target !== null && dispatch(act(target, { type: 'tell', rumour }))}
+      >
         New rumour
       </Tool>
       {down === null ? (
-        <Tool uses="crash" disabled={disabled} onClick={() => target !== null && dispatch({ type: 'crash', process: target })}>
+        <Tool
+          uses="crash"
+          disabled={disabled}
+          onClick={() => target !== null && dispatch({ type: 'crash', process: target })}
+        >
           Crash {target}
         </Tool>
       ) : (
-        <Tool uses="restart" onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+        <Tool uses="restart" onClick={() => dispatch({ type: 'restart', process: down })}>
+          Restart {down}
+        </Tool>
       )}
       {begin !== undefined && (
-        <SplitButton label={<span>{size.toLocaleString('en')}<span className="gossip-unit"> servers</span></span>} optionsLabel="Start again with this many servers">
+        <SplitButton
+          label={
+            <span>
+              {size.toLocaleString('en')}
+              <span className="gossip-unit"> servers</span>
+            </span>
+          }
+          optionsLabel="Start again with this many servers"
+        >
           {(close) => (
             <div className="split-row">
               {SIZES.map((servers) => (
-                <Tool key={servers} pressed={servers === size} onClick={() => { close(); begin({ servers }) }}>
+                <Tool
+                  key={servers}
+                  pressed={servers === size}
+                  onClick={() => {
+                    close()
+                    begin({ servers })
+                  }}
+                >
                   {servers.toLocaleString('en')}
                 </Tool>
               ))}

@@ -16,7 +16,12 @@ export function gossipActions(view: GossipView, id: ProcessId): readonly Action[
   const stranger = strangerTo(view, id)
   const leaves = server.phase === 'leaving' ? `${id} is leaving` : null
   return [
-    { id: 'tell', label: `Start the rumour “${rumour}” here`, disabled: gone, command: act(id, { type: 'tell', rumour }) },
+    {
+      id: 'tell',
+      label: `Start the rumour “${rumour}” here`,
+      disabled: gone,
+      command: act(id, { type: 'tell', rumour }),
+    },
     { id: 'probe', label: 'Probe now', disabled: gone, command: act(id, { type: 'probeNow' }) },
     { id: 'leave', label: 'Leave', disabled: gone ?? leaves, command: act(id, { type: 'leave' }) },
     {

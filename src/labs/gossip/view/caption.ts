@@ -24,7 +24,10 @@ export function caption(view: GossipView, { cuts }: WorldView): Caption {
     return { text: `${who} running, but believed dead by others.`, hint }
   }
   if (down === undefined) {
-    return { text: `Each server pings another every ${formatDuration(settings.probeInterval)}. Nobody is suspected.`, hint }
+    return {
+      text: `Each server pings another every ${formatDuration(settings.probeInterval)}. Nobody is suspected.`,
+      hint,
+    }
   }
   const text = down.believed === 'alive' ? 'has crashed, and nobody has noticed yet' : 'is down, and the others know it'
   return { text: `${down.id} ${text}.`, hint }

@@ -7,9 +7,15 @@ const PLAIN: Face = { r: 20, name: null, status: 'up', believed: 'alive', heard:
 export const legend: readonly Sign[] = [
   { sign: <Seat {...PLAIN} />, says: 'A server. Click it to see the cluster as it does.' },
   { sign: <Seat {...PLAIN} heard="rumour" />, says: 'It has heard the latest rumour.' },
-  { sign: <Seat {...PLAIN} heard="news" colour="--orange" />, says: 'It has heard the latest news about another server.' },
+  {
+    sign: <Seat {...PLAIN} heard="news" colour="--orange" />,
+    says: 'It has heard the latest news about another server.',
+  },
   { sign: <Seat {...PLAIN} believed="suspect" />, says: 'A suspect. It is declared dead when its ring runs out.' },
   { sign: <Seat {...PLAIN} believed="dead" />, says: 'A server that is believed dead, or has left.' },
   { sign: <Seat {...PLAIN} status="down" />, says: 'A server that has really crashed.' },
-  { sign: <Pill text="ping" color="var(--grey)" hollow />, says: 'A ping. Above 12 servers, only unanswered ones are shown.' },
+  {
+    sign: <Pill text="ping" color="var(--grey)" hollow />,
+    says: 'A ping. Above 12 servers, only unanswered ones are shown.',
+  },
 ]

@@ -19,7 +19,9 @@ export function subjectOf({ rumours: [rumour], news }: GossipView): Subject | nu
     const words = news.standing === 'left' ? `${news.about} has left` : `${news.about} is ${news.standing}`
     return { spread: news, news, words, colour: NEWS_COLOURS[news.standing] }
   }
-  return rumour === undefined ? null : { spread: rumour, news: null, words: rumour.text, colour: rumourColour(rumour.text) }
+  return rumour === undefined
+    ? null
+    : { spread: rumour, news: null, words: rumour.text, colour: rumourColour(rumour.text) }
 }
 
 export const NEWS_COLOURS: Readonly<Record<Standing, ColourName>> = {

@@ -46,7 +46,10 @@ function caption({ servers }: PingView): Caption {
   const down = servers.find(({ status }) => status === 'down')
   const asker = servers.find(({ neighbour, status }) => neighbour === down?.id && status === 'up')
   if (down === undefined || asker === undefined) {
-    return { text: 'Each server pings the next one and counts the answers.', hint: 'Try this: click a server and crash it.' }
+    return {
+      text: 'Each server pings the next one and counts the answers.',
+      hint: 'Try this: click a server and crash it.',
+    }
   }
   return {
     text: `${asker.id} gets no answer from ${down.id}. It cannot tell a crash from a cut link.`,

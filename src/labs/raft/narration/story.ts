@@ -21,7 +21,9 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
       return tooFew === null ? null : say(tooFew, [event.process], 'bad')
     }
     case 'invoked':
-      return say(`Client ${event.process} asks${via(event.what)}: ${plainText(operationText(event.what))}`, [event.process])
+      return say(`Client ${event.process} asks${via(event.what)}: ${plainText(operationText(event.what))}`, [
+        event.process,
+      ])
     case 'completed':
       return tellOutcome(event.process, event.outcome, world)
     default:

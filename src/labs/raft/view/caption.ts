@@ -36,7 +36,9 @@ function leading(leader: ServerView, servers: readonly ServerView[], world: Worl
   const what = open === undefined ? 'anything' : plainText(open.text)
   if (!hasMajority(leader, servers, world)) return `${id} cannot reach a majority, so it cannot commit ${what}.`
   if (open !== undefined) return `${id} is copying ${what} to its followers.`
-  return servers.length === 1 ? `${id} leads term ${term} alone.` : `${id} leads term ${term}. Its heartbeats reset the followers’ timers.`
+  return servers.length === 1
+    ? `${id} leads term ${term} alone.`
+    : `${id} leads term ${term}. Its heartbeats reset the followers’ timers.`
 }
 
 /** Whether a majority of the voters are running and connected to this server both ways. */
@@ -53,12 +55,15 @@ function hintOf({ servers, leader, lastIndex }: RaftView, { cuts }: WorldView): 
   const down = servers.find(({ status }) => status === 'down')
   if (old !== undefined && cuts.length > 0) {
     const open = old.recent.findLast(({ committed, text }) => !committed && text !== 'no-op')
-    const attempt = open ? `heal the network. What happens to ${plainText(open.text)}?` : `click ${old.id} and write there.`
+    const attempt = open
+      ? `heal the network. What happens to ${plainText(open.text)}?`
+      : `click ${old.id} and write there.`
     return `${old.id} is cut off and still thinks it leads. Try this: ${attempt}`
   }
   if (leader === null && down === undefined) return 'The ring around each server is its election timer.'
   if (cuts.length > 0) return 'Try this: click a server on each side of the cut and write there. Then heal the network.'
-  if (down !== undefined) return `Try this: ${leader === null ? '' : 'write a value, then '}restart ${down.id} and watch its log.`
+  if (down !== undefined)
+    return `Try this: ${leader === null ? '' : 'write a value, then '}restart ${down.id} and watch its log.`
   if (lastIndex <= 1) return 'Try this: write a value. It turns solid once a majority has stored it.'
   return 'Try this: crash the leader, or drag a line between servers to cut the network.'
 }

@@ -25,11 +25,39 @@ export function CrowdStage(props: LabProps<GossipView> & { subject: Subject | nu
     <div ref={surface} className="stage scene gossip-crowd" data-narrow={narrow || undefined}>
       {room !== null && areas !== null && (
         <>
-          <svg className="stage-picture drawing" width="100%" height="100%" viewBox={`0 0 ${room.width} ${room.height}`} role="group" aria-label="The spread">
-            <SpreadCard view={view} subject={subject} now={at} box={areas.card} narrow={narrow} cuts={world.cuts.length} />
+          <svg
+            className="stage-picture drawing"
+            width="100%"
+            height="100%"
+            viewBox={`0 0 ${room.width} ${room.height}`}
+            role="group"
+            aria-label="The spread"
+          >
+            <SpreadCard
+              view={view}
+              subject={subject}
+              now={at}
+              box={areas.card}
+              narrow={narrow}
+              cuts={world.cuts.length}
+            />
           </svg>
-          <div className="gossip-dots" style={{ left: areas.main.x * scale, top: areas.main.y * scale, width: areas.main.width * scale, height: areas.main.height * scale }}>
-            <DotField {...props} label={`${servers.length} servers`} dots={dots} flights={flights} flightColour={subject === null ? '--orange' : colour} />
+          <div
+            className="gossip-dots"
+            style={{
+              left: areas.main.x * scale,
+              top: areas.main.y * scale,
+              width: areas.main.width * scale,
+              height: areas.main.height * scale,
+            }}
+          >
+            <DotField
+              {...props}
+              label={`${servers.length} servers`}
+              dots={dots}
+              flights={flights}
+              flightColour={subject === null ? '--orange' : colour}
+            />
           </div>
         </>
       )}
@@ -60,7 +88,8 @@ function dotsOf(servers: readonly ServerView[], picked: string | null, heard: Co
     const dot: Dot = { id, x, y, r: colour === COLOURS.alive ? r * 0.62 : r, colour }
     if (isDoubted(server)) dot.ring = 'strong'
     else if (id === picked) dot.ring = 'thin'
-    if (id === picked || (namesDoubted && isDoubted(server))) dot.label = [id, reputationOf(server)].filter(Boolean).join(', ')
+    if (id === picked || (namesDoubted && isDoubted(server)))
+      dot.label = [id, reputationOf(server)].filter(Boolean).join(', ')
     return dot
   })
 }

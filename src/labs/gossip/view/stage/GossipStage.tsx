@@ -27,7 +27,14 @@ export function GossipStage(props: LabProps<GossipView>) {
   const subject = subjectOf(view)
   if (view.matrix === null) return <CrowdStage {...props} subject={subject} />
   return (
-    <Scene {...props} label="The cluster" plan={planOf} least={least} mostPills={9} message={(flight) => lookOf(flight, view, world, subject)}>
+    <Scene
+      {...props}
+      label="The cluster"
+      plan={planOf}
+      least={least}
+      mostPills={9}
+      message={(flight) => lookOf(flight, view, world, subject)}
+    >
       {(plan, room) => (
         <>
           <Seats {...props} subject={subject} plan={plan} room={room} />
@@ -48,7 +55,9 @@ function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: Go
   const isRing = view.servers.length <= MOST_ON_RING
   const senders = new Set(
     subject?.news === null && (!playing || speed <= SLOW)
-      ? world.flights.filter((flight) => flight.type === 'Gossip' && flight.payload === subject.words && flight.sentAt <= at).map(({ from }) => from)
+      ? world.flights
+          .filter((flight) => flight.type === 'Gossip' && flight.payload === subject.words && flight.sentAt <= at)
+          .map(({ from }) => from)
       : [],
   )
   const notes = view.servers.map((server) => noteOf(server, view, subject, isRing && !room.narrow))
@@ -112,7 +121,12 @@ const NEWS = /^g\d+ (alive|suspect|dead|left)$/
 const PROBES: Readonly<Record<string, string>> = { Ping: 'ping', IndirectPing: 'ping for me', StreamPing: 'ping' }
 
 /** The subject travels as pills. Pings are shown in a small cluster, and elsewhere only if they go unanswered. */
-function lookOf({ type, from, to, payload = null }: Flying, view: GossipView, world: WorldView, subject: Subject | null): Look | null {
+function lookOf(
+  { type, from, to, payload = null }: Flying,
+  view: GossipView,
+  world: WorldView,
+  subject: Subject | null,
+): Look | null {
   const isRing = view.servers.length <= MOST_ON_RING
   const isRumourSpreading = subject?.news === null && subject.spread.at.length < subject.spread.of
   if (payload !== null) {

@@ -38,7 +38,10 @@ export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
   const { r, status, believed, colour } = face
   return (
     <Server id={id} label={label} status={status} data={{ 'data-believed': believed, 'data-phase': phase }}>
-      {sends && [1.36, 1.72].map((times) => <circle key={times} className="gossip-halo" r={r * times} fill={`var(${colour})`} />)}
+      {sends &&
+        [1.36, 1.72].map((times) => (
+          <circle key={times} className="gossip-halo" r={r * times} fill={`var(${colour})`} />
+        ))}
       {dueAt !== null && <Arc radius={r + 6} dueAt={dueAt} full={full} color="var(--orange)" />}
       <Seat {...face} />
       {note !== '' && (
@@ -51,25 +54,50 @@ export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
 })
 
 const BUBBLE = 'M-5 -8h10a5 5 0 0 1 5 5v4a5 5 0 0 1 -5 5h-6l-6 5v-5.4a5 5 0 0 1 -3 -4.6v-4a5 5 0 0 1 5 -5z'
-const RACK = [-8, 1].map((y) => `M-8 ${y}h16q2 0 2 2v3q0 2 -2 2h-16q-2 0 -2 -2v-3q0 -2 2 -2zm2 2a1.5 1.5 0 1 0 .01 0z`).join('')
+const RACK = [-8, 1]
+  .map((y) => `M-8 ${y}h16q2 0 2 2v3q0 2 -2 2h-16q-2 0 -2 -2v-3q0 -2 2 -2zm2 2a1.5 1.5 0 1 0 .01 0z`)
+  .join('')
 
 /** A server: filled once it has heard the rumour, orange while suspected, and dashed when believed dead. */
 export function Seat({ r, name, status, believed, heard, colour }: Face) {
   const badge = r * 0.74
   return (
-    <g className="gossip-seat" data-believed={believed} data-heard={heard ?? undefined} style={{ color: `var(${colour})` }}>
+    <g
+      className="gossip-seat"
+      data-believed={believed}
+      data-heard={heard ?? undefined}
+      style={{ color: `var(${colour})` }}
+    >
       <circle className="gossip-body" r={r} />
       {name === null ? (
-        <path className={heard === null ? 'gossip-rack' : 'gossip-bubble'} d={heard === null ? RACK : BUBBLE} transform={`scale(${r / 22})`} />
+        <path
+          className={heard === null ? 'gossip-rack' : 'gossip-bubble'}
+          d={heard === null ? RACK : BUBBLE}
+          transform={`scale(${r / 22})`}
+        />
       ) : (
-        <text className="name mid" y={Math.min(8, r * 0.26)} style={{ fontSize: Math.max(15, Math.min(24, Math.round(r * 0.68))) }}>
+        <text
+          className="name mid"
+          y={Math.min(8, r * 0.26)}
+          style={{ fontSize: Math.max(15, Math.min(24, Math.round(r * 0.68))) }}
+        >
           {name}
         </text>
       )}
       {name !== null && heard === 'news' && (
-        <path className="gossip-bubble" data-badge d={BUBBLE} transform={`translate(${badge} ${-badge}) scale(${Math.max(1, r / 28)})`} />
+        <path
+          className="gossip-bubble"
+          data-badge
+          d={BUBBLE}
+          transform={`translate(${badge} ${-badge}) scale(${Math.max(1, r / 28)})`}
+        />
       )}
-      <StatusBadge status={status} x={badge} y={heard === 'news' ? badge : -badge} r={Math.max(7, Math.min(12, r * 0.34))} />
+      <StatusBadge
+        status={status}
+        x={badge}
+        y={heard === 'news' ? badge : -badge}
+        r={Math.max(7, Math.min(12, r * 0.34))}
+      />
     </g>
   )
 }

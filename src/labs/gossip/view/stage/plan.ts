@@ -1,7 +1,19 @@
 import { greatest, range } from 'd3'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { type Box, clamp, distance, type Point, polar } from '../../../../ui/stage/geometry.ts'
-import { bent, edgeOf, inset, middleOf, type Plan, ringIn, type Room, type Route, split, type Spot, type Standing } from '../../../../ui/stage/scene/plan.ts'
+import {
+  bent,
+  edgeOf,
+  inset,
+  middleOf,
+  type Plan,
+  ringIn,
+  type Room,
+  type Route,
+  split,
+  type Spot,
+  type Standing,
+} from '../../../../ui/stage/scene/plan.ts'
 
 export interface GossipPlan extends Plan {
   /** The radius of a server, and of one that shows its name. */
@@ -25,9 +37,13 @@ export function planOf(room: Room, processes: readonly Standing[]): GossipPlan {
   const ids = processes.map(({ id }) => id)
   const isRing = ids.length <= MOST_ON_RING
   const spacing = Math.sqrt((main.width * main.height) / Math.max(10, ids.length))
-  const r = Math.round(isRing ? clamp(Math.min(main.height / 14, spacing * 0.19), 20, 42) : clamp(spacing * 0.17, 8, 26))
+  const r = Math.round(
+    isRing ? clamp(Math.min(main.height / 14, spacing * 0.19), 20, 42) : clamp(spacing * 0.17, 8, 26),
+  )
   const named = isRing ? r : Math.max(19, Math.round(r * 1.45))
-  const spots = isRing ? ringIn(inset(main, room.narrow ? 14 : 40, 30), ids, r, 1.7) : seats(inset(main, named + 10, named + 16), ids, r)
+  const spots = isRing
+    ? ringIn(inset(main, room.narrow ? 14 : 40, 30), ids, r, 1.7)
+    : seats(inset(main, named + 10, named + 16), ids, r)
   const routes = new Map<string, Route | null>()
   const route = (from: ProcessId, to: ProcessId) => {
     const key = `${from} ${to}`
@@ -45,7 +61,9 @@ function seats(box: Box, ids: readonly ProcessId[], r: number): Map<ProcessId, S
   const places = range(1, rings + 1).flatMap((ring) => {
     const count = within(ring) - within(ring - 1)
     const far = (ring / rings) ** 0.92 / 2
-    return range(count).map((i) => polar(middleOf(box), (2 * Math.PI * (i + ring * 0.37)) / count - 1.2, box.width * far, box.height * far))
+    return range(count).map((i) =>
+      polar(middleOf(box), (2 * Math.PI * (i + ring * 0.37)) / count - 1.2, box.width * far, box.height * far),
+    )
   })
   return new Map([middleOf(box), ...places].map((at, i) => [ids[i] as ProcessId, { ...at, r }]))
 }

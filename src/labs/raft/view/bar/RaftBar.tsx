@@ -35,7 +35,10 @@ function useFreshValue({ servers, clients }: RaftView, isQuiet: boolean): void {
   const prefix = `${key} ← `
   const isAsked = clients.some(({ text }) => text === prefix + value)
   const texts = isQuiet && !typed ? servers.flatMap(({ recent }) => recent.map(({ text }) => text)) : []
-  const highest = Math.max(0, ...texts.map((text) => (text.startsWith(prefix) && Number(text.slice(prefix.length))) || 0))
+  const highest = Math.max(
+    0,
+    ...texts.map((text) => (text.startsWith(prefix) && Number(text.slice(prefix.length))) || 0),
+  )
   // The draft is a store outside React, which the servers' menus share.
   useEffect(() => {
     if (highest >= Number(value) && Number.isSafeInteger(highest + 1)) setDraft({ value: String(highest + 1) })
@@ -44,7 +47,9 @@ function useFreshValue({ servers, clients }: RaftView, isQuiet: boolean): void {
 }
 
 /** Primitive props only, so that it renders rarely. */
-const Controls = memo(function Controls(props: Cluster & Pick<LabProps<RaftView>, 'dispatch'> & { down: ProcessId | null }) {
+const Controls = memo(function Controls(
+  props: Cluster & Pick<LabProps<RaftView>, 'dispatch'> & { down: ProcessId | null },
+) {
   const { dispatch, leader, down, ids } = props
   const draft = useDraft()
   const { key, value, mode } = draft
@@ -62,19 +67,42 @@ const Controls = memo(function Controls(props: Cluster & Pick<LabProps<RaftView>
   const at = draft.via === null ? '' : ` at ${draft.via}`
   return (
     <>
-      <SplitButton uses="ask" label={`Write ${key} = ${value}${at}`} optionsLabel="Request options" onPress={(open) => ask({ type: 'put', key, value }) || open()}>
-        {(close) => <RequestOptions {...props} problem={problem} onEdit={() => setProblem(null)} onAsk={(command) => ask(command) && close()} />}
+      <SplitButton
+        uses="ask"
+        label={`Write ${key} = ${value}${at}`}
+        optionsLabel="Request options"
+        onPress={(open) => ask({ type: 'put', key, value }) || open()}
+      >
+        {(close) => (
+          <RequestOptions
+            {...props}
+            problem={problem}
+            onEdit={() => setProblem(null)}
+            onAsk={(command) => ask(command) && close()}
+          />
+        )}
       </SplitButton>
-      <Tool uses="ask" disabled={problemOf({ type: 'get', key })?.says ?? null} onClick={() => ask({ type: 'get', key })}>
+      <Tool
+        uses="ask"
+        disabled={problemOf({ type: 'get', key })?.says ?? null}
+        onClick={() => ask({ type: 'get', key })}
+      >
         Read {key}
         {mode !== null && ` (${READ_NAMES[mode]})`}
       </Tool>
       {down === null ? (
-        <Tool uses="crash" className="button raft-fault" disabled={leader === null ? 'there is no leader' : null} onClick={() => leader !== null && dispatch({ type: 'crash', process: leader })}>
+        <Tool
+          uses="crash"
+          className="button raft-fault"
+          disabled={leader === null ? 'there is no leader' : null}
+          onClick={() => leader !== null && dispatch({ type: 'crash', process: leader })}
+        >
           Crash leader
         </Tool>
       ) : (
-        <Tool uses="restart" className="button raft-fault" onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+        <Tool uses="restart" className="button raft-fault" onClick={() => dispatch({ type: 'restart', process: down })}>
+          Restart {down}
+        </Tool>
       )}
     </>
   )

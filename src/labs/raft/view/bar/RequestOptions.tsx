@@ -41,24 +41,58 @@ export function RequestOptions({ leader, ids, readMode, held, problem, onEdit, o
     if (problem !== null || !form.current?.contains(document.activeElement))
       form.current?.querySelector<HTMLElement>(`[name="${problem?.field ?? 'key'}"]`)?.focus()
   }, [problem])
-  const field = (name: Problem['field']) => ({ name, className: 'input', autoComplete: 'off', ...(problem?.field === name && { 'aria-invalid': true, 'aria-describedby': note }) })
+  const field = (name: Problem['field']) => ({
+    name,
+    className: 'input',
+    autoComplete: 'off',
+    ...(problem?.field === name && { 'aria-invalid': true, 'aria-describedby': note }),
+  })
   return (
-    <form ref={form} noValidate onChange={onEdit} onSubmit={(event) => { event.preventDefault(); onAsk({ type: 'put', key, value }) }}>
+    <form
+      ref={form}
+      noValidate
+      onChange={onEdit}
+      onSubmit={(event) => {
+        event.preventDefault()
+        onAsk({ type: 'put', key, value })
+      }}
+    >
       <Option label="Key">
         <input {...field('key')} value={key} onChange={({ target }) => setDraft({ key: target.value })} />
       </Option>
       <Option label="Value">
-        <input {...field('value')} value={value} onChange={({ target }) => setDraft({ value: target.value, typed: true })} />
+        <input
+          {...field('value')}
+          value={value}
+          onChange={({ target }) => setDraft({ value: target.value, typed: true })}
+        />
       </Option>
       <Option label="Ask">
-        <ServerSelect label="Ask which server" first={{ value: '', label: `leader (${leader ?? 'none'})` }} servers={ids.split(' ')} value={via ?? ''} onChange={(id) => setDraft({ via: id || null })} />
+        <ServerSelect
+          label="Ask which server"
+          first={{ value: '', label: `leader (${leader ?? 'none'})` }}
+          servers={ids.split(' ')}
+          value={via ?? ''}
+          onChange={(id) => setDraft({ via: id || null })}
+        />
       </Option>
       <ReadModes chosen={mode} usual={readMode} />
-      {problem !== null && <p id={note} role="alert">{problem.says}</p>}
+      {problem !== null && (
+        <p id={note} role="alert">
+          {problem.says}
+        </p>
+      )}
       <div className="split-row">
-        <Tool submits className="button primary">Write</Tool>
+        <Tool submits className="button primary">
+          Write
+        </Tool>
         <Tool onClick={() => onAsk({ type: 'delete', key })}>Delete</Tool>
-        <Tool title={`from ${held ?? 'none'} to ${value}`} onClick={() => onAsk({ type: 'cas', key, expected: held, value })}>Compare and swap</Tool>
+        <Tool
+          title={`from ${held ?? 'none'} to ${value}`}
+          onClick={() => onAsk({ type: 'cas', key, expected: held, value })}
+        >
+          Compare and swap
+        </Tool>
       </div>
     </form>
   )
@@ -67,10 +101,16 @@ export function RequestOptions({ leader, ids, readMode, held, problem, onEdit, o
 function ReadModes({ chosen, usual }: { chosen: ReadMode | null; usual: ReadMode }) {
   return (
     <Option label="Reads">
-      <select className="select" value={chosen ?? ''} onChange={({ target }) => setDraft({ mode: (target.value || null) as ReadMode | null })}>
+      <select
+        className="select"
+        value={chosen ?? ''}
+        onChange={({ target }) => setDraft({ mode: (target.value || null) as ReadMode | null })}
+      >
         <option value="">default ({MODES[usual]})</option>
         {Object.entries(MODES).map(([mode, says]) => (
-          <option key={mode} value={mode}>{says}</option>
+          <option key={mode} value={mode}>
+            {says}
+          </option>
         ))}
       </select>
     </Option>

@@ -11,7 +11,15 @@ import type { RaftPlan } from './plan.ts'
 const MOST_LETTERS = 12
 
 /** A client is drawn while it waits for an answer, and afterwards if it has read a value. */
-export function Clients({ clients, world, plan }: { clients: readonly ClientView[]; world: WorldView; plan: RaftPlan }) {
+export function Clients({
+  clients,
+  world,
+  plan,
+}: {
+  clients: readonly ClientView[]
+  world: WorldView
+  plan: RaftPlan
+}) {
   return clients.map(({ id, text, last }) => {
     const hasRead = world.workload === null && last?.text.startsWith('read ') === true
     const says = text === null ? (hasRead ? `got ${last.result}` : null) : plainText(text)
@@ -26,7 +34,12 @@ const Client = memo(function Client(props: { id: ProcessId; says: string; waits:
   const text = says.length > MOST_LETTERS ? `${says.slice(0, MOST_LETTERS - 1)}…` : says
   const size = (spot.r - 8) / 20
   return (
-    <g className="raft-client" data-client={id} data-active={waits || undefined} transform={`translate(${spot.x} ${spot.y})`}>
+    <g
+      className="raft-client"
+      data-client={id}
+      data-active={waits || undefined}
+      transform={`translate(${spot.x} ${spot.y})`}
+    >
       <title>{`client ${id}: ${says}`}</title>
       <Person y={-6} size={size} color="currentColor" />
       {!plan.crowded && (

@@ -15,7 +15,9 @@ export function LogCard({ view, box, narrow }: { view: RaftView; box: Box; narro
   const first = Math.max(1, lastIndex - columns + 2)
   const clip = useId()
   const { card, left, step } = grid
-  const ids = servers.flatMap(({ id, recent }) => recent.flatMap(({ index }) => (index < first ? [] : `${id}:${index}`)))
+  const ids = servers.flatMap(({ id, recent }) =>
+    recent.flatMap(({ index }) => (index < first ? [] : `${id}:${index}`)),
+  )
   return (
     <g className="raft-card" transform={`translate(${card.x} ${card.y})`}>
       <Frame grid={grid} />
@@ -23,7 +25,14 @@ export function LogCard({ view, box, narrow }: { view: RaftView; box: Box; narro
         <rect x={left - 5} width={columns * step + 4} height={card.height} />
       </clipPath>
       {servers.map((server, row) => (
-        <RowHead key={server.id} id={server.id} down={server.status === 'down'} y={grid.top + row * grid.rowStep} grid={grid} {...noteOf(server, first, grid)} />
+        <RowHead
+          key={server.id}
+          id={server.id}
+          down={server.status === 'down'}
+          y={grid.top + row * grid.rowStep}
+          grid={grid}
+          {...noteOf(server, first, grid)}
+        />
       ))}
       <g clipPath={`url(#${clip})`}>
         <Move x={left - (first - 1) * step} y={0}>
@@ -59,9 +68,22 @@ function cellsOf(server: ServerView, row: number, first: number, grid: Grid, all
     const committed =
       entry?.committed === true ||
       (status === 'down' &&
-        all.some((other) => other.recent.some((one) => one.committed && one.index === index && one.term === entry?.term)))
+        all.some((other) =>
+          other.recent.some((one) => one.committed && one.index === index && one.term === entry?.term),
+        ))
     return (
-      <LogCell key={`${id}:${index}`} server={id} index={index} row={row} grid={grid} term={entry?.term ?? null} text={entry?.text ?? ''} committed={committed} down={status === 'down'} lastTerm={entry?.term ?? lastTerm} />
+      <LogCell
+        key={`${id}:${index}`}
+        server={id}
+        index={index}
+        row={row}
+        grid={grid}
+        term={entry?.term ?? null}
+        text={entry?.text ?? ''}
+        committed={committed}
+        down={status === 'down'}
+        lastTerm={entry?.term ?? lastTerm}
+      />
     )
   })
 }
@@ -71,11 +93,14 @@ function noteOf({ snapshot, lastIndex, status }: ServerView, first: number, { co
   const compacted = snapshot?.compactedTo ?? 0
   const used = Math.max(0, lastIndex - first + 1)
   const behind = lastIndex === 0 ? 'its log is empty' : `its log ends at entry ${lastIndex}`
-  const note = used === 0 && first > 1 ? behind : status === 'down' && used > 0 && columns - used >= 2 ? 'kept on disk' : ''
+  const note =
+    used === 0 && first > 1 ? behind : status === 'down' && used > 0 && columns - used >= 2 ? 'kept on disk' : ''
   return { snapshot: Math.max(0, compacted - first + 1), compacted, used, note }
 }
 
-const RowHead = memo(function RowHead(props: { id: string; down: boolean; y: number; grid: Grid } & ReturnType<typeof noteOf>) {
+const RowHead = memo(function RowHead(
+  props: { id: string; down: boolean; y: number; grid: Grid } & ReturnType<typeof noteOf>,
+) {
   const { id, down, y, grid, snapshot, compacted, used, note } = props
   const { pad, left, step, width, height, columns } = grid
   const box = { height, rx: Math.min(11, height / 4) }
@@ -107,7 +132,12 @@ const RowHead = memo(function RowHead(props: { id: string; down: boolean; y: num
 
 const Indexes = memo(function Indexes({ first, grid }: { first: number; grid: Grid }) {
   return range(first, first + grid.columns).map((index) => (
-    <text key={index} className="note mid" x={(index - 1) * grid.step + grid.width / 2} y={grid.top - (grid.top > 90 ? 14 : 9)}>
+    <text
+      key={index}
+      className="note mid"
+      x={(index - 1) * grid.step + grid.width / 2}
+      y={grid.top - (grid.top > 90 ? 14 : 9)}
+    >
       {index}
     </text>
   ))

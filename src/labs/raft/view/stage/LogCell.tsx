@@ -50,17 +50,34 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   if (term === null && dropped === null) return null
   const at = { x: (index - 1) * grid.step + grid.width / 2, y: grid.top + row * grid.rowStep + grid.height / 2 }
   const label = `${server}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed. Why?`
-  const data = { 'data-entry': `${server}:${index}`, 'data-term': term ?? 0, 'data-committed': committed, 'data-down': down || undefined }
+  const data = {
+    'data-entry': `${server}:${index}`,
+    'data-term': term ?? 0,
+    'data-committed': committed,
+    'data-down': down || undefined,
+  }
   return (
     <g transform={`translate(${at.x} ${at.y})`} style={{ color: hueColor(term) }}>
       {term !== null && (
-        <Mark id={`${server}:${index}`} className="raft-cell" label={label} data={data} onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}>
+        <Mark
+          id={`${server}:${index}`}
+          className="raft-cell"
+          label={label}
+          data={data}
+          onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
+        >
           <title>{label}</title>
           <Face text={text} grid={grid} />
         </Mark>
       )}
       {dropped !== null && (
-        <m.g className="raft-dropped" initial={{ y: 0, rotate: 0, opacity: 1 }} animate={{ y: grid.height * 1.2, rotate: 16, opacity: 0 }} transition={{ delay: 1, duration: 0.7, ease: 'easeIn' }} onAnimationComplete={() => setDropped(null)}>
+        <m.g
+          className="raft-dropped"
+          initial={{ y: 0, rotate: 0, opacity: 1 }}
+          animate={{ y: grid.height * 1.2, rotate: 16, opacity: 0 }}
+          transition={{ delay: 1, duration: 0.7, ease: 'easeIn' }}
+          onAnimationComplete={() => setDropped(null)}
+        >
           <Face text={dropped} grid={grid} />
         </m.g>
       )}
@@ -75,7 +92,12 @@ function Face({ text, grid }: { text: string; grid: Grid }) {
     <>
       <rect x={1 - width / 2} y={1 - height / 2} width={width - 2} height={height - 2} rx={Math.min(11, height / 4)} />
       {lines.map((line, i) => (
-        <text key={line} className="mid" y={size * (0.35 + 1.15 * (i - (lines.length - 1) / 2))} style={{ fontSize: size }}>
+        <text
+          key={line}
+          className="mid"
+          y={size * (0.35 + 1.15 * (i - (lines.length - 1) / 2))}
+          style={{ fontSize: size }}
+        >
           {line}
         </text>
       ))}
@@ -89,7 +111,8 @@ function fitted(text: string, { width, height, narrow }: Grid): { lines: string[
   const size = Math.floor(Math.min(19, height * 0.48, room / textWidth(text, 1)))
   if (textWidth(text, least) <= room) return { lines: [text], size: Math.max(least, size) }
   const space = text.lastIndexOf(' ')
-  const lines = height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text.replaceAll(' = ', '=')]
+  const lines =
+    height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text.replaceAll(' = ', '=')]
   const shorten = (line: string): string =>
     textWidth(line, least) <= room || line.length < 3 ? line : shorten(`${line.slice(0, -2)}…`)
   return { lines: lines.map((line) => shorten(line.replaceAll(/[()]/g, ''))), size: least }

@@ -35,7 +35,11 @@ export function markOf(server: ServerView, { r, crowded }: RaftPlan) {
   return { id, role, status, stale, term, r, word, votes: votesOf(server), voteless }
 }
 
-const WORDS: Readonly<Record<string, string>> = { down: 'crashed', 'leader (stale)': 'old leader', 'not a member': 'non-member' }
+const WORDS: Readonly<Record<string, string>> = {
+  down: 'crashed',
+  'leader (stale)': 'old leader',
+  'not a member': 'non-member',
+}
 
 /** A server. A leader is filled and crowned; the ring around any other is its election timer. */
 export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
@@ -43,7 +47,12 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
   const color = hueColor(term)
   const isLeader = role === 'leader'
   const hat = isLeader || votes !== '' ? crownHeight(r) + 5 : r * 0.15 + 11
-  const data = { 'data-role': role ?? 'none', 'data-term': term, 'data-leader': leads || undefined, 'data-stale': stale || undefined }
+  const data = {
+    'data-role': role ?? 'none',
+    'data-term': term,
+    'data-leader': leads || undefined,
+    'data-stale': stale || undefined,
+  }
   return (
     <Server id={id} label={label} status={status} data={data}>
       <g className="raft-mark" data-voteless={voteless || undefined} data-small={r < 40 || undefined}>
@@ -51,7 +60,11 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
           {isLeader && (
             <m.g key={term}>
               <circle className="raft-ripple" r={r} fill={color} />
-              <m.g initial={{ y: -26, opacity: 0 }} animate={{ y: 0, opacity: 1 }} exit={{ y: 10, rotate: 35, opacity: 0 }}>
+              <m.g
+                initial={{ y: -26, opacity: 0 }}
+                animate={{ y: 0, opacity: 1 }}
+                exit={{ y: 10, rotate: 35, opacity: 0 }}
+              >
                 <Crown y={-r - 5} size={r / 48} color={color} />
               </m.g>
             </m.g>
@@ -61,8 +74,14 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
           <TimerArc radius={r + 3 + r * 0.1} process={id} timer="election" full={timeout} color={color} />
         )}
         <Disc r={r} name={id} sub={`term ${term}`} color={color} filled={isLeader} status={status} />
-        {votes !== '' && <Votes votes={votes} y={-r - crownHeight(r) * 0.5 - 6} size={r < 40 ? 4.5 : 7} color={color} />}
-        <text className="raft-role mid" data-strong={isLeader || votes !== '' || undefined} y={above ? -r - hat : r + r * 0.15 + 22}>
+        {votes !== '' && (
+          <Votes votes={votes} y={-r - crownHeight(r) * 0.5 - 6} size={r < 40 ? 4.5 : 7} color={color} />
+        )}
+        <text
+          className="raft-role mid"
+          data-strong={isLeader || votes !== '' || undefined}
+          y={above ? -r - hat : r + r * 0.15 + 22}
+        >
           {word}
         </text>
       </g>

@@ -53,7 +53,15 @@ export function RaftStage(props: LabProps<RaftView>) {
 }
 
 /** A link from each leader to the servers that follow it, on a disc in the colour of the leader's term. */
-function Followings({ view, plan, cuts }: { view: RaftView; plan: RaftPlan; cuts: LabProps<RaftView>['world']['cuts'] }) {
+function Followings({
+  view,
+  plan,
+  cuts,
+}: {
+  view: RaftView
+  plan: RaftPlan
+  cuts: LabProps<RaftView>['world']['cuts']
+}) {
   const { ring, centre } = plan
   const term = view.servers.find(({ id }) => id === view.leader)?.term ?? null
   return (

@@ -1,6 +1,23 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { between, type Box, centroid, clamp, distance, type Point, polar, steps } from '../../../../ui/stage/geometry.ts'
-import { inset, type Plan, ringIn, type Room, split, type Spot, type Standing } from '../../../../ui/stage/scene/plan.ts'
+import {
+  between,
+  type Box,
+  centroid,
+  clamp,
+  distance,
+  type Point,
+  polar,
+  steps,
+} from '../../../../ui/stage/geometry.ts'
+import {
+  inset,
+  type Plan,
+  ringIn,
+  type Room,
+  split,
+  type Spot,
+  type Standing,
+} from '../../../../ui/stage/scene/plan.ts'
 
 export interface RaftPlan extends Plan {
   /** The radius of a server. */
