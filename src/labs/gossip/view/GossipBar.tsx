@@ -56,34 +56,38 @@ const Controls = memo(function Controls(props: {
           Restart {down}
         </Tool>
       )}
-      {begin !== undefined && (
-        <SplitButton
-          label={
-            <span>
-              {size.toLocaleString('en')}
-              <span className="gossip-unit"> servers</span>
-            </span>
-          }
-          optionsLabel="Start again with this many servers"
-        >
-          {(close) => (
-            <div className="split-row">
-              {SIZES.map((servers) => (
-                <Tool
-                  key={servers}
-                  pressed={servers === size}
-                  onClick={() => {
-                    close()
-                    begin({ servers })
-                  }}
-                >
-                  {servers.toLocaleString('en')}
-                </Tool>
-              ))}
-            </div>
-          )}
-        </SplitButton>
-      )}
+      {begin !== undefined && <SizeButton size={size} begin={begin} />}
     </>
   )
 })
+
+function SizeButton({ size, begin }: { size: number; begin(change: { servers: number }): void }) {
+  return (
+    <SplitButton
+      label={
+        <span>
+          {size.toLocaleString('en')}
+          <span className="gossip-unit"> servers</span>
+        </span>
+      }
+      optionsLabel="Start again with this many servers"
+    >
+      {(close) => (
+        <div className="split-row">
+          {SIZES.map((servers) => (
+            <Tool
+              key={servers}
+              pressed={servers === size}
+              onClick={() => {
+                close()
+                begin({ servers })
+              }}
+            >
+              {servers.toLocaleString('en')}
+            </Tool>
+          ))}
+        </div>
+      )}
+    </SplitButton>
+  )
+}

@@ -82,18 +82,7 @@ export function RequestOptions({ leader, ids, readMode, held, problem, onEdit, o
           {problem.says}
         </p>
       )}
-      <div className="split-row">
-        <Tool submits className="button primary">
-          Write
-        </Tool>
-        <Tool onClick={() => onAsk({ type: 'delete', key })}>Delete</Tool>
-        <Tool
-          title={`from ${held ?? 'none'} to ${value}`}
-          onClick={() => onAsk({ type: 'cas', key, expected: held, value })}
-        >
-          Compare and swap
-        </Tool>
-      </div>
+      <Requests held={held} onAsk={onAsk} />
     </form>
   )
 }
@@ -114,5 +103,26 @@ function ReadModes({ chosen, usual }: { chosen: ReadMode | null; usual: ReadMode
         ))}
       </select>
     </Option>
+  )
+}
+
+function Requests({ held, onAsk }: Pick<RequestOptionsProps, 'held' | 'onAsk'>) {
+  const { key, value } = useDraft()
+  return (
+    <div className="split-row">
+      <Tool submits uses="ask" className="button primary">
+        Write
+      </Tool>
+      <Tool uses="ask" onClick={() => onAsk({ type: 'delete', key })}>
+        Delete
+      </Tool>
+      <Tool
+        uses="ask"
+        title={`from ${held ?? 'none'} to ${value}`}
+        onClick={() => onAsk({ type: 'cas', key, expected: held, value })}
+      >
+        Compare and swap
+      </Tool>
+    </div>
   )
 }

@@ -94,7 +94,7 @@ export function Votes({ votes, y, size, color }: { votes: string; y: number; siz
   const arm = size * 0.45
   return (
     <g className="raft-votes" style={{ color }}>
-      {[...votes].map((vote, i) => (
+      {votes.split('').map((vote, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- the position is the voter
         <g key={i} data-vote={vote} transform={`translate(${(i - (votes.length - 1) / 2) * size * 2.7} ${y})`}>
           <circle r={size} />
