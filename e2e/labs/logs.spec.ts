@@ -20,6 +20,7 @@ const LONG = {
 async function openLong(lab: LabPage, page: Page): Promise<number> {
   await lab.open()
   await page.evaluate((file) => window.netsplit.open(file), LONG)
+  await lab.inspect('Logs')
   const { view } = await lab.seek(6_500)
   expect(view.lastIndex).toBeGreaterThan(5_000)
   return view.lastIndex
@@ -35,12 +36,12 @@ test('of 5,000 entries those on screen are drawn, and sent, and no more', async 
   const columns = await shown(page)
   expect(columns.at(-1)).toBe(last)
   expect(columns.length).toBeLessThan(12)
-  const cells = await page.locator('[data-entry]').count()
+  const cells = await logs(page).locator('[data-entry]').count()
   expect(cells).toBeGreaterThan(columns.length)
   expect(cells).toBeLessThanOrEqual(5 * columns.length)
   const { view } = await lab.state()
   for (const { entries } of view.servers) expect(entries.length).toBeLessThanOrEqual(columns.length)
-  for (const cell of await page.locator('[data-entry] > span').all())
+  for (const cell of await logs(page).locator('[data-entry] > span').all())
     expect(await cell.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBeLessThanOrEqual(0)
   await expect(logs(page)).toContainText(`of ${last.toLocaleString('en')}`)
 })
@@ -57,9 +58,9 @@ test('a long log is gone through by wheel, by keys, and in one jump to its ends 
 
   await logs(page).getByRole('button', { name: 'first', exact: true }).click()
   await expect.poll(begin).toBe(1)
-  await expect(page.locator('[data-entry="n1:1"]')).toContainText('no-op')
+  await expect(logs(page).locator('[data-entry="n1:1"]')).toContainText('no-op')
 
-  await page.locator('[data-entry="n3:2"]').hover()
+  await logs(page).locator('[data-entry="n3:2"]').hover()
   await page.mouse.wheel(0, 120)
   await expect.poll(begin).toBe(4)
   await page.mouse.wheel(80, 0)

@@ -1,0 +1,39 @@
+import { expect, test } from '../support/lab-page.ts'
+
+/** The opening scene's key moment: the new leader's write is in flight. */
+const KEY_MOMENT = 526
+
+test('the opening scene shows two leaders and their logs, and healing overwrites the minority’s write', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?scenario=raft/intro')
+  await lab.seek(KEY_MOMENT)
+  const entry = page.locator('[data-entry="n1:3"]')
+  await expect(entry).toHaveAccessibleName(/x ← 5, term 1, not committed/)
+  await expect(lab.server('n1').getByText('old leader', { exact: true })).toBeVisible()
+  await expect(page.locator('.flight[data-from="n3"][data-to="n5"]').getByText('x = 7')).toBeVisible()
+  await page.getByRole('button', { name: /^Heal the cut between n1, n2 and/ }).press('Enter')
+  await lab.until('key x is 7 everywhere')
+  await expect(entry).toHaveAccessibleName(/no-op, term 2, committed/)
+  await expect(lab.caption).toContainText('drops entry 3 (x = 5)')
+  await expect(page.getByRole('button', { name: 'Write x = 8' })).toBeVisible()
+})
+
+test('an invalid key is named in the request options and nothing is sent; a valid one is written', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?lab=raft&paused')
+  await lab.seek(1_000)
+  await page.getByRole('button', { name: 'Request options' }).click()
+  const key = page.getByRole('textbox', { name: 'Key' })
+  await key.fill('a b')
+  await key.press('Enter')
+  await expect(page.getByRole('dialog').getByRole('alert')).toHaveText('A key is 1 to 12 letters, digits or _.')
+  expect((await lab.advance(300)).view.lastIndex).toBe(1)
+  await key.fill('y')
+  await key.press('Enter')
+  await lab.until('key y is 1 everywhere')
+  await expect(page.locator('[data-entry="n5:2"]')).toHaveAttribute('data-committed', 'true')
+})

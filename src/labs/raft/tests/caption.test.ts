@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { ms } from '../../../base/units.ts'
+import { recorders } from '../../../engine/timeline/recorders.ts'
+import { Timeline } from '../../../engine/timeline/timeline.ts'
+import type { Link, World } from '../../../kernel/types.ts'
+import { defaultSetup, freshRun } from '../../../lab/definition/setup.ts'
+import type { WorldView } from '../../../lab/narration/world-view.ts'
+import { lab } from '../lab.ts'
+import type { Raft } from '../types.ts'
+import { observe } from '../view-model/observe.ts'
+import { invoke } from '../view/actions.ts'
+import { caption } from '../view/caption.ts'
+
+it('the caption follows a write, and says when the leader cannot commit it', () => {
+  const timeline = new Timeline(lab, freshRun(lab, defaultSetup(lab, 1, 5)), { recorders })
+  const view = () => observe(timeline.world as World<Raft>, {})
+  const said = (cuts: readonly Link[] = []) => caption(view(), { cuts } as WorldView).text
+  expect(said()).toMatch(/^Nobody leads/)
+  timeline.seek(ms(1000))
+  const leader = view().leader as string
+  timeline.act(invoke('c1', { type: 'put', key: 'x', value: '5' }, leader, null))
+  timeline.seek(ms(1040))
+  expect(said()).toBe(`${leader} is copying x = 5 to its followers.`)
+  const cuts = view().servers.flatMap(({ id }) => (id === leader ? [] : [{ from: id, to: leader }]))
+  expect(said(cuts.slice(2))).toContain('is copying')
+  expect(said(cuts.slice(1))).toBe(`${leader} cannot reach a majority, so it cannot commit x = 5.`)
+})
