@@ -41,7 +41,7 @@ script:
     do: { write: x = 7, via: leader, as: third }
 
   - when: n3 holds 4 entries
-    delay: 8ms
+    delay: 13ms
     pause: true
     title: n3 has won term 2 and is copying x = 7 to its side.
     say: "n1 is cut off and still thinks it leads. Try this: heal the network. What happens to x = 5?"

@@ -4,7 +4,7 @@ import { linkKey } from '../../../base/link-key.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import type { LabProps } from '../../lab-view.ts'
 import { type CutPair, type Division, divide, linksToMend } from '../cuts/groups.ts'
-import { between, type Box, clamp, type Point } from '../geometry.ts'
+import { between, type Box, clamp, type Point, unit } from '../geometry.ts'
 import type { Layout } from '../layout.ts'
 import { Mark } from '../Mark.tsx'
 import { clearance, type Line, separate } from './cut-lines.ts'
@@ -45,9 +45,15 @@ function partitionOf(division: Division, plan: Plan, area: Box): Partition {
   const parted = groups.map((group) => separate(group, groups.filter((other) => other !== group).flat(), area))
   const lines = groups.flatMap((group, i) => (group === largest || !parted[i] ? [] : [parted[i].line]))
   const fenced = groups.flatMap((group, i) => (group === largest || parted[i] ? [] : group))
-  const islands = groups.map((group, i) => islandOf(group, parted[i]?.gap ?? null))
+  const bulge = (id: ProcessId): Spot[] => {
+    const [spot, point] = [plan.spots.get(id), plan.bulges?.get(id)]
+    return spot && point ? [{ ...spot, ...point }] : []
+  }
+  const islands = division.groups.map((group, i) =>
+    islandOf([...(groups[i] ?? []), ...group.flatMap(bulge)], parted[i]?.gap ?? null),
+  )
   const places = [
-    ...lines.flatMap(([a, b]) => [0, 1, 0.08, 0.92, 0.5].map((share) => between(a, b, share))),
+    ...lines.flatMap(([a, b]) => [...besideEnd(a, b), ...besideEnd(b, a), between(a, b, 0.5)]),
     ...fenced
       .map(boxOf)
       .flatMap(({ x, y, width, height }) => [y - 34, y + height + 34].map((at) => ({ x: x + width / 2, y: at }))),
@@ -55,9 +61,16 @@ function partitionOf(division: Division, plan: Plan, area: Box): Partition {
     x: clamp(x, area.x + LABEL.width / 2, area.x + area.width - LABEL.width / 2),
     y: clamp(y, area.y + LABEL.height / 2, area.y + area.height - LABEL.height / 2),
   }))
-  const spots = [...plan.spots.values()]
-  const roomAt = ({ x, y }: Point) => Math.min(60, ...[-40, 0, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
+  const spots = [...plan.spots.values(), ...division.groups.flat().flatMap(bulge)]
+  const roomAt = ({ x, y }: Point) => Math.min(30, ...[-40, 0, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
   return { ...division, lines, fenced, islands, label: places.reduce((a, b) => (roomAt(b) > roomAt(a) ? b : a)) }
+}
+
+/** Places for the label at one end of a line: past it, on it, above it and below it. */
+const besideEnd = (end: Point, other: Point): Point[] => {
+  const way = unit(other, end)
+  const past = { x: end.x + way.x * 56, y: end.y + way.y * 18 }
+  return [past, end, { ...end, y: end.y - 20 }, { ...end, y: end.y + 20 }]
 }
 
 /** One area around the whole group if a gap separates it from the others, else one around each mark. */

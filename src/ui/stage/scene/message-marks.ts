@@ -104,10 +104,17 @@ export class MessageMarks {
         setState(mark, 'away')
         continue
       }
-      const share = this.#shareOf(mark, Math.min(now, flight.endsAt))
+      // A message to a crashed server is lost just before its mark.
+      const share = Math.min(
+        this.#shareOf(mark, Math.min(now, flight.endsAt)),
+        isLost ? Math.max(0.5, 1 - 22 / length) : 1,
+      )
       const at = route(share)
       parts.body.setAttribute('transform', `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`)
-      parts.trail.setAttribute('d', pathOf(route, Math.max(0, share - TRAIL / length), share, 4))
+      parts.trail.setAttribute(
+        'd',
+        isLost ? pathOf(route, 0, share, 12) : pathOf(route, Math.max(0, share - TRAIL / length), share, 4),
+      )
       if (isLost) parts.all.setAttribute('opacity', Math.min(1, 1.6 * (1 - (now - flight.endsAt) / fade)).toFixed(2))
       const box = boxAround(at, width / 2, fontSize - 2)
       const isClear = Math.min(share, 1 - share) * length > Math.min(width * 0.4, length * 0.2)

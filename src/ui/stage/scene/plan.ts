@@ -23,6 +23,8 @@ export interface Plan {
   route?(from: ProcessId, to: ProcessId): Route | null | undefined
   /** The part of the room that a cut's line and label stay in. Defaults to the whole room. */
   area?: Box
+  /** For a round mark with a label: a point towards the label, which the area behind its side of a cut also surrounds. */
+  bulges?: ReadonlyMap<ProcessId, Point>
 }
 
 export function routeIn(plan: Plan, from: ProcessId, to: ProcessId): Route | null {

@@ -1,6 +1,6 @@
-import { greatest, range } from 'd3'
+import { greatest, min, range } from 'd3'
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { type Box, clamp, distance, type Point, polar } from '../../../../ui/stage/geometry.ts'
+import { add, type Box, clamp, distance, type Point, polar } from '../../../../ui/stage/geometry.ts'
 import {
   bent,
   edgeOf,
@@ -38,7 +38,7 @@ export function planOf(room: Room, processes: readonly Standing[]): GossipPlan {
   const isRing = ids.length <= MOST_ON_RING
   const spacing = Math.sqrt((main.width * main.height) / Math.max(10, ids.length))
   const r = Math.round(
-    isRing ? clamp(Math.min(main.height / 14, spacing * 0.19), 20, 42) : clamp(spacing * 0.17, 8, 26),
+    isRing ? clamp(Math.min(main.height / 14, spacing * 0.19), 20, 42) : clamp(spacing * 0.165, 8, 24),
   )
   const named = isRing ? r : Math.max(19, Math.round(r * 1.45))
   const spots = isRing
@@ -68,7 +68,7 @@ function seats(box: Box, ids: readonly ProcessId[], r: number): Map<ProcessId, S
   return new Map([middleOf(box), ...places].map((at, i) => [ids[i] as ProcessId, { ...at, r }]))
 }
 
-const BENDS = [0.1, -0.1, 0.05, -0.05, 0.16, -0.16, 0.22, -0.22]
+const BENDS = [0.1, 0.07, 0.13, 0.04, 0.16, 0.2, 0.24, 0.28].flatMap((bend) => [bend, -bend])
 
 /** The arc between two servers that keeps farthest from the others. */
 function clearestRoute(spots: Plan['spots'], from: ProcessId, to: ProcessId, r: number): Route | null {
@@ -76,8 +76,10 @@ function clearestRoute(spots: Plan['spots'], from: ProcessId, to: ProcessId, r: 
   if (a === undefined || b === undefined || a === b) return null
   const others = [...spots.values()].filter((spot) => spot !== a && spot !== b)
   const room = (bend: number) => {
-    const points = range(1, 16).map((i) => bent(a, b, bend)(i / 16))
-    return Math.min(r * 2, ...points.flatMap((at) => others.map((other) => distance(at, other))))
+    const path = bent(a, b, bend)
+    // Half way, there should be room for the whole pill.
+    const points = [...range(1, 16).map((i) => path(i / 16)), ...[-30, 30].map((dx) => add(path(0.5), { x: dx, y: 0 }))]
+    return Math.min(r * 2, min(points, (at) => min(others, (other) => distance(at, other))) ?? r)
   }
   const bend = greatest(BENDS, room) ?? 0
   const path = bent(a, b, bend)

@@ -7,12 +7,12 @@ import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { type Grid, LogCell } from './LogCell.tsx'
 
-/** The end of every server's log, aligned by index. The last column is free for the next entry. */
+/** The end of every server's log, aligned by index. Once it scrolls, the last column is free for the next entry. */
 export function LogCard({ view, box, narrow }: { view: RaftView; box: Box; narrow: boolean }) {
   const { servers, lastIndex } = view
-  const columns = clamp(lastIndex + 1, 4, clamp(Math.floor((box.width - 70) / (narrow ? 60 : 72)), 4, 8))
+  const columns = clamp(lastIndex + 1, 4, clamp(Math.floor((box.width - 70) / (narrow ? 60 : 78)), 4, 8))
   const grid = useMemo(() => gridOf(box, servers.length, columns, narrow), [box, servers.length, columns, narrow])
-  const first = Math.max(1, lastIndex - columns + 2)
+  const first = lastIndex <= columns ? 1 : lastIndex - columns + 2
   const clip = useId()
   const { card, left, step } = grid
   const ids = servers.flatMap(({ id, recent }) =>

@@ -108,7 +108,7 @@ function Face({ text, grid }: { text: string; grid: Grid }) {
 /** The largest type that fits: on one line, else on two, else shortened. */
 function fitted(text: string, { width, height, narrow }: Grid): { lines: string[]; size: number } {
   const [room, least] = [width - 6, narrow ? 13 : 14]
-  const size = Math.floor(Math.min(19, height * 0.48, room / textWidth(text, 1)))
+  const size = Math.floor(Math.min(19, height * 0.48, (width - 16) / textWidth(text, 1)))
   if (textWidth(text, least) <= room) return { lines: [text], size: Math.max(least, size) }
   const space = text.lastIndexOf(' ')
   const lines =

@@ -49,19 +49,28 @@ function planRing(area: Box, processes: readonly Standing[], narrow: boolean): O
   const sine = Math.sin(Math.PI / Math.max(3, ids.length))
   const r = Math.round(clamp(Math.min(side * 0.098, (sine * (side - 70) - 40) / (2 + 2 * sine)), 16, 54))
   // The margins hold the crown, the labels and the area behind a side of a cut.
-  const [top, bottom] = [crownHeight(r) + 26, Math.max(30, r * 0.8)]
+  const [top, bottom] = [crownHeight(r) + (narrow ? 26 : 34), Math.max(narrow ? 32 : 38, r * 0.8 + 4)]
   const box = { ...inset(area, narrow ? 16 : r * 0.8, 0), y: area.y + top, height: area.height - top - bottom }
+  // A triangle leaves room for the disc behind it.
+  if (ids.length === 3) box.height = Math.min(box.height, 2 * r + 0.75 * (area.height - top - r))
   const spots = ringIn(box, ids, r, narrow ? 1.4 : 1.45)
   const servers = [...spots.values()]
   const centre = centroid(servers)
   const [first = centre, second = centre] = servers
   const rx = (second.x - centre.x) / Math.sin((2 * Math.PI) / ids.length)
+  const bulges = new Map(
+    [...spots].map(([id, { x, y }]) => [
+      id,
+      { x, y: y + (y >= centre.y - 1 ? bottom - r * 0.8 : y === first.y ? r * 0.8 - top : -6) },
+    ]),
+  )
   for (const { id, beside } of processes) {
     const home = beside === null ? undefined : spots.get(beside)
     if (home !== undefined) spots.set(id, clientSpot(home, r, { servers, centre, area }))
   }
   return {
     spots,
+    bulges,
     area,
     r,
     centre,
