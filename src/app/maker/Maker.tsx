@@ -73,7 +73,7 @@ function StepForm({ step, number }: { step: DraftStep; number: number }) {
         {side === 'words' ? (
           <Field
             label="Words"
-            placeholder="What should the class see here? About 30 words. **Bold** and `code` work."
+            placeholder="What should the class notice here? About 30 words."
             lines={3}
             value={words}
             onChange={(text) => edit({ words: text })}
