@@ -1,5 +1,8 @@
-import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { runToEnd } from '../../src/engine/script/run-scenario.ts'
+import { readScenarioFile } from '../../src/lab/scenario/scenario-file.ts'
+import { lab as raft } from '../../src/labs/raft/lab.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
@@ -18,7 +21,7 @@ test('a run becomes a lesson with a question; it survives a reload, and works as
   lab,
   page,
   context,
-}, info) => {
+}) => {
   const { editor, field, press } = partsOf(page)
   const { lesson, at, next } = lessonOf(page)
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
@@ -66,9 +69,11 @@ test('a run becomes a lesson with a question; it survives a reload, and works as
   await press('Finish')
   await field('What to remember').fill('A crashed leader is replaced.')
   const [download] = await Promise.all([page.waitForEvent('download'), press('Save file')])
-  const file = info.outputPath(download.suggestedFilename())
-  await download.saveAs(file)
-  expect(execFileSync('npm', ['run', '-s', 'netsplit', '--', 'check', file]).toString()).toContain('passed')
+  const read = await readScenarioFile({ raft: async () => raft }, readFileSync(await download.path(), 'utf8'), 'a.yaml')
+  expect(read.ok && (await runToEnd(raft, read.value.scenario)).result).toMatchObject({
+    outcome: 'passed',
+    fingerprint,
+  })
   const copied = async (button: string, said: string) => {
     await press(button)
     await expect(page.getByText(said)).toBeVisible()

@@ -36,7 +36,12 @@ export function LessonCard(props: LessonCardProps) {
   useLessonKeys({ onBack, onNext, question: questions.find(({ found }) => found === undefined) })
   return (
     <section className="lesson" aria-label="Lesson" data-playing={playing || undefined}>
-      <div className="lesson-body" data-full={(answered.length > 0 && questions.length > 0) || undefined} aria-live="polite" ref={scrollable}>
+      <div
+        className="lesson-body"
+        data-full={(answered.length > 0 && questions.length > 0) || undefined}
+        aria-live="polite"
+        ref={scrollable}
+      >
         <div key={`text ${step}`} className="lesson-text" ref={scrollable}>
           <h2>{title}</h2>
           <Words text={words} glossary={glossary} onOpen={onOpen} />

@@ -19,6 +19,8 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
       ArrowDown: step - 1,
       ArrowRight: step + 1,
       ArrowUp: step + 1,
+      PageUp: step - 1,
+      PageDown: step + 1,
       Home: 0,
       End: last,
     }[event.key]
@@ -39,6 +41,8 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
         aria-valuetext={`${step + 1}: ${titles[step]}`}
         data-bar={titles.length > MOST_DOTS || undefined}
         onKeyDown={onKeyDown}
+        // After a click, the keys still play the lesson.
+        onMouseDown={(event) => event.preventDefault()}
         onClick={({ target }) => {
           const to = (target as HTMLElement).dataset['step']
           if (to !== undefined) onStep(Number(to) - 1)

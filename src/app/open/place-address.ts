@@ -23,6 +23,7 @@ const placeInAddress = (): string => textOf((name) => queryNow().get(name))
 export function followPlace(): void {
   let shown = placeInAddress()
   let returning = 0
+  let opening = Promise.resolve()
   usePlace.subscribe(({ run, sides }) => {
     if (returning > 0 || isRunLink(location.hash) || isLessonLink(location.hash)) return
     shown = textOf((name) => (sides ?? run)[name])
@@ -42,6 +43,8 @@ export function followPlace(): void {
     shown = placeInAddress()
     returning++
     if (useStore.getState().dialog === 'sides') actions.openDialog(null)
-    void openRunOf(queryNow(), location.hash).finally(() => returning--)
+    // After two quick presses, the second place must open last.
+    const open = () => openRunOf(queryNow(), location.hash)
+    opening = opening.then(open, open).finally(() => returning--)
   })
 }
