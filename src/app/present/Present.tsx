@@ -26,6 +26,10 @@ export function Present() {
   const hasDock = useStore((s) => !isLessonNarrating(s))
   useFullScreen()
   useEffect(followWithNotes, [])
+  // The speaker decides when the run goes on. A link that opens in presentation mode plays by itself.
+  useEffect(() => {
+    if (!new URLSearchParams(location.search).has('present')) useStore.setState({ playing: false })
+  }, [])
   useClicker()
   // The trail is drawn every frame, bypassing React.
   useEffect(() => {
