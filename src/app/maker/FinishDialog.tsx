@@ -27,7 +27,7 @@ export function FinishDialog({ draft }: { draft: Draft }) {
         caption="What to remember"
         label="What to remember"
         placeholder="One sentence on each line, shown after the last step (optional)"
-        lines={3}
+        lines={6}
         value={draft.recap}
         onChange={(recap) => change((now) => ({ ...now, recap }))}
       />
