@@ -133,12 +133,12 @@ test('a lab waits for the speaker at the end of its step, and a pause by hand ho
   const frame = await deck.frame('crash')
   const next = frame.getByRole('button', { name: 'Next step' })
   await expect(next).toBeVisible()
-  const before = await frame.locator('.clock time').innerText()
+  const before = await frame.locator('.clock').innerText()
   expect((await deck.said('crash'))?.step).toBe(2)
   await expect(frame.locator('[data-role="leader"]')).toBeVisible()
   // No time passes while it waits.
   await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1_500)))
-  expect(await frame.locator('.clock time').innerText()).toBe(before)
+  expect(await frame.locator('.clock').innerText()).toBe(before)
 
   // The speaker's next point lets it go on, and so does a hand in the lab.
   await page.keyboard.press('PageDown')

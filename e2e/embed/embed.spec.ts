@@ -20,17 +20,17 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
   await page.setViewportSize({ width: 1024, height: 700 })
   await page.goto(`${place.url}plain/index.html`)
   const inside = page.locator('#lab').frameLocator('iframe')
-  await expect(inside.getByRole('heading', { name: 'Five servers, no leader' })).toBeVisible()
+  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers, no leader')
   // What is off the screen has not been asked for.
   expect(page.workers()).toHaveLength(1)
 
   await page.getByRole('button', { name: 'Next step' }).click()
-  await expect(inside.getByRole('heading', { name: 'A leader takes writes' })).toBeVisible()
+  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('A leader takes writes')
   await expect(page.locator('#lab iframe')).toHaveAttribute('title', 'A leader crashes')
   await page.getByRole('button', { name: 'Crash n1' }).click()
   await expect(inside.locator('[data-server="n1"]')).toHaveAccessibleName(/down/)
   await page.getByRole('button', { name: 'Back' }).click()
-  await expect(inside.getByRole('heading', { name: 'Five servers, no leader' })).toBeVisible()
+  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers, no leader')
 
   // The focus goes into the lab, and with it the keys.
   await page.locator('#lab').evaluate((one) => one.focus())
@@ -74,7 +74,7 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
     expect(page.workers()).toHaveLength(0)
   }
   await expect(
-    page.locator('netsplit-lab').nth(2).frameLocator('iframe').getByText('The leader crashes'),
+    page.locator('netsplit-lab').nth(2).frameLocator('iframe').getByText('The leader crashes').first(),
   ).toBeAttached()
   // What a frame was still fetching when the page left it is nobody's fault; what cannot be had, the console says.
   expect(lab.said.splice(0).filter((line) => !line.startsWith('failed: '))).toEqual([])

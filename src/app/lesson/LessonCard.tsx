@@ -38,7 +38,8 @@ export function LessonCard(props: LessonCardProps) {
     <section className="lesson" aria-label="Lesson" data-playing={playing || undefined}>
       <div
         className="lesson-body"
-        data-answers={answered.length > 0 || undefined} data-full={(answered.length > 0 && questions.length > 0) || undefined}
+        data-answers={answered.length > 0 || undefined}
+        data-full={(answered.length > 0 && questions.length > 0) || undefined}
         aria-live="polite"
         ref={scrollable}
       >

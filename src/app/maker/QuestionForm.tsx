@@ -44,7 +44,8 @@ export function QuestionForm({ question, onChange }: QuestionFormProps) {
               onChange={() => edit({ right: i })}
             />
             <Field
-              label={`Choice ${i + 1}`} placeholder={i < 2 ? `Choice ${i + 1}` : 'More'}
+              label={`Choice ${i + 1}`}
+              placeholder={i < 2 ? `Choice ${i + 1}` : 'More'}
               value={choice}
               onChange={(text) => edit({ choices: shown.with(i, text) })}
             />
