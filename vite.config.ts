@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { scenarioIndex } from './scripts/vite/scenario-index.ts'
 import { embedBeside } from './scripts/vite/embed-scripts.ts'
+import { lazyMotion } from './scripts/vite/lazy-motion.ts'
 import { licences } from './scripts/vite/licences.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { pageStart } from './scripts/vite/page-start.ts'
@@ -25,6 +26,7 @@ export default defineConfig(({ mode }) => ({
     embedBeside(),
     offline(),
     licences(),
+    lazyMotion(),
     bindImports(),
   ],
   build: {

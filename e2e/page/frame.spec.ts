@@ -62,6 +62,7 @@ test('the address follows the lab and the topic, and Back returns @journey', asy
   await page.goForward()
   await expect.poll(labNow).toBe('paxos')
   await page.goForward()
+  await expect(topics.nth(1)).toHaveAttribute('aria-pressed', 'true')
   await page.reload()
   await expect(topics.nth(1)).toHaveAttribute('aria-pressed', 'true')
 })

@@ -27,8 +27,8 @@ test('no part of the worker imports code that needs a document @journey', () => 
 
 test('the features of framer-motion load after the start @journey', () => {
   const features = chunkOf('framer-motion/dist/es/render/dom/features-animation.mjs')
-  const animator = chunkOf('motion-dom/dist/es/animation/JSAnimation.mjs')
-  for (const lab of labsOnPage) expect([features, animator].filter((chunk) => startChunks(lab).has(chunk))).toEqual([])
+  const renderer = chunkOf('motion-dom/dist/es/render/VisualElement.mjs')
+  for (const lab of labsOnPage) expect([features, renderer].filter((chunk) => startChunks(lab).has(chunk))).toEqual([])
 })
 
 test('the script that the budget counts is enough for a first command', async ({ page }) => {

@@ -19,7 +19,7 @@ export type Known = Pick<
   'run' | 'scenario' | 'script' | 'fired' | 'stories' | 'operations' | 'violations' | 'playing'
 > & { lab: NonNullable<PageState['lab']>; frame: Frame }
 
-type Line = Omit<Told, 'hint'>
+type Line = Omit<Told, 'hint'> & { hint?: string }
 type Action = NonNullable<PageState['run']>['commands'][number]
 
 /**
@@ -86,8 +86,10 @@ function eventOrStanding(known: Known, since: readonly Story[], own: Caption, ac
   const latest = since.at(-1)
   const { text, tone = 'plain' } = own
   const standing = text === undefined ? null : { text, tone, seq: held?.seq ?? latest?.seq ?? null }
-  if (standing !== null && (tone === 'bad' || (tone === 'good' && held?.tone !== 'bad' && !request?.held)))
-    return standing
+  // Below the lab's warning, the user still learns what became of their request.
+  if (standing !== null && tone === 'bad')
+    return action?.command.type === 'invoke' && held !== null ? { ...standing, hint: asSentence(held.text) } : standing
+  if (standing !== null && tone === 'good' && held?.tone !== 'bad' && !request?.held) return standing
   const done = lineOf(since.find((story) => story.tone === 'user'))
   const fresh = latest?.tone === 'user' ? done : null
   return held ?? fresh ?? standing ?? request?.waiting ?? done ?? lineOf(latest) ?? ALL_NORMAL
@@ -124,6 +126,7 @@ function hintOf(known: Known, own: Caption, line: Line, since: readonly Story[],
   const { lab, frame, playing, scenario } = known
   if (!playing && action?.at === frame.moment.at && line.tone === 'plain')
     return 'Paused. Press play to see what follows.'
+  if (line.hint !== undefined) return line.hint
   // A lesson or challenge says what to do.
   if (guideOf(scenario) !== null) return ''
   if (own.hint !== undefined || lab.view.caption !== undefined) return own.hint ?? ''

@@ -1,5 +1,5 @@
 import { cleanQuery, isLessonLink, isRunLink } from '../../lab/saved-runs/address-text.ts'
-import { actions, DEFAULT_SEED, openLab } from '../actions.ts'
+import { actions, openLab } from '../actions.ts'
 import { labIds, loadLab, scenarioFile } from './catalogue.ts'
 import { recall } from '../page/preferences.ts'
 import { draftBefore } from '../keep/tab.ts'
@@ -95,7 +95,7 @@ async function openNamedLab(query: URLSearchParams, seed: number | null, complai
   const id = asked !== null && labIds.includes(asked) ? asked : DEFAULT_LAB
   const limits = query.has('servers') ? ((await loadLab(id))?.engine.defaults ?? null) : null
   const servers = limits === null ? null : readWhole(query, 'servers', limits.minServers, limits.maxServers, complaints)
-  await openLab(id, { seed: seed ?? DEFAULT_SEED, ...(servers !== null && { servers }) })
+  await openLab(id, { ...(seed !== null && { seed }), ...(servers !== null && { servers }) })
 }
 
 function applyTheme(asked: string | null, complaints: string[]): void {

@@ -3,7 +3,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { useStore } from '../store.ts'
 import { useMenuButton } from '../../ui/controls/MenuButton.tsx'
 import { Segments } from '../../ui/controls/Segments.tsx'
-import { lessonById } from '../gallery/lessons.ts'
+import { useCourse } from './use-course.ts'
 import { guideOf } from '../time/next-stop.ts'
 import { useTopics } from './topics.ts'
 
@@ -17,6 +17,7 @@ export function LabPicker() {
   const { topics, current, choose } = useTopics()
   const { open, close, button } = useMenuButton()
   const guide = guideOf(scenario) === null ? null : scenario
+  const number = useCourse(guide !== null)?.find((lesson) => lesson.id === guide?.id)?.number
   const isOpening = topics.some(({ opening }) => scenario?.id === `${id}/${opening}`)
   return (
     <>
@@ -29,7 +30,7 @@ export function LabPicker() {
           {...button}
         >
           <span className="labs-name">
-            {guide !== null && <span className="dim">{lessonById(guide.id)?.number} </span>}
+            {guide !== null && <span className="dim">{number} </span>}
             <span>{guide?.title ?? title}</span>
             {guide === null && current !== undefined && <span className="labs-topic">{current.title}</span>}
           </span>

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import type { ProcessId } from '../../kernel/types.ts'
 import { Tool } from '../../ui/Tool.tsx'
 import { actions } from '../actions.ts'
-import { course } from '../gallery/lessons.ts'
+import { useCourse } from './use-course.ts'
 import { labIds } from '../open/catalogue.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -11,6 +11,7 @@ import './welcome.css'
 /** A first visit: what the site is, and one action on the Raft cluster beside it. */
 export function Welcome() {
   const leader = useStore((s) => (s.frame?.view as { leader?: ProcessId | null } | undefined)?.leader ?? null)
+  const course = useCourse(true)
   useEffect(() => useStore.subscribe((state, before) => hasActed(state, before) && actions.endWelcome()), [])
   const crash = () => {
     if (leader === null) return
@@ -41,9 +42,9 @@ export function Welcome() {
           Start the course ›
         </Tool>
       </div>
-      <p className="welcome-count">
+      <p className="welcome-count" style={{ visibility: course === null ? 'hidden' : undefined }}>
         <b>
-          {course.length} lessons and {labIds.length} labs
+          {course?.length} lessons and {labIds.length} labs
         </b>
         <span> on clocks, quorums, Raft, Paxos, Byzantine faults, transactions and Kafka.</span>
       </p>

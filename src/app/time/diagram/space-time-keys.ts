@@ -1,5 +1,5 @@
 import type { Micros } from '../../../base/units.ts'
-import { markBeside } from '../../../ui/lanes/geometry/marks.ts'
+import { markBeside } from '../../../ui/lanes/geometry/mark-beside.ts'
 
 export interface Walk {
   now: Micros

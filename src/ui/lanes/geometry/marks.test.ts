@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LaneMark } from '../../../lab/narration/lanes.ts'
-import { apart, markBeside, operationsPath, ticksPath, togetherBy } from './marks.ts'
+import { markBeside } from './mark-beside.ts'
+import { apart, operationsPath, ticksPath, togetherBy } from './marks.ts'
 import { layoutRows } from './rows.ts'
 
 const rows = layoutRows(['n1'], ['c1'], 71)

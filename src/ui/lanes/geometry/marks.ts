@@ -40,16 +40,6 @@ export function operationsPath(marks: readonly LaneMark[], rows: Rows, scale: Ti
   return d
 }
 
-/** The mark after or before an instant. */
-export function markBeside<T extends { at: number }>(marks: readonly T[], now: number, by: 1 | -1): T | null {
-  let best: T | null = null
-  for (const mark of marks) {
-    if (by === 1 ? mark.at <= now : mark.at >= now) continue
-    if (best === null || (by === 1 ? mark.at < best.at : mark.at > best.at)) best = mark
-  }
-  return best
-}
-
 /** Marks in groups: each begins where a mark is further than `reach` from the first of the group before. */
 export function togetherBy<T extends { at: number }>(marks: readonly T[], reach: number): T[][] {
   const groups: T[][] = []
