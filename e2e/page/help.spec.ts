@@ -46,7 +46,7 @@ test('a lab whose picture is data shows its text, warnings and status', async ({
   await lab.dispatch({ type: 'crash', process: 'a2' })
   await lab.advance(3_000)
   await expect(lab.server('a2')).toHaveText(/a2crashed$/)
-  await expect(lab.server('a1')).toHaveText(/a1\d+ ok\d+ missed$/)
+  await expect(lab.server('a1')).toHaveText(/a1\d+ pongs?\d+ missed$/)
   await expect(lab.server('a1')).toHaveAccessibleName(/^a1, pings a2/)
 })
 

@@ -15,12 +15,14 @@ export function lazyMotion(): Plugin {
     name: 'lazy-motion',
     apply: 'build',
     resolveId: (id) => (id === ID ? ID : null),
-    load: (id) => (id === ID ? `${registry}\nexport { featureDefinitions, getFeatureDefinitions, setFeatureDefinitions }` : null),
+    load: (id) =>
+      id === ID ? `${registry}\nexport { featureDefinitions, getFeatureDefinitions, setFeatureDefinitions }` : null,
     transform: {
       filter: { id: HOST },
       handler(code) {
         registry = REGISTRY.exec(code)?.[0] ?? ''
-        if (registry === '' || !code.includes(EXPORTS)) this.error('motion-dom has changed: adapt or delete this plugin')
+        if (registry === '' || !code.includes(EXPORTS))
+          this.error('motion-dom has changed: adapt or delete this plugin')
         const from = `from ${JSON.stringify(ID)};`
         // The lines keep their numbers, so the source map still fits.
         const changed = code

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react'
+import { flushSync } from 'react-dom'
 import { Icon } from '../../ui/icons.tsx'
 import { useMark } from '../../ui/use-mark.ts'
 import { actions } from '../actions.ts'
@@ -20,7 +21,8 @@ export function Drawer({ title, children }: { title: string; children: ReactNode
   useMark(dialog, '.shell', 'data-drawer')
   const close = () => {
     const hadFocus = dialog.current?.contains(document.activeElement) ?? false
-    actions.openDialog(null)
+    // Inspect is hidden behind the drawer, and cannot take the focus until it shows again.
+    flushSync(() => actions.openDialog(null))
     if (hadFocus && before.current instanceof HTMLElement) before.current.focus()
   }
   return (

@@ -7,4 +7,3 @@ export function markBeside<T extends { at: number }>(marks: readonly T[], now: n
   }
   return best
 }
-
