@@ -2,6 +2,7 @@ import { plural } from '../../../kit/text.ts'
 import type { FetchReply, Message } from '../protocol/messages.ts'
 import type { ProducerRecord } from '../protocol/record.ts'
 import type { Operation, Outcome } from '../protocol/producer/state.ts'
+import { epochHue } from '../view-model/hues.ts'
 
 /** An operation in a few words: `ant = m3`. */
 export function operationText(operation: Operation): string {
@@ -52,6 +53,6 @@ function fetchLabel({ refusal, diverging, records, highWatermark }: FetchReply):
 /** Messages with records have the colour of the leader epoch. */
 export function hue(message: Message): number | null {
   const last = message.type === 'FetchReply' ? message.records.at(-1) : undefined
-  if (last !== undefined) return last.epoch + 1
-  return message.type === 'ProduceReply' && message.refusal === null ? message.leaderEpoch + 1 : null
+  if (last !== undefined) return epochHue(last.epoch)
+  return message.type === 'ProduceReply' && message.refusal === null ? epochHue(message.leaderEpoch) : null
 }

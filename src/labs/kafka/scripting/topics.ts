@@ -5,19 +5,19 @@ export const topics: readonly Topic<Kafka>[] = [
   {
     id: 'replication',
     title: 'Replication',
-    opening: 'three-copies',
+    opening: 'intro',
     includes: ({ config }) => !config.transactions && config.group === 'none',
   },
   {
     id: 'groups',
     title: 'Consumer groups',
-    opening: 'a-third-reader',
+    opening: 'intro-groups',
     includes: ({ config }) => !config.transactions && config.group !== 'none',
   },
   {
     id: 'transactions',
     title: 'Transactions',
-    opening: 'all-or-nothing',
+    opening: 'intro-transactions',
     includes: ({ config }) => config.transactions,
   },
 ]

@@ -1,7 +1,9 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
+import { partitionIn } from '../protocol/cluster.ts'
 import type { Batch, ProducerState, Queued, Finished } from '../protocol/producer/state.ts'
 import type { Kafka } from '../types.ts'
 import type { ConsumerView, PartitionView, ProducerView, RequestView } from './view-types.ts'
+import { metadataOf, replicaOf } from './world.ts'
 
 /** The most records of a producer that the view shows. */
 const MAX_REQUESTS = 24
@@ -18,8 +20,16 @@ export function viewProducer(world: World<Kafka>, id: ProcessId): ProducerView {
     status: world.status(id),
     epoch: self?.epoch ?? 0,
     isFenced: false,
-    requests: self === null ? [] : requestsOf(self),
+    requests: self === null ? [] : requestsOf(self).map((one) => ({ ...one, epoch: epochOf(world, self, one) })),
   }
+}
+
+/** A producer keeps few receipts, so the epoch of an older record is read from the leader's log. */
+function epochOf(world: World<Kafka>, { receipts }: ProducerState, { line, partition, offset }: RequestView) {
+  if (offset === null) return null
+  const receipt = receipts.findLast((one) => one.line.line === line)
+  const leader = partitionIn(metadataOf(world), partition)?.leader ?? ''
+  return receipt?.leaderEpoch ?? replicaOf(world, leader, partition)?.log.at(offset)?.epoch ?? null
 }
 
 function requestsOf({ finished, batches, queue }: ProducerState): readonly RequestView[] {
@@ -42,7 +52,8 @@ const viewBatch = ({ lines, request, attempts }: Batch): readonly RequestView[] 
 
 function viewLine(line: Queued, state: RequestView['state'], attempts: number): RequestView {
   const { line: number, key, value, partition, acks } = line
-  return { isPoem: line.operation === null, line: number, key, value, partition, acks, state, offset: null, attempts }
+  const unplaced = { offset: null, epoch: null, transaction: null }
+  return { isPoem: line.operation === null, line: number, key, value, partition, acks, state, attempts, ...unplaced }
 }
 
 export function viewConsumer(world: World<Kafka>, id: ProcessId, partitions: readonly PartitionView[]): ConsumerView {
@@ -71,12 +82,10 @@ export function viewConsumer(world: World<Kafka>, id: ProcessId, partitions: rea
       ]
     }),
     processed: self?.processed ?? 0,
-    recent: (self?.recent ?? []).map(({ partition, offset, record: { key, value } }) => ({
-      partition,
-      offset,
-      key,
-      value,
-    })),
+    recent: (self?.recent ?? []).map(({ partition, offset, record }) => {
+      const { key, value, epoch, producer, line, transaction = null } = record
+      return { partition, offset, key, value, epoch, producer, line, transaction }
+    }),
     waiting: self?.work.length ?? 0,
   }
 }

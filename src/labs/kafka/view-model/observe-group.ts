@@ -3,7 +3,7 @@ import { OFFSETS, partitionIn } from '../protocol/cluster.ts'
 import { GROUP } from '../protocol/groups/group-log.ts'
 import type { Membership } from '../protocol/consumer/state.ts'
 import type { GroupState } from '../protocol/groups/state.ts'
-import { brokerState, metadataOf } from './world.ts'
+import { brokerState, metadataOf, replicaOf } from './world.ts'
 import type { Kafka } from '../types.ts'
 import type { ConsumerView, GroupView, KafkaView } from './view-types.ts'
 
@@ -55,6 +55,25 @@ function viewGroup(world: World<Kafka>, coordinator: ProcessId | null, group: Gr
     generation: group?.generation ?? 0,
     state: group === null ? 'empty' : group.phase === 'stable' && isMoving ? 'reconciling' : group.phase,
     members,
+    moves: coordinator === null || group?.phase !== 'stable' ? [] : movesOf(world, coordinator, group.generation, members),
     saved: group?.saved ?? [],
   }
+}
+
+/** Saved positions share the log with assignments, so only this many records are searched. */
+const RECENT_RECORDS = 120
+
+/** Compares the target assignment with the last one of an earlier generation in the coordinator's log. */
+function movesOf(world: World<Kafka>, coordinator: ProcessId, generation: number, members: GroupView['members']) {
+  const log = replicaOf(world, coordinator, OFFSETS)?.log
+  const record = log
+    ?.slice(Math.max(0, log.length - RECENT_RECORDS))
+    .findLast(({ key, value }) => key === GROUP && Number.parseInt(value) < generation)
+  const shares = (record?.value.split(' ').slice(1) ?? []).map((share) => share.split(/[=+]/))
+  return members.flatMap(({ id: to, target }) =>
+    target.flatMap((partition) => {
+      const from = shares.find((share) => share.includes(partition))?.[0]
+      return from === undefined || from === to ? [] : [{ partition, from, to }]
+    }),
+  )
 }

@@ -9,6 +9,7 @@ import { isWaitedFor } from '../protocol/broker/isr.ts'
 import type { BrokerState, Replica, StableBroker, StableReplica } from '../protocol/state.ts'
 import { withGroup } from './observe-group.ts'
 import { exposedIn } from './observe-receipts.ts'
+import { trafficIn } from './observe-traffic.ts'
 import { withTransactions } from './observe-transactions.ts'
 import { brokerState, metadataOf, replicaOf } from './world.ts'
 import type { Kafka } from '../types.ts'
@@ -33,6 +34,7 @@ export function observe(world: World<Kafka>, window: Window): KafkaView {
     groups: [],
     transactions: null,
     exposed: exposedIn(world),
+    traffic: trafficIn(world),
   }
   return withTransactions(world, withGroup(world, view))
 }
@@ -127,7 +129,7 @@ function viewCells(
   to: Offset,
 ): readonly CellView[] {
   return log.slice(from, to).map((record, i) => {
-    const { epoch, key, value, producer, marker = null } = record
+    const { epoch, key, value, producer, line, marker = null } = record
     const offset = from + i
     const other = best?.at(offset)
     return {
@@ -136,9 +138,11 @@ function viewCells(
       key,
       value,
       producer,
+      line,
       isShared: other === undefined || isSame(record, other),
       isFlushed: offset < flushed,
       transaction: null,
+      transactionName: record.transaction ?? null,
       marker,
     }
   })

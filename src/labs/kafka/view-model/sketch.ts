@@ -1,4 +1,5 @@
 import { type Shape, SKETCH, type Sketch } from '../../../lab/definition/sketch.ts'
+import { epochHue } from './hues.ts'
 import type { KafkaView, ReplicaView } from './view-types.ts'
 
 const CELLS = 6
@@ -24,11 +25,11 @@ function row({ cells, role, status, leaderEpoch, highWatermark }: ReplicaView, y
     const cell = shown[i]
     if (cell === undefined) return { box }
     const isReadable = cell.offset < highWatermark && (cell.transaction ?? 'committed') === 'committed'
-    return { box, hue: cell.epoch + 1, look: isReadable ? 'filled' : 'dashed' }
+    return { box, hue: epochHue(cell.epoch), look: isReadable ? 'filled' : 'dashed' }
   })
   const look = status === 'down' ? 'down' : role === 'leader' ? 'filled' : null
   return [
-    { dot: [22, y, half], hue: leaderEpoch + 1, ...(look !== null && { look }) },
+    { dot: [22, y, half], hue: epochHue(leaderEpoch), ...(look !== null && { look }) },
     ...boxes,
     { line: [mark, y - half - 3, mark, y + half + 3] },
   ]

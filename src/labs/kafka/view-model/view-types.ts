@@ -1,5 +1,5 @@
 import type { Micros } from '../../../base/units.ts'
-import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { MessageId, ProcessId, Status } from '../../../kernel/types.ts'
 import type { Acks } from '../protocol/config.ts'
 import type { LeaderEpoch, Offset, PartitionId } from '../protocol/record.ts'
 
@@ -22,6 +22,21 @@ export interface KafkaView {
   transactions: TransactionsView | null
   /** Recently acknowledged records (with acks=0: sent ones) that some replica lacks, or that a power failure would take from one. */
   exposed: readonly ExposedView[]
+  traffic: readonly TrafficView[]
+}
+
+/** The contents of a message in flight. */
+export interface TrafficView {
+  id: MessageId
+  /** `member` asks to join or leave the group, and `end` to commit or abort a transaction. */
+  type: 'records' | 'ack' | 'refusal' | 'member' | 'assignment' | 'end' | 'marker'
+  /** The values of its first records, the partitions of an assignment, or the word of a request. */
+  values: readonly string[]
+  partition: PartitionId | null
+  /** The offset and leader epoch of its first record; null before a leader has appended it. */
+  offset: Offset | null
+  epoch: LeaderEpoch | null
+  transaction: string | null
 }
 
 export interface ExposedView {
@@ -137,11 +152,14 @@ export interface CellView {
   key: string | null
   value: string
   producer: ProcessId
+  /** Its number among the records of its producer. */
+  line: number
   /** False if the partition's leader has another record at this offset. */
   isShared: boolean
   isFlushed: boolean
   /** Null for a record that is in no transaction. */
   transaction: 'open' | 'committed' | 'aborted' | null
+  transactionName: string | null
   /** The record that ends a transaction. */
   marker: 'commit' | 'abort' | null
 }
@@ -168,6 +186,9 @@ export interface RequestView {
   acks: Acks
   state: 'waiting' | 'sent' | 'ok' | 'failed' | 'unknown'
   offset: Offset | null
+  /** The leader epoch in which it was appended; null unless it was acknowledged. */
+  epoch: LeaderEpoch | null
+  transaction: string | null
   attempts: number
 }
 
@@ -186,9 +207,14 @@ export interface ConsumerView {
   readings: readonly ReadingView[]
   /** Records processed so far, and the last of them, the newest last; at most 8. */
   processed: number
-  recent: readonly { partition: PartitionId; offset: Offset; key: string | null; value: string }[]
+  recent: readonly ReadView[]
   /** Polled and not processed yet. */
   waiting: number
+}
+
+export interface ReadView extends Pick<CellView, 'offset' | 'epoch' | 'key' | 'value' | 'producer' | 'line'> {
+  partition: PartitionId
+  transaction: string | null
 }
 
 export interface ReadingView {
@@ -218,6 +244,8 @@ export interface GroupView {
     owns: readonly PartitionId[]
     target: readonly PartitionId[]
   }[]
+  /** The partitions that change their owner in the latest rebalance. Empty if that was long ago. */
+  moves: readonly { partition: PartitionId; from: ProcessId; to: ProcessId }[]
   /** The saved position of each partition that has one. */
   saved: readonly { partition: PartitionId; offset: Offset }[]
 }

@@ -1,0 +1,12 @@
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { LeaderEpoch } from '../protocol/record.ts'
+
+/** Orange comes last, because it is hard to tell from the red of a lost record. */
+const HUES = [1, 3, 7, 6, 4, 5, 2]
+
+export const epochHue = (epoch: LeaderEpoch): number => HUES[Math.max(0, epoch) % HUES.length] as number
+
+/** A transaction's name ends with its number. */
+export const transactionHue = (name: string): number => epochHue(Number(/\d+$/.exec(name)?.[0] ?? 1) - 1)
+
+export const consumerHue = (id: ProcessId): number => Number(id.slice(1))
