@@ -31,7 +31,7 @@ export function LogsPanel(props: LabProps<KafkaView>) {
       <PartitionTable
         view={view}
         onChoose={(partition) => {
-          setStageMode(view, 'copies')
+          setStageMode('copies')
           setWindow({ partition, first: -1 })
         }}
       />

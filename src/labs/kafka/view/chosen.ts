@@ -5,3 +5,7 @@ export const chosenPartition = (view: KafkaView): PartitionView => view.partitio
 
 export const replicaOn = ({ replicas }: PartitionView, broker: ProcessId | null): ReplicaView | undefined =>
   replicas.find((replica) => replica.broker === broker)
+
+/** The leader's copy; without a leader, the longest one. */
+export const shownCopy = (partition: PartitionView): ReplicaView | undefined =>
+  replicaOn(partition, partition.leader) ?? partition.replicas.find(({ end }) => end === partition.end)

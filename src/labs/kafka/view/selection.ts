@@ -4,41 +4,40 @@ import type { KafkaView } from '../view-model/view-types.ts'
 
 /** The last record or high watermark that was pressed. */
 export type LogSelection =
-  | { readonly type: 'record'; readonly offset: Offset }
-  | { readonly type: 'entry'; readonly partition: PartitionId; readonly offset: Offset }
+  | { readonly type: 'record'; readonly partition: PartitionId; readonly offset: Offset }
   | { readonly type: 'mark' }
   | null
 
 /** The stage shows all partitions with their transactions, the group's assignment, or the copies of one partition. */
 export type StageMode = 'transactions' | 'group' | 'copies'
 
-interface Store {
-  selection: LogSelection
-  /** A chosen mode holds only for runs with the same default mode. */
-  choice: { mode: StageMode; defaultMode: StageMode } | null
-}
+/** `mode` is null until the user chooses another picture than that of the topic. */
+export const useStageStore = create<{ selection: LogSelection; mode: StageMode | null }>(() => ({
+  selection: null,
+  mode: null,
+}))
 
-const useStore = create<Store>(() => ({ selection: null, choice: null }))
-
-export const useLogSelection = (): LogSelection => useStore(({ selection }) => selection)
+export const useLogSelection = (): LogSelection => useStageStore(({ selection }) => selection)
 
 /** Selects an item, or deselects it if it is selected already. */
 export function toggleSelection(next: LogSelection): void {
-  useStore.setState(({ selection }) => ({
+  useStageStore.setState(({ selection }) => ({
     selection: JSON.stringify(next) === JSON.stringify(selection) ? null : next,
   }))
 }
 
-export function useStageMode(view: KafkaView): StageMode {
-  const choice = useStore((store) => store.choice)
-  const defaultMode = defaultModeOf(view)
-  const isValid = choice?.defaultMode === defaultMode && (choice.mode !== 'group' || view.groups.length > 0)
-  return isValid ? choice.mode : defaultMode
-}
+export const setStageMode = (mode: StageMode | null): void => useStageStore.setState({ mode, selection: null })
 
-export function setStageMode(view: KafkaView, mode: StageMode): void {
-  useStore.setState({ choice: { mode, defaultMode: defaultModeOf(view) }, selection: null })
-}
+export const resetStage = (): void => setStageMode(null)
 
-const defaultModeOf = ({ groups, transactions }: KafkaView): StageMode =>
-  transactions !== null ? 'transactions' : groups.length > 0 ? 'group' : 'copies'
+export const useStageMode = (view: KafkaView): StageMode =>
+  modeOf(
+    view,
+    useStageStore(({ mode }) => mode),
+  )
+
+/** The chosen picture, if this run has it. */
+export function modeOf({ groups, transactions }: KafkaView, chosen: StageMode | null): StageMode {
+  if (chosen === 'copies' || (chosen === 'group' && groups.length > 0)) return chosen
+  return transactions !== null ? 'transactions' : groups.length > 0 ? 'group' : 'copies'
+}

@@ -1,0 +1,89 @@
+import { useCallback } from 'react'
+import type { ProcessId } from '../../../../kernel/types.ts'
+import type { Flying } from '../../../../lab/narration/world-view.ts'
+import { hueColor } from '../../../../ui/hue.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
+import { pathOf, type Room, type Route } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { consumerHue } from '../../view-model/hues.ts'
+import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
+import { Chips } from '../parts/Chips.tsx'
+import { reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
+import { recordsLook } from '../parts/look.ts'
+import { Tabs } from '../parts/Tabs.tsx'
+import { FitWindow } from '../replication/ReplicationStage.tsx'
+import { type GroupPlan, groupPlan, ribbon, toMember } from './group-plan.ts'
+import { Lanes, PartitionsCard } from './Lanes.tsx'
+import { Coordinator, GroupBox, Members, Ribbon } from './Members.tsx'
+import { seated, type Share, sharesOf } from './shares.ts'
+
+/** The partitions of the topic, each with a ribbon to the member of the group that reads it. */
+export function GroupStage(props: LabProps<KafkaView>) {
+  const { view, world, setWindow } = props
+  const group = view.groups[0] as GroupView
+  const shares = sharesOf(view, group)
+  const count = shares.length
+  const top = view.transactions === null ? 0 : TABS_HEIGHT
+  const ids = seated(view).map(({ id }) => id).join(' ')
+  const plan = useCallback((room: Room) => groupPlan(room, count, ids.split(' ').filter(Boolean), top), [count, ids, top])
+  return (
+    <Scene
+      {...props}
+      label="The consumer group"
+      className="kafka"
+      plan={plan}
+      cuts="none"
+      least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: top + 84 + Math.max(6, count) * 36 })}
+      message={(flight, laid) => lookOf(view, shares, flight, laid as GroupPlan)}
+      under={(laid) => (
+        <>
+          <GroupBox group={group} shares={shares} plan={laid} />
+          {shares.flatMap((share) =>
+            holdersOf(share).map((id) => {
+              const route = ribbonOf(laid, shares, share, id)
+              const state = { hue: consumerHue(id), isPaused: share.readers.length === 0, width: laid.narrow || count > 8 ? 10 : 16 }
+              return route && <Ribbon key={share.partition.id + id} d={pathOf(route)} {...state} />
+            }),
+          )}
+          <PartitionsCard card={laid.card} narrow={laid.narrow} />
+        </>
+      )}
+    >
+      {(laid) => (
+        <>
+          <FitWindow cells={laid.lanes[0]?.slots.length ?? 1} setWindow={setWindow} />
+          {top > 0 && <Tabs {...props} mode="group" x={laid.card.x} width={laid.card.width} />}
+          <Lanes view={view} setWindow={setWindow} group={group} shares={shares} plan={laid} />
+          <Members view={view} world={world} shares={shares} plan={laid} />
+          <Coordinator view={view} world={world} id={group.coordinator} plan={laid} />
+          <Chips view={view} world={world} except={group.coordinator} box={laid.chips} />
+        </>
+      )}
+    </Scene>
+  )
+}
+
+const holdersOf = ({ readers, next }: Share): readonly ProcessId[] => (next === null ? readers : [next])
+
+function ribbonOf(plan: GroupPlan, shares: readonly Share[], share: Share, id: ProcessId): Route | undefined {
+  const [lane, member] = [plan.lanes[shares.indexOf(share)], plan.members.get(id)]
+  const own = shares.filter((one) => holdersOf(one).includes(id))
+  return lane && member && own.includes(share) ? ribbon(plan, lane.port, member, own.indexOf(share), own.length) : undefined
+}
+
+function lookOf(view: KafkaView, shares: readonly Share[], { id, from, to }: Flying, plan: GroupPlan): Look | null {
+  const traffic = view.traffic.find((one) => one.id === id)
+  if (traffic === undefined) return null
+  const { type, values } = traffic
+  if (type === 'member')
+    return { text: values[0], color: hueColor(consumerHue(from)), hollow: true, route: reversed(toMember(plan, from)) }
+  const color = hueColor(consumerHue(to))
+  if (type === 'assignment') {
+    const text = values.length > 3 ? `read ${values.length}` : `read ${values.join(', ') || 'nothing'}`
+    return { text, color, route: toMember(plan, to) }
+  }
+  const share = shares.find(({ partition }) => partition.id === traffic.partition)
+  const route = type === 'records' && share ? ribbonOf(plan, shares, share, to) : undefined
+  return route === undefined ? null : { ...recordsLook(view, traffic), color, route }
+}

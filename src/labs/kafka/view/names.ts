@@ -1,0 +1,21 @@
+import type { ProcessId } from '../../../kernel/types.ts'
+import { listOf } from '../../../kit/text.ts'
+import type { PartitionId } from '../protocol/record.ts'
+
+const ROLES: Readonly<Record<string, string>> = { b: 'Broker', w: 'Producer', c: 'Consumer' }
+
+/** `b2` is “Broker 2”. */
+export const nameOf = (id: ProcessId): string => `${ROLES[id.charAt(0)] ?? 'Controller'} ${id.slice(1)}`
+
+/** “Brokers 2 and 3”. */
+export const namesOf = (ids: readonly ProcessId[]): string =>
+  ids.length === 1
+    ? nameOf(ids[0] as ProcessId)
+    : `${ROLES[ids[0]?.charAt(0) ?? '']}s ${listOf(ids.map((id) => id.slice(1)))}`
+
+const INTERNAL: Readonly<Record<string, string>> = { txns: 'Transaction log', offsets: 'Offsets', out: 'Output' }
+
+export const partitionName = (id: PartitionId): string => INTERNAL[id] ?? `Partition ${id.slice(1)}`
+
+/** A line of the poem is called by its number. */
+export const wordOf = (value: string): string => value.replace(/^(\d+)\. .{12,}$/, 'line $1')

@@ -1,0 +1,54 @@
+import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { KafkaView } from '../../view-model/view-types.ts'
+import { partitionName } from '../names.ts'
+import { setStageMode, type StageMode } from '../selection.ts'
+
+interface TabsProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
+  mode: StageMode
+  x: number
+  width: number
+}
+
+/** The pictures of a run besides the replicas of each partition. */
+export const overviewsOf = ({ groups, transactions }: KafkaView): { mode: StageMode; name: string }[] => [
+  ...(transactions === null ? [] : [{ mode: 'transactions', name: 'Transactions' } as const]),
+  ...(groups.length === 0 ? [] : [{ mode: 'group', name: 'Group' } as const]),
+]
+
+/** Chooses the partition whose replicas are shown, or an overview. With too many partitions, it shows the nearest. */
+export function Tabs({ view, setWindow, mode, x, width }: TabsProps) {
+  const overviews = overviewsOf(view).map((one) => ({ ...one, index: null }))
+  const room = width - overviews.length * 100
+  const fits = Math.max(3, Math.floor(room / 52))
+  const from = Math.max(0, Math.min(view.chosen - Math.floor(fits / 2), view.partitions.length - fits))
+  const isLong = view.partitions.length * 112 <= room
+  const partitions = view.partitions
+    .map(({ id }, index) => ({ mode: 'copies' as const, name: isLong ? partitionName(id) : id, index }))
+    .slice(from, from + fits)
+  const tabs = [...overviews, ...partitions].map((one) => ({ ...one, size: textWidth(one.name, 15) + 22 }))
+  return (
+    <Marks label="Partitions" ids={tabs.map(({ name }) => name)}>
+      {tabs.map(({ name, size, index, ...tab }, i) => (
+        <Mark
+          key={name}
+          id={name}
+          label={name}
+          className="kafka-tab"
+          at={{ x: x + tabs.slice(0, i).reduce((sum, one) => sum + one.size + 4, 0), y: 3 }}
+          selected={tab.mode === mode && (index === null || index === view.chosen)}
+          onPress={() => {
+            setStageMode(tab.mode)
+            if (index !== null) setWindow({ partition: index, first: -1 })
+          }}
+        >
+          <rect width={size} height={32} rx={10} />
+          <text className="mid" x={size / 2} y={21}>
+            {name}
+          </text>
+        </Mark>
+      ))}
+    </Marks>
+  )
+}

@@ -1,0 +1,148 @@
+import { m } from 'framer-motion'
+import { hueColor } from '../../../../ui/hue.ts'
+import { Move } from '../../../../ui/motion/Move.tsx'
+import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
+import { Mark } from '../../../../ui/stage/Mark.tsx'
+import { inset, middleOf } from '../../../../ui/stage/scene/plan.ts'
+import { epochHue } from '../../view-model/hues.ts'
+import type { KafkaView } from '../../view-model/view-types.ts'
+import { chosenPartition, replicaOn } from '../chosen.ts'
+import { nameOf, partitionName } from '../names.ts'
+import type { LogPlan } from '../parts/log-plan.ts'
+import { memoByValue } from '../parts/memo-by-value.ts'
+import { toggleSelection } from '../selection.ts'
+
+interface Shown {
+  view: KafkaView
+  plan: LogPlan
+}
+
+/** The partition's name and the offset of each slot. */
+export function Offsets({ view, plan: { rows, area, narrow } }: Shown) {
+  const { id, first } = chosenPartition(view)
+  const y = area.y - (area.y < 50 ? 15 : 24)
+  return (
+    <g aria-hidden="true">
+      {!narrow && view.partitions.length === 1 && (
+        <text className="title" x={area.x + 16} y={y}>
+          {partitionName(id)}
+        </text>
+      )}
+      {rows[0]?.slots.map((slot, i) => (
+        <text key={slot.x + slot.y} className="note mid" {...(narrow ? { x: 10, y: middleOf(slot).y + 5 } : { x: middleOf(slot).x, y })}>
+          {i === 0 && !narrow ? `offset ${first}` : first + i}
+        </text>
+      ))}
+    </g>
+  )
+}
+
+/** A band behind each run of in-sync brokers. The last one reaches down to its label. */
+export function InSyncBand({ view, plan: { rows, area, foot, narrow } }: Shown) {
+  const { isr, leaderEpoch } = chosenPartition(view)
+  const isIn = view.controller.brokers.map(({ id }) => isr.includes(id))
+  const pad = narrow ? 5 : clamp(((rows[1]?.box.y ?? Infinity) - area.y - (rows[0]?.box.height ?? 0)) / 2 - 2, 3, 15)
+  const runs = rows.flatMap(({ box }, i) => {
+    const end = [...isIn, false].indexOf(false, i) - 1
+    const last = rows[end]?.box
+    if (!isIn[i] || isIn[i - 1] || last === undefined) return []
+    const bottom = narrow || end === rows.length - 1 ? foot + (narrow ? 8 : pad > 12 ? 16 : 10) - pad : last.y + last.height
+    return [inset({ ...box, width: last.x + last.width - box.x, height: bottom - box.y }, -pad)]
+  })
+  const at = { x: narrow ? (runs.at(-1)?.x ?? area.x) + 8 : area.x + 16, y: foot }
+  const hasLabel = narrow ? (runs.at(-1)?.width ?? 0) > 110 : isIn.at(-1)
+  const text = hasLabel ? 'in-sync replicas' : `in sync: ${isr.length}`
+  return <Band runs={runs} hue={epochHue(leaderEpoch)} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
+}
+
+const Band = memoByValue(function Band(props: {
+  runs: readonly Box[]
+  hue: number
+  at: { x: number; y: number }
+  text: string
+  size: number
+}) {
+  const { runs, hue, at, text, size } = props
+  return (
+    <g className="kafka-band" style={{ color: hueColor(hue) }}>
+      {runs.map(({ x, y, width, height }, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a band grows and shrinks in place
+        <m.rect key={i} rx={22} initial={false} animate={{ x, y, width, height }} />
+      ))}
+      <text {...at} style={{ fontSize: size }}>
+        {text}
+      </text>
+    </g>
+  )
+})
+
+/** The leader's high watermark, across all brokers. It names a follower that it has to wait for. */
+export function Watermark({ view, plan: { rows, area, foot, narrow } }: Shown) {
+  const partition = chosenPartition(view)
+  const leader = replicaOn(partition, partition.leader)
+  const offset = leader?.highWatermark ?? partition.highWatermark
+  const slots = rows[0]?.slots ?? []
+  const [first, second] = slots
+  if (first === undefined || second === undefined) return null
+  const [axis, size] = narrow ? (['y', 'height'] as const) : (['x', 'width'] as const)
+  const pitch = second[axis] - first[axis]
+  const place = first[axis] + clamp(offset - partition.first, 0, slots.length) * pitch - (pitch - first[size]) / 2
+  const [slow, ...others] = leader?.followers.filter(({ holdsBack }) => holdsBack) ?? []
+  const waits = slow !== undefined && others.length === 0 ? `waits for ${nameOf(slow.id)}` : 'not committed'
+  const top = rows[view.controller.brokers.findIndex(({ id }) => partition.isr.includes(id))]?.box ?? area
+  const note = (leader?.end ?? 0) > offset ? waits : null
+  if (narrow) return <Across y={place} area={area} foot={foot} offset={offset} />
+  return <Down x={place} top={top.y - 8} area={area} foot={foot} offset={offset} note={note} />
+}
+
+interface LineProps {
+  area: Box
+  foot: number
+  offset: number
+}
+
+const pressed = (offset: number) =>
+  ({
+    id: 'watermark',
+    label: `High watermark: ${offset}`,
+    className: 'kafka-watermark',
+    data: { 'data-offset': offset },
+    onPress: () => toggleSelection({ type: 'mark' }),
+  }) as const
+
+const Down = memoByValue(function Down(props: LineProps & { x: number; top: number; note: string | null }) {
+  const { x, top, area, foot, offset, note } = props
+  const size = area.width < 660 ? 14 : 17
+  const isLeft = x - area.x > size * 17
+  const room = area.x + area.width - x - (isLeft ? 0 : size * 8.4)
+  return (
+    <Move x={x} y={0}>
+      <Mark {...pressed(offset)}>
+        <rect x={-7} y={top} width={14} height={foot + 5 - top} />
+        <path d={`M0 ${top}V${foot + 5}`} />
+        <text className={isLeft ? 'end' : ''} x={isLeft ? -12 : 12} y={foot} style={{ fontSize: size }}>
+          high watermark
+        </text>
+      </Mark>
+      {note !== null && room > note.length * 7.4 && (
+        <text className="note" x={isLeft ? 12 : 16 + size * 8.4} y={foot}>
+          {note}
+        </text>
+      )}
+    </Move>
+  )
+})
+
+/** The line runs between the records, and turns down at the right edge to reach its label. */
+const Across = memoByValue(function Across({ y, area, foot, offset }: LineProps & { y: number }) {
+  const right = area.x + area.width + 7
+  return (
+    <Mark {...pressed(offset)}>
+      <m.path initial={false} animate={{ d: `M${area.x - 3} ${y}H${right}V${foot + 22}h-8` }} />
+      <rect x={right - 130} y={foot + 8} width={134} height={28} />
+      <text className="end" x={right - 14} y={foot + 27} style={{ fontSize: 14 }}>
+        high watermark
+      </text>
+    </Mark>
+  )
+})

@@ -1,0 +1,106 @@
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import type { Box } from '../../../../ui/stage/geometry.ts'
+import { Mark } from '../../../../ui/stage/Mark.tsx'
+import { middleOf } from '../../../../ui/stage/scene/plan.ts'
+import { TXNS } from '../../protocol/cluster.ts'
+import { transactionHue } from '../../view-model/hues.ts'
+import type { CellView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
+import { shownCopy } from '../chosen.ts'
+import { describe } from '../describe.ts'
+import { nameOf, partitionName, wordOf } from '../names.ts'
+import { type LogPlan, spotOf } from '../parts/log-plan.ts'
+import { Log, recordLabel } from '../parts/Log.tsx'
+import type { RecordLook } from '../parts/RecordShape.tsx'
+import { RowCard, type RowCardProps } from '../parts/RowCard.tsx'
+import { BrokerCard } from '../replication/Brokers.tsx'
+import { setStageMode } from '../selection.ts'
+
+interface RowProps extends LabProps<KafkaView> {
+  partition: PartitionView
+  plan: LogPlan
+  index: number
+}
+
+/** A partition with its last stable offset, or the coordinator with its log. A partition's card opens its replicas. */
+export function TransactionRow({ view, world, setWindow, partition, plan, index }: RowProps) {
+  const { id, leader, first, highWatermark } = partition
+  const row = plan.rows[index]
+  if (row === undefined) return null
+  const copy = shownCopy(partition)
+  const status = leader === null ? 'down' : (copy?.status ?? 'up')
+  const card: RowCardProps = {
+    ...{ width: row.box.width, height: row.box.height, head: plan.head, status, hue: null },
+    name: id === TXNS ? 'Coordinator' : partitionName(id),
+    short: id,
+    role: leader === null ? 'offline' : `on ${row.box.width < 90 ? leader : nameOf(leader)}`,
+    tone: status === 'down' ? 'bad' : 'plain',
+  }
+  const block = view.transactions?.blocked.find((one) => one.partition === id)
+  const stable = block && row.slots[Math.max(0, block.offset - first)]
+  const open = () => {
+    setStageMode('copies')
+    setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
+  }
+  return (
+    <g className={id === TXNS ? 'kafka-coordinator' : undefined}>
+      {id === TXNS && leader !== null ? (
+        <BrokerCard server={{ id: leader, status, label: describe(view, world, leader), spot: spotOf(row.box) }} card={card} />
+      ) : (
+        <Mark id={id} label={`Show the replicas of ${id}`} at={middleOf(row.box)} onPress={open}>
+          <RowCard {...card} />
+        </Mark>
+      )}
+      <Log
+        label={`Log of ${id}`}
+        partition={id}
+        slots={row.slots}
+        places={id === TXNS ? 0 : row.slots.length}
+        records={(copy?.cells ?? []).map((cell) => ({
+          offset: cell.offset,
+          epoch: cell.epoch,
+          label: recordLabel(cell, cell.marker !== null && 'marker', cell.transaction !== null && `transaction ${cell.transaction}`),
+          ...lookOf(cell, id === TXNS, cell.offset < highWatermark),
+        }))}
+      />
+      <Presence>{stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} />}</Presence>
+    </g>
+  )
+}
+
+function lookOf(cell: CellView, isDecision: boolean, isReplicated: boolean): RecordLook {
+  const { value, marker, transaction, transactionName } = cell
+  // The coordinator's states have Kafka's names. Its first one only gives out a producer epoch.
+  if (isDecision) return { word: value.replace('Empty', 'New epoch'), hue: null, state: 'note' }
+  if (marker !== null) return { word: marker, hue: null, state: 'marker' }
+  const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
+  return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
+}
+
+/** The last stable offset: a line before the first record of an open transaction. */
+function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card: Box; plan: LogPlan }) {
+  const apart = (rows[1]?.box.y ?? Infinity) - card.y - card.height
+  const bottom = card.height + Math.min(24, apart - 4)
+  const isLate = slot.x > card.x + card.width - 140
+  if (narrow)
+    return (
+      <Appear x={card.x} y={slot.y - 4} className="kafka-stable">
+        <path d={`M-3 0h${card.width + 6}`} />
+        {card.width > 100 && (
+          <text className="mid" x={card.width / 2} y={foot - slot.y + 2} style={{ fontSize: 13 }}>
+            reading blocked
+          </text>
+        )}
+      </Appear>
+    )
+  return (
+    <Appear x={slot.x - 6} y={card.y} className="kafka-stable">
+      <path d={`M0 -6V${bottom}`} />
+      {apart >= 20 && (
+        <text className={isLate ? 'end' : ''} x={isLate ? -10 : 10} y={bottom - 1} style={{ fontSize: apart > 40 ? 17 : 14 }}>
+          last stable offset
+        </text>
+      )}
+    </Appear>
+  )
+}
