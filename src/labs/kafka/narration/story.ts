@@ -1,4 +1,5 @@
 import type { Event } from '../../../kernel/event.ts'
+import type { World } from '../../../kernel/types.ts'
 import { plural, say } from '../../../kit/text.ts'
 import type { Sentence } from '../../../lab/narration/sentence.ts'
 import { memberName, processOf } from './member-name.ts'
@@ -8,7 +9,7 @@ import type { Action, Kafka } from '../types.ts'
 import { operationText } from './labels.ts'
 
 /** The lab's narration. Crashes and cuts are narrated by shared code. */
-export function story(event: Event<Kafka>): Sentence | null {
+export function story(event: Event<Kafka>, world: World<Kafka>): Sentence | null {
   switch (event.type) {
     case 'noted':
       return tellNote(event.process, event.note)
@@ -16,10 +17,18 @@ export function story(event: Event<Kafka>): Sentence | null {
       if (event.what.type !== 'send') return null
       return say(`${event.process} writes ${operationText(event.what)}`, [event.process])
     case 'completed':
-      return tellOutcome(event.process, event.outcome)
+      return tellOutcome(event.process, event.outcome, recordOf(world, event))
     default:
       return null
   }
+}
+
+/** The record of a finished request, in quotes. */
+function recordOf(world: World<Kafka>, { process, operation }: Extract<Event<Kafka>, { type: 'completed' }>): string {
+  const state = world.state(process)
+  const lines = state?.kind === 'producer' ? state.finished.map(({ line }) => line) : []
+  const value = lines.find((line) => line.operation === operation)?.value
+  return value === undefined ? 'its record' : `“${value}”`
 }
 
 const listed = (ids: readonly string[]): string => (ids.length === 0 ? 'nobody' : ids.join(', '))
@@ -54,10 +63,9 @@ function tellNote(id: string, note: Note): Sentence | null {
       return say(
         `The controller gets no heartbeat from ${note.broker} and fences it: it may not lead or count as in sync`,
         [note.broker],
-        'bad',
       )
     case 'unfenced':
-      return say(`The controller hears ${note.broker} again`, [note.broker], 'good')
+      return say(`The controller hears ${note.broker} again`, [note.broker])
     case 'repeated':
       return say(`${id} already has this batch of ${note.producer}, and answers with its offset`, [id, note.producer])
     case 'retries':
@@ -72,12 +80,12 @@ function tellGroup(id: string, note: Note): Sentence | null {
     case 'rebalances':
       if (note.members.length === 0) return say('The group has no members left', [id])
       return say(
-        `The group begins a rebalance with ${listed(note.members.map(memberName))}`,
+        `The group rebalances; its members are ${listed(note.members.map(memberName))}`,
         note.members.map(processOf),
       )
     case 'expelled': {
       const why = note.why === 'rebalance' ? 'did not give up its partitions in time' : 'has been silent for too long'
-      return say(`${memberName(note.member)} ${why} and is out of the group`, [processOf(note.member)], 'bad')
+      return say(`${memberName(note.member)} ${why} and is out of the group`, [processOf(note.member)])
     }
     case 'pollTimedOut':
       return say(
@@ -108,7 +116,7 @@ function tellGroup(id: string, note: Note): Sentence | null {
 function tellTransaction(id: string, note: Note): Sentence | null {
   switch (note.type) {
     case 'begins':
-      return say(`${id} begins a transaction`, [id])
+      return say(`${id} begins a transaction`, [id], 'good')
     case 'ends':
       return say(`${id} asks to ${note.marker} its transaction`, [id])
     case 'ended':
@@ -117,7 +125,7 @@ function tellTransaction(id: string, note: Note): Sentence | null {
         : say(
             `${id}’s transaction is ${note.marker === 'commit' ? 'committed' : 'aborted'}`,
             [id],
-            note.marker === 'commit' ? 'good' : 'plain',
+            'good',
           )
     case 'producerFenced':
       return say(`${id} is fenced (ProducerFencedException). It cannot write again until it restarts`, [id], 'bad')
@@ -169,14 +177,14 @@ const HOW: Readonly<Record<Extract<Note, { type: 'elected' }>['how'], string>> =
   nobody: '',
 }
 
-function tellOutcome(id: string, outcome: Outcome): Sentence | null {
+function tellOutcome(id: string, outcome: Outcome, record: string): Sentence | null {
   switch (outcome.type) {
     case 'done':
       return null
     case 'ok':
       return outcome.offset === null
-        ? say(`${id} has sent the record and expects no acknowledgement (acks=0)`, [id])
-        : say(`${id} gets an acknowledgement: ${outcome.partition}, offset ${outcome.offset}`, [id], 'good')
+        ? say(`${id} has sent ${record} and expects no acknowledgement (acks=0)`, [id])
+        : say(`${id} gets an acknowledgement for ${record}: ${outcome.partition}, offset ${outcome.offset}`, [id])
     case 'failed':
       return say(`${id}’s request failed: ${WHY[outcome.why] ?? outcome.why}`, [id], 'bad')
     case 'unknown':

@@ -10,15 +10,16 @@ setup:
   config:
     poem: false
     partitions: 6
+    producers: 6
+    acks: "1"
     consumers: 6
     members: 2
     group: consumer
     memberHeartbeatEvery: 150ms
     memberTimeout: 700ms
-    firstRebalance: 20ms
     autoCommitEvery: 200ms
-  network: { latency: 25ms }
-  workload: { rate: 30, keys: 9 }
+  network: { latency: 35ms }
+  workload: { rate: 40, keys: 9 }
 script:
   - at: 0ms
     title: Two consumers join a group, and its coordinator shares out the partitions.

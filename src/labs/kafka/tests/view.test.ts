@@ -9,7 +9,11 @@ import type { Kafka } from '../types.ts'
 import { answerTo } from '../view/answers/answers.ts'
 import { chosenPartition } from '../view/chosen.ts'
 import { lostRecords } from '../view/answers/predict-crash.ts'
-import { linesOf } from '../view/logs/wrap-text.ts'
+import { groupCaption } from '../view/captions/group.ts'
+import { replicationCaption } from '../view/captions/replication.ts'
+import { selectionCaption } from '../view/captions/selection.ts'
+import { fitText } from '../view/parts/fit-text.ts'
+import { readBy, receiptsOf } from '../view/parts/paper-lines.ts'
 
 function run(seed: number, until: number, config: Partial<KafkaConfig> = {}, commands: readonly Command<Kafka>[] = []) {
   const full = { ...DEFAULT_CONFIG, ...config }
@@ -25,8 +29,8 @@ describe('what a crash would lose', () => {
   it('says who leads next, whenever the leader crashes', () => {
     for (let seed = 1; seed <= 4; seed++) {
       const { simulation, config, view } = run(seed, 500 + 37 * seed)
-      expect(answerTo(view(), null, 'b1', config).text).toMatch(
-        /^No acknowledged record is lost\. b2 takes over p0.*still works/,
+      expect(answerTo(view(), 'b1', config).text).toMatch(
+        /^No acknowledged record is lost\. b2 takes over p0.*enough for acks=all/,
       )
       simulation.apply({ type: 'crash', process: 'b1' })
       simulation.advanceTo(simulation.now + ms(1500))
@@ -43,15 +47,18 @@ describe('what a crash would lose', () => {
       operation: { type: 'send', key: null, value: 'm1', partition: 'p0' },
     })
     simulation.advanceTo(ms(400))
-    expect(answerTo(view(), null, 'b1', config)).toMatchObject({
+    expect(answerTo(view(), 'b1', config)).toMatchObject({
       text: expect.stringMatching(/^Yes: “m1”/),
       isBad: true,
     })
-    expect(answerTo(view(), { type: 'record', offset: 0 }, null, config).text).toMatch(/^Not yet\. b1 has it/)
+    expect(selectionCaption(view(), { type: 'record', partition: 'p0', offset: 0 }, 'copies')?.text).toBe(
+      '“m1” is not committed yet: Brokers 2 and 3 must copy it.',
+    )
+    expect(replicationCaption(view(), config).text).toBe('Only Broker 1 has “m1”. If Broker 1 crashes now, “m1” is lost.')
     simulation.apply({ type: 'crash', process: 'b1' })
     simulation.advanceTo(ms(2500))
     expect(lostRecords(view()).map(({ value }) => value)).toEqual(['m1'])
-    expect(answerTo(view(), null, null, config)).toMatchObject({
+    expect(answerTo(view(), null, config)).toMatchObject({
       text: expect.stringMatching(/^Yes: “m1”/),
       isBad: true,
     })
@@ -68,7 +75,7 @@ describe('what a crash would lose', () => {
       })
     }
     while (view().exposed.length < 2 && simulation.now < ms(10_000)) simulation.advanceTo(simulation.now + ms(50))
-    expect(answerTo(view(), null, 'b1', config).text).toMatch(/^Yes: “to p0”.* Records of p2 are lost too\.$/)
+    expect(answerTo(view(), 'b1', config).text).toMatch(/^Yes: “to p0”.* Records of p2 are lost too\.$/)
   })
 
   it.each([true, false])('knows that a follower stays eligible only after a clean shutdown: %s', (isClean) => {
@@ -79,7 +86,7 @@ describe('what a crash would lose', () => {
     simulation.advanceTo(ms(1500))
     simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
     simulation.advanceTo(ms(1700))
-    expect(answerTo(view(), null, 'b1', config).isBad).toBe(isClean)
+    expect(answerTo(view(), 'b1', config).isBad).toBe(isClean)
     simulation.apply({ type: 'crash', process: 'b1' })
     simulation.advanceTo(ms(3000))
     for (const process of ['b1', 'b2']) simulation.apply({ type: 'restart', process })
@@ -99,7 +106,7 @@ describe('what a crash would lose', () => {
     simulation.advanceTo(ms(2300))
     simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
     simulation.advanceTo(ms(2500))
-    expect(answerTo(view(), null, 'b1', config).isBad).toBe(isLost)
+    expect(answerTo(view(), 'b1', config).isBad).toBe(isLost)
     simulation.apply({ type: 'crash', process: 'b1' })
     simulation.advanceTo(ms(4000))
     simulation.apply({ type: 'restart', process: 'b1' })
@@ -111,11 +118,42 @@ describe('what a crash would lose', () => {
 })
 
 it.each([
-  ['m1', ['m1']],
-  ['Continuous as the stars that shine and twinkle', ['Continuous', 'as the stars', 'that shine…']],
-  ['incomprehensibilities', ['incomprehens', 'ibilities']],
-])('the text %j is cut into lines', (text, lines) => {
-  expect(linesOf(text, 76, 52)).toEqual(lines)
+  ['m1', ['m1'], 24],
+  ['Prepare Commit', ['Prepare', 'Commit'], 14],
+  ['incomprehensibilities', ['incompreh…'], 14],
+])('the text %j fits a record', (text, lines, size) => {
+  expect(fitText(text, 76, 24, 2)).toEqual({ lines, size })
+})
+
+it('keeps a lost record in the caption and on both papers after every copy is gone', () => {
+  const { simulation, config, view } = run(1, 300, { poem: false, partitions: 1, acks: '1' })
+  const links = ['b2', 'b3', 'k1'].flatMap((id) => [{ from: 'b1', to: id }, { from: id, to: 'b1' }])
+  simulation.apply({ type: 'cut', links })
+  simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
+  simulation.advanceTo(ms(2000))
+  expect(replicationCaption(view(), config).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, then was replaced/)
+  simulation.apply({ type: 'mend', links: simulation.cuts() })
+  simulation.advanceTo(ms(6000))
+  const end = view()
+  expect(replicationCaption(end, config)).toMatchObject({ text: expect.stringMatching(/no broker has it/), tone: 'bad' })
+  const lost = lostRecords(end)
+  expect(end.producers.flatMap((one) => receiptsOf(end, one, lost))).toMatchObject([{ word: 'm1', state: 'lost' }])
+  expect(end.consumers.flatMap((one) => readBy(end, one, lost))).toMatchObject([{ state: 'gap' }])
+})
+
+it.each([
+  ['classic', 'Rebalancing: everyone stops until the partitions are shared out.', 'p2 moved to Consumer 2; p4 and p5 to Consumer 3'],
+  ['consumer', 'Rebalancing: only p2 and p5 are paused.', 'p2 and p5 moved to Consumer 3'],
+] as const)('the caption follows a rebalance with the protocol %s', (group, during, after) => {
+  const setup = { poem: false, group, partitions: 6, consumers: 3, members: 2 }
+  const { simulation, view } = run(1, 2000, setup, [{ type: 'act', process: 'c3', action: { type: 'subscribe' } }])
+  const texts = []
+  while (simulation.now < ms(3500)) {
+    simulation.advanceTo(simulation.now + ms(10))
+    texts.push(...view().groups.map((one) => groupCaption(view(), one).text))
+  }
+  expect(texts).toContain(during)
+  expect(texts.at(-1)).toBe(`Rebalanced: ${after}.`)
 })
 
 describe('what a crash of a consumer means', () => {
@@ -136,6 +174,6 @@ describe('what a crash of a consumer means', () => {
     simulation.advanceTo(ms(600))
     simulation.apply({ type: 'act', process: 'c1', action: { type: 'subscribe' } })
     while (view().consumers[0]?.processed !== 2) simulation.advanceTo(simulation.now + ms(1))
-    expect(answerTo(view(), null, 'c1', config).text).toMatch(says)
+    expect(answerTo(view(), 'c1', config).text).toMatch(says)
   })
 })

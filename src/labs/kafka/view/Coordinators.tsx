@@ -1,6 +1,6 @@
 import { DataTable } from '../../../ui/controls/DataTable.tsx'
 import type { GroupView, KafkaView, TransactionsView } from '../view-model/view-types.ts'
-import { readersOf } from './answers/group.ts'
+import { readersOf } from './groups/shares.ts'
 import { quoted } from './answers/quoted.ts'
 
 /** Each partition with its reader, saved position and lag. */
@@ -23,10 +23,11 @@ export function GroupTable({ view, group }: { view: KafkaView; group: GroupView 
                 .map(({ id }) => id)
                 .join(' ') || 'nobody',
           },
-          { title: 'Saved', cell: ({ id }) => savedOf(id) ?? 'none' },
+          { title: 'Committed offset', cell: ({ id }) => savedOf(id) ?? 'none' },
           { title: 'Lag', cell: ({ id, highWatermark }) => Math.max(0, highWatermark - (savedOf(id) ?? 0)) },
         ]}
       />
+      <small className="dim">Lag counts the records after the committed offset, even those that were read.</small>
     </section>
   )
 }

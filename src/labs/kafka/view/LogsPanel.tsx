@@ -1,11 +1,14 @@
 import { DataTable } from '../../../ui/controls/DataTable.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import type { KafkaView, ProducerView, RequestView } from '../view-model/view-types.ts'
+import type { KafkaView, PartitionView, ProducerView, RequestView } from '../view-model/view-types.ts'
 import { lostRecords } from './answers/predict-crash.ts'
 import { GroupTable, TransactionList } from './Coordinators.tsx'
 import { setStageMode } from './selection.ts'
-import { Durability, TopicButtons } from './Setup.tsx'
+import { Durability } from './Durability.tsx'
+import { Verdict } from './Verdict.tsx'
 import { quoted } from './answers/quoted.ts'
+import { chosenPartition } from './chosen.ts'
+import './panel.css'
 
 /** The state of partitions, group and transactions, and the producers' latest records. */
 export function LogsPanel(props: LabProps<KafkaView>) {
@@ -13,7 +16,7 @@ export function LogsPanel(props: LabProps<KafkaView>) {
   const lost = lostRecords(view)
   return (
     <div className="kafka-panel">
-      <TopicButtons {...props} />
+      <Verdict {...props} />
       {lost.length > 0 && (
         <p className="kafka-lost">
           Lost:{' '}
@@ -35,10 +38,7 @@ export function LogsPanel(props: LabProps<KafkaView>) {
           setWindow({ partition, first: -1 })
         }}
       />
-      <small className="dim">
-        In a log, the bar is the high watermark (HW). Dashed records after it are not committed. The colour and “e0”
-        show the leader epoch. Hatched records are not on disk yet.
-      </small>
+      <ReplicaTable partition={chosenPartition(view)} />
       {view.producers.map((producer) => (
         <Requests
           key={producer.id}
@@ -78,6 +78,24 @@ function PartitionTable({ view, onChoose }: { view: KafkaView; onChoose(partitio
           ),
         },
         { title: 'Committed', cell: ({ highWatermark }) => highWatermark },
+      ]}
+    />
+  )
+}
+
+/** Each broker's own knowledge, which may lag behind the leader's. */
+function ReplicaTable({ partition }: { partition: PartitionView }) {
+  return (
+    <DataTable
+      label={`Replicas of ${partition.id}`}
+      rows={partition.replicas}
+      rowKey={({ broker }) => broker}
+      columns={[
+        { title: `${partition.id} on`, cell: ({ broker }) => broker },
+        { title: 'Epoch', cell: ({ leaderEpoch }) => (leaderEpoch < 0 ? 'unknown' : leaderEpoch) },
+        { title: 'Log end', cell: ({ end }) => end },
+        { title: 'High watermark', cell: ({ highWatermark }) => highWatermark },
+        { title: 'On disk', cell: ({ flushed }) => flushed },
       ]}
     />
   )

@@ -62,7 +62,7 @@ function consumerActions({ id, status, group, state }: ConsumerView): Action[] {
     command: act(id, { type }),
   })
   if (state === 'outside') return [offer('subscribe', 'Join the group')]
-  const ofGroup = group === null ? [] : [offer('save', 'Save its positions'), offer('unsubscribe', 'Leave the group')]
+  const ofGroup = group === null ? [] : [offer('save', 'Commit its offsets'), offer('unsubscribe', 'Leave the group')]
   return [offer('poll', 'Poll now'), ...ofGroup]
 }
 

@@ -2,10 +2,11 @@ import type { LabView } from '../../../ui/lab-view.ts'
 import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { KafkaView } from '../view-model/view-types.ts'
-import { kafkaActions } from './actions.ts'
+import { caption } from './captions/caption.ts'
 import { describe } from './describe.ts'
-import { KafkaBar } from './KafkaBar.tsx'
+import { KafkaBar } from './dock/KafkaBar.tsx'
 import { KafkaStage } from './KafkaStage.tsx'
+import { useStageStore } from './selection.ts'
 import './kafka.css'
 
 const LogsPanel = onDemand(async () => (await import('./LogsPanel.tsx')).LogsPanel, PanelSkeleton)
@@ -13,15 +14,11 @@ const LogsPanel = onDemand(async () => (await import('./LogsPanel.tsx')).LogsPan
 export const view: LabView<KafkaView> = {
   Stage: KafkaStage,
   Bar: KafkaBar,
+  caption,
+  subscribe: useStageStore.subscribe,
   panels: [{ id: 'logs', title: 'Logs', Component: LogsPanel }],
-  actions: async () => kafkaActions,
+  actions: async () => (await import('./actions.ts')).kafkaActions,
   legend: async () => (await import('./legend.tsx')).legend,
-  page: {
-    noun: { one: 'broker', many: 'brokers' },
-    hints: [
-      'Click a broker: is a record lost if it crashes?',
-      'Click a record, or the bar that marks the high watermark',
-    ],
-  },
+  page: { noun: { one: 'broker', many: 'brokers' }, without: ['cutButton'] },
   describe,
 }

@@ -1,4 +1,4 @@
-/** An answer above the logs: a question about the run, and its answer at this moment. */
+/** A question about the run, and its answer at this moment. */
 export interface Answer {
   readonly question: string
   readonly text: string

@@ -1,4 +1,4 @@
-import { listOf } from '../../../../kit/text.ts'
+import { listOf, plural } from '../../../../kit/text.ts'
 import { formatDuration } from '../../../../base/units.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
@@ -43,7 +43,7 @@ export function crashAnswer(view: KafkaView, selected: ProcessId | null, config:
     const why =
       next === null
         ? `${affected.id} then waits for ${awaited(view, affected, id)}, and its next leader has no copy on disk.`
-        : `${next} would lead ${affected.id} next, and has not copied it yet.`
+        : `The next leader of ${affected.id}, ${next}, has no copy yet.`
     return { question, text: `Yes: ${listed(records)} ${why}${alsoIn(records)}`, isBad: true }
   }
   if (partition.leader === null) return leaderless(view, partition)
@@ -51,9 +51,9 @@ export function crashAnswer(view: KafkaView, selected: ProcessId | null, config:
   const verdict = isUnchecked
     ? 'Perhaps: with acks=0, records sent to a dead leader vanish.'
     : lost.length > 0
-      ? 'No further acknowledged record is lost.'
+      ? `${quoted(lost.map(({ value }) => value))} is lost already; nothing more would be.`
       : 'No acknowledged record is lost.'
-  return { question, text: `${verdict} ${outlook(view, partition, id, config)}`, isBad: isUnchecked }
+  return { question, text: `${verdict} ${outlook(view, partition, id, config)}`, isBad: isUnchecked || lost.length > 0 }
 }
 
 /** The answer describes the last record, which should be one on the stage. */
@@ -87,7 +87,7 @@ function outlook(view: KafkaView, partition: PartitionView, broker: ProcessId, c
         ? `Writes to ${id} wait up to ${wait} for ${broker}`
         : `${next} leads ${id}`
   const left = Math.max(1, isr.filter((one) => one !== broker && replicaOn(partition, one)?.status !== 'down').length)
-  return `${who}. With ${left} in sync and min.insync.replicas=${minInsync}, acks=all ${left < minInsync ? 'is refused' : 'still works'}.`
+  return `${who}. ${plural(left, 'broker')} would remain in sync, ${left < minInsync ? 'too few' : 'enough'} for acks=all.`
 }
 
 /** One trusted copy is enough. Without one, every candidate must restart, and then the last leader is elected. */

@@ -1,15 +1,9 @@
 import { listOf, plural } from '../../../../kit/text.ts'
-import type { ConsumerView, GroupView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
+import type { ConsumerView, GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { memberName, processOf } from '../../narration/member-name.ts'
+import { readersOf } from '../groups/shares.ts'
 import type { Answer } from './answer.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
-
-/** A partition's readers: none during a hand-over, two only with a mistake. */
-export const readersOf = ({ consumers }: KafkaView, { id }: PartitionView): readonly ConsumerView[] =>
-  consumers.filter(
-    ({ status, state, readings }) =>
-      status === 'up' && (state === 'reading' || state === 'revoking') && readings.some((one) => one.partition === id),
-  )
 
 /** Counts the records that a consumer's crash would repeat or skip. */
 function afterCrash({ readings }: ConsumerView): { twice: number; never: number } {
@@ -21,6 +15,8 @@ function afterCrash({ readings }: ConsumerView): { twice: number; never: number 
   return { twice, never }
 }
 
+const it = (count: number): string => (count === 1 ? 'it' : 'them')
+
 /** Says what the selected consumer's crash would repeat or skip; without one, who reads what. */
 export function groupAnswer(
   view: KafkaView,
@@ -30,6 +26,8 @@ export function groupAnswer(
 ): Answer {
   const consumer = view.consumers.find(({ id }) => id === selected)
   if (consumer === undefined || consumer.status !== 'up') return shareAnswer(view, group)
+  if (consumer.state === 'outside')
+    return { question: `Why does ${consumer.id} read nothing?`, text: `${consumer.id} is not in the group.`, isBad: false }
   const question = `If ${consumer.id} crashes now, is a record processed twice, or never?`
   if (consumer.state === 'lost')
     return {
@@ -47,14 +45,14 @@ export function groupAnswer(
   if (never > 0)
     return {
       question,
-      text: `Never: ${plural(never, 'record')}. ${consumer.id} has saved a position past them and has not processed them yet.`,
+      text: `Never: ${plural(never, 'record')}. ${consumer.id} has saved a position past ${it(never)} and has not processed ${it(never)} yet.`,
       isBad: true,
     }
   if (twice > 0)
     return {
       question,
-      text: `Twice: ${plural(twice, 'record')}. ${consumer.id} has processed them and not saved its position since, so the next reader gets them again.`,
-      isBad: false,
+      text: `Twice: ${plural(twice, 'record')}. ${consumer.id} has processed ${it(twice)} and not saved its position since, so the next reader gets ${it(twice)} again.`,
+      isBad: true,
     }
   return { question, text: 'Neither. Its saved position is exactly after the last record it processed.', isBad: false }
 }

@@ -1,0 +1,88 @@
+import { plural } from '../../../../kit/text.ts'
+import type { Caption } from '../../../../ui/lab-view.ts'
+import type { KafkaConfig } from '../../protocol/config.ts'
+import type { ExposedView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
+import { endangered, lostRecords } from '../answers/predict-crash.ts'
+import { chosenPartition, replicaOn } from '../chosen.ts'
+import { nameOf, partitionName, wordOf } from '../names.ts'
+
+const quote = ({ value }: { value: string }): string => `“${wordOf(value)}”`
+
+/** A loss keeps the caption until the user has sent this many more records. It stays on the stage. */
+const LOSS_LASTS = 4
+
+/** A loss comes first, then a record at risk, a missing leader, and the latest record. */
+export function replicationCaption(view: KafkaView, config: KafkaConfig, isCut = false): Caption {
+  const partition = chosenPartition(view)
+  const own = view.producers.flatMap(({ requests }) => requests.filter(({ isPoem }) => !isPoem))
+  const loss = lostRecords(view)
+    .toSorted((a, b) => a.line - b.line)
+    .at(-1)
+  if (loss !== undefined && own.filter(({ line }) => line > loss.line).length < LOSS_LASTS)
+    return { text: lossText(view, loss), hint: lossHint(view, loss, isCut), tone: 'bad' }
+  const trouble = leaderTrouble(view, partition, config)
+  if (trouble !== null) return trouble
+  const hint =
+    config.acks === 'all'
+      ? 'Try this: send a word and crash the leader. With acks=all, is a receipt ever wrong?'
+      : 'Try this: send a word, and crash the leader just after its receipt.'
+  return { text: progress(partition, own.at(-1)), hint }
+}
+
+const brokerOf = ({ controller }: KafkaView, id: string | undefined) => controller.brokers.find((one) => one.id === id)
+
+function lossText(view: KafkaView, loss: ExposedView): string {
+  const holder = brokerOf(view, loss.holders[0])
+  if (loss.acks === '0') return `${quote(loss)} is lost, and with acks=0 the producer never finds out.`
+  if (holder === undefined) return `${quote(loss)} was acknowledged and is lost: no broker has it any more.`
+  const fate = holder.status === 'down' ? 'crashed' : 'was replaced'
+  return `${quote(loss)} is lost: ${nameOf(holder.id)} acknowledged it, then ${fate} before it was copied.`
+}
+
+function lossHint(view: KafkaView, loss: ExposedView, isCut: boolean): string {
+  const holder = brokerOf(view, loss.holders[0])
+  if (holder?.status === 'down') return `Try this: restart ${nameOf(holder.id)}. Does ${quote(loss)} come back?`
+  if (holder !== undefined)
+    return isCut ? `Try this: heal the network. Does ${quote(loss)} come back?` : `${nameOf(holder.id)} now compares its log with the leader’s.`
+  return loss.acks === 'all'
+    ? 'acks=all waits only for the replicas that are in sync, however few.'
+    : 'Try this: choose acks=all, send a word, and crash the leader again.'
+}
+
+function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaConfig): Caption | null {
+  const { id, leader, isr, minInsync } = partition
+  const restart = 'Try this: restart a broker.'
+  if (leader === null)
+    return { text: `${partitionName(id)} has no leader: no running broker is known to have every record.`, hint: restart, tone: 'bad' }
+  const name = nameOf(leader)
+  const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === id)
+  if (replicaOn(partition, leader)?.status === 'down') {
+    const hint =
+      view.controller.status === 'up'
+        ? 'The controller misses its heartbeats, and then elects a new leader.'
+        : 'The controller is down too, so nobody elects a new leader.'
+    return risk === undefined
+      ? { text: `${name} is down. No acknowledged record is lost.`, hint }
+      : { text: `${name} is down, and the next leader has no copy of ${quote(risk)}.`, hint, tone: 'bad' }
+  }
+  // The poem is at risk all the time with acks=1, so only the user's own records raise the alarm.
+  if (risk !== undefined && view.producers.some(({ requests }) => requests.some((one) => one.line === risk.line && !one.isPoem)))
+    return {
+      text: `Only ${name} has ${quote(risk)}. If ${name} ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${quote(risk)} is lost.`,
+      hint: 'Try this: crash the leader.',
+      tone: 'bad',
+    }
+  if (isr.length >= minInsync) return null
+  const text = `Only ${plural(isr.length, 'replica')} in sync, and min.insync.replicas is ${minInsync}: nothing is committed.`
+  return { text, hint: 'Writes with acks=all are refused until another broker has caught up.' }
+}
+
+function progress(partition: PartitionView, last: KafkaView['producers'][number]['requests'][number] | undefined): string {
+  const { id, leader, isr, highWatermark } = partition
+  const name = nameOf(leader ?? '')
+  if (last?.partition === id && (last.state === 'waiting' || last.state === 'sent'))
+    return `${quote(last)} is on its way, and the producer waits for its receipt.`
+  if (last?.partition === id && last.offset !== null && last.offset < highWatermark)
+    return `${quote(last)} is committed: ${isr.length === 1 ? 'the only in-sync replica has' : `all ${isr.length} in-sync replicas have`} it.`
+  return `${name} leads ${partitionName(id)}, with ${plural(isr.length, 'replica')} in sync.`
+}
