@@ -16,6 +16,8 @@ export interface LabView<V> {
   Bar: ComponentType<LabProps<V>>
   /** Says where the run stands. The caption shows it unless a more important event holds the line. */
   caption?(view: V, world: WorldView): Caption | null
+  /** Calls the listener when `caption` may change without a new frame. Returns an unsubscribe function. */
+  subscribe?(listener: () => void): () => void
   /** Panels under *Inspect*. */
   panels: readonly Panel<V>[]
   /**
@@ -38,6 +40,8 @@ export interface Caption {
   hint?: string
   /** `bad` is for a loss or a violation, and takes precedence over events. */
   tone?: 'plain' | 'good' | 'bad'
+  /** It answers something that the user just pressed or ran, so it takes precedence even over a scenario's words. */
+  overrides?: true
 }
 
 export interface PageOptions {

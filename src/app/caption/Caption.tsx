@@ -1,4 +1,4 @@
-import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { memo, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import type { Script } from '../../lab/script/script.ts'
 import { useSlowly, useThrottled } from '../controls/use-throttled.ts'
 import type { PageState } from '../state.ts'
@@ -22,6 +22,9 @@ export const Caption = memo(function Caption() {
   const playing = useStore((s) => s.playing)
   const state = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
   const { lab, frame, run, script, generation, welcome, embedded } = state
+  const [, refresh] = useReducer((count: number) => count + 1, 0)
+  // A lab's caption may also depend on a store of its own.
+  useEffect(() => lab?.view.subscribe?.(refresh), [lab])
   const isReady = lab !== null && frame !== null && run?.lab === lab.engine.id
   const { text, hint, tone, seq } = useReadable(
     isReady ? captionOf({ ...state, lab, frame }) : SILENT,

@@ -32,9 +32,10 @@ export function captionOf(known: Known): Told {
   const action = run?.commands.findLast((one) => isByUser(one) && one.at <= frame.moment.at)
   const since = storiesSince(stories, frame.seq, action)
   const violation = violationSince(known, action?.at ?? 0)
+  const own = lab.view.caption?.(frame.view, frame.world) ?? {}
+  if (own.overrides === true) return { text: '', hint: '', tone: 'plain', ...own, seq: violation?.seq ?? null }
   const narrated = action === undefined ? narration(known, since, violation?.at) : null
   if (narrated !== null) return narrated
-  const own = lab.view.caption?.(frame.view, frame.world) ?? {}
   const line =
     lineOf(since.findLast(({ at, text }) => at === action?.at && text.startsWith('Not done: '))) ??
     violation ??

@@ -3,7 +3,6 @@ import type { ProcessSetup } from '../../kernel/types.ts'
 import type { Lab } from '../../lab/definition/definition.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
-import { firstSteps } from './narration/first-steps.ts'
 import { hue, label, operationText, outcomeText } from './narration/labels.ts'
 import { actionText, story } from './narration/story.ts'
 import { broker } from './protocol/broker/broker.ts'
@@ -32,7 +31,6 @@ export const lab: Lab<Kafka> = {
   about: {
     title: 'Kafka',
     says: 'Replicated logs, consumer groups and transactions: which records survive a crash, and who gets to read them.',
-    sees: 'Producer w1 writes a poem, and consumer c1 reads it. Each partition is a log with a copy on every broker.',
     subject: 'Data',
   },
   protocol: { roles: { server: broker, controller, client: producer, consumer }, size },
@@ -62,8 +60,6 @@ export const lab: Lab<Kafka> = {
   label,
   hue,
   observe,
-  firstSteps,
-  firstStepsNeed: 3,
   settings: SETTINGS,
   presets: PRESETS,
   topics,

@@ -12,12 +12,12 @@ servers: 3
 setup: { config: { poem: false, minInsync: 2, crash: power } }
 challenge:
   goal:
-    text: A record is lost that was acknowledged with acks=all, without an unclean election
+    text: Lose a record despite acks=all and min.insync.replicas=2
     expect: a record with acks all is lost and every election was clean
   tools: { crash: 1, restart: any, cut: any, hold: any, message: any, pause: any, act: any, ask: any }
   hints:
-    - Cut off b3, then b2. Is another write acknowledged?
-    - Read the line beside the controller k1. Which broker may still lead, although it is not in sync?
+    - Cut off Broker 3, then Broker 2. Is another write acknowledged?
+    - Read the words below the brokers’ names. Which broker may still lead, although it is not in sync?
   impossible:
     why: |
       The high watermark moves only while two replicas are in sync. A replica that leaves after that has every committed record, and the

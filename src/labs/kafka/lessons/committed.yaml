@@ -20,20 +20,15 @@ steps:
   - delay: 50ms
     title: A log
     words: |
-      A topic in Kafka has **partitions**, here p0, p1 and p2. Each partition is a log: new records go to its end, and each gets the
-      next number, its **offset**.
-
-      Three **brokers** keep a copy of every log. The one with the crown leads p0: all writes to p0 go to b1.
-
-      The producer w1 will write three records. The consumer c1 reads them.
+      A **partition** is a log: each new record goes to its end and gets the next **offset**. Three **brokers** hold a copy. Broker 1, with the crown, is the leader and takes all writes.
     notes: |
       Ask what happens to a message in a queue once somebody has taken it. That is what most people expect here.
     highlight: [b1]
-    speed: 0.1
+    speed: 0.05
     offer: Write three records
     do: [{ send: "note: m1" }, { send: "note: m2" }, { send: "note: m3" }]
     questions:
-      - ask: c1 reads all three. Are they still in the log then?
+      - ask: The consumer reads all three. Are they still in the log then?
         when: b1 has 3 records of p0
         why: Reading only moves the reader’s own position. Others can read the same records, today or next week.
 
@@ -41,13 +36,10 @@ steps:
     delay: 30ms
     title: Keys
     words: |
-      A record may have a **key**, here “note”. The producer computes a hash of the key, divides it by the number of partitions, and
-      takes the remainder: that is the partition.
-
-      Now w1 writes m4 with the key “honey”. It goes to another partition. Then m5, with the key “note” again.
+      A hash of a record’s **key** picks its partition. These three had the key “note”. Next, m4 has the key “honey”, and m5 has “note” again.
     notes: |
       Kafka keeps order within a partition only. So what must stay in order, such as the orders of one customer, gets one key.
-    speed: 0.1
+    speed: 0.05
     offer: Write m4 and m5
     do: { send: "honey: m4", as: m4 }
     then:
@@ -65,34 +57,27 @@ steps:
     delay: 60ms
     title: Two of three
     words: |
-      The followers b2 and b3 copy what b1 has. The vertical bar is the **high watermark**: records before it are **committed**, and
-      consumers get only those.
-
-      Next, b3 gets no messages from b1 for a while. So m6 will be on b1 and b2, and not on b3.
+      The receipts show that m4 went to p1. The black line is the **high watermark**: records before it are **committed**, and consumers get only those. Next, Broker 3 stops getting copies.
     notes: |
       People who know Raft will say yes: two of three are a majority. Let them.
     highlight: [b3]
-    speed: 0.1
+    speed: 0.05
     offer: Write m6
     do: [{ hold: b1 > b3 }, { send: "note: m6", as: m6 }]
     questions:
-      - ask: Two of three brokers have m6. Does c1 get to read it?
+      - ask: Two of three brokers have m6. Does the consumer get to read it?
         when: c1 has read m6
-        why: Kafka does not count a majority. It waits for every replica that is in sync, and b3 still is.
+        why: Kafka does not count a majority. It waits for every replica that is in sync, and Broker 3 still is.
 
   - when: m6 is on b2
     delay: 150ms
     title: All that are in sync
     words: |
-      Click the vertical bar: it waits for b3. If b3 stays away for too long, it is taken off the list of **in-sync replicas**, and then
-      nobody waits for it.
-
-      A producer can choose what it waits for. With **acks=all** it gets an acknowledgement when the record is committed. With **acks=1**
-      the leader acknowledges alone. We let b3 catch up, and then try acks=1 while nobody can copy from b1.
+      m6 stays dashed, because Broker 3 is still among the **in-sync replicas**. With **acks=all** the receipt waits for all of them. With **acks=1** the leader answers alone.
     notes: |
-      Click the vertical bar and read out who holds it back. Then ask what acks=1 saves: the time that the slowest follower takes.
+      Point at the words beside the high watermark. Then ask what acks=1 saves: the time that the slowest follower takes.
     highlight: [b1]
-    speed: 0.1
+    speed: 0.05
     offer: Write m7 with acks=1
     do: { release: b1 > b3 }
     then:
@@ -100,31 +85,29 @@ steps:
         delay: 60ms
         do: [{ hold: b1 > b2 }, { hold: b1 > b3 }, { send: "note: m7", acks: "1", as: m7 }]
     questions:
-      - ask: w1 is told that m7 is written. Who has m7 at that moment?
+      - ask: The producer is told that m7 is written. Who has m7 at that moment?
         choices:
-          - { text: Only b1, when: m7 is on b1 and not m7 is on b2 and not m7 is on b3 }
-          - { text: b1 and one more, when: m7 is on b2 or m7 is on b3 }
+          - { text: Only Broker 1, when: m7 is on b1 and not m7 is on b2 and not m7 is on b3 }
+          - { text: Two brokers, when: m7 is on b2 or m7 is on b3 }
         why: The leader answered as soon as it had the record itself.
 
   - when: m7 succeeded
     delay: 20ms
     title: The leader crashes
     words: |
-      Read the answer above the logs: it says what a crash would cost, at any moment.
-
-      Now b1 crashes. The **controller** k1 misses its heartbeats and picks a new leader among those in sync.
+      The producer has its receipt for m7. Now Broker 1 crashes. The **controller** misses its heartbeats, and elects one of the in-sync replicas.
     notes: |
-      Give the room time to read the red sentence before you go on.
+      Point at the tick on m7: it is acknowledged, and still dashed.
     highlight: [b1]
     speed: 0.25
-    offer: Crash b1
+    offer: Crash Broker 1
     do: { crash: b1 }
     then:
       - when: b2 leads p0
         delay: 50ms
         do: { release: all }
     questions:
-      - ask: m7 was acknowledged. Does the next leader have it?
+      - ask: M7 was acknowledged. Does the next leader have it?
         when: m7 is on b2
         why: Nobody had copied it. The producer does not hear of the loss.
 
@@ -132,38 +115,34 @@ steps:
     delay: 100ms
     title: A new epoch
     words: |
-      b2 leads, and a new **epoch** begins. Records of the new leader have another colour. w1 writes m8 with acks=all.
-
-      On the disk of b1 there is still m7, at the offset that m8 has on b2.
+      m7 is lost. Broker 2 leads in a new **epoch**, shown by a new colour. Broker 1 still has m7 on disk, at the offset that m8 will get.
     notes: |
-      Click the last cell of b1 and of b2: the answer above the logs says who has each record. Real systems have lost records here; the scenarios of the topic “history” replay them.
+      Point at the receipt of m7, and at the gap in what the consumer has read. Real systems have lost records here; the scenarios of the topic “history” replay them.
     highlight: [b1, b2]
     speed: 0.2
-    offer: Write m8, and restart b1
+    offer: Write m8, and restart Broker 1
     do: { send: "note: m8", as: m8 }
     then:
       - when: m8 succeeded
         do: { restart: b1 }
     questions:
-      - ask: b1 is back, with m7 in its log. What becomes of m7?
+      - ask: Broker 1 is back, with m7 in its log. What becomes of m7?
         choices:
-          - { text: b1 gives it to the others, when: m7 is on b2 }
-          - { text: b1 cuts it off, when: not m7 is on b1 and not m7 is on b2 }
-          - { text: "It stays on b1, and only there", when: m7 is on b1 and not m7 is on b2 }
+          - { text: The others copy it, when: m7 is on b2 }
+          - { text: It is deleted, when: not m7 is on b1 and not m7 is on b2 }
+          - { text: It stays on Broker 1, when: m7 is on b1 and not m7 is on b2 }
         why: The logs diverge where the epochs differ. The follower truncates its log there.
 
   - when: b1 is in sync and m8 is on b1
     delay: 60ms
     title: How many is “all”?
     words: |
-      So acks=all it is. But *all* means all that are **in sync**, and that list can shrink.
-
-      b1 and b3 crash. After a while the controller takes them off the list. Then w1 writes m9 with acks=all.
+      m8 has replaced m7. So use acks=all. But “all” means all that are *in sync*, and that list can shrink. Now Brokers 1 and 3 crash.
     notes: |
       Read the title twice. The usual answer to the question is three, because acks=all sounds like it.
     highlight: [b2]
     speed: 0.25
-    offer: Crash b1 and b3, and write m9
+    offer: Crash Broker 1 and Broker 3, and write m9
     do: [{ crash: b1 }, { crash: b3 }]
     then:
       - when: not b1 is in sync and not b3 is in sync
@@ -174,53 +153,69 @@ steps:
           - { text: On one, when: m9 succeeded and not m9 is on b1 and not m9 is on b3 }
           - { text: On two or three, when: m9 is on b1 or m9 is on b3 }
           - { text: It is not acknowledged, when: not m9 succeeded }
-        why: Only b2 was in sync, so b2 was all.
+        why: Only Broker 2 was in sync, so “all” meant Broker 2 alone.
 
   - when: m9 succeeded
     delay: 20ms
     title: At least two
     words: |
-      That is what **min.insync.replicas** is for. Its default is 1. With 2, a write with acks=all is refused while only one broker is in
-      sync: better no answer than a wrong one.
-
-      We set it to 2, and w1 tries to write m10.
+      m9 has only one copy. **min.insync.replicas** prevents that: set to 2, it refuses writes with acks=all while only one broker is in sync.
     notes: |
       The usual advice for data that must not be lost: 3 replicas, min.insync.replicas=2, acks=all. One broker may be away, and
       writes go on.
-    speed: 0.1
+    speed: 0.05
     offer: Set it to 2, and write m10
     do: [{ configure: { minInsync: 2 } }, { send: "note: m10", acks: all, as: m10 }]
     questions:
-      - ask: Is m10 in the log of b2 now?
+      - ask: Is m10 in the log of Broker 2 now?
         when: m10 is on b2
-        why: b2 refuses it, and w1 tries again until another broker is back.
+        why: Broker 2 refuses it, and the producer tries again until another broker is back.
 
   - delay: 300ms
     title: The others come back
     words: |
-      w1 tries again and again. As soon as b1 or b3 has caught up, two are in sync.
+      The producer keeps retrying m10 until a second broker is in sync. Then we repeat the crash that lost m7: only the leader has m11, but this time with acks=all.
     notes: |
-      Open the tab *Logs* and watch how often w1 tries. It gives up after two minutes in a real cluster, and 12 s here.
+      The producer gives up after two minutes in a real cluster, and after 12 s here.
     speed: 0.2
-    offer: Restart both
+    offer: Restart both, and repeat the crash
     do: [{ restart: b1 }, { restart: b3 }]
+    then:
+      - when: m10 succeeded and b1 is in sync and b3 is in sync
+        delay: 100ms
+        do: [{ hold: b2 > b1 }, { hold: b2 > b3 }, { send: "note: m11", acks: all, as: m11 }]
+      - when: m11 is on b2
+        delay: 60ms
+        do: { crash: b2 }
+      - when: b1 leads p0
+        delay: 50ms
+        do: { release: all }
+    questions:
+      - ask: The leader crashes with the only copy. Does the consumer ever get m11?
+        when: c1 has read m11
+        why: Without a receipt, the producer sends it again to the new leader.
 
-  - when: m10 succeeded
+  - when: m11 succeeded and c1 has read m11
     delay: 30ms
-    title: What to read
+    title: The same crash, twice
     words: |
-      - Kafka’s documentation, [Replication](https://kafka.apache.org/documentation/#replication).
-      - [KIP-101](https://cwiki.apache.org/confluence/display/KAFKA/KIP-101+-+Alter+Replication+Protocol+to+use+Leader+Epoch+rather+than+High+Watermark+for+Truncation):
-        how committed records were lost before logs had epochs.
-      - [KIP-966](https://cwiki.apache.org/confluence/display/KAFKA/KIP-966%3A+Eligible+Leader+Replicas): what if the last one in sync
-        loses its disk?
+      Compare the receipts. With acks=1, m7 was acknowledged and lost. With acks=all, m11 had no receipt yet, so the producer sent it again.
 
-      **Try on your own:** the challenge *Lose a record with acks=all*. Or drop your own `server.properties` on this page, and crash a broker.
+      Read on: [Replication](https://kafka.apache.org/documentation/#replication) in Kafka’s documentation.
     notes: |
-      With ten minutes left, open the scenario *Lost, and nobody crashed*.
+      With ten minutes left, open the scenario *Lost, and nobody crashed* or the challenge *Lose a record with acks=all*.
+      KIP-101 tells how committed records were lost before logs had epochs, and KIP-966 what happens if the last replica loses its disk.
+
+recap:
+  - "A **partition** is an ordered log. Records with the same key go to the same partition, and reading removes nothing."
+  - "A record is **committed** when every **in-sync replica** has it. Consumers read only up to the **high watermark**."
+  - "With **acks=1** the leader acknowledges alone, so its crash can lose an acknowledged record."
+  - "With **acks=all** the receipt waits for all in-sync replicas. **min.insync.replicas=2** makes sure that this means at least two."
+  - "A follower whose log differs from the leader’s truncates it where their **leader epochs** diverge."
 
 expect:
   - { text: An acknowledged record is lost, expect: m7 succeeded and not m7 is on b2 }
   - { text: The one with acks=all stays, expect: m8 is on b1 and m8 is on b2 }
+  - { text: The same crash loses nothing with acks=all, expect: m11 is on b1 and m11 is on b3 }
   - always no violation
 until: 60s

@@ -31,30 +31,25 @@ steps:
     delay: 150ms
     title: A group
     words: |
-      The topic has six **partitions**. The consumers c1 and c2 are a **consumer group**: each partition is read by one of them, so that
-      they do the work together and nothing is done twice.
-
-      One of the brokers coordinates the group. Now c3 joins.
+      Consumers 1 and 2 form a **consumer group**. Each partition has one reader in the group, so they share the work. When a third joins, the group **rebalances**: it shares out the partitions again.
     notes: |
       Ask what a seventh consumer would do in a group with six partitions: nothing. Partitions limit how many can work.
-    highlight: [c1, c2, c3]
+    highlight: [c1, c2]
     speed: 0.1
-    offer: Let c3 join
+    offer: Let Consumer 3 join
     do: { subscribe: c3 }
     questions:
       - ask: The group rebalances. How many partitions are read in the meantime?
         choices:
           - { text: None, when: 6 partitions have no reader }
-          - { text: "Three, which stay where they are", when: 3 partitions have no reader }
+          - { text: "Three", when: 3 partitions have no reader }
           - { text: All six, when: 0 partitions have no reader }
-        why: With the classic protocol everybody gives up everything and joins again.
+        why: With the classic protocol, every member gives up its partitions and joins again.
 
   - when: 6 partitions have no reader
     title: Everybody stops
     words: |
-      In a large **consumer group** this can take seconds, at each deployment of a new version.
-
-      Kafka 4 has a new protocol (`group.protocol=consumer`). There a reader gives up only what moves to another one.
+      Every ribbon is gone. This is an *eager* rebalance, and in a large group it takes seconds. Kafka 4’s *incremental* protocol pauses only the partitions that move.
     notes: |
       The scenario *Only the moved partitions pause* shows the same with the new protocol. The default of clients is still the classic one.
     speed: 0.1
@@ -62,17 +57,14 @@ steps:
 
   - when: 0 partitions have no reader
     delay: 60ms
-    title: A position
+    title: The committed offset
     words: |
-      A reader remembers its **offset** in each partition, and saves it in Kafka now and then: that is the flag. Here each saves it *after*
-      it has worked on what it took.
-
-      Five records are written to p0, which c1 reads. After two of them, c1 crashes.
+      The flag is the **committed offset**, where the next reader would start. Here a consumer commits *after* it has processed a batch. Consumer 1 will get five records, and crash after two.
     notes: |
-      Click c1 and read the answer on top: it says what a crash would mean at this moment.
+      Under Inspect, *Logs* says for the selected consumer what a crash would mean at this moment.
     highlight: [c1]
     speed: 0.1
-    offer: Write five records, and crash c1
+    offer: Write five records, and crash Consumer 1
     do:
       - { send: "note: m1", to: p0 }
       - { send: "note: m2", to: p0 }
@@ -83,22 +75,20 @@ steps:
       - when: c1 has read 2 records
         do: { crash: c1 }
     questions:
-      - ask: c2 takes over p0. Does it process m1 again, which c1 has done already?
+      - ask: Consumer 2 takes over p0. Does it process m1 again, which Consumer 1 has done already?
         when: c2 has read m1
-        why: The position that was saved is before m1, and c2 knows nothing else.
+        why: The committed offset is still before m1.
 
   - when: c2 has read m5
     delay: 150ms
     title: At least once
     words: |
-      m1 and m2 were processed twice. So the work must be idempotent: “set the price to 5” is, “add 5” is not.
-
-      Now the other way round. Positions are saved *before* the work. Five more records are written to p0, and c2 crashes after two of them.
+      Consumer 2 got m1 and m2 again: **at least once**. Now consumers commit *before* they process. Consumer 2 will get five more records, and crash after two.
     notes: |
       Ask for an everyday example of each: ticking a list before or after the shopping.
     highlight: [c2]
     speed: 0.1
-    offer: Write five more, and crash c2
+    offer: Write five more, and crash Consumer 2
     do:
       - configure: { saves: before }
       - { send: "note: m6", to: p0 }
@@ -113,21 +103,27 @@ steps:
         delay: 300ms
         do: { send: "note: m11", to: p0 }
     questions:
-      - ask: c3 takes over. Does it process m8?
+      - ask: Consumer 3 takes over. Does it process m8?
         when: c3 has read m8
-        why: The saved position points past m10. The three records are in the log, and nobody asks for them.
+        why: The committed offset is already past m10.
 
   - when: c3 has read m11
     delay: 50ms
-    title: What to read
+    title: At most once
     words: |
-      - Kafka’s documentation, [Message Delivery Semantics](https://kafka.apache.org/documentation/#semantics).
-      - [KIP-848](https://cwiki.apache.org/confluence/display/KAFKA/KIP-848%3A+The+Next+Generation+of+the+Consumer+Rebalance+Protocol):
-        the new protocol of the **consumer group**.
+      Consumer 3 started at the flag, so m8, m9 and m10 were never processed: **at most once**.
 
-      **Try on your own:** the scenario *A third reader*.
+      Read on: [Message Delivery Semantics](https://kafka.apache.org/documentation/#semantics) in Kafka’s documentation.
     notes: |
       The scenario *Two readers of one partition* shows what happens if a partition is given away before its reader has let go.
+      KIP-848 describes the incremental protocol.
+
+recap:
+  - "In a **consumer group** each partition has one reader, so the number of partitions limits how many consumers can work."
+  - "A **rebalance** follows when a member joins, leaves or times out. An eager one pauses every partition, and an incremental one only those that move."
+  - "A new reader starts at the **committed offset**. The lag is the number of records after it."
+  - "Committing after processing gives **at least once**, so processing must be idempotent."
+  - "Committing before processing gives **at most once**: a crash skips records."
 
 expect:
   - { text: Processed twice, expect: eventually c2 has read m1 }

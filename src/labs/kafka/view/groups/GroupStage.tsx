@@ -12,7 +12,7 @@ import { Chips } from '../parts/Chips.tsx'
 import { reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
-import { FitWindow } from '../replication/ReplicationStage.tsx'
+import { FitWindow } from '../parts/FitWindow.tsx'
 import { type GroupPlan, groupPlan, ribbon, toMember } from './group-plan.ts'
 import { Lanes, PartitionsCard } from './Lanes.tsx'
 import { Coordinator, GroupBox, Members, Ribbon } from './Members.tsx'
@@ -52,7 +52,7 @@ export function GroupStage(props: LabProps<KafkaView>) {
     >
       {(laid) => (
         <>
-          <FitWindow cells={laid.lanes[0]?.slots.length ?? 1} setWindow={setWindow} />
+          <FitWindow cells={laid.lanes[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && <Tabs {...props} mode="group" x={laid.card.x} width={laid.card.width} />}
           <Lanes view={view} setWindow={setWindow} group={group} shares={shares} plan={laid} />
           <Members view={view} world={world} shares={shares} plan={laid} />

@@ -1,4 +1,4 @@
-import { useCallback, useEffect } from 'react'
+import { useCallback } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
@@ -10,6 +10,7 @@ import { Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { chosenPartition } from '../chosen.ts'
 import { Clients } from '../parts/Clients.tsx'
+import { FitWindow } from '../parts/FitWindow.tsx'
 import { clientRoute, idsOf, type LogPlan, logPlan, reversed, spotOf, TABS_HEIGHT } from '../parts/log-plan.ts'
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
@@ -40,7 +41,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
     >
       {(laid, room) => (
         <>
-          <FitWindow cells={laid.rows[0]?.slots.length ?? 1} setWindow={setWindow} />
+          <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && (
             <Tabs {...props} mode="copies" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />
           )}
@@ -53,12 +54,6 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
       )}
     </Scene>
   )
-}
-
-/** Tells the engine how many records fit, which only the page knows. */
-export function FitWindow({ cells, setWindow }: { cells: number } & Pick<LabProps<KafkaView>, 'setWindow'>) {
-  useEffect(() => setWindow({ cells }), [cells, setWindow])
-  return null
 }
 
 function planOf(room: Room, processes: readonly Standing[], top: number): LogPlan {

@@ -13,7 +13,7 @@ import { Clients } from '../parts/Clients.tsx'
 import { clientRoute, type LogPlan, logPlan, reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
-import { FitWindow } from '../replication/ReplicationStage.tsx'
+import { FitWindow } from '../parts/FitWindow.tsx'
 import { TransactionRow } from './TransactionRow.tsx'
 
 const MOST_ROWS = 6
@@ -38,7 +38,7 @@ export function TransactionStage(props: LabProps<KafkaView>) {
     >
       {(laid, room) => (
         <>
-          <FitWindow cells={laid.rows[0]?.slots.length ?? 1} setWindow={setWindow} />
+          <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && <Tabs {...props} mode="transactions" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />}
           {rows.map((partition, i) => (
             <TransactionRow key={partition.id} {...props} partition={partition} plan={laid} index={i} />
