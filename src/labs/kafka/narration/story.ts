@@ -122,11 +122,7 @@ function tellTransaction(id: string, note: Note): Sentence | null {
     case 'ended':
       return note.marker === null
         ? say(`${id} does not know whether its transaction committed`, [id], 'bad')
-        : say(
-            `${id}’s transaction is ${note.marker === 'commit' ? 'committed' : 'aborted'}`,
-            [id],
-            'good',
-          )
+        : say(`${id}’s transaction is ${note.marker === 'commit' ? 'committed' : 'aborted'}`, [id], 'good')
     case 'producerFenced':
       return say(`${id} is fenced (ProducerFencedException). It cannot write again until it restarts`, [id], 'bad')
     case 'initialized':

@@ -54,7 +54,9 @@ describe('what a crash would lose', () => {
     expect(selectionCaption(view(), { type: 'record', partition: 'p0', offset: 0 }, 'copies')?.text).toBe(
       '“m1” is not committed yet: Brokers 2 and 3 must copy it.',
     )
-    expect(replicationCaption(view(), config).text).toBe('Only Broker 1 has “m1”. If Broker 1 crashes now, “m1” is lost.')
+    expect(replicationCaption(view(), config).text).toBe(
+      'Only Broker 1 has “m1”. If Broker 1 crashes now, “m1” is lost.',
+    )
     simulation.apply({ type: 'crash', process: 'b1' })
     simulation.advanceTo(ms(2500))
     expect(lostRecords(view()).map(({ value }) => value)).toEqual(['m1'])
@@ -127,7 +129,10 @@ it.each([
 
 it('keeps a lost record in the caption and on both papers after every copy is gone', () => {
   const { simulation, config, view } = run(1, 300, { poem: false, partitions: 1, acks: '1' })
-  const links = ['b2', 'b3', 'k1'].flatMap((id) => [{ from: 'b1', to: id }, { from: id, to: 'b1' }])
+  const links = ['b2', 'b3', 'k1'].flatMap((id) => [
+    { from: 'b1', to: id },
+    { from: id, to: 'b1' },
+  ])
   simulation.apply({ type: 'cut', links })
   simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
   simulation.advanceTo(ms(2000))
@@ -135,14 +140,21 @@ it('keeps a lost record in the caption and on both papers after every copy is go
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.advanceTo(ms(6000))
   const end = view()
-  expect(replicationCaption(end, config)).toMatchObject({ text: expect.stringMatching(/no broker has it/), tone: 'bad' })
+  expect(replicationCaption(end, config)).toMatchObject({
+    text: expect.stringMatching(/no broker has it/),
+    tone: 'bad',
+  })
   const lost = lostRecords(end)
   expect(end.producers.flatMap((one) => receiptsOf(end, one, lost))).toMatchObject([{ word: 'm1', state: 'lost' }])
   expect(end.consumers.flatMap((one) => readBy(end, one, lost))).toMatchObject([{ state: 'gap' }])
 })
 
 it.each([
-  ['classic', 'Rebalancing: everyone stops until the partitions are shared out.', 'p2 moved to Consumer 2; p4 and p5 to Consumer 3'],
+  [
+    'classic',
+    'Rebalancing: everyone stops until the partitions are shared out.',
+    'p2 moved to Consumer 2; p4 and p5 to Consumer 3',
+  ],
   ['consumer', 'Rebalancing: only p2 and p5 are paused.', 'p2 and p5 moved to Consumer 3'],
 ] as const)('the caption follows a rebalance with the protocol %s', (group, during, after) => {
   const setup = { poem: false, group, partitions: 6, consumers: 3, members: 2 }

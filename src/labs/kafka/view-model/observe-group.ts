@@ -55,7 +55,8 @@ function viewGroup(world: World<Kafka>, coordinator: ProcessId | null, group: Gr
     generation: group?.generation ?? 0,
     state: group === null ? 'empty' : group.phase === 'stable' && isMoving ? 'reconciling' : group.phase,
     members,
-    moves: coordinator === null || group?.phase !== 'stable' ? [] : movesOf(world, coordinator, group.generation, members),
+    moves:
+      coordinator === null || group?.phase !== 'stable' ? [] : movesOf(world, coordinator, group.generation, members),
     saved: group?.saved ?? [],
   }
 }

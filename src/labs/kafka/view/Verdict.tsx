@@ -8,7 +8,12 @@ import { useStageMode } from './selection.ts'
 export function Verdict({ view, world, selected, playing }: LabProps<KafkaView>) {
   const { question, text, isBad } = answerTo(view, selected, world.config as KafkaConfig, useStageMode(view))
   return (
-    <section className="kafka-verdict" aria-label="Answer" aria-live={playing ? 'off' : 'polite'} data-bad={isBad || undefined}>
+    <section
+      className="kafka-verdict"
+      aria-label="Answer"
+      aria-live={playing ? 'off' : 'polite'}
+      data-bad={isBad || undefined}
+    >
       <h3>{question}</h3>
       <p>{text}</p>
     </section>

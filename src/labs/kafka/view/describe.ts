@@ -8,7 +8,8 @@ export function describe(view: KafkaView, world: WorldView, id: ProcessId): stri
   const status = world.processes.find((process) => process.id === id)?.status ?? 'up'
   if (id === view.controller.id) return status === 'up' ? `${id}, controller` : `${id}, controller, ${status}`
   const word = roleOf(view, id)
-  if (word === '') return `${id}, ${id.startsWith('w') ? 'producer' : 'consumer'}${status === 'up' ? '' : `, ${status}`}`
+  if (word === '')
+    return `${id}, ${id.startsWith('w') ? 'producer' : 'consumer'}${status === 'up' ? '' : `, ${status}`}`
   const partition = chosenPartition(view)
   return `${id}, broker, ${word}${word === 'leads' ? ` ${partition.id}` : ''}`
 }

@@ -8,7 +8,12 @@ import { groupAnswer } from './group.ts'
 import { transactionAnswer } from './transaction.ts'
 
 /** The answer about the selected process. */
-export function answerTo(view: KafkaView, selected: ProcessId | null, config: KafkaConfig, mode: StageMode = 'group'): Answer {
+export function answerTo(
+  view: KafkaView,
+  selected: ProcessId | null,
+  config: KafkaConfig,
+  mode: StageMode = 'group',
+): Answer {
   if (selected === view.controller.id) return CONTROLLER
   const [group] = view.groups
   const isBroker = view.controller.brokers.some(({ id }) => id === selected)

@@ -27,7 +27,11 @@ export function groupAnswer(
   const consumer = view.consumers.find(({ id }) => id === selected)
   if (consumer === undefined || consumer.status !== 'up') return shareAnswer(view, group)
   if (consumer.state === 'outside')
-    return { question: `Why does ${consumer.id} read nothing?`, text: `${consumer.id} is not in the group.`, isBad: false }
+    return {
+      question: `Why does ${consumer.id} read nothing?`,
+      text: `${consumer.id} is not in the group.`,
+      isBad: false,
+    }
   const question = `If ${consumer.id} crashes now, is a record processed twice, or never?`
   if (consumer.state === 'lost')
     return {

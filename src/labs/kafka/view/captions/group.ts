@@ -13,7 +13,8 @@ export function groupCaption(view: KafkaView, group: GroupView): Caption {
   const shares = sharesOf(view, group)
   const shared = shares.find(({ readers }) => readers.length > 1)
   if (shared !== undefined) return { text: `${namesOf(shared.readers)} both read ${shared.partition.id}.`, tone: 'bad' }
-  if (members.length === 0) return { text: 'The group has no members, so every lag grows.', hint: 'Try this: add a consumer.' }
+  if (members.length === 0)
+    return { text: 'The group has no members, so every lag grows.', hint: 'Try this: add a consumer.' }
   const gone = view.consumers.find(({ id, status }) => status !== 'up' && members.some((one) => one.id === id))
   if (gone !== undefined)
     return {
@@ -26,12 +27,22 @@ export function groupCaption(view: KafkaView, group: GroupView): Caption {
   if (paused.length === shares.length || group.state === 'joining' || group.state === 'syncing')
     return { text: 'Rebalancing: everyone stops until the partitions are shared out.', hint }
   if (paused.length > 0)
-    return { text: `Rebalancing: ${protocol === 'consumer' ? 'only ' : ''}${idsOf(paused)} ${paused.length === 1 ? 'is' : 'are'} paused.`, hint }
-  if (group.state === 'reconciling') return { text: `Rebalancing: ${movesText(moves, 'will move') || 'the members follow'}.`, hint }
+    return {
+      text: `Rebalancing: ${protocol === 'consumer' ? 'only ' : ''}${idsOf(paused)} ${paused.length === 1 ? 'is' : 'are'} paused.`,
+      hint,
+    }
+  if (group.state === 'reconciling')
+    return { text: `Rebalancing: ${movesText(moves, 'will move') || 'the members follow'}.`, hint }
   if (members.length > shares.length)
-    return { text: 'With more consumers than partitions, some stay idle.', hint: 'Try this: click a consumer and crash it.' }
+    return {
+      text: 'With more consumers than partitions, some stay idle.',
+      hint: 'Try this: click a consumer and crash it.',
+    }
   return moves.length === 0
-    ? { text: 'Each partition has exactly one reader in the group.', hint: 'Try this: add a consumer, or click one and crash it.' }
+    ? {
+        text: 'Each partition has exactly one reader in the group.',
+        hint: 'Try this: add a consumer, or click one and crash it.',
+      }
     : { text: `Rebalanced: ${movesText(moves, 'moved')}.`, hint }
 }
 

@@ -43,7 +43,9 @@ function lossHint(view: KafkaView, loss: ExposedView, isCut: boolean): string {
   const holder = brokerOf(view, loss.holders[0])
   if (holder?.status === 'down') return `Try this: restart ${nameOf(holder.id)}. Does ${quote(loss)} come back?`
   if (holder !== undefined)
-    return isCut ? `Try this: heal the network. Does ${quote(loss)} come back?` : `${nameOf(holder.id)} now compares its log with the leader’s.`
+    return isCut
+      ? `Try this: heal the network. Does ${quote(loss)} come back?`
+      : `${nameOf(holder.id)} now compares its log with the leader’s.`
   return loss.acks === 'all'
     ? 'acks=all waits only for the replicas that are in sync, however few.'
     : 'Try this: choose acks=all, send a word, and crash the leader again.'
@@ -53,7 +55,11 @@ function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaC
   const { id, leader, isr, minInsync } = partition
   const restart = 'Try this: restart a broker.'
   if (leader === null)
-    return { text: `${partitionName(id)} has no leader: no running broker is known to have every record.`, hint: restart, tone: 'bad' }
+    return {
+      text: `${partitionName(id)} has no leader: no running broker is known to have every record.`,
+      hint: restart,
+      tone: 'bad',
+    }
   const name = nameOf(leader)
   const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === id)
   if (replicaOn(partition, leader)?.status === 'down') {
@@ -66,7 +72,10 @@ function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaC
       : { text: `${name} is down, and the next leader has no copy of ${quote(risk)}.`, hint, tone: 'bad' }
   }
   // The poem is at risk all the time with acks=1, so only the user's own records raise the alarm.
-  if (risk !== undefined && view.producers.some(({ requests }) => requests.some((one) => one.line === risk.line && !one.isPoem)))
+  if (
+    risk !== undefined &&
+    view.producers.some(({ requests }) => requests.some((one) => one.line === risk.line && !one.isPoem))
+  )
     return {
       text: `Only ${name} has ${quote(risk)}. If ${name} ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${quote(risk)} is lost.`,
       hint: 'Try this: crash the leader.',
@@ -77,7 +86,10 @@ function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaC
   return { text, hint: 'Writes with acks=all are refused until another broker has caught up.' }
 }
 
-function progress(partition: PartitionView, last: KafkaView['producers'][number]['requests'][number] | undefined): string {
+function progress(
+  partition: PartitionView,
+  last: KafkaView['producers'][number]['requests'][number] | undefined,
+): string {
   const { id, leader, isr, highWatermark } = partition
   const name = nameOf(leader ?? '')
   if (last?.partition === id && (last.state === 'waiting' || last.state === 'sent'))

@@ -14,7 +14,9 @@ type Props = LabProps<KafkaView>
 /** The controls of the picture on the stage. While the network is cut, *Heal* is one of them. */
 export function KafkaBar(props: Props) {
   const { view, world, dispatch } = props
-  const Controls = { copies: ReplicationControls, group: GroupControls, transactions: TransactionControls }[useStageMode(view)]
+  const Controls = { copies: ReplicationControls, group: GroupControls, transactions: TransactionControls }[
+    useStageMode(view)
+  ]
   return (
     <>
       <Controls {...props} />
@@ -46,7 +48,12 @@ function ReplicationControls(props: Props) {
   return (
     <>
       <SendButton {...props} />
-      <Segments label="The producer waits for" options={ACKS} value={(world.config as KafkaConfig).acks} onChange={(acks) => dispatch({ type: 'configure', config: { acks } })} />
+      <Segments
+        label="The producer waits for"
+        options={ACKS}
+        value={(world.config as KafkaConfig).acks}
+        onChange={(acks) => dispatch({ type: 'configure', config: { acks } })}
+      />
       {!(isCut && down) && (
         <Tool
           uses="crash"
@@ -58,7 +65,11 @@ function ReplicationControls(props: Props) {
         </Tool>
       )}
       {down && (
-        <Tool uses="restart" className={isCut ? 'button kafka-wide' : 'button primary'} onClick={() => dispatch({ type: 'restart', process: down.id })}>
+        <Tool
+          uses="restart"
+          className={isCut ? 'button kafka-wide' : 'button primary'}
+          onClick={() => dispatch({ type: 'restart', process: down.id })}
+        >
           <span>
             Restart<span className="kafka-wide"> {nameOf(down.id)}</span>
           </span>
@@ -81,14 +92,29 @@ function GroupControls(props: Props) {
   const act = (process: string, action: Action) => dispatch({ type: 'act', process, action })
   return (
     <>
-      <Tool uses="act" className="button primary" disabled={newcomer ? null : 'Every running consumer is a member. Settings can add more'} onClick={() => newcomer && act(newcomer.id, { type: 'subscribe' })}>
+      <Tool
+        uses="act"
+        className="button primary"
+        disabled={newcomer ? null : 'Every running consumer is a member. Settings can add more'}
+        onClick={() => newcomer && act(newcomer.id, { type: 'subscribe' })}
+      >
         + Consumer
       </Tool>
-      <Tool uses="act" className="button kafka-wide" disabled={member ? null : 'The group is empty'} onClick={() => member && act(member.id, { type: 'unsubscribe' })}>
+      <Tool
+        uses="act"
+        className="button kafka-wide"
+        disabled={member ? null : 'The group is empty'}
+        onClick={() => member && act(member.id, { type: 'unsubscribe' })}
+      >
         − Consumer
       </Tool>
       {begin && (
-        <Segments label="Rebalance protocol" options={PROTOCOLS} value={(world.config as KafkaConfig).group} onChange={(group) => begin({ config: { group }, replay: true })} />
+        <Segments
+          label="Rebalance protocol"
+          options={PROTOCOLS}
+          value={(world.config as KafkaConfig).group}
+          onChange={(group) => begin({ config: { group }, replay: true })}
+        />
       )}
       {world.workload === null && world.cuts.length === 0 && <SendButton {...props} />}
     </>
@@ -101,7 +127,9 @@ function TransactionControls(props: Props) {
   const [producer] = view.producers
   if (producer === undefined) return null
   const { id, isFenced, status } = producer
-  const isOpen = view.transactions?.latest.some(({ client, state }) => client === id && (state === 'open' || state === 'failed'))
+  const isOpen = view.transactions?.latest.some(
+    ({ client, state }) => client === id && (state === 'open' || state === 'failed'),
+  )
   const ask = (type: 'begin' | 'commit' | 'abort') => dispatch({ type: 'invoke', client: id, operation: { type } })
   const restart = { type: 'restart', process: id } as const
   const [label, press] =

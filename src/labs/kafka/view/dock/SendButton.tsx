@@ -44,10 +44,21 @@ function RecordForm({ value, onSend }: { value: string; onSend(operation: Send):
   return (
     <form className="kafka-form" onSubmit={submit}>
       <Option label="Record">
-        <input className="input" value={draft.value} maxLength={200} onChange={({ target }) => setDraft({ ...draft, value: target.value })} />
+        <input
+          className="input"
+          value={draft.value}
+          maxLength={200}
+          onChange={({ target }) => setDraft({ ...draft, value: target.value })}
+        />
       </Option>
       <Option label="Key">
-        <input className="input" placeholder="none" value={draft.key} maxLength={40} onChange={({ target }) => setDraft({ ...draft, key: target.value })} />
+        <input
+          className="input"
+          placeholder="none"
+          value={draft.key}
+          maxLength={40}
+          onChange={({ target }) => setDraft({ ...draft, key: target.value })}
+        />
       </Option>
       <small className="dim">Records with the same key go to the same partition.</small>
       <Tool submits className="button primary" disabled={isEmpty ? 'Type a record to send, such as m1' : null}>

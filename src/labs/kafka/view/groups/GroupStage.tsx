@@ -25,8 +25,13 @@ export function GroupStage(props: LabProps<KafkaView>) {
   const shares = sharesOf(view, group)
   const count = shares.length
   const top = view.transactions === null ? 0 : TABS_HEIGHT
-  const ids = seated(view).map(({ id }) => id).join(' ')
-  const plan = useCallback((room: Room) => groupPlan(room, count, ids.split(' ').filter(Boolean), top), [count, ids, top])
+  const ids = seated(view)
+    .map(({ id }) => id)
+    .join(' ')
+  const plan = useCallback(
+    (room: Room) => groupPlan(room, count, ids.split(' ').filter(Boolean), top),
+    [count, ids, top],
+  )
   return (
     <Scene
       {...props}
@@ -34,7 +39,9 @@ export function GroupStage(props: LabProps<KafkaView>) {
       className="kafka"
       plan={plan}
       cuts="none"
-      least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: top + 84 + Math.max(6, count) * 36 })}
+      least={(narrow) =>
+        narrow ? { width: 340, height: 420 } : { width: 860, height: top + 84 + Math.max(6, count) * 36 }
+      }
       message={(flight, laid) => lookOf(view, shares, flight, laid as GroupPlan)}
       under={(laid) => (
         <>
@@ -42,7 +49,11 @@ export function GroupStage(props: LabProps<KafkaView>) {
           {shares.flatMap((share) =>
             holdersOf(share).map((id) => {
               const route = ribbonOf(laid, shares, share, id)
-              const state = { hue: consumerHue(id), isPaused: share.readers.length === 0, width: laid.narrow || count > 8 ? 10 : 16 }
+              const state = {
+                hue: consumerHue(id),
+                isPaused: share.readers.length === 0,
+                width: laid.narrow || count > 8 ? 10 : 16,
+              }
               return route && <Ribbon key={share.partition.id + id} d={pathOf(route)} {...state} />
             }),
           )}
@@ -69,7 +80,9 @@ const holdersOf = ({ readers, next }: Share): readonly ProcessId[] => (next === 
 function ribbonOf(plan: GroupPlan, shares: readonly Share[], share: Share, id: ProcessId): Route | undefined {
   const [lane, member] = [plan.lanes[shares.indexOf(share)], plan.members.get(id)]
   const own = shares.filter((one) => holdersOf(one).includes(id))
-  return lane && member && own.includes(share) ? ribbon(plan, lane.port, member, own.indexOf(share), own.length) : undefined
+  return lane && member && own.includes(share)
+    ? ribbon(plan, lane.port, member, own.indexOf(share), own.length)
+    : undefined
 }
 
 function lookOf(view: KafkaView, shares: readonly Share[], { id, from, to }: Flying, plan: GroupPlan): Look | null {

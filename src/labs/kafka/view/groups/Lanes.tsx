@@ -19,7 +19,9 @@ import type { Share } from './shares.ts'
 export const PartitionsCard = memoByValue(function PartitionsCard({ card, narrow }: { card: Box; narrow: boolean }) {
   const isLow = card.height < 450
   const left = card.x + (narrow ? 12 : 28)
-  const key = narrow ? { x: card.x + card.width - 140, y: card.y + 12 } : { x: left, y: card.y + card.height - (isLow ? 26 : 38) }
+  const key = narrow
+    ? { x: card.x + card.width - 140, y: card.y + 12 }
+    : { x: left, y: card.y + card.height - (isLow ? 26 : 38) }
   return (
     <>
       <Card {...card} rx={20} />
@@ -30,15 +32,23 @@ export const PartitionsCard = memoByValue(function PartitionsCard({ card, narrow
         {!narrow && (
           <>
             <rect width={22} height={18} rx={5} fill={hueSoft(1)} />
-            <text className="note" x={30} y={14}>read</text>
+            <text className="note" x={30} y={14}>
+              read
+            </text>
             <rect x={80} width={22} height={18} rx={5} fill="var(--dim)" />
-            <text className="note" x={110} y={14}>not read yet</text>
+            <text className="note" x={110} y={14}>
+              not read yet
+            </text>
           </>
         )}
         <Flag x={narrow ? 0 : 216} height={18} />
-        <text className="note" x={narrow ? 20 : 238} y={14}>committed offset</text>
+        <text className="note" x={narrow ? 20 : 238} y={14}>
+          committed offset
+        </text>
         {card.width > 620 && (
-          <text className="note end" x={card.width - 60} y={14}>lag = records after the flag</text>
+          <text className="note end" x={card.width - 60} y={14}>
+            lag = records after the flag
+          </text>
         )}
       </g>
     </>
@@ -59,7 +69,9 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
         const { id, first, highWatermark } = partition
         const lane = plan.lanes[i]
         const saved = group.saved.find((one) => one.partition === id)?.offset ?? 0
-        const reading = view.consumers.find((one) => one.id === readers[0])?.readings.find((one) => one.partition === id)
+        const reading = view.consumers
+          .find((one) => one.id === readers[0])
+          ?.readings.find((one) => one.partition === id)
         const holder = readers[0] ?? next
         const lag = Math.max(0, highWatermark - saved)
         const open = () => {
@@ -106,9 +118,21 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
   const name = narrow ? { x: port.x, y: box.y + 20 } : { x: box.x + 28, y: port.y + 7 }
   const count = narrow ? { x: port.x, y: port.y - 18 } : { x: port.x - 28, y: port.y + 6 }
   return (
-    <g className="kafka-lane" data-paused={isPaused || undefined} style={{ color: hueColor(hue), '--soft': hueSoft(hue) } as object}>
-      <rect className="kafka-lane-edge" {...(narrow ? inset(box, 2, 0) : { ...inset(box, 0, 2), x: box.x + 12, width: box.width - 12 })} rx={14} />
-      <text className={narrow ? 'name mid' : 'name'} {...name} style={{ fontSize: isSlim ? 14 : box.height < 50 || narrow ? 18 : 22 }}>
+    <g
+      className="kafka-lane"
+      data-paused={isPaused || undefined}
+      style={{ color: hueColor(hue), '--soft': hueSoft(hue) } as object}
+    >
+      <rect
+        className="kafka-lane-edge"
+        {...(narrow ? inset(box, 2, 0) : { ...inset(box, 0, 2), x: box.x + 12, width: box.width - 12 })}
+        rx={14}
+      />
+      <text
+        className={narrow ? 'name mid' : 'name'}
+        {...name}
+        style={{ fontSize: isSlim ? 14 : box.height < 50 || narrow ? 18 : 22 }}
+      >
         {id}
       </text>
       <Presence>
@@ -122,7 +146,10 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
       <text className={narrow ? 'kafka-lag mid' : 'kafka-lag end'} {...count} style={{ fontSize: narrow ? 14 : 17 }}>
         {isSlim ? lag : `lag ${lag}`}
       </text>
-      <g className="kafka-port" transform={`translate(${port.x} ${port.y}) scale(${narrow || box.height < 50 ? 0.75 : 1})`}>
+      <g
+        className="kafka-port"
+        transform={`translate(${port.x} ${port.y}) scale(${narrow || box.height < 50 ? 0.75 : 1})`}
+      >
         <circle r={isPaused ? 16 : 10} />
         {isPaused && <path d="M-4 -5V5M4 -5V5" />}
       </g>
@@ -137,7 +164,9 @@ function Letter({ value, isRead, slot: { width, height } }: { value: string; isR
     <g className="kafka-letter" data-read={isRead || undefined}>
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(10, height / 4)} />
       {textWidth(value, size) < width + 2 && height >= 18 ? (
-        <text y={5} style={{ fontSize: size }}>{value}</text>
+        <text y={5} style={{ fontSize: size }}>
+          {value}
+        </text>
       ) : (
         <Envelope size={Math.min(1, height / 30)} />
       )}

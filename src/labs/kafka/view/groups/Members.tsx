@@ -28,7 +28,11 @@ export function GroupBox({ group, shares, plan }: { group: GroupView; shares: re
   return (
     <>
       <rect className="kafka-group" {...box} rx={narrow ? 20 : 26} />
-      <text className={narrow ? 'name' : 'name mid'} {...title} style={{ fontSize: narrow ? 15 : isLow || box.width < 220 ? 18 : 22 }}>
+      <text
+        className={narrow ? 'name' : 'name mid'}
+        {...title}
+        style={{ fontSize: narrow ? 15 : isLow || box.width < 220 ? 18 : 22 }}
+      >
         Consumer group
       </text>
       <text className={`${isBusy ? 'kafka-busy' : 'note'} ${narrow ? 'end' : 'mid'}`} {...note}>
@@ -81,7 +85,9 @@ function doingOf({ status, state }: ConsumerView, reads: string[], gets: string[
   const [verb, ids] = reads.length > 0 ? ['reads', reads] : ['gets', gets]
   if (ids.length === 0) return state === 'joining' ? 'joining' : 'idle'
   const room = width - (width >= 220 ? 90 : 4)
-  return [`${verb} ${ids.join(', ')}`, ids.join(' ')].find((text) => textWidth(text, 14) < room) ?? `${verb} ${ids.length}`
+  return (
+    [`${verb} ${ids.join(', ')}`, ids.join(' ')].find((text) => textWidth(text, 14) < room) ?? `${verb} ${ids.length}`
+  )
 }
 
 interface MemberProps {
@@ -106,7 +112,11 @@ const Member = memoByValue(function Member({ id, status, label, box, isReading, 
   return (
     <Appear {...middleOf(box)}>
       <Server id={id} status={status} label={label} spot={{ x: 0, y: 0, width, height }}>
-        <g className="kafka-member" data-reading={isReading || undefined} style={{ color: hueColor(status === 'down' ? null : consumerHue(id)) }}>
+        <g
+          className="kafka-member"
+          data-reading={isReading || undefined}
+          style={{ color: hueColor(status === 'down' ? null : consumerHue(id)) }}
+        >
           <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(20, height / 4)} />
           {hasIcon && <Laptop x={44 - width / 2} />}
           <text className="name" {...text} y={y} style={{ fontSize: name.size }}>

@@ -18,7 +18,9 @@ export interface GroupPlan extends Plan {
 export function groupPlan(room: Room, partitions: number, ids: readonly ProcessId[], top: number): GroupPlan {
   const { seats, ...rest } = room.narrow ? stacked(room, partitions, top) : sideBySide(room, partitions, top)
   const boxes = divide(seats, ids.length, room.narrow ? 'x' : 'y', room.narrow ? 6 : 8).map((box) =>
-    room.narrow ? inset(box, Math.max(0, box.width - 170) / 2, 0) : inset(box, 0, Math.max(0, box.height - 120, box.height * 0.1) / 2),
+    room.narrow
+      ? inset(box, Math.max(0, box.width - 170) / 2, 0)
+      : inset(box, 0, Math.max(0, box.height - 120, box.height * 0.1) / 2),
   )
   const members = new Map(boxes.map((box, i) => [ids[i] as ProcessId, box]))
   return { ...rest, narrow: room.narrow, members, spots: new Map([...members].map(([id, box]) => [id, spotOf(box)])) }
@@ -74,6 +76,7 @@ export function toMember({ narrow, coordinator, members, group }: GroupPlan, id:
     : { x: middleOf(coordinator).x, y: coordinator.y + coordinator.height }
   const to = narrow ? { x: middleOf(box).x, y: box.y + box.height } : { x: box.x + box.width, y: middleOf(box).y }
   const bend = narrow ? { x: to.x, y: from.y } : { x: from.x, y: Math.max(to.y, from.y + 50) }
-  const along = (axis: 'x' | 'y', t: number) => (1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * bend[axis] + t * t * to[axis]
+  const along = (axis: 'x' | 'y', t: number) =>
+    (1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * bend[axis] + t * t * to[axis]
   return (t) => ({ x: along('x', t), y: along('y', t) })
 }

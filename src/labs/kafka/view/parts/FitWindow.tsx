@@ -3,7 +3,11 @@ import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
 
 /** Tells the engine how many records fit, which only the page knows. A new run forgets it, and is told again. */
-export function FitWindow({ cells, view, setWindow }: { cells: number } & Pick<LabProps<KafkaView>, 'view' | 'setWindow'>) {
+export function FitWindow({
+  cells,
+  view,
+  setWindow,
+}: { cells: number } & Pick<LabProps<KafkaView>, 'view' | 'setWindow'>) {
   const places = view.partitions[0]?.places
   useEffect(() => {
     if (places !== cells) setWindow({ cells })

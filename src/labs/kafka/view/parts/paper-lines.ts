@@ -27,7 +27,8 @@ export function receiptsOf(view: KafkaView, { id, requests }: ProducerView, lost
 }
 
 function outcomeOf({ state, offset, partition }: RequestView, hasOne: boolean): Pick<PaperLine, 'state' | 'note'> {
-  if (state === 'failed' || state === 'unknown') return { state: 'failed', note: [state, state === 'failed' ? state : '?'] }
+  if (state === 'failed' || state === 'unknown')
+    return { state: 'failed', note: [state, state === 'failed' ? state : '?'] }
   if (state !== 'ok') return { state: 'waiting', note: ['waiting', 'waits'] }
   if (offset === null) return { state: 'waiting', note: ['no receipt', 'sent'] }
   return { state: 'ok', note: hasOne ? [`offset ${offset}`, String(offset)] : [`in ${partition}`, partition] }
@@ -48,4 +49,7 @@ export function readBy(view: KafkaView, { recent, readings }: ConsumerView, lost
 
 /** A consumer may get a record twice. */
 const unique = (lines: readonly PaperLine[]): PaperLine[] =>
-  lines.map((line, i) => ({ ...line, key: `${line.key} ${lines.slice(0, i).filter((one) => one.key === line.key).length}` }))
+  lines.map((line, i) => ({
+    ...line,
+    key: `${line.key} ${lines.slice(0, i).filter((one) => one.key === line.key).length}`,
+  }))

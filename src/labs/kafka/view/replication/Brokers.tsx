@@ -45,7 +45,12 @@ function Broker({ view, world, plan, broker, row }: Shown & { broker: BrokerView
   return (
     <>
       <BrokerCard
-        server={{ id, status, label: describe(view, world, id), data: { 'data-leader': id === partition.leader || undefined } }}
+        server={{
+          id,
+          status,
+          label: describe(view, world, id),
+          data: { 'data-leader': id === partition.leader || undefined },
+        }}
         card={{ width, height, name: nameOf(id), short: id, role: word, tone, status, hue, head: plan.head }}
       />
       <Log
@@ -86,7 +91,10 @@ function recordOf(view: KafkaView, { config }: WorldView, replica: ReplicaView, 
   const isCommitted = isShared && offset < Math.max(replica.highWatermark, leader?.highWatermark ?? 0)
   const isAcknowledged =
     !isCommitted &&
-    view.producers.some(({ id, requests }) => id === cell.producer && requests.some((one) => one.line === cell.line && one.offset === offset))
+    view.producers.some(
+      ({ id, requests }) =>
+        id === cell.producer && requests.some((one) => one.line === cell.line && one.offset === offset),
+    )
   const state = isLost ? 'lost' : !isCommitted ? 'open' : replica.status === 'down' ? 'faded' : 'solid'
   const label = recordLabel(
     cell,
@@ -111,7 +119,12 @@ export function Controller({ view, world, plan: { corner, narrow } }: Shown) {
       <g className="kafka-controller" data-busy={isElecting || status !== 'up' || undefined}>
         <Machine x={left + 14} size={narrow ? 0.45 : 0.62} />
         <StatusBadge status={status} x={left + 26} y={-12} r={9} />
-        <text className="title" x={left + (narrow ? 32 : 38)} y={narrow ? 5 : -2} style={{ fontSize: narrow ? 14 : 17 }}>
+        <text
+          className="title"
+          x={left + (narrow ? 32 : 38)}
+          y={narrow ? 5 : -2}
+          style={{ fontSize: narrow ? 14 : 17 }}
+        >
           Controller
         </text>
         {!narrow && (

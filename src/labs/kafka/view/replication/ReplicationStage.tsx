@@ -42,9 +42,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
       {(laid, room) => (
         <>
           <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
-          {top > 0 && (
-            <Tabs {...props} mode="copies" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />
-          )}
+          {top > 0 && <Tabs {...props} mode="copies" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />}
           <Offsets view={view} plan={laid} />
           <Brokers view={view} world={world} plan={laid} />
           <Watermark view={view} plan={laid} />
@@ -80,7 +78,11 @@ function ClientWires({ view, world }: LabProps<KafkaView>) {
   const readers = view.consumers.map((one) => [one.id, one.readings.find((it) => it.partition === id)?.from] as const)
   return [...writers, ...readers].map(([client, broker]) => {
     const isCut = world.cuts.some(({ from, to }) => from === client && to === broker)
-    return broker && <Wire key={client} from={client} to={broker} color={isCut ? 'var(--bad)' : 'var(--ink)'} dashed={isCut} />
+    return (
+      broker && (
+        <Wire key={client} from={client} to={broker} color={isCut ? 'var(--bad)' : 'var(--ink)'} dashed={isCut} />
+      )
+    )
   })
 }
 
@@ -99,5 +101,8 @@ function lookOf(view: KafkaView, { id, from, to }: Flying, plan: LogPlan): Look 
   const [axis, size] = plan.narrow ? (['x', 'width'] as const) : (['y', 'height'] as const)
   const start = { ...a, [axis]: a[axis] + (Math.sign(b[axis] - a[axis]) * source[size]) / 2 }
   const isNext = Math.abs(Number(from.slice(1)) - Number(to.slice(1))) === 1
-  return { ...look, route: isNext ? straight(start, b) : bent(start, b, b[axis] > a[axis] === plan.narrow ? -0.2 : 0.26) }
+  return {
+    ...look,
+    route: isNext ? straight(start, b) : bent(start, b, b[axis] > a[axis] === plan.narrow ? -0.2 : 0.26),
+  }
 }

@@ -29,7 +29,11 @@ export function Offsets({ view, plan: { rows, area, narrow } }: Shown) {
         </text>
       )}
       {rows[0]?.slots.map((slot, i) => (
-        <text key={slot.x + slot.y} className="note mid" {...(narrow ? { x: 10, y: middleOf(slot).y + 5 } : { x: middleOf(slot).x, y })}>
+        <text
+          key={slot.x + slot.y}
+          className="note mid"
+          {...(narrow ? { x: 10, y: middleOf(slot).y + 5 } : { x: middleOf(slot).x, y })}
+        >
           {i === 0 && !narrow ? `offset ${first}` : first + i}
         </text>
       ))}
@@ -46,13 +50,16 @@ export function InSyncBand({ view, plan: { rows, area, foot, narrow } }: Shown) 
     const end = [...isIn, false].indexOf(false, i) - 1
     const last = rows[end]?.box
     if (!isIn[i] || isIn[i - 1] || last === undefined) return []
-    const bottom = narrow || end === rows.length - 1 ? foot + (narrow ? 8 : pad > 12 ? 16 : 10) - pad : last.y + last.height
+    const bottom =
+      narrow || end === rows.length - 1 ? foot + (narrow ? 8 : pad > 12 ? 16 : 10) - pad : last.y + last.height
     return [inset({ ...box, width: last.x + last.width - box.x, height: bottom - box.y }, -pad)]
   })
   const at = { x: narrow ? (runs.at(-1)?.x ?? area.x) + 8 : area.x + 16, y: foot }
   const hasLabel = narrow ? (runs.at(-1)?.width ?? 0) > 110 : isIn.at(-1)
   const text = hasLabel ? 'in-sync replicas' : `in sync: ${isr.length}`
-  return <Band runs={runs} hue={epochHue(leaderEpoch)} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
+  return (
+    <Band runs={runs} hue={epochHue(leaderEpoch)} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
+  )
 }
 
 const Band = memoByValue(function Band(props: {

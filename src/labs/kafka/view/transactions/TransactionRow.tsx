@@ -45,7 +45,10 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
   return (
     <g className={id === TXNS ? 'kafka-coordinator' : undefined}>
       {id === TXNS && leader !== null ? (
-        <BrokerCard server={{ id: leader, status, label: describe(view, world, leader), spot: spotOf(row.box) }} card={card} />
+        <BrokerCard
+          server={{ id: leader, status, label: describe(view, world, leader), spot: spotOf(row.box) }}
+          card={card}
+        />
       ) : (
         <Mark id={id} label={`Show the replicas of ${id}`} at={middleOf(row.box)} onPress={open}>
           <RowCard {...card} />
@@ -59,7 +62,11 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
         records={(copy?.cells ?? []).map((cell) => ({
           offset: cell.offset,
           epoch: cell.epoch,
-          label: recordLabel(cell, cell.marker !== null && 'marker', cell.transaction !== null && `transaction ${cell.transaction}`),
+          label: recordLabel(
+            cell,
+            cell.marker !== null && 'marker',
+            cell.transaction !== null && `transaction ${cell.transaction}`,
+          ),
           ...lookOf(cell, id === TXNS, cell.offset < highWatermark),
         }))}
       />
@@ -97,7 +104,12 @@ function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card:
     <Appear x={slot.x - 6} y={card.y} className="kafka-stable">
       <path d={`M0 -6V${bottom}`} />
       {apart >= 20 && (
-        <text className={isLate ? 'end' : ''} x={isLate ? -10 : 10} y={bottom - 1} style={{ fontSize: apart > 40 ? 17 : 14 }}>
+        <text
+          className={isLate ? 'end' : ''}
+          x={isLate ? -10 : 10}
+          y={bottom - 1}
+          style={{ fontSize: apart > 40 ? 17 : 14 }}
+        >
           last stable offset
         </text>
       )}
