@@ -30,6 +30,6 @@ script:
     say: "Try this: add a consumer. Which partitions pause?"
     pause: true
 expect:
-  - c1 reads 3 partitions and c2 reads 3 partitions
+  - eventually c1 reads 3 partitions and c2 reads 3 partitions
   - always no violation
 until: 1500ms

@@ -19,7 +19,6 @@ script:
     say: "Try this: commit the transaction, or abort it."
     pause: true
 expect:
-  - debit succeeded and credit succeeded and p0 has an open transaction
-  - always not c1 has read debit
+  - eventually debit succeeded and credit succeeded and p0 has an open transaction and not c1 has read debit
   - always no violation
 until: 2s

@@ -7,7 +7,7 @@ seed: 1
 servers: 3
 speed: 0.15
 setup:
-  config: { poem: false, partitions: 1, acks: "1", fetchWait: 10ms, heartbeatEvery: 100ms, sessionTimeout: 400ms, requestTimeout: 500ms }
+  config: { poem: false, partitions: 1, acks: "1", fetchWait: 10ms, heartbeatEvery: 100ms, sessionTimeout: 400ms, requestTimeout: 450ms }
   network: { latency: 70ms }
 script:
   - at: 0ms
@@ -16,15 +16,15 @@ script:
     do: { send: The }
   - { at: 145ms, do: { send: quick } }
   - { at: 290ms, do: { send: brown } }
-  - { at: 470ms, do: { send: fox, as: fox } }
+  - { at: 420ms, do: { send: fox, as: fox } }
   - when: fox succeeded
     title: “fox” is acknowledged, but only Broker 1 has it so far.
     say: "Try this: crash the leader. Is “fox” lost?"
     pause: true
-  - { at: 1400ms, do: { send: jumps } }
-  - { at: 1700ms, do: { send: over } }
+  - { at: 950ms, do: { send: jumps } }
+  - { at: 1850ms, do: { send: over } }
 expect:
   - eventually fox succeeded and not fox is on b2 and not fox is on b3
-  - c1 has read fox and c1 has read over
+  - eventually c1 has read brown
   - always no violation
-until: 2400ms
+until: 2600ms

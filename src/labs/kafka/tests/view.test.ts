@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { ms } from '../../../base/units.ts'
 import type { Command } from '../../../kernel/command.ts'
@@ -5,6 +6,7 @@ import { Simulation } from '../../../kernel/simulation.ts'
 import { defaultSetup } from '../../../lab/definition/setup.ts'
 import { DEFAULT_CONFIG, type KafkaConfig } from '../protocol/config.ts'
 import { lab } from '../lab.ts'
+import { playScenario } from './play.testing.ts'
 import type { Kafka } from '../types.ts'
 import { answerTo } from '../view/answers/answers.ts'
 import { chosenPartition } from '../view/chosen.ts'
@@ -54,7 +56,7 @@ describe('what a crash would lose', () => {
     expect(selectionCaption(view(), { type: 'record', partition: 'p0', offset: 0 }, 'copies')?.text).toBe(
       '“m1” is not committed yet: Brokers 2 and 3 must copy it.',
     )
-    expect(replicationCaption(view(), config).text).toBe(
+    expect(replicationCaption(view(), { config, cuts: [], flights: [] }).text).toBe(
       'Only Broker 1 has “m1”. If Broker 1 crashes now, “m1” is lost.',
     )
     simulation.apply({ type: 'crash', process: 'b1' })
@@ -136,11 +138,11 @@ it('keeps a lost record in the caption and on both papers after every copy is go
   simulation.apply({ type: 'cut', links })
   simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
   simulation.advanceTo(ms(2000))
-  expect(replicationCaption(view(), config).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, then was replaced/)
+  expect(replicationCaption(view(), { config, cuts: [], flights: [] }).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, then was replaced/)
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.advanceTo(ms(6000))
   const end = view()
-  expect(replicationCaption(end, config)).toMatchObject({
+  expect(replicationCaption(end, { config, cuts: [], flights: [] })).toMatchObject({
     text: expect.stringMatching(/no broker has it/),
     tone: 'bad',
   })
@@ -166,6 +168,14 @@ it.each([
   }
   expect(texts).toContain(during)
   expect(texts.at(-1)).toBe(`Rebalanced: ${after}.`)
+})
+
+it('the opening scene waits at a moment at which a crash of the leader loses “fox”', async () => {
+  const scene = readFileSync(new URL('../scenarios/intro.yaml', import.meta.url), 'utf8')
+  const { stories } = await playScenario(
+    scene.replace('pause: true', 'do: { crash: b1 }').replace('{ at: 1850ms, do: { send: over } }', '{ at: 1850ms, do: { restart: b1 } }'),
+  )
+  expect(stories.map(({ text }) => text)).toContain('b1 truncates p0 at offset 3 and drops “fox”')
 })
 
 describe('what a crash of a consumer means', () => {

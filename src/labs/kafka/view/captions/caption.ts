@@ -18,5 +18,5 @@ export function caption(view: KafkaView, world: WorldView): Caption {
   const [group] = view.groups
   if (mode === 'group' && group !== undefined) return groupCaption(view, group)
   if (mode === 'transactions' && view.transactions !== null) return transactionCaption(view, view.transactions, config)
-  return replicationCaption(view, config, world.cuts.length > 0)
+  return replicationCaption(view, { ...world, config })
 }

@@ -1,4 +1,5 @@
 import { plural } from '../../../../kit/text.ts'
+import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../../ui/lab-view.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { ExposedView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
@@ -6,21 +7,27 @@ import { endangered, lostRecords } from '../answers/predict-crash.ts'
 import { chosenPartition, replicaOn } from '../chosen.ts'
 import { nameOf, partitionName, wordOf } from '../names.ts'
 
+type Seen = Pick<WorldView, 'cuts' | 'flights'> & { config: KafkaConfig }
+
 const quote = ({ value }: { value: string }): string => `“${wordOf(value)}”`
 
 /** A loss keeps the caption until the user has sent this many more records. It stays on the stage. */
 const LOSS_LASTS = 4
 
 /** A loss comes first, then a record at risk, a missing leader, and the latest record. */
-export function replicationCaption(view: KafkaView, config: KafkaConfig, isCut = false): Caption {
+export function replicationCaption(view: KafkaView, { config, cuts, flights }: Seen): Caption {
   const partition = chosenPartition(view)
   const own = view.producers.flatMap(({ requests }) => requests.filter(({ isPoem }) => !isPoem))
   const loss = lostRecords(view)
     .toSorted((a, b) => a.line - b.line)
     .at(-1)
   if (loss !== undefined && own.filter(({ line }) => line > loss.line).length < LOSS_LASTS)
-    return { text: lossText(view, loss), hint: lossHint(view, loss, isCut), tone: 'bad' }
-  const trouble = leaderTrouble(view, partition, config)
+    return { text: lossText(view, loss), hint: lossHint(view, loss, cuts.length > 0), tone: 'bad' }
+  // A copy that has left the leader survives its crash.
+  const copying = view.traffic
+    .filter(({ id, offset }) => offset !== null && flights.some((one) => one.id === id && one.endsAt === one.arrivesAt))
+    .flatMap(({ values }) => values)
+  const trouble = leaderTrouble(view, partition, config, copying)
   if (trouble !== null) return trouble
   const hint =
     config.acks === 'all'
@@ -51,7 +58,7 @@ function lossHint(view: KafkaView, loss: ExposedView, isCut: boolean): string {
     : 'Try this: choose acks=all, send a word, and crash the leader again.'
 }
 
-function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaConfig): Caption | null {
+function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaConfig, copying: readonly string[]): Caption | null {
   const { id, leader, isr, minInsync } = partition
   const restart = 'Try this: restart a broker.'
   if (leader === null)
@@ -61,7 +68,7 @@ function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaC
       tone: 'bad',
     }
   const name = nameOf(leader)
-  const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === id)
+  const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === id && !copying.includes(one.value))
   if (replicaOn(partition, leader)?.status === 'down') {
     const hint =
       view.controller.status === 'up'

@@ -4,7 +4,7 @@ import type { Flying } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
-import { pathOf, type Room, type Route } from '../../../../ui/stage/scene/plan.ts'
+import { middleOf, pathOf, type Room, type Route } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { consumerHue } from '../../view-model/hues.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
@@ -68,6 +68,11 @@ export function GroupStage(props: LabProps<KafkaView>) {
           <Lanes view={view} setWindow={setWindow} group={group} shares={shares} plan={laid} />
           <Members view={view} world={world} shares={shares} plan={laid} />
           <Coordinator view={view} world={world} id={group.coordinator} plan={laid} />
+          {!laid.narrow && (
+            <text className="note mid" x={middleOf(laid.chips).x} y={laid.chips.y - 8}>
+              other servers
+            </text>
+          )}
           <Chips view={view} world={world} except={group.coordinator} box={laid.chips} />
         </>
       )}

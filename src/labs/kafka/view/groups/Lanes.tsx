@@ -79,7 +79,7 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
           setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
         }
         const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${lag}`
-        const records = (shownCopy(partition)?.cells ?? []).map(({ offset, value }) => ({ offset, value }))
+        const records = (shownCopy(partition)?.cells ?? []).filter(({ offset }) => offset < highWatermark).map(({ offset, value }) => ({ offset, value }))
         return (
           lane && (
             <Mark key={id} id={id} label={label} onPress={open}>
@@ -88,6 +88,7 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
                 {...{ id, lane, lag, records, narrow: plan.narrow, flag: saved - first }}
                 read={reading?.done ?? saved}
                 hue={holder ? consumerHue(holder) : null}
+ readHue={readers[0] ? consumerHue(readers[0]) : null}
                 isPaused={readers.length === 0}
               />
             </Mark>
@@ -107,12 +108,14 @@ interface LaneProps {
   read: number
   flag: number
   lag: number
+  /** The colour of the consumer that reads it or is to get it, and that of its read records. */
   hue: number | null
+  readHue: number | null
   isPaused: boolean
 }
 
 const Lane = memoByValue(function Lane(props: LaneProps) {
-  const { id, lane, narrow, records, read, lag, hue, isPaused } = props
+  const { id, lane, narrow, records, read, lag, hue, readHue, isPaused } = props
   const { box, slots, port } = lane
   const isSlim = box.width < 50
   const name = narrow ? { x: port.x, y: box.y + 20 } : { x: box.x + 28, y: port.y + 7 }
@@ -121,7 +124,7 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
     <g
       className="kafka-lane"
       data-paused={isPaused || undefined}
-      style={{ color: hueColor(hue), '--soft': hueSoft(hue) } as object}
+      style={{ color: hueColor(hue), '--reader': hueColor(readHue), '--soft': hueSoft(readHue) } as object}
     >
       <rect
         className="kafka-lane-edge"
@@ -189,7 +192,7 @@ function Committed({ lane: { slots, box }, flag, narrow }: LaneProps) {
   return (
     <Move x={slot.x + slot.width + 3} y={slot.y - 2.5 + past * (slot.height + 5)}>
       <path className="kafka-flag" d={`M0 0h${-slot.width - 3}`} />
-      {box.width > 50 && <Flag y={-16} height={22} size={0.72} />}
+      {box.width > 50 && place > 0 && <Flag y={-16} height={22} size={0.72} />}
     </Move>
   )
 }

@@ -4,7 +4,7 @@ import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
-import { middleOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { middleOf, pathOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { consumerHue } from '../../view-model/hues.ts'
@@ -15,7 +15,7 @@ import { fitText } from '../parts/fit-text.ts'
 import { Laptop, Machine } from '../parts/icons.tsx'
 import { spotOf } from '../parts/log-plan.ts'
 import { memoByValue } from '../parts/memo-by-value.ts'
-import type { GroupPlan } from './group-plan.ts'
+import { type GroupPlan, toMember } from './group-plan.ts'
 import { isRebalancing, seated, type Share } from './shares.ts'
 
 export function GroupBox({ group, shares, plan }: { group: GroupView; shares: readonly Share[]; plan: GroupPlan }) {
@@ -27,6 +27,9 @@ export function GroupBox({ group, shares, plan }: { group: GroupView; shares: re
   const isBusy = isRebalancing(group, shares)
   return (
     <>
+      {[...plan.members.keys()].map((id) => (
+<path key={id} className="wire" d={pathOf(toMember(plan, id))} style={{ color: 'var(--line-strong)' }} />
+))}
       <rect className="kafka-group" {...box} rx={narrow ? 20 : 26} />
       <text
         className={narrow ? 'name' : 'name mid'}
@@ -105,7 +108,7 @@ const Member = memoByValue(function Member({ id, status, label, box, isReading, 
   const { width, height } = box
   const hasIcon = width >= 220 && height >= 60
   const text = hasIcon ? { x: 84 - width / 2, textAnchor: 'start' as const } : { x: 0, textAnchor: 'middle' as const }
-  const name = fitText(width < 90 ? id : nameOf(id), hasIcon ? width - 90 : width - 8, height < 60 ? 16 : 22)
+  const name = fitText(width < 90 ? id : nameOf(id), hasIcon ? width - 90 : width - 16, height < 60 ? 16 : 22)
   const hasGot = height >= 74 && width > 100 && got.length > 0
   const tails = got.map((_, i) => `got ${got.slice(i).join(' ')}`)
   const y = hasGot ? -12 : -3

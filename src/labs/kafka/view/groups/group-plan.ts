@@ -42,7 +42,7 @@ function sideBySide({ width, height }: Room, count: number, top: number) {
   const group = { ...card, x: width - side - wide, width: wide }
   const pad = wide > 240 ? 24 : 12
   const seats = { x: group.x + pad, y: card.y + head, width: wide - 2 * pad, height: card.height - head - foot }
-  const coordinator = { x: width - side + 6, y: card.y + card.height * 0.16, width: side - 12, height: 112 }
+  const coordinator = { x: width - side + 6, y: card.y + card.height * 0.08, width: side - 12, height: 112 }
   return { card, lanes, group, seats, coordinator, chips: { ...coordinator, y: card.y + card.height - 58 } }
 }
 

@@ -98,7 +98,8 @@ function Row({ line, width, height }: { line: PaperLine; width: number; height: 
   const said = note?.[isRoomy ? 0 : 1]
   const noteX = width / 2 - (isRoomy ? 88 : 52)
   const largest = state === 'gap' || state === 'stamp' ? 16 : clamp(height * 0.45, 16, 24)
-  const { lines, size } = fitText(line.word, said === undefined ? width - 8 : noteX + width / 2 - 10, largest)
+  const word = state === 'stamp' && isRoomy ? `transaction ${line.word}` : line.word
+  const { lines, size } = fitText(word, said === undefined ? width - 8 : noteX + width / 2 - 10, largest)
   return (
     <g className="kafka-line" data-state={state} style={{ color: hueColor(line.hue) }}>
       <Frame width={width} height={state === 'stamp' ? Math.min(34, height) : height} />
@@ -151,7 +152,7 @@ const SHORT: Readonly<Record<string, string>> = { 'never arrives': 'lost', commi
 
 function Column({ line, width, height }: { line: PaperLine; width: number; height: number }) {
   const { state, note, word } = line
-  const { lines, size } = fitText(state === 'gap' || state === 'stamp' ? (SHORT[word] ?? word) : word, width, 16)
+  const { lines, size } = fitText(state === 'gap' || state === 'stamp' ? (SHORT[word] ?? word) : word, width, state === 'stamp' ? 14 : 16)
   const hasTick = state === 'ok' || state === 'lost'
   return (
     <g className="kafka-line" data-state={state} style={{ color: hueColor(line.hue) }}>

@@ -18,7 +18,7 @@ export interface RecordLook {
 export function RecordShape({ width, height, ...look }: RecordLook & { width: number; height: number }) {
   const { word, hue, state } = look
   const largest = state === 'marker' || state === 'note' ? 17 : Math.min(24, height * 0.52)
-  const { lines, size } = fitText(word, width - 8, Math.max(14, largest), height >= 34 ? 2 : 1)
+  const { lines, size } = fitText(word, width - (width > 60 ? 12 : 4), Math.max(14, largest), height >= 34 ? 2 : 1)
   const rx = state === 'marker' ? height / 2 : Math.min(12, height / 4)
   const corner = { x: width / 2 - 3, y: 3 - height / 2 }
   const r = height > 50 ? 13 : 9

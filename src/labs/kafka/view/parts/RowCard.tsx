@@ -24,9 +24,9 @@ export function RowCard(props: RowCardProps) {
   const { narrow } = useScene().room
   const box = { x: -width / 2, y: -height / 2, width, height }
   const rx = Math.min(16, height / 4)
-  const hasIcon = narrow ? head > 60 : head > 150 && height > 60
-  const room = narrow ? width - 6 : head - (hasIcon ? 90 : 20)
-  const title = fitText(room < 80 ? short : name, room, narrow ? 20 : height > 60 ? 22 : 17)
+  const hasIcon = narrow ? head > 60 : head > 150 && height > 48
+  const room = narrow ? width - 8 : head - (hasIcon ? 96 : 22)
+  const title = fitText(room < 80 ? short : name, room, narrow ? 18 : height > 60 ? 22 : 17)
   const at = narrow ? { x: 0, y: box.y + head - 27 } : { x: box.x + (hasIcon ? 86 : 16), y: height > 60 ? -3 : -2 }
   const anchor = narrow ? ' mid' : ''
   return (

@@ -33,16 +33,16 @@ export function divide(box: Box, count: number, axis: 'x' | 'y', gap: number): B
   return range(count).map((i) => ({ ...box, [axis]: band(i), [size]: band.bandwidth() - gap }))
 }
 
-/** `top` leaves room for the tabs. The caller adds the spots of the brokers and the controller. */
-export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number): LogPlan {
-  const { producers, consumers, ...rest } = room.narrow ? stacked(room, count, top) : sideBySide(room, count, top)
+/** `top` leaves room for the tabs, and `extra` for long names. The caller adds the spots of the brokers and the controller. */
+export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number, extra = 0): LogPlan {
+  const { producers, consumers, ...rest } = room.narrow ? stacked(room, count, top) : sideBySide(room, count, top, extra)
   const share = (box: Box, ids: readonly ProcessId[]) =>
     divide(box, ids.length, room.narrow ? 'x' : 'y', room.narrow ? 4 : 14).map((one, i) => [ids[i] ?? '', one] as const)
   const papers = new Map([...share(producers, idsOf(processes, 'w')), ...share(consumers, idsOf(processes, 'c'))])
   return { ...rest, narrow: room.narrow, papers, spots: new Map([...papers].map(([id, box]) => [id, spotOf(box)])) }
 }
 
-function sideBySide({ width, height }: Room, count: number, tabs: number) {
+function sideBySide({ width, height }: Room, count: number, tabs: number, extra: number) {
   const isLow = height - tabs < 450
   const [margin, gap] = [width < 1100 ? 14 : 24, clamp(width * 0.066, 58, 96)]
   const [left, right] = [clamp(width * 0.167, 150, 240), clamp(width * 0.14, 130, 200)]
@@ -53,8 +53,8 @@ function sideBySide({ width, height }: Room, count: number, tabs: number) {
   const apart = Math.min(76, (room.height - count * rowHeight) / Math.max(1, count - 1))
   const area = { ...room, height: count * (rowHeight + apart) - apart }
   const isRoomy = area.width >= 660
-  const head = isRoomy ? 196 : 126
-  const slots = clamp(Math.floor((area.width - head) / (isRoomy ? 110 : 72)), 3, 8)
+  const head = isRoomy ? 196 + extra : 126 + extra / 3
+  const slots = clamp(Math.floor((area.width - head) / (isRoomy ? 104 : 72)), 3, 8)
   const inner = Math.min(80, rowHeight - Math.max(10, rowHeight * 0.33))
   const rows = divide(area, count, 'y', apart).map((box) => {
     const strip = { x: x + head, y: box.y + (rowHeight - inner) / 2, width: area.width - head - 16, height: inner }
@@ -78,7 +78,7 @@ function stacked({ width, height }: Room, count: number, tabs: number) {
   const producers = { x: 8, y: tabs + 2, width: width - 16, height: 84 }
   const consumers = { x: 8, y: height - 68, width: width - 16, height: 64 }
   const y = producers.y + producers.height + (isLow ? 40 : 52)
-  const area = { x: 26, y, width: width - 38, height: consumers.y - y - 58 }
+  const area = { x: 26, y, width: width - 38, height: consumers.y - y - 56 }
   const head = isLow ? 50 : 78
   const slots = clamp(Math.floor((area.height - head) / 38), 3, 8)
   const rows = divide(area, count, 'x', count > 3 ? 6 : 12).map((box) => {
@@ -87,7 +87,7 @@ function stacked({ width, height }: Room, count: number, tabs: number) {
     return { box, slots: divide(strip, slots, 'y', 8) }
   })
   const foot = y + area.height + 20
-  return { rows, head, area, foot, producers, consumers, corner: { x: 8, y: foot + 9, width: 130, height: 26 } }
+  return { rows, head, area, foot, producers, consumers, corner: { x: 8, y: foot + 7, width: 130, height: 26 } }
 }
 
 /** The path from a client to the card of a log. */

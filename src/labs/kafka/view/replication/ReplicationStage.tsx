@@ -15,7 +15,7 @@ import { clientRoute, idsOf, type LogPlan, logPlan, reversed, spotOf, TABS_HEIGH
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Brokers, Controller } from './Brokers.tsx'
-import { InSyncBand, Offsets, Watermark } from './Watermark.tsx'
+import { InSyncBand, Offsets, Watermark, withRoomForWatermark } from './Watermark.tsx'
 
 /** One partition: its copy on each broker, between the producers' receipts and what the consumers have read. */
 export function ReplicationStage(props: LabProps<KafkaView>) {
@@ -31,7 +31,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
       plan={plan}
       least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: top + 80 + brokers * 50 })}
       island={() => null}
-      message={(flight, laid) => lookOf(view, flight, laid as LogPlan)}
+      message={(flight, laid) => lookOf(view, flight, withRoomForWatermark(view, laid as LogPlan))}
       under={(laid) => (
         <>
           <InSyncBand view={view} plan={laid} />
@@ -43,9 +43,9 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
         <>
           <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && <Tabs {...props} mode="copies" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />}
-          <Offsets view={view} plan={laid} />
-          <Brokers view={view} world={world} plan={laid} />
-          <Watermark view={view} plan={laid} />
+          <Offsets view={view} plan={withRoomForWatermark(view, laid)} />
+          <Brokers view={view} world={world} plan={withRoomForWatermark(view, laid)} />
+          <Watermark view={view} plan={withRoomForWatermark(view, laid)} />
           <Controller view={view} world={world} plan={laid} />
           <Clients view={view} world={world} plan={laid} />
         </>

@@ -5,7 +5,7 @@ import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
 import { inset, middleOf } from '../../../../ui/stage/scene/plan.ts'
 import { epochHue } from '../../view-model/hues.ts'
-import type { KafkaView } from '../../view-model/view-types.ts'
+import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { chosenPartition, replicaOn } from '../chosen.ts'
 import { nameOf, partitionName } from '../names.ts'
 import type { LogPlan } from '../parts/log-plan.ts'
@@ -18,14 +18,19 @@ interface Shown {
 }
 
 /** The partition's name and the offset of each slot. */
-export function Offsets({ view, plan: { rows, area, narrow } }: Shown) {
-  const { id, first } = chosenPartition(view)
+export function Offsets({ view, plan: { rows, area, narrow, corner } }: Shown) {
+  const { id, first, leaderEpoch } = chosenPartition(view)
   const y = area.y - (area.y < 50 ? 15 : 24)
   return (
     <g aria-hidden="true">
       {!narrow && view.partitions.length === 1 && (
         <text className="title" x={area.x + 16} y={y}>
           {partitionName(id)}
+        </text>
+      )}
+      {!narrow && leaderEpoch > 0 && (
+        <text className="note" x={corner.width > 160 ? 62 : 16} y={corner.y + 26}>
+          colour = leader epoch
         </text>
       )}
       {rows[0]?.slots.map((slot, i) => (
@@ -87,18 +92,20 @@ const Band = memoByValue(function Band(props: {
 export function Watermark({ view, plan: { rows, area, foot, narrow } }: Shown) {
   const partition = chosenPartition(view)
   const leader = replicaOn(partition, partition.leader)
-  const offset = leader?.highWatermark ?? partition.highWatermark
+  const offset = watermarkOf(partition)
   const slots = rows[0]?.slots ?? []
   const [first, second] = slots
   if (first === undefined || second === undefined) return null
-  const [axis, size] = narrow ? (['y', 'height'] as const) : (['x', 'width'] as const)
-  const pitch = second[axis] - first[axis]
-  const place = first[axis] + clamp(offset - partition.first, 0, slots.length) * pitch - (pitch - first[size]) / 2
+  const before = clamp(offset - partition.first, 0, slots.length)
+  const pitch = second.x - first.x
+  const place = first.x + before * pitch - (pitch - first.width) / 2
   const [slow, ...others] = leader?.followers.filter(({ holdsBack }) => holdsBack) ?? []
   const waits = slow !== undefined && others.length === 0 ? `waits for ${nameOf(slow.id)}` : 'not committed'
   const top = rows[view.controller.brokers.findIndex(({ id }) => partition.isr.includes(id))]?.box ?? area
   const note = (leader?.end ?? 0) > offset ? waits : null
-  if (narrow) return <Across y={place} area={area} foot={foot} offset={offset} />
+  const last = slots[before - 1]
+  const y = last === undefined ? first.y - 14 : last.y + last.height + 14
+  if (narrow) return <Across y={y} from={top.x - 3} to={area.x + area.width + 3} offset={offset} />
   return <Down x={place} top={top.y - 8} area={area} foot={foot} offset={offset} note={note} />
 }
 
@@ -140,16 +147,35 @@ const Down = memoByValue(function Down(props: LineProps & { x: number; top: numb
   )
 })
 
-/** The line runs between the records, and turns down at the right edge to reach its label. */
-const Across = memoByValue(function Across({ y, area, foot, offset }: LineProps & { y: number }) {
-  const right = area.x + area.width + 7
+const Across = memoByValue(function Across({ y, from, to, offset }: { y: number; from: number; to: number; offset: number }) {
+  const middle = Math.min((from + to) / 2, to - 58)
   return (
-    <Mark {...pressed(offset)}>
-      <m.path initial={false} animate={{ d: `M${area.x - 3} ${y}H${right}V${foot + 22}h-8` }} />
-      <rect x={right - 130} y={foot + 8} width={134} height={28} />
-      <text className="end" x={right - 14} y={foot + 27} style={{ fontSize: 14 }}>
-        high watermark
-      </text>
-    </Mark>
+    <Move x={0} y={y}>
+      <Mark {...pressed(offset)}>
+        <path d={`M${from} 0H${to}`} />
+        <rect className="kafka-tag" x={middle - 60} y={-10} width={120} height={20} rx={5} />
+        <text className="mid" x={middle} y={5} style={{ fontSize: 14 }}>
+          high watermark
+        </text>
+      </Mark>
+    </Move>
   )
 })
+
+const TAG_ROOM = 20
+
+const watermarkOf = (partition: PartitionView): number =>
+  replicaOn(partition, partition.leader)?.highWatermark ?? partition.highWatermark
+
+/** In columns, the watermark's label lies between the records, so the slots make room for it. */
+export function withRoomForWatermark(view: KafkaView, plan: LogPlan): LogPlan {
+  if (!plan.narrow) return plan
+  const partition = chosenPartition(view)
+  const before = watermarkOf(partition) - partition.first
+  const rows = plan.rows.map(({ box, slots }) => {
+    const less = TAG_ROOM / slots.length
+    const moved = (slot: Box, i: number) => ({ ...slot, y: slot.y - i * less + (i < before ? 0 : TAG_ROOM), height: slot.height - less })
+    return { box, slots: slots.map(moved) }
+  })
+  return { ...plan, rows }
+}

@@ -67,7 +67,7 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
             cell.marker !== null && 'marker',
             cell.transaction !== null && `transaction ${cell.transaction}`,
           ),
-          ...lookOf(cell, id === TXNS, cell.offset < highWatermark),
+          ...(id === TXNS ? decisionLook(cell, (row.slots[0]?.height ?? 0) >= 34) : lookOf(cell, cell.offset < highWatermark)),
         }))}
       />
       <Presence>{stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} />}</Presence>
@@ -75,10 +75,15 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
   )
 }
 
-function lookOf(cell: CellView, isDecision: boolean, isReplicated: boolean): RecordLook {
+/** The coordinator's states, by Kafka's names. In `Empty` it has only given out a producer epoch. */
+function decisionLook({ value }: CellView, hasTwoLines: boolean): RecordLook {
+  const [phase = '', outcome = ''] = value.replace('Empty', 'Ready').split(' ')
+  const word = hasTwoLines && phase !== 'Ongoing' ? `${phase} ${outcome.toLowerCase()}`.trim() : phase
+  return { word, hue: null, state: 'note' }
+}
+
+function lookOf(cell: CellView, isReplicated: boolean): RecordLook {
   const { value, marker, transaction, transactionName } = cell
-  // The coordinator's states have Kafka's names. Its first one only gives out a producer epoch.
-  if (isDecision) return { word: value.replace('Empty', 'New epoch'), hue: null, state: 'note' }
   if (marker !== null) return { word: marker, hue: null, state: 'marker' }
   const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
@@ -86,7 +91,7 @@ function lookOf(cell: CellView, isDecision: boolean, isReplicated: boolean): Rec
 
 /** The last stable offset: a line before the first record of an open transaction. */
 function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card: Box; plan: LogPlan }) {
-  const apart = (rows[1]?.box.y ?? Infinity) - card.y - card.height
+  const apart = (rows[1]?.box.y ?? Infinity) - (rows[0]?.box.y ?? 0) - card.height
   const bottom = card.height + Math.min(24, apart - 4)
   const isLate = slot.x > card.x + card.width - 140
   if (narrow)
@@ -95,7 +100,7 @@ function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card:
         <path d={`M-3 0h${card.width + 6}`} />
         {card.width > 100 && (
           <text className="mid" x={card.width / 2} y={foot - slot.y + 2} style={{ fontSize: 13 }}>
-            reading blocked
+            last stable offset
           </text>
         )}
       </Appear>

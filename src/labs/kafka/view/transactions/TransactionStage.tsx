@@ -24,7 +24,7 @@ export function TransactionStage(props: LabProps<KafkaView>) {
   const rows = rowsOf(view)
   const count = rows.length
   const top = view.groups.length > 0 || count < view.partitions.length ? TABS_HEIGHT : 0
-  const plan = useCallback((room: Room, all: readonly Standing[]) => logPlan(room, all, count, top), [count, top])
+  const plan = useCallback((room: Room, all: readonly Standing[]) => logPlan(room, all, count, top, 36), [count, top])
   return (
     <Scene
       {...props}
@@ -48,6 +48,9 @@ export function TransactionStage(props: LabProps<KafkaView>) {
               {view.consumers.length > 0 && (world.config as KafkaConfig).isolation}
             </text>
           )}
+          <text className={room.narrow ? 'note end' : 'note'} x={room.narrow ? room.width - 14 : laid.area.x + laid.head} y={laid.foot - (room.narrow ? 2 : 8)}>
+            {room.narrow ? 'its log' : 'the coordinator’s log of the transaction'}
+          </text>
           <Chips view={view} world={world} except={view.transactions?.coordinator ?? null} box={laid.corner} />
           <Clients view={view} world={world} plan={laid} />
         </>
