@@ -112,8 +112,10 @@ export interface ProgramTools {
   replace(code: string): void
   /** Runs all tests in a separate engine. Returns a function that cancels them and silences the listener. */
   test(exercise: Exercise, code: string, listener: (news: TestNews) => void): () => void
-  /** Opens the run of a failed test. */
-  open(scenario: ScenarioFile): void
+  /** Plays the run of a failed test. Once the result has settled, `violations` covers the whole run. */
+  open(scenario: ScenarioFile): Promise<void>
+  /** Whether the user has given the current run a command of their own. */
+  hasActed(): boolean
   download(name: string, code: string): void
   /** The program opened from a file, or null. */
   opened(): OpenedProgram | null

@@ -13,11 +13,25 @@ import { engineLoaders } from '../open/engines.ts'
 import { openScenario } from '../open/open-scenario.ts'
 import { save } from '../sharing/save.ts'
 import { useStore } from '../store.ts'
+import { isByUser } from '../time/next-stop.ts'
 import { client, displayedMoment } from '../time/playback.ts'
 import { openPort, type Port } from '../worker/port.ts'
 import { nextFrame } from '../worker/wait-for-frame.ts'
 
 const get = useStore.getState
+
+/** Keeps the old frame until the new run has one. Otherwise the stage would unmount, and the editor lose its focus. */
+async function keepingFrame<T>(change: () => T | Promise<T>): Promise<T> {
+  const { frame } = get()
+  const stop = useStore.subscribe((state) => {
+    if (frame !== null && state.frame === null && state.lab?.engine.id === PROGRAM_LAB) useStore.setState({ frame })
+  })
+  try {
+    return await change()
+  } finally {
+    stop()
+  }
+}
 
 /** Starts a new run of an exercise, with its workload. */
 async function begin(exercise: Exercise, code: string): Promise<void> {
@@ -37,7 +51,7 @@ async function begin(exercise: Exercise, code: string): Promise<void> {
     until: '1s',
   }
   const read = await readScenario(engineLoaders, file)
-  if (read.ok) startAfresh(read.value.scenario.run.setup)
+  if (read.ok) await keepingFrame(() => startAfresh(read.value.scenario.run.setup))
   else actions.say({ text: `This exercise cannot be run. ${read.error}.`, tone: 'bad' })
 }
 
@@ -53,13 +67,13 @@ function replace(code: string): void {
     commands: commands.filter(({ scripted }) => scripted !== true).map(atItsInstant),
   }
   client.open(again, script, client.expectations, moment.at, { tree: { ...tree, branches: [], redoable: false } })
-  // Without a frame the side panel would unmount, and the editor would lose its focus.
+  // Without a frame the stage would unmount, and the editor would lose its focus.
   useStore.setState({ frame })
 }
 
 /** Executes a failed test's run, so that the checks list the failure, and plays it from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
-  if ((await openScenario(scenario)) !== null) return
+  if ((await keepingFrame(() => openScenario(scenario))) !== null) return
   actions.pause()
   actions.seek(parseDuration(scenario.until ?? '0ms') ?? 0)
   const { generation } = get()
@@ -121,7 +135,8 @@ export const tools: ProgramTools = {
   begin: (exercise, code) => void begin(exercise, code),
   replace,
   test,
-  open: (scenario) => void open(scenario),
+  open,
+  hasActed: () => get().run?.commands.some(isByUser) === true,
   download: (name, code) => save(name, new Blob([code], { type: 'text/javascript' })),
   opened: () => get().program,
   violations: () => get().violations,

@@ -1,7 +1,7 @@
 import { ms } from '../../base/units.ts'
 import type { Lab } from '../../lab/definition/definition.ts'
 import { monitors, watches } from './checks/monitors.ts'
-import { operationText, outcomeText } from './narration/labels.ts'
+import { operationText, outcomeText, payload } from './narration/labels.ts'
 import { story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
@@ -25,7 +25,6 @@ export const lab: Lab<Workbench> = {
   about: {
     title: 'Workbench',
     says: 'Write your own protocol in JavaScript, and test it against crashes, cuts and lost messages.',
-    sees: 'All servers run one program: yours.',
   },
   protocol: { roles: { server: serverOf(null), client }, size },
   defaults: {
@@ -58,20 +57,10 @@ export const lab: Lab<Workbench> = {
   operationText,
   outcomeText,
   label,
+  payload,
   hue,
   observe,
-  firstSteps: [
-    { text: 'Send a request with the buttons below, and watch the program handle it.', command: 'invoke' },
-    { text: 'Now cut one server off: drag across its links.', command: 'cut' },
-    {
-      text: 'Send another request.',
-      command: 'invoke',
-      told: / gets: /,
-      closes: 'Messages on a cut link are lost for good. Does the program cope? Press “Run and test” to find out.',
-    },
-  ],
-  firstStepsNeed: 3,
-  topics: [{ id: 'programs', title: 'Your own protocol', opening: 'a-server-crashes', includes: () => true }],
+  topics: [{ id: 'programs', title: 'Your own protocol', opening: 'intro', includes: () => true }],
   settings: WITHOUT_PROGRAMS,
   monitors,
   watches,

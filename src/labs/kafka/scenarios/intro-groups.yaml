@@ -3,7 +3,7 @@ lab: kafka
 title: Two consumers, six partitions
 about: Two consumers of one group share six partitions. Add a third, and see which partitions pause while they move.
 topic: groups
-seed: 1
+seed: 22
 servers: 3
 speed: 0.15
 setup:

@@ -1,6 +1,7 @@
-import { formatInstant, type Micros } from '../../../base/units.ts'
+import type { Micros } from '../../../base/units.ts'
 import { canonical, same } from '../../../check/plain.ts'
 import type { Monitor } from '../../../check/monitor.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
 import type { Workbench } from '../types.ts'
 import { asJson, short } from '../narration/labels.ts'
 import { replyMonitor, type Completed, listIn, NO_MEMORY } from './reply-monitor.ts'
@@ -34,13 +35,18 @@ export const noNameTwice = replyMonitor<Map<string, string>>({
 })
 
 interface Items {
-  /** When each value was acknowledged. */
-  added: Map<unknown, Micros | null>
+  /** When each value was sent and acknowledged, and by which server. */
+  added: Map<unknown, { asked: Micros; at: Micros; by: ProcessId }>
+  /** When each server last crashed. */
+  crashed: Map<ProcessId, Micros>
 }
 const ITEMS = {
-  begin: (): Items => ({ added: new Map() }),
-  copy: ({ added }: Items): Items => ({ added: new Map(added) }),
+  begin: (): Items => ({ added: new Map(), crashed: new Map() }),
+  copy: ({ added, crashed }: Items): Items => ({ added: new Map(added), crashed: new Map(crashed) }),
+  onCrash: ({ crashed }: Items, process: ProcessId, at: Micros) => void crashed.set(process, at),
 }
+
+const serverOf = ({ outcome }: Completed): ProcessId => (outcome.type === 'unknown' ? '' : outcome.by)
 
 /** The value that a request adds. */
 const valueOf = (what: Completed['what']): unknown => comparable(what['item'] ?? what['message'])
@@ -52,7 +58,7 @@ const isRead = ({ what }: Completed): boolean => what.type === 'list' || what.ty
 
 function noteAdded({ added }: Items, completed: Completed): void {
   const value = valueOf(completed.what)
-  if (value !== undefined && !added.has(value) && completed.body !== null) added.set(value, completed.at)
+  if (value !== undefined && !added.has(value) && completed.body !== null) added.set(value, { asked: completed.asked, at: completed.at, by: serverOf(completed) })
 }
 
 /** For `exactly-once` and `broadcast`. */
@@ -69,9 +75,13 @@ export const nothingLost = replyMonitor<Items>({
     const grace = world.ids('server').length === 1 ? 0 : GRACE
     if (completed.healthyFor < grace && grace > 0) return null
     const found = new Set(list)
-    for (const [value, at] of memory.added)
-      if (at !== null && at + grace <= completed.asked && !found.has(value))
-        return `misses ${short(value)}, which was acknowledged at ${formatInstant(at)}`
+    for (const [value, { at, asked, by }] of memory.added) {
+      if (at + grace > completed.asked || found.has(value)) continue
+      // The reply may still be under way when the server crashes.
+      const joint = (memory.crashed.get(by) ?? -1) >= asked ? ', then crashed. A' : ', but a'
+      const text = `${by} acknowledged the value ${short(value)}${joint} later read from ${serverOf(completed)} did not contain it`
+      return { text, nodes: [by, completed.client] }
+    }
     return null
   },
 })

@@ -33,6 +33,7 @@ export function replyMonitor<M>({
   begin,
   copy,
   onRequest,
+  onCrash,
   judge,
 }: {
   name: string
@@ -41,8 +42,9 @@ export function replyMonitor<M>({
   copy(memory: M): M
   /** Called when a client sends a request. */
   onRequest?(memory: M, what: Operation, at: Micros): void
-  /** The violation, worded to follow the client’s name, or null. */
-  judge(memory: M, completed: Completed, world: World<Workbench>): string | null
+  onCrash?(memory: M, process: ProcessId, at: Micros): void
+  /** The violation, or null. A string is worded to follow the client’s name. */
+  judge(memory: M, completed: Completed, world: World<Workbench>): string | { text: string; nodes: ProcessId[] } | null
 }): Monitor<Workbench> {
   return monitor<Workbench, Memory<M>>({
     name,
@@ -53,6 +55,7 @@ export function replyMonitor<M>({
     copy: ({ memory, health, open }) => ({ memory: copy(memory), health: { ...health }, open: new Map(open) }),
     watch({ memory, health, open }, event, world) {
       updateHealth(health, event, world)
+      if (event.type === 'crashed') onCrash?.(memory, event.process, event.at)
       if (event.type === 'invoked') {
         open.set(event.operation, { what: event.what, at: event.at })
         onRequest?.(memory, event.what, event.at)
@@ -73,7 +76,7 @@ export function replyMonitor<M>({
         unchangedFor: asked.at - health.since,
       }
       const wrong = judge(memory, completed, world)
-      return wrong === null ? null : { text: `${client} ${wrong}`, nodes: [client] }
+      return typeof wrong === 'string' ? { text: `${client} ${wrong}`, nodes: [client] } : wrong
     },
   })
 }

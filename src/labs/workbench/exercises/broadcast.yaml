@@ -1,8 +1,10 @@
 exercise: broadcast
 title: Broadcast
-task: >
-  Spread each value to all servers. Reply `{}` to `broadcast { message }`, where `message` is a number, and `{ messages:
-  [ … ] }` to `read`. Five seconds after the last fault, every server must have every acknowledged value.
+task: |
+  Five seconds after the last fault, every server must have every acknowledged value.
+
+  - `broadcast { message: 7 }` → `{}`
+  - `read` → `{ messages: [7] }`
 starter: |
   server({
     start: (disk) => ({ seen: [] }),

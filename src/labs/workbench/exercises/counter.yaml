@@ -1,8 +1,11 @@
 exercise: counter
 title: Counter
-task: >
-  Clients talk to any server. Reply `{}` to `add { delta }`, where `delta` is positive, and `{ value }` to `read`. Five
-  seconds after the last fault and the last `add`, every server must return the sum of all additions.
+task: |
+  Clients add positive numbers at any server. Five seconds after the last fault and the last `add`, every server must
+  return the sum.
+
+  - `add { delta: 5 }` → `{}`
+  - `read` → `{ value: 5 }`
 starter: |
   server({
     start: (disk) => ({ value: 0 }),

@@ -1,7 +1,9 @@
 exercise: echo
 title: Echo
-task: >
-  Clients send `{ type: 'echo', echo: … }` with any JSON value. Reply with the same value: `{ echo: … }`.
+task: |
+  Send every value back to the client. It may be any JSON value.
+
+  - `echo { echo: 7 }` → `{ echo: 7 }`
 starter: |
   server({
     on: {

@@ -1,9 +1,11 @@
 exercise: exactly-once
 title: Exactly once
-task: >
-  One server keeps a list. Reply `{}` to `add { item }`, and `{ items: [ … ] }` to `list`. Messages get lost, so a
-  client repeats its request every 300 ms, with the same `msg_id`, until it gets a reply. Each item must be added
-  exactly once and survive crashes.
+task: |
+  One server keeps a list. Messages get lost, so a client repeats its request every 300 ms, with the same `msg_id`, until
+  it gets a reply. Each item must be added exactly once and survive crashes.
+
+  - `add { item: 7 }` → `{}`
+  - `list` → `{ items: [7] }`
 starter: |
   server({
     start: (disk) => ({ items: [] }),

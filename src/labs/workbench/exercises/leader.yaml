@@ -1,9 +1,11 @@
 exercise: leader
 title: One leader a term
-task: >
-  Elect a leader, and reply `{ leader, term }` to the request `leader`. The checks read two fields of your state:
-  `role`, which is `'leader'` on the leader, and `term`, which starts at 0 and grows with each election. No term may
-  have two leaders. Five seconds after the last fault, all servers must name the current one.
+task: |
+  Elect a leader. The checks read two fields of your state: `role`, which is `'leader'` on the leader, and `term`, which
+  starts at 0 and grows with each election. No term may have two leaders. Five seconds after the last fault, all servers
+  must name the current one.
+
+  - `leader` → `{ leader, term }`
 starter: |
   server({
     start(disk) {

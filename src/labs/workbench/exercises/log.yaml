@@ -1,9 +1,11 @@
 exercise: log
 title: A log with offsets
-task: >
-  Each key has a log, and clients talk to any server. Reply `{ offset }` to `send { key, msg }`. Reply `{ msgs: { key:
-  [[offset, msg], …] } }` to `poll { offsets: { key: from } }`, starting at `from` and skipping nothing. Each offset
-  holds one message for ever, and each message has one offset.
+task: |
+  Each key has a log, and clients talk to any server. A poll starts at `from` and skips nothing. Each offset holds one
+  message for ever, and each message has one offset.
+
+  - `send { key, msg }` → `{ offset }`
+  - `poll { offsets: { key: from } }` → `{ msgs: { key: [[offset, msg], …] } }`
 starter: |
   server({
     start: (disk) => ({ logs: {} }),

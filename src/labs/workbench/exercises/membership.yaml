@@ -1,8 +1,10 @@
 exercise: membership
 title: Who is alive?
-task: >
-  Clients send `alive` to any server. Reply `{ alive: [ … ] }` with the names of all running servers, including your
-  own. The list must be correct five seconds after a crash or a restart.
+task: |
+  Every server lists all running servers, including itself. The list must be correct five seconds after a crash or a
+  restart.
+
+  - `alive` → `{ alive: ['n0', 'n2'] }`
 starter: |
   server({
     start: () => ({}),

@@ -1,9 +1,11 @@
 exercise: register
 title: A register without a leader
-task: >
-  Clients talk to any server. Reply `{}` to `write { key, value }`, and `{ value }` to `read { key }`, with `null` for a
-  key that was never written. The servers must behave like a single copy (linearizability). A request may go unanswered
-  during a fault.
+task: |
+  The servers must behave like a single copy (linearizability). A key that was never written has the value `null`. A
+  request may go unanswered during a fault.
+
+  - `write { key, value }` → `{}`
+  - `read { key }` → `{ value }`
 starter: |
   server({
     start: (disk) => ({ store: {} }),

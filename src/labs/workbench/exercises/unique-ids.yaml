@@ -1,8 +1,9 @@
 exercise: unique-ids
 title: Unique ids
-task: >
-  Clients send `generate` to any server. Reply `{ id }` with an id that no client has ever received. Servers crash and
-  restart, and lose everything that they did not `save`.
+task: |
+  Give out ids that no client has ever received. Servers crash and restart, and lose everything that they did not `save`.
+
+  - `generate` → `{ id }`
 starter: |
   server({
     start(disk) {

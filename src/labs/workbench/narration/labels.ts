@@ -1,3 +1,4 @@
+import type { ProgramMessage } from '../../../lab/program/running.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'
 
 /** A request in a few words: `broadcast 5`, `write k1 7`. */
@@ -30,3 +31,12 @@ export function short(value: unknown, most = 40): string {
 
 /** Like `short`, but a string keeps its quotes, so that 5 and "5" look different. */
 export const asJson = (value: unknown): string => short(JSON.stringify(value))
+
+/** The text of a message's pill: its type and first value. A message between servers without data is a dot. */
+export function payload(message: ProgramMessage): string | null {
+  const { type, msg_id: request, in_reply_to: reply, ...fields } = message
+  const [value] = Object.values(fields)
+  const data = value === undefined ? '' : Array.isArray(value) && value.length > 3 ? `${value.length} items` : short(value, 12)
+  if (reply !== undefined && type.endsWith('_ok')) return data || 'ok'
+  return request === undefined && (data === '' || data === '[]') ? null : `${short(type, 14)} ${data}`.trim()
+}

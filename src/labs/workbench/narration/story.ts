@@ -15,7 +15,7 @@ export function story(event: Event<Workbench>): Sentence | null {
       return say(`${event.process} asks: ${operationText(event.what)}`, [event.process])
     case 'completed': {
       const { text, verdict } = outcomeText(event.outcome)
-      return say(`${event.process} gets: ${text}`, [event.process], verdict === 'ok' ? 'good' : 'bad')
+      return say(`${event.process} gets: ${text}`, [event.process], verdict === 'ok' ? 'plain' : 'bad')
     }
     default:
       return null

@@ -10,11 +10,11 @@ export const client: Process<Workbench, ClientState> = {
   start(durable, env) {
     const lives = durable !== null && 'lives' in durable ? durable.lives : 0
     env.persist({ lives: lives + 1 })
-    return { kind: 'client', lastId: lives * IDS_PER_LIFE, open: null }
+    return { kind: 'client', lastId: lives * IDS_PER_LIFE, open: null, finished: [] }
   },
 
   invoke(self, { id: operation, what: { $via: via, ...what } }, env) {
-    ask(self, { operation, what, id: ++self.lastId, to: firstServer(via, env) }, env)
+    ask(self, { operation, what, id: ++self.lastId, to: firstServer(via, env), at: env.elapsed() }, env)
     env.setTimer('giveUp', env.config.patience, { types: [`${what.type}_ok`, 'error'], asked: [what.type] })
   },
 
@@ -59,6 +59,7 @@ function ask(self: ClientState, request: Request, env: Env<Workbench>): void {
 function finish(self: ClientState, outcome: Outcome, env: Env<Workbench>): void {
   if (self.open === null) return
   env.complete(self.open.operation, outcome)
+  self.finished = [...self.finished.slice(-3), { request: self.open, outcome }]
   self.open = null
   env.cancelTimer('giveUp')
   env.cancelTimer('again')
@@ -91,7 +92,7 @@ const ERRORS: Readonly<Record<number, string>> = {
 /** Errors that guarantee that the request had no effect. */
 const DEFINITE = [1, 10, 11, 12, 14, 20, 21, 22, 30]
 const ASK_ANOTHER = 11
-const IDS_PER_LIFE = 1_000_000
+export const IDS_PER_LIFE = 1_000_000
 
 function firstServer(via: unknown, env: Env<Workbench>): ProcessId {
   const servers = env.peers('server')

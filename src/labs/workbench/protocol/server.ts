@@ -90,7 +90,7 @@ const NO_BOX: Failure = {
 }
 const NO_PROGRAM: Failure = { kind: 'misuse', line: 0, text: 'the program has errors' }
 
-function savedIn(durable: Stable | null): string | null {
+export function savedIn(durable: Stable | null): string | null {
   if (durable === null || !('saved' in durable)) return null
   return typeof durable.saved === 'string' ? durable.saved : durable.saved()
 }

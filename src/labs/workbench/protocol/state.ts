@@ -1,3 +1,4 @@
+import type { Micros } from '../../../base/units.ts'
 import type { OperationId, ProcessId } from '../../../kernel/types.ts'
 import type { Failure, ProgramState, RunningProgram } from '../../../lab/program/running.ts'
 
@@ -26,6 +27,8 @@ export interface ClientState {
   lastId: number
   /** The pending request. */
   open: Request | null
+  /** The latest finished requests, the newest last, for the view. */
+  finished: readonly { readonly request: Request; readonly outcome: Outcome }[]
 }
 
 export interface Request {
@@ -33,6 +36,8 @@ export interface Request {
   readonly what: Operation
   readonly id: number
   readonly to: ProcessId
+  /** When it was first sent, on the client's clock. */
+  readonly at: Micros
 }
 
 /** Gives a program the environment of the running handler. */

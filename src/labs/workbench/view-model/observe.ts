@@ -2,17 +2,35 @@ import type { ProcessId, World } from '../../../kernel/types.ts'
 import type { LaneStyle } from '../../../lab/definition/definition.ts'
 import type { ProgramField } from '../../../lab/program/running.ts'
 import type { Workbench } from '../types.ts'
-import type { ServerView, WorkbenchView } from './view-types.ts'
-import { operationText } from '../narration/labels.ts'
+import { IDS_PER_LIFE } from '../protocol/client.ts'
+import { savedIn } from '../protocol/server.ts'
+import type { Request } from '../protocol/state.ts'
+import type { ClientView, Exchange, ServerView, WorkbenchView } from './view-types.ts'
+import { operationText, outcomeText } from '../narration/labels.ts'
 
 export function observe(world: World<Workbench>): WorkbenchView {
   return {
     exercise: world.config.exercise,
     servers: world.ids('server').map((id) => viewServer(world, id)),
-    clients: world.ids('client').map((id) => {
-      const state = world.state(id)
-      return { id, open: state?.kind === 'client' && state.open !== null ? operationText(state.open.what) : null }
-    }),
+    clients: world.processes.filter(({ role }) => role === 'client').map(({ id, beside }) => viewClient(world, id, beside ?? null)),
+  }
+}
+
+function viewClient(world: World<Workbench>, id: ProcessId, beside: ProcessId | null): ClientView {
+  const state = world.state(id)
+  const { open = null, finished = [], lastId = 0 } = state?.kind === 'client' ? state : {}
+  const exchange = ({ what, to, at }: Request, verdict: Exchange['verdict']): Exchange => {
+    return { client: id, server: to, request: operationText(what), at, verdict }
+  }
+  return {
+    id,
+    beside,
+    open: open && operationText(open.what),
+    asked: lastId % IDS_PER_LIFE,
+    exchanges: [
+      ...finished.map(({ request, outcome }) => exchange(request, outcomeText(outcome).verdict)),
+      ...(open === null ? [] : [exchange(open, 'waiting')]),
+    ],
   }
 }
 
@@ -44,6 +62,7 @@ function viewServer(world: World<Workbench>, id: ProcessId): ServerView {
     id,
     status: world.status(id),
     fields,
+    disk: savedIn(world.durable(id))?.slice(0, 60) ?? null,
     unhandled: state?.kind === 'server' ? state.unhandled : [],
     leads: role === 'leader',
     term: typeof term === 'number' ? term : null,

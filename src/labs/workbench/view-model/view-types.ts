@@ -1,3 +1,4 @@
+import type { Micros } from '../../../base/units.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import type { ProgramField } from '../../../lab/program/running.ts'
 import type { ExerciseName } from '../protocol/exercise-names.ts'
@@ -13,6 +14,8 @@ export interface ServerView {
   status: Status
   /** The state of its program; none while it is down. */
   fields: readonly ProgramField[]
+  /** The start of the saved value, as JSON; null if nothing is saved. */
+  disk: string | null
   /** Its program has the role “leader”. */
   leads: boolean
   term: number | null
@@ -23,4 +26,18 @@ export interface ClientView {
   id: ProcessId
   /** Its pending request. */
   open: string | null
+  /** Its own server. */
+  beside: ProcessId | null
+  /** How many requests it has sent since it started. */
+  asked: number
+  /** Its latest requests, the newest last. */
+  exchanges: readonly Exchange[]
+}
+/** A request and its outcome. `open` is a request that may or may not have taken effect. */
+export interface Exchange {
+  client: ProcessId
+  server: ProcessId
+  request: string
+  at: Micros
+  verdict: 'waiting' | 'ok' | 'failed' | 'open'
 }

@@ -1,10 +1,10 @@
-import type { LabProps, LabView } from '../../../ui/lab-view.ts'
+import type { LabView } from '../../../ui/lab-view.ts'
 import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
-import { Stage } from '../../../ui/stage/Stage.tsx'
 import type { WorkbenchView } from '../view-model/view-types.ts'
-import { AskBar } from './AskBar.tsx'
-import { summaryOf, ServerMark } from './ServerMark.tsx'
+import { caption, useBench } from './bench-store.ts'
+import { describe } from './describe.ts'
+import { WorkbenchStage } from './WorkbenchStage.tsx'
 // oxlint-disable-next-line import/no-unassigned-import -- styles have no name
 import './workbench.css'
 
@@ -13,39 +13,14 @@ const StatePanel = onDemand(async () => (await import('./StatePanel.tsx')).State
 
 export const view: LabView<WorkbenchView> = {
   Stage: WorkbenchStage,
-  Bar: AskBar,
+  Bar: onDemand(async () => (await import('./bench/BenchBar.tsx')).BenchBar),
+  caption,
+  subscribe: useBench.subscribe,
   panels: [
-    { id: 'program', title: 'Code', Component: ProgramPanel },
+    { id: 'program', title: 'Program', Component: ProgramPanel },
     { id: 'state', title: 'State', Component: StatePanel },
   ],
-  actions: async () => () => [],
+  actions: async () => (await import('./requests.ts')).requestActions,
   describe: (view, _world, id) => describe(view, id),
   legend: async () => (await import('./legend.tsx')).legend,
-  page: { wideSide: true },
-}
-
-/** Shows each server with the first field of its state, and a crown if its `role` is `leader`. */
-function WorkbenchStage(props: LabProps<WorkbenchView>) {
-  const { view } = props
-  return (
-    <Stage
-      {...props}
-      build="slim"
-      describe={(id) => describe(view, id)}
-      renderServer={({ id }, layout) => {
-        const server = view.servers.find((one) => one.id === id)
-        return server === undefined ? null : <ServerMark server={server} layout={layout} />
-      }}
-      shape={({ type }) => (type.endsWith('_ok') ? 'answer' : 'arrow')}
-      caption={(id) => view.clients.find((client) => client.id === id)?.open ?? null}
-    />
-  )
-}
-
-function describe(view: WorkbenchView, id: string): string {
-  const server = view.servers.find((one) => one.id === id)
-  if (server === undefined) return `${id}, client`
-  if (server.status !== 'up') return `${id}, ${server.status}`
-  const summary = summaryOf(server.fields)
-  return [id, ...(server.leads ? ['leader'] : []), ...(summary === null ? [] : [summary])].join(', ')
 }

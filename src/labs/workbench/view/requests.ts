@@ -1,5 +1,7 @@
+import type { Offers } from '../../../ui/lab-view.ts'
 import type { ExerciseName } from '../protocol/exercise-names.ts'
 import type { Operation } from '../protocol/state.ts'
+import type { WorkbenchView } from '../view-model/view-types.ts'
 
 /** The requests that the buttons send. `n` makes their values distinct. */
 export const requestsOf = (exercise: ExerciseName, n: number): readonly Operation[] => REQUESTS[exercise](n)
@@ -27,4 +29,28 @@ const REQUESTS: Readonly<Record<ExerciseName, (n: number) => readonly Operation[
     { type: 'read', key: 'k1' },
     { type: 'cas', key: 'k1', from: n - 1, to: n },
   ],
+}
+
+export const nextValue = ({ clients }: WorkbenchView): number => clients.reduce((sum, { asked }) => sum + asked, 1)
+
+export function textOf({ type, ...fields }: Operation): string {
+  const words = Object.values(fields).map((value) =>
+    typeof value === 'object' ? 'all' : JSON.stringify(value).replaceAll('"', ''),
+  )
+  return `${type} ${words.join(', ')}`.trim()
+}
+
+/** A server's menu offers the exercise's requests, sent by a client beside it. */
+export const requestActions: Offers<WorkbenchView> = (view, id) => {
+  const near = view.clients.filter(({ beside }) => beside === id)
+  const client = near.find(({ open }) => open === null) ?? near[0]
+  if (client === undefined) return []
+  return [
+    requestsOf(view.exercise, nextValue(view)).map((operation) => ({
+      id: `ask ${operation.type}`,
+      label: `Send it: ${textOf(operation)}`,
+      disabled: client.open === null ? null : `${client.id} waits for an answer`,
+      command: { type: 'invoke', client: client.id, operation: { ...operation, $via: id } },
+    })),
+  ]
 }

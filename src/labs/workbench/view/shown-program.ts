@@ -4,7 +4,7 @@ import type { ProgramStore, Draft } from './program-store.ts'
 import { exerciseNamed } from './exercise-files.ts'
 
 /** The chosen exercise, unless the current run belongs to another one. */
-export function exerciseOn({ exercise }: WorkbenchConfig, { own, chosen }: ProgramStore): Exercise {
+export function exerciseOn({ exercise }: Pick<WorkbenchConfig, 'exercise'>, { own, chosen }: ProgramStore): Exercise {
   return own.find((one) => one.title === chosen && one.exercise === exercise) ?? exerciseNamed(exercise)
 }
 

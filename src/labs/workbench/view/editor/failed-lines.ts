@@ -1,5 +1,5 @@
-import type { Problem } from '../../../lab/program/problem.ts'
-import type { Tests } from './program-store.ts'
+import type { Problem } from '../../../../lab/program/problem.ts'
+import type { Tests } from '../program-store.ts'
 
 const MONITOR = 'No Exception'
 

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
-import { Tool } from '../../../ui/Tool.tsx'
+import { Tool } from '../../../../ui/Tool.tsx'
 
-/** Gives the Code tab the whole screen, where the browser allows that. */
+/** Gives the editor and its tests the whole screen, where the browser allows that. */
 export function FullScreen() {
   const isOn = useSyncExternalStore(subscribe, isFull)
   if (!document.fullscreenEnabled) return null
@@ -19,7 +19,7 @@ export function leaveFullScreen(): void {
   if (isFull()) void document.exitFullscreen()
 }
 
-const PANEL = 'section.program'
+const PANEL = 'section.bench'
 const isFull = (): boolean => document.fullscreenElement?.matches(PANEL) === true
 
 function subscribe(listener: () => void): () => void {

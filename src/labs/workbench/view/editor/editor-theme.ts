@@ -4,13 +4,19 @@ import { tags } from '@lezer/highlight'
 
 /** Uses the page's custom properties, which reach into the shadow root. */
 export const theme = EditorView.theme({
-  '&': { color: 'var(--ink)', backgroundColor: 'var(--panel)', fontSize: 'var(--font-s)' },
+  '&': { color: 'var(--ink)', backgroundColor: 'var(--panel)', fontSize: 'var(--code)', height: '100%' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.55' },
-  '.cm-content': { caretColor: 'var(--ink)', minHeight: '140px' },
+  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.58', overflow: 'auto' },
+  // A wrapped line continues with an indent.
+  '.cm-line': { paddingLeft: 'calc(8ch + 4px)', textIndent: '-8ch' },
+  '.cm-line.cm-handled': { backgroundColor: 'var(--violet-soft)', boxShadow: 'inset 3px 0 var(--violet)' },
+  '.cm-line[data-note]::after': { content: 'attr(data-note)', float: 'right', padding: '0 10px', color: 'var(--violet)', font: '600 max(13px, 0.9em) / 1.7 var(--font-sans)', textIndent: '0' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '2.4em' },
+  '.cm-content': { caretColor: 'var(--ink)', padding: '0.7em 0' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)' },
   '.cm-gutters': { color: 'var(--dim)', backgroundColor: 'var(--panel)', border: 'none' },
-  '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'color-mix(in srgb, var(--accent) 7%, transparent)' },
+  '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'transparent' },
+  '&.cm-focused .cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--accent) 7%, transparent)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     background: 'color-mix(in srgb, var(--accent) 28%, transparent)',
   },
@@ -27,9 +33,9 @@ export const theme = EditorView.theme({
 })
 
 export const colours = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword], color: 'var(--term-1)' },
+  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword], color: 'var(--pink)' },
   { tag: [tags.string, tags.special(tags.string)], color: 'var(--term-3)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--term-2)' },
   { tag: tags.comment, color: 'var(--dim)', fontStyle: 'italic' },
-  { tag: tags.function(tags.definition(tags.variableName)), color: 'var(--term-7)' },
+  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName), tags.definition(tags.propertyName)], color: 'var(--blue)' },
 ])

@@ -12,18 +12,21 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view'
-import type { Problem } from '../../../lab/program/problem.ts'
+import type { Problem } from '../../../../lab/program/problem.ts'
 import { colours, theme } from './editor-theme.ts'
 import { completeWords } from './completions.ts'
+import { markedHandler, markHandler } from './mark-handler.ts'
 
 export interface Editor {
   /** Replaces the text. */
   show(text: string): void
   underline(problems: readonly Problem[]): void
+  /** Marks the handler of a message type; null marks none. */
+  mark(type: string | null, note: string): void
   close(): void
 }
 
-/** The cursor and undo history of closed editors, by id: they survive a visit to another tab. */
+/** The cursor and undo history of closed editors, by id: they survive a visit to another exercise. */
 const closed = new Map<string, { doc: string }>()
 const FIELDS = { history: historyField }
 
@@ -62,6 +65,7 @@ export function openEditor(place: HTMLElement, text: string, id: string, listene
       }))
       view.dispatch(setDiagnostics(view.state, marks))
     },
+    mark: (type, note) => markHandler(view, type, note),
     close() {
       place.removeEventListener('keydown', keep)
       closed.set(id, view.state.toJSON(FIELDS) as { doc: string })
@@ -102,8 +106,7 @@ const extensions = (listeners: Listeners): readonly Extension[] => [
   syntaxHighlighting(colours),
   theme,
   EditorView.lineWrapping,
-  // Keeps the cursor above the run bar, which covers the bottom of the panel.
-  EditorView.scrollMargins.of(() => ({ bottom: 120 })),
+  markedHandler,
   keymap.of([
     { key: 'Mod-Enter', run: () => (listeners.run(), true) },
     ...closeBracketsKeymap,

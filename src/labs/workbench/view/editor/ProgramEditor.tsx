@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import type { Problem } from '../../../lab/program/problem.ts'
+import type { Problem } from '../../../../lab/program/problem.ts'
 import { type Editor, openEditor } from './editor.ts'
 
 /** The code editor. It underlines errors. */
@@ -7,12 +7,17 @@ export function ProgramEditor({
   id,
   text,
   problems,
+  handler,
+  note,
   onChange,
   onRun,
 }: {
   id: string
   text: string
   problems: readonly Problem[]
+  /** The message type whose handler is marked, and the words beside it. */
+  handler: string | null
+  note: string
   onChange(text: string): void
   onRun(): void
 }) {
@@ -35,5 +40,6 @@ export function ProgramEditor({
   }, [])
   useEffect(() => editor.current?.show(text), [text])
   useEffect(() => editor.current?.underline(problems), [problems])
+  useEffect(() => editor.current?.mark(handler, note), [handler, note])
   return <div ref={place} className="program-editor" />
 }

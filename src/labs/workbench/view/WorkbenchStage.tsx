@@ -1,0 +1,26 @@
+import type { LabProps } from '../../../ui/lab-view.ts'
+import { onDemand } from '../../../ui/later.ts'
+import type { WorkbenchConfig } from '../protocol/config.ts'
+import type { WorkbenchView } from '../view-model/view-types.ts'
+import { useBench } from './bench-store.ts'
+import { Cluster } from './cluster/Cluster.tsx'
+
+const Bench = onDemand(
+  async () => (await import('./bench/Bench.tsx')).Bench,
+  () => <div className="bench" />,
+)
+const Reference = onDemand(async () => (await import('./bench/Reference.tsx')).Reference)
+
+/** The exercise with its editor and tests, beside the cluster that runs the program. A read-only view has only the cluster. */
+export function WorkbenchStage(props: LabProps<WorkbenchView>) {
+  const { programs, world, scale = 1 } = props
+  const showsReference = useBench((bench) => bench.showsReference) && programs !== undefined
+  const { code } = world.config as WorkbenchConfig
+  const test = useBench(({ replay }) => (replay?.code === code ? replay.test : null))
+  return (
+    <div className="workbench" data-reference={showsReference || undefined} style={{ '--zoom': scale } as object}>
+      {programs !== undefined && <Bench {...props} />}
+      <div className="workbench-side">{showsReference ? <Reference /> : <Cluster {...props} test={test} />}</div>
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+import { create } from 'zustand'
+import type { ScenarioFile } from '../../../lab/scenario/scenario-schema.ts'
+import type { Caption, ProgramTools } from '../../../ui/lab-view.ts'
+
+/** The state that the editor, the cluster, the dock and the caption share. It lasts for one visit. */
+interface BenchStore {
+  tools: ProgramTools | null
+  /** The result of the tests in words. */
+  verdict: Caption | null
+  replay: Replay | null
+  /** The hint on display, and the exercise that it belongs to. */
+  hint: { title: string; index: number } | null
+  showsReference: boolean
+}
+
+/** The run of a failed test that is on the stage. */
+export interface Replay {
+  /** The exercise, and the test with its place in it. */
+  title: string
+  test: string
+  index: number
+  scenario: ScenarioFile
+  /** The program that it runs, which may be a later one than the one that failed. */
+  code: string
+  /** Why it fails with that program; null if it passes. */
+  failure: string | null
+}
+
+export const useBench = create<BenchStore>(() => ({
+  tools: null,
+  verdict: null,
+  replay: null,
+  hint: null,
+  showsReference: false,
+}))
+
+/** The tests give the only verdict. Once the user acts on the cluster, its events take over. */
+export function caption(): Caption {
+  const { verdict, tools } = useBench.getState()
+  if (verdict !== null && tools?.hasActed() === false) return { ...verdict, overrides: true }
+  return { hint: 'Edit the program and run the tests, or click a server to send it a request.' }
+}

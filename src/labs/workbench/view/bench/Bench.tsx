@@ -1,0 +1,113 @@
+import { memo, useEffect, useMemo, useSyncExternalStore } from 'react'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Tool } from '../../../../ui/Tool.tsx'
+import type { WorkbenchConfig } from '../../protocol/config.ts'
+import type { WorkbenchView } from '../../view-model/view-types.ts'
+import { useBench } from '../bench-store.ts'
+import { focusOf } from '../cluster/focus.ts'
+import { failedLines } from '../editor/failed-lines.ts'
+import { ProgramEditor } from '../editor/ProgramEditor.tsx'
+import { problemsOf } from '../editor/use-problems.ts'
+import { addExercise, overwrite, startTests, usePrograms, write } from '../program-store.ts'
+import { Hint, Task } from './Task.tsx'
+import { TestList } from './TestList.tsx'
+import { useWorkspace, type Workspace } from './use-workspace.ts'
+import { verdictOf } from './verdict.ts'
+import './bench.css'
+
+/** The exercise, the program that all servers run, and its tests. */
+export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
+  const { exercise, code } = world.config as WorkbenchConfig
+  // A program may ignore the replies of other servers.
+  const [warning = null] = view.servers.flatMap(({ id, unhandled }) =>
+    unhandled.filter((type) => !type.endsWith('_ok')).map((type) => `${id} has no handler for ${type}`),
+  )
+  const isReplay = useBench(({ replay }) => replay?.code === code && replay.failure !== null)
+  const { exchange } = focusOf(view, null)
+  const handled = isReplay && exchange ? `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here` : null
+  return <Card {...{ exercise, code, programs, warning, handled }} handler={exchange && handled && exchange.request.split(' ')[0]} />
+}
+
+interface CardProps extends Pick<WorkbenchConfig, 'exercise' | 'code'> {
+  programs: LabProps<WorkbenchView>['programs']
+  warning: string | null
+  /** The handler to mark in the editor, and the words beside it. */
+  handler: string | null | undefined
+  handled: string | null
+}
+
+/** It has plain props, so that it does not render with every frame. */
+const Card = memo(function Card(props: CardProps) {
+  const workspace = useWorkspace(props, props.programs)
+  return workspace === null ? <div className="bench" /> : <Desk {...props} workspace={workspace} />
+})
+
+const NONE: readonly never[] = []
+/** The editor marks them all. */
+const MAX_PROBLEMS = 3
+
+function Desk({ workspace, warning, handler, handled }: CardProps & { workspace: Workspace }) {
+  const { tools, exercise, text, running, problems, tests, replay, isTheirs, ran } = workspace
+  const { title } = exercise
+  useOpenedFile(workspace)
+  // The caption is outside the stage.
+  useEffect(() => useBench.setState({ verdict: verdictOf(tests?.code === running ? tests : null, replay) }), [tests, replay, running])
+  const violations = useSyncExternalStore(tools.subscribe, tools.violations)
+  const failed = useMemo(() => failedLines(text, running === text ? violations : NONE, tests), [text, running, violations, tests])
+  const marked = problems.length > 0 ? problems : failed
+  return (
+    <section className="bench" aria-label="Exercise">
+      <Task exercise={exercise} tools={tools} />
+      <div className="bench-code">
+        {isTheirs && (
+          <p className="bench-note">
+            This program came with the run.{' '}
+            <button type="button" className="link-button" onClick={() => write(title, { text: usePrograms.getState().drafts[title]?.text ?? '', ran })}>
+              Back to what you wrote
+            </button>
+          </p>
+        )}
+        <ProgramEditor
+          key={title}
+          id={title}
+          text={text}
+          problems={marked}
+          handler={(running === text && handler) || null}
+          note={handled ?? ''}
+          onChange={workspace.edit}
+          onRun={() => void workspace.run('here')}
+        />
+        <ul className="bench-problems" aria-live="polite">
+          {marked.slice(0, MAX_PROBLEMS).map((one) => (
+            <li key={`${one.from} ${one.text}`}>{`Line ${one.line}: ${one.text}`}</li>
+          ))}
+          {warning !== null && running === text && <li>{warning}</li>}
+        </ul>
+        <Hint exercise={exercise} />
+        <Tool className="button primary bench-run" disabled={workspace.refusal} onClick={() => void workspace.run('here')}>
+          Run tests
+        </Tool>
+      </div>
+      <TestList workspace={workspace} />
+    </section>
+  )
+}
+
+/** Stores and tests a program that was opened from a file. It is already running. */
+function useOpenedFile({ tools, exercise: current, running }: Workspace): void {
+  const opened = useSyncExternalStore(tools.subscribe, tools.opened)
+  useEffect(() => {
+    if (opened === null || taken === opened) return
+    taken = opened
+    const { code, follows } = opened
+    const exercise = opened.exercise === undefined ? current : addExercise(opened.exercise)
+    // Opening an exercise again keeps the work on it.
+    const isStarter = opened.exercise !== undefined && follows === undefined
+    const text = isStarter ? (usePrograms.getState().drafts[exercise.title]?.text ?? code) : code
+    const store = follows !== undefined && opened.exercise === undefined ? write : overwrite
+    store(exercise.title, { text, ran: [code, running] })
+    if (code === exercise.starter) return
+    void problemsOf(code).then((problems) => problems.length === 0 && startTests(tools, exercise, code))
+  }, [opened, tools, current, running])
+}
+let taken: object | null = null

@@ -1,0 +1,25 @@
+import type { ScenarioFile } from '../../../../lab/scenario/scenario-schema.ts'
+import type { ProgramTools } from '../../../../ui/lab-view.ts'
+import { type Replay, useBench } from '../bench-store.ts'
+import { leaveFullScreen } from './FullScreen.tsx'
+
+/** Plays the run of a failed test with this program, and finds out whether it still fails. */
+export async function showReplay(tools: ProgramTools, replay: Omit<Replay, 'failure'>): Promise<void> {
+  leaveFullScreen()
+  const { scenario, code } = replay
+  useBench.setState({ replay: { ...replay, failure: scenario.about ?? '' }, showsReference: false })
+  const setup = { ...scenario.setup, config: { ...scenario.setup?.config, code } }
+  await tools.open({ ...stoppingAtCrash(scenario), setup })
+  useBench.setState(({ replay: shown }) =>
+    shown?.scenario === scenario && shown.code === code
+      ? { replay: { ...shown, failure: tools.violations()[0]?.text ?? null } }
+      : {},
+  )
+}
+
+/** The page waits at the last crash, which a shrunk run needs in order to fail. */
+function stoppingAtCrash(scenario: ScenarioFile): ScenarioFile {
+  const script = scenario.script ?? []
+  const last = script.findLastIndex((part) => [part.do].flat().some((one) => typeof one === 'object' && one !== null && 'crash' in one))
+  return last < 0 ? scenario : { ...scenario, script: script.map((part, i) => (i === last ? { ...part, pause: true } : part)) }
+}

@@ -1,0 +1,64 @@
+import { useEffect } from 'react'
+import type { Exercise } from '../../../../lab/exercise/exercise.ts'
+import type { Problem } from '../../../../lab/program/problem.ts'
+import type { LabProps, ProgramTools } from '../../../../ui/lab-view.ts'
+import type { WorkbenchConfig } from '../../protocol/config.ts'
+import type { WorkbenchView } from '../../view-model/view-types.ts'
+import { type Replay, useBench } from '../bench-store.ts'
+import { type Draft, overwrite, startTests, type Tests, usePrograms, write } from '../program-store.ts'
+import { exerciseOn, shownText } from '../shown-program.ts'
+import { problemsOf, useProblems } from '../editor/use-problems.ts'
+import { showReplay } from './replay.ts'
+
+/** The exercise on the stage, the program in the editor, and its tests. */
+export interface Workspace extends Draft {
+  tools: ProgramTools
+  exercise: Exercise
+  /** The program that the servers run. */
+  running: string
+  /** The program came with the run, and the user has another. */
+  isTheirs: boolean
+  problems: readonly Problem[]
+  /** Why the program cannot run, or null. */
+  refusal: string | null
+  tests: Tests | null
+  replay: Replay | null
+  edit(text: string): void
+  /** Runs the program in the current run or in a new one, and then tests it. */
+  run(how: 'here' | 'afresh'): Promise<void>
+}
+
+const NONE: readonly never[] = []
+
+/** Null until the page's tools have loaded, and in a read-only view. */
+export function useWorkspace({ exercise: name, code: running }: Pick<WorkbenchConfig, 'exercise' | 'code'>, programs: LabProps<WorkbenchView>['programs']): Workspace | null {
+  const saved = usePrograms()
+  const tools = useBench((bench) => bench.tools)
+  const exercise = exerciseOn({ exercise: name }, saved)
+  const { title } = exercise
+  const replay = useBench((bench) => (bench.replay?.title === title && bench.replay.code === running ? bench.replay : null))
+  const { text, ran, isTheirs } = shownText(exercise, running, saved)
+  const problems = useProblems(text) ?? NONE
+  // The tools load on first use, and are kept for later runs.
+  useEffect(() => void programs?.().then((loaded) => useBench.setState({ tools: loaded })), [programs])
+  if (tools === null || programs === undefined) return null
+  const store = isTheirs ? overwrite : write
+  const [first] = problems
+  return {
+    ...{ tools, exercise, running, text, ran, isTheirs, problems, replay },
+    refusal: first === undefined ? null : `Line ${first.line}: ${first.text}`,
+    tests: saved.tests?.title === title ? saved.tests : null,
+    edit: (next) => store(title, { text: next, ran }),
+    async run(how) {
+      if ((await problemsOf(text)).length > 0) return
+      store(title, { text, ran: [text, running] })
+      const isReplay = how === 'here' && replay !== null && !tools.hasActed()
+      if (isReplay) await showReplay(tools, { ...replay, code: text })
+      else useBench.setState({ replay: null })
+      // The opening scene has no requests to replay.
+      if (how === 'afresh' || (name === 'echo' && running === '')) tools.begin(exercise, text)
+      else if (!isReplay) tools.replace(text)
+      startTests(tools, exercise, text)
+    },
+  }
+}

@@ -1,0 +1,33 @@
+import { plural } from '../../../../kit/text.ts'
+import type { Caption } from '../../../../ui/lab-view.ts'
+import type { Replay } from '../bench-store.ts'
+import type { Tests } from '../program-store.ts'
+
+/** The score, such as “2 of 5 tests fail”. */
+export function scoreOf({ rows, isRunning, problem }: Tests): { text: string; tone: NonNullable<Caption['tone']> } {
+  const failed = rows.filter(({ failure }) => failure !== null).length
+  if (problem !== null) return { text: 'The tests stopped', tone: 'bad' }
+  if (isRunning) return { text: 'Testing …', tone: 'plain' }
+  if (failed > 0) return { text: `${failed} of ${plural(rows.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`, tone: 'bad' }
+  return { text: rows.length === 1 ? 'The test passes' : `All ${rows.length} tests pass`, tone: 'good' }
+}
+
+/** The caption: the fate of the failed run on the stage, or else the score. */
+export function verdictOf(tests: Tests | null, replay: Replay | null): Caption | null {
+  const score = tests && scoreOf(tests)
+  if (replay?.failure === null) {
+    const rest = score?.tone === 'bad' ? '. Click one to see its run.' : score?.tone === 'good' ? '.' : ''
+    return { text: 'This run now passes.', hint: (score?.text ?? '') + rest, tone: 'good' }
+  }
+  if (replay !== null) {
+    const [text = '', ...rest] = replay.failure.split(/(?<=\.) (?=[A-Z])/)
+    return { text: text.replace(/\.?$/, '.'), hint: [...rest, 'Fix the program, then run the tests again.'].join(' '), tone: 'bad' }
+  }
+  if (score === null) return null
+  const hints = {
+    plain: 'Each test runs your program many times, with other faults each time.',
+    good: 'Try the next exercise, or click a server and crash it.',
+    bad: tests?.problem ?? 'Click a failed test to see its shortest run.',
+  }
+  return { text: score.tone === 'plain' ? score.text : `${score.text}.`, hint: hints[score.tone], tone: score.tone }
+}
