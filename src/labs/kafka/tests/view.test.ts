@@ -138,7 +138,9 @@ it('keeps a lost record in the caption and on both papers after every copy is go
   simulation.apply({ type: 'cut', links })
   simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
   simulation.advanceTo(ms(2000))
-  expect(replicationCaption(view(), { config, cuts: [], flights: [] }).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, then was replaced/)
+  expect(replicationCaption(view(), { config, cuts: [], flights: [] }).text).toMatch(
+    /^“m1” is lost: Broker 1 acknowledged it, then was replaced/,
+  )
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.advanceTo(ms(6000))
   const end = view()
@@ -173,7 +175,9 @@ it.each([
 it('the opening scene waits at a moment at which a crash of the leader loses “fox”', async () => {
   const scene = readFileSync(new URL('../scenarios/intro.yaml', import.meta.url), 'utf8')
   const { stories } = await playScenario(
-    scene.replace('pause: true', 'do: { crash: b1 }').replace('{ at: 1850ms, do: { send: over } }', '{ at: 1850ms, do: { restart: b1 } }'),
+    scene
+      .replace('pause: true', 'do: { crash: b1 }')
+      .replace('{ at: 1850ms, do: { send: over } }', '{ at: 1850ms, do: { restart: b1 } }'),
   )
   expect(stories.map(({ text }) => text)).toContain('b1 truncates p0 at offset 3 and drops “fox”')
 })

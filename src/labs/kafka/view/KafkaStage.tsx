@@ -15,9 +15,11 @@ const PICTURES = {
 export function KafkaStage(props: LabProps<KafkaView>) {
   const { view, selected } = props
   const Picture = PICTURES[useStageMode(view)]
-  const topic = `${view.groups.length} ${view.transactions === null}`
-  // The caption is about the last thing that was pressed, and another topic starts afresh.
-  useEffect(() => toggleSelection(null), [selected])
-  useEffect(() => resetStage, [topic])
+  // The caption is about the last thing that was pressed.
+  useEffect(() => {
+    if (selected !== null) toggleSelection(null)
+  }, [selected])
+  // Each run starts with the picture of its topic.
+  useEffect(() => resetStage, [])
   return <Picture {...props} />
 }

@@ -58,7 +58,8 @@ const isRead = ({ what }: Completed): boolean => what.type === 'list' || what.ty
 
 function noteAdded({ added }: Items, completed: Completed): void {
   const value = valueOf(completed.what)
-  if (value !== undefined && !added.has(value) && completed.body !== null) added.set(value, { asked: completed.asked, at: completed.at, by: serverOf(completed) })
+  if (value !== undefined && !added.has(value) && completed.body !== null)
+    added.set(value, { asked: completed.asked, at: completed.at, by: serverOf(completed) })
 }
 
 /** For `exactly-once` and `broadcast`. */

@@ -36,7 +36,8 @@ export const asJson = (value: unknown): string => short(JSON.stringify(value))
 export function payload(message: ProgramMessage): string | null {
   const { type, msg_id: request, in_reply_to: reply, ...fields } = message
   const [value] = Object.values(fields)
-  const data = value === undefined ? '' : Array.isArray(value) && value.length > 3 ? `${value.length} items` : short(value, 12)
+  const data =
+    value === undefined ? '' : Array.isArray(value) && value.length > 3 ? `${value.length} items` : short(value, 12)
   if (reply !== undefined && type.endsWith('_ok')) return data || 'ok'
   return request === undefined && (data === '' || data === '[]') ? null : `${short(type, 14)} ${data}`.trim()
 }

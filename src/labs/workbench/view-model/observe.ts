@@ -12,7 +12,9 @@ export function observe(world: World<Workbench>): WorkbenchView {
   return {
     exercise: world.config.exercise,
     servers: world.ids('server').map((id) => viewServer(world, id)),
-    clients: world.processes.filter(({ role }) => role === 'client').map(({ id, beside }) => viewClient(world, id, beside ?? null)),
+    clients: world.processes
+      .filter(({ role }) => role === 'client')
+      .map(({ id, beside }) => viewClient(world, id, beside ?? null)),
   }
 }
 

@@ -28,12 +28,19 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
     <section className="section">
       <h3 className="section-title">Your program</h3>
       <div className="program-tools">
-        <Tool disabled={refusal} title="Start a new run without faults, then run all tests" onClick={() => void run('afresh')}>
+        <Tool
+          disabled={refusal}
+          title="Start a new run without faults, then run all tests"
+          onClick={() => void run('afresh')}
+        >
           New run
         </Tool>
         <FullScreen />
         <Tool onClick={() => tools.download(`${exercise.exercise}.js`, text)}>Download</Tool>
-        <Tool disabled={text === starter ? 'This is the starter' : null} onClick={() => overwrite(title, { text: starter, ran })}>
+        <Tool
+          disabled={text === starter ? 'This is the starter' : null}
+          onClick={() => overwrite(title, { text: starter, ran })}
+        >
           Reset to the starter
         </Tool>
         {typeof previous === 'string' && previous !== text && (

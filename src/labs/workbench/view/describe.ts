@@ -6,7 +6,9 @@ export function describe(view: WorkbenchView, id: string): string {
   if (server === undefined) return `${id}, client`
   if (server.status !== 'up') return `${id}, ${server.status}`
   const [first] = server.fields
-  return [id, server.leads && 'leader', first && `${first.name} ${first.size ?? valueOf(first)}`].filter(Boolean).join(', ')
+  return [id, server.leads && 'leader', first && `${first.name} ${first.size ?? valueOf(first)}`]
+    .filter(Boolean)
+    .join(', ')
 }
 
 const valueOf = ({ text }: ServerView['fields'][number]): string => text.slice(0, 60).replaceAll('"', '')
@@ -14,6 +16,9 @@ const valueOf = ({ text }: ServerView['fields'][number]): string => text.slice(0
 /** A field of a server's state, from the longest wording to the shortest. */
 export function wordingsOf(field: ServerView['fields'][number]): string[] {
   const value = field.size === 0 ? '[ ]' : valueOf(field)
-  const count = field.size === null ? [] : [`${field.name}: ${field.size} items`, `${field.size} item${field.size === 1 ? '' : 's'}`]
+  const count =
+    field.size === null
+      ? []
+      : [`${field.name}: ${field.size} items`, `${field.size} item${field.size === 1 ? '' : 's'}`]
   return [`${field.name}: ${value}`, value, ...count]
 }

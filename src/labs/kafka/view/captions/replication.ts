@@ -58,7 +58,12 @@ function lossHint(view: KafkaView, loss: ExposedView, isCut: boolean): string {
     : 'Try this: choose acks=all, send a word, and crash the leader again.'
 }
 
-function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaConfig, copying: readonly string[]): Caption | null {
+function leaderTrouble(
+  view: KafkaView,
+  partition: PartitionView,
+  config: KafkaConfig,
+  copying: readonly string[],
+): Caption | null {
   const { id, leader, isr, minInsync } = partition
   const restart = 'Try this: restart a broker.'
   if (leader === null)
@@ -68,7 +73,9 @@ function leaderTrouble(view: KafkaView, partition: PartitionView, config: KafkaC
       tone: 'bad',
     }
   const name = nameOf(leader)
-  const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === id && !copying.includes(one.value))
+  const risk = endangered(view, leader, config.unclean).findLast(
+    (one) => one.partition === id && !copying.includes(one.value),
+  )
   if (replicaOn(partition, leader)?.status === 'down') {
     const hint =
       view.controller.status === 'up'

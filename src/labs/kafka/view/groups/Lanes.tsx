@@ -79,7 +79,9 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
           setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
         }
         const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${lag}`
-        const records = (shownCopy(partition)?.cells ?? []).filter(({ offset }) => offset < highWatermark).map(({ offset, value }) => ({ offset, value }))
+        const records = (shownCopy(partition)?.cells ?? [])
+          .filter(({ offset }) => offset < highWatermark)
+          .map(({ offset, value }) => ({ offset, value }))
         return (
           lane && (
             <Mark key={id} id={id} label={label} onPress={open}>
@@ -88,7 +90,7 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
                 {...{ id, lane, lag, records, narrow: plan.narrow, flag: saved - first }}
                 read={reading?.done ?? saved}
                 hue={holder ? consumerHue(holder) : null}
- readHue={readers[0] ? consumerHue(readers[0]) : null}
+                readHue={readers[0] ? consumerHue(readers[0]) : null}
                 isPaused={readers.length === 0}
               />
             </Mark>

@@ -28,8 +28,8 @@ export function GroupBox({ group, shares, plan }: { group: GroupView; shares: re
   return (
     <>
       {[...plan.members.keys()].map((id) => (
-<path key={id} className="wire" d={pathOf(toMember(plan, id))} style={{ color: 'var(--line-strong)' }} />
-))}
+        <path key={id} className="wire" d={pathOf(toMember(plan, id))} style={{ color: 'var(--line-strong)' }} />
+      ))}
       <rect className="kafka-group" {...box} rx={narrow ? 20 : 26} />
       <text
         className={narrow ? 'name' : 'name mid'}

@@ -152,7 +152,11 @@ const SHORT: Readonly<Record<string, string>> = { 'never arrives': 'lost', commi
 
 function Column({ line, width, height }: { line: PaperLine; width: number; height: number }) {
   const { state, note, word } = line
-  const { lines, size } = fitText(state === 'gap' || state === 'stamp' ? (SHORT[word] ?? word) : word, width, state === 'stamp' ? 14 : 16)
+  const { lines, size } = fitText(
+    state === 'gap' || state === 'stamp' ? (SHORT[word] ?? word) : word,
+    width,
+    state === 'stamp' ? 14 : 16,
+  )
   const hasTick = state === 'ok' || state === 'lost'
   return (
     <g className="kafka-line" data-state={state} style={{ color: hueColor(line.hue) }}>

@@ -18,6 +18,6 @@ export function fitText(text: string, width: number, largest: number, most = 1):
 /** The estimate of a width is generous, so a text may exceed it by a tenth. */
 function shorten(text: string, width: number): string {
   const share = (1.1 * width) / textWidth(text, SMALLEST)
-  const letters = [...text]
+  const letters = Array.from(text)
   return share >= 1 ? text : `${letters.slice(0, Math.max(1, letters.length * share - 1.5)).join('')}…`
 }

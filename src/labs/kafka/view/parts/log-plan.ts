@@ -35,7 +35,9 @@ export function divide(box: Box, count: number, axis: 'x' | 'y', gap: number): B
 
 /** `top` leaves room for the tabs, and `extra` for long names. The caller adds the spots of the brokers and the controller. */
 export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number, extra = 0): LogPlan {
-  const { producers, consumers, ...rest } = room.narrow ? stacked(room, count, top) : sideBySide(room, count, top, extra)
+  const { producers, consumers, ...rest } = room.narrow
+    ? stacked(room, count, top)
+    : sideBySide(room, count, top, extra)
   const share = (box: Box, ids: readonly ProcessId[]) =>
     divide(box, ids.length, room.narrow ? 'x' : 'y', room.narrow ? 4 : 14).map((one, i) => [ids[i] ?? '', one] as const)
   const papers = new Map([...share(producers, idsOf(processes, 'w')), ...share(consumers, idsOf(processes, 'c'))])

@@ -147,7 +147,17 @@ const Down = memoByValue(function Down(props: LineProps & { x: number; top: numb
   )
 })
 
-const Across = memoByValue(function Across({ y, from, to, offset }: { y: number; from: number; to: number; offset: number }) {
+const Across = memoByValue(function Across({
+  y,
+  from,
+  to,
+  offset,
+}: {
+  y: number
+  from: number
+  to: number
+  offset: number
+}) {
   const middle = Math.min((from + to) / 2, to - 58)
   return (
     <Move x={0} y={y}>
@@ -174,7 +184,11 @@ export function withRoomForWatermark(view: KafkaView, plan: LogPlan): LogPlan {
   const before = watermarkOf(partition) - partition.first
   const rows = plan.rows.map(({ box, slots }) => {
     const less = TAG_ROOM / slots.length
-    const moved = (slot: Box, i: number) => ({ ...slot, y: slot.y - i * less + (i < before ? 0 : TAG_ROOM), height: slot.height - less })
+    const moved = (slot: Box, i: number) => ({
+      ...slot,
+      y: slot.y - i * less + (i < before ? 0 : TAG_ROOM),
+      height: slot.height - less,
+    })
     return { box, slots: slots.map(moved) }
   })
   return { ...plan, rows }

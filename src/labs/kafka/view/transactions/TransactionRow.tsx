@@ -30,7 +30,7 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
   const copy = shownCopy(partition)
   const status = leader === null ? 'down' : (copy?.status ?? 'up')
   const card: RowCardProps = {
-    ...{ width: row.box.width, height: row.box.height, head: plan.head, status, hue: null },
+    width: row.box.width, height: row.box.height, head: plan.head, status, hue: null,
     name: id === TXNS ? 'Coordinator' : partitionName(id),
     short: id,
     role: leader === null ? 'offline' : `on ${row.box.width < 90 ? leader : nameOf(leader)}`,
@@ -67,7 +67,9 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
             cell.marker !== null && 'marker',
             cell.transaction !== null && `transaction ${cell.transaction}`,
           ),
-          ...(id === TXNS ? decisionLook(cell, (row.slots[0]?.height ?? 0) >= 34) : lookOf(cell, cell.offset < highWatermark)),
+          ...(id === TXNS
+            ? decisionLook(cell, (row.slots[0]?.height ?? 0) >= 34)
+            : lookOf(cell, cell.offset < highWatermark)),
         }))}
       />
       <Presence>{stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} />}</Presence>

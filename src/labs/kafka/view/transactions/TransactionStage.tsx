@@ -48,7 +48,11 @@ export function TransactionStage(props: LabProps<KafkaView>) {
               {view.consumers.length > 0 && (world.config as KafkaConfig).isolation}
             </text>
           )}
-          <text className={room.narrow ? 'note end' : 'note'} x={room.narrow ? room.width - 14 : laid.area.x + laid.head} y={laid.foot - (room.narrow ? 2 : 8)}>
+          <text
+            className={room.narrow ? 'note end' : 'note'}
+            x={room.narrow ? room.width - 14 : laid.area.x + laid.head}
+            y={laid.foot - (room.narrow ? 2 : 8)}
+          >
             {room.narrow ? 'its log' : 'the coordinator’s log of the transaction'}
           </text>
           <Chips view={view} world={world} except={view.transactions?.coordinator ?? null} box={laid.corner} />

@@ -24,8 +24,16 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
   )
   const isReplay = useBench(({ replay }) => replay?.code === code && replay.failure !== null)
   const { exchange } = focusOf(view, null)
-  const handled = isReplay && exchange ? `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here` : null
-  return <Card {...{ exercise, code, programs, warning, handled }} handler={exchange && handled && exchange.request.split(' ')[0]} />
+  const handled =
+    isReplay && exchange
+      ? `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here`
+      : null
+  return (
+    <Card
+      {...{ exercise, code, programs, warning, handled }}
+      handler={exchange && handled && exchange.request.split(' ')[0]}
+    />
+  )
 }
 
 interface CardProps extends Pick<WorkbenchConfig, 'exercise' | 'code'> {
@@ -51,9 +59,15 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
   const { title } = exercise
   useOpenedFile(workspace)
   // The caption is outside the stage.
-  useEffect(() => useBench.setState({ verdict: verdictOf(tests?.code === running ? tests : null, replay) }), [tests, replay, running])
+  useEffect(
+    () => useBench.setState({ verdict: verdictOf(tests?.code === running ? tests : null, replay) }),
+    [tests, replay, running],
+  )
   const violations = useSyncExternalStore(tools.subscribe, tools.violations)
-  const failed = useMemo(() => failedLines(text, running === text ? violations : NONE, tests), [text, running, violations, tests])
+  const failed = useMemo(
+    () => failedLines(text, running === text ? violations : NONE, tests),
+    [text, running, violations, tests],
+  )
   const marked = problems.length > 0 ? problems : failed
   return (
     <section className="bench" aria-label="Exercise">
@@ -62,7 +76,11 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
         {isTheirs && (
           <p className="bench-note">
             This program came with the run.{' '}
-            <button type="button" className="link-button" onClick={() => write(title, { text: usePrograms.getState().drafts[title]?.text ?? '', ran })}>
+            <button
+              type="button"
+              className="link-button"
+              onClick={() => write(title, { text: usePrograms.getState().drafts[title]?.text ?? '', ran })}
+            >
               Back to what you wrote
             </button>
           </p>
@@ -84,7 +102,11 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
           {warning !== null && running === text && <li>{warning}</li>}
         </ul>
         <Hint exercise={exercise} />
-        <Tool className="button primary bench-run" disabled={workspace.refusal} onClick={() => void workspace.run('here')}>
+        <Tool
+          className="button primary bench-run"
+          disabled={workspace.refusal}
+          onClick={() => void workspace.run('here')}
+        >
           Run tests
         </Tool>
       </div>

@@ -17,7 +17,12 @@ export function BenchBar(props: LabProps<WorkbenchView>) {
   const isOver = index >= hints.length
   return (
     <>
-      <Tool className="button primary" disabled={workspace.refusal} title="Replay the run with this program, then run all tests (Ctrl+Enter)" onClick={() => void workspace.run('here')}>
+      <Tool
+        className="button primary"
+        disabled={workspace.refusal}
+        title="Replay the run with this program, then run all tests (Ctrl+Enter)"
+        onClick={() => void workspace.run('here')}
+      >
         Run tests
       </Tool>
       {hints.length > 0 && (

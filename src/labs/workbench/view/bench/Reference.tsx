@@ -20,7 +20,11 @@ export function Reference() {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
     <section className="bench-reference" aria-label="Reference" tabIndex={0}>
       <h2>Reference</h2>
-      <p>{withCode('Every server runs this JavaScript. Call `server({ start, on, timers })` once, and keep all changing data in `self`: plain data, maps and sets.')}</p>
+      <p>
+        {withCode(
+          'Every server runs this JavaScript. Call `server({ start, on, timers })` once, and keep all changing data in `self`: plain data, maps and sets.',
+        )}
+      </p>
       <dl className="program-table">
         {[...HANDLERS, ...NAMES].map(({ name, parameters, says }) => (
           <div key={name}>

@@ -19,7 +19,14 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
       <Picker title={exercise.title} tools={tools} />
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a long task scrolls */}
       <div className="bench-words" role="group" aria-label="Task" tabIndex={0}>
-        <p>{withCode(parts.filter((part) => !isRow(part)).map((part) => part.replace(/^- /, '• ')).join('\n'))}</p>
+        <p>
+          {withCode(
+            parts
+              .filter((part) => !isRow(part))
+              .map((part) => part.replace(/^- /, '• '))
+              .join('\n'),
+          )}
+        </p>
         {parts.some(isRow) && (
           <dl>
             {parts.filter(isRow).map((row) => {
@@ -52,7 +59,12 @@ function Picker({ title, tools }: { title: string; tools: ProgramTools }) {
   return (
     <div className="bench-picker">
       <h2>{title}</h2>
-      <Tool className="icon-button" label="Previous exercise" disabled={place > 0 ? null : 'This is the first'} onClick={() => pick(all[place - 1])}>
+      <Tool
+        className="icon-button"
+        label="Previous exercise"
+        disabled={place > 0 ? null : 'This is the first'}
+        onClick={() => pick(all[place - 1])}
+      >
         <Icon name="chevronLeft" />
       </Tool>
       <span className="bench-choice">
@@ -61,13 +73,25 @@ function Picker({ title, tools }: { title: string; tools: ProgramTools }) {
           {place + 1} of {all.length}
           {solved.includes(title) && ' ✓'}
         </span>
-        <select aria-label="Exercise" value={title} onChange={({ target }) => pick(all.find((one) => one.title === target.value))}>
+        <select
+          aria-label="Exercise"
+          value={title}
+          onChange={({ target }) => pick(all.find((one) => one.title === target.value))}
+        >
           {all.map((one, i) => (
-            <option key={one.title} value={one.title}>{`${i + 1} · ${one.title}${solved.includes(one.title) ? ' ✓' : ''}`}</option>
+            <option
+              key={one.title}
+              value={one.title}
+            >{`${i + 1} · ${one.title}${solved.includes(one.title) ? ' ✓' : ''}`}</option>
           ))}
         </select>
       </span>
-      <Tool className="icon-button" label="Next exercise" disabled={place + 1 < all.length ? null : 'This is the last'} onClick={() => pick(all[place + 1])}>
+      <Tool
+        className="icon-button"
+        label="Next exercise"
+        disabled={place + 1 < all.length ? null : 'This is the last'}
+        onClick={() => pick(all[place + 1])}
+      >
         <Icon name="chevronRight" />
       </Tool>
     </div>

@@ -15,19 +15,27 @@ export function TestList({ workspace }: { workspace: Workspace }) {
   const isOld = tests !== null && tests.code !== text
   const play = (index: number): void => {
     const [test, scenario] = [exercise.tests[index], tests?.rows[index]?.scenario]
-    if (tests && test && scenario) void showReplay(tools, { title: exercise.title, test: test.title, index, scenario, code: tests.code })
+    if (tests && test && scenario)
+      void showReplay(tools, { title: exercise.title, test: test.title, index, scenario, code: tests.code })
   }
   // Runs once when the tests end. A run that the user is watching or has changed stays.
   useEffect(() => {
     if (tests === null || tests.isRunning || shown === tests) return
     shown = tests
     const lengths = tests.rows.map(({ scenario }) => (scenario === null ? Infinity : (scenario.script?.length ?? 0)))
-    if (!isOld && replay === null && !tools.hasActed() && document.fullscreenElement === null) play(lengths.indexOf(Math.min(...lengths)))
+    if (!isOld && replay === null && !tools.hasActed() && document.fullscreenElement === null)
+      play(lengths.indexOf(Math.min(...lengths)))
   })
   const score = tests === null ? { text: plural(exercise.tests.length, 'test'), tone: 'plain' } : scoreOf(tests)
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
-    <section className="bench-tests" aria-label="Tests" tabIndex={0} data-old={isOld || undefined} aria-busy={tests?.isRunning ?? false}>
+    <section
+      className="bench-tests"
+      aria-label="Tests"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
+      tabIndex={0}
+      data-old={isOld || undefined}
+      aria-busy={tests?.isRunning ?? false}
+    >
       <h3 data-tone={score.tone}>
         {score.text}
         {isOld && <small> before your edit</small>}
@@ -69,9 +77,21 @@ function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: 
       <small>{notes[state]}</small>
     </>
   )
-  if (failure === null || scenario === null) return <div className="bench-test" data-state={state}>{body}</div>
+  if (failure === null || scenario === null)
+    return (
+      <div className="bench-test" data-state={state}>
+        {body}
+      </div>
+    )
   return (
-    <button type="button" className="bench-test" data-state={state} aria-current={isCurrent} title={`${failure.text} (“${failure.monitor}”, seed ${failure.seed})`} onClick={onPlay}>
+    <button
+      type="button"
+      className="bench-test"
+      data-state={state}
+      aria-current={isCurrent}
+      title={`${failure.text} (“${failure.monitor}”, seed ${failure.seed})`}
+      onClick={onPlay}
+    >
       {body}
     </button>
   )

@@ -20,6 +20,10 @@ export async function showReplay(tools: ProgramTools, replay: Omit<Replay, 'fail
 /** The page waits at the last crash, which a shrunk run needs in order to fail. */
 function stoppingAtCrash(scenario: ScenarioFile): ScenarioFile {
   const script = scenario.script ?? []
-  const last = script.findLastIndex((part) => [part.do].flat().some((one) => typeof one === 'object' && one !== null && 'crash' in one))
-  return last < 0 ? scenario : { ...scenario, script: script.map((part, i) => (i === last ? { ...part, pause: true } : part)) }
+  const last = script.findLastIndex((part) =>
+    [part.do].flat().some((one) => typeof one === 'object' && one !== null && 'crash' in one),
+  )
+  return last < 0
+    ? scenario
+    : { ...scenario, script: script.map((part, i) => (i === last ? { ...part, pause: true } : part)) }
 }

@@ -31,12 +31,17 @@ export interface Workspace extends Draft {
 const NONE: readonly never[] = []
 
 /** Null until the page's tools have loaded, and in a read-only view. */
-export function useWorkspace({ exercise: name, code: running }: Pick<WorkbenchConfig, 'exercise' | 'code'>, programs: LabProps<WorkbenchView>['programs']): Workspace | null {
+export function useWorkspace(
+  { exercise: name, code: running }: Pick<WorkbenchConfig, 'exercise' | 'code'>,
+  programs: LabProps<WorkbenchView>['programs'],
+): Workspace | null {
   const saved = usePrograms()
   const tools = useBench((bench) => bench.tools)
   const exercise = exerciseOn({ exercise: name }, saved)
   const { title } = exercise
-  const replay = useBench((bench) => (bench.replay?.title === title && bench.replay.code === running ? bench.replay : null))
+  const replay = useBench((bench) =>
+    bench.replay?.title === title && bench.replay.code === running ? bench.replay : null,
+  )
   const { text, ran, isTheirs } = shownText(exercise, running, saved)
   const problems = useProblems(text) ?? NONE
   // The tools load on first use, and are kept for later runs.
@@ -45,7 +50,7 @@ export function useWorkspace({ exercise: name, code: running }: Pick<WorkbenchCo
   const store = isTheirs ? overwrite : write
   const [first] = problems
   return {
-    ...{ tools, exercise, running, text, ran, isTheirs, problems, replay },
+    tools, exercise, running, text, ran, isTheirs, problems, replay,
     refusal: first === undefined ? null : `Line ${first.line}: ${first.text}`,
     tests: saved.tests?.title === title ? saved.tests : null,
     edit: (next) => store(title, { text: next, ran }),

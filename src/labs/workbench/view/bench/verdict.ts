@@ -8,7 +8,8 @@ export function scoreOf({ rows, isRunning, problem }: Tests): { text: string; to
   const failed = rows.filter(({ failure }) => failure !== null).length
   if (problem !== null) return { text: 'The tests stopped', tone: 'bad' }
   if (isRunning) return { text: 'Testing …', tone: 'plain' }
-  if (failed > 0) return { text: `${failed} of ${plural(rows.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`, tone: 'bad' }
+  if (failed > 0)
+    return { text: `${failed} of ${plural(rows.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`, tone: 'bad' }
   return { text: rows.length === 1 ? 'The test passes' : `All ${rows.length} tests pass`, tone: 'good' }
 }
 
@@ -21,7 +22,11 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
   }
   if (replay !== null) {
     const [text = '', ...rest] = replay.failure.split(/(?<=\.) (?=[A-Z])/)
-    return { text: text.replace(/\.?$/, '.'), hint: [...rest, 'Fix the program, then run the tests again.'].join(' '), tone: 'bad' }
+    return {
+      text: text.replace(/\.?$/, '.'),
+      hint: [...rest, 'Fix the program, then run the tests again.'].join(' '),
+      tone: 'bad',
+    }
   }
   if (score === null) return null
   const hints = {

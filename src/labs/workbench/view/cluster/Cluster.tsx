@@ -35,7 +35,11 @@ export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }
       under={({ servers, r, isRow }) => (
         <>
           {!isRow && world.cuts.length === 0 && (
-            <path className="workbench-ground" d={`M${servers.map(({ x, y }) => `${x} ${y}`).join('L')}Z`} strokeWidth={2 * r + 32} />
+            <path
+              className="workbench-ground"
+              d={`M${servers.map(({ x, y }) => `${x} ${y}`).join('L')}Z`}
+              strokeWidth={2 * r + 32}
+            />
           )}
           {exchange && !isRow && <Wire from={exchange.client} to={exchange.server} color="var(--violet)" />}
         </>
@@ -57,7 +61,12 @@ function Heading({ x, test, count }: { x: number; test: string | null; count: nu
   const title = test ?? (count === 1 ? 'One server runs your program' : `${count} servers run your program`)
   return (
     <>
-      <text className="name mid" x={x} y={26} style={{ fontSize: Math.max(14, Math.min(22, (2 * x - 12) / textWidth(title, 1))) }}>
+      <text
+        className="name mid"
+        x={x}
+        y={26}
+        style={{ fontSize: Math.max(14, Math.min(22, (2 * x - 12) / textWidth(title, 1))) }}
+      >
         {title}
       </text>
       <text className="note mid" x={x} y={48}>
@@ -69,7 +78,11 @@ function Heading({ x, test, count }: { x: number; test: string | null; count: nu
 
 function lookOf({ payload, hue, from, to }: Flying): Look {
   const isClient = from.startsWith('c') || to.startsWith('c')
-  return { text: payload || undefined, color: isClient ? 'var(--violet)' : hueColor(hue ?? 1), hollow: to.startsWith('c') }
+  return {
+    text: payload || undefined,
+    color: isClient ? 'var(--violet)' : hueColor(hue ?? 1),
+    hollow: to.startsWith('c'),
+  }
 }
 
 function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: ClusterPlan }) {
@@ -79,8 +92,15 @@ function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: Cluste
     const timers = r > 20 && !plan.isRow ? world.processes.find((one) => one.id === id)?.timers : undefined
     const { setAt = 0, dueAt = 0 } = timers?.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? {}
     const fits = (text: string) => textWidth(text, 13) < r * 1.6
-    const sub = status === 'up' ? first && wordingsOf(first).find(fits) : status === 'down' && fits('crashed') ? 'crashed' : status
-    return <ServerDisc key={id} {...{ id, status, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
+    const sub =
+      status === 'up'
+        ? first && wordingsOf(first).find(fits)
+        : status === 'down' && fits('crashed')
+          ? 'crashed'
+          : status
+    return (
+      <ServerDisc key={id} {...{ id, status, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
+    )
   })
 }
 

@@ -26,14 +26,40 @@ export function Inside({ server, plan }: { server: ServerView; plan: ClusterPlan
   return (
     <g className="workbench-inside" role="img" aria-label={`Memory of ${id}: ${memory[0]}. Disk: ${saved[0]}`}>
       <Card {...box} rx={isSmall ? 12 : 18} />
-      {isBelow && <path className="card" d={`M${clamp(tip, box.x + 24, box.x + box.width - 24) - 12} ${box.y + 1}l12 ${isSmall ? -9 : -18} 12 ${isSmall ? 9 : 18}`} />}
-      <Store box={half} isSmall={isSmall} name={isSmall ? 'Memory' : `Memory of ${id}`} holds={fitting(memory, room)} isErased={isErased}>
+      {isBelow && (
+        <path
+          className="card"
+          d={`M${clamp(tip, box.x + 24, box.x + box.width - 24) - 12} ${box.y + 1}l12 ${isSmall ? -9 : -18} 12 ${isSmall ? 9 : 18}`}
+        />
+      )}
+      <Store
+        box={half}
+        isSmall={isSmall}
+        name={isSmall ? 'Memory' : `Memory of ${id}`}
+        holds={fitting(memory, room)}
+        isErased={isErased}
+      >
         <path d="M-24 -42v84M-8 -42v84M8 -42v84M24 -42v84" strokeWidth={4} stroke="var(--line-strong)" />
         <rect x={-44} y={-34} width={88} height={68} rx={10} />
-        {(isErased || first) && <rect className="workbench-data" data-erased={isErased || undefined} x={-28} y={-16} width={56} height={32} rx={16} />}
+        {(isErased || first) && (
+          <rect
+            className="workbench-data"
+            data-erased={isErased || undefined}
+            x={-28}
+            y={-16}
+            width={56}
+            height={32}
+            rx={16}
+          />
+        )}
         <StatusBadge status={isErased ? 'down' : 'up'} x={42} y={-32} r={isSmall ? 20 : 13} />
       </Store>
-      <Store box={{ ...half, x: box.x + half.width }} isSmall={isSmall} name={isSmall ? 'Disk' : `Disk of ${id}`} holds={fitting(saved, room)}>
+      <Store
+        box={{ ...half, x: box.x + half.width }}
+        isSmall={isSmall}
+        name={isSmall ? 'Disk' : `Disk of ${id}`}
+        holds={fitting(saved, room)}
+      >
         <path d="M-38 -28v56a38 12 0 0 0 76 0v-56" />
         <ellipse cy={-28} rx={38} ry={12} />
         {disk !== null && <rect className="workbench-data" x={-26} y={-6} width={52} height={30} rx={15} />}
@@ -57,7 +83,10 @@ function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
   const text = isSmall ? { x: box.x + 52 } : { x, textAnchor: 'middle' as const }
   return (
     <>
-      <g className="workbench-icon" transform={isSmall ? `translate(${box.x + 28} ${y}) scale(0.42)` : `translate(${x} ${box.y + 66})`}>
+      <g
+        className="workbench-icon"
+        transform={isSmall ? `translate(${box.x + 28} ${y}) scale(0.42)` : `translate(${x} ${box.y + 66})`}
+      >
         {children}
       </g>
       <text className="name" {...text} y={isSmall ? y - 4 : y + 47} style={{ fontSize: isSmall ? 14 : 19 }}>
@@ -73,23 +102,41 @@ function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
 const TOLD = { waiting: 'waits', ok: 'was told ok', failed: 'was refused', open: 'got no answer' } as const
 
 /** One figure for all clients, with a request and its outcome. */
-export function Client({ exchange, plan: { client: box, isSmall } }: { exchange: Exchange | undefined; plan: ClusterPlan }) {
+export function Client({
+  exchange,
+  plan: { client: box, isSmall },
+}: {
+  exchange: Exchange | undefined
+  plan: ClusterPlan
+}) {
   const { x, y } = middleOf(box)
   const told = exchange === undefined ? 'has not asked' : TOLD[exchange.verdict]
   const words = exchange?.request.split(' ') ?? []
-  const request = fitting([words.join(' '), words.slice(words.length > 1 ? 1 : 0).join(' ')], box.width - (isSmall ? 56 : 20))
+  const request = fitting(
+    [words.join(' '), words.slice(words.length > 1 ? 1 : 0).join(' ')],
+    box.width - (isSmall ? 56 : 20),
+  )
   return (
     <g role="img" aria-label={`Client: ${exchange?.request ?? ''} ${told}`}>
       <Person x={isSmall ? box.x + 17 : x} y={isSmall ? y - 12 : y - 6} size={isSmall ? 0.85 : 1.35} />
       <Presence>
         {exchange && (
           <Appear key="request" x={isSmall ? x + 18 : x} y={box.y + (isSmall ? 22 : 30)}>
-            <Pill text={request} color={exchange.verdict === 'failed' ? 'var(--bad)' : 'var(--violet)'} hollow={exchange.verdict !== 'ok'} />
+            <Pill
+              text={request}
+              color={exchange.verdict === 'failed' ? 'var(--bad)' : 'var(--violet)'}
+              hollow={exchange.verdict !== 'ok'}
+            />
           </Appear>
         )}
       </Presence>
       {(!isSmall || exchange === undefined) && (
-        <text className="name mid" x={isSmall ? x + 12 : x} y={isSmall ? y - 4 : y + 47} style={{ fontSize: isSmall ? 14 : 19 }}>
+        <text
+          className="name mid"
+          x={isSmall ? x + 12 : x}
+          y={isSmall ? y - 4 : y + 47}
+          style={{ fontSize: isSmall ? 14 : 19 }}
+        >
           Client
         </text>
       )}

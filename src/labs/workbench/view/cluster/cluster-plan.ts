@@ -39,7 +39,11 @@ function inRows(area: Box, ids: readonly ProcessId[]) {
   const columns = Math.ceil(ids.length / rows)
   const [dx, dy] = [area.width / columns, area.height / rows]
   const r = Math.min(33, dx / 2 - 2, dy / 2 - 1)
-  const spot = (i: number): Spot => ({ x: area.x + ((i % columns) + 0.5) * dx, y: area.y + (Math.floor(i / columns) + 0.5) * dy, r })
+  const spot = (i: number): Spot => ({
+    x: area.x + ((i % columns) + 0.5) * dx,
+    y: area.y + (Math.floor(i / columns) + 0.5) * dy,
+    r,
+  })
   return { r, spots: new Map(ids.map((id, i) => [id, spot(i)])) }
 }
 

@@ -9,7 +9,8 @@ export function focusOf(
   { servers, clients }: WorkbenchView,
   selected: ProcessId | null,
 ): { server: ServerView | undefined; exchange: Exchange | undefined } {
-  const server = servers.find(({ id }) => id === selected) ?? servers.find(({ status }) => status === 'down') ?? servers[0]
+  const server =
+    servers.find(({ id }) => id === selected) ?? servers.find(({ status }) => status === 'down') ?? servers[0]
   const exchanges = clients.flatMap((client) => client.exchanges).toSorted((a, b) => a.at - b.at)
   const answered = exchanges.findLast((one) => one.server === server?.id && one.verdict === 'ok')
   return { server, exchange: (server?.status === 'down' && answered) || exchanges.at(-1) }

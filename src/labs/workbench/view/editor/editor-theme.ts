@@ -10,7 +10,14 @@ export const theme = EditorView.theme({
   // A wrapped line continues with an indent.
   '.cm-line': { paddingLeft: 'calc(8ch + 4px)', textIndent: '-8ch' },
   '.cm-line.cm-handled': { backgroundColor: 'var(--violet-soft)', boxShadow: 'inset 3px 0 var(--violet)' },
-  '.cm-line[data-note]::after': { content: 'attr(data-note)', float: 'right', padding: '0 10px', color: 'var(--violet)', font: '600 max(13px, 0.9em) / 1.7 var(--font-sans)', textIndent: '0' },
+  '.cm-line[data-note]::after': {
+    content: 'attr(data-note)',
+    float: 'right',
+    padding: '0 10px',
+    color: 'var(--violet)',
+    font: '600 max(13px, 0.9em) / 1.7 var(--font-sans)',
+    textIndent: '0',
+  },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '2.4em' },
   '.cm-content': { caretColor: 'var(--ink)', padding: '0.7em 0' },
   '.cm-cursor': { borderLeftColor: 'var(--ink)' },
@@ -37,5 +44,8 @@ export const colours = HighlightStyle.define([
   { tag: [tags.string, tags.special(tags.string)], color: 'var(--term-3)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--term-2)' },
   { tag: tags.comment, color: 'var(--dim)', fontStyle: 'italic' },
-  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName), tags.definition(tags.propertyName)], color: 'var(--blue)' },
+  {
+    tag: [tags.function(tags.variableName), tags.function(tags.propertyName), tags.definition(tags.propertyName)],
+    color: 'var(--blue)',
+  },
 ])

@@ -19,7 +19,9 @@ export function markHandler(view: EditorView, type: string | null, note: string)
   if (found === null) return view.dispatch({ effects: SET.of(Decoration.none) })
   const [first, last] = [doc.lineAt(found.from).number, doc.lineAt(found.to).number]
   const lines = Array.from({ length: last - first + 1 }, (_, i) =>
-    Decoration.line({ class: 'cm-handled', ...(i === 0 && { attributes: { 'data-note': note } }) }).range(doc.line(first + i).from),
+    Decoration.line({ class: 'cm-handled', ...(i === 0 && { attributes: { 'data-note': note } }) }).range(
+      doc.line(first + i).from,
+    ),
   )
   const scroll = view.hasFocus ? [] : [EditorView.scrollIntoView(found.from, { yMargin: 40 })]
   view.dispatch({ effects: [SET.of(Decoration.set(lines)), ...scroll] })
