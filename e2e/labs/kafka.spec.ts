@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
@@ -13,6 +14,7 @@ test('with a dropped server.properties, the page says what a crash loses, and is
   await expect(page.locator('.config-file')).toContainText(/uses 3 settings.*Not modelled \(1\)node\.id/)
   await page.keyboard.press('Escape')
   await lab.seek(990)
+  await lab.inspect('Logs')
   const answer = page.getByRole('region', { name: 'Answer' })
   await expect(answer).toContainText('No acknowledged record is lost. b2 takes over p0 within 9 s')
   await lab.dispatch({ type: 'cut', links: [{ from: 'b1', to: 'b2' }] })
@@ -23,38 +25,62 @@ test('with a dropped server.properties, the page says what a crash loses, and is
   await expect(answer).toContainText(/Yes: “5. Beside the lake.*The current leader of p0 has no copy/)
 })
 
+test('a crash in the opening scene loses a word, and the loss stays on the stage', async ({ lab, page }) => {
+  await lab.open('?scenario=kafka/intro')
+  await lab.until('fox is on b1')
+  await lab.advance(71)
+  await page.getByRole('button', { name: 'Crash leader' }).click()
+  await lab.until('b2 leads p0')
+  await expect(lab.caption).toContainText('“fox” is lost: Broker 1 acknowledged it, then crashed')
+  const copy = page.getByRole('button', { name: /^3: fox.*lost/ })
+  await expect(copy).toBeVisible()
+  await page.getByRole('button', { name: 'Restart Broker 1' }).click()
+  await lab.advance(2_000)
+  await expect(copy).toBeHidden()
+  await expect(lab.caption).toContainText('“fox” was acknowledged and is lost')
+  await expect(page.locator('[data-server="w1"]')).toContainText('but lost')
+})
+
+test('a third consumer takes over two partitions, or three with the eager protocol', async ({ lab, page }) => {
+  await lab.open('?scenario=kafka/intro-groups')
+  await lab.seek(800)
+  await page.getByRole('button', { name: '+ Consumer' }).click()
+  await lab.advance(800)
+  await expect(lab.caption).toContainText('p2 and p5 moved to Consumer 3')
+  await page.getByRole('button', { name: 'Eager' }).click()
+  await expect(page.getByRole('button', { name: 'Eager' })).toHaveAttribute('aria-pressed', 'true')
+  await lab.seek(2_000)
+  await expect(lab.caption).toContainText('p2 moved to Consumer 2; p4 and p5 to Consumer 3')
+})
+
+const presser = (lab: { page: Page; advance(ms: number): Promise<unknown> }) => async (name: string | RegExp) => {
+  await lab.page.getByRole('button', { name, exact: true }).press('Enter')
+  await lab.advance(700)
+}
+
 test('a transaction is hidden until it commits, and an aborted one for ever', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await lab.open('?lab=kafka')
-  const press = async (name: string): Promise<void> => {
-    await page.getByRole('button', { name, exact: true }).press('Enter')
-    await lab.advance(600)
-  }
-  await page.getByRole('button', { name: 'Transactions', exact: true }).click()
-  const answer = page.getByRole('region', { name: 'Answer' })
-  const list = page.getByRole('region', { name: 'Transactions' })
-  for (const name of ['Begin', 'Send']) await press(name)
-  await expect(answer).toContainText('It stops at offset 0 of p0')
-  await expect(list).toContainText('c1 got: nothing yet')
-  for (const name of ['Abort', 'Begin', 'Send', 'Commit']) await press(name)
-  await expect(list).toContainText('c1 got: m2')
-  await page.getByRole('button', { name: /^0: m1.*aborted/ }).press('Enter')
-  await expect(answer).toContainText('Never. Its transaction was aborted.')
+  await lab.open('?scenario=kafka/intro-transactions')
+  await lab.seek(700)
+  const press = presser(lab)
+  const consumer = page.locator('[data-server="c1"]')
+  await expect(page.getByText('last stable offset').first()).toBeVisible()
+  await expect(consumer).not.toContainText('debit')
+  for (const name of ['Abort', 'Begin', /^Send/, 'Commit']) await press(name)
+  await expect(consumer).toContainText('debit2')
+  await expect(consumer).not.toContainText('credit')
+  await page.getByRole('button', { name: /^0: debit.*aborted/ }).press('Enter')
+  await expect(lab.caption).toContainText('A read_committed consumer never gets “debit”.')
+  await lab.inspect('Logs')
   const { violations } = await axeOf(page).include('.kafka').include('.kafka-panel').analyze()
-  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([])
+  expect(violations).toEqual([])
 })
 
 test('a producer whose transaction timed out is fenced until it restarts', async ({ lab, page }) => {
-  await lab.open('?lab=kafka')
-  const press = async (name: string, ms = 600): Promise<void> => {
-    await page.getByRole('button', { name, exact: true }).press('Enter')
-    await lab.advance(ms)
-  }
-  await page.getByRole('button', { name: 'Transactions', exact: true }).click()
-  await press('Begin')
-  await press('Send', 7000)
-  for (const name of ['Commit', 'Restart w1', 'Begin', 'Send', 'Commit']) await press(name)
-  await expect(page.getByRole('region', { name: 'Transactions' })).toContainText('c1 got: m2')
+  await lab.open('?scenario=kafka/intro-transactions')
+  await lab.seek(7_500)
+  for (const name of ['Commit', 'Restart producer', 'Begin', /^Send/, 'Commit']) await presser(lab)(name)
+  await expect(page.locator('[data-server="c1"]')).toContainText('debit')
 })
 
 test('the controller’s menu elects the preferred leaders', async ({ lab }) => {
@@ -63,5 +89,6 @@ test('the controller’s menu elects the preferred leaders', async ({ lab }) => 
   await lab.until('b2 leads p0')
   await lab.choose('k1', /^Elect preferred leaders/)
   await lab.advance(1)
+  await lab.inspect('Events')
   await expect(lab.page.getByText('b1 leads p0 in epoch 2: it is the preferred replica').first()).toBeAttached()
 })

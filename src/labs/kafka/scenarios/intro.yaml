@@ -16,12 +16,12 @@ script:
     do: { send: The }
   - { at: 145ms, do: { send: quick } }
   - { at: 290ms, do: { send: brown } }
-  - { at: 420ms, do: { send: fox, as: fox } }
+  - { at: 460ms, do: { send: fox, as: fox } }
   - when: fox succeeded
     title: “fox” is acknowledged, but only Broker 1 has it so far.
     say: "Try this: crash the leader. Is “fox” lost?"
     pause: true
-  - { at: 950ms, do: { send: jumps } }
+  - { at: 1000ms, do: { send: jumps } }
   - { at: 1850ms, do: { send: over } }
 expect:
   - eventually fox succeeded and not fox is on b2 and not fox is on b3

@@ -20,5 +20,6 @@ export function wordingsOf(field: ServerView['fields'][number]): string[] {
     field.size === null
       ? []
       : [`${field.name}: ${field.size} items`, `${field.size} item${field.size === 1 ? '' : 's'}`]
-  return [`${field.name}: ${value}`, value, ...count]
+  // A number alone would mean nothing.
+  return [`${field.name}: ${value}`, ...(/^-?\d+$/.test(value) ? [] : [value]), ...count]
 }

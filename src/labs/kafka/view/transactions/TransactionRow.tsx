@@ -30,7 +30,11 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
   const copy = shownCopy(partition)
   const status = leader === null ? 'down' : (copy?.status ?? 'up')
   const card: RowCardProps = {
-    width: row.box.width, height: row.box.height, head: plan.head, status, hue: null,
+    width: row.box.width,
+    height: row.box.height,
+    head: plan.head,
+    status,
+    hue: null,
     name: id === TXNS ? 'Coordinator' : partitionName(id),
     short: id,
     role: leader === null ? 'offline' : `on ${row.box.width < 90 ? leader : nameOf(leader)}`,

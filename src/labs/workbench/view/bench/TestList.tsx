@@ -61,7 +61,7 @@ function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: 
   const total = test.seeds.last - test.seeds.first + 1
   const state = failure !== null ? 'failed' : runs === 0 ? 'open' : runs < total ? 'running' : 'passed'
   const notes = {
-    open: `${plural(total, 'run')}, not run yet`,
+    open: 'not run yet',
     running: `${runs} of ${total} runs pass`,
     passed: total === 1 ? 'its run passes' : `all ${total} runs pass`,
     failed: `run ${runs + 1} of ${total} fails${scenario === null ? ' …' : ''}`,

@@ -50,7 +50,14 @@ export function useWorkspace(
   const store = isTheirs ? overwrite : write
   const [first] = problems
   return {
-    tools, exercise, running, text, ran, isTheirs, problems, replay,
+    tools,
+    exercise,
+    running,
+    text,
+    ran,
+    isTheirs,
+    problems,
+    replay,
     refusal: first === undefined ? null : `Line ${first.line}: ${first.text}`,
     tests: saved.tests?.title === title ? saved.tests : null,
     edit: (next) => store(title, { text: next, ran }),

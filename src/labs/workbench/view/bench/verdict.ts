@@ -21,9 +21,9 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
     return { text: 'This run now passes.', hint: (score?.text ?? '') + rest, tone: 'good' }
   }
   if (replay !== null) {
-    const [text = '', ...rest] = replay.failure.split(/(?<=\.) (?=[A-Z])/)
+    const [text = '', ...rest] = replay.failure.replace(/\.?$/, '.').split(/(?<=\.) (?=[A-Z])/)
     return {
-      text: text.replace(/\.?$/, '.'),
+      text,
       hint: [...rest, 'Fix the program, then run the tests again.'].join(' '),
       tone: 'bad',
     }

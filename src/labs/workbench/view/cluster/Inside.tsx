@@ -52,7 +52,12 @@ export function Inside({ server, plan }: { server: ServerView; plan: ClusterPlan
             rx={16}
           />
         )}
-        <StatusBadge status={isErased ? 'down' : 'up'} x={42} y={-32} r={isSmall ? 20 : 13} />
+        <StatusBadge
+          status={isErased ? 'down' : 'up'}
+          x={isSmall ? 30 : 42}
+          y={isSmall ? -40 : -32}
+          r={isSmall ? 20 : 13}
+        />
       </Store>
       <Store
         box={{ ...half, x: box.x + half.width }}

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
-import { middleOf, type Plan, ringIn, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { inset, middleOf, type Plan, ringIn, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
 
 /** The servers on a ring, or in rows if the room is low. Below them are the client and the inside of one server. */
 export interface ClusterPlan extends Plan {
@@ -51,7 +51,11 @@ function onRing(area: Box, ids: readonly ProcessId[], focus: ProcessId) {
   const across = Math.min(area.width, area.height * 1.2)
   const r = clamp(Math.min(across / 8, (across * 1.15) / ids.length), 4, 48)
   const first = Math.max(0, ids.indexOf(focus))
-  const ring = ringIn(area, [...ids.slice(first), ...ids.slice(0, first)], r)
+  const ring = ringIn(
+    inset(area, ids.length < 5 && area.height > 320 ? 36 : 0),
+    [...ids.slice(first), ...ids.slice(0, first)],
+    r,
+  )
   const centre = middleOf(area)
   // The ring starts at the top, so it is turned half way round.
   const turned = (id: ProcessId): Spot => {

@@ -9,7 +9,11 @@ export const theme = EditorView.theme({
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.58', overflow: 'auto' },
   // A wrapped line continues with an indent.
   '.cm-line': { paddingLeft: 'calc(8ch + 4px)', textIndent: '-8ch' },
-  '.cm-line.cm-handled': { backgroundColor: 'var(--violet-soft)', boxShadow: 'inset 3px 0 var(--violet)' },
+  '.cm-line.cm-handled': {
+    display: 'flow-root',
+    backgroundColor: 'var(--violet-soft)',
+    boxShadow: 'inset 3px 0 var(--violet)',
+  },
   '.cm-line[data-note]::after': {
     content: 'attr(data-note)',
     float: 'right',
