@@ -29,13 +29,13 @@ const Picture = memo(
     const props = { ...rest, space: spaceFor(room) }
     const { ring, graph } = props.database
     return (
-      <>
-        <Arrows ring={ring} isFinal={graph.anomaly?.final === true} space={props.space} />
+      <g transform={`scale(${props.space.scale})`}>
         <Table {...props} />
+        <Arrows ring={ring} isFinal={graph.anomaly?.final === true} space={props.space} />
         <Nodes {...props} />
         <Statements {...props} />
         <Presence>{ring.ladder.length > 0 && <Ladder {...props} />}</Presence>
-      </>
+      </g>
     )
   },
   (a, b) => a.state === b.state && a.room === b.room && a.selected === b.selected && a.dispatch === b.dispatch,

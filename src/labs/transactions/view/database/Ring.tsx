@@ -33,8 +33,8 @@ export function Arrows({ ring, isFinal, space }: { ring: RingView; isFinal: bool
 
 function Arrow({ edge, ring, tone, space }: { edge: EdgeView; ring: RingView; tone: string; space: Space }) {
   const { size } = space
-  const points = arcOf(edge, ring.nodes, space)
-  const [before, end, middle] = [points.at(-4), points.at(-1), points[points.length >> 1]]
+  const points = arcOf(edge, ring, space)
+  const [before, end, middle] = [points.at(-4), points.at(-1), points[Math.floor(points.length * (ring.nodes.length > 2 ? 0.36 : 0.5))]]
   if (before === undefined || end === undefined || middle === undefined) return null
   const turn = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI
   const isBroken = ring.prevented !== null && edge.inCycle && ring.nodes.some(({ state }) => state === 'aborted')
@@ -64,16 +64,18 @@ function Arrow({ edge, ring, tone, space }: { edge: EdgeView; ring: RingView; to
   )
 }
 
-/** Along the ring to the next transaction; any other arrow swerves inwards, clear of those it passes. */
-function arcOf({ from, to }: EdgeView, nodes: readonly NodeView[], space: Space) {
+/** Along the ring to a neighbour. An arrow that would meet another, or pass a transaction, swerves inwards. */
+function arcOf({ from, to }: EdgeView, { nodes, edges }: RingView, space: Space) {
   const { length } = nodes
   const [a = 0, b = 0] = [from, to].map((id) => nodes.findIndex((node) => node.id === id))
   const forwards = (b - a + length) % length
   const steps = forwards <= length / 2 ? forwards : forwards - length
   const angle = (share: number): number => ((a + steps * share) / length) * 2 * Math.PI
+  const isFree = steps === 1 || (steps === -1 && !edges.some((other) => other.from === to && other.to === from))
+  const swerve = isFree ? 0 : steps === -1 ? 0.1 : 0.22
   const ends = [0, 1].map((share) => pointAt(space, angle(share)))
   return Array.from({ length: 161 }, (_, i) =>
-    pointAt(space, angle(i / 160), steps === 1 ? 1 : 1 - 0.24 * Math.sin((Math.PI * i) / 160) ** 0.6),
+    pointAt(space, angle(i / 160), 1 - swerve * Math.sin((Math.PI * i) / 160) ** 0.6),
   ).filter(({ x, y }) => ends.every((one) => Math.hypot(one.x - x, one.y - y) > space.ring.radius + 8))
 }
 

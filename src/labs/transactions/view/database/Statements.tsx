@@ -137,7 +137,7 @@ function Face({ card, space }: { card: PlacedCard; space: Space }) {
 }
 
 const KEYWORD =
-  /\b([A-Z]{2,}|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
+  /\b([A-Z]{2,}|^T\d(?=:)|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
 
 function Code({ text, tone }: { text: string; tone: string }) {
   return [...text.split(KEYWORD).entries()].map(([i, part]) =>

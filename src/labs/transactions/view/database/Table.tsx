@@ -8,10 +8,10 @@ import { showsReasons } from './Ring.tsx'
 import { type Space, toneOf } from './space.ts'
 
 /** Inside the ring. If not all rows fit, those that transactions have touched come first. */
-function gridOf({ rows }: DatabaseView, space: Space) {
+function gridOf({ rows, ring: { nodes } }: DatabaseView, space: Space) {
   const { size, ring } = space
   const width = Math.min(size(420, 300), 2 * (ring.rx - ring.radius - size(36, 16)))
-  const room = 2 * (ring.ry - (showsReasons(space) ? size(84, 64) : 24))
+  const room = 2 * (ring.ry - (nodes.length > 2 ? Math.max(ring.radius + 6, ring.ry * 0.36) : showsReasons(space) ? size(84, 64) : 24))
   const [head, foot, pad] = [size(88, 48), size(50, 26), size(24, 12)]
   const tall = size(64, 46)
   const hasNotes = head + foot + Math.min(rows.length, 3) * tall <= room
@@ -185,7 +185,7 @@ function Version({
   const isSolid = committed && isNewest && by !== 'start'
   const text = String(value ?? 'deleted')
   const font = Math.max(space.small, Math.min(space.size(20, 15), (width - 10) / (text.length * 0.6)))
-  const note = hasNotes ? noteOf(version, isNewest) : ''
+  const note = hasNotes && width > space.small * 5 ? noteOf(version, isNewest) : ''
   return (
     <>
       <m.rect

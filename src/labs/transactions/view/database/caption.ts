@@ -7,7 +7,7 @@ import { exampleOf } from '../../view-model/database/examples.ts'
 
 const MEANINGS: Readonly<Record<string, string>> = {
   'lost update': 'both read the same value, and one write overwrote the other',
-  'write skew': 'each session changed a row that the other one relied on',
+  'write skew': 'each session changed a row that another one relied on',
   'read skew': 'a session saw one row before a change and another after it',
   'non-repeatable read': 'a session read the same row twice and got two values',
   phantom: 'a search missed a row that another session added or changed',

@@ -8,8 +8,11 @@ export const toneOf = (id: string): string => TONES[Number(id[1]) - 1] ?? 'grey'
 export type Space = ReturnType<typeof spaceFor>
 
 /** Wide: the ring between two columns of statements. Narrow: the ring above them. The levels come last. */
-export function spaceFor({ width, height }: Size) {
-  const isNarrow = width < 700
+export function spaceFor(room: Size) {
+  const isNarrow = room.width < 860 && room.height > room.width * 0.7
+  // A smaller room, such as a small embed's, scales the whole picture down.
+  const scale = Math.min(1, room.width / (isNarrow ? 360 : 860), room.height / (isNarrow ? 400 : 340)) || 1
+  const [width, height] = [room.width / scale, room.height / scale]
   const zoom = Math.max(0.4, Math.min(1.2, width / 1440, height / 660))
   /** A size at 1440 × 660, scaled to this room but not below `least`. */
   const size = (full: number, least: number): number => (isNarrow ? least : Math.max(least, Math.round(full * zoom)))
@@ -25,6 +28,7 @@ export function spaceFor({ width, height }: Size) {
   const across = width / 2 - radius - (isNarrow ? 5 : inset + cardWidth + size(24, 10))
   return {
     width,
+    scale,
     isNarrow,
     size,
     small,

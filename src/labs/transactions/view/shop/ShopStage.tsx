@@ -63,7 +63,7 @@ const Picture = memo(
 )
 
 /** Commands, votes and decisions are pills. Routine answers are dots. */
-const lookOf: LookOf = ({ type, label, to }, plan) => {
+const lookOf: LookOf = ({ type, label, from, to }, plan) => {
   const { narrow } = plan as FloorPlan
   switch (type) {
     case 'Do':
@@ -72,7 +72,7 @@ const lookOf: LookOf = ({ type, label, to }, plan) => {
     case 'Prepare':
       return { text: 'prepare?' }
     case 'Inquire':
-      return { text: narrow ? 'decision?' : 'commit or abort?' }
+      return { text: narrow ? (from === 'till' ? 'decision?' : '?') : 'commit or abort?' }
     case 'Done':
     case 'Event':
       return { text: ['done', 'busy', 'undone', 'poured'].includes(label) ? undefined : 'failed', hollow: true }
