@@ -1,13 +1,16 @@
 import { memo } from 'react'
-import { Presence } from '../../../../ui/motion/Appear.tsx'
+import { later, onDemand } from '../../../../ui/later.ts'
 import { Surface } from '../../../../ui/stage/Surface.tsx'
 import type { Size } from '../../../../ui/use-size.ts'
-import { Ladder } from './Ladder.tsx'
+import { Nodes } from './Nodes.tsx'
 import type { DatabaseProps, PartProps } from './props.ts'
-import { Arrows, Nodes } from './Ring.tsx'
 import { spaceFor } from './space.ts'
 import { Statements } from './Statements.tsx'
-import { Table } from './Table.tsx'
+
+// The first command needs only the statements, and the SQL engine fills this lab's share of the first load.
+const Table = onDemand(async () => (await import('./Table.tsx')).Table)
+const Arrows = later(async () => (await import('./Arrows.tsx')).Arrows)
+const Ladder = later(async () => (await import('./Ladder.tsx')).Ladder)
 
 /** The statements of the sessions, the table between them, and around it the dependencies of their transactions. */
 export function DatabaseStage({ database, scale, dispatch, begin, selected, onSelect, onOpenMenu }: DatabaseProps) {
@@ -34,7 +37,7 @@ const Picture = memo(
         <Arrows ring={ring} isFinal={graph.anomaly?.final === true} space={props.space} />
         <Nodes {...props} />
         <Statements {...props} />
-        <Presence>{ring.ladder.length > 0 && <Ladder {...props} />}</Presence>
+        {ring.ladder.length > 0 && <Ladder {...props} />}
       </g>
     )
   },

@@ -4,8 +4,7 @@ import { Mark } from '../../../../ui/stage/Mark.tsx'
 import type { DatabaseView, RowView, VersionView } from '../../view-model/view-types.ts'
 import { fit, Label, Padlock, paint } from '../Label.tsx'
 import { opensMenu, type PartProps } from './props.ts'
-import { showsReasons } from './Ring.tsx'
-import { type Space, toneOf } from './space.ts'
+import { showsReasons, type Space, toneOf } from './space.ts'
 
 /** Inside the ring. If not all rows fit, those that transactions have touched come first. */
 function gridOf({ rows, ring: { nodes } }: DatabaseView, space: Space) {

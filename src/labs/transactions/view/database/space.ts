@@ -50,3 +50,15 @@ export function spaceFor(room: Size) {
     },
   }
 }
+
+/** On a phone the ring is squarer, to pass the corners of the table. */
+export function pointAt({ ring: { x, y, rx, ry }, isNarrow }: Space, angle: number, reach = 1) {
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
+  const power = isNarrow ? 2.7 : 2.1
+  const stretch = reach / (Math.abs(cos) ** power + Math.abs(sin) ** power) ** (1 / power)
+  return { x: x - rx * stretch * cos, y: y - ry * stretch * sin }
+}
+
+/** Whether the arrows have room for their reasons, between their labels and the table. */
+export const showsReasons = ({ ring }: Space): boolean => ring.ry >= 180
+

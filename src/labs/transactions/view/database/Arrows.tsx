@@ -1,22 +1,7 @@
 import { m } from 'framer-motion'
-import { Move } from '../../../../ui/motion/Move.tsx'
-import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
-import type { EdgeView, NodeView, RingView } from '../../view-model/view-types.ts'
-import { describeSession } from '../describe.ts'
-import { fit, Label, paint, Sign } from '../Label.tsx'
-import { opensMenu, type PartProps } from './props.ts'
-import { type Space, toneOf } from './space.ts'
-
-/** On a phone the ring is squarer, to pass the corners of the table. */
-function pointAt({ ring: { x, y, rx, ry }, isNarrow }: Space, angle: number, reach = 1) {
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)]
-  const power = isNarrow ? 2.7 : 2.1
-  const stretch = reach / (Math.abs(cos) ** power + Math.abs(sin) ** power) ** (1 / power)
-  return { x: x - rx * stretch * cos, y: y - ry * stretch * sin }
-}
-
-/** Whether the arrows have room for their reasons, between their labels and the table. */
-export const showsReasons = ({ ring }: Space): boolean => ring.ry >= 180
+import type { EdgeView, RingView } from '../../view-model/view-types.ts'
+import { fit, Label, paint } from '../Label.tsx'
+import { pointAt, showsReasons, type Space } from './space.ts'
 
 /** The dependencies around the table. An arrow points to the transaction that must come later. */
 export function Arrows({ ring, isFinal, space }: { ring: RingView; isFinal: boolean; space: Space }) {
@@ -126,56 +111,3 @@ function Reason(props: { edge: EdgeView; ring: RingView; tone: string; space: Sp
   )
 }
 
-/** The transactions on the ring. Pressing one opens the menu of its session. */
-export function Nodes(props: PartProps) {
-  const { database, space, selected } = props
-  const { nodes } = database.ring
-  return (
-    <Marks label="Sessions" ids={nodes.map(({ name }) => name)}>
-      {nodes.map((node, i) => {
-        const session = database.sessions.find(({ id }) => id === node.session)
-        return session === undefined ? null : (
-          <Move key={node.name} {...pointAt(space, (i / nodes.length) * 2 * Math.PI)}>
-            <Mark
-              id={node.name}
-              label={describeSession(session)}
-              selected={selected === session.id}
-              data={{ 'data-session': session.id, 'data-status': session.status, 'data-state': node.state }}
-              onPress={opensMenu(session.id, props)}
-            >
-              <Node node={node} isUp={session.status === 'up'} space={space} />
-            </Mark>
-          </Move>
-        )
-      })}
-    </Marks>
-  )
-}
-
-function Node({ node: { id, name, state }, isUp, space }: { node: NodeView; isUp: boolean; space: Space }) {
-  const { radius } = space.ring
-  const tone = isUp ? toneOf(id) : 'grey'
-  const font = name.length > 2 ? space.size(22, 15) : space.size(28, 20)
-  const isSolid = state === 'committed'
-  return (
-    <>
-      <circle
-        className="tx-fades"
-        r={radius - 1.5}
-        fill={paint(isSolid ? tone : state === 'aborted' ? 'bad-soft' : `${tone}-soft`)}
-        stroke={state === 'idle' ? 'none' : paint(state === 'aborted' ? 'bad' : tone)}
-        strokeWidth={3}
-        strokeDasharray={state === 'running' ? '7 5' : undefined}
-      />
-      <Label y={font * 0.36} size={font} weight={700} tone={isSolid ? 'on-strong' : tone}>
-        {name}
-      </Label>
-      {(state === 'aborted' || !isUp) && (
-        <g transform={`translate(${radius * 0.62} ${-radius * 0.72}) scale(${radius / 36})`}>
-          <circle r={15} fill={paint('bad')} stroke={paint('stage')} strokeWidth={3} />
-          <Sign name="cross" tone="on-strong" scale={0.85} />
-        </g>
-      )}
-    </>
-  )
-}
