@@ -88,9 +88,15 @@ test('an opened SQL file runs again in the same order at another level', async (
   await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toBe('count = 1')
 })
 
+/** Plays until the opening scene waits, so that it plays on after the user's action. */
+async function playToKeyMoment(lab: LabPage, caption: string): Promise<void> {
+  await lab.page.evaluate(() => window.netsplit.play())
+  await expect(lab.caption).toContainText(caption)
+}
+
 test('the coffee shop blocks when its coordinator crashes after the votes', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-two-phase')
-  await lab.seek(600)
+  await playToKeyMoment(lab, 'All four vote yes')
   await page.getByRole('button', { name: 'Crash after votes' }).click()
   await expect(lab.caption).toContainText('The coordinator crashed. Four services voted yes')
   await expect(page.getByRole('img', { name: /^Ada’s order.*Blocked$/ })).toContainText('Blocked for')
@@ -101,7 +107,7 @@ test('the coffee shop blocks when its coordinator crashes after the votes', asyn
 
 test('a saga refunds once, although its orchestrator crashes on the way', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-sagas')
-  await lab.seek(705)
+  await playToKeyMoment(lab, 'the refund is on its way')
   await expect(
     page.getByRole('img', { name: /till: paid, refunding; stock: beans taken, beans returned/ }),
   ).toBeVisible()

@@ -4,15 +4,15 @@ import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { TransactionsConfig } from '../protocol/config.ts'
 import type { TransactionsView } from '../view-model/view-types.ts'
 import { databaseCaption } from './database/caption.ts'
-import { DatabaseStage } from './database/DatabaseStage.tsx'
 import { describe } from './describe.ts'
 import { shopCaption } from './shop/caption.ts'
 import './stage.css'
 
 type Props = LabProps<TransactionsView>
 
-// The SQL engine fills this lab's share of the first load, and the first command needs only the database's stage.
+// The SQL engine fills this lab's share of the first load, so each topic loads its own stage.
 const Bar = later(async () => (await import('./Bar.tsx')).Bar)
+const DatabaseStage = onDemand(async () => (await import('./database/DatabaseStage.tsx')).DatabaseStage)
 const ShopStage = onDemand(async () => (await import('./shop/ShopStage.tsx')).ShopStage)
 const Levels = onDemand(async () => (await import('./database/Levels.tsx')).Levels, PanelSkeleton)
 const Order = onDemand(async () => (await import('./database/Order.tsx')).Order, PanelSkeleton)

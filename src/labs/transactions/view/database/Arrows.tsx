@@ -19,7 +19,11 @@ export function Arrows({ ring, isFinal, space }: { ring: RingView; isFinal: bool
 function Arrow({ edge, ring, tone, space }: { edge: EdgeView; ring: RingView; tone: string; space: Space }) {
   const { size } = space
   const points = arcOf(edge, ring, space)
-  const [before, end, middle] = [points.at(-4), points.at(-1), points[Math.floor(points.length * (ring.nodes.length > 2 ? 0.36 : 0.5))]]
+  const [before, end, middle] = [
+    points.at(-4),
+    points.at(-1),
+    points[Math.floor(points.length * (ring.nodes.length > 2 ? 0.36 : 0.5))],
+  ]
   if (before === undefined || end === undefined || middle === undefined) return null
   const turn = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI
   const isBroken = ring.prevented !== null && edge.inCycle && ring.nodes.some(({ state }) => state === 'aborted')
@@ -110,4 +114,3 @@ function Reason(props: { edge: EdgeView; ring: RingView; tone: string; space: Sp
     </>
   )
 }
-

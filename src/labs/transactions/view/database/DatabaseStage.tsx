@@ -1,16 +1,13 @@
 import { memo } from 'react'
-import { later, onDemand } from '../../../../ui/later.ts'
 import { Surface } from '../../../../ui/stage/Surface.tsx'
 import type { Size } from '../../../../ui/use-size.ts'
+import { Arrows } from './Arrows.tsx'
+import { Ladder } from './Ladder.tsx'
 import { Nodes } from './Nodes.tsx'
 import type { DatabaseProps, PartProps } from './props.ts'
 import { spaceFor } from './space.ts'
 import { Statements } from './Statements.tsx'
-
-// The first command needs only the statements, and the SQL engine fills this lab's share of the first load.
-const Table = onDemand(async () => (await import('./Table.tsx')).Table)
-const Arrows = later(async () => (await import('./Arrows.tsx')).Arrows)
-const Ladder = later(async () => (await import('./Ladder.tsx')).Ladder)
+import { Table } from './Table.tsx'
 
 /** The statements of the sessions, the table between them, and around it the dependencies of their transactions. */
 export function DatabaseStage({ database, scale, dispatch, begin, selected, onSelect, onOpenMenu }: DatabaseProps) {

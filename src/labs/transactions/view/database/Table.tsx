@@ -10,7 +10,9 @@ import { showsReasons, type Space, toneOf } from './space.ts'
 function gridOf({ rows, ring: { nodes } }: DatabaseView, space: Space) {
   const { size, ring } = space
   const width = Math.min(size(420, 300), 2 * (ring.rx - ring.radius - size(36, 16)))
-  const room = 2 * (ring.ry - (nodes.length > 2 ? Math.max(ring.radius + 6, ring.ry * 0.36) : showsReasons(space) ? size(84, 64) : 24))
+  const room =
+    2 *
+    (ring.ry - (nodes.length > 2 ? Math.max(ring.radius + 6, ring.ry * 0.36) : showsReasons(space) ? size(84, 64) : 24))
   const [head, foot, pad] = [size(88, 48), size(50, 26), size(24, 12)]
   const tall = size(64, 46)
   const hasNotes = head + foot + Math.min(rows.length, 3) * tall <= room

@@ -61,4 +61,3 @@ export function pointAt({ ring: { x, y, rx, ry }, isNarrow }: Space, angle: numb
 
 /** Whether the arrows have room for their reasons, between their labels and the table. */
 export const showsReasons = ({ ring }: Space): boolean => ring.ry >= 180
-
