@@ -21,7 +21,7 @@ const STEPS: Readonly<
     open: 'Take|beans',
     works: 'Taking|beans',
     done: 'Beans|taken',
-    failed: 'No beans',
+    failed: 'No|beans',
     never: 'No beans|taken',
     due: 'Returning|beans',
     undone: 'Beans|returned',
@@ -64,7 +64,7 @@ export function firstLabel(
 ): string {
   if (failures > 0 && first !== 'done' && first !== 'ready') return failed(failures)
   if (!isSaga) return first === 'failed' ? 'Said no' : VOTES[first]
-  if (first === 'silent') return 'No answer'
+  if (first === 'silent') return 'No|answer'
   if (service === 'shelf' && state === 'writtenOff') return 'Written|off'
   if (first === 'open' && (state === 'undoing' || state === 'failed')) return STEPS[service].never
   return STEPS[service][first === 'waits' || first === 'ready' ? 'works' : first]
