@@ -87,14 +87,19 @@ function eventOrStanding(known: Known, since: readonly Story[], own: Caption, ac
   const latest = since.at(-1)
   const { text, tone = 'plain' } = own
   const standing = text === undefined ? null : { text, tone, seq: held?.seq ?? latest?.seq ?? null }
-  // Below the lab's warning, the user still learns what became of their request.
+  // Below the lab's warning, the user still learns what became of their request, unless that repeats the warning.
   if (standing !== null && tone === 'bad')
-    return action?.command.type === 'invoke' && held !== null ? { ...standing, hint: asSentence(held.text) } : standing
+    return action?.command.type === 'invoke' && held !== null && subjectOf(held) !== subjectOf(standing)
+      ? { ...standing, hint: asSentence(held.text) }
+      : standing
   if (standing !== null && tone === 'good' && held?.tone !== 'bad' && !request?.held) return standing
   const done = lineOf(since.find((story) => story.tone === 'user'))
   const fresh = latest?.tone === 'user' ? done : null
   return held ?? fresh ?? standing ?? request?.waiting ?? done ?? lineOf(latest) ?? ALL_NORMAL
 }
+
+/** The words before a colon or a bracket, such as `Write skew`. */
+const subjectOf = ({ text }: Line): string | undefined => text.split(/:| \(/)[0]
 
 const ALL_NORMAL: Line = { text: 'All is normal.', tone: 'plain', seq: null }
 
