@@ -92,7 +92,7 @@ test('a deck that is opened for print by its own settings shows each lab at its 
       page
         .frames()
         .slice(1)
-        .map((frame) => frame.locator('.caption-text > span').allInnerTexts()),
+        .map((frame) => frame.locator('.caption h2').allInnerTexts()),
     )
   await expect
     .poll(async () => (await titles()).flat())
