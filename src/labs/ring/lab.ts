@@ -4,7 +4,7 @@ import { serversWithClients } from '../../lab/definition/servers-with-clients.ts
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
-import { label, operationText, outcomeText } from './narration/labels.ts'
+import { label, operationText, outcomeText, payload } from './narration/labels.ts'
 import { story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
@@ -27,8 +27,7 @@ export const lab: Lab<Ring> = {
   handling: ms(1),
   about: {
     title: 'Ring',
-    says: 'Consistent hashing and a store built on it: every key on N servers, quorums, hints, siblings.',
-    sees: 'These servers share keys by their place on a ring; every key is stored on three of them.',
+    says: 'Which servers store a key? Consistent hashing, quorums and eventual consistency.',
     subject: 'Membership and placement',
   },
   protocol: { roles: { server, client }, size },
@@ -55,21 +54,10 @@ export const lab: Lab<Ring> = {
   operationText,
   outcomeText,
   label,
+  payload,
   hue: () => null,
   observe,
-  firstSteps: [
-    { text: 'Write a key: two of its three owners must store it.', command: 'invoke' },
-    { text: 'Switch the workload on: clients write and read, and keys fill the circle.', command: 'workload' },
-    {
-      text: 'Click a server, then Crash: another keeps its copies, as hints.',
-      command: 'crash',
-      told: /(\w+) keeps \S+ for (\w+)/,
-      meanwhile: 'Waiting for a write that the crashed server should have had.',
-      closes: '$1 will hand it back when $2 is here again.',
-    },
-  ],
-  firstStepsNeed: 4,
-  topics: [{ id: 'hashing', title: 'Consistent hashing', opening: 'hints-go-home', includes: () => true }],
+  topics: [{ id: 'hashing', title: 'Consistent hashing', opening: 'intro', includes: () => true }],
   settings: SETTINGS,
   presets: PRESETS,
   history,

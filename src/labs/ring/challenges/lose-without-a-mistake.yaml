@@ -13,7 +13,7 @@ challenge:
   goal: { text: An acknowledged write is lost, expect: violation of "Acknowledged writes survive" }
   tools: { crash: any, restart: any, pause: any, stall: any, slow: any, clock: any, cut: any, hold: any, message: any, network: any, timer: any, ask: any, act: any, join: any, workload: any }
   hints:
-    - A version goes only when another has seen it. Who could claim that falsely?
+    - A version is dropped only for a write that has seen it. Can any fault fake that?
   impossible:
     why: |
       An acknowledged write is on two disks, and a version is dropped only for one whose writer **had seen it**. Crashes do not

@@ -3,7 +3,7 @@ format: 1
 lab: ring
 title: Raise the dead
 about: |
-  A client deletes a key, and is told so. Make the value come back. **One mistake**, one crash, one restart.
+  Write a key, delete it, and make the value come back. You may use **one mistake**, one crash and one restart.
 topic: healing
 difficulty: medium
 seed: 1
@@ -13,7 +13,8 @@ setup:
 challenge:
   goal: { text: A deleted value is there again, expect: violation of "The deleted stay deleted" }
   tools: { mistake: 1, crash: 1, restart: 1, ask: any }
+  why: Without a **tombstone**, a deletion looks like a missing key. Anti-entropy copies the old value back from the replica that was down.
   hints:
-    - What does a replica keep of something that is gone?
-    - Who was away when it was deleted has it still, and the others compare their trees with it.
+    - What does a replica store for a deleted key?
+    - A server that was down during the deletion still has the value, and anti-entropy copies it.
 until: 40s

@@ -8,7 +8,7 @@ course:
   minutes: 8
   question: Which keys move when a server joins?
   keywords: [sharding, partitioning, virtual nodes, vnodes, tokens, hash ring]
-about: Sixty keys on five servers. What one more server moves, by the remainder of a hash and on a ring.
+about: Sixty keys on five servers. Add a server and count the keys that move, first with hash modulo n, then with a ring.
 topic: placement
 seed: 1
 servers: 5
@@ -17,33 +17,34 @@ setup:
   config: { n: 1, r: 1, w: 1, tokens: 64, gossipInterval: 200ms, versions: lastWrite }
   network: { latency: { uniform: [5ms, 15ms] } }
 
+recap:
+  - "With **hash modulo n**, adding a server moves nearly all keys."
+  - "**Consistent hashing** puts keys and servers on one ring. A key belongs to the next server clockwise."
+  - "A join or leave moves only about **1/n** of the keys, and none between two other servers."
+  - "**Virtual nodes** give each server many places on the ring, which evens out the load."
+
 steps:
   - title: Where does a key live?
     words: |
-      Too many keys for one server, so each of five holds a part. Everybody must be able to tell which, without asking a
-      list that somebody has to keep.
+      Five servers share the keys. Any client must be able to compute which server has a key.
 
-      The obvious rule: **hash** the key to a large number, divide by 5, and take the remainder. Clients write sixty keys by
-      that rule.
+      The obvious rule: **hash** the key to a large number, divide by 5, and take the remainder.
     notes: |
       Ask the room for a rule before you show one; “hash modulo the number of servers” comes at once. Point at the
       circle, which is grey: by this rule servers have no places on it.
-    highlight: [panel keys]
     speed: 0.5
     offer: Write sixty keys
     do: { workload: { rate: 200, readShare: 0, keys: 60, distribution: uniform } }
 
   - when: there are 60 keys
-    title: Spread like dice
+    title: Hash modulo 5
     words: |
-      A good hash spreads the keys like dice: not evenly, but nobody is favoured. There is nothing wrong with the remainder as
-      long as there are five servers.
+      Each dot is a key, in the colour of its server. The hash spreads them roughly evenly, as the bars show.
 
-      The disks fill up, and a sixth server joins.
+      Now the disks fill up, and a sixth server joins.
     notes: |
-      Point at the numbers in the servers: uneven, as dice are, and nobody is favoured. Ask for hands on the question.
+      Point at the bars: uneven, as dice are, and nobody is favoured. Ask for hands on the question.
       The usual guess is a sixth, because that is what the new server should get.
-    highlight: [panel keys]
     speed: 0.5
     offer: Let n6 join
     do:
@@ -60,17 +61,14 @@ steps:
 
   - when: n6 is in the ring
     delay: 200ms
-    title: Nearly all have another owner
+    title: Nearly all keys are misplaced
     words: |
-      Most keys have another owner now, and most of them changed between two of the *old* servers, though only one new server
-      came. The check *Only its share moves* complains, in the tab *Checks*.
+      Each red cross is a key that now belongs to a server that does not have it. A cache would miss on nearly every lookup.
 
-      This store moves keys only to the new server, so many keys are now where nobody looks for them. In a cache that is
-      a stampede: nearly every look-up misses at once. **Consistent hashing** was invented to prevent this.
+      **Consistent hashing** prevents this.
     notes: |
       Point at the red words in the middle: this many keys are on none of their owners. Ask what the database behind a
       cache would see now. The arithmetic: of 30 numbers, 5 leave the same remainder by 5 and by 6.
-    highlight: [panel checks]
     speed: 0.5
     offer: Place keys on a ring, and write them again
     do:
@@ -89,15 +87,12 @@ steps:
   - delay: 400ms
     title: The ring
     words: |
-      Bend the range of the hash to a circle. Each server has places on it, its **tokens**, here 64 each. A key belongs to the
-      first token clockwise from it, and is now stored there, as the tab *Keys* says. (The old copies stay on the disks until somebody
-      cleans up, so the servers count more than sixty.)
+      Each server now has 64 places on the ring, its **tokens** or virtual nodes. A key belongs to the first token clockwise.
 
-      A new server only puts tokens between the existing ones, and takes the range before each from its next neighbour.
+      A new server takes only the slice before each of its tokens.
     notes: |
       Point at one key on the circle and go clockwise to the first token; the pointer over a key shows its way. The old
       copies are no fault of the ring: Cassandra leaves them, too, until `nodetool cleanup`.
-    highlight: [panel keys]
     speed: 0.5
     offer: Let n7 join the ring
     do: { join: n7 }
@@ -108,17 +103,14 @@ steps:
 
   - when: n7 is in the ring
     delay: 200ms
-    title: Its share, and nothing else
+    title: Only n7’s share moves
     words: |
-      That is all: about one key in seven, from everybody a little. Why 64 tokens and not one? With one token each, a server’s
-      range has a random size, sometimes several times the mean; with many tokens the sizes even out.
+      n7 took a few keys from everybody, and no key moved between two old servers.
 
-      In the tab *Compare* the same is computed for a million keys, and for the rules of Ketama, Maglev, jump and rendezvous
-      hashing.
+      With one token each, shares would be very uneven. Many **tokens** even them out, as the bars show.
     notes: |
-      Let the room compute a seventh of sixty, and compare with the number in n7 and the keys that name it in the tab.
-      Ask how many keys moved between two old servers: none. Then open *Compare* for a million keys.
-    highlight: [panel keys]
+      Let the room compute a seventh of sixty, and compare with the dots in n7’s bar.
+      Ask how many keys moved between two old servers: none. Then open *Compare* under *Inspect* for a million keys.
 
   - delay: 1ms
     title: What to read

@@ -8,7 +8,7 @@ course:
   minutes: 10
   question: When does a read see the latest write?
   keywords: [Dynamo, Cassandra, read repair, hinted handoff, sloppy quorum, siblings]
-about: Three copies of every key. Which reads meet which writes, what heals the rest, and what two writers leave behind.
+about: Three copies of every key. See when a read returns stale data, how replicas catch up, and what concurrent writes leave behind.
 topic: quorums
 seed: 1
 servers: 3
@@ -16,17 +16,21 @@ setup:
   config: { n: 3, r: 1, w: 1, sloppyQuorum: false, readRepair: false, antiEntropyInterval: 0s }
   network: { latency: { uniform: [10ms, 20ms] } }
 
+recap:
+  - "A key has **N** replicas. A write waits for **W** of them, a read for **R**."
+  - "If **R + W > N**, every read meets every acknowledged write. That alone is not linearizable."
+  - "**Eventual consistency**: replicas agree once writes stop. Read repair, hinted handoff and anti-entropy get them there."
+  - "Concurrent writes become **siblings**, or last write wins silently drops one."
+
 steps:
   - title: Three copies, and two numbers
     words: |
-      Every key is stored on **N = 3** servers. A write is acknowledged when **W** of them have it on disk, and a read waits for the
-      answers of **R**. The server that gets a request coordinates it. There is no leader.
+      Each key is stored on **N = 3** servers. A write waits for **W** of them and a read for **R**; such a set is a **quorum**.
 
-      Small numbers are fast and tolerate crashes. Let us begin with R = W = 1, and break one link: nothing that n1 sends reaches
-      n3.
+      We start with R = W = 1 and cut the link from n1 to n3.
     notes: |
       Write N, R and W on the board and ask for the smallest R and W that still give a right answer; keep the answers
-      for step 3. Point at the numbers below the circle, where they can be changed.
+      for step 3. The panel *N, R and W* under *Inspect* changes them.
     highlight: [n3]
     speed: 0.1
     offer: Cut n1 to n3, and write x = 5 at n1
@@ -36,15 +40,13 @@ steps:
 
   - when: first was written
     delay: 40ms
-    title: Written, said n1
+    title: One copy is enough
     words: |
-      One acknowledgement was enough, and it was n1’s own. n2 has the value too by now. n3 has not.
-
-      Another client reads x at n3, whose own answer is enough.
+      n1’s own copy was enough, so the write succeeded. n2 has the 5 too. The red cross shows that this **replica**, n3, missed it.
     notes: |
-      Point at the tab *Keys*: n1 and n2 have 5, n3 lacks it. Ask what a client at n3 will be told, and whether that is
+      Point at the servers: n1 and n2 have 5, n3 lacks it. Ask what a client at n3 will be told, and whether that is
       a fault: with R + W = 2 nobody promised more.
-    highlight: [panel keys, n3]
+    highlight: [n3]
     speed: 0.1
     offer: Read x at n3
     do: { read: x, via: n3, as: stale }
@@ -59,14 +61,10 @@ steps:
     delay: 1500ms
     title: Make them overlap
     words: |
-      Now R = W = 2. Two of three wrote, two of three answer: the two sets share a server, always. That is the whole arithmetic
-      of **R + W > N**.
-
-      The link is still cut. x = 6 is written at n1, and then read at n3.
+      The read found nothing. Now set R = W = 2. Any two of three servers overlap with any other two, so **R + W > N** makes every read **quorum** meet every write quorum.
     notes: |
       Draw the two sets on the board, two of three and two of three: they share one. The usual mistake is to think that
       R + W > N brings every write everywhere; n3 will lack this one as well.
-    highlight: [panel keys]
     speed: 0.1
     offer: Set R = W = 2, write x = 6, read it at n3
     do:
@@ -87,14 +85,13 @@ steps:
     delay: 100ms
     title: The read is right, the replica is not
     words: |
-      The client has 6. And n3? Its own copy is as old as before: we had switched off every kind of repair. If writes stop now, will
-      the replicas ever agree?
+      The client got 6, but n3 still has no copy, because all repair is switched off.
 
-      **Eventual consistency** promises just that and no more. It needs a mechanism that copies missed writes.
+      **Eventual consistency** promises that replicas agree once writes stop.
     notes: |
       Point at n3, which lacks the key although a read through it has just returned 6: read repair is off. Ask whether
       waiting will help; two seconds are long where a message takes 20 ms.
-    highlight: [panel keys, n3]
+    highlight: [n3]
     speed: 1
     offer: Heal the link, and wait two seconds
     do: { heal: all }
@@ -106,14 +103,12 @@ steps:
   - delay: 2s
     title: What makes it eventual
     words: |
-      Three mechanisms copy missed writes. **Read repair**: a replica that returns an old value is sent the new one. **Hinted
-      handoff**: another server keeps the write for an unreachable owner. **Anti-entropy**: replicas compare **Merkle trees** in
-      the background, and need nobody to read.
+      Waiting did not help. **Read repair** updates stale replicas during a read. **Hinted handoff** keeps a write for an unreachable owner. **Anti-entropy** compares replicas in the background, using **Merkle trees**.
     notes: |
       Nothing came by itself. The three ways differ in what sets them off: a read, the return of a server, a clock. Ask
       which of them would help here: the first once somebody reads, the second not, since nobody stood in, the third
       always.
-    highlight: [panel keys, n3]
+    highlight: [n3]
     speed: 0.5
     offer: Switch anti-entropy on
     do: { configure: { antiEntropyInterval: 1s } }
@@ -127,16 +122,14 @@ steps:
     delay: 200ms
     title: Eventually, they agree
     words: |
-      How long it took is a question of intervals, and the promise says nothing of it.
+      **Anti-entropy** copied x to n3: three ticks.
 
-      One thing is left: two clients that write at the same time. We cut the cluster so that they cannot have seen each
-      other, and let W be 1 for it.
+      Next we cut n1 off and set W = 1. Two clients write the same key, one on each side.
     notes: |
       If somebody asks how two servers found the one key, show the tab *Trees*. Then ask which of two writes should win
       that cannot have known of each other, and why a clock is a poor judge.
-    highlight: [panel keys]
     speed: 0.2
-    offer: "Cut, and write cart = milk here and cart = bread there"
+    offer: "Cut, and write cart = milk at n1 and cart = bread at n3"
     do:
       - configure: { r: 1, w: 1 }
       - cut: n1 | n2 n3
@@ -158,15 +151,12 @@ steps:
     delay: 300ms
     title: Siblings
     words: |
-      Both are kept, as **siblings**, on every server. The next client reads two values and writes one that has seen both. With
-      “the last write wins” one of the two would be gone, though both were acknowledged.
+      Every server keeps both values as **siblings**; the next client must merge them. Last write wins would have dropped one.
 
-      And R + W > N? It makes a read meet every write that was *acknowledged before*. While a write is on its way, one read may
-      meet it and a later one not: it is not **linearizable**.
+      Even R + W > N is not **linearizable**: during a write, reads can go back in time.
     notes: |
       Point at both values on every server. Ask what the shop should do: merge the carts, as Amazon’s did, at the price
       that what was taken out may be in again (Dynamo §4.4).
-    highlight: [panel keys]
 
   - delay: 1ms
     title: What to read

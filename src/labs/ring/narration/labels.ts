@@ -74,6 +74,31 @@ export function label(message: Message): string {
   }
 }
 
+/** The data on a message's pill. */
+export function payload(message: Message): string | null {
+  switch (message.type) {
+    case 'Get':
+    case 'ReadReplica':
+      return `${message.key}?`
+    case 'Put':
+      return message.value === null ? `delete ${message.key}` : `${message.key} = ${message.value}`
+    case 'WriteReplica':
+      return `${message.key} = ${valuesText(message.versions)}`
+    case 'PutReply':
+    case 'ReplicaStored':
+      return 'ok'
+    case 'GetReply':
+    case 'ReplicaValue':
+    case 'Refusal':
+      return label(message)
+    case 'HandOff':
+    case 'Exchange':
+      return message.items.length > 1 ? `${message.items.length} keys` : (message.items[0]?.key ?? null)
+    default:
+      return null
+  }
+}
+
 /** `5`, or `5 | 6` for siblings, or `none`. */
 export function valuesText(versions: Versions): string {
   const values = versions.siblings.flatMap((version) => (version.value === null ? [] : [version.value]))

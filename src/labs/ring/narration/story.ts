@@ -6,6 +6,7 @@ import type { Note } from '../protocol/notes.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import type { Ring } from '../types.ts'
 import { diskOf, keyOfLast } from '../view-model/cluster.ts'
+import { viewKeys } from '../view-model/key-view.ts'
 import { operationText, values } from './labels.ts'
 import { type Missed, missedBy, standsFor } from './stand-ins.ts'
 
@@ -34,7 +35,7 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
       const stood = (server: string): string[] => (key === null ? [] : standsFor(world, key, server))
       const acks = outcome.acks.map((server) => `${server}${inPlaceOf(stood(server))}`)
       return say(
-        `${id}’s write succeeds with ${plural(acks.length, 'copy', 'copies')}: ${list(acks)} stored it`,
+        `${id}’s write${key === null ? '' : ` of ${key}`} succeeds: ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} confirmed`,
         [id, ...outcome.acks],
         'good',
       )
@@ -112,11 +113,7 @@ function tellMembership(
     case 'joining':
       return say(`${id} asks to join the ring`, [id])
     case 'joined':
-      return say(
-        `${id} has joined: ${plural(diskOf(world, id)?.shelf.size ?? note.keys, 'key')} moved to it`,
-        [id],
-        'good',
-      )
+      return tellJoined(id, note.keys, world)
     case 'waitsFor':
       return say(`${id} still waits for ${list(note.servers)}`, [id, ...note.servers])
     case 'leaving':
@@ -130,6 +127,15 @@ function tellMembership(
     default:
       return null
   }
+}
+
+function tellJoined(id: string, received: number, world: World<Ring>): Sentence {
+  const disk = diskOf(world, id)
+  const keys = disk === null ? [] : viewKeys(world, disk.view)
+  const first = keys.filter(({ owners }) => owners[0] === id).length
+  const stored = disk?.shelf.size ?? received
+  const more = stored > first ? `, and keeps copies of ${stored - first} more` : ''
+  return say(`${id} has joined: it takes over ${first} of ${plural(keys.length, 'key')}${more}`, [id], 'good')
 }
 
 function tellWrote(id: string, note: Extract<Note, { type: 'wrote' }>): Sentence {

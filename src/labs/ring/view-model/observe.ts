@@ -15,6 +15,7 @@ import type { Ring } from '../types.ts'
 import { sharesOf, viewCircle, viewRanges } from './circle-view.ts'
 import { allKnowOneRing, commonView, diskOf, serverState } from './cluster.ts'
 import { behind, viewKeys } from './key-view.ts'
+import { latestKey, viewRequests } from './request-view.ts'
 import { viewTrees } from './trees-view.ts'
 import type { CircleView, KeyView, RingLabView, ServerView } from './view-types.ts'
 
@@ -49,6 +50,8 @@ export function observe(world: World<Ring>, window: Window): RingLabView {
     firstKey,
     disputed: views.filter(({ agreed }) => !agreed).length,
     stranded: views.filter(({ owners, copies }) => !copies.some(({ server }) => owners.includes(server))).length,
+    requests: viewRequests(world, view, views),
+    latest: latestKey(views),
     clients: world.ids('client').map((id) => viewClient(world, id)),
     trees: viewTrees(world, window, (id) => diskOf(world, id)),
     tokens: view[ids[window['server'] ?? -1] ?? '']?.tokens ?? [],

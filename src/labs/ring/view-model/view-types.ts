@@ -33,11 +33,24 @@ export interface RingLabView {
   disputed: number
   /** The number of keys stored only on non-owners. */
   stranded: number
+  /** Some of the requests in progress; those that have reached a coordinator come first. */
+  requests: readonly RequestView[]
+  /** The key with the newest version; null without keys. */
+  latest: string | null
   clients: readonly { id: ProcessId; open: number; text: string | null }[]
   /** The trees of the two servers that the window asks for. */
   trees: TreesView | null
   /** The tokens of the server selected in the window, ascending. */
   tokens: readonly number[]
+}
+export interface RequestView {
+  type: 'read' | 'write'
+  key: KeyView
+  /** Null while the request or its answer travels between client and coordinator. */
+  coordinator: ProcessId | null
+  /** The replicas that the coordinator has asked, and those whose answers have reached it. */
+  asked: readonly ProcessId[]
+  answered: readonly ProcessId[]
 }
 export interface ServerView {
   id: ProcessId

@@ -1,3 +1,4 @@
+import { arc } from 'd3'
 import type { CircleView } from '../view-model/view-types.ts'
 
 /** Converts the 2^32 circle to radians, clockwise from the top. */
@@ -44,35 +45,30 @@ export function tokenAt({ at }: CircleView, place: number): number {
 /** The owner of a position, as an index into the view's servers. */
 export const ownerAt = (circle: CircleView, place: number): number => circle.owner[tokenAt(circle, place)] as number
 
-/** Marks a pixel outside the band. */
-export const NOBODY = 65535
+/** More ranges than this are narrower than a pixel, so the band shows the owner at the middle of each slice. */
+export const MAX_SLICES = 1440
 
-/** Rasterises the band into a square: the owner of each pixel, row by row. */
-export function bandPixels(circle: CircleView, side: number, inner: number, outer: number): Uint16Array {
-  const pixels = new Uint16Array(side * side).fill(NOBODY)
-  for (let row = 0; row < side; row++) {
-    const y = row + 0.5 - side / 2
-    for (let column = 0; column < side; column++) {
-      const x = column + 0.5 - side / 2
-      const r = Math.sqrt(x * x + y * y)
-      if (r >= inner && r <= outer) pixels[row * side + column] = ownerAt(circle, placeAt(Math.atan2(y, x)))
-    }
-  }
-  return pixels
+/** The ranges to draw. */
+export function slices(circle: CircleView): TokenRange[] {
+  if (circle.at.length <= MAX_SLICES) return stretches(circle)
+  const width = CIRCLE / MAX_SLICES
+  return Array.from({ length: MAX_SLICES }, (_, i) => ({
+    from: i * width,
+    to: (i + 1) * width,
+    owner: ownerAt(circle, (i + 0.5) * width),
+  }))
 }
 
-/** The outline of a range between two radii, around the origin. */
-export function bandPath({ from, to }: { from: number; to: number }, inner: number, outer: number): string {
-  const whole = from === to
-  const a = angleOf(from)
-  const b = whole ? a + TURN - 1e-4 : angleOf(to) + (to < from ? TURN : 0)
-  const large = b - a > Math.PI ? 1 : 0
-  const point = (angle: number, r: number): string =>
-    `${(Math.cos(angle) * r).toFixed(2)} ${(Math.sin(angle) * r).toFixed(2)}`
-  return (
-    `M${point(a, outer)}A${outer} ${outer} 0 ${large} 1 ${point(b, outer)}` +
-    `L${point(b, inner)}A${inner} ${inner} 0 ${large} 0 ${point(a, inner)}Z`
-  )
+/** The distance clockwise from one place to another. */
+export const ahead = (from: number, to: number): number => (((to - from) % CIRCLE) + CIRCLE) % CIRCLE
+
+const sector = arc()
+
+/** The outline of a range between two radii, around the origin. A range that ends where it starts is the whole band. */
+export function bandPath({ from, to }: { from: number; to: number }, innerRadius: number, outerRadius: number): string {
+  const startAngle = (from / CIRCLE) * TURN
+  const endAngle = startAngle + ((ahead(from, to) || CIRCLE) / CIRCLE) * TURN
+  return sector({ startAngle, endAngle, innerRadius, outerRadius }) ?? ''
 }
 
 /** A line along the circle from one place clockwise to another. */

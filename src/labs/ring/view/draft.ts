@@ -1,4 +1,7 @@
 import { createDraft } from '../../../ui/write-bar/draft.ts'
 
-/** The contents of the request bar. */
-export const { current: currentDraft, set: setDraft, spend, use: useDraft } = createDraft({ key: 'x', value: '1' })
+/** New keys to offer, one after the other. */
+export const FRESH_KEYS = ['peach', 'hazel', 'basil', 'radish', 'carrot', 'kale', 'plum']
+
+/** The next write. */
+export const { current: currentDraft, set: setDraft, spend, use: useDraft } = createDraft({ key: 'peach', value: '1' })

@@ -1,24 +1,32 @@
 import type { LabView } from '../../../ui/lab-view.ts'
 import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
+import type { RingConfig } from '../protocol/config.ts'
 import type { RingLabView } from '../view-model/view-types.ts'
 import { ringActions } from './actions.ts'
 import { RingBar } from './bar/RingBar.tsx'
+import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
 import { RingStage } from './stage/RingStage.tsx'
 import './ring.css'
 
 const Keys = onDemand(async () => (await import('./panels/Keys.tsx')).Keys, PanelSkeleton)
+const Quorum = onDemand(async () => (await import('./panels/Quorum.tsx')).Quorum, PanelSkeleton)
 const Load = onDemand(async () => (await import('./panels/Load.tsx')).Load, PanelSkeleton)
 const RingServer = onDemand(async () => (await import('./panels/RingServer.tsx')).RingServer, PanelSkeleton)
 const Trees = onDemand(async () => (await import('./panels/Trees.tsx')).Trees, PanelSkeleton)
 const Compare = onDemand(async () => (await import('./compare/Compare.tsx')).Compare, PanelSkeleton)
 
+const isRing = (config: object): boolean => (config as RingConfig).layout === 'ring'
+
 export const view: LabView<RingLabView> = {
   Stage: RingStage,
   Bar: RingBar,
+  caption,
+  page: { without: ['cutButton'] },
   panels: [
     { id: 'keys', title: 'Keys', Component: Keys },
+    { id: 'quorum', title: 'N, R and W', isFor: isRing, Component: Quorum },
     { id: 'load', title: 'Load', Component: Load },
     { id: 'server', title: 'Server', Component: RingServer },
     { id: 'trees', title: 'Trees', Component: Trees },

@@ -1,40 +1,25 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { FlightSign } from '../../../ui/stage/FlightSign.tsx'
+import { Pill } from '../../../ui/stage/scene/shapes.tsx'
 import { ownerColor } from './colours.ts'
-import { RingMark, type RingMarkProps } from './stage/RingMark.tsx'
+import { RingMark } from './stage/RingMark.tsx'
+import { Sign as Verdict } from './stage/Sign.tsx'
 
-const PLAIN: RingMarkProps = {
-  id: 'n1',
-  index: 0,
-  radius: 20,
-  roomy: false,
-  outX: 0,
-  outY: -1,
-  status: 'up',
-  member: 'in',
-  keys: 12,
-  load: 1,
-  hints: 0,
-  word: '',
-  leads: false,
-  differs: false,
-}
+const SERVER = { id: 'n1', index: 0, radius: 20, status: 'up', member: 'normal' } as const
 
 export const legend: readonly Sign[] = [
-  { sign: <RingMark {...PLAIN} />, says: 'A server in its colour, with the number of keys that it holds.' },
+  { sign: <RingMark {...SERVER} />, says: 'A server. With one token it sits on the ring, and you can drag it along.' },
   {
-    sign: <path d="M-24 10A26 26 0 0 1 24 10" fill="none" stroke={ownerColor(0)} strokeWidth={9} />,
-    says: 'Stretches of the circle in the colour of the server that owns them.',
+    sign: <path d="M-24 10A26 26 0 0 1 24 10" fill="none" stroke={ownerColor(0)} strokeWidth={12} opacity={0.3} />,
+    says: 'A range of hashes, in the colour of the server whose token ends it.',
   },
   {
-    sign: <circle className="ring-key-dot" r={5} style={{ fill: ownerColor(1) }} />,
-    says: 'A key at its place on the circle. A ring around it: its replicas differ.',
+    sign: <circle r={8} fill={ownerColor(1)} />,
+    says: 'A key at its hash, in the colour of its first owner. A red ring: its replicas differ. A red cross: no owner has it.',
   },
-  {
-    sign: <RingMark {...PLAIN} radius={18} hints={2} />,
-    says: 'An envelope: hints, writes that it keeps for a server that is away.',
-  },
-  { sign: <RingMark {...PLAIN} status="down" />, says: 'A server that is down.' },
-  { sign: <FlightSign shape="ask" />, says: 'A client asks; the hollow square is the answer.' },
-  { sign: <FlightSign shape="parcel" />, says: 'A copy of a value on its way to a replica.' },
+  { sign: <Verdict sign="done" size={14} />, says: 'This owner has confirmed, or holds the newest value.' },
+  { sign: <Verdict sign="waiting" size={14} />, says: 'The coordinator still waits for this owner.' },
+  { sign: <Verdict sign="bad" size={14} />, says: 'This owner is down, or its copy is stale or missing.' },
+  { sign: <RingMark {...SERVER} status="down" />, says: 'A hollow server is down, paused, joining or leaving.' },
+  { sign: <RingMark {...SERVER} radius={16} hints={1} />, says: 'A hint: a write that it keeps for an unreachable owner.' },
+  { sign: <Pill text="x = 7" color={ownerColor(0)} />, says: 'A message with its data. Replies are outlined.' },
 ]

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { clockwise, type Member, presentCircle, type RingView } from '../../protocol/store/view.ts'
+import { clockwise, type Member, presentCircle, ringOf, type RingView } from '../../protocol/store/view.ts'
 import { viewCircle } from '../../view-model/circle-view.ts'
-import { angleOf, bandPixels, CIRCLE, NOBODY, ownerAt, placeAt, stretches, tokenAt } from '../../view/arcs.ts'
+import { angleOf, CIRCLE, MAX_SLICES, ownerAt, placeAt, slices, stretches, tokenAt } from '../../view/arcs.ts'
 
 const place = fc.integer({ min: 0, max: CIRCLE - 1 })
 /** Include narrow ranges, so that some tokens collide or are adjacent. */
@@ -58,19 +58,12 @@ describe('the circle as it is drawn', () => {
     )
   })
 
-  it('paints each pixel of a dense circle for the server that the lookup gives its own place to', () => {
-    fc.assert(
-      fc.property(view, fc.integer({ min: 12, max: 40 }), (ring, side) => {
-        const { picture, lookup } = both(ring)
-        const pixels = bandPixels(picture, side, side / 4, side / 2)
-        expect(pixels.filter((owner) => owner !== NOBODY).length).toBeGreaterThan(side)
-        for (const [i, owner] of pixels.entries()) {
-          const [x, y] = [(i % side) + 0.5 - side / 2, Math.floor(i / side) + 0.5 - side / 2]
-          if (owner !== NOBODY) expect(owner).toBe(lookup(placeAt(Math.atan2(y, x))))
-        }
-      }),
-      { numRuns: 30 },
-    )
+  it('gives each slice of a dense circle to the owner of its middle', () => {
+    const ids = Array.from({ length: 20 }, (_, i) => `n${i + 1}`)
+    const { picture, lookup } = both(ringOf(ids, { tokens: 128, hash: 'murmur3' }))
+    const drawn = slices(picture)
+    expect(drawn).toHaveLength(MAX_SLICES)
+    for (const { from, to, owner } of drawn) expect(owner).toBe(lookup(Math.floor((from + to) / 2)))
   })
 
   it('turns places into angles and back', () => {

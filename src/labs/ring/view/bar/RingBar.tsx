@@ -1,76 +1,139 @@
 import { useState } from 'react'
-import { MenuItem } from '../../../../ui/controls/Menu.tsx'
-import { MenuButton } from '../../../../ui/controls/MenuButton.tsx'
 import { ServerSelect } from '../../../../ui/controls/ServerSelect.tsx'
-import { Icon } from '../../../../ui/icons.tsx'
+import { Option, SplitButton } from '../../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import { MoreTools } from '../../../../ui/MoreTools.tsx'
-import type { KeyValue } from '../../../../ui/write-bar/draft.ts'
-import { WriteBar, WriteButton, type Wrong } from '../../../../ui/write-bar/WriteBar.tsx'
+import { Tool } from '../../../../ui/Tool.tsx'
+import type { RingConfig } from '../../protocol/config.ts'
 import type { Operation } from '../../protocol/operations.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { clientOf, invoke, problemOf } from '../actions.ts'
-import { setDraft, spend, useDraft } from '../draft.ts'
-import { select } from '../selection.ts'
+import { clientOf, invoke, nextServer, problemOf, whyFixed } from '../actions.ts'
+import { FRESH_KEYS, setDraft, spend, useDraft } from '../draft.ts'
+import { focusOf } from '../focus.ts'
+import { select, useSelection } from '../selection.ts'
 
-/** The option that means the client's own server. */
-const ITS_OWN = ''
-const NO_CLIENT: Wrong = { field: null, says: 'There is no client to ask.' }
+/** The tokens of each server when virtual nodes are switched on. */
+const VIRTUAL_NODES = 16
 
-/** The bar for sending client requests and choosing their coordinator. */
-export function RingBar({ view, dispatch }: LabProps<RingLabView>) {
-  const draft = useDraft()
-  const { key, value } = draft
-  const [client, setClient] = useState('')
-  const [via, setVia] = useState(ITS_OWN)
-  const [wrong, setWrong] = useState<Wrong | null>(null)
-
-  const ask = (operation: Operation) => {
-    const who = view.clients.some(({ id }) => id === client) ? client : clientOf(view, via)
-    const problem = problemOf(operation) ?? (who === null ? NO_CLIENT : null)
-    setWrong(problem)
-    if (problem !== null || who === null) return
-    dispatch(invoke(who, via === ITS_OWN ? operation : { ...operation, via }))
-    select({ key: operation.key })
-    if (operation.type === 'put') spend(draft)
-  }
-  const change = (next: Partial<KeyValue>) => {
-    setDraft(next)
-    setWrong(null)
-  }
+export function RingBar(props: LabProps<RingLabView>) {
+  const { view, world, dispatch, begin } = props
+  const requests = useRequests(props)
+  const { draft, ask } = requests
+  const picked = useSelection(({ key }) => key)
+  // A workload changes the followed key too often for a button's text.
+  const followed = picked ?? (world.workload === null ? focusOf(view, world, null)?.key.key : view.keys[0]?.key)
+  const toRead = followed ?? draft.key
+  const newcomer = nextServer(view)
+  const hasVirtualNodes = (world.config as RingConfig).tokens > 1
   return (
-    <WriteBar draft={draft} onDraft={change} wrong={wrong} onWrite={() => ask({ type: 'put', key, value })}>
-      <ServerSelect
-        label="Client"
-        first={{ value: '', label: 'any client' }}
-        servers={view.clients}
-        value={client}
-        onChange={setClient}
-      />
-      <Icon name="arrow" size={14} />
-      <ServerSelect
-        label="Coordinator"
-        first={{ value: ITS_OWN, label: 'its server' }}
-        servers={view.servers}
-        describe={({ id, status }) => (status === 'down' ? `${id} (down)` : id)}
-        value={via}
-        onChange={setVia}
-      />
-      <WriteButton />
-      <button type="button" className="button" onClick={() => ask({ type: 'get', key })}>
-        Read
-      </button>
-      <MoreTools>
-        <MenuButton label="More operations" title="Delete, write blindly">
-          <MenuItem onChoose={() => ask({ type: 'delete', key })}>Delete {key}</MenuItem>
-          <MenuItem
-            detail="keeps the existing versions as siblings"
-            onChoose={() => ask({ type: 'put', key, value, blind: true })}
-          >
-            Write {key} = {value} blindly
-          </MenuItem>
-        </MenuButton>
-      </MoreTools>
-    </WriteBar>
+    <>
+      <SplitButton
+        label={<Words verb="Write" rest={draft.key} />}
+        optionsLabel="Request options"
+        onPress={(open) => ask({ type: 'put', ...draft }) || open()}
+      >
+        {(close) => <RequestOptions view={view} {...requests} close={close} />}
+      </SplitButton>
+      <Tool onClick={() => ask({ type: 'get', key: toRead })}>
+        <Words verb="Read" rest={toRead} />
+      </Tool>
+      <Tool
+        className="button primary"
+        uses="join"
+        disabled={whyFixed(view)}
+        title={`${newcomer} joins with an empty disk and takes over some keys`}
+        onClick={() => dispatch({ type: 'join', process: { id: newcomer, role: 'server' } })}
+      >
+        Add a server
+      </Tool>
+      {begin !== undefined && view.layout === 'ring' && (
+        <Tool
+          className="button ring-wide"
+          uses="setting"
+          title="Gives each server many places on the ring, or one, and repeats the run"
+          onClick={() => begin({ config: { tokens: hasVirtualNodes ? 1 : VIRTUAL_NODES }, replay: true })}
+        >
+          Virtual nodes: {hasVirtualNodes ? 'on' : 'off'}
+        </Tool>
+      )}
+    </>
+  )
+}
+
+const Words = ({ verb, rest }: { verb: string; rest: string }) => (
+  <span>
+    {verb}
+    <span className="ring-wide"> {rest}</span>
+  </span>
+)
+
+function useRequests({ view, dispatch }: LabProps<RingLabView>) {
+  const draft = useDraft()
+  const [route, setRoute] = useState({ client: '', via: '' })
+  const [problem, setProblem] = useState<string | null>(null)
+  /** Returns whether the request was sent. */
+  const ask = (operation: Operation): boolean => {
+    const { client, via } = route
+    const who = view.clients.some(({ id }) => id === client) ? client : clientOf(view, via)
+    const wrong = problemOf(operation)?.says ?? (who === null ? 'There is no client to ask.' : null)
+    setProblem(wrong)
+    if (wrong !== null || who === null) return false
+    dispatch(invoke(who, via === '' ? operation : { ...operation, via }))
+    select({ key: operation.key })
+    if (operation.type !== 'put') return true
+    spend(draft)
+    const unused = FRESH_KEYS.filter((name) => !view.keys.some(({ key }) => key === name))
+    if (unused.includes(draft.key)) setDraft({ key: unused[unused.indexOf(draft.key) + 1] ?? draft.key })
+    return true
+  }
+  return { draft, route, setRoute, problem, ask }
+}
+
+function RequestOptions(props: ReturnType<typeof useRequests> & { view: RingLabView; close(): void }) {
+  const { view, draft, route, setRoute, problem, ask, close } = props
+  const { key, value } = draft
+  const send = (operation: Operation) => ask(operation) && close()
+  return (
+    <>
+      <Option label="Key">
+        <input className="input" value={key} onChange={({ target }) => setDraft({ key: target.value })} />
+      </Option>
+      <Option label="Value">
+        <input
+          className="input"
+          value={value}
+          onChange={({ target }) => setDraft({ value: target.value })}
+          onKeyUp={(event) => event.key === 'Enter' && send({ type: 'put', key, value })}
+        />
+      </Option>
+      <Option label="Client">
+        <ServerSelect
+          label="Client"
+          first={{ value: '', label: 'any' }}
+          servers={view.clients}
+          value={route.client}
+          onChange={(client) => setRoute({ ...route, client })}
+        />
+      </Option>
+      <Option label="Coordinator">
+        <ServerSelect
+          label="Coordinator"
+          first={{ value: '', label: 'the client chooses' }}
+          servers={view.servers}
+          value={route.via}
+          onChange={(via) => setRoute({ ...route, via })}
+        />
+      </Option>
+      {problem !== null && <p role="alert">{problem}</p>}
+      <div className="split-row">
+        <Tool className="button primary" onClick={() => send({ type: 'put', key, value })}>
+          Write
+        </Tool>
+        <Tool onClick={() => send({ type: 'get', key })}>Read</Tool>
+        <Tool onClick={() => send({ type: 'delete', key })}>Delete</Tool>
+      </div>
+      <Tool title="Keeps the existing versions as siblings" onClick={() => send({ type: 'put', key, value, blind: true })}>
+        Write without reading first
+      </Tool>
+    </>
   )
 }

@@ -3,7 +3,7 @@ import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
-import { Quorum } from '../Quorum.tsx'
+import { Quorum } from './Quorum.tsx'
 import { LADDER } from './ladder.ts'
 
 /** Shows the layout, the load per server and the quorum guarantees. */

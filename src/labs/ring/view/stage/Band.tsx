@@ -1,43 +1,104 @@
+import { group } from 'd3'
 import { memo } from 'react'
-import { useStage } from '../../../../ui/stage/stage-context.ts'
-import type { CircleView } from '../../view-model/view-types.ts'
-import { angleOf, bandPath, CIRCLE, stretches } from '../arcs.ts'
-import { ownerColor, ownerInk } from '../colours.ts'
-import { spaceOf } from './space.ts'
+import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
+import { angleOf, bandPath, CIRCLE, slices, type TokenRange } from '../arcs.ts'
+import { ownerColor } from '../colours.ts'
+import { changes } from './changes.ts'
+import { type Geometry, LETTERS } from './geometry.ts'
 
-/** An arc of this many units has room for a name. */
-const ROOM = 30
+/** With more tokens than this, the band has no drag handles. The server panel can still move any token. */
+const MAX_HANDLES = 240
 
-/** The token ring, with each range in its owner's colour. */
+type BandProps = Pick<RingLabView, 'circle' | 'coming' | 'ranges'> & {
+  geometry: Geometry
+  /** The servers' names, separated by spaces. */
+  names: string
+  /** The index of the selected server, or −1. */
+  picked: number
+}
+
+/** The circle of hashes, with each range in its owner's colour. Under modulo placement it has no ranges and is grey. */
 export const Band = memo(
-  function Band({ circle, names, picked }: { circle: CircleView; names: string; picked: number }) {
-    const { layout } = useStage()
-    const { centre, outer, inner } = spaceOf(layout)
-    const middle = (inner + outer) / 2
+  function Band({ circle, coming, ranges, geometry, names, picked }: BandProps) {
+    const { centre, ring, band, onBand } = geometry
     const servers = names.split(' ')
-    const gap = Math.min(0.75, (outer * Math.PI) / circle.at.length / 8)
+    const all = circle === null ? letterRanges(ranges ?? []) : slices(circle)
+    const outline = (parts: readonly TokenRange[]) =>
+      parts.map((part) => bandPath(part, ring - band / 2, ring + band / 2)).join('')
     return (
-      <g className="ring-band" transform={`translate(${centre.x} ${centre.y})`} data-picked={picked >= 0 || undefined}>
-        {stretches(circle).map(({ from, to, owner }) => {
-          const length = ((to - from + CIRCLE) % CIRCLE || CIRCLE) / CIRCLE
-          const half = angleOf(from) + length * Math.PI
-          const name = length * 2 * Math.PI * middle > ROOM && outer - inner > 14 ? servers[owner] : undefined
-          return (
-            <g key={to} data-owner={servers[owner]} data-on={picked === owner || undefined}>
+      <g transform={`translate(${centre.x} ${centre.y})`} aria-hidden="true">
+        <g className="ring-band" data-sliced={(circle !== null && !onBand) || undefined}>
+          {all.length === 0 && <circle r={ring} fill="none" stroke="var(--grey-soft)" strokeWidth={band} />}
+          {Array.from(
+            group(all, ({ owner }) => owner),
+            ([owner, parts]) => (
               <path
-                d={bandPath({ from, to }, inner, outer)}
-                style={{ fill: ownerColor(owner), stroke: 'var(--stage)', strokeWidth: gap }}
+                key={owner}
+                d={outline(parts)}
+                fill={ownerColor(owner)}
+                data-owner={servers[owner]}
+                data-picked={picked < 0 ? undefined : picked === owner}
               />
-              {name !== undefined && (
-                <text x={Math.cos(half) * middle} y={Math.sin(half) * middle + 4} style={{ fill: ownerInk(owner) }}>
-                  {name}
-                </text>
-              )}
-            </g>
-          )
-        })}
+            ),
+          )}
+        </g>
+        {circle !== null && coming !== null && (
+          <g className="ring-coming">
+            {Array.from(
+              group(changes(circle, coming), ({ owner }) => owner),
+              ([owner, parts]) => (
+                <path key={owner} d={outline(parts)} fill={ownerColor(owner)} stroke={ownerColor(owner)} />
+              ),
+            )}
+          </g>
+        )}
+        {ranges !== null && <Letters ranges={ranges} geometry={geometry} />}
+        {circle !== null && !onBand && circle.at.length <= MAX_HANDLES && (
+          <Handles circle={circle} geometry={geometry} servers={servers} />
+        )}
       </g>
     )
   },
-  (a, b) => a.circle.digest === b.circle.digest && a.names === b.names && a.picked === b.picked,
+  (a, b) =>
+    a.circle?.digest === b.circle?.digest &&
+    a.coming?.digest === b.coming?.digest &&
+    a.ranges?.join() === b.ranges?.join() &&
+    a.geometry === b.geometry &&
+    a.names === b.names &&
+    a.picked === b.picked,
 )
+
+const letterRanges = (ranges: readonly number[]): TokenRange[] =>
+  ranges.map((owner, i) => ({ from: (i / 36) * CIRCLE, to: ((i + 1) / 36) * CIRCLE, owner }))
+
+function Letters({ ranges, geometry: { ring } }: { ranges: readonly number[]; geometry: Geometry }) {
+  return ranges.map((_, i) => {
+    const angle = angleOf(((i + 0.5) / 36) * CIRCLE)
+    return (
+      <text key={LETTERS[i]} className="note mid ring-letter" x={Math.cos(angle) * ring} y={Math.sin(angle) * ring + 5}>
+        {LETTERS[i]}
+      </text>
+    )
+  })
+}
+
+/** A line across the band at each token. */
+function Handles({ circle, geometry, servers }: { circle: CircleView; geometry: Geometry; servers: string[] }) {
+  const { ring, band } = geometry
+  const across = `M${ring - band / 2} 0h${band}`
+  return Array.from(circle.at, (token, i) => {
+    const owner = circle.owner[i] as number
+    return (
+      <g
+        key={`${token} ${owner}`}
+        className="ring-handle"
+        data-token={token}
+        transform={`rotate(${(angleOf(token) * 180) / Math.PI})`}
+      >
+        <title>{`A token of ${servers[owner]}. Drag it along the ring.`}</title>
+        <path d={across} stroke="transparent" strokeWidth={12} />
+        <path d={across} stroke={ownerColor(owner)} strokeWidth={2.5} />
+      </g>
+    )
+  })
+}

@@ -1,59 +1,80 @@
+import { memo } from 'react'
+import { type Box, boxAround, overlaps } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
-import { useStage } from '../../../../ui/stage/stage-context.ts'
-import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
-import { angleOf } from '../arcs.ts'
+import type { KeyView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
+import { setDraft } from '../draft.ts'
 import { select, useSelection } from '../selection.ts'
-import { dialPlace } from './Dial.tsx'
-import { type Space, spaceOf } from './space.ts'
+import { boxOutside, type Geometry, placeOfKey, pointAt } from './geometry.ts'
 
 /** Keys are labelled if there are at most this many. */
-const NAMED = 28
+const MAX_NAMED = 28
 
-/** Draws keys as dots on the circle. Pointing at one shows the path to its preference list. */
-export function KeyDots({ view }: { view: RingLabView }) {
-  const { layout } = useStage()
+interface KeyDotsProps {
+  keys: readonly KeyView[]
+  /** The servers' names, separated by spaces. */
+  names: string
+  byLetters: boolean
+  geometry: Geometry
+  /** The followed key, which has a larger name of its own. */
+  followed: string | null
+  /** Areas that names keep clear of. */
+  taken: readonly Box[]
+}
+
+/** Keys as dots on the band, in the colour of their first owner. A name that would touch something is left out. */
+export const KeyDots = memo(function KeyDots({ keys, names, byLetters, geometry, followed, taken }: KeyDotsProps) {
   const picked = useSelection(({ key }) => key)
-  const space = spaceOf(layout)
-  if (view.layout !== 'ring' && view.ranges === null) return null
-  const keys = view.ranges === null ? view.keys : view.keys.map((key) => ({ ...key, place: dialPlace(key.key) }))
-  const owners = new Map(view.servers.map(({ id }, i) => [id, i]))
-  const named = keys.length <= NAMED && space.roomy ? namedKeys(keys, space) : new Set<string>()
+  const servers = names.split(' ')
+  const { ring, band, small, server, seats } = geometry
+  const size = small ? 14 : 17
+  // The band of letters has no room for dots.
+  const orbit = byLetters ? ring + band * 0.8 : ring
+  const used = [...taken, ...Array.from(seats.values(), (seat) => boxAround(seat, server * 0.85, server * 0.85))]
+  const labelOf = (key: string, place: number): Box | null => {
+    if (keys.length > MAX_NAMED || key === followed) return null
+    const box = boxOutside(geometry, place, orbit + band / 2 + 4, key.length * size * 0.56 + 2, size * 1.25)
+    if (used.some((other) => overlaps(box, other))) return null
+    used.push(box)
+    return box
+  }
   return (
-    <Marks
-      className="ring-keys"
-      label="Keys"
-      ids={keys.map(({ key }) => key)}
-      transform={`translate(${space.centre.x} ${space.centre.y})`}
-    >
-      {keys.map((key) => {
-        const angle = angleOf(key.place)
+    <Marks className="ring-dots" label="Keys" ids={keys.map(({ key }) => key)}>
+      {keys.map((one) => {
+        const { key, owners, agreed, copies } = one
+        const place = placeOfKey(one, byLetters)
+        const at = pointAt(geometry, place, orbit)
+        const label = labelOf(key, place)
+        const fill = ownerColor(Math.max(0, servers.indexOf(owners[0] ?? '')))
+        const isStranded = !copies.some((copy) => owners.includes(copy.server))
+        const r = band * (keys.length > MAX_NAMED ? 0.2 : 0.26)
         return (
           <Mark
-            key={key.key}
-            id={key.key}
-            label={`key ${key.key}, owned by ${key.owners.join(', ')}${key.agreed ? '' : '; its replicas differ'}`}
-            at={dotPlace(key, space)}
+            key={key}
+            id={key}
+            label={`key ${key}, owned by ${owners.join(', ')}${agreed ? '' : '; its replicas differ'}${isStranded ? '; no owner has it' : ''}`}
+            at={at}
             className="ring-key"
-            selected={key.key === picked}
-            data={{
-              'data-key': key.key,
-              'data-disputed': !key.agreed || undefined,
-              'data-picked': key.key === picked || undefined,
-            }}
-            onPoint={(pointed) => select({ hovered: pointed ? key.key : null })}
-            onPress={() => select({ key: key.key === picked ? null : key.key })}
+            selected={key === picked}
+            data={{ 'data-key': key, 'data-disputed': !agreed || undefined }}
+            onPoint={(pointed) => select({ hovered: pointed ? key : null })}
+            onPress={() => choose(key, key === picked)}
           >
-            <circle className="ring-key-hit" r={9} />
-            {!key.agreed && <circle className="ring-key-disputed" r={7} />}
-            <circle className="ring-key-dot" r={4} style={{ fill: ownerColor(owners.get(key.owners[0] ?? '') ?? 0) }} />
-            {named.has(key.key) && (
+            <circle r={Math.max(12, band / 2)} fill="transparent" />
+            {!agreed && key !== followed && <circle className="ring-key-disputed" r={r + 4} />}
+            {isStranded ? (
+              <path className="ring-key-stranded" d={`M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`} />
+            ) : (
+              <circle className="ring-key-dot" r={r} style={{ fill }} />
+            )}
+            {label !== null && (
               <text
-                x={-Math.cos(angle) * 9}
-                y={-Math.sin(angle) * 9 + 4}
-                textAnchor={Math.cos(angle) > 0.3 ? 'end' : Math.cos(angle) < -0.3 ? 'start' : 'middle'}
+                className="mid ring-halo"
+                x={label.x + label.width / 2 - at.x}
+                y={label.y + size - at.y}
+                style={{ fill, fontSize: size }}
               >
-                {key.key}
+                {key}
               </text>
             )}
           </Mark>
@@ -61,23 +82,10 @@ export function KeyDots({ view }: { view: RingLabView }) {
       })}
     </Marks>
   )
-}
+})
 
-/** Around the origin. */
-export function dotPlace({ place }: Pick<KeyView, 'place'>, { dots }: Space): { x: number; y: number } {
-  const angle = angleOf(place)
-  return { x: Math.cos(angle) * dots, y: Math.sin(angle) * dots }
-}
-
-/** The keys whose labels do not overlap an earlier label. */
-function namedKeys(keys: readonly KeyView[], { dots }: Space): Set<string> {
-  const named = new Set<string>()
-  const taken: { x: number; y: number }[] = []
-  for (const key of keys) {
-    const at = dotPlace(key, { dots: dots - 12 } as Space)
-    if (taken.some((other) => Math.abs(other.x - at.x) < 26 && Math.abs(other.y - at.y) < 13)) continue
-    taken.push(at)
-    named.add(key.key)
-  }
-  return named
+/** The stage follows the chosen key, and the dock reads and writes it. */
+function choose(key: string, isChosen: boolean): void {
+  select({ key: isChosen ? null : key })
+  if (!isChosen) setDraft({ key })
 }

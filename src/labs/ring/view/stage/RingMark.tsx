@@ -1,104 +1,65 @@
 import { memo } from 'react'
 import type { Status } from '../../../../kernel/types.ts'
-import { PauseBars, Strike } from '../../../../ui/stage/marks.tsx'
-import { ownerColor } from '../colours.ts'
+import { ownerColor, ownerInk } from '../colours.ts'
+import type { Part } from '../focus.ts'
+import { Sign } from './Sign.tsx'
 
 /** Primitive props only, so that an unchanged mark skips rendering. */
 export interface RingMarkProps {
   id: string
   index: number
   radius: number
-  roomy: boolean
-  /** The outward direction, for a name that does not fit inside the mark. */
-  outX: number
-  outY: number
   status: Status
   member: string
-  keys: number
-  /** Its load relative to the fullest server, from 0 to 1. Small marks show it as a fill. */
-  load: number
-  hints: number
-  /** A short label for an unusual state; usually empty. */
-  word: string
-  /** Whether it is the leader, which is drawn filled. */
-  leads: boolean
-  differs: boolean
+  /** Its only token, if the mark can be dragged along the ring. */
+  token?: number | undefined
+  /** A word for an unusual state, or its copy of the followed key. */
+  tag?: string | undefined
+  isBad?: boolean
+  sign?: Part['sign'] | undefined
+  hints?: number
+  differs?: boolean
 }
 
-/** A server: its own colour, how many keys it holds, the hints that it keeps for others. */
+/** A server in its own colour. It is hollow while it is not a running member of the ring. */
 export const RingMark = memo(function RingMark(props: RingMarkProps) {
-  const { index, radius, status, member, keys, load, hints, word, leads, differs } = props
-  const down = status === 'down'
-  const color = down ? 'var(--field)' : ownerColor(index)
-  const look = down ? 'down' : member
+  const { id, index, radius, status, member, token, tag, isBad, sign, hints = 0, differs } = props
+  const isOut = status === 'down' || member === 'left'
+  const isSolid = !isOut && status === 'up' && member === 'normal'
+  const size = Math.min(28, radius * (id.length > 2 ? 0.8 : 0.9))
+  const corner = radius * 0.76
   return (
-    <g className="ring-mark" data-look={look} data-leads={leads || undefined} style={{ color }}>
+    <g className="ring-mark" data-token={token} data-solid={isSolid} style={{ color: isOut ? 'var(--dim)' : ownerColor(index) }}>
       <circle className="ring-body" r={radius} />
-      {radius < 15 && !down && load > 0 && <circle className="ring-load" r={radius * Math.sqrt(load)} />}
-      {down && <Strike radius={radius} />}
-      {(status === 'paused' || status === 'stalled') && <PauseBars radius={radius} low />}
-      <Name {...props} />
-      {radius >= 20 && (
-        <text className="mark-small" y={14}>
-          {keys} {radius >= 28 || keys < 10 ? (keys === 1 ? 'key' : 'keys') : ''}
+      {size >= 13 && (
+        <text
+          className="name mid"
+          y={size * 0.35 - (tag === undefined || radius > 34 ? 0 : 3)}
+          style={{ fontSize: size, fill: isSolid ? ownerInk(index) : isOut ? 'var(--dim)' : 'var(--ink)' }}
+        >
+          {id}
         </text>
       )}
-      {hints > 0 && <Hints count={hints} radius={radius} />}
-      {differs && !down && <Differs radius={radius} />}
-      {props.roomy && word !== '' && (
-        <text className="mark-word" y={props.outY < -0.25 ? -radius - 9 : radius + 18}>
-          {word}
-        </text>
+      {size >= 13 && tag !== undefined && <Tag text={tag} y={radius + 3} isBad={isBad} />}
+      {sign !== undefined && (
+        <g transform={`translate(${corner} ${-corner})`}>
+          <Sign sign={sign} size={radius > 26 ? 13 : 9} />
+        </g>
       )}
+      {hints > 0 && size >= 13 && <Tag text={hints === 1 ? '1 hint' : `${hints} hints`} y={-radius - 6} />}
+      {differs && !isOut && <circle className="ring-differs" r={radius + 4} />}
     </g>
   )
 })
 
-function Name({ id, radius, outX, outY }: RingMarkProps) {
-  if (radius >= 15) {
-    return (
-      <text className="ring-name" y={radius >= 20 ? 0 : 4} data-small={radius < 28 || undefined}>
-        {id}
+function Tag({ text, y, isBad }: { text: string; y: number; isBad?: boolean | undefined }) {
+  const width = text.length * 8 + 16
+  return (
+    <g className="ring-tag" data-bad={isBad || undefined} transform={`translate(0 ${y})`}>
+      <rect x={-width / 2} y={-11} width={width} height={22} rx={11} />
+      <text className="mid" y={5}>
+        {text}
       </text>
-    )
-  }
-  const left = outX < 0
-  const angle = (Math.atan2(outY, outX) * 180) / Math.PI
-  return (
-    <text
-      className="ring-name mark-outside"
-      transform={`rotate(${left ? angle + 180 : angle})`}
-      x={left ? -radius - 5 : radius + 5}
-      y={3.5}
-      style={{ textAnchor: left ? 'end' : 'start' }}
-    >
-      {id}
-    </text>
-  )
-}
-
-/** An envelope badge with the number of hinted keys. */
-function Hints({ count, radius }: { count: number; radius: number }) {
-  // On a small mark, move the badge outside.
-  const at = radius < 24 ? radius + 5 : radius * 0.78
-  return (
-    <g className="ring-hints" transform={`translate(${at} ${-at})`}>
-      <rect x={-13} y={-9} width={26} height={18} rx={4} />
-      <path d="M-10 -4.5 -6.5 -1.5 -3 -4.5M-10 -4.5H-3V2H-10Z" />
-      <text x={5} y={4}>
-        {count}
-      </text>
-    </g>
-  )
-}
-
-/** Marks a server whose ring view differs from the most common one. */
-function Differs({ radius }: { radius: number }) {
-  const at = radius * 0.78
-  return (
-    <g className="ring-differs" transform={`translate(${-at} ${-at})`}>
-      <circle r={8} />
-      <text y={4}>≠</text>
     </g>
   )
 }

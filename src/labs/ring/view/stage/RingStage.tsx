@@ -1,180 +1,184 @@
-import { useMemo } from 'react'
-import { plural } from '../../../../kit/text.ts'
-import type { Flying } from '../../../../lab/narration/world-view.ts'
+import { memo, useCallback, useEffect, useMemo } from 'react'
+import type { ProcessId } from '../../../../kernel/types.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import type { FlightShape } from '../../../../ui/stage/flight-marks.ts'
-import { unit } from '../../../../ui/stage/geometry.ts'
-import { middleBox } from '../../../../ui/stage/middle.ts'
-import { useStage } from '../../../../ui/stage/stage-context.ts'
-import { Stage } from '../../../../ui/stage/Stage.tsx'
-import type { CircleView, RingLabView, ServerView } from '../../view-model/view-types.ts'
+import type { Standing } from '../../../../ui/stage/layout.ts'
+import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
+import { bent, edgeOf, type Plan, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Crown, Wire } from '../../../../ui/stage/scene/shapes.tsx'
+import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
+import { ownerColor, ownerInk } from '../colours.ts'
 import { conditionOf, describeServer, hintCount } from '../describe.ts'
+import { type Focus, focusOf, partOf } from '../focus.ts'
+import { select, useSelection } from '../selection.ts'
 import { Band } from './Band.tsx'
-import { Corner } from './Corner.tsx'
-import { DenseBand } from './DenseBand.tsx'
-import { Dial } from './Dial.tsx'
-import { Followers } from './Followers.tsx'
+import { type Geometry, geometryOf, type Seats, seatsOf } from './geometry.ts'
 import { KeyDots } from './KeyDots.tsx'
-import { KeyPath } from './KeyPath.tsx'
-import { PendingRanges } from './PendingRanges.tsx'
-import { RingMark } from './RingMark.tsx'
-import { spaceOf } from './space.ts'
-import { TokenHandles } from './TokenHandles.tsx'
+import { KeyWalk } from './KeyWalk.tsx'
+import { Middle } from './Middle.tsx'
+import { RingMark, type RingMarkProps } from './RingMark.tsx'
+import { Shares } from './Shares.tsx'
+import { Ghost, useTokenDrag } from './use-token-drag.tsx'
+import { walkOf } from './walk.ts'
+import './ring-stage.css'
 
-/** The ring's stage: token ranges, keys, servers and messages. */
+type RingPlan = Plan & { geometry: Geometry }
+
+/** The ring with its keys and servers, the way of one key to its owners, and each server's share. */
 export function RingStage(props: LabProps<RingLabView>) {
-  const { view } = props
-  const servers = useMemo(() => new Map(view.servers.map((server, i) => [server.id, { server, i }])), [view])
-  const most = Math.max(1, ...view.servers.map(({ keys }) => keys))
+  const { view, world, selected } = props
+  const chosen = useSelection(({ key, hovered }) => hovered ?? key)
+  const focus = focusOf(view, world, chosen)
+  const { drag, handlers } = useTokenDrag(props)
+  const names = view.servers.map(({ id }) => id).join(' ')
+  // The plan changes only when a seat does.
+  const seats = JSON.stringify(seatsOf(view))
+  const plan = useCallback(
+    (room: Room, processes: readonly Standing[]) => planOf(JSON.parse(seats) as Seats, room, processes),
+    [seats],
+  )
+  const message = useMemo(() => lookOf(names.split(' ')), [names])
+  // The selection lives outside React, and must not outlast the lab.
+  useEffect(() => () => select({ key: null, hovered: null }), [])
+  const picked = view.servers.findIndex(({ id }) => id === selected)
+  const under = ({ geometry }: RingPlan) =>
+    view.layout === 'ring' || view.layout === 'ranges' ? (
+      <Band circle={view.circle} coming={view.coming} ranges={view.ranges} {...{ geometry, names, picked }} />
+    ) : (
+      view.layout === 'replicas' && <Leader servers={view.servers} geometry={geometry} />
+    )
   return (
-    <div className="ring-stage">
-      <Stage
-        {...props}
-        build="slim"
-        describe={(id) => describeServer(view, id)}
-        data={(id) => {
-          const server = servers.get(id)?.server
-          return {
-            'data-member': server?.member ?? 'none',
-            'data-keys': server?.keys,
-            'data-hints': server === undefined ? 0 : hintCount(server),
-          }
-        }}
-        renderServer={(process, { radius, roomy, centre, places }) => {
-          const known = servers.get(process.id)
-          if (known === undefined) return null
-          const { server, i } = known
-          const out = unit(centre, places.get(server.id) ?? centre)
-          return (
-            <RingMark
-              id={server.id}
-              index={i}
-              radius={radius}
-              roomy={roomy}
-              outX={out.x}
-              outY={out.y}
-              status={server.status}
-              member={server.member ?? 'none'}
-              keys={server.keys}
-              load={server.keys / most}
-              hints={hintCount(server)}
-              word={wordOf(view, server)}
-              leads={view.layout === 'replicas' && i === 0}
-              differs={server.differs && view.layout === 'ring'}
-            />
-          )
-        }}
-        shape={shapeOf}
-        obstacles={middleBox}
-        caption={(id) => view.clients.find((client) => client.id === id)?.text ?? null}
-        below={<Backdrop {...props} />}
-      />
-      <Corner view={view} dispatch={props.dispatch} />
+    <div className="ring-stage" {...handlers}>
+      <Scene {...props} label="The ring" plan={plan} message={message} under={under} least={least}>
+        {({ geometry }) => (
+          <>
+            <Picture view={view} focus={focus} geometry={geometry} names={names} />
+            {drag !== null && <Ghost drag={drag} geometry={geometry} />}
+          </>
+        )}
+      </Scene>
     </div>
   )
 }
 
-/** Everything below the servers: ranges, tokens and keys. */
-function Backdrop({ view, selected, dispatch }: LabProps<RingLabView>) {
-  const names = view.servers.map(({ id }) => id).join(' ')
-  const picked = view.servers.findIndex(({ id }) => id === selected)
+const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 620, height: 330 })
+
+function planOf(seats: Seats, room: Room, processes: readonly Standing[]): RingPlan {
+  const geometry = geometryOf(seats, room)
+  const { client, centre, small, server, area } = geometry
+  const spots = new Map<ProcessId, Spot>()
+  for (const { id, beside } of processes) {
+    const seat = geometry.seats.get(id)
+    if (beside !== null) spots.set(id, { ...client, width: small ? 64 : 96, height: small ? 46 : 68 })
+    else if (seat !== undefined) spots.set(id, { x: seat.x, y: seat.y, r: server })
+  }
+  const route = (from: ProcessId, to: ProcessId) => {
+    const [a, b] = [spots.get(from), spots.get(to)]
+    if (a === undefined || b === undefined || a === b || !('r' in a && 'r' in b)) return undefined
+    // Short paths bend inwards, away from the band. Long ones bend outwards, around the client.
+    const side = Math.sign((b.y - a.y) * (centre.x - a.x) - (b.x - a.x) * (centre.y - a.y)) || 1
+    const isLong = Math.hypot((a.x + b.x) / 2 - centre.x, (a.y + b.y) / 2 - centre.y) < geometry.ring * 0.3
+    const bend = side * (isLong ? -0.16 : Math.hypot(b.x - a.x, b.y - a.y) < geometry.ring * 1.4 ? 0.2 : 0.02)
+    const middle = bent(a, b, bend * 1.6)(0.5)
+    return bent(edgeOf(a, middle), edgeOf(b, middle), bend)
+  }
+  return { spots, route, area, geometry }
+}
+
+const REPLIES = new Set(['ReplicaStored', 'ReplicaValue', 'PutReply', 'GetReply', 'HandOffStored'])
+
+/** A message has the colour of the server that sends it, or that a client asks. Gossip is hidden. */
+const lookOf =
+  (servers: readonly string[]): LookOf =>
+  ({ type, from, to, payload }) => {
+    if (type === 'Gossip') return null
+    if (type === 'Tree') return { color: 'var(--line-strong)' }
+    const index = Math.max(0, servers.indexOf(servers.includes(from) ? from : to))
+    const color = type === 'Refusal' ? 'var(--bad)' : ownerColor(index)
+    return { text: payload ?? undefined, color, ...(REPLIES.has(type) ? { hollow: true } : { ink: ownerInk(index) }) }
+  }
+
+function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; names: string }) {
+  const { view, focus, geometry, names } = props
+  const { layout, servers, keys, circle } = view
+  const hasBand = layout === 'ring' || layout === 'ranges'
+  const walk = focus === null || !hasBand ? null : walkOf(focus.key, view, geometry)
+  const reserved = JSON.stringify(walk?.taken ?? [])
+  const taken = useMemo(() => JSON.parse(reserved) as NonNullable<typeof walk>['taken'], [reserved])
+  const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
-      {view.circle !== null && <Circle circle={view.circle} names={names} picked={picked} />}
-      {view.circle !== null && view.coming !== null && <PendingRanges now={view.circle} then={view.coming} />}
-      {view.layout === 'replicas' && <Followers view={view} />}
-      {view.layout === 'ranges' && <Dial view={view} picked={picked} />}
-      {view.layout === 'ring' && view.circle === null && <NoRanges />}
-      <TokenHandles view={view} dispatch={dispatch} />
-      <KeyPath view={view} />
-      <KeyDots view={view} />
-      <Middle view={view} />
+      <Middle view={view} focus={focus} geometry={geometry} />
+      {focus !== null && walk !== null && <KeyWalk focus={focus} walk={walk} view={view} geometry={geometry} />}
+      {hasBand && (
+        <KeyDots
+          byLetters={layout === 'ranges'}
+          followed={focus?.key.key ?? null}
+          {...{ keys, names, geometry, taken }}
+        />
+      )}
+      {servers.map((server, index) => (
+        <RingServer
+          key={server.id}
+          {...markOf(server, index, { view, focus, geometry })}
+          label={describeServer(view, server.id)}
+          keys={server.keys}
+        />
+      ))}
+      <Shares box={geometry.card} names={names} amounts={amounts} isShare={circle !== null} keys={keys} />
     </>
   )
 }
 
-/** With more ranges than this, the band is drawn on a canvas. */
-const MAX_SVG_RANGES = 600
+const USUAL = new Set(['in the ring', 'holds a range', 'holds everything', 'leader', 'replica'])
 
-function Circle({ circle, names, picked }: { circle: CircleView; names: string; picked: number }) {
-  return circle.at.length <= MAX_SVG_RANGES ? (
-    <Band circle={circle} names={names} picked={picked} />
-  ) : (
-    <DenseBand circle={circle} count={names.split(' ').length} picked={picked} />
-  )
-}
-
-/** Modulo placement has no ranges: adjacent positions have different owners. */
-function NoRanges() {
-  const { layout } = useStage()
-  const { centre, inner, outer } = spaceOf(layout)
-  return (
-    <circle
-      className="ring-no-ranges"
-      cx={centre.x}
-      cy={centre.y}
-      r={(inner + outer) / 2}
-      style={{ strokeWidth: outer - inner }}
-    />
-  )
-}
-
-/** The number of keys and whether their owners agree, in the middle of the stage. */
-function Middle({ view }: { view: RingLabView }) {
-  const { layout } = useStage()
-  const { centre, roomy } = spaceOf(layout)
-  if (!roomy) return null
-  return (
-    <g className="stage-middle" transform={`translate(${centre.x} ${centre.y})`} aria-hidden="true">
-      <text className="big">{plural(view.keyCount, 'key')}</text>
-      <text className="small" y={20} data-bad={view.disputed + view.stranded > 0 || undefined}>
-        {middleWords(view)}
-      </text>
-    </g>
-  )
-}
-
-function middleWords(view: RingLabView): string {
-  const { layout, disputed, stranded, servers, coming } = view
-  if (disputed > 0) return `${disputed} in dispute`
-  const moving = servers.find((server) => server.moving !== null)
-  if (coming !== null && moving !== undefined)
-    return `${moving.id} ${moving.moving?.type === 'join' ? 'joins' : 'leaves'}`
-  if (stranded > 0) return `${stranded} not with ${stranded === 1 ? 'its' : 'their'} owner`
-  if (layout === 'ring' && view.circle === null) return 'hash modulo servers'
-  return layout === 'ranges' || layout === 'single' ? 'one copy of each' : 'all replicas agree'
-}
-
-/** The label below a mark. Only unusual states get one. */
-function wordOf(view: RingLabView, server: ServerView): string {
-  if (server.behind !== null && server.behind > 0 && server.status !== 'down') return `${server.behind} behind`
-  const word = conditionOf(view, server)
-  return word === 'in the ring' || word === 'holds a range' ? (server.rack ?? '') : word
-}
-
-function shapeOf({ type }: Flying): FlightShape {
-  switch (type) {
-    case 'WriteReplica':
-    case 'HandOff':
-    case 'Exchange':
-      return 'parcel'
-    case 'ReplicaStored':
-    case 'HandOffStored':
-      return 'ack'
-    case 'Gossip':
-    case 'Tree':
-      return 'ballot'
-    case 'Get':
-    case 'Put':
-      return 'ask'
-    case 'GetReply':
-    case 'PutReply':
-      return 'answer'
-    case 'Refusal':
-      return 'refusal'
-    case 'ReplicaValue':
-      return 'vote'
-    default:
-      return 'arrow'
+function markOf(
+  server: ServerView,
+  index: number,
+  { view, focus, geometry }: { view: RingLabView; focus: Focus | null; geometry: Geometry },
+): RingMarkProps {
+  const { id, status, behind, rack } = server
+  const part = focus === null ? null : partOf(focus, id, view)
+  const condition = conditionOf(view, server)
+  const unusual = USUAL.has(condition) ? (behind ? `${behind} behind` : undefined) : condition
+  // On the band, the line past the owners carries the signs, and a tag would cover keys.
+  const isTagged = part !== null && part.value !== '–' && (!geometry.onBand || (!geometry.labelled && part.sign === 'bad'))
+  const value = isTagged ? part.value : undefined
+  return {
+    id,
+    index,
+    status,
+    radius: geometry.server,
+    member: view.layout === 'ring' ? (server.member ?? 'none') : 'normal',
+    token: geometry.onBand ? view.circle?.at[view.circle.owner.indexOf(index)] : undefined,
+    tag: unusual ?? value ?? rack ?? undefined,
+    isBad: status === 'down' || part?.sign === 'bad',
+    sign: geometry.onBand ? undefined : part?.sign,
+    hints: hintCount(server),
+    differs: server.differs && view.layout === 'ring',
   }
+}
+
+const RingServer = memo(function RingServer({ label, keys, ...mark }: RingMarkProps & { label: string; keys: number }) {
+  const data = { 'data-member': mark.member, 'data-keys': keys, 'data-hints': mark.hints }
+  return (
+    <Server id={mark.id} label={label} status={mark.status} data={data}>
+      <RingMark {...mark} />
+    </Server>
+  )
+})
+
+/** The leader's crown, and its link to each read replica. */
+function Leader({ servers: [leader, ...replicas], geometry }: { servers: readonly ServerView[]; geometry: Geometry }) {
+  const seat = geometry.seats.get(leader?.id ?? '')
+  if (leader === undefined || seat === undefined) return null
+  return (
+    <>
+      <Crown x={seat.x} y={seat.y - geometry.server - 4} size={0.7} color={ownerColor(0)} />
+      {replicas.map(({ id, behind }) => (
+        <Wire key={id} from={leader.id} to={id} color={ownerColor(0)} dashed={(behind ?? 0) > 0} />
+      ))}
+    </>
+  )
 }

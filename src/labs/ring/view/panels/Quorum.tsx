@@ -1,6 +1,6 @@
-import type { LabProps } from '../../../ui/lab-view.ts'
-import { Tool } from '../../../ui/Tool.tsx'
-import type { RingLabView } from '../view-model/view-types.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Tool } from '../../../../ui/Tool.tsx'
+import type { RingLabView } from '../../view-model/view-types.ts'
 
 type Names = 'n' | 'r' | 'w'
 const SAYS: Record<Names, string> = {
@@ -11,9 +11,9 @@ const SAYS: Record<Names, string> = {
 const MOST = 9
 
 /** Live controls for N, R and W, with a diagram of the quorum overlap. */
-export function Quorum({ view, dispatch }: Pick<LabProps<RingLabView>, 'view' | 'dispatch'>) {
+export function Quorum({ view, dispatch }: LabProps<RingLabView>) {
   return (
-    <div className="ring-quorum">
+    <div className="section ring-quorum">
       <div className="ring-steppers">
         {(['n', 'r', 'w'] as const).map((name) => (
           <Stepper key={name} view={view} name={name} set={(value) => dispatch(configure({ [name]: value }))} />

@@ -1,0 +1,45 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: ring
+title: A key finds its owners
+about: Four servers share twelve keys. A new key is hashed onto the ring and stored on the next three servers clockwise.
+topic: placement
+seed: 1
+servers: 4
+speed: 0.03
+setup:
+  config: { tokens: 1, hash: md5, routing: owner, gossipInterval: 30ms }
+  network: { latency: 15ms }
+  disk: { sync: 0.1ms }
+
+script:
+  - at: 0ms
+    title: Every key is hashed to a place on the ring.
+    say: It belongs to the next server clockwise, and takes that server’s colour.
+    do:
+      - write: thyme = 2
+      - write: tea = 3
+      - write: mint = 4
+      - write: kale = 5
+      - write: rye = 6
+      - write: corn = 7
+      - write: lime = 8
+      - write: apple = 9
+      - write: almond = 1
+      - write: fig = 2
+      - write: rice = 3
+  - at: 68ms
+    title: A client writes mango. Its owners are the next three servers clockwise.
+    say: A write succeeds once two of its three owners confirm.
+    do: { write: mango = 7, as: mango }
+  - { at: 88ms, do: { delay: WriteReplica n2 > n4 by 40ms } }
+  - at: 123ms
+    title: Two of mango’s three owners have confirmed, so the write succeeds.
+    say: "Try this: add a server. Which keys move?"
+    pause: true
+
+expect:
+  - { text: The write succeeds, expect: mango was written }
+  - { text: The third copy arrives later, expect: n4 holds mango = 7, after: 125ms }
+  - always no violation
+until: 3s

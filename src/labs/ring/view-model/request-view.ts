@@ -1,0 +1,48 @@
+import type { World } from '../../../kernel/types.ts'
+import { distinct } from '../protocol/quorum.ts'
+import type { RingView } from '../protocol/store/view.ts'
+import type { Ring } from '../types.ts'
+import { serverState } from './cluster.ts'
+import { viewKey } from './key-view.ts'
+import type { KeyView, RequestView } from './view-types.ts'
+
+const MAX_REQUESTS = 8
+
+export function viewRequests(world: World<Ring>, view: RingView, keys: readonly KeyView[]): RequestView[] {
+  const open: (Omit<RequestView, 'key'> & { key: string })[] = []
+  for (const coordinator of world.ids('server')) {
+    // The newest first: an older request may still wait for a replica that is down.
+    for (const request of [...(serverState(world, coordinator)?.open.values() ?? [])].toReversed()) {
+      const isRead = request.type === 'get'
+      open.push({
+        type: isRead ? 'read' : 'write',
+        key: request.key,
+        coordinator,
+        asked: distinct(request.asked.map(({ server }) => server)),
+        answered: isRead ? [...request.answers.keys()] : distinct(request.acks.map(({ server }) => server)),
+      })
+    }
+  }
+  for (const id of world.ids('client')) {
+    const state = world.state(id)
+    for (const { what } of state?.kind === 'client' ? state.open.values() : [])
+      open.push({ type: what.type === 'get' ? 'read' : 'write', key: what.key, coordinator: null, asked: [], answered: [] })
+  }
+  return open.slice(0, MAX_REQUESTS).map((request) => ({
+    ...request,
+    key: keys.find(({ key }) => key === request.key) ?? viewKey(world, view, request.key, []),
+  }))
+}
+
+export function latestKey(keys: readonly KeyView[]): string | null {
+  let latest: string | null = null
+  let newest = Number.NEGATIVE_INFINITY
+  for (const { key, copies } of keys)
+    for (const { versions } of copies)
+      for (const { stamp } of versions.siblings) {
+        if (stamp <= newest) continue
+        newest = stamp
+        latest = key
+      }
+  return latest
+}
