@@ -29,7 +29,6 @@ export const lab: Lab<Clocks> = {
   about: {
     title: 'Clocks',
     says: 'Which came first? Wall, Lamport, vector and hybrid clocks on the same events, NTP, and last-write-wins.',
-    sees: 'Each line is a friend, time runs to the right, and an arrow is a note about which day to have dinner.',
     subject: 'Time',
   },
   protocol: { roles: { server: friend, time: timeServer, client }, size, digest },
@@ -64,20 +63,6 @@ export const lab: Lab<Clocks> = {
   hue: () => null,
   observe,
   topics,
-  firstSteps: [
-    {
-      text: 'Two dinner plans reach Dave, and he keeps both. Choose “Last write wins”: which plan is lost now, and why?',
-      command: 'begin',
-      told: /\w+ drops .+ for /,
-    },
-    {
-      text: 'Let ben decide on another day, and then tell dave.',
-      command: 'invoke',
-      told: /(\w+) hears from (\w+) and (now holds|keeps|holds both)/,
-      closes: '$1 received the note. Click two events to see which came first, and which clocks know it.',
-    },
-  ],
-  firstStepsNeed: 2,
   settings: SETTINGS,
   presets: PRESETS,
   monitors,

@@ -3,8 +3,7 @@ format: 1
 lab: clocks
 title: Turn Lamport around
 about: |
-  A cause has a lower **Lamport number** than its effect. Does a lower number always come first? Make two decisions, the second **a
-  second or more after** the first and with a **lower number**. You may ask friends three times.
+  Propose a day (A). Wait at least 1 s, then propose another (B) so that B gets a **lower Lamport number** than A. You have 3 moves.
 topic: order
 difficulty: easy
 seed: 1
@@ -12,10 +11,11 @@ servers: 4
 setup: { config: { plan: none } }
 challenge:
   goal:
-    text: A decision has a lower number than one that was made a second before
+    text: Make decision B at least 1 s after A, with a lower number
     expect: a decision has a lower number than one 1000 ms earlier
   tools: { ask: 3 }
+  why: A Lamport clock orders only events that messages connect. A friend who has heard nothing starts at 1, however late it is.
   hints:
     - A friend counts up with each decision.
-    - Who has done nothing and heard of nobody yet?
+    - Which friend has not done or heard anything yet?
 until: 30s

@@ -13,21 +13,26 @@ topic: order
 seed: 1
 servers: 4
 setup:
-  config: { plan: none }
+  config: { plan: none, poll: 32s }
   clocks: { offset: 90ms }
   network: { latency: 20ms }
+
+recap:
+  - "Clocks drift. **NTP** estimates the offset from four timestamps; its error is at most half the round trip."
+  - "A **happened before** B if a chain of local steps and messages leads from A to B. If neither did, they are **concurrent**."
+  - "**Lamport clocks**: if A happened before B, A has the lower number. The reverse does not hold."
+  - "**Vector clocks** decide both ways, and so detect concurrent writes."
+  - "**Last write wins** by wall clock can silently drop a later write."
 
 steps:
   - title: Four watches, four times
     words: |
-      Alice, Ben, Cathy and Dave each have a watch. The bold hand is the watch; the thin red hand is the true time, which none of
-      them can see.
+      Four friends have four watches, each up to 90 ms wrong. The red wedge shows the error, which they cannot see.
 
-      Watches are never right for long. These are up to 90 ms wrong, and one turn of a hand is a second. Everybody will ask three
-      **time servers**. A message takes 20 ms each way.
+      They ask three **time servers**. A message takes 20 ms each way.
     notes: |
-      Ask who has two clocks in the room, and whether they agree. Point at the red hand: only we see it. The shaded part is what a
-      friend thinks possible; it shrinks when the answers come.
+      Ask who has two clocks in the room, and whether they agree. Point at the red wedges: only we see them. They shrink
+      when the answers come.
     highlight: [alice, ben, cathy, dave]
     speed: 0.3
     offer: Let them ask
@@ -39,17 +44,13 @@ steps:
   - delay: 1600ms
     title: Four numbers
     words: |
-      Alice notes when she asks (**t0**) and when the answer comes (**t3**). The server adds when it was asked (**t1**) and when it
-      answered (**t2**).
+      Alice notes when she asks (t0) and when the reply arrives (t3). The server adds t1 and t2. These give the **round trip** and her **offset**.
 
-      - **Round trip**: (t3 − t0) − (t2 − t1)
-      - **Offset**: ((t1 − t0) + (t2 − t3)) / 2
-
-      The offset is exact if request and reply take equally long. Next, Alice’s request to ntp1 takes 40 ms and the reply 20 ms.
+      Next, her request takes 40 ms and the reply 20 ms.
     notes: |
-      Many course notes give the first formula for the offset. It is the round trip. Open the tab *Exchange* and do the sum with
-      the numbers shown there.
-    highlight: [panel exchange, alice]
+      Many course notes give the first formula for the offset. It is the round trip. Do the sum with the
+      four numbers on the stage.
+    highlight: [alice]
     speed: 0.2
     offer: Delay the request by 20 ms
     do: [{ askTime: alice }, { delay: alice > ntp1 by 20ms }]
@@ -64,12 +65,10 @@ steps:
   - delay: 100ms
     title: An asymmetric path
     words: |
-      The four times do not reveal which direction was slow. Alice only knows that the error is at most half the **round trip**.
-
-      So **NTP** keeps the last 8 samples of each server and uses the one with the shortest round trip. It ignores this slow one.
+      The server no longer answered halfway, but Alice cannot see that. Her error is at most half the **round trip**, so **NTP** prefers the quickest of its last 8 samples.
     notes: |
       If every request is slower than its reply, the filter cannot help. The scenario *An asymmetric path* shows that.
-    highlight: [panel exchange, alice]
+    highlight: [alice]
     speed: 0.2
     offer: Make ntp3 400 ms fast
     do: [{ clock: ntp3 +400ms }, { askTime: alice }]
@@ -81,15 +80,13 @@ steps:
   - delay: 200ms
     title: Two outvote one
     words: |
-      Each answer gives an interval in which the true time must lie. **NTP** finds the range where most of them overlap, and ignores the
-      rest. With two servers that disagree it could do nothing.
+      **NTP** trusts the range where most servers overlap, and ignores ntp3.
 
-      Now to the dinner. Ben’s watch is set some 400 ms fast, and of two plans **the last write wins**: the one with the later time of
-      day. Ben decides on Tuesday and tells Dave. Then Dave decides on Thursday.
+      Now to dinner. Of two plans, **the last write wins**. Ben, whose watch is 400 ms fast, proposes Tuesday and tells Dave.
     notes: |
-      Open the tab *Sources*: ntp3 is struck out. Then ask what “last” means where watches disagree, and collect guesses before you
+      Point at the intervals: ntp3 is crossed out. Then ask what “last” means where watches disagree, and collect guesses before you
       go on.
-    highlight: [panel sources, ben]
+    highlight: [ben]
     speed: 0.1
     offer: Let them decide
     do:
@@ -102,7 +99,7 @@ steps:
         delay: 60ms
         do: { decide: Thursday, by: dave, as: thursday }
     questions:
-      - ask: Dave knows of Tuesday, and decides on Thursday. What does he hold then?
+      - ask: Dave hears of Tuesday, then proposes Thursday. What does he hold then?
         choices:
           - { text: Thursday, when: dave holds only Thursday }
           - { text: Tuesday, when: dave holds only Tuesday }
@@ -112,13 +109,11 @@ steps:
     delay: 20ms
     title: The last write is lost
     words: |
-      Dave was told that his decision is stored. It was dropped at once, because Tuesday has the higher timestamp. Nobody gets an error.
+      Dave’s Thursday came later, yet has the lower timestamp, and is lost.
 
-      So let us count, instead of looking at watches. A **Lamport clock** goes up by one with each event, and jumps past any number it receives. An event that **happened before** another has the lower number.
-
-      Alice has heard nothing of all this. She decides on Friday, last of all.
+      A **Lamport clock** counts instead: up by one with each event, and past any number it receives. Now Alice, who has heard nothing, proposes Friday.
     notes: |
-      Click the red cross on Dave’s line: the sentence below the picture has both stamps. Riak and Cassandra have lost
+      The card on the right has both timestamps. Riak and Cassandra have lost
       acknowledged writes in this way.
     highlight: [dave]
     speed: 0.1
@@ -137,12 +132,11 @@ steps:
     delay: 20ms
     title: A lower number proves nothing
     words: |
-      If one event happened before another, its number is lower. The reverse is not true: Alice’s 1 came last.
+      If A **happened before** B, A has the lower number. The reverse is false: Alice’s 1 came last.
 
-      A **vector clock** keeps a count for each friend. It can say “before”, “after”, and also “neither”: the two are
-      **concurrent**. With a vector on each plan, Dave can detect a conflict.
+      A **vector clock** keeps one count for each friend, so it can detect **concurrent** events.
     notes: |
-      Click Dave’s Thursday and then Alice’s Friday. Read out what the four clocks say: three of them name a first one, and only
+      Click Dave’s Thursday and then Alice’s Friday. Switch between the four clocks: three of them name a first one, and only
       the vectors say that there is none.
     highlight: [alice, dave]
     speed: 0.1
@@ -160,13 +154,12 @@ steps:
     delay: 20ms
     title: Siblings
     words: |
-      The two plans are **siblings**. The store does not guess; somebody who knows about dinners must choose. That is the price for
-      losing nothing.
+      Each vector is ahead somewhere, so Dave keeps both plans as **siblings**. Somebody must choose.
 
-      Dave chooses Saturday. He has seen both, so his plan follows both.
+      Dave has seen both, and chooses Saturday.
     notes: |
-      Ask who should choose in a shop, in a calendar, in a bank. Show the vectors on the cards with the button *Vector*.
-    highlight: [dave, panel note]
+      Ask who should choose in a shop, in a calendar, in a bank.
+    highlight: [dave]
     speed: 0.1
     offer: Dave chooses, and tells Alice
     do: [{ decide: Saturday, by: dave }, { tell: alice, by: dave, as: settling }]
@@ -179,9 +172,9 @@ steps:
     delay: 20ms
     title: The telephone
     words: |
-      Vectors track only the system’s own messages. They miss a telephone call.
+      **Vector clocks** track only the system’s own messages. They miss a telephone call.
 
-      A client asks Cathy to decide on lunch and waits for her answer. Then it asks Alice. No message goes from Cathy to Alice.
+      You ask Cathy to choose lunch, wait for her answer, and then ask Alice. No message links the two.
     notes: |
       This is Lamport’s own example. Ask for an everyday one: a colleague saves a file, calls you, and you do not see it.
     highlight: [cathy, alice]
@@ -200,14 +193,10 @@ steps:
     delay: 20ms
     title: Wait out the uncertainty
     words: |
-      An honest clock does not give a time, but an interval. Alice’s is about 20 ms each way, half of a round trip.
-
-      Spanner makes use of that by **commit wait**: it stamps a write with the *latest* possible time, and answers when even
-      the *earliest* is past. Any later write, anywhere, gets a higher timestamp. Only the answer is slower, by twice the
-      uncertainty.
+      Alice knows her clock to about 20 ms. Spanner uses such a bound for **commit wait**: stamp a write with the latest possible time, and answer only when that time is surely past.
     notes: |
       Google puts GPS receivers and atomic clocks into its data centres to make this wait short: 4 ms of uncertainty on average in
-      2012. The shaded part of each watch is the uncertainty.
+      2012. The panel *Sources* shows each friend’s uncertainty.
     highlight: [cathy, alice]
     speed: 0.1
     offer: The same again, with commit wait

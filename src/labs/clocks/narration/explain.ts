@@ -48,7 +48,7 @@ function rule(event: Event<Clocks>, world: World<Clocks>): WhyNot | null {
   return {
     question: `Why did ${id} drop ${lost.value}?`,
     reasons: [
-      { text: `${id} ${lossText(id, lost, by, world.config.stamp)}.`, about: [id, lost.writer, by.writer] },
+      { text: `${lossText(lost, by, world.config.stamp)}.`, about: [id, lost.writer, by.writer] },
       ...[by, lost].map((version) => stampOrigin(world, version)),
       { text: 'Last-write-wins compares only timestamps and reports no error.' },
     ],

@@ -1,4 +1,5 @@
 import { formatDuration, type Micros, MS } from '../../../base/units.ts'
+import { capitalize } from '../../../kit/text.ts'
 import type { ClocksConfig } from '../protocol/config.ts'
 import type { Stamps, Version } from '../protocol/conflicts.ts'
 import { DINNER } from '../protocol/dinner.ts'
@@ -40,24 +41,21 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 export const valuesText = (versions: readonly Pick<Version, 'value'>[]): string =>
   versions.map(({ value }) => value).join(' or ') || 'nothing'
 
-/** `3 ms ahead`, `1 s behind`, `right`. */
+/** `3 ms ahead`, `1 s behind`, `on time`. */
 export function aheadText(by: Micros): string {
-  if (by === 0) return 'right'
+  if (roughly(Math.abs(by)) === 0) return 'on time'
   return `${formatDuration(roughly(Math.abs(by)))} ${by > 0 ? 'ahead' : 'behind'}`
 }
 
 /** Rounds to 0.1 ms, or to 1 ms from 10 ms on. */
 export const roughly = (t: Micros): Micros => (t >= 10_000 ? Math.round(t / 1000) * 1000 : Math.round(t / 100) * 100)
 
-/** Explains a lost decision: `drops ben’s Tuesday for cathy’s Thursday: …`. */
-export function lossText(id: string, lost: Version, winner: Version, stamp: ClocksConfig['stamp']): string {
-  const name = ({ writer, value }: Version): string => `${writer === id ? 'its own' : `${writer}’s`} ${value}`
-  const knew = compareVectors(lost.vector, winner.vector) === 'after'
-  const why = knew
-    ? `although ${lost.writer} decided later and had seen that plan`
-    : 'and the two decisions were concurrent'
+/** Explains a lost decision: `Dave’s Thursday is lost: …`. */
+export function lossText(lost: Version, winner: Version, stamp: ClocksConfig['stamp']): string {
+  const name = ({ writer, value }: Version): string => `${capitalize(writer)}’s ${value}`
+  const came = compareVectors(lost.vector, winner.vector) === 'after' ? 'came earlier' : 'is concurrent'
   const [late, early] = [winner, lost].map(({ stamps }) => stampText(stamps, stamp))
-  return `drops ${name(lost)} for ${name(winner)}: ${stamp} timestamp ${late} beats ${early}, ${why}`
+  return `${name(lost)} is lost: ${name(winner)} ${came}, but its timestamp ${late} beats ${early}`
 }
 
 /** In milliseconds, or the bare number of Lamport's clock. */

@@ -1,8 +1,9 @@
 import { formatDuration } from '../../../base/units.ts'
 import type { Event } from '../../../kernel/event.ts'
 import type { World } from '../../../kernel/types.ts'
-import { say } from '../../../kit/text.ts'
+import { capitalize, say } from '../../../kit/text.ts'
 import type { Sentence } from '../../../lab/narration/sentence.ts'
+import { DINNER } from '../protocol/dinner.ts'
 import type { Note } from '../protocol/notes.ts'
 import { isTooDistant } from '../protocol/ntp/time-keeping.ts'
 import type { Outcome } from '../protocol/operations.ts'
@@ -11,15 +12,24 @@ import { aheadText, lossText, operationText, roughly, valuesText } from './label
 
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
 export function story(event: Event<Clocks>, world: World<Clocks>): Sentence | null {
+  const sentence = tell(event, world)
+  if (sentence === null) return null
+  // Friends' ids are their names in lower case.
+  const friends = world.ids('server')
+  return {
+    ...sentence,
+    text: sentence.text.replaceAll(/[a-z]+/g, (word) => (friends.includes(word) ? capitalize(word) : word)),
+  }
+}
+
+function tell(event: Event<Clocks>, world: World<Clocks>): Sentence | null {
   switch (event.type) {
     case 'noted':
       return tellNote(event.process, event.note, world)
     case 'invoked':
-      return event.what.type === 'ask'
-        ? say(`client ${event.process} asks ${operationText(event.what)}`, [event.process])
-        : null
+      return event.what.type === 'ask' ? say(`Somebody asks ${operationText(event.what)}`, [event.process]) : null
     case 'completed':
-      return tellOutcome(event.process, event.outcome)
+      return tellOutcome(event.process, event.outcome, world)
     default:
       return null
   }
@@ -34,7 +44,7 @@ function tellNote(id: string, note: Note, world: World<Clocks>): Sentence | null
     case 'heard':
       return tellHeard(id, note)
     case 'overruled':
-      return say(`${id} ${lossText(id, note.lost, note.by, world.config.stamp)}`, [id, note.lost.writer], 'bad')
+      return say(lossText(note.lost, note.by, world.config.stamp), [id, note.lost.writer], 'bad')
     case 'refused': {
       const ahead = formatDuration(roughly(note.ahead))
       return say(`${id} refuses a message from ${note.from}: its timestamp is ${ahead} ahead`, [id, note.from], 'bad')
@@ -66,37 +76,42 @@ function tellTooDistant(id: string, { server, sample }: Extract<Note, { type: 's
 }
 
 function tellDecided(id: string, { key, version, over }: Extract<Note, { type: 'decided' }>): Sentence {
-  const after = over.length === 0 ? '' : `, knowing ${over.map(({ value }) => value).join(' and ')}`
-  return say(`${id} decides ${key} = ${version.value}${after}`, [id])
+  const { value } = version
+  const known = over.map((other) => other.value)
+  const about = key === DINNER ? '' : ` for ${key}`
+  if (known.length > 1) return say(`${id} has seen ${known.join(' and ')}, and chooses ${value}${about}`, [id])
+  if (known[0] === value) return say(`${id} agrees to ${value}${about}`, [id])
+  return say(`${id} proposes ${value}${about}${known.length === 0 ? '' : ` instead of ${known[0]}`}`, [id])
 }
 
 function tellHeard(id: string, { from, holds, isNew }: Extract<Note, { type: 'heard' }>): Sentence | null {
   if (holds.length === 0) return null
   if (holds.length > 1 && isNew) {
     const values = holds.join(' and ')
-    return say(`${id} hears from ${from} and holds both ${values}: the decisions were concurrent`, [id, from], 'bad')
+    return say(`${id} now holds ${holds.length} plans: ${values} are concurrent`, [id, from], 'good')
   }
-  const text = isNew ? `now holds ${holds.join(' or ')}` : `keeps ${holds.join(' or ')}`
+  const text = isNew ? `now plans ${holds.join(' or ')}` : `keeps ${holds.join(' or ')}`
   return say(`${id} hears from ${from} and ${text}`, [id, from])
 }
 
 function tellCorrected(id: string, { by, atOnce }: Extract<Note, { type: 'corrected' }>): Sentence {
   const far = formatDuration(roughly(Math.abs(by)))
   const way = by > 0 ? 'forward' : 'back'
-  return say(`${id} sets its watch ${far} ${way}${atOnce ? '' : ', gradually'}`, [id])
+  return say(`${id} sets its watch ${far} ${way}${atOnce ? '' : ', gradually'}`, [id], 'good')
 }
 
-function tellOutcome(id: string, outcome: Outcome): Sentence {
+/** Clients only carry the user's requests, so the story leaves out their routine answers. */
+function tellOutcome(id: string, outcome: Outcome, world: World<Clocks>): Sentence | null {
   switch (outcome.type) {
     case 'held':
-      return say(`client ${id} is told ${valuesText(outcome.versions)}`, [id], 'good')
+      return say(`The answer is ${valuesText(outcome.versions)}`, [id], 'good')
     case 'refused':
-      return say(`client ${id} is told that ${outcome.by} refused`, [id], 'bad')
+      return say(`${outcome.by} refuses the request`, [id], 'bad')
     case 'unknown':
-      return say(`client ${id} gives up waiting`, [id], 'bad')
+      return say('The request gets no answer', [id], 'bad')
     case 'decided':
-      return say(`client ${id} is told that ${outcome.version.value} is decided`, [id], 'good')
+      return world.config.commitWait ? say(`${outcome.version.value} is confirmed`, [id], 'good') : null
     case 'heard':
-      return say(`client ${id} is told that ${outcome.by} has heard`, [id, outcome.by], 'good')
+      return null
   }
 }

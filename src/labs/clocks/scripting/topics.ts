@@ -5,7 +5,7 @@ import type { Clocks } from '../types.ts'
 const TIME_SETTINGS = ['sync', 'timeServers', 'poll', 'begins'] as const
 
 /** NTP runs in most setups. It is the topic only without the opening dinner, and with one of its settings or mistakes. */
-function topicOf(config: ClocksConfig): string {
+export function topicOf(config: ClocksConfig): string {
   const { prunedVectors, wayBackIgnored, plainSeconds, firstServerBelieved } = config.mistakes
   if (isLastWrite(config) || prunedVectors) return 'conflicts'
   if (config.plan !== 'none' || config.sync === 'none') return 'logical'
@@ -14,7 +14,7 @@ function topicOf(config: ClocksConfig): string {
 }
 
 export const topics: readonly Topic<Clocks>[] = [
-  { id: 'logical', title: 'Logical clocks', opening: 'dinner' },
-  { id: 'conflicts', title: 'Conflicts', opening: 'last-write-loses-the-dinner' },
-  { id: 'ntp', title: 'NTP', opening: 'half-the-way' },
+  { id: 'logical', title: 'Logical clocks', opening: 'intro' },
+  { id: 'conflicts', title: 'Conflicts', opening: 'intro-conflicts' },
+  { id: 'ntp', title: 'NTP', opening: 'intro-ntp' },
 ].map((topic) => ({ ...topic, includes: ({ config }) => topicOf(config) === topic.id }))

@@ -10,6 +10,6 @@ it.each(casesOf('clocks'))('%s has its stated outcome', async (name) => {
 it('says why a distant time server is not used', async () => {
   const { stories } = await runCase('clocks', 'distant-time-server')
   expect(stories.map(({ text }) => text)).toContain(
-    'alice cannot use the reply of ntp1: after a round trip of 2.4 s it may be over 1 s wrong',
+    'Alice cannot use the reply of ntp1: after a round trip of 2.4 s it may be over 1 s wrong',
   )
 })

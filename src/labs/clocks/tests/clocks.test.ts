@@ -119,15 +119,13 @@ it('a decision that is lost to a later stamp is explained by both stamps', () =>
   ask(decide('Thursday', 'dave'))
   const lost = events.find((event) => event.type === 'noted' && event.note.type === 'overruled') as Event<Clocks>
   const told = lab.story(lost, sim)?.text
-  expect(told).toBe(
-    'dave drops its own Thursday for ben’s Tuesday: wall timestamp 421 beats 221, although dave decided later and had seen that plan',
-  )
+  expect(told).toBe('Dave’s Thursday is lost: Ben’s Tuesday came earlier, but its timestamp 421 beats 221')
   expect(explainer.rule?.(lost, sim, undefined as never)).toMatchObject({
     question: 'Why did dave drop Thursday?',
     reasons: [
       { text: `${told}.` },
       { text: '421 ms is what ben’s watch showed when ben decided Tuesday; that watch is 400 ms ahead.' },
-      { text: '221 ms is what dave’s watch showed when dave decided Thursday; that watch is right.' },
+      { text: '221 ms is what dave’s watch showed when dave decided Thursday; that watch is on time.' },
       {},
     ],
   })

@@ -4,7 +4,9 @@ import { Simulation } from '../../../kernel/simulation.ts'
 import { defaultSetup } from '../../../lab/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { EventView } from '../view-model/view-types.ts'
-import { placeEvents } from '../view/axis.ts'
+import { fitAxis, placeEvents, placeOfNow } from '../view/diagram/axis.ts'
+import { verdictOf } from '../view/diagram/verdict.ts'
+import { subjectOf } from '../view/subject.ts'
 import { eventsOf, eventText, idOf, orderBy, relationsTo } from '../view/order.ts'
 
 const simulation = new Simulation(lab, { setup: defaultSetup(lab, 1), commands: [] })
@@ -35,26 +37,31 @@ describe('the events of the dinner', () => {
 })
 
 describe('the diagram', () => {
-  it.each([240, 700, 1200])('in %i px keeps the order of time, and the events of a friend apart', (width) => {
-    const { places, now } = placeEvents(events, simulation.now, width, 26)
-    const xs = events.map((event) => places.get(idOf(event)) as number)
-    expect(xs).toEqual(xs.toSorted((a, b) => a - b))
-    expect(now).toBeGreaterThanOrEqual(xs.at(-1) as number)
-    expect(now).toBeLessThanOrEqual(width)
-    for (const friend of ['alice', 'ben', 'cathy', 'dave']) {
-      const own = xs.filter((_, i) => events[i]?.friend === friend)
-      for (const [i, x] of own.slice(1).entries()) expect(x - (own[i] as number)).toBeGreaterThanOrEqual(25.9)
-    }
+  const places = placeEvents(events)
+  const placeOf = (event: EventView) => places.get(idOf(event)) as number
+
+  it('puts every event after its past, and decisions in their true order', () => {
+    for (const event of events)
+      for (const [id, order] of relationsTo(idOf(event), events))
+        if (order === 'before') expect(placeOf(event) - (places.get(id) as number)).toBeGreaterThanOrEqual(40)
+    const decisions = events.filter(({ kind }) => kind === 'decided').map(placeOf)
+    expect(decisions).toEqual(decisions.toSorted((a, b) => a - b))
   })
 
-  it('moves on steadily: a millisecond is never a leap', () => {
-    let last = 0
-    const run = new Simulation(lab, { setup: defaultSetup(lab, 1), commands: [] })
-    for (let at = ms(45); at < ms(5000); at += ms(1)) {
-      run.advanceTo(at)
-      const { now } = placeEvents(eventsOf(lab.observe(run, {})), at, 4000, 26)
-      expect(now - last).toBeLessThan(4 * 26 + 6)
-      last = now
-    }
+  it.each([240, 700, 1200])('keeps the present within %i px', (length) => {
+    const now = placeOfNow(events, places, simulation.now)
+    const { zoom, shift } = fitAxis(now, length, [0.8, 1.25])
+    expect(now).toBeGreaterThan(Math.max(...events.map(placeOf)))
+    expect(now * zoom - shift).toBeLessThan(length)
+  })
+
+  it('compares the two plans of a conflict by itself, and only vectors call them concurrent', () => {
+    const early = events.filter(({ trueAt }) => trueAt < ms(410))
+    const titles = (['vector', 'lamport'] as const).map((clock) => {
+      const subject = subjectOf(early, lab.defaults.config, { events: [], clock })
+      expect([subject.first, subject.second]).toEqual([decision('cathy', 'Thursday'), decision('dave', 'Tuesday')])
+      return verdictOf(subject.first as EventView, subject.second as EventView, subject).title
+    })
+    expect(titles).toEqual(['Concurrent', 'Looks ordered'])
   })
 })

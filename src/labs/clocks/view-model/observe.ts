@@ -5,13 +5,15 @@ import type { ProcessId, World } from '../../../kernel/types.ts'
 import { correctionAt, difference, errorAt, type Sample, toNtp } from '../protocol/ntp/time-keeping.ts'
 import type { ClockEvent, FriendState, Stored } from '../protocol/state.ts'
 import type { Clocks } from '../types.ts'
-import type { ClocksView, ExchangeView, FriendView } from './view-types.ts'
+import type { ClocksView, ExchangeView, FriendView, Readings } from './view-types.ts'
 
 export function observe(world: World<Clocks>): ClocksView {
   const friends = world.ids('server').map((id) => viewFriend(world, id))
   return {
     friends,
-    timeServers: world.ids('time').map((id) => ({ id, status: world.status(id), ahead: hardwareAhead(world, id) })),
+    timeServers: world
+      .ids('time')
+      .map((id) => ({ id, status: world.status(id), ahead: hardwareAhead(world, id), offset: world.clock(id).offset })),
     keys: [...new Set(friends.flatMap(({ notes }) => Object.keys(notes)))].toSorted(),
   }
 }
@@ -62,6 +64,8 @@ function viewFriend(world: World<Clocks>, id: ProcessId): FriendView {
     id,
     status: world.status(id),
     ahead: watchAhead(world, id),
+    offset: clock.offset,
+    asking: Object.entries(time?.open ?? {}).map(([server, request]) => viewAsking(world, id, server, request)),
     error: time === null ? null : errorAt(time, elapsed(clock, world.now), world.configOf(id)),
     notes: stored?.notes ?? {},
     events: (stored?.recentEvents ?? []).map((event) => ({ ...event, friend: id, trueAt: instantAt(clock, event.at) })),
@@ -76,12 +80,39 @@ function viewFriend(world: World<Clocks>, id: ProcessId): FriendView {
 function viewExchange(world: World<Clocks>, friend: ProcessId, server: ProcessId, sample: Sample): ExchangeView {
   const { at, t0, t1, t2, t3 } = sample
   const clock = world.clock(friend)
-  // The server's readings are NTP timestamps, so convert them relative to the present.
-  const now = toNtp(world.now, world.config)
-  const byServer = (t: number): Micros => world.now - difference(now, t, false) - hardwareAhead(world, server)
+  const shown = [t0, t1, t2, t3].map((t) => sinceStart(world, t))
+  const byServer = shown.slice(1, 3).map((t) => t - hardwareAhead(world, server))
+  const trueAt = [instantAt(clock, at), ...byServer, instantAt(clock, at + difference(t3, t0, false))]
+  return { server, sample, shown, trueAt }
+}
+
+function viewAsking(
+  world: World<Clocks>,
+  friend: ProcessId,
+  server: ProcessId,
+  request: { at: Micros; t0: number },
+): Readings {
+  const byServer = serverReadings(world, friend, server, request.t0).map((t) => sinceStart(world, t))
   return {
     server,
-    sample,
-    trueAt: [instantAt(clock, at), byServer(t1), byServer(t2), instantAt(clock, at + difference(t3, t0, false))],
+    shown: [sinceStart(world, request.t0), ...byServer],
+    trueAt: [instantAt(world.clock(friend), request.at), ...byServer.map((t) => t - hardwareAhead(world, server))],
   }
 }
+
+/** t1 while the server works on a request, and t1 and t2 while its reply travels. */
+function serverReadings(world: World<Clocks>, friend: ProcessId, server: ProcessId, t0: number): number[] {
+  for (const { from, to, message } of world.flights())
+    if (from === server && to === friend && message.type === 'TimeReply' && message.t0 === t0)
+      return [message.t1, message.t2]
+  const state = world.state(server)
+  const open = state?.kind === 'time' ? [...state.open.values()] : []
+  return open
+    .filter(({ from, origin }) => from === friend && origin.t0 === t0)
+    .slice(0, 1)
+    .map(({ t1 }) => t1)
+}
+
+/** NTP timestamps wrap around, so they are converted relative to the present. */
+const sinceStart = (world: World<Clocks>, t: number): Micros =>
+  world.now - difference(toNtp(world.now, world.config), t, false)

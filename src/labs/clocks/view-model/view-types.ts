@@ -17,6 +17,8 @@ export interface FriendView {
   status: Status
   /** How far its watch is ahead of the true time. */
   ahead: Micros
+  /** The offset of its hardware clock, which a `clock` command replaces. */
+  offset: Micros
   /** How far it may be off, by its own estimate; null while it is down. */
   error: Micros | null
   notes: Readonly<Record<string, readonly Version[]>>
@@ -27,13 +29,20 @@ export interface FriendView {
   correction: Micros
   /** The latest exchange with each time server. */
   exchanges: readonly ExchangeView[]
+  /** The exchanges that still wait for a reply. */
+  asking: readonly Readings[]
 }
 
-export interface ExchangeView {
+/** The times t0 to t3 of an exchange, as far as they have been read. */
+export interface Readings {
   server: ProcessId
+  trueAt: readonly Micros[]
+  /** What the friend's or the server's clock showed, since the start of the run. */
+  shown: readonly Micros[]
+}
+
+export interface ExchangeView extends Readings {
   sample: Sample
-  /** The true instants of t0 to t3. */
-  trueAt: readonly [Micros, Micros, Micros, Micros]
 }
 
 /** A friend's event with its true time. */
@@ -46,4 +55,5 @@ export interface TimeServerView {
   id: ProcessId
   status: Status
   ahead: Micros
+  offset: Micros
 }

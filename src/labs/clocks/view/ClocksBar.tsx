@@ -1,50 +1,201 @@
 import { useState } from 'react'
+import { ms } from '../../../base/units.ts'
+import { capitalize } from '../../../kit/text.ts'
+import { Segments } from '../../../ui/controls/Segments.tsx'
 import { ServerSelect } from '../../../ui/controls/ServerSelect.tsx'
+import { Option, SplitButton } from '../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import { MoreTools } from '../../../ui/MoreTools.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
-import type { Operation } from '../protocol/operations.ts'
+import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
+import type { Request } from '../protocol/operations.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
-import { clientOf, keyOf } from './words.ts'
+import { clockSettings } from './actions.ts'
+import { chosenFriend } from './FriendChoice.tsx'
+import { eventsOf } from './order.ts'
+import { CLOCK_NAMES, CLOCKS, select, useSelection } from './selection.ts'
+import { showsNtp, usualClock } from './subject.ts'
+import { clientOf, DAYS, keyOf } from './words.ts'
 
-const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday']
+type Props = LabProps<ClocksView>
 
-/** Asks a friend to decide, send its note, or report it. */
-export function ClocksBar({ view, world, dispatch }: LabProps<ClocksView>) {
-  const friends = view.friends.map(({ id }) => id)
-  const [by = '', setBy] = useState(friends[1] ?? friends[0])
-  const [day, setDay] = useState('Friday')
-  const others = friends.filter((id) => id !== by)
-  const [chosen, setTo] = useState('')
-  const to = others.includes(chosen) ? chosen : (others.at(-1) ?? '')
-  const client = clientOf(world, by)
-  const key = keyOf(view)
-  const ask = (operation: Operation): void => {
-    if (client !== null) dispatch({ type: 'invoke', client, operation: { ...operation, via: by } })
-  }
-  const disabled = client === null ? `nobody is there to ask ${by}` : null
+export function ClocksBar(props: Props) {
+  const { view, world } = props
+  if (showsNtp(view, world))
+    return (
+      <>
+        <AskTime {...props} />
+        <SetClock {...props} />
+      </>
+    )
   return (
-    <form className="clocks-bar" aria-label="Ask a friend" onSubmit={(event) => event.preventDefault()}>
-      <ServerSelect label="Friend" value={by} servers={friends} onChange={setBy} />
-      <select className="select" aria-label="Day" value={day} onChange={({ target }) => setDay(target.value)}>
-        {DAYS.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
-      <Tool disabled={disabled} onClick={() => ask({ type: 'decide', key, value: day })}>
-        Decide
+    <>
+      <ClockSwitch {...props} />
+      <Requests {...props} />
+      {isLastWrite(world.config as ClocksConfig) && <SetClock {...props} />}
+    </>
+  )
+}
+
+/** Chooses the clock that labels the events. Under last write wins it also picks the winner, so the run is repeated. */
+function ClockSwitch({ view, world, begin }: Props) {
+  const config = world.config as ClocksConfig
+  const chosen = useSelection(({ clock }) => clock)
+  const options = CLOCKS.map((value) => ({ value, label: CLOCK_NAMES[value] }))
+  if (!isLastWrite(config)) {
+    const value = chosen ?? usualClock(eventsOf(view), config)
+    return <Segments label="Clock" options={options} value={value} onChange={(clock) => select({ clock })} />
+  }
+  if (begin === undefined) return null
+  return (
+    <Segments
+      label="Clock that picks the winner"
+      options={options.filter(({ value }) => value !== 'vector')}
+      value={config.stamp}
+      onChange={(stamp) => begin({ config: { stamp }, replay: true })}
+    />
+  )
+}
+
+function Requests(props: Props) {
+  const { view, world, dispatch } = props
+  const friends = view.friends.map(({ id }) => id)
+  const [chosen, setBy] = useState('ben')
+  const by = friends.includes(chosen) ? chosen : (friends[0] ?? '')
+  const key = keyOf(view)
+  const button = (label: string, request: Request, close: () => void) => {
+    const client = clientOf(world, by)
+    const send = () => {
+      if (client !== null) dispatch({ type: 'invoke', client, operation: { ...request, via: by } })
+      select({ events: [] })
+      close()
+    }
+    return (
+      <Tool key={label} uses="ask" onClick={send}>
+        {label}
       </Tool>
-      <span className="clocks-telling">
-        <Tool disabled={disabled} onClick={() => ask({ type: 'tell', key, to })}>
-          Tell
-        </Tool>
-        <ServerSelect label="Whom to tell" value={to} servers={others} onChange={setTo} />
-      </span>
-      <MoreTools>
-        <Tool disabled={disabled} title={`A client asks ${by} what it holds`} onClick={() => ask({ type: 'ask', key })}>
-          Ask {by}
-        </Tool>
-      </MoreTools>
-    </form>
+    )
+  }
+  const who = (
+    <Option label="Who">
+      <ServerSelect label="Who" value={by} servers={friends} describe={capitalize} onChange={setBy} />
+    </Option>
+  )
+  return (
+    <>
+      <SplitButton label={<Words verb="Propose" rest="a day" />} optionsLabel="Propose a day">
+        {(close) => (
+          <>
+            {who}
+            <div className="clocks-options">
+              {DAYS.map((value) => button(value, { type: 'decide', key, value }, close))}
+            </div>
+            <ConflictRule {...props} />
+          </>
+        )}
+      </SplitButton>
+      <SplitButton label={<Words verb="Tell" rest="a friend" />} optionsLabel="Tell a friend">
+        {(close) => (
+          <>
+            {who}
+            <div className="clocks-options">
+              {friends
+                .filter((to) => to !== by)
+                .map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
+              {button('tells you', { type: 'ask', key }, close)}
+            </div>
+          </>
+        )}
+      </SplitButton>
+    </>
+  )
+}
+
+const Words = ({ verb, rest }: { verb: string; rest: string }) => (
+  <span>
+    {verb}
+    <span className="clocks-wide"> {rest}</span>
+  </span>
+)
+
+function ConflictRule({ world, begin }: Props) {
+  if (begin === undefined) return null
+  return (
+    <Option label="On conflict">
+      <select
+        className="select"
+        value={(world.config as ClocksConfig).keep}
+        onChange={({ target }) => begin({ config: { keep: target.value }, replay: true })}
+      >
+        <option value="siblings">Keep both</option>
+        <option value="lastWrite">Last write wins</option>
+      </select>
+    </Option>
+  )
+}
+
+function SetClock({ view, world, dispatch }: Props) {
+  const owners = showsNtp(view, world) ? [...view.timeServers, ...view.friends] : view.friends
+  const [chosen, setChosen] = useState('')
+  const owner = owners.find(({ id }) => id === chosen) ?? owners[0]
+  if (owner === undefined) return null
+  return (
+    <SplitButton label="Set a clock" optionsLabel="Set a clock">
+      {(close) => (
+        <>
+          <Option label="Whose">
+            <ServerSelect
+              label="Whose"
+              value={owner.id}
+              servers={owners}
+              describe={(one) => ('notes' in one ? capitalize(one.id) : one.id)}
+              onChange={setChosen}
+            />
+          </Option>
+          {clockSettings(owner).map(({ label, command }) => (
+            <Tool
+              key={label}
+              uses="clock"
+              onClick={() => {
+                dispatch(command)
+                close()
+              }}
+            >
+              {label}
+            </Tool>
+          ))}
+        </>
+      )}
+    </SplitButton>
+  )
+}
+
+/** How much longer a slow request takes. */
+const DETOUR = ms(40)
+
+function AskTime(props: Props) {
+  const { view, world, dispatch } = props
+  const { id, status } = chosenFriend(props)
+  const disabled =
+    view.timeServers.length === 0 ? 'there are no time servers' : status === 'up' ? null : `${id} is ${status}`
+  const { latency } = world.network
+  const slow = { type: 'constant', value: DETOUR + (latency.type === 'constant' ? latency.value : ms(25)) } as const
+  const links = (to: typeof latency) =>
+    view.timeServers.map(
+      (server) => ({ type: 'link', link: { from: id, to: server.id }, settings: { latency: to } }) as const,
+    )
+  const ask = { type: 'act', process: id, action: { type: 'askTime' } } as const
+  const askSlowly = () => {
+    const [first, ...rest] = links(slow)
+    if (first !== undefined) dispatch(first, [...rest, ask, ...links(latency)])
+  }
+  return (
+    <>
+      <Tool className="button primary" uses="act" disabled={disabled} onClick={() => dispatch(ask)}>
+        <Words verb="Ask" rest="for the time" />
+      </Tool>
+      <Tool uses="network" disabled={disabled} title="The request takes longer than its reply" onClick={askSlowly}>
+        Slow request
+      </Tool>
+    </>
   )
 }

@@ -50,7 +50,7 @@ export function NotePanel({ view, world }: LabProps<ClocksView>) {
       <p className="dim clocks-small">
         {lastWrite
           ? 'The last write wins: a friend keeps the plan with the higher timestamp and drops the other.'
-          : 'A1 B2 means: this plan builds on one decision by Alice and two by Ben. A plan replaces another if none of its numbers is lower.'}
+          : 'A1 B2 means: this plan builds on one decision by Alice and two by Ben. A plan replaces another if it has seen every decision that the other has.'}
       </p>
       <p className="dim clocks-small">
         These vectors count decisions. “Vector” in the diagram counts all events, in this order: {friends}.

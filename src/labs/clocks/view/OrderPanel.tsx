@@ -2,8 +2,7 @@ import type { LabProps } from '../../../ui/lab-view.ts'
 import { valuesText } from '../narration/labels.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
 import { eventsOf, idOf, orderBy, readingOf, relationsTo } from './order.ts'
-import { type ClockName, select, useSelection } from './selection.ts'
-import { CLOCK_NAMES } from './Verdict.tsx'
+import { CLOCK_NAMES, type ClockName, select, useSelection } from './selection.ts'
 
 const COLUMNS = ['wall', 'lamport', 'hybrid'] as const
 const MOST = 14

@@ -1,30 +1,34 @@
+import { type Micros, ms } from '../../../base/units.ts'
 import type { Action } from '../../../ui/lab-view.ts'
-import type { ClocksView } from '../view-model/view-types.ts'
+import type { ClocksView, TimeServerView } from '../view-model/view-types.ts'
+
+const SETTINGS = [
+  { ahead: ms(400), label: '400 ms ahead' },
+  { ahead: ms(-400), label: '400 ms behind' },
+  { ahead: 0, label: 'on time' },
+]
+
+/** The ways to set a clock. A friend's watch adds its NTP correction, so the offset makes up for that. */
+export const clockSettings = ({ id, offset, ahead }: Omit<TimeServerView, 'status'>) =>
+  SETTINGS.map(({ ahead: wanted, label }) => ({ label, command: setClock(id, offset + wanted - ahead) }))
+
+const setClock = (process: string, offset: Micros) => ({ type: 'clock', process, offset }) as const
 
 /** This lab's entries in the menu of a friend or time server. */
 export function clocksActions(view: ClocksView, id: string): readonly Action[] {
   const friend = view.friends.find((one) => one.id === id)
-  const servers = view.timeServers.length
-  const isServer = view.timeServers.some((server) => server.id === id)
-  const wrong = [
-    { by: 400, label: 'Set the clock 400 ms ahead' },
-    { by: 0, label: 'Set the clock right' },
-  ].map(
-    ({ by, label }): Action => ({
-      id: `clock${by}`,
-      label,
-      disabled: null,
-      command: { type: 'clock', process: id, offset: by * 1000 },
-    }),
+  const owner = friend ?? view.timeServers.find((server) => server.id === id)
+  if (owner === undefined) return []
+  const set = clockSettings(owner).map(
+    ({ label, command }): Action => ({ id: label, label: `Set the clock ${label}`, disabled: null, command }),
   )
-  if (friend === undefined) return isServer ? wrong : []
-  const disabled =
-    friend.status === 'up' ? (servers === 0 ? 'there are no time servers' : null) : `${id} is ${friend.status}`
+  if (friend === undefined) return set
+  const noServers = view.timeServers.length === 0 ? 'there are no time servers' : null
   const askTime: Action = {
     id: 'askTime',
     label: 'Ask the time servers',
-    disabled,
+    disabled: friend.status === 'up' ? noServers : `${id} is ${friend.status}`,
     command: { type: 'act', process: id, action: { type: 'askTime' } },
   }
-  return [askTime, ...wrong]
+  return [...set, askTime]
 }

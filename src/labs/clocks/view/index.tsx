@@ -3,8 +3,10 @@ import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { ClocksView } from '../view-model/view-types.ts'
 import { clocksActions } from './actions.ts'
+import { caption } from './caption.ts'
 import { ClocksBar } from './ClocksBar.tsx'
 import { ClocksStage } from './ClocksStage.tsx'
+import { useSelection } from './selection.ts'
 import { describeFriend } from './words.ts'
 import './clocks.css'
 
@@ -16,7 +18,9 @@ const SourcesPanel = onDemand(async () => (await import('./SourcesPanel.tsx')).S
 export const view: LabView<ClocksView> = {
   Stage: ClocksStage,
   Bar: ClocksBar,
-  page: { noun: { one: 'friend', many: 'friends' } },
+  caption,
+  subscribe: useSelection.subscribe,
+  page: { noun: { one: 'friend', many: 'friends' }, without: ['cutButton'] },
   panels: [
     { id: 'note', title: 'Note', Component: NotePanel },
     { id: 'order', title: 'Order', Component: OrderPanel },

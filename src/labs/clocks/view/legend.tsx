@@ -1,51 +1,41 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { Cards } from './Cards.tsx'
-import { Watch } from './Watch.tsx'
+import { Pill, StatusBadge } from '../../../ui/stage/scene/shapes.tsx'
+import { Watch } from './ntp/Watch.tsx'
+import { planColor } from './words.ts'
 
-const STAMPS = { wall: 0, lamport: 0, hybrid: { l: 0, c: 0 } }
-const version = (value: string, event: number) => ({ value, writer: 'ben', event, vector: {}, stamps: STAMPS })
+const [TUESDAY, THURSDAY] = [planColor('Tuesday'), planColor('Thursday')]
 
 export const legend: readonly Sign[] = [
+  { sign: <circle r={18} fill={TUESDAY} />, says: 'A friend proposes a day. The lane takes that plan’s colour.' },
   {
-    sign: <Watch radius={20} now={0} ahead={120_000} error={80_000} />,
-    says: 'A friend’s watch; the hand goes round once a second. The thin hand is the true time, the shaded part the friend’s uncertainty.',
+    sign: <circle r={8} fill="var(--panel)" stroke={TUESDAY} strokeWidth={3} />,
+    says: 'A friend sends or receives a message.',
+  },
+  {
+    sign: <Pill text="Thu" color={THURSDAY} />,
+    says: 'A message in flight. Drag from one lane to another to send one.',
   },
   {
     sign: (
-      <g className="clocks-event" data-kind="decided">
-        <circle className="clocks-dot" r={7} />
-      </g>
-    ),
-    says: 'A friend decides.',
-  },
-  {
-    sign: (
-      <g className="clocks-event" data-kind="told">
-        <circle className="clocks-dot" r={4.5} />
-      </g>
-    ),
-    says: 'A friend sends or receives a note.',
-  },
-  {
-    sign: (
-      <g transform="scale(0.56)">
-        <Cards
-          versions={[version('Tuesday', 1), version('Thursday', 2)]}
-          width={100}
-          height={34}
-          room={62}
-          vectors={false}
-        />
+      <g strokeWidth={6}>
+        <path d="M-24-4h48" stroke={TUESDAY} />
+        <path d="M-24 4h48" stroke={THURSDAY} />
       </g>
     ),
     says: 'Siblings: two concurrent plans, both kept.',
   },
   {
     sign: (
-      <text className="clocks-lost" textAnchor="middle" y={4}>
-        ✕ lost
-      </text>
+      <>
+        <path d="M-26-18L0 0-26 18z" fill="var(--violet-soft)" />
+        <path d="M26-18L0 0 26 18z" fill="var(--gold-soft)" />
+      </>
     ),
-    says: 'A decision is dropped here, because another has a higher timestamp.',
+    says: 'The past (violet) and future (gold) of the circled event. Everything else is concurrent with it.',
+  },
+  { sign: <StatusBadge status="down" x={0} y={0} />, says: 'Last write wins has dropped this decision.' },
+  {
+    sign: <Watch r={22} now={0} ahead={200_000} color="var(--blue)" />,
+    says: 'A clock; one turn is one second. The thin hand is the true time, and the red wedge is the error.',
   },
 ]

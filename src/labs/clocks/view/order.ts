@@ -1,4 +1,5 @@
 import { MS } from '../../../base/units.ts'
+import { capitalize } from '../../../kit/text.ts'
 import { compareHybrid, compareVectors } from '../protocol/logical-clocks.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
 import type { ClockName } from './selection.ts'
@@ -57,7 +58,7 @@ export function orderBy(clock: ClockName, a: EventView, b: EventView): Order {
   return by < 0 ? 'before' : by > 0 ? 'after' : 'neither'
 }
 
-/** A clock's reading: `450` in milliseconds, `5`, `4,3,0,5` in the order of the friends, `450+1`. */
+/** A clock's reading: `450` in milliseconds, `5`, `[4,3,0,5]` in the order of the friends, `450+1`. */
 export function readingOf(
   clock: ClockName,
   event: Pick<EventView, 'wall' | 'lamport' | 'vector' | 'hybrid'>,
@@ -69,19 +70,20 @@ export function readingOf(
     case 'lamport':
       return String(event.lamport)
     case 'vector':
-      return friends.map((id) => event.vector[id] ?? 0).join(',')
+      return `[${friends.map((id) => event.vector[id] ?? 0).join(',')}]`
     case 'hybrid':
       return `${Math.round(event.hybrid.l / MS)}${event.hybrid.c === 0 ? '' : `+${event.hybrid.c}`}`
   }
 }
 
 export function eventText({ friend, kind, key, values, holds, other }: EventView): string {
+  const [name, partner] = [capitalize(friend), capitalize(other?.friend ?? '')]
   switch (kind) {
     case 'decided':
-      return `${friend} decides ${key === 'dinner' ? '' : `${key} = `}${values.join()}`
+      return `${name} proposes ${values.join()}${key === 'dinner' ? '' : ` for ${key}`}`
     case 'told':
-      return `${friend} tells ${other?.friend}`
+      return `${name} tells ${partner}`
     case 'heard':
-      return `${friend} hears from ${other?.friend}${holds.length > 1 ? ` and holds ${holds.join(' and ')}` : ''}`
+      return `${name} hears from ${partner}${holds.length > 1 ? ` and holds ${holds.join(' and ')}` : ''}`
   }
 }

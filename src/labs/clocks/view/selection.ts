@@ -3,15 +3,22 @@ import { create } from 'zustand'
 export const CLOCKS = ['wall', 'lamport', 'vector', 'hybrid'] as const
 export type ClockName = (typeof CLOCKS)[number]
 
+export const CLOCK_NAMES: Record<ClockName, string> = {
+  wall: 'Wall',
+  lamport: 'Lamport',
+  vector: 'Vector',
+  hybrid: 'Hybrid',
+}
+
 /** The selection that stage and panels share. */
 export interface ClockSelection {
   /** One event, or two that are compared, by their ids. */
   readonly events: readonly string[]
-  /** The clock that labels the events. */
-  readonly clock: ClockName
+  /** The clock that labels the events; null until the user chooses one. */
+  readonly clock: ClockName | null
 }
 
-export const useSelection = create<ClockSelection>(() => ({ events: [], clock: 'lamport' }))
+export const useSelection = create<ClockSelection>(() => ({ events: [], clock: null }))
 export const select = useSelection.setState
 
 /** The first click shows an event's past and future, the second compares two events, and the third starts over. */

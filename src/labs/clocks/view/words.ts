@@ -1,3 +1,4 @@
+import { capitalize } from '../../../kit/text.ts'
 import type { Flying, WorldView } from '../../../lab/narration/world-view.ts'
 import { aheadText, valuesText } from '../narration/labels.ts'
 import type { VectorClock } from '../protocol/logical-clocks.ts'
@@ -10,7 +11,7 @@ export const vectorText = (vector: VectorClock): string =>
     .map(([name, count]) => `${name.slice(0, 1).toUpperCase()}${count}`)
     .join(' ')
 
-/** The cards show the note of the latest event. */
+/** The stage shows the note of the latest event. */
 export const keyOf = (view: ClocksView): string =>
   view.friends.flatMap(({ events }) => events.slice(-1)).toSorted((a, b) => b.trueAt - a.trueAt)[0]?.key ??
   view.keys[0] ??
@@ -18,10 +19,10 @@ export const keyOf = (view: ClocksView): string =>
 
 /** A friend in words, for its accessible name. */
 export function describeFriend(friend: FriendView, world: WorldView): string {
-  if (friend.status !== 'up') return `${friend.id}, ${friend.status}`
+  if (friend.status !== 'up') return `${capitalize(friend.id)}, ${friend.status}`
   const versions = Object.values(friend.notes).flat()
   const cut = isCutOff(friend.id, world) ? ', cut off' : ''
-  return `${friend.id}, watch ${aheadText(friend.ahead)}, holds ${valuesText(versions)}${cut}`
+  return `${capitalize(friend.id)}, clock ${aheadText(friend.ahead)}, holds ${valuesText(versions)}${cut}`
 }
 
 export const isCutOff = (id: string, { cuts }: WorldView): boolean =>
@@ -31,3 +32,17 @@ export const isNote = ({ type }: Pick<Flying, 'type'>): boolean => type === 'Not
 
 export const clientOf = (world: WorldView, friend: string): string | null =>
   world.processes.find(({ beside }) => beside === friend)?.id ?? null
+
+export const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday']
+const COLOURS = ['gold', 'orange', 'blue', 'green', 'pink', 'teal', 'violet']
+
+/** Each plan has one colour everywhere. */
+export function planColor(value: string | undefined): string {
+  if (value === undefined) return 'var(--dim)'
+  const day = DAYS.indexOf(value)
+  const sum = Array.from(value, (letter) => letter.charCodeAt(0)).reduce((a, b) => a + b, 0)
+  return `var(--${COLOURS[day < 0 ? sum % COLOURS.length : day]})`
+}
+
+/** A plan in the few letters that fit into a mark. */
+export const shortPlan = (value: string): string => value.slice(0, value.length === 4 ? 4 : 3)

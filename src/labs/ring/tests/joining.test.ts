@@ -16,7 +16,8 @@ describe('Who is in the ring', () => {
     const held = keys.filter((key) => run.copy('n5', key) !== null).length
     expect(held).toBeGreaterThan(1)
     expect(run.notes).toContainEqual({ type: 'joined', keys: held })
-    const [, first, more = 0] = /n5 has joined: it takes over (\d+) of \d+ keys(?:, .* of (\d+) more)?/.exec(run.told.join('\n')) ?? []
+    const [, first, more = 0] =
+      /n5 has joined: it takes over (\d+) of \d+ keys(?:, .* of (\d+) more)?/.exec(run.told.join('\n')) ?? []
     expect(Number(first) + Number(more)).toBe(held)
   })
 

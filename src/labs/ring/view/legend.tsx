@@ -20,6 +20,9 @@ export const legend: readonly Sign[] = [
   { sign: <Verdict sign="waiting" size={14} />, says: 'The coordinator still waits for this owner.' },
   { sign: <Verdict sign="bad" size={14} />, says: 'This owner is down, or its copy is stale or missing.' },
   { sign: <RingMark {...SERVER} status="down" />, says: 'A hollow server is down, paused, joining or leaving.' },
-  { sign: <RingMark {...SERVER} radius={16} hints={1} />, says: 'A hint: a write that it keeps for an unreachable owner.' },
+  {
+    sign: <RingMark {...SERVER} radius={16} hints={1} />,
+    says: 'A hint: a write that it keeps for an unreachable owner.',
+  },
   { sign: <Pill text="x = 7" color={ownerColor(0)} />, says: 'A message with its data. Replies are outlined.' },
 ]

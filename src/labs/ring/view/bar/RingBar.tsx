@@ -131,7 +131,10 @@ function RequestOptions(props: ReturnType<typeof useRequests> & { view: RingLabV
         <Tool onClick={() => send({ type: 'get', key })}>Read</Tool>
         <Tool onClick={() => send({ type: 'delete', key })}>Delete</Tool>
       </div>
-      <Tool title="Keeps the existing versions as siblings" onClick={() => send({ type: 'put', key, value, blind: true })}>
+      <Tool
+        title="Keeps the existing versions as siblings"
+        onClick={() => send({ type: 'put', key, value, blind: true })}
+      >
         Write without reading first
       </Tool>
     </>

@@ -67,7 +67,9 @@ function Arrows({ walk: { stops, place }, geometry }: Pick<KeyWalkProps, 'walk' 
     if (ahead(stops[i - 1]?.place ?? place, stop.place) < CIRCLE * 0.08) return null
     const tip = stop.place - CIRCLE * 0.035
     const { x, y } = pointAt(geometry, tip, geometry.walk)
-    return <path key={stop.place} transform={`translate(${x} ${y}) rotate(${(tip / CIRCLE) * 360})`} d="M-7-6L0 0-7 6" />
+    return (
+      <path key={stop.place} transform={`translate(${x} ${y}) rotate(${(tip / CIRCLE) * 360})`} d="M-7-6L0 0-7 6" />
+    )
   })
 }
 
@@ -82,7 +84,10 @@ function Owner({ stop, rank, part, geometry }: { stop: Stop; rank: number; part:
         <Sign sign={part.sign} size={geometry.small ? 12 : 16} />
       </g>
       {label !== null && (
-        <g transform={`translate(${label.x + (isLeft ? label.width : 0)} ${label.y})`} textAnchor={isLeft ? 'end' : 'start'}>
+        <g
+          transform={`translate(${label.x + (isLeft ? label.width : 0)} ${label.y})`}
+          textAnchor={isLeft ? 'end' : 'start'}
+        >
           <text className="title ring-halo" y={15}>
             {rank}
             {ENDINGS[rank] ?? 'th'} owner

@@ -34,7 +34,10 @@ export function Middle({ view, focus, geometry }: { view: RingLabView; focus: Fo
   )
 }
 
-function countOf(view: RingLabView, focus: Focus | null): { big: string; text: string; note?: string; isBad?: boolean } {
+function countOf(
+  view: RingLabView,
+  focus: Focus | null,
+): { big: string; text: string; note?: string; isBad?: boolean } {
   const { keyCount, disputed, stranded, needs } = view
   if (focus?.request) {
     const { type, answered, asked } = focus.request

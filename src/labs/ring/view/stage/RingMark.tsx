@@ -29,7 +29,12 @@ export const RingMark = memo(function RingMark(props: RingMarkProps) {
   const size = Math.min(28, radius * (id.length > 2 ? 0.8 : 0.9))
   const corner = radius * 0.76
   return (
-    <g className="ring-mark" data-token={token} data-solid={isSolid} style={{ color: isOut ? 'var(--dim)' : ownerColor(index) }}>
+    <g
+      className="ring-mark"
+      data-token={token}
+      data-solid={isSolid}
+      style={{ color: isOut ? 'var(--dim)' : ownerColor(index) }}
+    >
       <circle className="ring-body" r={radius} />
       {size >= 13 && (
         <text

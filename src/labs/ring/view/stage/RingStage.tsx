@@ -143,7 +143,8 @@ function markOf(
   const condition = conditionOf(view, server)
   const unusual = USUAL.has(condition) ? (behind ? `${behind} behind` : undefined) : condition
   // On the band, the line past the owners carries the signs, and a tag would cover keys.
-  const isTagged = part !== null && part.value !== '–' && (!geometry.onBand || (!geometry.labelled && part.sign === 'bad'))
+  const isTagged =
+    part !== null && part.value !== '–' && (!geometry.onBand || (!geometry.labelled && part.sign === 'bad'))
   const value = isTagged ? part.value : undefined
   return {
     id,

@@ -48,7 +48,15 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
         const pitch = x(value) / Math.max(1, own.length)
         return (
           <g key={id} transform={`translate(0 ${top + (i + 0.5) * step})`} fill={ownerColor(i)}>
-            <m.rect x={left} y={-thick / 2} height={thick} rx={thick / 4} opacity={isNamed ? 0.26 : 0.8} initial={false} animate={{ width: x(value) }} />
+            <m.rect
+              x={left}
+              y={-thick / 2}
+              height={thick}
+              rx={thick / 4}
+              opacity={isNamed ? 0.26 : 0.8}
+              initial={false}
+              animate={{ width: x(value) }}
+            />
             {own.map(({ key }, k) => (
               <circle key={key} cx={left + (k + 0.5) * pitch} r={Math.min(thick / 4, pitch * 0.4)} />
             ))}

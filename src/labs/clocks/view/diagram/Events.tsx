@@ -1,0 +1,123 @@
+import { m } from 'framer-motion'
+import { memo, useState } from 'react'
+import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
+import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import type { EventView } from '../../view-model/view-types.ts'
+import { eventText, idOf, type Order, readingOf } from '../order.ts'
+import { selectEvent } from '../selection.ts'
+import type { Subject } from '../subject.ts'
+import { planColor, shortPlan } from '../words.ts'
+import { type Placed, pointOf } from './Lanes.tsx'
+import type { Sheet } from './sheet.ts'
+
+const ORDER_WORDS: Record<Order, string> = {
+  before: 'happened before the picked one',
+  after: 'happened after the picked one',
+  neither: 'concurrent with the picked one',
+}
+
+/** Decisions are large discs; sending and receiving are small rings. */
+export const Events = memo(function Events({ placed, subject }: { placed: Placed; subject: Subject }) {
+  const { sheet, events, along } = placed
+  const { first, second, relations, lost, clock } = subject
+  const [pointed, setPointed] = useState<string | null>(null)
+  const shown = events.filter((event) => along(event) >= sheet.radius)
+  return (
+    <Marks label="Events" ids={shown.map(idOf)}>
+      {shown.map((event) => {
+        const id = idOf(event)
+        const order = relations.get(id)
+        const reading = readingOf(clock, event, sheet.friends)
+        const isCompared = event === first || event === second
+        const hasRoom = !sheet.narrow && (sheet.friends.length <= 5 || clock !== 'vector' || isCompared)
+        const isRead = id === pointed || (hasRoom && (event.kind === 'decided' || clock === 'lamport'))
+        return (
+          <Mark
+            key={id}
+            id={id}
+            label={`${eventText(event)}, ${clock} ${reading}${lost.has(id) ? ', lost' : ''}${order === undefined ? '' : `, ${ORDER_WORDS[order]}`}`}
+            at={pointOf(placed, event)}
+            selected={isCompared}
+            className="clocks-event"
+            data={{ 'data-kind': event.kind, 'data-order': order, 'data-event': id }}
+            onPress={() => selectEvent(id)}
+            onPoint={(isOn) => setPointed(isOn ? id : null)}
+          >
+            <Dot
+              event={event}
+              sheet={sheet}
+              rank={event === first ? 1 : event === second ? 2 : 0}
+              isLost={lost.has(id)}
+            />
+            <Labels event={event} sheet={sheet} reading={isRead ? reading : null} isLost={lost.has(id)} />
+          </Mark>
+        )
+      })}
+    </Marks>
+  )
+})
+
+function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: Sheet; rank: number; isLost: boolean }) {
+  const isDecision = event.kind === 'decided'
+  const r = isDecision ? sheet.radius : sheet.narrow ? 5.5 : 8
+  const color = planColor(isDecision ? event.values[0] : (event.values[0] ?? event.holds[0]))
+  const isSolid = isDecision && !isLost
+  return (
+    <>
+      <circle className="clocks-hit" r={Math.max(r + 4, 13)} />
+      {rank > 0 && (
+        <circle className="clocks-picked" r={r + (sheet.radius > 20 ? 7 : 4)} data-second={rank === 2 || undefined} />
+      )}
+      <m.circle
+        initial={{ r: r / 2 }}
+        animate={{ r }}
+        fill={isSolid ? color : 'var(--panel)'}
+        stroke={color}
+        strokeWidth={isSolid ? 0 : 3}
+      />
+      {isDecision && (
+        <text
+          className="title mid"
+          y={r > 20 ? 6 : 5}
+          style={{ fill: isSolid ? 'var(--on-strong)' : color, fontSize: r > 20 ? 18 : 14 }}
+        >
+          {shortPlan(event.values.join())}
+        </text>
+      )}
+      {isLost && <StatusBadge status="down" x={r * 0.9} y={r * 0.8} r={r > 20 ? 12 : 9} />}
+    </>
+  )
+}
+
+/** The reading goes to the side that the event's arrow leaves free, and the outcome to the other. */
+function Labels(props: { event: EventView; sheet: Sheet; reading: string | null; isLost: boolean }) {
+  const { event, sheet, reading, isLost } = props
+  const { kind, friend, other, holds, values } = event
+  const { friends, radius, narrow, pitch } = sheet
+  const isBelow = kind !== 'decided' && friends.indexOf(other?.friend ?? friend) < friends.indexOf(friend)
+  const reach = kind === 'decided' ? radius + (radius > 20 ? 8 : 4) : 10
+  const isConflict = kind === 'heard' && holds.length > 1 && values.length === 1
+  const outcome = narrow || pitch < 96 ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
+  return (
+    <>
+      {reading !== null && (
+        <text
+          className="mid clocks-reading"
+          y={isBelow ? reach + 17 : -reach - (radius > 20 ? 10 : 7)}
+          style={{ fontSize: radius > 20 ? 17 : 14 }}
+        >
+          {reading}
+        </text>
+      )}
+      {outcome !== null && (
+        <text
+          className="title mid"
+          y={reach + (isBelow && reading !== null ? 40 : 22)}
+          style={{ fill: isLost ? 'var(--bad)' : 'var(--ink)' }}
+        >
+          {outcome}
+        </text>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,85 @@
+import { memo } from 'react'
+import type { Status } from '../../../../kernel/types.ts'
+import { capitalize } from '../../../../kit/text.ts'
+import type { WorldView } from '../../../../lab/narration/world-view.ts'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { aheadText } from '../../narration/labels.ts'
+import { versionsOf } from '../../protocol/conflicts.ts'
+import type { ClocksView } from '../../view-model/view-types.ts'
+import type { ClockName } from '../selection.ts'
+import { describeFriend, isCutOff, keyOf, planColor, shortPlan } from '../words.ts'
+import type { Sheet } from './sheet.ts'
+
+/** A clock that is closer than this to the true time gets no label. */
+const NOTICEABLE = 1000
+
+/** Each friend's name and plan. Its clock's error is shown while a clock that depends on it labels the events. */
+export function Friends(props: { view: ClocksView; world: WorldView; sheet: Sheet; clock: ClockName }) {
+  const { view, world, sheet, clock } = props
+  const key = keyOf(view)
+  return view.friends.map((friend) => {
+    const { id, status, ahead, notes } = friend
+    const isOff = (clock === 'wall' || clock === 'hybrid') && Math.abs(ahead) >= NOTICEABLE
+    const trouble = status === 'up' ? (isCutOff(id, world) ? 'cut off' : null) : status
+    const plans = versionsOf(notes, key).map(({ value }) => value)
+    return (
+      <Friend
+        key={id}
+        {...{ id, status, sheet, trouble }}
+        label={describeFriend(friend, world)}
+        plans={plans.join(' ')}
+        error={isOff ? aheadText(ahead) : null}
+      />
+    )
+  })
+}
+
+interface FriendProps {
+  id: string
+  status: Status
+  label: string
+  sheet: Sheet
+  /** Separated by spaces. */
+  plans: string
+  trouble: string | null
+  error: string | null
+}
+
+const Friend = memo(function Friend({ id, status, label, sheet, plans, trouble, error }: FriendProps) {
+  const warning = trouble ?? error
+  const fill = trouble === null ? 'var(--warn)' : 'var(--bad)'
+  if (sheet.narrow)
+    return (
+      <Server id={id} label={label} status={status}>
+        <text className="name mid" y={warning === null ? 12 : -1} style={{ fontSize: 19 }}>
+          {capitalize(id)}
+        </text>
+        <text className="note mid" y={17} style={{ fill }}>
+          {warning?.replace(/(.*) ahead/, '+$1').replace(/(.*) behind/, '−$1')}
+        </text>
+      </Server>
+    )
+  const x = 18 - sheet.frame.x / 2
+  const isRoomy = sheet.pitch >= 80
+  const all = plans === '' ? [] : plans.split(' ')
+  return (
+    <Server id={id} label={label} status={status}>
+      <text className="name" x={x} y={isRoomy ? 0 : -2} style={{ fontSize: isRoomy ? 26 : 20 }}>
+        {capitalize(id)}
+      </text>
+      {(isRoomy || warning === null) && (
+        <text className="clocks-plan" x={x} y={isRoomy ? 24 : 17}>
+          {all.length === 0 ? 'no plan' : all.length === 1 && sheet.frame.x > 160 && 'plans '}
+          {all.slice(0, 3).map((plan, i) => (
+            <tspan key={`${plan} ${i.toString()}`} fill={planColor(plan)}>
+              {all.length === 1 ? plan.slice(0, 10) : `${i > 0 ? ' + ' : ''}${shortPlan(plan)}`}
+            </tspan>
+          ))}
+        </text>
+      )}
+      <text className="clocks-plan" x={x} y={isRoomy ? 45 : 17} style={{ fill }}>
+        {warning}
+      </text>
+    </Server>
+  )
+})

@@ -1,0 +1,122 @@
+import type { Micros } from '../../../../base/units.ts'
+import type { WorldView } from '../../../../lab/narration/world-view.ts'
+import { add, between, type Point, unit } from '../../../../ui/stage/geometry.ts'
+import { Pill } from '../../../../ui/stage/scene/shapes.tsx'
+import type { EventView } from '../../view-model/view-types.ts'
+import { idOf } from '../order.ts'
+import { isNote, planColor, shortPlan } from '../words.ts'
+import type { Sheet } from './sheet.ts'
+
+/** The events with their distances along the lanes. */
+export interface Placed {
+  sheet: Sheet
+  events: readonly EventView[]
+  along(event: Pick<EventView, 'friend' | 'number'>): number
+  now: number
+}
+
+export const pointOf = ({ sheet, along }: Placed, event: Pick<EventView, 'friend' | 'number'>): Point =>
+  sheet.at(along(event), sheet.friends.indexOf(event.friend))
+
+export const segment = (a: Point, b: Point): string => `M${a.x} ${a.y}L${b.x} ${b.y}`
+
+/** A lane has the colour of its friend's plan, and one stripe for each of several plans. */
+export function Lanes({ placed: { sheet, events, along, now } }: { placed: Placed }) {
+  const thick = sheet.narrow ? 4 : 6
+  return sheet.friends.map((friend, lane) => {
+    const own = events.filter((event) => event.friend === friend)
+    return (
+      <g key={friend} strokeLinecap="round">
+        <path className="clocks-lane" d={segment(sheet.at(16, lane), sheet.at(sheet.length - 16, lane))} />
+        {own.flatMap((event, i) => {
+          const next = own[i + 1]
+          const end = next === undefined ? now : along(next)
+          return (end < 0 ? [] : event.holds).map((plan, k) => {
+            const stripe = lane + ((k - (event.holds.length - 1) / 2) * (thick + 1)) / sheet.pitch
+            const d = segment(sheet.at(along(event), stripe), sheet.at(end, stripe))
+            return <path key={`${event.number} ${k.toString()}`} d={d} stroke={planColor(plan)} strokeWidth={thick} />
+          })
+        })}
+      </g>
+    )
+  })
+}
+
+export function Arrows({ placed }: { placed: Placed }) {
+  return placed.events.map((event) => {
+    if (event.kind !== 'heard' || event.other === null || placed.along(event) < 0) return null
+    const [from, to] = [pointOf(placed, event.other), pointOf(placed, event)]
+    return (
+      <Arrow
+        key={idOf(event)}
+        from={from}
+        to={to}
+        color={planColor(event.values[0])}
+        gap={placed.sheet.narrow ? 8 : 12}
+      />
+    )
+  })
+}
+
+/** It ends `gap` before its target. */
+export function Arrow({ from, to, color, gap }: { from: Point; to: Point; color: string; gap: number }) {
+  const way = unit(from, to)
+  const tip = add(to, way, -gap)
+  const angle = (Math.atan2(way.y, way.x) * 180) / Math.PI
+  return (
+    <g fill={color}>
+      <path d={segment(from, add(tip, way, -6))} stroke={color} strokeWidth={2.2} />
+      <path transform={`translate(${tip.x} ${tip.y}) rotate(${angle}) scale(${gap / 12})`} d="M0 0l-13-6.5v13z" />
+    </g>
+  )
+}
+
+/** After this time, a message that is neither in flight nor received is lost. Before, it may be waiting for the disk. */
+const LOST_AFTER: Micros = 60_000
+
+/** Messages that have not arrived: pills in flight, and crosses for the lost ones. */
+export function UnderWay({ placed, world, at }: { placed: Placed; world: WorldView; at: Micros }) {
+  const { events, sheet, along } = placed
+  const heard = new Set(events.flatMap(({ kind, other }) => (kind === 'heard' && other !== null ? [idOf(other)] : [])))
+  const open = events.filter((event) => event.kind === 'told' && !heard.has(idOf(event)))
+  const targetOf = (event: EventView): Point => {
+    const last = events.findLast(({ friend }) => friend === event.other?.friend)
+    const reach = Math.max(along(event), last === undefined ? 0 : along(last) - 20) + 66 * sheet.zooms[0]
+    return sheet.at(reach, sheet.friends.indexOf(event.other?.friend ?? ''))
+  }
+  const flying = world.flights.filter(isNote).map(({ id, from, to, sentAt, arrivesAt }) => {
+    const index = open.findLastIndex(
+      (one) => one.friend === from && one.other?.friend === to && one.trueAt <= sentAt + 1,
+    )
+    const [event] = index < 0 ? [] : open.splice(index, 1)
+    if (event === undefined) return null
+    const start = pointOf(placed, event)
+    const head = between(start, targetOf(event), Math.min(1, (at - sentAt) / Math.max(1, arrivesAt - sentAt)))
+    const color = planColor(event.values[0])
+    return (
+      <g key={id}>
+        <path d={segment(start, head)} stroke={color} strokeWidth={5} strokeLinecap="round" opacity={0.35} />
+        <Pill {...head} color={color} text={event.values.map(shortPlan).join(' ') || '–'} />
+      </g>
+    )
+  })
+  const lost = open.map((event) => {
+    const isForgotten = (events.find(({ friend }) => friend === event.other?.friend)?.trueAt ?? 0) > event.trueAt
+    const waits = world.processes.some(({ id, status }) => id === event.other?.friend && status === 'paused')
+    if (at - event.trueAt < LOST_AFTER || isForgotten || waits) return null
+    const start = pointOf(placed, event)
+    const { x, y } = between(start, sheet.at(along(event) + 50, sheet.friends.indexOf(event.other?.friend ?? '')), 0.45)
+    return (
+      <g key={idOf(event)} className="clocks-dropped">
+        <path d={segment(start, { x, y })} strokeDasharray="4 5" />
+        <path d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
+      </g>
+    )
+  })
+  return (
+    <>
+      {lost}
+      {flying}
+    </>
+  )
+}

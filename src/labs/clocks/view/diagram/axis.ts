@@ -1,0 +1,48 @@
+import { type Micros, MS } from '../../../../base/units.ts'
+import { clamp } from '../../../../ui/stage/geometry.ts'
+import type { EventView } from '../../view-model/view-types.ts'
+import { idOf } from '../order.ts'
+
+/** Distances along a lane, before zooming. */
+const START = 52
+const BETWEEN_DOTS = 40
+const BESIDE_DECISION = 58
+const BETWEEN_DECISIONS = 116
+const SLANT = 66
+const GROWTH_TAKES: Micros = 25 * MS
+
+/** Places each event one gap after its causes, and each decision after everything that came before it. */
+export function placeEvents(events: readonly EventView[]): ReadonlyMap<string, number> {
+  const places = new Map<string, number>()
+  const lasts = new Map<string, { at: number; isDecision: boolean }>()
+  let furthest = Number.NEGATIVE_INFINITY
+  for (const event of events) {
+    const last = lasts.get(event.friend)
+    const isDecision = event.kind === 'decided'
+    const gap = [BETWEEN_DOTS, BESIDE_DECISION, BETWEEN_DECISIONS][Number(isDecision) + Number(last?.isDecision ?? 0)]
+    const sent = event.kind === 'heard' && event.other !== null ? places.get(idOf(event.other)) : undefined
+    const at = Math.max(
+      last === undefined ? START : last.at + (gap as number),
+      sent === undefined ? 0 : sent + SLANT,
+      isDecision ? furthest + BETWEEN_DOTS : 0,
+    )
+    places.set(idOf(event), at)
+    lasts.set(event.friend, { at, isDecision })
+    furthest = Math.max(furthest, at)
+  }
+  return places
+}
+
+/** The place of the present: lanes grow a little after the furthest event, then wait. */
+export function placeOfNow(events: readonly EventView[], places: ReadonlyMap<string, number>, now: Micros): number {
+  const grown = (event: EventView) =>
+    (places.get(idOf(event)) ?? 0) + SLANT * Math.min(1, (now - event.trueAt) / GROWTH_TAKES)
+  return Math.round(Math.max(START, ...events.map(grown)))
+}
+
+/** Fits the places up to `now` into a length: it zooms out to a limit, then scrolls the earliest ones away. */
+export function fitAxis(now: number, length: number, [least, most]: readonly [number, number]) {
+  const zoom = clamp((length - 24) / now, least, most)
+  const shift = Math.max(0, now * zoom + 24 - length)
+  return { zoom, shift }
+}

@@ -1,0 +1,74 @@
+import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import type { Standing } from '../../../../ui/stage/layout.ts'
+import type { Plan, Room, Spot } from '../../../../ui/stage/scene/plan.ts'
+
+/** The diagram's layout. Time runs to the right, or downwards on a narrow stage. */
+export interface Sheet extends Plan {
+  narrow: boolean
+  frame: Box
+  card: Box
+  friends: readonly string[]
+  /** The frame's length along time, and the distance between lanes. */
+  length: number
+  pitch: number
+  /** The radius of a decision. */
+  radius: number
+  /** The least and the greatest zoom of the time axis. */
+  zooms: readonly [number, number]
+  /** The frame's two edges across time, in lanes. */
+  edges: readonly [number, number]
+  /** The point at a distance along time, on a lane. Lanes may be fractions. */
+  at(along: number, lane: number): Point
+}
+
+export function sheetOf(room: Room, processes: readonly Standing[]): Sheet {
+  const friends = processes.filter(({ id }) => processes.some(({ beside }) => beside === id)).map(({ id }) => id)
+  return room.narrow ? upright(room, friends) : level(room, friends)
+}
+
+function level({ width, height }: Room, friends: readonly string[]): Sheet {
+  const [names, aside] = width > 1150 ? [180, 240] : [148, 196]
+  const frame = { x: names, y: 10, width: width - names - aside - 36, height: height - 22 }
+  const [head, foot] = height > 500 ? [clamp(height * 0.17, 96, 116), 136] : [74, 86]
+  const pitch = Math.min(170, (frame.height - head - foot) / Math.max(1, friends.length - 1))
+  const top = frame.y + head + (frame.height - head - foot - pitch * (friends.length - 1)) / 2
+  const at = (along: number, lane: number) => ({ x: frame.x + along, y: top + lane * pitch })
+  const spot = (lane: number): Spot => ({
+    x: names / 2,
+    y: at(0, lane).y,
+    width: names - 30,
+    height: Math.min(60, pitch - 12),
+  })
+  return {
+    narrow: false,
+    frame,
+    card: { ...frame, x: width - aside - 20, width: aside },
+    friends,
+    length: frame.width,
+    pitch,
+    radius: pitch >= 96 ? 26 : 19,
+    zooms: pitch >= 96 ? [0.8, 1.25] : [0.7, 1.2],
+    edges: [(frame.y - top) / pitch, (frame.y + frame.height - top) / pitch],
+    at,
+    spots: new Map(friends.map((id, i) => [id, spot(i)])),
+  }
+}
+
+function upright({ width, height }: Room, friends: readonly string[]): Sheet {
+  const frame = { x: 6, y: 46, width: width - 12, height: height - 46 - 108 }
+  const pitch = Math.min(130, (width - 160) / Math.max(1, friends.length - 1))
+  const at = (along: number, lane: number) => ({ x: 118 + lane * pitch, y: frame.y + along })
+  return {
+    narrow: true,
+    frame,
+    card: { x: 6, y: height - 102, width: width - 12, height: 98 },
+    friends,
+    length: frame.height,
+    pitch,
+    radius: 17,
+    zooms: [0.46, 0.8],
+    edges: [(frame.x - 118) / pitch, (frame.x + frame.width - 118) / pitch],
+    at,
+    spots: new Map(friends.map((id, i) => [id, { x: at(0, i).x, y: 23, width: Math.min(pitch, 80) - 12, height: 34 }])),
+  }
+}

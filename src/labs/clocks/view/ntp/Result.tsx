@@ -1,0 +1,121 @@
+import { scaleLinear } from 'd3'
+import { m } from 'framer-motion'
+import { capitalize } from '../../../../kit/text.ts'
+import type { Box } from '../../../../ui/stage/geometry.ts'
+import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import type { Estimate } from '../../protocol/ntp/time-keeping.ts'
+import type { ExchangeView, FriendView } from '../../view-model/view-types.ts'
+import { millis, SERVER } from './Exchange.tsx'
+
+/** The offset and round trip of the exchange, and each server's interval for the true time. */
+export function Result(props: { box: Box; friend: FriendView; exchange: ExchangeView | undefined; narrow: boolean }) {
+  const { box, friend, exchange, narrow } = props
+  const { offset, delay } = exchange?.sample ?? {}
+  const isTall = box.height > 340
+  const pad = narrow ? 14 : 24
+  const estimate = (friend.estimate?.sources.length ?? 0) > 1 ? friend.estimate : null
+  const step = isTall ? (estimate === null ? 150 : 108) : narrow ? 0 : 58
+  const top = isTall
+    ? estimate === null
+      ? box.height / 2 - 110
+      : 44
+    : narrow && estimate === null
+      ? box.height / 2 - 22
+      : 26
+  const figures = [
+    {
+      name: 'Offset',
+      formula: '((t1−t0) + (t2−t3)) / 2',
+      value: offset === undefined ? '?' : `${offset >= 500 ? '+' : ''}${millis(offset)} ms`,
+    },
+    { name: 'Round trip', formula: '(t3−t0) − (t2−t1)', value: delay === undefined ? '?' : `${millis(delay)} ms` },
+  ]
+  const used = top + step + (isTall ? 96 : narrow ? 52 : 34)
+  return (
+    <g className="clocks-result">
+      <Card {...box} rx={20} />
+      {figures.map(({ name, formula, value }, i) => (
+        <g
+          key={name}
+          transform={`translate(${box.x + pad + (narrow ? i * box.width * 0.53 : 0)} ${box.y + top + i * step})`}
+        >
+          <text className="title">{name}</text>
+          <text className="note" y={isTall ? 23 : 19} style={{ fontSize: isTall ? 16 : 14 }}>
+            {formula}
+          </text>
+          <text
+            className="name"
+            {...(isTall ? { y: 66 } : narrow ? { y: 43 } : { x: box.width - 2 * pad, y: 0, textAnchor: 'end' })}
+            style={{ fontSize: isTall ? 36 : 21 }}
+          >
+            {value}
+          </text>
+        </g>
+      ))}
+      {estimate !== null && (
+        <Intervals
+          estimate={estimate}
+          name={capitalize(friend.id)}
+          box={{ x: box.x + pad, y: box.y + used, width: box.width - 2 * pad, height: box.height - used - 10 }}
+        />
+      )}
+    </g>
+  )
+}
+
+/** The true time lies where most intervals overlap. A server outside that range is ignored. */
+function Intervals({
+  estimate: { sources, low, high, liars },
+  name,
+  box,
+}: {
+  estimate: Estimate
+  name: string
+  box: Box
+}) {
+  const ends = sources.flatMap(({ ahead, distance }) => [ahead - distance, ahead + distance])
+  const x = scaleLinear([Math.min(...ends), Math.max(...ends)], [50, box.width - 28])
+  const head = box.height > 100 ? 30 : 4
+  const row = Math.min(34, (box.height - head) / sources.length)
+  return (
+    <g transform={`translate(${box.x} ${box.y})`}>
+      {head > 4 && (
+        <text className="title" y={16}>
+          {low === null ? 'The servers have no majority' : `${name} trusts the overlap`}
+        </text>
+      )}
+      {low !== null && high !== null && (
+        <rect
+          x={x(low)}
+          y={head}
+          width={Math.max(3, x(high) - x(low))}
+          height={row * sources.length}
+          rx={6}
+          fill="var(--green-soft)"
+        />
+      )}
+      {sources.map(({ server, ahead, distance }, i) => {
+        const isLiar = liars.includes(server)
+        const width = Math.max(6, x(ahead + distance) - x(ahead - distance))
+        return (
+          <g key={server} transform={`translate(0 ${head + (i + 0.5) * row})`}>
+            {row >= 16 && (
+              <text className="note" y={5}>
+                {server}
+              </text>
+            )}
+            <m.rect
+              initial={false}
+              animate={{ attrX: x(ahead - distance), width }}
+              y={-4}
+              height={8}
+              rx={4}
+              fill={isLiar ? 'var(--bad)' : SERVER}
+            />
+            {isLiar && <StatusBadge status="down" x={box.width - 9} y={0} r={9} />}
+          </g>
+        )
+      })}
+    </g>
+  )
+}

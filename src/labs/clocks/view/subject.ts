@@ -1,0 +1,59 @@
+import type { WorldView } from '../../../lab/narration/world-view.ts'
+import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
+import { versionId } from '../protocol/conflicts.ts'
+import { topicOf } from '../scripting/topics.ts'
+import type { ClocksView, EventView } from '../view-model/view-types.ts'
+import { idOf, type Order, relationsTo } from './order.ts'
+import type { ClockName, ClockSelection } from './selection.ts'
+
+/** The NTP topic shows watches and one exchange, until somebody decides something. */
+export const showsNtp = (view: ClocksView, { config }: WorldView): boolean =>
+  view.friends.every(({ events }) => events.length === 0) && topicOf(config as ClocksConfig) === 'ntp'
+
+/** The events that the diagram explains, and the clock that it shows. */
+export interface Subject {
+  /** The event whose past and future are shaded. */
+  first: EventView | undefined
+  second: EventView | undefined
+  /** Every other event's place relative to the first. */
+  relations: ReadonlyMap<string, Order>
+  /** The decisions that last-write-wins has dropped somewhere, by id. */
+  lost: ReadonlySet<string>
+  clock: ClockName
+}
+
+export function subjectOf(events: readonly EventView[], config: ClocksConfig, selection: ClockSelection): Subject {
+  const picked = selection.events.flatMap((id) => events.find((event) => idOf(event) === id) ?? [])
+  const [first, second] = picked.length > 0 ? picked : latestPair(events)
+  return {
+    first,
+    second,
+    relations: first === undefined ? new Map() : relationsTo(idOf(first), events),
+    lost: new Set(events.flatMap(({ lost }) => lost.map(versionId))),
+    clock: isLastWrite(config) ? config.stamp : (selection.clock ?? usualClock(events, config)),
+  }
+}
+
+export function usualClock(events: readonly EventView[], config: ClocksConfig): ClockName {
+  if (config.commitWait) return 'wall'
+  return config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1) ? 'vector' : 'lamport'
+}
+
+/** The two decisions of the latest conflict; without one since the last decision, the last two decisions. */
+function latestPair(events: readonly EventView[]): EventView[] {
+  const decisions = events.filter(({ kind }) => kind === 'decided').toReversed()
+  const last = events.findLast(
+    ({ kind, lost, holds }) => kind === 'decided' || lost.length > 0 || (kind === 'heard' && holds.length > 1),
+  )
+  const [lost] = last?.lost ?? []
+  const pair =
+    lost !== undefined && last?.winner
+      ? [lost, last.winner].flatMap((version) => decisions.find((event) => idOf(event) === versionId(version)) ?? [])
+      : decisions.filter(
+          (event) =>
+            last?.kind === 'heard' &&
+            last.holds.includes(event.values[0] ?? '') &&
+            event === decisions.find(({ values }) => values[0] === event.values[0]),
+        )
+  return (pair.length < 2 ? decisions : pair).slice(0, 2)
+}
