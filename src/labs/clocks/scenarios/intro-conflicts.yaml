@@ -29,4 +29,4 @@ expect:
   - { text: Dave’s decision is acknowledged, expect: last succeeded }
   - { text: Dave still holds Tuesday, expect: dave holds only Tuesday, after: 300ms }
   - always no violation
-until: 2s
+until: 600ms

@@ -2,7 +2,7 @@
 format: 1
 lab: clocks
 title: Alice sets her clock
-about: Alice’s clock is 250 ms behind. From the four timestamps of one exchange, NTP computes the offset and corrects it.
+about: Alice’s clock is 250 ms ahead. From the four timestamps of one exchange, NTP computes the offset and corrects it.
 topic: time
 seed: 1
 servers: 2
@@ -13,16 +13,16 @@ setup:
   network: { latency: 40ms }
 script:
   - at: 0ms
-    title: Alice’s clock is 250 ms behind, and she cannot see that.
+    title: Alice’s clock is 250 ms ahead, and she cannot see that.
     say: She will ask three time servers. Their replies take time to travel.
-    do: [{ clock: alice -250ms }, { clock: ben +150ms }]
+    do: [{ clock: alice +250ms }, { clock: ben -150ms }]
   - { at: 100ms, title: "Alice notes when she asks: t0.", say: "The server notes when the request arrives, t1, and when it replies, t2." }
   - at: 190ms
-    title: From four timestamps, Alice computes an offset of 250 ms and corrects her clock.
+    title: From four timestamps, Alice finds that she is 250 ms ahead and corrects her clock.
     say: "NTP assumes that both ways take equally long. Try this: send a slow request. What offset does she measure?"
     pause: true
 expect:
-  - { text: Alice measures her offset, expect: alice measured an offset of 250 ms }
+  - { text: The round trip takes 80 ms, expect: alice measured a round trip of 80 ms }
   - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 190ms }
   - always no violation
-until: 3s
+until: 500ms

@@ -18,4 +18,4 @@ script:
 expect:
   - { text: Dave holds both plans, expect: dave holds 2 siblings }
   - always no violation
-until: 3s
+until: 700ms

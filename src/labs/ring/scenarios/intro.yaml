@@ -42,4 +42,4 @@ expect:
   - { text: The write succeeds, expect: mango was written }
   - { text: The third copy arrives later, expect: n4 holds mango = 7, after: 125ms }
   - always no violation
-until: 3s
+until: 500ms

@@ -14,7 +14,7 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
   const isTall = box.height > 340
   const pad = narrow ? 14 : 24
   const estimate = (friend.estimate?.sources.length ?? 0) > 1 ? friend.estimate : null
-  const step = isTall ? (estimate === null ? 150 : 108) : narrow ? 0 : 58
+  const step = isTall ? (estimate === null ? 150 : box.height > 480 ? 124 : 100) : narrow ? 0 : 58
   const top = isTall
     ? estimate === null
       ? box.height / 2 - 110
@@ -30,7 +30,7 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
     },
     { name: 'Round trip', formula: '(t3−t0) − (t2−t1)', value: delay === undefined ? '?' : `${millis(delay)} ms` },
   ]
-  const used = top + step + (isTall ? 96 : narrow ? 52 : 34)
+  const used = top + step + (isTall ? step - 18 : narrow ? 52 : 34)
   return (
     <g className="clocks-result">
       <Card {...box} rx={20} />
@@ -74,14 +74,22 @@ function Intervals({
   box: Box
 }) {
   const ends = sources.flatMap(({ ahead, distance }) => [ahead - distance, ahead + distance])
-  const x = scaleLinear([Math.min(...ends), Math.max(...ends)], [50, box.width - 28])
-  const head = box.height > 100 ? 30 : 4
-  const row = Math.min(34, (box.height - head) / sources.length)
+  const [least, most] = [Math.min(...ends), Math.max(...ends)]
+  // A margin shows where the intervals end, even if all are alike.
+  const margin = Math.max(0, 4 * Math.min(...sources.map(({ distance }) => distance)) - (most - least)) / 2
+  const x = scaleLinear([least - margin, most + margin], [50, box.width - 28])
+  const [head, foot] = box.height > 130 ? [32, 30] : [4, 0]
+  const row = Math.min(44, (box.height - head - foot) / sources.length)
   return (
     <g transform={`translate(${box.x} ${box.y})`}>
       {head > 4 && (
         <text className="title" y={16}>
-          {low === null ? 'The servers have no majority' : `${name} trusts the overlap`}
+          What each server says
+        </text>
+      )}
+      {foot > 0 && (
+        <text className="note" y={head + row * sources.length + 22}>
+          {low === null ? 'No majority agrees' : `${name} trusts the shaded overlap`}
         </text>
       )}
       {low !== null && high !== null && (

@@ -3,22 +3,14 @@ import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
-import { Quorum } from './Quorum.tsx'
 import { LADDER } from './ladder.ts'
 
-/** Shows the layout, the load per server and the quorum guarantees. */
+/** Shows the layout and the load per server. */
 export function Load(props: LabProps<RingLabView>) {
-  const { view, dispatch } = props
   return (
     <>
       <Ladder {...props} />
       <Shares {...props} />
-      {view.layout === 'ring' && (
-        <section className="section">
-          <h3 className="section-title">Quorums</h3>
-          <Quorum view={view} dispatch={dispatch} />
-        </section>
-      )}
     </>
   )
 }
