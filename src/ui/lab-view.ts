@@ -18,6 +18,8 @@ export interface LabView<V> {
   caption?(view: V, world: WorldView): Caption | null
   /** Calls the listener when `caption` may change without a new frame. Returns an unsubscribe function. */
   subscribe?(listener: () => void): () => void
+  /** For a key-value store: what each server holds of one key. Two such labs are compared in one common picture. */
+  replicas?(view: V, world: WorldView, key: string): Replicas
   /** Panels under *Inspect*. */
   panels: readonly Panel<V>[]
   /**
@@ -42,6 +44,15 @@ export interface Caption {
   tone?: 'plain' | 'good' | 'bad'
   /** It answers something that the user just pressed or ran, so it takes precedence even over a scenario's words. */
   overrides?: true
+}
+
+export interface Replicas {
+  /** When the store answers, in a few words: `a majority must agree`. */
+  rule: string
+  /** Each server's values; several are siblings. */
+  values: Readonly<Record<ProcessId, readonly string[]>>
+  /** The leader that each server follows; a leader names itself. Null for a store without leaders, drawn as a ring. */
+  leaders: Readonly<Record<ProcessId, ProcessId | null>> | null
 }
 
 export interface PageOptions {

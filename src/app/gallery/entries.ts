@@ -43,10 +43,13 @@ export function labsBySubject(): readonly { subject: string; labs: readonly Entr
   )
 }
 
-/** One way into each comparison of two labs: its lesson, or else its first scenario. */
+/** One way into each comparison of two labs: its opening scene, or else its first entry. */
 function comparisons(): readonly Entry[] {
   const pairs = new Set(entries.map(({ lab }) => lab).filter((lab) => new Set(lab.split('+')).size > 1))
-  return [...pairs].flatMap((pair) => entries.find(({ lab }) => lab === pair) ?? [])
+  return [...pairs].flatMap((pair) => {
+    const own = entries.filter(({ lab }) => lab === pair)
+    return own.find(({ id }) => id.endsWith('/intro')) ?? own[0] ?? []
+  })
 }
 
 /** The title of a lab or pair of labs, without loading their code. Falls back to the capitalized id. */

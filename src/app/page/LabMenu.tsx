@@ -12,10 +12,12 @@ interface LabMenuProps {
   /** The current lab. */
   open: string
   onClose(reason: CloseReason): void
+  /** Given by a comparison of two labs, which shares itself and has no topics. */
+  onShare?(): void
 }
 
 /** All labs by subject, each with a picture and a line, and what the header has no room for. */
-export function LabMenu({ open, onClose }: LabMenuProps) {
+export function LabMenu({ open, onClose, onShare }: LabMenuProps) {
   const choose = (id: string, kind: Entry['kind']) => {
     onClose('chosen')
     if (kind === 'lab') openScene(id)
@@ -24,8 +26,8 @@ export function LabMenu({ open, onClose }: LabMenuProps) {
   return (
     <Menu label="Labs" className="lab-menu" onClose={onClose}>
       <BeforeChoice value={() => onClose('chosen')}>
-        {innerWidth <= 900 && <Topics />}
-        <PageItems />
+        {innerWidth <= 900 && onShare === undefined && <Topics />}
+        <PageItems onShare={onShare} />
       </BeforeChoice>
       <div className="lab-menu-subjects">
         {labsBySubject().map(({ subject, labs }) => (
@@ -66,12 +68,13 @@ function Topics() {
   )
 }
 
-function PageItems() {
+function PageItems({ onShare }: { onShare: (() => void) | undefined }) {
   const isDark = useStore((s) => s.theme === 'night')
   const isLarge = useStore((s) => s.size === 'projector')
   return (
     <div role="group" aria-label="Page" className="lab-menu-row">
-      {innerWidth <= 640 && (
+      {innerWidth <= 640 && onShare !== undefined && <MenuItem onChoose={onShare}>Share</MenuItem>}
+      {innerWidth <= 640 && onShare === undefined && (
         <>
           <MenuItem onChoose={() => actions.setPresenting('on')}>Present</MenuItem>
           <MenuItem onChoose={() => actions.openDialog('share')}>Share</MenuItem>

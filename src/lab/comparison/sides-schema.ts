@@ -11,6 +11,7 @@ import {
   recap,
   seed,
   setup,
+  speed,
   text,
   uses,
 } from '../scenario/scenario-schema.ts'
@@ -31,6 +32,7 @@ const part = fields({
   at,
   title: v.optional(text),
   say: v.optional(text),
+  pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses here, unless the user has acted.'))),
   do: v.optional(commands),
 })
 
@@ -84,6 +86,7 @@ export const sidesSchema = fields({
   course: v.optional(course),
   difficulty: v.optional(difficulty),
   seed,
+  speed: v.optional(speed),
   fixedSeed: v.optional(v.boolean()),
   servers: v.optional(v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1'))),
   sides: v.pipe(

@@ -124,7 +124,7 @@ const optional = v.pipe(
 
 const unless = v.pipe(text, v.description('If it holds when the part comes true, its commands are left out.'))
 
-const speed = v.pipe(
+export const speed = v.pipe(
   v.number(),
   v.minValue(0.01, 'expected 0.01 to 100'),
   v.maxValue(100, 'expected 0.01 to 100'),

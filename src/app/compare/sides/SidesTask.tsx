@@ -1,18 +1,25 @@
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
-import { type Challenge, judge } from '../../../lab/scenario/challenge.ts'
+import { type Challenge, judge, type Judged } from '../../../lab/scenario/challenge.ts'
 import { type EndedSide, isSidesGoalMet } from '../../../lab/comparison/sides-goal.ts'
+import { Tool } from '../../../ui/Tool.tsx'
+import { scrollable } from '../../lesson/scrollable.ts'
+import { TOOL_WORDS } from '../../lesson/tool-words.ts'
+import { openBuiltIn } from '../../open/open-actions.ts'
 import { Words } from '../../lesson/Words.tsx'
 import { handInSides } from './share-sides.ts'
 import { type SideShown, type SidesPlan, useSides } from './sides-state.ts'
 import '../../lesson/lesson.css'
+import '../../lesson/challenge.css'
 
-const VERDICTS = { open: '', met: '✓ Met', spoiled: 'Met, but with more than is allowed', missed: '✗ Not met' } as const
+const VERDICTS = { open: '', met: 'Goal met', spoiled: 'Too many moves', missed: 'Goal missed' } as const
 
 /** A two-lab challenge: goal, budget and verdict. */
 export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) {
   const sides = useSides((s) => s.sides)
   const until = useSides((s) => s.until)
+  const [asked, setAsked] = useState(0)
+  const [saved, setSaved] = useState(false)
   if (sides === null) return null
   const at = sides[0].frame?.moment.at ?? 0
   const own = sides[0].run.commands.filter(({ scripted }) => scripted !== true)
@@ -21,40 +28,50 @@ export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) 
     ok: ended ? isSidesGoalMet(plan.together, [endOf(sides[0]), endOf(sides[1])], until) : null,
     at: null,
   })
+  const { hints, impossible } = task
+  const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
+  if (impossible !== null && asked > hints.length) texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
+  const save = () => void handInSides(plan.id).then(() => setSaved(useSides.getState().problem === null))
   return (
-    <section className="sides-lesson" aria-label="Challenge">
-      <div className="lesson-text">
-        <Words text={plan.about} glossary={[]} />
-        <div className="challenge-goal" data-verdict={verdict} role="status">
-          <p>
-            <strong>{task.goal}</strong>
-          </p>
-          <p className="dim">
-            {ended
-              ? `${VERDICTS[verdict]}.`
-              : `The goal is checked at ${formatInstant(until)}. Act, then play to the end.`}{' '}
-            {uses
-              .map(
-                ({ tool, used, most }) =>
-                  `${tool === 'ask' ? 'requests' : `${tool}s`}: ${used}${most === null ? '' : ` of ${most}`}`,
-              )
-              .join(', ')}
-          </p>
-        </div>
-        <Hints key={plan.id} task={task} />
+    <section className="lesson challenge" aria-label="Challenge" data-verdict={verdict}>
+      <div key={asked} className="lesson-text" ref={scrollable} aria-live="polite">
+        <h2>
+          <span>{verdict === 'met' ? 'Solved' : 'Goal'}</span> {task.goal}
+        </h2>
+        <Words text={verdict === 'met' ? task.why || hints.join(' ') : [...texts.toReversed(), plan.about].join('\n\n')} glossary={[]} />
       </div>
-      {plan.id !== '' && task.impossible === null && (
-        <button
-          type="button"
-          className="button primary"
-          aria-disabled={verdict !== 'met'}
-          title={verdict === 'met' ? 'A file with both runs, which netsplit run verifies' : 'Once the goal is met'}
-          onClick={() => verdict === 'met' && void handInSides(plan.id)}
-        >
-          Save to hand in
-        </button>
-      )}
+      <div className="challenge-side">
+        <Moves uses={uses} />
+        <footer>
+          <p className="challenge-verdict" role="status" data-failed={(ended && verdict !== 'met') || undefined}>
+            {saved ? 'Saved. Send this file to your teacher.' : ended ? VERDICTS[verdict] : `Checked at ${formatInstant(until)}`}
+          </p>
+          {verdict !== 'met' && asked < hints.length + (impossible === null ? 0 : 1) && (
+            <Tool className="button quiet" onClick={() => setAsked(asked + 1)}>
+              {asked === hints.length ? 'Is it possible?' : asked === 0 ? 'Hint' : 'Another hint'}
+            </Tool>
+          )}
+          {plan.id !== '' && <Tool onClick={() => openBuiltIn(plan.id)}>Start again</Tool>}
+          {plan.id !== '' && verdict === 'met' && (
+            <Tool className="button primary" title="A file with both runs, which netsplit run verifies" onClick={save}>
+              Save to hand in
+            </Tool>
+          )}
+        </footer>
+      </div>
     </section>
+  )
+}
+
+function Moves({ uses }: Pick<Judged, 'uses'>) {
+  return (
+    <ul className="challenge-moves" aria-label="Allowed moves">
+      {uses.map(({ tool, used, most }) => (
+        <li key={tool} data-over={(most !== null && used > most) || undefined}>
+          {TOOL_WORDS[tool].name} <b>{most === null ? used : `${used} of ${most}`}</b>
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -63,30 +80,3 @@ const endOf = ({ lab, operations, expectations }: SideShown): EndedSide => ({
   operations,
   expectations,
 })
-
-function Hints({ task: { hints, impossible } }: { task: Challenge }) {
-  const [shown, setShown] = useState(0)
-  const [given, setGiven] = useState(false)
-  return (
-    <div className="challenge-hints" aria-live="polite">
-      {hints.slice(0, shown).map((hint) => (
-        <Words key={hint} text={hint} glossary={[]} />
-      ))}
-      {shown < hints.length && (
-        <button type="button" className="link-button" onClick={() => setShown(shown + 1)}>
-          {shown === 0 ? 'A hint' : 'Another hint'}
-        </button>
-      )}{' '}
-      {impossible !== null && !given && (
-        <button type="button" className="link-button" onClick={() => setGiven(true)}>
-          I believe that it cannot be done
-        </button>
-      )}
-      {impossible !== null && given && (
-        <div className="lesson-answer">
-          <Words text={`${impossible.why}\n\n${impossible.searched}`} glossary={[]} />
-        </div>
-      )}
-    </div>
-  )
-}

@@ -1,68 +1,91 @@
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
+import type { Pair } from '../../../lab/comparison/comparison.ts'
 import { AskWhy } from '../../../ui/ask-why.ts'
-import { Modal } from '../../controls/Modal.tsx'
+import { onDemand } from '../../../ui/later.ts'
+import { actions } from '../../actions.ts'
 import { Part } from '../../controls/Part.tsx'
+import { useModal } from '../../controls/use-modal.ts'
 import { READING_MS, useThrottled } from '../../controls/use-throttled.ts'
-import { SIDES } from '../compare-state.ts'
-import { ActOnBoth } from './ActOnBoth.tsx'
-import { AnswerTable } from './AnswerTable.tsx'
-import { SideLevels } from './SideLevels.tsx'
-import { SidesGuide } from './SidesGuide.tsx'
-import { SidesTime } from './SidesTime.tsx'
-import { SideStage } from './SideStage.tsx'
-import { SideTracks } from './SideTracks.tsx'
-import { useSides } from './sides-state.ts'
+import { useStore } from '../../store.ts'
+import { Arrived } from '../Arrived.tsx'
+import { SidesCaption } from './frame/SidesCaption.tsx'
+import { SidesDock } from './frame/SidesDock.tsx'
+import { SidesHeader } from './frame/SidesHeader.tsx'
 import { stopSides } from './sides-controller.ts'
+import { type SideShown, type SidesPlan, useSides } from './sides-state.ts'
+import { SidesStage } from './stage/SidesStage.tsx'
 import { useSidesKeys } from './use-sides-keys.ts'
+import { useSituation } from './use-situation.ts'
 import '../compare.css'
 import './sides.css'
 
-/** Two labs under one script: the same cuts and requests go to both, and the answers are listed between them. */
+const SidesInspect = onDemand(async () => (await import('./frame/SidesInspect.tsx')).SidesInspect)
+const SidesLesson = onDemand(async () => (await import('./SidesLesson.tsx')).SidesLesson)
+const SidesTask = onDemand(async () => (await import('./SidesTask.tsx')).SidesTask)
+
+/** Two labs under one script. It covers the page with the same frame: header, stage, caption and dock. */
 export function SidesView() {
   const plan = useSides((s) => s.plan)
   const sides = useSides((s) => s.sides)
-  const problem = useSides((s) => s.problem)
-  const pace = useSides((s) => (s.playing ? READING_MS : 0))
-  // Stages update every frame; text updates ten times a second.
-  const read = useThrottled(sides, pace) ?? sides
+  const isLarge = useStore((s) => s.size === 'projector')
+  const dialog = useModal()
   useSidesKeys()
   // The engines live outside React.
   useEffect(() => stopSides, [])
-  if (plan === null || sides === null || read === null)
-    return (
-      <Modal key="starting" title="Two labs" className="compare-view sides-view">
-        <p className="dim">Starting both clusters…</p>
-      </Modal>
-    )
   return (
-    <Modal key="open" title={plan.title} className="compare-view sides-view">
-      {/* Why? is answered from the page's own run. */}
-      <AskWhy value={null}>
-        <div className="sides-body">
-          {SIDES.map((i) => (
-            <SideStage key={i} index={i} side={sides[i]} bill={read[i]} />
-          ))}
-          <div className="sides-middle">
-            <SidesGuide plan={plan} />
-            <ActOnBoth sides={read} />
-            {problem !== null && (
-              <p role="alert" className="sides-problem">
-                {problem}
-              </p>
-            )}
-            <Part name="The list of requests">
-              <AnswerTable sides={read} />
-            </Part>
+    <dialog
+      ref={dialog}
+      className="sides-view"
+      aria-label={plan?.title ?? 'Two labs'}
+      tabIndex={-1}
+      data-guided={(plan !== null && (plan.steps.length > 0 || plan.challenge !== null)) || undefined}
+      data-large={isLarge || undefined}
+      onCancel={(event) => {
+        event.preventDefault()
+        if (!useStore.getState().embedded) actions.openDialog(null)
+      }}
+    >
+      {plan === null || sides === null || sides.some(({ frame }) => frame === null) ? (
+        <p className="loading late">Starting both clusters…</p>
+      ) : (
+        // The page's own run cannot answer Why? for these two.
+        <AskWhy value={null}>
+          <Page plan={plan} sides={sides} />
+        </AskWhy>
+      )}
+    </dialog>
+  )
+}
+
+function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
+  const pace = useSides((s) => (s.playing ? READING_MS : 0))
+  const arrival = useSides((s) => s.arrival)
+  const embedded = useStore((s) => s.embedded)
+  const [inspecting, setInspecting] = useState(false)
+  // Stages update every frame; text updates ten times a second.
+  const read = useThrottled(sides, pace) ?? sides
+  const situation = useSituation(sides)
+  const isLesson = plan.steps.length > 0
+  return (
+    <>
+      {!embedded && <SidesHeader plan={plan} inspecting={inspecting} onInspect={() => setInspecting(!inspecting)} />}
+      <SidesStage sides={sides} situation={situation} />
+      {inspecting && (
+        <Part name="Inspect">
+          <SidesInspect sides={read} />
+        </Part>
+      )}
+      <div className="sides-below">
+        {arrival !== null && <Arrived arrival={arrival} names={[sides[0].name, sides[1].name]} />}
+        {isLesson && <SidesLesson key={plan.id} plan={plan} />}
+        {plan.challenge !== null && <SidesTask key={plan.id} plan={plan} task={plan.challenge} />}
+        {!isLesson && plan.challenge === null && (
+          <div role="status">
+            <SidesCaption plan={plan} sides={read} situation={situation} onWhy={() => setInspecting(true)} />
           </div>
-          <div className="sides-history">
-            <Part name="The client histories">
-              <SideTracks sides={read} />
-              <SideLevels sides={read} />
-            </Part>
-          </div>
-          <SidesTime />
-        </div>
-      </AskWhy>
-    </Modal>
+        )}
+        {!isLesson && <SidesDock sides={read} situation={situation} />}
+      </div>
+    </>
   )
 }

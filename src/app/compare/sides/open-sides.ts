@@ -11,25 +11,27 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   const sides = await Promise.all(sided.sides.map(sideShown))
   const [a, b] = sides
   if (!a || !b) return `the page has no view for ${sided.sides[sides.indexOf(null)]?.lab.id}`
-  const { title, about, steps, challenge, together, until } = sided
-  const { script } = sided.sides[0].scenario
+  const { title, about, steps, recap, challenge, together, until } = sided
+  const { script, speed } = sided.sides[0].scenario
   const playing = steps.length === 0 && challenge === null
   const [first] = steps
-  const at = { at: first === undefined ? 0 : standOf(first) }
-  startSides({ id, title, about, script, steps, challenge, together }, [a, b] as Pair<SideShown>, until, {
+  // An opening scene skips the wait for its first part.
+  const start = first?.at ?? (id.endsWith('/intro') ? script[0]?.at : 0) ?? 0
+  const at = { at: standOf({ at: start }) }
+  startSides({ id, title, about, script, steps, recap, challenge, together }, [a, b] as Pair<SideShown>, until, {
     playing,
     moments: [at, at],
   })
-  await coverPage(a.lab.engine.id)
+  await coverPage(a.lab.engine.id, speed ?? WATCHING)
   return null
 }
 
 /** Pauses the ordinary page behind the comparison. */
-export async function coverPage(lab: string): Promise<void> {
-  useStore.setState({ playing: false, dialog: 'sides', speed: WATCHING })
+export async function coverPage(lab: string, speed = WATCHING): Promise<void> {
+  useStore.setState({ playing: false, dialog: 'sides', speed })
   if (useStore.getState().lab !== null) return
   await openLab(lab)
-  useStore.setState({ playing: false, speed: WATCHING })
+  useStore.setState({ playing: false, speed })
 }
 
 async function sideShown({ name, lab: engine, scenario }: Side): Promise<SideShown | null> {

@@ -74,7 +74,7 @@ export async function openSharedSides({ lab, besideLab, shared }: ReadRun): Prom
   const b = await shownOf(beside.names[1], besideLab, beside)
   if (a === null || b === null) return false
   const { id = '', title = 'Comparison', about = '', script = [], challenge = null, together = [] } = plan ?? {}
-  startSides({ id, title, about, script, steps: [], challenge, together }, [a, b], beside.until, {
+  startSides({ id, title, about, script, steps: [], recap: [], challenge, together }, [a, b], beside.until, {
     moments: [moment, beside.moment],
     playing: false,
   })

@@ -21,7 +21,9 @@ export function healBoth(): void {
 
 /** Applies a cut or heal from one stage to both clusters, whose clients may differ. */
 export function actFromStage(command: Command<LabTypes>): void {
-  if (command.type !== 'cut' && command.type !== 'mend') return
+  const { steps = [], challenge = null } = useSides.getState().plan ?? {}
+  // A lesson keeps to its script, and a challenge counts the cuts made in the dock.
+  if (steps.length > 0 || challenge !== null || (command.type !== 'cut' && command.type !== 'mend')) return
   const { type, links } = command
   actOnBoth((side) => {
     const servers = new Set(serversOf(processesOf(side)))
@@ -59,7 +61,8 @@ export function freeClient(sides: Pair<SideShown>, via: ProcessId, at: number): 
 export function nextValue(): string {
   const { sides } = useSides.getState()
   const [side] = sides ?? []
-  const written = (side?.operations ?? []).map(({ what }) => Number(valueOf(side as SideShown, what)))
+  const made = (side?.operations ?? []).filter(({ call }) => call <= (side?.frame?.moment.at ?? 0))
+  const written = made.map(({ what }) => Number(valueOf(side as SideShown, what)))
   return String(1 + Math.max(0, ...written.filter(Number.isInteger)))
 }
 

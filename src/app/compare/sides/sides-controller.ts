@@ -20,6 +20,7 @@ const AFTERMATH: Micros = 5 * SECOND
 
 let now: Micros = 0
 let lastPaint = 0
+let nextPaint = 0
 let engines: Pair<SideEngine> | null = null
 let acting: Promise<void> = Promise.resolve()
 /** Callers of `standing` that wait. Playback yields to them; otherwise the next frame would always be pending. */
@@ -96,9 +97,10 @@ export function strideSides(by: 1 | -1): void {
 export function playSides(playing: boolean): void {
   if (playing && now >= useSides.getState().until) seekSides(0)
   useSides.setState({ playing })
+  cancelAnimationFrame(nextPaint)
   if (!playing) return
   lastPaint = performance.now()
-  requestAnimationFrame(paint)
+  nextPaint = requestAnimationFrame(paint)
 }
 
 /** Applies a command to both clusters at the same instant. `commandOf` returns each side's command or an error. */
@@ -115,6 +117,7 @@ export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | st
       engines[i].change({ type: 'command', at, command: commands[i] as Command<LabTypes> }, until)
     }
     useSides.setState(({ done }) => ({ until, done: done + 1, problem: null }))
+    if (!useSides.getState().playing) playSides(true)
   })
 }
 
@@ -155,19 +158,20 @@ function move(): void {
 }
 
 function paint(time: number): void {
-  const { playing, until, sides, plan, step } = useSides.getState()
+  const { playing, until, sides, plan, step, done } = useSides.getState()
   if (!playing || sides === null) return
   const elapsedMs = Math.min(MAX_FRAME_MS, Math.max(0, time - lastPaint))
   lastPaint = time
   const next = plan?.steps[step + 1]
-  const limit = next === undefined ? until : standOf(next)
+  const pause = done > 0 ? undefined : plan?.script.find((part) => part.pause === true && (part.at ?? 0) > now)
+  const limit = next === undefined ? (pause?.at ?? until) : standOf(next)
   // Neither runs ahead of the other: both wait for the slower one.
   if (waiters === 0 && !(engines?.some(({ lags }) => lags) ?? true)) {
     const pace = sides.some(({ operations }) => isWaiting(operations, now)) ? 1 : QUIET
     now = Math.min(limit, now + Math.ceil(elapsedMs * MS * Math.min(FASTEST, useStore.getState().speed * pace)))
     move()
   }
-  if (now < limit) requestAnimationFrame(paint)
+  if (now < limit) nextPaint = requestAnimationFrame(paint)
   else if (next === undefined) useSides.setState({ playing: false })
   else void arrive(step + 1)
 }

@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import type { Micros } from '../../../base/units.ts'
 import type { OperationRecord } from '../../../check/history.ts'
 import type { AnyRun, Expectation, Fired, Frame } from '../../../engine/messages.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
 import type { Challenge } from '../../../lab/scenario/challenge.ts'
 import type { Pair } from '../../../lab/comparison/comparison.ts'
 import type { Script } from '../../../lab/script/script.ts'
@@ -17,6 +18,7 @@ export interface SidesPlan {
   about: string
   script: Script
   steps: readonly SidedStep[]
+  recap: readonly string[]
   challenge: Challenge | null
   together: readonly Together[]
 }
@@ -43,6 +45,12 @@ export interface SidesState {
   step: number
   /** The correct choices, by step and question. */
   answered: Readonly<Record<string, readonly string[]>>
+  /** The server that the user's next request goes to; null follows the latest request. */
+  via: ProcessId | null
+  /** The servers that the user's next cut sets apart; null for the first half. */
+  apart: readonly ProcessId[] | null
+  /** Whether each lab draws its own stage, although both could share one picture. */
+  ownStages: boolean
   /** The number of user actions that can be undone. */
   done: number
   /** The last refused action or engine failure. */
@@ -58,6 +66,9 @@ export const NOTHING_OPEN: SidesState = {
   playing: false,
   step: 0,
   answered: {},
+  via: null,
+  apart: null,
+  ownStages: false,
   done: 0,
   problem: null,
   arrival: null,

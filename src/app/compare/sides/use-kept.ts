@@ -22,7 +22,7 @@ export function useKept({ lab: { engine }, operations }: SideShown, at: Micros):
   return useMemo(() => keptOf(engine, recordsAt(operations, at)), [engine, operations, moment])
 }
 
-function keptOf(lab: AnyLab, records: SideShown['operations']): Kept {
+export function keptOf(lab: AnyLab, records: SideShown['operations']): Kept {
   const { history } = lab
   if (history === undefined) return { ladder: null, stuck: null }
   const ladder = ladderOf(history, records)
@@ -31,6 +31,6 @@ function keptOf(lab: AnyLab, records: SideShown['operations']): Kept {
   const all = readRecords(history, records).records
   const place = why.pair.at(-1) as number
   const change = why.pair.length === 1 ? undefined : all[why.pair[0]]
-  const despite = change === undefined ? null : requestText(lab, change.what)
+  const despite = change === undefined ? null : requestText(lab, change.what).replace('←', '=')
   return { ladder, stuck: { id: all[place]?.id ?? '', despite } }
 }

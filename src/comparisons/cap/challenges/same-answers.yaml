@@ -23,6 +23,7 @@ script:
 challenge:
   goal: The network is cut from 2 s to 7 s, and no answer differs
   tools: { cut: 1 }
+  why: Raft needs a majority, and the ring goes stale only across the cut. If nobody asks on the smaller side, neither shows.
   hints:
     - Raft answers wherever a majority can still talk.
     - The ring answers everywhere. It gives old values only where somebody asks on the other side of the cut.

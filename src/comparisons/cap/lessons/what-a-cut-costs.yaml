@@ -19,38 +19,45 @@ sides:
     lab: ring
     setup: { config: { n: 5, r: 1, w: 1, sloppyQuorum: true } }
 
+recap:
+  - "**Consistent** means linearizable: all answers look as if there were one copy."
+  - "**Available** means that every running server answers every request."
+  - "During a **partition**, no store can be both. A cut-off server can give an old answer or none."
+  - "Raft keeps consistency, and its minority stops answering. A Dynamo-style ring stays available, with stale reads and conflicts."
+  - "Without a partition, consistency still costs latency (PACELC)."
+
 steps:
   - at: 1500ms
     title: Two stores, one request
     words: |
-      Both clusters keep `x` on five servers. In **Raft** a leader confirms a write when a majority has it. In the **ring** one
-      copy is enough, and the others follow.
+      Both stores keep `x` on five servers. **Raft** confirms a write when a **majority** has it. The ring confirms after one copy.
 
-      A client now writes `x = 0` to n3 of both.
+      A client now writes `x = 0` to n3 in both.
     questions:
       - ask: Which store confirms first?
         choices:
           - { text: Raft, when: first returned ok, in: Raft }
           - { text: The ring, when: first returned ok, in: Ring }
-        why: Nothing is broken, and Raft still takes longer. It pays for consistency with time on every request.
+        why: Even on a healthy network, Raft pays for consistency with time.
     offer: Write x = 0
     do: { write: x = 0, via: n3, client: c3, as: first }
 
   - at: 1590ms
     title: The ring is done, Raft is not
     words: |
-      n3 of the ring answered by itself. In Raft the request went to the leader, and the leader waits for two others.
+      The ring has answered. Raft’s **leader**, with the crown, still waits for a majority.
 
-      Later n1 is asked for `x`, and both stores answer 0.
+      Next, a client reads `x` at n1.
+    offer: Read x at n1
     then:
       - { at: 2s, do: { read: x, via: n1, client: c1 } }
 
   - at: 2500ms
     title: Now the network breaks
     words: |
-      n1 and n2 lose contact with n3, n4 and n5. Nobody chooses that: networks break.
+      Both stores answered 0. Now comes a **partition**: n1 and n2 lose contact with the others.
 
-      Then a client writes `x = 1` to n1, on the **smaller** side.
+      Then a client writes `x = 1` to n1, on the smaller side.
     questions:
       - ask: Which store confirms that write?
         choices:
@@ -58,7 +65,7 @@ steps:
           - { text: The ring, when: small returned ok, in: Ring }
           - { text: Neither, when: small is unknown }
         why: Raft needs three of five servers, and n1 reaches one other. The ring needs one copy, its own.
-    offer: Cut the network
+    offer: Cut the network and write
     do: { cut: n1 n2 | n3 n4 n5 }
     then:
       - { at: 3s, do: { write: x = 1, via: n1, client: c1, as: small } }
@@ -66,9 +73,9 @@ steps:
   - at: 4s
     title: One store does not answer
     words: |
-      Raft’s client gave up after 600 ms and does not know whether `x = 1` was written. The ring’s client has its confirmation.
+      Raft’s client gave up after 600 ms: Raft is not **available** there. The ring stored `x = 1` on n1 and n2.
 
-      Next somebody reads `x` from n3, on the **larger** side.
+      Next, a client reads `x` at n3, on the larger side.
     questions:
       - ask: What does the ring answer?
         choices:
@@ -76,24 +83,23 @@ steps:
           - { text: "1", when: large returned 1, in: Ring }
           - { text: Nothing, when: large is unknown, in: Ring }
         why: n3 cannot know of the write to n1. It answers with what it has.
+    offer: Read x at n3
     then:
       - { at: 4200ms, do: { read: x, via: n3, client: c3, as: large } }
 
   - at: 4800ms
     title: The other gives an old value
     words: |
-      Both stores said 0. In Raft that is correct, because nothing else was confirmed. In the ring `x = 1` **had** been confirmed, so
-      its answers no longer fit a single copy: it is not **linearizable**.
-
-      A bank would prefer no answer, a shopping cart the stale value. The larger side now writes `x = 2`.
-    offer: Write x = 2
+      Both answered 0. In Raft that is right. The ring had confirmed `x = 1`, so its 0 is stale: it is not **linearizable**, which CAP calls consistent.
+    offer: Write x = 2 at n3
     do: { write: x = 2, via: n3, client: c3 }
 
   - at: 6s
     title: Heal the network
     words: |
-      The ring has `x = 1` on one side and `x = 2` on the other, both confirmed. Heal the network, give the servers some time,
-      and read `x` from n1.
+      The ring holds `x = 1` on one side and `x = 2` on the other, both confirmed.
+
+      We heal the network, wait a little, and read `x` at n1.
     questions:
       - ask: What does the ring answer?
         choices:
@@ -109,29 +115,23 @@ steps:
   - at: 11s
     title: What it cost
     words: |
-      Look at the list. **Raft** left a request unanswered and was slower on all others. **The ring** answered everything at once,
-      and returned a stale value and a conflict for the application to merge.
+      **Raft** left a request unanswered, but was never wrong. The ring always answered, but gave a stale value and a conflict.
 
-      Being *available* here means that **every** running server answers. Raft’s larger side answered throughout.
+      Available means that *every* running server answers.
 
   - at: 11500ms
     title: Could a cleverer store do both?
     words: |
-      No. Write on one side of a cut, then read on the other. No message tells the reader’s server of the write: it can give an
-      old answer or none. That is the whole proof (Gilbert and Lynch 2002).
+      No. Write on one side of a cut and read on the other. No message tells the reader’s server of the write, so it can give an old answer or none.
 
       Try it: *CAP: consistent, available and cut*.
 
   - at: 11750ms
     title: Are strict quorums C or A?
     words: |
-      Neither. A ring that waits for a **quorum** of three copies fails requests on the smaller side, so it is not available. An
-      unconfirmed write stays on two copies and returns as a second value, so it is not **linearizable**.
+      Neither. With **quorums** of three, the smaller side cannot answer. A failed write can still surface later, so the store is not **linearizable** either. See *CAP: strict quorums are neither*.
 
-      Watch it happen: *CAP: strict quorums are neither*.
-
-      To read: Brewer, *CAP twelve years later* (2012); Kleppmann, *Please stop calling databases CP or AP* (2015); Abadi on
-      PACELC (2012).
+      To read: Gilbert and Lynch (2002); Brewer, *CAP twelve years later* (2012); Abadi on PACELC (2012).
 expect:
   - { expect: history keeps linearizable, in: Raft }
   - { expect: not history keeps linearizable, in: Ring }

@@ -19,7 +19,7 @@ script:
   - { at: 100ms, title: "Alice notes when she asks: t0.", say: "The server notes when the request arrives, t1, and when it replies, t2." }
   - at: 190ms
     title: From four timestamps, Alice finds that she is 250 ms ahead and corrects her clock.
-    say: "NTP assumes that both ways take equally long. Try this: send a slow request. What offset does she measure?"
+    say: "Try this: send a slow request. Is the offset still right?"
     pause: true
 expect:
   - { text: The round trip takes 80 ms, expect: alice measured a round trip of 80 ms }

@@ -8,12 +8,12 @@ seed: 1
 servers: 4
 speed: 0.1
 script:
-  - { at: 0ms, title: Four friends pick a day for dinner., say: "Each line is a friend, in the colour of their plan. An arrow is a message." }
-  - { at: 150ms, title: "Ben prefers Tuesday, and tells only Dave.", say: "Ben had heard of Wednesday, so Wednesday happened before Tuesday." }
-  - { at: 350ms, title: Cathy has not heard of Tuesday. She proposes Thursday., say: "Her vector counts the events that she knows of, for each friend." }
+  - { at: 0ms, title: Four friends pick a day for dinner., say: "Each line is a friend. An arrow is a message." }
+  - { at: 150ms, title: "Ben prefers Tuesday, and tells only Dave.", say: "Ben knew of Wednesday, so it happened before." }
+  - { at: 350ms, title: Cathy has not heard of Tuesday. She proposes Thursday., say: "Her vector counts the events that she knows of." }
   - at: 410ms
     title: "Cathy’s Thursday and Dave’s Tuesday are concurrent: neither knew of the other."
-    say: "No chain of messages links the two. Try this: switch to Lamport. Can you still tell?"
+    say: "Try this: switch to Lamport. Can you still tell?"
     pause: true
 expect:
   - { text: Dave holds both plans, expect: dave holds 2 siblings }

@@ -5,6 +5,7 @@ import type { RaftView } from '../view-model/view-types.ts'
 import { RaftBar } from './bar/RaftBar.tsx'
 import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
+import { replicas } from './replicas.ts'
 import { serverActions } from './server-actions.ts'
 import { RaftStage } from './stage/RaftStage.tsx'
 import './raft.css'
@@ -23,4 +24,5 @@ export const view: LabView<RaftView> = {
   actions: async () => serverActions,
   legend: async () => (await import('./legend.tsx')).legend,
   describe: describeServer,
+  replicas,
 }

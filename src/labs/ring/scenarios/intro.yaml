@@ -25,7 +25,7 @@ script:
       - write: corn = 7
       - write: lime = 8
       - write: apple = 9
-      - write: almond = 1
+      - write: bean = 1
       - write: fig = 2
       - write: rice = 3
   - at: 68ms

@@ -7,6 +7,7 @@ import { ringActions } from './actions.ts'
 import { RingBar } from './bar/RingBar.tsx'
 import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
+import { replicas } from './replicas.ts'
 import { RingStage } from './stage/RingStage.tsx'
 import './ring.css'
 
@@ -23,6 +24,7 @@ export const view: LabView<RingLabView> = {
   Stage: RingStage,
   Bar: RingBar,
   caption,
+  replicas,
   page: { without: ['cutButton'] },
   panels: [
     { id: 'keys', title: 'Keys', Component: Keys },

@@ -97,7 +97,7 @@ function Labels(props: { event: EventView; sheet: Sheet; reading: string | null;
   const isBelow = kind !== 'decided' && friends.indexOf(other?.friend ?? friend) < friends.indexOf(friend)
   const reach = kind === 'decided' ? radius + (radius > 20 ? 8 : 4) : 10
   const isConflict = kind === 'heard' && holds.length > 1 && values.length === 1
-  const outcome = narrow || pitch < 96 ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
+  const outcome = narrow || pitch < 80 ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
   return (
     <>
       {reading !== null && (

@@ -60,7 +60,7 @@ const Friend = memo(function Friend({ id, status, label, sheet, plans, trouble, 
       </Server>
     )
   const x = 18 - sheet.frame.x / 2
-  const isRoomy = sheet.pitch >= 80
+  const isRoomy = sheet.pitch >= 92
   const all = plans === '' ? [] : plans.split(' ')
   return (
     <Server id={id} label={label} status={status}>
@@ -78,7 +78,7 @@ const Friend = memo(function Friend({ id, status, label, sheet, plans, trouble, 
         </text>
       )}
       <text className="clocks-plan" x={x} y={isRoomy ? 45 : 17} style={{ fill }}>
-        {warning}
+        {trouble ?? (error !== null && sheet.frame.x > 160 ? `clock ${error}` : error)}
       </text>
     </Server>
   )

@@ -29,7 +29,7 @@ export function sheetOf(room: Room, processes: readonly Standing[]): Sheet {
 function level({ width, height }: Room, friends: readonly string[]): Sheet {
   const [names, aside] = width > 1150 ? [180, 240] : [148, 196]
   const frame = { x: names, y: 10, width: width - names - aside - 36, height: height - 22 }
-  const [head, foot] = height > 500 ? [clamp(height * 0.17, 96, 116), 136] : [74, 86]
+  const [head, foot] = height > 500 ? [clamp(height * 0.16, 92, 116), 128] : [74, 86]
   const pitch = Math.min(170, (frame.height - head - foot) / Math.max(1, friends.length - 1))
   const top = frame.y + head + (frame.height - head - foot - pitch * (friends.length - 1)) / 2
   const at = (along: number, lane: number) => ({ x: frame.x + along, y: top + lane * pitch })
@@ -65,8 +65,8 @@ function upright({ width, height }: Room, friends: readonly string[]): Sheet {
     friends,
     length: frame.height,
     pitch,
-    radius: 17,
-    zooms: [0.46, 0.8],
+    radius: 16,
+    zooms: [0.4, 0.8],
     edges: [(frame.x - 118) / pitch, (frame.x + frame.width - 118) / pitch],
     at,
     spots: new Map(friends.map((id, i) => [id, { x: at(0, i).x, y: 23, width: Math.min(pitch, 80) - 12, height: 34 }])),

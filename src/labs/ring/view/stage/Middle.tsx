@@ -53,7 +53,7 @@ function countOf(
   if (focus !== null && focus.key.owners.length > 1) {
     const { owners, key } = focus.key
     const current = owners.filter((id) => partOf(focus, id, view)?.sign === 'done').length
-    return { big: `${current} of ${owners.length}`, text: 'owners have', note: key.slice(0, 16) }
+    return { big: `${current} of ${owners.length}`, text: `owners have ${key.length > 6 ? 'it' : key}` }
   }
   return { big: plural(keyCount, 'key'), text: disputed > 0 ? `${disputed} in dispute` : '' }
 }

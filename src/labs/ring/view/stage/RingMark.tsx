@@ -27,7 +27,7 @@ export const RingMark = memo(function RingMark(props: RingMarkProps) {
   const isOut = status === 'down' || member === 'left'
   const isSolid = !isOut && status === 'up' && member === 'normal'
   const size = Math.min(28, radius * (id.length > 2 ? 0.8 : 0.9))
-  const corner = radius * 0.76
+  const corner = radius * 0.86
   return (
     <g
       className="ring-mark"

@@ -50,8 +50,8 @@ export function seatsOf({ servers, circle, coming, layout }: RingLabView): Seats
 export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geometry {
   const { area, card } = divide(room, places.length)
   const half = Math.min(area.width, area.height) / 2
-  const small = half < 250
-  const ring = Math.max(50, half - (!hasBand ? 44 : small ? 54 : 84))
+  const small = half < (onBand ? 250 : 280)
+  const ring = Math.max(50, half - (!hasBand ? 44 : small ? 54 : onBand ? 84 : 58))
   const band = clamp(ring * 0.125, 14, 32)
   const largest = clamp(ring * (onBand || !hasBand ? 0.17 : 0.14), 19, 44)
   const server = clamp(Math.min(largest, (ring * 2.1) / places.length), 3, 44)
@@ -59,7 +59,7 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
   const centre = { x: area.x + area.width / 2, y: area.y + area.height / 2 + (small ? 4 : 2) }
   const gap = ((2 * server + 4) / (2 * Math.PI * orbit)) * CIRCLE
   const spaced = onBand ? spread(places, gap) : places
-  const walk = ring + (small ? 39 : 68)
+  const walk = ring + (small ? 39 : onBand ? 68 : 44)
   return {
     centre,
     ring,

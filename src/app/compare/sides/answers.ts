@@ -1,0 +1,99 @@
+import type { Micros } from '../../../base/units.ts'
+import { asked } from '../../../check/formats/input.ts'
+import { valuesRead } from '../../../check/store-models.ts'
+import { outputText, valueText } from '../../../check/words.ts'
+import { compareAnswers } from '../../../lab/comparison/compared-answers.ts'
+import type { Pair } from '../../../lab/comparison/comparison.ts'
+import { shortly } from './shortly.ts'
+import { recordsAt, type SideShown } from './sides-state.ts'
+import { keptOf } from './use-kept.ts'
+
+/** One side's answer to a request, in the same words for every lab. */
+export interface Said {
+  kind: 'waiting' | 'none' | 'ok' | 'values'
+  text: string
+  /** The values that a read returned. */
+  values: readonly string[]
+  /** The guarantee that this answer breaks. */
+  broken: 'not available' | 'not consistent' | null
+  why: string
+}
+
+/** A request and both answers. */
+export interface Exchange {
+  id: string
+  /** `write x = 1`, `read x`. */
+  text: string
+  via: string | null
+  call: Micros
+  said: Pair<Said>
+}
+
+/** `x ← 1` as `write x = 1`. */
+export const plainRequest = (text: string): string => text.replace(/^(\S+) ← /, 'write $1 = ')
+
+/** The key that the comparison is about: that of its first request. */
+export function keyOf({ lab: { engine }, operations: [first] }: SideShown): string {
+  const input = first === undefined || engine.history === undefined ? null : asked(engine.history.input(first.what))
+  return input !== null && 'key' in input && input.key != null ? valueText(input.key) : 'x'
+}
+
+/** The latest requests up to an instant, the newest first. */
+export function latestExchanges(sides: Pair<SideShown>, at: Micros, count: number): Exchange[] {
+  const answering = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
+  return compareAnswers([answering(sides[0]), answering(sides[1])], at)
+    .slice(-count)
+    .toReversed()
+    .map(({ id, text, via, call }) => ({
+      id,
+      text: plainRequest(text),
+      via,
+      call,
+      said: [judged(sides[0], id, at), judged(sides[1], id, at)],
+    }))
+}
+
+const said = (kind: Said['kind'], text: string, why = ''): Said => ({ kind, text, why, values: [], broken: null })
+
+export function answerOf(side: SideShown, id: string, at: Micros = Number.POSITIVE_INFINITY): Said {
+  const { history, outcomeText } = side.lab.engine
+  const record = side.operations.find((one) => one.id === id)
+  if (record === undefined) return said('none', 'not asked')
+  if (record.return === null || record.return > at) return said('waiting', 'waiting…')
+  const took = `after ${shortly(record.return - record.call)}`
+  const { text, verdict } = outcomeText(record.outcome)
+  if (verdict === 'open') return { ...said('none', 'no answer', 'timed out'), broken: 'not available' }
+  const answer = history?.answer(record.outcome, record.what)
+  if (history === undefined || answer === undefined) return said(verdict === 'ok' ? 'ok' : 'none', text, took)
+  if (answer.type !== 'returned') return { ...said('none', 'refused', took), broken: 'not available' }
+  const input = history.input(record.what)
+  const request = asked(input)
+  if (request.type !== 'read') return said('ok', outputText(input, answer.output), took)
+  const values = valuesRead(answer.output).filter((value) => value != null).map(valueText)
+  const key = 'key' in request && request.key != null ? `${valueText(request.key)} = ` : ''
+  return { ...said('values', values.length === 0 ? 'nothing' : `${key}${values.join(' and ')}`, took), values }
+}
+
+/** A read is inconsistent if no order of the writes explains it, whatever other reads returned. */
+function judged(side: SideShown, id: string, at: Micros): Said {
+  const answer = answerOf(side, id, at)
+  const { engine } = side.lab
+  const { history } = engine
+  if (answer.kind !== 'values' || history === undefined) return answer
+  const records = recordsAt(side.operations, at).filter(
+    (one) => one.id === id || asked(history.input(one.what)).type !== 'read',
+  )
+  const { stuck } = keptOf(engine, records)
+  if (stuck === null) return answer
+  const stale = stuck.despite === null ? 'no single copy says so' : `stale: misses ${stuck.despite}`
+  return { ...answer, broken: 'not consistent', why: answer.values.length > 1 ? 'a conflict to merge' : stale }
+}
+
+const COLOURS = ['blue', 'orange', 'green', 'pink', 'violet', 'teal', 'gold']
+
+/** A value has the same colour on both sides. Returns the name of a theme colour. */
+export function toneOf(value: string | undefined): string {
+  if (value === undefined) return 'grey'
+  const number = /^\d{1,9}$/.test(value) ? Number(value) : value.length + value.charCodeAt(0)
+  return COLOURS[number % COLOURS.length] ?? 'grey'
+}

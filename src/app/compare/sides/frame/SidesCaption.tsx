@@ -1,0 +1,58 @@
+import { listOf } from '../../../../kit/text.ts'
+import type { Pair } from '../../../../lab/comparison/comparison.ts'
+import type { Caption } from '../../../../ui/lab-view.ts'
+import { CaptionView } from '../../../caption/CaptionView.tsx'
+import { plainText } from '../../../gallery/entries.ts'
+import type { Said } from '../answers.ts'
+import { type SideShown, type SidesPlan, useSides } from '../sides-state.ts'
+import type { Situation } from '../use-situation.ts'
+
+interface Props {
+  plan: SidesPlan
+  sides: Pair<SideShown>
+  situation: Situation
+}
+
+/** The script's words until the user acts; then the latest answers, cut or healing. */
+export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
+  const hasActed = useSides((s) => s.done > 0)
+  const problem = useSides((s) => s.problem)
+  const { text = '', hint, tone }: Caption =
+    problem === null ? ((hasActed ? null : scripted(props)) ?? standing(props)) : { text: problem, tone: 'bad' }
+  const isBroken = props.situation.exchanges[0]?.said.some(({ broken }) => broken !== null) === true
+  return <CaptionView text={text} hint={hint} tone={tone} onWhy={isBroken ? onWhy : undefined} />
+}
+
+function scripted({ plan, sides }: Props): Caption | null {
+  const at = sides[0].frame?.moment.at ?? 0
+  const part = plan.script.findLast((one) => (one.at ?? 0) <= at + 1 && (one.title ?? one.say) !== null)
+  if (part !== undefined) return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
+  return plan.script.length === 0 || plan.challenge !== null ? null : { text: plan.title, hint: plainText(plan.about) }
+}
+
+function standing({ sides, situation }: Props): Caption {
+  const { network, apart, key, exchanges: [latest] } = situation
+  const at = sides[0].frame?.moment.at ?? 0
+  const fault = sides[0].run.commands.findLast((one) => one.at <= at && (one.command.type === 'cut' || one.command.type === 'mend'))
+  const hint =
+    network === 'whole'
+      ? `Try this: cut the network, then write and read ${key}.`
+      : 'Try this: click a server to ask it, on either side of the cut.'
+  if (latest !== undefined && latest.call >= (fault?.at ?? 0)) {
+    const [a, b] = latest.said.map(phraseOf)
+    const text = a === b ? `Each store ${a}.` : `${sides[0].name} ${a}. ${sides[1].name} ${b}.`
+    return { text, hint }
+  }
+  if (network !== 'whole')
+    return { text: network === 'split' ? `${listOf(apart)} cannot reach the others.` : 'Some links are cut.', hint }
+  return fault === undefined
+    ? { text: 'Every request and every cut goes to both clusters.', hint }
+    : { text: 'The network is whole again, and the servers catch up.', hint: `Try this: read ${key} again.` }
+}
+
+function phraseOf({ kind, text, broken, values }: Said): string {
+  if (kind === 'waiting') return 'has not answered yet'
+  if (kind === 'none') return text === 'no answer' ? 'gives no answer' : 'refuses'
+  if (broken === null) return `answers ${text}`
+  return values.length > 1 ? `answers ${text}, a conflict` : `answers ${text}, which is stale`
+}

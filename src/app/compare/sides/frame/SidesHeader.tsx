@@ -1,0 +1,59 @@
+import { useState } from 'react'
+import { useMenuButton } from '../../../../ui/controls/MenuButton.tsx'
+import { Icon } from '../../../../ui/icons.tsx'
+import { onDemand } from '../../../../ui/later.ts'
+import { actions } from '../../../actions.ts'
+import { lessonById } from '../../../gallery/lessons.ts'
+import { useStore } from '../../../store.ts'
+import { CompareShare } from '../../CompareShare.tsx'
+import { sharedSides } from '../share-sides.ts'
+import type { SidesPlan } from '../sides-state.ts'
+
+const LabMenu = onDemand(async () => (await import('../../../page/LabMenu.tsx')).LabMenu)
+
+/** The page's header, for a comparison. */
+export function SidesHeader({ plan, inspecting, onInspect }: { plan: SidesPlan; inspecting: boolean; onInspect(): void }) {
+  const { open, close, button } = useMenuButton()
+  const [sharing, setSharing] = useState(false)
+  const isLarge = useStore((s) => s.size === 'projector')
+  return (
+    <header className="top-bar">
+      <h1 className="brand">Netsplit</h1>
+      <nav className="labs" aria-label="Labs">
+        <button type="button" className="button quiet" aria-label={`Lab: ${plan.title}`} title="All labs, by subject" {...button}>
+          <span className="labs-name">
+            <span className="dim">{lessonById(plan.id)?.number} </span>
+            {plan.title}
+          </span>
+          <Icon name="chevronDown" />
+        </button>
+        {open && <LabMenu open={plan.id} onClose={close} onShare={() => setSharing(true)} />}
+      </nav>
+      <button type="button" className="button quiet top-course" onClick={() => actions.openDialog('course')}>
+        Course
+      </button>
+      <button
+        type="button"
+        className="button quiet top-wide"
+        title="Large type for a projector"
+        aria-pressed={isLarge}
+        onClick={() => actions.setSize(isLarge ? 'desk' : 'projector')}
+      >
+        Present
+      </button>
+      <button type="button" className="button quiet top-wide" aria-expanded={sharing} onClick={() => setSharing(!sharing)}>
+        Share
+      </button>
+      <button
+        type="button"
+        className="button opens-part top-inspect"
+        title="All answers, consistency levels and client histories"
+        aria-expanded={inspecting}
+        onClick={onInspect}
+      >
+        Inspect
+      </button>
+      {sharing && <CompareShare pack={sharedSides} onClose={() => setSharing(false)} />}
+    </header>
+  )
+}

@@ -1,0 +1,92 @@
+import { type CSSProperties, memo, useRef } from 'react'
+import type { Frame } from '../../../../engine/messages.ts'
+import type { Pair } from '../../../../lab/comparison/comparison.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { useSize } from '../../../../ui/use-size.ts'
+import { Part } from '../../../controls/Part.tsx'
+import { useScale } from '../../../controls/use-shown.ts'
+import { useStore } from '../../../store.ts'
+import { SIDES } from '../../compare-state.ts'
+import { actFromStage } from '../sides-actions.ts'
+import { sidesCursor } from '../sides-controller.ts'
+import { type SideShown, useSides } from '../sides-state.ts'
+import type { Situation } from '../use-situation.ts'
+import { Answers } from './Answers.tsx'
+import { Cluster } from './Cluster.tsx'
+import { acrossOf, CUT_AT } from './seating.ts'
+import './sides-stage.css'
+
+export const canSharePicture = (sides: Pair<SideShown>): boolean => sides.every(({ lab }) => lab.view.replicas !== undefined)
+
+/** Both clusters, and below them the latest request with its two answers. */
+export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situation: Situation }) {
+  const root = useRef<HTMLElement>(null)
+  const scale = useScale()
+  const isSlim = (useSize(root)?.width ?? innerWidth) / scale < 700
+  const isShared = useSides((s) => !s.ownStages) && canSharePicture(sides)
+  const { network, servers, apart, exchanges } = situation
+  const via = exchanges[0]?.via ?? ''
+  const isEven = apart.length * 2 === servers.length
+  return (
+    <main ref={root} className="sides-stage" aria-label="Both clusters" data-slim={isSlim || undefined} data-own={!isShared || undefined}>
+      <div className="sides-clusters" style={{ '--cut-at': `${CUT_AT * 100}%` } as CSSProperties}>
+        {SIDES.map((i) => (
+          <section key={i} className="sides-side" data-side={i} aria-label={sides[i].name}>
+            {!isShared && <h2>{sides[i].name}</h2>}
+            {sides[i].frame !== null && (
+              <Part name="This stage">
+                <Side frame={sides[i].frame} lab={sides[i].lab} name={sides[i].name} side={i} {...{ scale, isSlim, isShared, situation }} />
+              </Part>
+            )}
+          </section>
+        ))}
+        {isShared && network === 'split' && (
+          <p className="sides-cut-line">
+            {!isEven && <span>majority</span>}
+            <strong>{isSlim ? 'cut' : 'network cut'}</strong>
+            {!isEven && <span>minority</span>}
+          </p>
+        )}
+      </div>
+      <Answers
+        first={sides[0].name}
+        second={sides[1].name}
+        exchanges={exchanges}
+        tail={isShared && apart.includes(via) ? acrossOf(via, servers, apart, isSlim) : null}
+      />
+    </main>
+  )
+}
+
+const nothing = (): void => undefined
+const shared: Pick<LabProps<unknown>, 'cursor' | 'selected' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'> = {
+  cursor: sidesCursor,
+  selected: null,
+  onSelect: nothing,
+  // A press on a server chooses it for the next request.
+  onOpenMenu: (via) => useSides.setState({ via }),
+  dispatch: actFromStage,
+  setWindow: nothing,
+  study: () => nothing,
+}
+
+interface SideProps extends Pick<SideShown, 'lab' | 'name'> {
+  frame: Frame
+  side: 0 | 1
+  scale: number
+  isSlim: boolean
+  isShared: boolean
+  situation: Situation
+}
+
+const Side = memo(function Side({ frame: { view, world, moment }, lab, scale, isShared, ...rest }: SideProps) {
+  const playing = useSides((s) => s.playing)
+  const speed = useStore((s) => s.speed)
+  const props = { ...shared, view, world, at: moment.at, playing, speed, scale }
+  const replicas = isShared ? lab.view.replicas?.(view, world, rest.situation.key) : undefined
+  return (
+    <div className="sides-picture">
+      {replicas === undefined ? <lab.view.Stage {...props} /> : <Cluster {...props} {...rest} replicas={replicas} />}
+    </div>
+  )
+})

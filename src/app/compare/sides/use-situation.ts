@@ -1,0 +1,49 @@
+import { useMemo } from 'react'
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { Pair } from '../../../lab/comparison/comparison.ts'
+import { divide } from '../../../ui/stage/cuts/groups.ts'
+import { serversOf } from '../../network/cuts.ts'
+import { type Exchange, keyOf, latestExchanges } from './answers.ts'
+import { momentOf, type SideShown, useSides } from './sides-state.ts'
+
+/** What the stage, the caption and the dock agree on. */
+export interface Situation {
+  key: string
+  servers: readonly ProcessId[]
+  /** The smaller side of the cut, or of the planned one. */
+  apart: readonly ProcessId[]
+  /** `split` is a cut into exactly two groups. */
+  network: 'whole' | 'split' | 'tangled'
+  /** The server that is asked. */
+  via: ProcessId
+  /** The latest three, the newest first. */
+  exchanges: readonly Exchange[]
+}
+
+export function useSituation(sides: Pair<SideShown>): Situation {
+  const [a, b] = sides
+  const at = Math.min(a.frame?.moment.at ?? 0, b.frame?.moment.at ?? 0)
+  const moment = `${momentOf(a.operations, at)} ${momentOf(b.operations, at)}`
+  // Between two answers nothing changes, however much time passes.
+  // oxlint-disable-next-line react/exhaustive-deps
+  const exchanges = useMemo(() => latestExchanges(sides, at, 3), [a.operations, b.operations, moment])
+  const names = serversOf(a.frame?.world.processes ?? []).join(' ')
+  const cuts = a.frame?.world.cuts
+  const planned = useSides((s) => s.apart)
+  const chosen = useSides((s) => s.via)
+  const key = keyOf(a)
+  return useMemo(() => {
+    const servers = names.split(' ')
+    const { groups, pairs, within, between } = divide(servers, cuts ?? [])
+    const isSplit = groups.length === 2 && within.length === 0 && between.every(({ ab, ba }) => ab && ba)
+    const smaller = isSplit ? groups.toSorted((x, y) => x.length - y.length)[0] : undefined
+    return {
+      key,
+      servers,
+      apart: smaller ?? planned ?? servers.slice(0, Math.floor(servers.length / 2)),
+      network: pairs.length === 0 ? 'whole' : isSplit ? 'split' : 'tangled',
+      via: chosen ?? exchanges[0]?.via ?? servers[0] ?? '',
+      exchanges,
+    }
+  }, [key, names, cuts, planned, chosen, exchanges])
+}

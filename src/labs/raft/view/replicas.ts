@@ -1,0 +1,12 @@
+import type { WorldView } from '../../../lab/narration/world-view.ts'
+import type { Replicas } from '../../../ui/lab-view.ts'
+import type { RaftView } from '../view-model/view-types.ts'
+
+/** A server holds a value once it has applied the entry. */
+export const replicas = ({ servers, settings }: RaftView, _world: WorldView, key: string): Replicas => ({
+  rule: settings.readMode === 'dirty' ? 'any server may read' : 'a majority must agree',
+  values: Object.fromEntries(
+    servers.map(({ id, store }) => [id, store.filter(([name]) => name === key).map(([, value]) => value)]),
+  ),
+  leaders: Object.fromEntries(servers.map(({ id, role, leaderId }) => [id, role === 'leader' ? id : leaderId])),
+})
