@@ -85,7 +85,8 @@ function Next({ offer }: { offer: string | null }) {
 }
 
 /** Controls that use the arrow keys or digits themselves. */
-const TAKES_KEYS = 'input, textarea, select, dialog:not(.sides-view), svg, [role="menu"], [role="slider"], [role="tablist"]'
+const TAKES_KEYS =
+  'input, textarea, select, dialog:not(.sides-view), svg, [role="menu"], [role="slider"], [role="tablist"]'
 
 interface Keys {
   onBack(): void

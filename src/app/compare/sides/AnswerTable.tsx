@@ -1,9 +1,5 @@
 import { formatInstant, type Micros } from '../../../base/units.ts'
-import {
-  type ComparedAnswer,
-  compareAnswers,
-  type GivenAnswer,
-} from '../../../lab/comparison/compared-answers.ts'
+import { type ComparedAnswer, compareAnswers, type GivenAnswer } from '../../../lab/comparison/compared-answers.ts'
 import type { Pair } from '../../../lab/comparison/comparison.ts'
 import { answerOf, plainRequest } from './answers.ts'
 import { seekSides } from './sides-controller.ts'

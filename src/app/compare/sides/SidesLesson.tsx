@@ -25,7 +25,14 @@ export function SidesLesson({ plan: { id, title, steps, recap } }: { plan: Sides
     (steps[index]?.questions ?? []).map(({ ask, why, choices }, i) => {
       const name = `${index}.${i}`
       const onGuess = (choice: string) => setGuessed({ ...guessed, [name]: choice })
-      return { ask, why, choices: choices.map(({ text }) => text), guessed: guessed[name], found: answered[name], onGuess }
+      return {
+        ask,
+        why,
+        choices: choices.map(({ text }) => text),
+        guessed: guessed[name],
+        found: answered[name],
+        onGuess,
+      }
     })
   const scene = entries.find((entry) => entry.id === id.replace(/\/.*/, '/intro'))
   const tryIt = scene !== undefined && (
@@ -35,7 +42,12 @@ export function SidesLesson({ plan: { id, title, steps, recap } }: { plan: Sides
   )
   if (atRecap)
     return (
-      <Recap {...{ id, title, recap, glossary }} asked={steps.flatMap((_, i) => askedAt(i))} onBack={() => setAtRecap(false)} onOpen={openBuiltIn}>
+      <Recap
+        {...{ id, title, recap, glossary }}
+        asked={steps.flatMap((_, i) => askedAt(i))}
+        onBack={() => setAtRecap(false)}
+        onOpen={openBuiltIn}
+      >
         {tryIt}
       </Recap>
     )

@@ -30,7 +30,8 @@ export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) 
   })
   const { hints, impossible } = task
   const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
-  if (impossible !== null && asked > hints.length) texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
+  if (impossible !== null && asked > hints.length)
+    texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
   const save = () => void handInSides(plan.id).then(() => setSaved(useSides.getState().problem === null))
   return (
     <section className="lesson challenge" aria-label="Challenge" data-verdict={verdict}>
@@ -38,13 +39,20 @@ export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) 
         <h2>
           <span>{verdict === 'met' ? 'Solved' : 'Goal'}</span> {task.goal}
         </h2>
-        <Words text={verdict === 'met' ? task.why || hints.join(' ') : [...texts.toReversed(), plan.about].join('\n\n')} glossary={[]} />
+        <Words
+          text={verdict === 'met' ? task.why || hints.join(' ') : [...texts.toReversed(), plan.about].join('\n\n')}
+          glossary={[]}
+        />
       </div>
       <div className="challenge-side">
         <Moves uses={uses} />
         <footer>
           <p className="challenge-verdict" role="status" data-failed={(ended && verdict !== 'met') || undefined}>
-            {saved ? 'Saved. Send this file to your teacher.' : ended ? VERDICTS[verdict] : `Checked at ${formatInstant(until)}`}
+            {saved
+              ? 'Saved. Send this file to your teacher.'
+              : ended
+                ? VERDICTS[verdict]
+                : `Checked at ${formatInstant(until)}`}
           </p>
           {verdict !== 'met' && asked < hints.length + (impossible === null ? 0 : 1) && (
             <Tool className="button quiet" onClick={() => setAsked(asked + 1)}>

@@ -69,7 +69,9 @@ export function answerOf(side: SideShown, id: string, at: Micros = Number.POSITI
   const input = history.input(record.what)
   const request = asked(input)
   if (request.type !== 'read') return said('ok', outputText(input, answer.output), took)
-  const values = valuesRead(answer.output).filter((value) => value != null).map(valueText)
+  const values = valuesRead(answer.output)
+    .filter((value) => value != null)
+    .map(valueText)
   const key = 'key' in request && request.key != null ? `${valueText(request.key)} = ` : ''
   return { ...said('values', values.length === 0 ? 'nothing' : `${key}${values.join(' and ')}`, took), values }
 }

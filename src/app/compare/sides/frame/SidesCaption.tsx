@@ -17,8 +17,13 @@ interface Props {
 export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
   const hasActed = useSides((s) => s.done > 0)
   const problem = useSides((s) => s.problem)
-  const { text = '', hint, tone }: Caption =
-    problem === null ? ((hasActed ? null : scripted(props)) ?? standing(props)) : { text: problem, tone: 'bad' }
+  const {
+    text = '',
+    hint,
+    tone,
+  }: Caption = problem === null
+    ? ((hasActed ? null : scripted(props)) ?? standing(props))
+    : { text: problem, tone: 'bad' }
   const isBroken = props.situation.exchanges[0]?.said.some(({ broken }) => broken !== null) === true
   return <CaptionView text={text} hint={hint} tone={tone} onWhy={isBroken ? onWhy : undefined} />
 }
@@ -26,14 +31,22 @@ export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
 function scripted({ plan, sides }: Props): Caption | null {
   const at = sides[0].frame?.moment.at ?? 0
   const part = plan.script.findLast((one) => (one.at ?? 0) <= at + 1 && (one.title ?? one.say) !== null)
-  if (part !== undefined) return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
+  if (part !== undefined)
+    return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
   return plan.script.length === 0 || plan.challenge !== null ? null : { text: plan.title, hint: plainText(plan.about) }
 }
 
 function standing({ sides, situation }: Props): Caption {
-  const { network, apart, key, exchanges: [latest] } = situation
+  const {
+    network,
+    apart,
+    key,
+    exchanges: [latest],
+  } = situation
   const at = sides[0].frame?.moment.at ?? 0
-  const fault = sides[0].run.commands.findLast((one) => one.at <= at && (one.command.type === 'cut' || one.command.type === 'mend'))
+  const fault = sides[0].run.commands.findLast(
+    (one) => one.at <= at && (one.command.type === 'cut' || one.command.type === 'mend'),
+  )
   const hint =
     network === 'whole'
       ? `Try this: cut the network, then write and read ${key}.`

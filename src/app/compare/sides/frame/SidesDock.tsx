@@ -29,13 +29,23 @@ export function SidesDock({ sides, situation }: Props) {
   const tools = useSides((s) => s.plan?.challenge?.tools)
   const [{ operations, lab, run }] = sides
   const marks = useMemo((): ScrubberMark[] => {
-    const asked = operations.map(({ call, what }) => ({ at: call, tone: 'user' as const, text: plainRequest(requestText(lab.engine, what)) }))
+    const asked = operations.map(({ call, what }) => ({
+      at: call,
+      tone: 'user' as const,
+      text: plainRequest(requestText(lab.engine, what)),
+    }))
     const faults = run.commands.flatMap(({ at, command: { type } }): ScrubberMark[] =>
-      type === 'cut' ? [{ at, tone: 'bad', text: 'The network is cut' }] : type === 'mend' ? [{ at, tone: 'good', text: 'The network is healed' }] : [],
+      type === 'cut'
+        ? [{ at, tone: 'bad', text: 'The network is cut' }]
+        : type === 'mend'
+          ? [{ at, tone: 'good', text: 'The network is healed' }]
+          : [],
     )
     return [...new Map([...asked, ...faults].map((mark) => [mark.at, mark])).values()].toSorted((a, b) => a.at - b.at)
   }, [operations, lab, run])
-  const mayAsk = sides.every((side) => side.lab.engine.verbs.some(({ name }) => name === 'write')) && (tools === undefined || tools.ask !== undefined)
+  const mayAsk =
+    sides.every((side) => side.lab.engine.verbs.some(({ name }) => name === 'write')) &&
+    (tools === undefined || tools.ask !== undefined)
   const actions = (
     <>
       {mayAsk && <Ask sides={sides} situation={situation} />}
@@ -67,7 +77,16 @@ function Ask({ sides, situation: { key, via, servers } }: Props) {
       <Tool title={`A client writes to ${via} in both clusters`} onClick={() => ask({ write: `${key} = ${value}` })}>
         Write {key} = {value}
       </Tool>
-      <SplitButton label={<span>Read {key}<span className="sides-roomy"> at {via}</span></span>} optionsLabel="The server to ask" onPress={() => ask({ read: key })}>
+      <SplitButton
+        label={
+          <span>
+            Read {key}
+            <span className="sides-roomy"> at {via}</span>
+          </span>
+        }
+        optionsLabel="The server to ask"
+        onPress={() => ask({ read: key })}
+      >
         {() => (
           <Option label="Ask">
             <ServerSelect label="Ask" servers={servers} value={via} onChange={(id) => useSides.setState({ via: id })} />
@@ -86,7 +105,8 @@ function Cut({ situation: { network, servers, apart } }: Pick<Props, 'situation'
       </Tool>
     )
   const rest = servers.filter((id) => !apart.includes(id))
-  const toggle = (id: ProcessId) => useSides.setState({ apart: servers.filter((one) => apart.includes(one) !== (one === id)) })
+  const toggle = (id: ProcessId) =>
+    useSides.setState({ apart: servers.filter((one) => apart.includes(one) !== (one === id)) })
   return (
     <SplitButton label="Cut" primary optionsLabel="The servers to cut off" onPress={() => cutBoth([apart, rest])}>
       {() =>

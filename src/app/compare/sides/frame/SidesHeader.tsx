@@ -12,7 +12,15 @@ import type { SidesPlan } from '../sides-state.ts'
 const LabMenu = onDemand(async () => (await import('../../../page/LabMenu.tsx')).LabMenu)
 
 /** The page's header, for a comparison. */
-export function SidesHeader({ plan, inspecting, onInspect }: { plan: SidesPlan; inspecting: boolean; onInspect(): void }) {
+export function SidesHeader({
+  plan,
+  inspecting,
+  onInspect,
+}: {
+  plan: SidesPlan
+  inspecting: boolean
+  onInspect(): void
+}) {
   const { open, close, button } = useMenuButton()
   const [sharing, setSharing] = useState(false)
   const isLarge = useStore((s) => s.size === 'projector')
@@ -20,7 +28,13 @@ export function SidesHeader({ plan, inspecting, onInspect }: { plan: SidesPlan; 
     <header className="top-bar">
       <h1 className="brand">Netsplit</h1>
       <nav className="labs" aria-label="Labs">
-        <button type="button" className="button quiet" aria-label={`Lab: ${plan.title}`} title="All labs, by subject" {...button}>
+        <button
+          type="button"
+          className="button quiet"
+          aria-label={`Lab: ${plan.title}`}
+          title="All labs, by subject"
+          {...button}
+        >
           <span className="labs-name">
             <span className="dim">{lessonById(plan.id)?.number} </span>
             {plan.title}
@@ -41,7 +55,12 @@ export function SidesHeader({ plan, inspecting, onInspect }: { plan: SidesPlan; 
       >
         Present
       </button>
-      <button type="button" className="button quiet top-wide" aria-expanded={sharing} onClick={() => setSharing(!sharing)}>
+      <button
+        type="button"
+        className="button quiet top-wide"
+        aria-expanded={sharing}
+        onClick={() => setSharing(!sharing)}
+      >
         Share
       </button>
       <button

@@ -58,7 +58,14 @@ function Answer({ name, said, tail }: { name: string; said: Said | undefined; ta
   const tone = said?.values.length === 1 ? `var(--${toneOf(said.values[0])})` : undefined
   const style = { '--tone': tone, '--tail': `${(tail ?? 0) * 100}%` } as CSSProperties
   return (
-    <div className="sides-card" role="group" aria-label={`${name} answers`} data-kind={said?.kind ?? 'empty'} data-tail={tail !== null || undefined} style={style}>
+    <div
+      className="sides-card"
+      role="group"
+      aria-label={`${name} answers`}
+      data-kind={said?.kind ?? 'empty'}
+      data-tail={tail !== null || undefined}
+      style={style}
+    >
       <strong key={said?.text} data-long={(said?.text.length ?? 0) > 6 || undefined}>
         {said?.text}
       </strong>

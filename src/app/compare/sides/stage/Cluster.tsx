@@ -30,7 +30,11 @@ const message: LookOf = ({ from, to, payload }, { spots }) => {
   const isClients = !spots.has(from) || !spots.has(to)
   if (value === undefined && !isClients) return null
   const color = value === undefined ? 'var(--dim)' : `var(--${toneOf(value)})`
-  return { text: (value === undefined ? payload : payload?.replace(/^(set|write|put) /, '')) ?? undefined, color, hollow: isClients && spots.has(from) }
+  return {
+    text: (value === undefined ? payload : payload?.replace(/^(set|write|put) /, '')) ?? undefined,
+    color,
+    hollow: isClients && spots.has(from),
+  }
 }
 
 /** One store: each server with the value that it holds. */
@@ -43,10 +47,22 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
   )
   const under = (seating: Seating) => <Ground seating={seating} replicas={replicas} isSplit={network === 'split'} />
   return (
-    <Scene {...props} label={name} plan={plan} message={message} under={under} least={least} mostPills={isSlim ? 2 : 6} cuts={network === 'tangled' ? 'drawn' : 'own'}>
+    <Scene
+      {...props}
+      label={name}
+      plan={plan}
+      message={message}
+      under={under}
+      least={least}
+      mostPills={isSlim ? 2 : 6}
+      cuts={network === 'tangled' ? 'drawn' : 'own'}
+    >
       {({ around, r }, { width }) => (
         <>
-          <g transform={isSlim ? `translate(${width / 2} 25)` : 'translate(22 42)'} textAnchor={isSlim ? 'middle' : 'start'}>
+          <g
+            transform={isSlim ? `translate(${width / 2} 25)` : 'translate(22 42)'}
+            textAnchor={isSlim ? 'middle' : 'start'}
+          >
             <text className="name" style={{ fontSize: isSlim ? 20 : width > 480 ? 32 : 24 }}>
               {name}
             </text>
@@ -71,10 +87,21 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
   )
 }
 
-const loop = line<Point>(({ x }) => x, ({ y }) => y).curve(curveCatmullRomClosed)
+const loop = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).curve(curveCatmullRomClosed)
 
 /** The background, which a cut tears in two, and the store's shape: a ring, or links from the leader. */
-function Ground({ seating, replicas: { leaders }, isSplit }: { seating: Seating; replicas: Replicas; isSplit: boolean }) {
+function Ground({
+  seating,
+  replicas: { leaders },
+  isSplit,
+}: {
+  seating: Seating
+  replicas: Replicas
+  isSplit: boolean
+}) {
   const { slabs, around, isSlim } = seating
   const [upper, lower] = slabs
   const gap = lower.y - upper.height
@@ -82,7 +109,12 @@ function Ground({ seating, replicas: { leaders }, isSplit }: { seating: Seating;
   const isBelow = (id: string) => (seating.spots.get(id)?.y ?? 0) > lower.y
   return (
     <g className="sides-ground">
-      <m.rect width={upper.width} rx={rx} initial={false} animate={{ height: isSplit ? upper.height : lower.y + lower.height }} />
+      <m.rect
+        width={upper.width}
+        rx={rx}
+        initial={false}
+        animate={{ height: isSplit ? upper.height : lower.y + lower.height }}
+      />
       <rect {...lower} rx={rx} />
       {leaders === null && <path className="sides-loop" d={loop(around) ?? ''} strokeWidth={isSlim ? 4 : 7} />}
       {leaders === null && isSplit && <rect className="sides-gap" y={upper.height} width={upper.width} height={gap} />}
@@ -110,7 +142,8 @@ interface ReplicaProps extends Point {
 
 const Replica = memo(function Replica({ id, x, y, r, name, values, status, isAsked, leads }: ReplicaProps) {
   const all = values === '' ? [] : values.split(' ')
-  const text = all.length === 0 ? 'empty' : all.length === 1 ? `${name} = ${values}` : all.join(all.length > 2 ? ',' : ' & ')
+  const text =
+    all.length === 0 ? 'empty' : all.length === 1 ? `${name} = ${values}` : all.join(all.length > 2 ? ',' : ' & ')
   const color = (i: number, soft: boolean) => `var(--${toneOf(all[i])}${soft ? '-soft' : ''})`
   const isSolid = isAsked && all.length < 2
   const size = Math.max(14, Math.min(r * 0.55, (r * 3) / text.length))
@@ -118,12 +151,34 @@ const Replica = memo(function Replica({ id, x, y, r, name, values, status, isAsk
   return (
     <Move x={x} y={y}>
       <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, r }}>
-        <circle className="sides-replica" r={r} style={{ fill: color(0, !isSolid), stroke: color(0, false), strokeWidth: isAsked ? 5 : 2.5 }} />
-        {all.length > 1 && <path d={`M0 ${-r}A${r} ${r} 0 0 1 0 ${r}`} fill={color(1, true)} stroke={color(1, false)} strokeWidth={isAsked ? 5 : 2.5} />}
-        <text className="mid" y={-r * 0.24} style={{ fontSize: Math.max(14, r * 0.37), fill: isSolid ? 'var(--on-strong)' : 'var(--ink)' }}>
+        <circle
+          className="sides-replica"
+          r={r}
+          style={{ fill: color(0, !isSolid), stroke: color(0, false), strokeWidth: isAsked ? 5 : 2.5 }}
+        />
+        {all.length > 1 && (
+          <path
+            d={`M0 ${-r}A${r} ${r} 0 0 1 0 ${r}`}
+            fill={color(1, true)}
+            stroke={color(1, false)}
+            strokeWidth={isAsked ? 5 : 2.5}
+          />
+        )}
+        <text
+          className="mid"
+          y={-r * 0.24}
+          style={{ fontSize: Math.max(14, r * 0.37), fill: isSolid ? 'var(--on-strong)' : 'var(--ink)' }}
+        >
           {id}
         </text>
-        <text className="name mid" y={Math.max(11, r * 0.38)} style={{ fontSize: size, fill: isSolid ? 'var(--on-strong)' : all.length === 1 ? color(0, false) : 'var(--ink)' }}>
+        <text
+          className="name mid"
+          y={Math.max(11, r * 0.38)}
+          style={{
+            fontSize: size,
+            fill: isSolid ? 'var(--on-strong)' : all.length === 1 ? color(0, false) : 'var(--ink)',
+          }}
+        >
           {r < 22 && all.length === 1 ? values : text}
         </text>
         {leads && <Crown y={-r - 5} size={r / 56} color="var(--dim)" />}

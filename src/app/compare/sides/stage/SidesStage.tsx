@@ -16,7 +16,8 @@ import { Cluster } from './Cluster.tsx'
 import { acrossOf, CUT_AT } from './seating.ts'
 import './sides-stage.css'
 
-export const canSharePicture = (sides: Pair<SideShown>): boolean => sides.every(({ lab }) => lab.view.replicas !== undefined)
+export const canSharePicture = (sides: Pair<SideShown>): boolean =>
+  sides.every(({ lab }) => lab.view.replicas !== undefined)
 
 /** Both clusters, and below them the latest request with its two answers. */
 export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situation: Situation }) {
@@ -28,14 +29,26 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
   const via = exchanges[0]?.via ?? ''
   const isEven = apart.length * 2 === servers.length
   return (
-    <main ref={root} className="sides-stage" aria-label="Both clusters" data-slim={isSlim || undefined} data-own={!isShared || undefined}>
+    <main
+      ref={root}
+      className="sides-stage"
+      aria-label="Both clusters"
+      data-slim={isSlim || undefined}
+      data-own={!isShared || undefined}
+    >
       <div className="sides-clusters" style={{ '--cut-at': `${CUT_AT * 100}%` } as CSSProperties}>
         {SIDES.map((i) => (
           <section key={i} className="sides-side" data-side={i} aria-label={sides[i].name}>
             {!isShared && <h2>{sides[i].name}</h2>}
             {sides[i].frame !== null && (
               <Part name="This stage">
-                <Side frame={sides[i].frame} lab={sides[i].lab} name={sides[i].name} side={i} {...{ scale, isSlim, isShared, situation }} />
+                <Side
+                  frame={sides[i].frame}
+                  lab={sides[i].lab}
+                  name={sides[i].name}
+                  side={i}
+                  {...{ scale, isSlim, isShared, situation }}
+                />
               </Part>
             )}
           </section>
@@ -59,7 +72,10 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
 }
 
 const nothing = (): void => undefined
-const shared: Pick<LabProps<unknown>, 'cursor' | 'selected' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'> = {
+const shared: Pick<
+  LabProps<unknown>,
+  'cursor' | 'selected' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'
+> = {
   cursor: sidesCursor,
   selected: null,
   onSelect: nothing,

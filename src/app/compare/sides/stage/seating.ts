@@ -25,7 +25,12 @@ export function acrossOf(id: ProcessId, servers: readonly ProcessId[], apart: re
 /** Seats the larger group in an arch above the cut and the smaller one in a row below it. */
 export function seat(
   { width, height }: Room,
-  { servers, apart, isSlim, side }: { servers: readonly ProcessId[]; apart: readonly ProcessId[]; isSlim: boolean; side: 0 | 1 },
+  {
+    servers,
+    apart,
+    isSlim,
+    side,
+  }: { servers: readonly ProcessId[]; apart: readonly ProcessId[]; isSlim: boolean; side: 0 | 1 },
 ): Seating {
   const upper = servers.filter((id) => !apart.includes(id))
   const cut = height * CUT_AT
