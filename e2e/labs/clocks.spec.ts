@@ -1,30 +1,38 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('a newcomer finds which plan the last write loses, and why', async ({ lab, page }) => {
-  await lab.open('?lab=clocks')
-  await page.getByRole('button', { name: 'Last write wins' }).click()
-  await page.evaluate(() => window.netsplit.seek(700))
-  const stage = page.getByRole('main', { name: 'Stage' })
-  await expect(stage.getByText('✕ Tuesday lost').first()).toBeVisible()
-  await expect(stage).toContainText('Lost write: dave drops')
-  await stage.getByRole('button', { name: /dave hears from cathy, wall/ }).click()
-  await expect(page.getByRole('region', { name: 'Before or after' })).toContainText(
-    'drops its own Tuesday for cathy’s Thursday',
-  )
+test('a fast wall clock loses a later plan, and Lamport clocks keep it', async ({ lab, page }) => {
+  await lab.open('?scenario=clocks/intro-conflicts')
+  await lab.seek(360)
+  await expect(page.getByRole('img', { name: /Thursday is lost/ })).toBeVisible()
+  await expect(lab.server('ben')).toHaveAccessibleName(/400 ms ahead/)
+  await page.getByRole('button', { name: 'Lamport', exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Lamport', exact: true })).toHaveAttribute('aria-pressed', 'true')
+  await lab.seek(360)
+  await expect(lab.server('dave')).toHaveAccessibleName(/holds Thursday/)
 })
 
-test('two events are compared by every clock, with the keyboard alone', async ({ lab, page }) => {
+test('two events are compared with the keyboard alone, and only vectors call them concurrent', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=clocks')
-  await page.evaluate(() => window.netsplit.seek(700))
-  for (const name of [/ben decides Tuesday/, /cathy decides Thursday/]) {
-    await page.getByRole('button', { name }).focus()
-    await page.keyboard.press('Enter')
-  }
-  const verdict = page.getByRole('region', { name: 'Before or after' })
-  await expect(verdict).toContainText('Concurrent:')
-  await expect(verdict).toContainText('Lamport: ben first')
-  await expect(verdict).toContainText('Vector: concurrent')
+  await lab.seek(500)
+  for (const name of [/Ben proposes Tuesday/, /Cathy proposes Thursday/])
+    await page.getByRole('button', { name }).press('Enter')
+  await expect(lab.caption).toContainText('Ben’s Tuesday and Cathy’s Thursday are concurrent')
+  await expect(page.getByRole('img', { name: /\[2,2,0,0\].*\[3,0,2,0\].*Concurrent/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Lamport', exact: true }).press('Enter')
+  await expect(page.getByRole('img', { name: /Looks ordered/ })).toBeVisible()
+})
+
+test('a slow request makes the measured offset wrong by half of the detour', async ({ lab, page }) => {
+  await lab.open('?scenario=clocks/intro-ntp')
+  await lab.seek(190)
+  await expect(page.locator('.clocks-result')).toContainText('−250 ms')
+  await page.getByRole('button', { name: 'Slow request' }).click()
+  await lab.advance(140)
+  await expect(page.locator('.clocks-result')).toContainText(/\+20 ms.*120 ms/)
 })
 
 for (const [width, height] of [
@@ -36,10 +44,8 @@ for (const [width, height] of [
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open('?scenario=clocks/last-write-loses-the-dinner')
     await page.evaluate(() => window.netsplit.seek(900))
-    const details = page.getByRole('button', { name: 'Details' })
-    if (await details.isVisible()) await details.click()
     for (const panel of ['Note', 'Order', 'Exchange', 'Sources']) {
-      await page.getByRole('tab', { name: panel }).click()
+      await lab.inspect(panel)
       const axe = axeOf(page)
       // The rest of the page is the same for every tab.
       if (panel !== 'Note') axe.include('[role="tabpanel"]')

@@ -9,56 +9,35 @@ test('two labs answer the same requests under the same cut, live, and the compar
   context,
 }) => {
   test.setTimeout(120_000)
-  await lab.open('?scenario=cap/one-cut')
-  const view = page.getByRole('dialog', { name: 'CAP: one cut, two stores' })
-  const rows = view.locator('.sides-answers > table').first().locator('tr[data-verdict]')
-  const slider = view.getByRole('slider', { name: 'Moment of both' })
-  // An action during playback applies at the instant of the click, even while a frame is pending.
-  const clickedAt = await view.getByRole('button', { name: 'write x = 3' }).evaluate(async (button: HTMLElement) => {
-    await new Promise(requestAnimationFrame)
-    button.click()
-    return document.querySelector('.sides-time time')?.textContent
-  })
-  await expect(rows.filter({ hasText: 'x ← 3' })).toContainText(`${clickedAt} ·`)
-  await view.getByRole('button', { name: 'Pause' }).click()
-  await view.getByRole('button', { name: 'Undo' }).click()
-  await slider.fill('16000000')
-  await expect(rows).toHaveCount(7)
-  await expect(rows.nth(2)).toContainText(/unknown.*The answers differ.*x ← 1.*written/s)
-  await expect(rows.nth(6)).toContainText(/2.*read x.*1 and 2/s)
-  await expect(view.locator('tr[data-verdict="different"]')).toHaveCount(3)
+  await lab.open('?scenario=cap/intro')
+  const view = page.getByRole('dialog', { name: 'CAP theorem' })
+  const [raft, ring] = [
+    view.getByRole('group', { name: 'Raft answers' }),
+    view.getByRole('group', { name: 'Ring answers' }),
+  ]
+  const caption = view.getByRole('region', { name: 'Caption' })
+  // The opening scene plays by itself and waits at its key moment.
+  await expect(caption).toContainText('Behind the cut', { timeout: 40_000 })
+  await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(raft).toHaveText(/no answer.*not available/)
+  await expect(ring).toHaveText(/x = 0.*not consistent/)
+  await expect(view.getByRole('button', { name: /^n4, x = 1/ })).toHaveCount(2)
+
+  // An action goes to both at the same instant, runs at once, and is undone on both.
+  await view.getByRole('button', { name: /^n1, / }).first().click()
+  await view.getByRole('button', { name: 'Write x = 2' }).click()
+  await expect(caption).toContainText('Raft gives no answer. Ring answers ok.', { timeout: 20_000 })
+  await view.getByRole('slider', { name: 'Moment' }).press('End')
+  await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
+  await view.getByRole('button', { name: 'Inspect' }).click()
+  const rows = view.locator('.sides-answers tr[data-verdict]')
+  await expect(rows).toHaveCount(4)
+  await expect(rows.first()).toContainText(/no answer.*write x = 2.*answers differ.*2\.850 s · c1 → n1.*ok/s)
   await expect(view.locator('.sides-levels tbody tr').first()).toHaveText(/kept\s*Linearizable\s*broken/)
-
-  await expect(view.locator('.sides-levels')).toBeInViewport()
-
-  for (const stage of await view.locator('.sides-stage').all()) {
-    expect((await stage.boundingBox())?.height, 'room for the picture').toBeGreaterThan(250)
-  }
-
-  // The cut tool shows the script's cut, whatever was planned in it.
-  await view.getByRole('button', { name: /^n2: move it/ }).click()
-  await slider.fill('8000000')
-  await expect(view.locator('.sides-group')).toHaveText(['n1n2', 'n3n4n5'])
-  await slider.fill('16000000')
-
-  // From answer to answer.
-  await view.getByRole('button', { name: 'Play' }).focus()
-  await page.keyboard.press('ArrowLeft')
-  await expect(slider).toHaveAttribute('aria-valuetext', /^13\.141 s/)
-
-  // What is done goes to both at the same instant, and is taken back on both.
-  await slider.fill('1000000')
-  await view.getByRole('button', { name: 'Cut', exact: true }).click()
-  await expect(view.getByRole('button', { name: 'Heal', exact: true })).toHaveCount(1)
-  await view.getByLabel('Ask').selectOption('n1')
-  await view.getByRole('button', { name: /^write x = / }).click()
-  await slider.fill('1700000')
-  await expect(rows.first()).toContainText(/unknown.*The answers differ.*1\.000 s · c1 → n1.*written/s)
-  await slider.fill('1000000')
   await view.getByRole('button', { name: 'Undo' }).click()
-  await view.getByRole('button', { name: 'Undo' }).click()
-  await slider.fill('2300000')
-  await expect(rows).toHaveText([/ok.*1\.500 s.*written/s, /after.*2\.000 s.*after/s])
+  await expect(rows).toHaveCount(3)
+  await rows.first().getByRole('button').click()
+  await expect(raft).toHaveText('waiting…')
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const found = await axeOf(page).include('.sides-view').analyze()
@@ -69,11 +48,12 @@ test('two labs answer the same requests under the same cut, live, and the compar
   expect(address).toContain('#run=4.raft.')
   const other = await context.newPage()
   await other.goto(new URL(address).hash.replace('#', '/#'))
-  const there = other.getByRole('dialog', { name: 'CAP: one cut, two stores' })
+  const there = other.getByRole('dialog', { name: 'CAP theorem' })
   await expect(there).toContainText('This is the moment that was shared: the fingerprints of both are the same.')
-  await expect(there.getByRole('slider', { name: 'Moment of both' })).toHaveAttribute('aria-valuetext', /^2\.300 s/)
+  await expect(there.getByRole('slider', { name: 'Moment' })).toHaveAttribute('aria-valuetext', /^2\.200 s/)
 
   // One of the two goes on alone, with all tools of its lab.
+  await there.getByRole('button', { name: 'Inspect' }).click()
   await there.getByRole('button', { name: 'Open Ring alone' }).click()
   await expect(there).toHaveCount(0)
   expect(await other.evaluate(async () => (await window.netsplit.state()).lab)).toBe('ring')
@@ -83,26 +63,27 @@ test('a lesson about two labs asks, and the runs answer; a challenge is judged a
   test.setTimeout(120_000)
   await lab.open('?scenario=cap/what-a-cut-costs')
   const lesson = page.getByRole('region', { name: 'Lesson' })
-  await lesson.getByLabel('The ring').check()
-  await lesson.getByRole('button', { name: 'Write x = 0' }).click()
-  await expect(lesson).toContainText('✓ The ring, as you said')
-  await lesson.getByRole('button', { name: 'Go on' }).click()
-  await expect(lesson).toContainText('3 of 9')
-  await lesson.getByRole('button', { name: 'Cut the network' }).click()
+  await lesson.getByText('The ring', { exact: true }).click()
+  await expect(page.getByRole('button', { name: 'Cut', exact: true })).toHaveCount(0)
+  await lesson.getByRole('button', { name: 'Next: write x = 0' }).click()
+  await expect(lesson.locator('.lesson-answers')).toContainText(/the ring/i)
+  await lesson.getByRole('button', { name: 'Next: read x' }).click()
+  await lesson.getByRole('button', { name: 'Next: cut the network' }).click({ timeout: 40_000 })
   await expect(lesson).toContainText('4 of 9', { timeout: 40_000 })
-  await expect(page.locator('.sides-answers tr[data-verdict="different"]')).toContainText('x ← 1')
+  await expect(page.getByRole('group', { name: 'Raft answers' })).toContainText('no answer')
   await lesson.getByRole('button', { name: 'Back' }).click()
   await expect(lesson).toContainText('3 of 9')
 
   await lab.open('?scenario=cap/same-answers')
   const task = page.getByRole('region', { name: 'Challenge' })
-  await expect(task).toContainText('cuts: 0 of 1')
+  await expect(task).toContainText('0 of 1')
   // n2 alone: nobody asks it.
-  await page.getByRole('button', { name: /^n1: move it/ }).click()
+  await page.getByRole('button', { name: 'The servers to cut off' }).click()
+  await page.getByLabel('Cut off n1').uncheck()
   await page.getByRole('button', { name: 'Cut', exact: true }).click()
-  await expect(task).toContainText('cuts: 1 of 1')
-  await page.getByRole('slider', { name: 'Moment of both' }).fill('8000000')
-  await expect(task.getByRole('status')).toContainText('✓ Met')
+  await expect(task).toContainText('1 of 1')
+  await page.getByRole('slider', { name: 'Moment' }).press('End')
+  await expect(task.getByRole('status')).toContainText('Goal met')
   const download = page.waitForEvent('download')
   await task.getByRole('button', { name: 'Save to hand in' }).click()
   const file = await (await download).path()

@@ -80,13 +80,11 @@ steps:
   - delay: 200ms
     title: Two outvote one
     words: |
-      **NTP** trusts the range where most servers overlap, and ignores ntp3.
-
-      Now to dinner. Of two plans, **the last write wins**. Ben, whose watch is 400 ms fast, proposes Tuesday and tells Dave.
+      **NTP** trusts the majority and ignores ntp3. Now to dinner, where **the last write wins**. Ben’s watch is 400 ms fast; he proposes Tuesday.
     notes: |
       Point at the intervals: ntp3 is crossed out. Then ask what “last” means where watches disagree, and collect guesses before you
       go on.
-    highlight: [ben]
+    highlight: [ntp3]
     speed: 0.1
     offer: Let them decide
     do:

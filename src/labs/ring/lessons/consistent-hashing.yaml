@@ -39,7 +39,7 @@ steps:
   - when: there are 60 keys
     title: Hash modulo 5
     words: |
-      Each dot is a key, in the colour of its server. The hash spreads them roughly evenly, as the bars show.
+      Each dot is a key, in the colour of its server. The hash spreads them at random; the bars count them.
 
       Now the disks fill up, and a sixth server joins.
     notes: |

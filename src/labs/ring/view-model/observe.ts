@@ -91,6 +91,7 @@ function viewServer(
     id,
     status: world.status(id),
     member: member?.status ?? null,
+    token: member?.tokens[0] ?? null,
     rack: member?.rack ?? null,
     keys: disk?.shelf.size ?? 0,
     hints: Object.entries(disk?.hints ?? {}).map(([server, shelf]) => ({

@@ -57,6 +57,8 @@ export interface ServerView {
   status: Status
   member: MemberStatus | null
   rack: string | null
+  /** Its first token, which it has even before the others know of it. */
+  token: number | null
   /** The number of keys it stores, read from disk while it is down. */
   keys: number
   hints: readonly { for: ProcessId; keys: readonly string[] }[]

@@ -12,12 +12,13 @@ export interface Focus {
 /** Above this many requests a second, following each of them would only flicker. */
 const MAX_RATE = 10
 
+export const isBusy = ({ workload }: WorldView): boolean => (workload?.rate ?? 0) > MAX_RATE
+
 /** The chosen key; otherwise the key of a request in progress, or the one written last. */
 export function focusOf(view: RingLabView, world: WorldView, chosen: string | null): Focus | null {
   const find = (name: string | null) =>
     view.keys.find(({ key }) => key === name) ?? view.requests.find(({ key }) => key.key === name)?.key
-  const isBusy = (world.workload?.rate ?? 0) > MAX_RATE
-  const key = find(chosen) ?? (isBusy ? undefined : (view.requests[0]?.key ?? find(view.latest)))
+  const key = find(chosen) ?? (isBusy(world) ? undefined : (view.requests[0]?.key ?? find(view.latest)))
   if (key === undefined) return null
   const request = view.requests.find((one) => one.key.key === key.key && one.coordinator !== null)
   return { key, request: request ?? null }

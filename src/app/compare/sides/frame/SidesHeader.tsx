@@ -11,16 +11,14 @@ import type { SidesPlan } from '../sides-state.ts'
 
 const LabMenu = onDemand(async () => (await import('../../../page/LabMenu.tsx')).LabMenu)
 
-/** The page's header, for a comparison. */
-export function SidesHeader({
-  plan,
-  inspecting,
-  onInspect,
-}: {
+interface SidesHeaderProps {
   plan: SidesPlan
   inspecting: boolean
   onInspect(): void
-}) {
+}
+
+/** The page's header, for a comparison. */
+export function SidesHeader({ plan, inspecting, onInspect }: SidesHeaderProps) {
   const { open, close, button } = useMenuButton()
   const [sharing, setSharing] = useState(false)
   const isLarge = useStore((s) => s.size === 'projector')

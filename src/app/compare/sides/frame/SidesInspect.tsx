@@ -40,8 +40,7 @@ export function SidesInspect({ sides }: { sides: Pair<SideShown> }) {
 }
 
 function Record({ index, side }: { index: 0 | 1; side: SideShown }) {
-  const { ladder } = useKept(side, side.frame?.moment.at ?? 0)
-  const why = ladder?.rungs.find(({ level, verdict }) => level === 'linearizable' && verdict === 'broken')?.why
+  const { stuck } = useKept(side, side.frame?.moment.at ?? 0)
   return (
     <section className="sides-record">
       <h2>{side.name}</h2>
@@ -54,7 +53,7 @@ function Record({ index, side }: { index: 0 | 1; side: SideShown }) {
         Open alone
       </Tool>
       <SideBill side={side} />
-      {why != null && <p>{why.text}</p>}
+      {stuck?.despite != null && <p>The write {stuck.despite} was confirmed, but a later read missed it.</p>}
     </section>
   )
 }

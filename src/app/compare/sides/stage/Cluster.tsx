@@ -59,17 +59,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     >
       {({ around, r }, { width }) => (
         <>
-          <g
-            transform={isSlim ? `translate(${width / 2} 25)` : 'translate(22 42)'}
-            textAnchor={isSlim ? 'middle' : 'start'}
-          >
-            <text className="name" style={{ fontSize: isSlim ? 20 : width > 480 ? 32 : 24 }}>
-              {name}
-            </text>
-            <text className="note" y={isSlim ? 19 : 23} style={{ fontSize: isSlim || width < 480 ? 14 : 16 }}>
-              {replicas.rule}
-            </text>
-          </g>
+          <Title name={name} rule={replicas.rule} width={width} isSlim={isSlim} />
           {around.map(({ id, x, y }) => (
             <Replica
               key={id}
@@ -84,6 +74,28 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
         </>
       )}
     </Scene>
+  )
+}
+
+function Title({ name, rule, width, isSlim }: { name: string; rule: string; width: number; isSlim: boolean }) {
+  const isRoomy = width > 520
+  // Beside the top server, a narrow cluster has room for half of the rule per line.
+  const split = isSlim || isRoomy ? -1 : rule.indexOf(' ', rule.length / 2 - 1)
+  const lines = split < 0 ? [rule] : [rule.slice(0, split), rule.slice(split + 1)]
+  return (
+    <g
+      transform={isSlim ? `translate(${width / 2} 25)` : `translate(20 ${isRoomy ? 42 : 32})`}
+      textAnchor={isSlim ? 'middle' : 'start'}
+    >
+      <text className="name" style={{ fontSize: isSlim ? 20 : isRoomy ? 32 : 24 }}>
+        {name}
+      </text>
+      {lines.map((text, i) => (
+        <text key={text} className="note" y={(isRoomy ? 24 : 20) + 17 * i} style={{ fontSize: isRoomy ? 16 : 14 }}>
+          {text}
+        </text>
+      ))}
+    </g>
   )
 }
 

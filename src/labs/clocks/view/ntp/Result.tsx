@@ -64,15 +64,8 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
 }
 
 /** The true time lies where most intervals overlap. A server outside that range is ignored. */
-function Intervals({
-  estimate: { sources, low, high, liars },
-  name,
-  box,
-}: {
-  estimate: Estimate
-  name: string
-  box: Box
-}) {
+function Intervals({ estimate, name, box }: { estimate: Estimate; name: string; box: Box }) {
+  const { sources, low, high, liars } = estimate
   const ends = sources.flatMap(({ ahead, distance }) => [ahead - distance, ahead + distance])
   const [least, most] = [Math.min(...ends), Math.max(...ends)]
   // A margin shows where the intervals end, even if all are alike.

@@ -10,7 +10,7 @@ import { Crown, Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor, ownerInk } from '../colours.ts'
 import { conditionOf, describeServer, hintCount } from '../describe.ts'
-import { type Focus, focusOf, partOf } from '../focus.ts'
+import { type Focus, focusOf, isBusy, partOf } from '../focus.ts'
 import { select, useSelection } from '../selection.ts'
 import { Band } from './Band.tsx'
 import { type Geometry, geometryOf, type Seats, seatsOf } from './geometry.ts'
@@ -50,7 +50,15 @@ export function RingStage(props: LabProps<RingLabView>) {
     )
   return (
     <div className="ring-stage" {...handlers}>
-      <Scene {...props} label="The ring" plan={plan} message={message} under={under} least={least}>
+      <Scene
+        {...props}
+        label="The ring"
+        plan={plan}
+        message={message}
+        under={under}
+        least={least}
+        mostPills={isBusy(world) ? 0 : 8}
+      >
         {({ geometry }) => (
           <>
             <Picture view={view} focus={focus} geometry={geometry} names={names} />

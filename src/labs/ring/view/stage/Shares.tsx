@@ -25,7 +25,7 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
   const step = (box.height - top - foot) / servers.length
   const isNamed = step >= 17
   const left = pad + (isNamed ? 44 : 0)
-  const x = scaleLinear([0, max(values) || 1], [0, box.width - left - pad - (isNamed ? (isShare ? 52 : 66) : 0)])
+  const x = scaleLinear([0, max(values) || 1], [0, box.width - left - pad - (isNamed ? (isShare ? 52 : 76) : 0)])
   const thick = Math.max(1, Math.min(32, step * 0.7))
   const even = left + x(1 / servers.length)
   return (

@@ -36,14 +36,13 @@ export interface Geometry {
 
 const MAX_ON_BAND = 12
 
-export function seatsOf({ servers, circle, coming, layout }: RingLabView): Seats {
+export function seatsOf({ servers, circle, layout }: RingLabView): Seats {
   const onBand = circle !== null && circle.at.length <= servers.length && servers.length <= MAX_ON_BAND
-  const tokenOf = (index: number) => circle?.at[circle.owner.indexOf(index)] ?? coming?.at[coming.owner.indexOf(index)]
   const even = (index: number) => ((index + (layout === 'ranges' ? 0.5 : 0)) / servers.length) * CIRCLE
   return {
     onBand,
     hasBand: layout === 'ring' || layout === 'ranges',
-    places: servers.map(({ id }, i) => [id, (onBand ? tokenOf(i) : undefined) ?? even(i)]),
+    places: servers.map(({ id, token }, i) => [id, (onBand ? token : null) ?? even(i)]),
   }
 }
 
