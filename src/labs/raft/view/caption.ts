@@ -65,5 +65,5 @@ function hintOf({ servers, leader, lastIndex }: RaftView, { cuts }: WorldView): 
   if (down !== undefined)
     return `Try this: ${leader === null ? '' : 'write a value, then '}restart ${down.id} and watch its log.`
   if (lastIndex <= 1) return 'Try this: write a value. It turns solid once a majority has stored it.'
-  return 'Try this: crash the leader, or drag a line between servers to cut the network.'
+  return 'Try this: click the leader and crash it, or drag a line between servers to cut the network.'
 }

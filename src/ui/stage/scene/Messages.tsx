@@ -20,9 +20,10 @@ const labelled: LookOf = ({ label, payload }) => ({ text: payload ?? label })
 
 /** The messages in flight and the recently lost ones. A click on one opens its menu. */
 export function Messages(props: MessagesProps) {
-  const { world, cursor, playing, speed = 0, dispatch, message = labelled, mostPills = 12, wires, lines } = props
+  const { world, cursor, playing, speed = 0, dispatch, message = labelled, wires, lines } = props
   const { flights, lost } = world
   const { plan, room } = useScene()
+  const mostPills = plan.mostPills ?? props.mostPills ?? 12
   const root = useRef<SVGGElement>(null)
   const marks = useRef<MessageMarks>(null)
   const [open, setOpen] = useState<{ id: string; at: Point } | null>(null)

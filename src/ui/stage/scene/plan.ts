@@ -23,6 +23,8 @@ export interface Plan {
   route?(from: ProcessId, to: ProcessId): Route | null | undefined
   /** The part of the room that a cut's line and label stay in. Defaults to the whole room. */
   area?: Box
+  /** Overrides the scene's `mostPills` for this layout. */
+  mostPills?: number
   /** For a round mark with a label: a point towards the label, which the area behind its side of a cut also surrounds. */
   bulges?: ReadonlyMap<ProcessId, Point>
 }
@@ -85,7 +87,7 @@ export const inset = ({ x, y, width, height }: Box, dx: number, dy = dx): Box =>
 
 /** Divides the room into a main picture and an aside: side by side, or stacked if narrow. The shares are the aside's. */
 export function split(room: Room, wideShare = 0.42, narrowShare = 0.36): { main: Box; aside: Box } {
-  const all = inset({ x: 0, y: 0, width: room.width, height: room.height }, room.narrow ? 8 : 24, room.narrow ? 4 : 8)
+  const all = inset({ x: 0, y: 0, width: room.width, height: room.height }, room.narrow ? 8 : 24, room.narrow ? 8 : 10)
   if (room.narrow) {
     const height = Math.round(all.height * narrowShare)
     return {

@@ -32,7 +32,6 @@ export function GossipStage(props: LabProps<GossipView>) {
       label="The cluster"
       plan={planOf}
       least={least}
-      mostPills={9}
       message={(flight) => lookOf(flight, view, world, subject)}
     >
       {(plan, room) => (

@@ -50,7 +50,8 @@ export function planOf(room: Room, processes: readonly Standing[]): GossipPlan {
     if (!routes.has(key)) routes.set(key, clearestRoute(spots, from, to, r))
     return routes.get(key)
   }
-  return { spots, route, area: main, r, named, centre: middleOf(main), card }
+  // Between small seats, a pill would hide them.
+  return { spots, route, mostPills: r < 17 ? 0 : 9, area: main, r, named, centre: middleOf(main), card }
 }
 
 /** One seat in the middle, and the others on concentric ellipses that each hold about five more. */

@@ -21,6 +21,7 @@ export function RaftBar({ view, world, dispatch }: LabProps<RaftView>) {
     <Controls
       dispatch={dispatch}
       leader={leader}
+      isWhole={world.cuts.length === 0}
       down={servers.find(({ status }) => status === 'down')?.id ?? null}
       ids={servers.map(({ id }) => id).join(' ')}
       readMode={settings.readMode}
@@ -48,7 +49,7 @@ function useFreshValue({ servers, clients }: RaftView, isQuiet: boolean): void {
 
 /** Primitive props only, so that it renders rarely. */
 const Controls = memo(function Controls(
-  props: Cluster & Pick<LabProps<RaftView>, 'dispatch'> & { down: ProcessId | null },
+  props: Cluster & Pick<LabProps<RaftView>, 'dispatch'> & { down: ProcessId | null; isWhole: boolean },
 ) {
   const { dispatch, leader, down, ids } = props
   const draft = useDraft()
@@ -68,7 +69,7 @@ const Controls = memo(function Controls(
   return (
     <>
       <SplitButton
-        uses="ask"
+        uses="ask" primary={props.isWhole}
         label={`Write ${key} = ${value}${at}`}
         optionsLabel="Request options"
         onPress={(open) => ask({ type: 'put', key, value }) || open()}
