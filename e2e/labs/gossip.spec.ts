@@ -64,7 +64,7 @@ test('by click: a rumour starts at the server that is picked, one is paused, a s
   )
   expect(cuts).not.toContainEqual({ from: 'g5', to: 'g8' })
   await lab.until('some live server is believed dead', 30_000)
-  await expect(page.locator('.gossip-card').getByText(/beliefs are wrong/)).toBeVisible()
+  await expect((await lab.inspect('Beliefs')).getByText(/beliefs are wrong/)).toBeVisible()
   await page.getByRole('button', { name: 'Heal', exact: true }).click()
   await expect.poll(async () => ((await lab.state()).world as { cuts: unknown[] }).cuts).toEqual([])
   await lab.until('all live servers agree', 60_000)

@@ -12,8 +12,9 @@ export function caption(view: GossipView, { cuts }: WorldView): Caption {
   const down = servers.find(({ status }) => status === 'down')
   const hint = hintOf(view, doubted ?? down, cuts.length > 0)
   if (rumour !== undefined && rumour.at.length < rumour.of) {
-    const how = settings.mode === 'memberlist' ? `Each tells ${settings.gossipNodes} more, picked at random.` : ''
-    return { text: `${rumour.at.length} of ${rumour.of} servers have heard “${rumour.text}”. ${how}`.trim(), hint }
+    const how =
+      settings.mode === 'memberlist' ? `Each server that knows it tells ${settings.gossipNodes} others at random.` : ''
+    return { text: `“${rumour.text}” is spreading. ${how}`.trim(), hint }
   }
   if (doubted !== undefined) {
     return { text: `${doubted.id} is suspected. It will be declared dead unless it refutes that in time.`, hint }
@@ -33,7 +34,7 @@ export function caption(view: GossipView, { cuts }: WorldView): Caption {
   return { text: `${down.id} ${text}.`, hint }
 }
 
-function hintOf({ rumours, focus }: GossipView, troubled: ServerView | undefined, isCut: boolean): string {
+function hintOf({ rumours, focus, matrix }: GossipView, troubled: ServerView | undefined, isCut: boolean): string {
   if (isCut) return 'No message crosses the cut. Try this: heal the network and see whether the sides find each other.'
   if (troubled?.status === 'down') {
     return troubled.deadTo > 0
@@ -42,5 +43,7 @@ function hintOf({ rumours, focus }: GossipView, troubled: ServerView | undefined
   }
   if (focus !== null) return `You see the cluster as ${focus} sees it.`
   if (rumours.length === 0) return 'Try this: start a rumour and watch it spread.'
+  if (matrix === null)
+    return 'Ten times as many servers need only a few more rounds. Try this: click a dot and crash it.'
   return 'Try this: choose 1,000 servers. Does a rumour take much longer?'
 }

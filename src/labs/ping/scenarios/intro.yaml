@@ -8,6 +8,7 @@ seed: 1
 servers: 3
 speed: 0.12
 setup:
+  config: { interval: 300ms }
   network: { loss: 0, duplication: 0, latency: { uniform: [70ms, 90ms] } }
 
 script:
@@ -16,7 +17,7 @@ script:
     say: A pong within 200 ms counts as an answer.
 
   - when: a1 has counted 1 answers
-    delay: 380ms
+    delay: 180ms
     pause: true
     title: a1 knows that a2 is there only because a2 answers.
     say: "Try this: click a2 and crash it. How does a1 find out?"

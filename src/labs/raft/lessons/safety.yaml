@@ -137,7 +137,7 @@ steps:
     title: Figure 8 (c)
     words: |
       n2 leads term 5 and has copied `x = 2` to n3. **Three of five** hold it now. But look at the colours: the entry
-      is from term 3.
+      is from term 3. (n2’s row is dashed because it forgot in the crash what was committed.)
     notes: |
       Count aloud: n1, n2 and n3 hold x = 2, three of five. This is the question of the whole lesson, so let everybody
       answer before you go on. Point at the colours: the entry is of term 3, the leader of term 5.

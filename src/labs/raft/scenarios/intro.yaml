@@ -37,7 +37,9 @@ script:
     title: The other three have elected a leader for term 2.
     say: They are a majority, so they can go on without n1 and n2.
 
+  # Timed so that, after healing, the loss of x = 5 is the last thing that the caption tells.
   - when: entry 3 is committed
+    delay: 40ms
     do: { write: x = 7, via: leader, as: third }
 
   - when: n3 holds 4 entries

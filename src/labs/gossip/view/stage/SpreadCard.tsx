@@ -160,7 +160,7 @@ function Curve({ spread: { at, of }, pace, now, box }: { spread: SpreadView; pac
           <path className="gossip-past" d={past} />
           {ahead !== null && <path className="gossip-ahead" d={ahead} />}
           {ahead !== null && until < span / 2 && (
-            <text className="note end" x={x(span)} y={y(of) + box.height * 0.2 + 22}>
+            <text className="note end" x={x(span)} y={y(of) + (box.width < 200 ? 42 : 28)}>
               expected
             </text>
           )}

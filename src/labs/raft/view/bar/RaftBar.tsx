@@ -69,7 +69,8 @@ const Controls = memo(function Controls(
   return (
     <>
       <SplitButton
-        uses="ask" primary={props.isWhole}
+        uses="ask"
+        primary={props.isWhole}
         label={`Write ${key} = ${value}${at}`}
         optionsLabel="Request options"
         onPress={(open) => ask({ type: 'put', key, value }) || open()}

@@ -11,8 +11,8 @@ import { LogScrollbar } from './LogScrollbar.tsx'
 
 const NAME_WIDTH = 34
 /** For a text of five letters; longer ones get wider cells, up to a bound. */
-const CELL_WIDTH = 43
-const LETTER_WIDTH = 7.5
+const CELL_WIDTH = 47
+const LETTER_WIDTH = 8
 const WIDEST_CELL = 96
 /** Makes the window follow the end of the log. */
 const FOLLOW = -1

@@ -110,6 +110,7 @@ function fitted(text: string, { width, height, narrow }: Grid): { lines: string[
   const [room, least] = [width - 6, narrow ? 13 : 14]
   const size = Math.floor(Math.min(19, height * 0.48, (width - 16) / textWidth(text, 1)))
   if (textWidth(text, least) <= room) return { lines: [text], size: Math.max(least, size) }
+  if (height < 36 && text.endsWith('(learner)')) return { lines: ['learner'], size: least }
   const space = text.lastIndexOf(' ')
   const lines =
     height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text.replaceAll(' = ', '=')]

@@ -46,7 +46,7 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
   const { id, r, label, word, above, leads, role, status, stale, term, votes, voteless, timeout } = props
   const color = hueColor(term)
   const isLeader = role === 'leader'
-  const hat = isLeader || votes !== '' ? crownHeight(r) + 5 : r * 0.15 + 11
+  const hat = isLeader || votes !== '' ? crownHeight(r) + 8 : r * 0.15 + 11
   const data = {
     'data-role': role ?? 'none',
     'data-term': term,
