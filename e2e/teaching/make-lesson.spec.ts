@@ -86,7 +86,7 @@ test('a run becomes a lesson with a question; it survives a reload, and works as
   await at(3)
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
   await lesson.getByRole('button', { name: 'Finish' }).click()
-  await expect(lesson).toContainText('A crashed leader is replaced.')
+  await expect(lesson).toContainText('A crashed leader is replaced.', { useInnerText: true })
   await page.keyboard.press('Escape')
   await press('Share')
   await press('Edit this lesson')
