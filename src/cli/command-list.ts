@@ -139,6 +139,15 @@ export const COMMANDS: readonly CommandEntry[] = [
     load: async () => (await import('./labs.ts')).labsCommand,
   },
   {
+    name: 'console',
+    takes: 'LAB',
+    summary: 'type the real system’s commands into a simulated cluster',
+    details: 'For zookeeper, these are the commands of zkCli.sh. Reads the keyboard or a pipe; quit or Ctrl-D ends it.',
+    options: { '--config <FILE>': 'use the settings of the real system, such as a zoo.cfg' },
+    examples: ['zookeeper', 'zookeeper --config zoo.cfg < session.txt'],
+    load: async () => (await import('./console/command.ts')).consoleCommand,
+  },
+  {
     name: 'figures',
     takes: '',
     summary: 'measure published figures of the protocols, and print both',

@@ -29,6 +29,11 @@ export function lifecycle<T extends LabTypes>(
       crash(core, m, { seq: cause, kind: 'command' })
       break
     case 'kill':
+      if (m.process.killed !== undefined) {
+        m.lastSeq = cause
+        env.enter(m)
+        m.process.killed(m.state as T['state'], env)
+      }
       kill(core, m, { seq: cause, kind: 'command' })
       break
     case 'restart':

@@ -46,6 +46,8 @@ export interface Process<T extends LabTypes, State = T['state']> {
   refusal?(self: State, action: T['action'], place: Place<T>): string | null
   /** A stream to `peer` broke, so messages sent on it may be lost. */
   unreachable?(self: State, peer: ProcessId, env: Env<T>): void
+  /** The process is being killed while its machine keeps running. Sends what the operating system would: TCP resets. */
+  killed?(self: State, env: Env<T>): void
   /**
    * Loads the memory that the next expiry or receipt needs into the CPU cache, which helps with thousands of processes.
    * The result is ignored.

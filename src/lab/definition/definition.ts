@@ -6,6 +6,7 @@ import type { HistoryReader } from '../../check/reader.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { Explainer } from '../narration/explain.ts'
 import type { ContentsField } from '../narration/contents-view.ts'
+import type { OpenConsole } from './console.ts'
 import type { Glossary } from './glossary.ts'
 import type { Metric } from './metrics.ts'
 import type { HuntHints } from './hunt.ts'
@@ -90,6 +91,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T> {
   explain?(): Promise<Explainer<T>>
   /** Reads the scripts that users open as files, such as SQL. Loaded on demand. */
   scripts?(): Promise<ScriptReader>
+  /** The real system's command-line client, for `netsplit console`. Loaded on demand. */
+  console?(): Promise<OpenConsole<T>>
   /** The lab's technical terms. Loaded on demand. */
   glossary?(): Promise<Glossary>
 }

@@ -1,0 +1,102 @@
+import { ms, seconds } from '../../base/units.ts'
+import type { ProcessSetup } from '../../kernel/types.ts'
+import { randomKey } from '../../kit/key-value.ts'
+import type { Lab } from '../../lab/definition/definition.ts'
+import { history } from './checks/history.ts'
+import { mistakes } from './checks/mistakes.ts'
+import { monitors } from './checks/monitors.ts'
+import { actionText, story } from './narration/story.ts'
+import { hue, lane, operationText, outcomeText, payload } from './narration/words.ts'
+import { client } from './protocol/client/client.ts'
+import { DEFAULT_CONFIG, type ZooConfig } from './protocol/config.ts'
+import { size } from './protocol/messages.ts'
+import { server } from './protocol/server/server.ts'
+import { store } from './protocol/store.ts'
+import { aliases, messageTypes, requests, timerNames, topics } from './scripting/names.ts'
+import { predicates } from './scripting/predicates.ts'
+import { PRESETS, SETTINGS } from './scripting/settings.ts'
+import { verbs } from './scripting/verbs.ts'
+import type { Zoo } from './types.ts'
+import { observe } from './view-model/observe.ts'
+
+export const lab: Lab<Zoo> = {
+  id: 'zookeeper',
+  version: '1',
+  handling: ms(1),
+  about: {
+    title: 'ZooKeeper',
+    says: 'Locks, leader election and service registries, built from znodes, sessions and watches.',
+    subject: 'Consensus',
+  },
+  protocol: { roles: { server, client, store }, size },
+  defaults: {
+    servers: 3,
+    minServers: 1,
+    maxServers: 9,
+    config: DEFAULT_CONFIG,
+    network: {
+      latency: { type: 'uniform', min: ms(20), max: ms(30) },
+      loss: 0,
+      duplication: 0,
+      fifo: false,
+      bandwidth: 0,
+    },
+    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    workload: { rate: 4, readShare: 0.6, keys: 3, distribution: 'uniform' },
+    opensAt: seconds(2),
+    speed: 0.5,
+  },
+  processes,
+  workload(random, n, settings) {
+    const path = `/${randomKey(random, settings)}`
+    if (!random.chance(settings.readShare)) return { type: 'write', path, data: String(n) }
+    return { type: 'getData', path, watch: random.chance(0.3) }
+  },
+  mayReplace: () => 'ZooKeeper’s servers trust each other, so this lab does not forge messages',
+  lane,
+  operationText,
+  outcomeText,
+  label: ({ type }) => type,
+  payload,
+  hue,
+  observe,
+  topics,
+  settings: SETTINGS,
+  presets: PRESETS,
+  history,
+  monitors,
+  jumps: [
+    { id: 'leader', label: 'New leader', says: 'A leader starts to serve.', notes: ['leading'] },
+    { id: 'expiry', label: 'Session expiry', says: 'The leader ends a silent session.', notes: ['sessionExpired'] },
+    { id: 'watch', label: 'Watch event', says: 'A watch fires at a client.', notes: ['notified'] },
+    { id: 'lock', label: 'Lock acquired', says: 'A client is first in the queue.', notes: ['acquired'] },
+  ],
+  mistakes,
+  predicates,
+  messageTypes,
+  timerNames,
+  requests,
+  verbs,
+  aliases,
+  story,
+  actionText,
+  explain: async () => (await import('./narration/explain.ts')).explainer,
+  glossary: async () => (await import('./narration/glossary.ts')).glossary,
+  console: async () => {
+    const { openConsole } = await import('./scripting/console.ts')
+    return (config, servers) => openConsole(lab, config, servers)
+  },
+  hunt: async () => (await import('./checks/hunt.ts')).hints,
+}
+
+function processes(servers: number, { clients, topic }: ZooConfig = DEFAULT_CONFIG): ProcessSetup[] {
+  return [
+    ...Array.from({ length: servers }, (_, i) => ({ id: `n${i + 1}`, role: 'server' })),
+    ...Array.from({ length: clients }, (_, i) => ({
+      id: `c${i + 1}`,
+      role: 'client',
+      beside: `n${(i % servers) + 1}`,
+    })),
+    ...(topic === 'locks' ? [{ id: 'store', role: 'store' }] : []),
+  ]
+}

@@ -1,0 +1,189 @@
+import type { Event } from '../../../kernel/event.ts'
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import { listOf, plural, say } from '../../../kit/text.ts'
+import type { Sentence } from '../../../lab/narration/sentence.ts'
+import type { Action, ClientNote, Outcome } from '../protocol/client/state.ts'
+import { requestOf } from '../protocol/console/commands.ts'
+import { sequenceOf } from '../protocol/data/paths.ts'
+import { zxidText } from '../protocol/data/zxid.ts'
+import type { QuitReason, ServerNote } from '../protocol/server/state.ts'
+import type { StoreNote } from '../protocol/store-state.ts'
+import type { Zoo } from '../types.ts'
+import { clientState, holdersOf, newerThan } from '../view-model/states.ts'
+import { changeText, EVENT_TEXTS, operationText, resultText, shorten, shortPath } from './words.ts'
+
+export function story(event: Event<Zoo>, world: World<Zoo>): Sentence | null {
+  if (event.type === 'completed') return outcomeSentence(event.process, event.outcome, world)
+  if (event.type === 'invoked') return say(`${event.process} sends: ${operationText(event.what)}`, [event.process])
+  if (event.type !== 'noted') return null
+  const { process: id, note } = event
+  if (note.type === 'stored') return storeSentence(note)
+  return world.ids('server').includes(id)
+    ? serverSentence(id, note as ServerNote)
+    : clientSentence(id, note as ClientNote, world)
+}
+
+export function actionText(action: Action, id: ProcessId): string {
+  if (action.type === 'moveTo') return `moved ${id} to ${action.server}`
+  if (action.type === 'unlock') return `asked ${id} to release the lock`
+  const verbs = { lock: 'lock', elect: 'stand in', register: 'register as', discover: 'watch', readConfig: 'follow' }
+  return `asked ${id} to ${verbs[action.type]} ${action.path}`
+}
+
+const QUIT_TEXTS: Readonly<Record<Exclude<QuitReason, 'started'>, (id: ProcessId, leader: ProcessId) => string>> = {
+  closed: (id, leader) => `${id} starts an election: ${leader} closed the connection`,
+  silence: (id, leader) => `${id} starts an election: its leader ${leader} has fallen silent`,
+  noQuorum: (id) => `${id} stops leading: it has no quorum of followers`,
+  oldEpoch: (id, leader) => `${id} starts an election: ${leader} offered an old epoch`,
+  counter: (id) => `${id} stops leading: the zxid counter has run out`,
+}
+
+function serverSentence(id: ProcessId, note: ServerNote): Sentence | null {
+  switch (note.type) {
+    case 'looking':
+      return note.reason === 'started'
+        ? null
+        : say(QUIT_TEXTS[note.reason](id, note.leader), [id], note.reason === 'noQuorum' ? 'bad' : 'plain')
+    case 'elected':
+      return say(`${id} wins the election with the votes of ${listOf(note.voters)}`, note.voters)
+    case 'leading':
+      return say(`${id} leads epoch ${note.epoch}: a quorum has its history`, [id, ...note.followers], 'good')
+    case 'following': {
+      const how = { DIFF: 'got the transactions it missed', TRUNC: 'cut its log back', SNAP: 'got a whole snapshot' }
+      return say(`${id} follows ${note.leader} and ${how[note.by]} (${note.by})`, [id, note.leader])
+    }
+    case 'truncated':
+      return say(
+        `${id} drops ${plural(note.dropped, 'uncommitted transaction')} after ${zxidText(note.to)}`,
+        [id],
+        'bad',
+      )
+    case 'turnedAway':
+      return say(`${id} turns ${note.learner} away: its history is newer than the leader’s`, [id, note.learner])
+    case 'committed':
+      return say(
+        `${id} commits “${changeText(note.txn)}”: ${listOf(note.acks)} ${note.acks.length === 1 ? 'has' : 'have'} it on disk`,
+        [id],
+      )
+    case 'sessionExpired': {
+      const gone =
+        note.paths.length === 0 ? '' : `, so ${listOf(note.paths.map(shortPath), { max: 2 })} will be deleted`
+      return say(`${note.client}’s session has expired${gone}`, [id, note.client], 'bad')
+    }
+    case 'reaped':
+      return say(
+        `${id} deletes ${note.mode === 'ttl' ? 'the old TTL znode' : 'the empty container'} ${note.path}`,
+        [id],
+        'good',
+      )
+    case 'refusedClient':
+      return say(
+        `${id} refuses ${note.client}, which has seen ${zxidText(note.seen)}; ${id} is only at ${zxidText(note.own)}`,
+        [id, note.client],
+        'good',
+      )
+    case 'packetTooLarge':
+      return say(
+        `${id} disconnects ${note.client}: ${note.bytes} bytes are more than the limit of 1 MB`,
+        [id, note.client],
+        'bad',
+      )
+  }
+}
+
+function clientSentence(id: ProcessId, note: ClientNote, world: World<Zoo>): Sentence | null {
+  switch (note.type) {
+    case 'connected':
+      return say(
+        note.isNew
+          ? `${id} opens a session at ${note.server}`
+          : `${id} reconnects to ${note.server} and keeps its session`,
+        [id, note.server],
+      )
+    case 'disconnected':
+      return say(`${id} is disconnected from ${note.server}${note.silent ? ', which has fallen silent' : ''}`, [
+        id,
+        note.server,
+      ])
+    case 'expired':
+      return say(
+        `${id} ${note.told ? 'learns' : 'concludes'} that its session has expired${note.held === null ? '' : ', and queues again'}`,
+        [id],
+      )
+    case 'notified':
+      return say(
+        `${id}’s watch on ${shortPath(note.path)} fires: ${EVENT_TEXTS[note.change]}`,
+        [id],
+        note.wakes ? 'plain' : 'good',
+      )
+    case 'queued':
+      return say(`${id} waits behind number ${sequenceOf(note.behind)}`, [id])
+    case 'acquired': {
+      const other = holdersOf(world, note.path).find((holder) => holder !== id)
+      const what = note.purpose === 'lock' ? 'holds the lock' : 'is the leader'
+      if (other !== undefined) return say(`${id} ${what}, but ${other} believes the same of itself`, [id, other], 'bad')
+      return say(`${id} ${what}: its number ${sequenceOf(note.node)} is the lowest`, [id], 'good')
+    }
+    case 'released':
+      return say(`${id} releases ${note.path}`, [id])
+    case 'suspended':
+      return say(`${id} stops working: without a connection it cannot know whether it still holds the lock`, [id])
+    case 'registered':
+      return say(`${id} has registered as ${note.path}`, [id])
+    case 'discovered':
+      return say(`${id} finds ${listOf(note.names, { empty: 'no services', max: 5 })} in ${note.path}`, [id], 'good')
+    case 'configured':
+      return say(
+        `${id} uses the configuration ${note.values.join(', ')}`,
+        [id],
+        new Set(note.values).size > 1 ? 'bad' : 'good',
+      )
+    case 'answered':
+      return null
+  }
+}
+
+function storeSentence({ by, verdict, number, newest }: StoreNote): Sentence | null {
+  if (verdict === 'accepted') return null
+  return verdict === 'refused'
+    ? say(
+        `The store refuses ${by}’s write: its token ${number} is older than ${newest.by}’s token ${newest.number}`,
+        [by],
+        'good',
+      )
+    : say(`Two writers: ${by} overwrites the work of ${newest.by}, which holds the lock now`, [by, newest.by], 'bad')
+}
+
+/** The newer version that a client's latest read has missed, or null. */
+export function missedBy(world: World<Zoo>, id: ProcessId) {
+  const last = clientState(world, id)?.last ?? null
+  const request = last && requestOf(last.operation)
+  if (last === null || request?.type !== 'getData' || last.outcome.type === 'unknown' || last.outcome.zxid === 0)
+    return null
+  const newer = newerThan(world, request.path, last.outcome.zxid)
+  return newer && { ...newer, path: request.path, from: last.server, zxid: last.outcome.zxid }
+}
+
+function outcomeSentence(id: ProcessId, outcome: Outcome, world: World<Zoo>): Sentence | null {
+  const last = clientState(world, id)?.last ?? null
+  if (last === null) return null
+  const [asked, answer] = [operationText(last.operation), resultText(outcome)]
+  const missed = missedBy(world, id)
+  if (missed !== null) {
+    const newer = shorten(missed.node.data ?? 'it', 20)
+    return say(
+      `${id} reads old data from ${missed.from}: ${missed.path} is ${outcome.type === 'ok' ? answer : 'missing'} there, but ${missed.server} has ${newer}`,
+      [id, missed.from],
+      'bad',
+    )
+  }
+  if (outcome.type === 'unknown')
+    return say(`${id} cannot know whether “${asked}” happened: its connection broke`, [id], 'bad')
+  if (outcome.type === 'failed')
+    return say(`${id}’s “${asked}” fails: ${answer}`, [id], world.workload === null ? 'bad' : 'plain')
+  return say(
+    `${id} gets ${answer} for “${asked}” from ${last.server}`,
+    [id, last.server],
+    world.workload === null ? 'good' : 'plain',
+  )
+}

@@ -1,0 +1,168 @@
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import type { LaneStyle } from '../../../lab/definition/definition.ts'
+import type { Operation, Outcome } from '../protocol/client/state.ts'
+import { commandOf } from '../protocol/console/parse.ts'
+import { nameOf, sequenceOf } from '../protocol/data/paths.ts'
+import type { ErrorCode, Request, Result, WatchEvent } from '../protocol/data/requests.ts'
+import type { Txn } from '../protocol/data/tree.ts'
+import { epochOf } from '../protocol/data/zxid.ts'
+import type { CreateSession, Message } from '../protocol/messages.ts'
+import { isServing } from '../protocol/server/state.ts'
+import type { Zoo } from '../types.ts'
+import { serverState } from '../view-model/states.ts'
+
+export const shorten = (text: string, most: number): string =>
+  text.length > most ? `${text.slice(0, most - 1)}…` : text
+
+/** A path without the GUID and the zeros of a sequential znode: `/lock/lock-2`. */
+export const shortPath = (path: string): string =>
+  shorten(
+    path
+      .replace(/(^|\/)[\da-f]{8}-/, '$1')
+      .replace(/0{1,9}(?=\d{1,9}$)/, (zeros) => (sequenceOf(path) === null ? zeros : '')),
+    40,
+  )
+
+export const ERROR_TEXTS: Readonly<Record<ErrorCode, string>> = {
+  NoNode: 'no such znode',
+  NodeExists: 'already exists',
+  BadVersion: 'wrong version',
+  NotEmpty: 'not empty',
+  NoAuth: 'no permission',
+  NoChildrenForEphemerals: 'ephemeral parent',
+  InvalidACL: 'invalid ACL',
+  BadArguments: 'not possible',
+  NoWatcher: 'no such watch',
+  AuthFailed: 'not authenticated',
+  SessionExpired: 'session expired',
+  SessionMoved: 'session moved',
+  ConnectionLoss: 'no server',
+}
+
+export const EVENT_TEXTS: Readonly<Record<WatchEvent['change'], string>> = {
+  NodeCreated: 'znode created',
+  NodeDeleted: 'znode deleted',
+  NodeDataChanged: 'data changed',
+  NodeChildrenChanged: 'children changed',
+}
+
+const VERBS: Readonly<Record<string, string>> = { getData: 'get', getChildren: 'ls', setData: 'set', write: 'set' }
+
+export function operationText(operation: Operation | CreateSession): string {
+  if (operation.type === 'console') return shorten(commandOf(operation.line), 50)
+  const verb = VERBS[operation.type] ?? operation.type
+  const data = 'data' in operation && typeof operation.data === 'string' ? ` = ${shorten(operation.data, 20)}` : ''
+  return 'path' in operation ? `${verb} ${shortPath(operation.path)}${data}` : verb
+}
+
+const bySequence = (a: string, b: string): number => (sequenceOf(a) ?? 0) - (sequenceOf(b) ?? 0) || (a < b ? -1 : 1)
+
+export function resultText(result: Result): string {
+  if (result.type !== 'ok') return result.type === 'unknown' ? 'unknown' : ERROR_TEXTS[result.error]
+  if (result.names !== undefined)
+    return `[${shorten(
+      result.names
+        .toSorted(bySequence)
+        .map((name) => sequenceOf(name) ?? name)
+        .join(', '),
+      22,
+    )}]`
+  return result.data === undefined ? 'ok' : shorten(result.data || 'no data', 20)
+}
+
+export const outcomeText = (outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open' } => ({
+  text: resultText(outcome),
+  verdict: outcome.type === 'unknown' ? 'open' : outcome.type,
+})
+
+export const answerText = (operation: Operation, outcome: Outcome): string =>
+  `${operationText(operation)} → ${resultText(outcome)}`
+
+/** A transaction in two short lines, for a cell of the log. */
+export function changeLines({ change, client }: Txn): [string, string] {
+  switch (change.type) {
+    case 'create':
+    case 'setData':
+      return [shortPath(`/${nameOf(change.path)}`), change.data ? `= ${shorten(change.data, 12)}` : 'new']
+    case 'setACL':
+      return [shortPath(change.path), 'ACL']
+    case 'delete':
+      return [shortPath(change.paths.at(-1) ?? ''), 'delete']
+    case 'error':
+      return [client, 'error']
+    default:
+      return [client, change.type === 'createSession' ? 'session' : 'ends']
+  }
+}
+
+export function changeText({ change, client }: Txn): string {
+  switch (change.type) {
+    case 'createSession':
+      return `open ${client}’s session`
+    case 'closeSession':
+      return `close ${client}’s session`
+    case 'delete':
+      return `delete ${shortPath(change.paths.at(-1) ?? '')}`
+    case 'error':
+      return `refuse ${client}’s write`
+    default:
+      return operationText(change)
+  }
+}
+
+const requestText = (request: Request | CreateSession): string =>
+  request.type === 'createSession'
+    ? 'new session'
+    : shorten(operationText(request).replace(/^(create \S*\/(lock-|n_)) = .*/, '$1'), 24)
+
+/** The data on a message's pill. Routine messages have none. */
+export function payload(message: Message): string | null {
+  switch (message.type) {
+    case 'Notification':
+      return message.state === 'looking' ? `vote ${message.leader}` : `${message.leader} leads`
+    case 'Request':
+    case 'REQUEST':
+      return requestText(message.request)
+    case 'Reply':
+      return resultText(message.result)
+    case 'PROPOSAL':
+    case 'INFORM':
+      return shorten(changeText(message.txn).replace(/^set /, ''), 24)
+    case 'WatchEvent':
+      return EVENT_TEXTS[message.change]
+    case 'StoreWrite':
+      return `write, token ${message.number}`
+    case 'LEADERINFO':
+      return `epoch ${message.epoch}`
+    case 'DIFF':
+      return `DIFF +${message.txns.length}`
+    case 'Connect':
+      return 'connect'
+    case 'Connected':
+      return message.timeout === 0 ? 'expired' : 'connected'
+    case 'PING':
+    case 'Heartbeat':
+    case 'REVALIDATE':
+    case 'Close':
+      return null
+    default:
+      return message.type
+  }
+}
+
+/** The epoch that a message belongs to. */
+export function hue(message: Message): number | null {
+  if ('txn' in message) return epochOf(message.txn.zxid)
+  if (message.type === 'ACK' || message.type === 'COMMIT') return epochOf(message.zxid)
+  return 'epoch' in message ? message.epoch : null
+}
+
+export function lane(world: World<Zoo>, id: ProcessId): LaneStyle {
+  const self = serverState(world, id)
+  if (self === null) return { weight: 'thin', hue: null, label: id === 'store' ? 'shared store' : 'client' }
+  const epoch = self.currentEpoch
+  if (!isServing(self))
+    return { weight: 'dashed', hue: null, label: self.role.type === 'looking' ? 'looking' : 'synchronising' }
+  const leads = self.role.type === 'leader'
+  return { weight: leads ? 'bold' : 'thin', hue: epoch, label: `${leads ? 'leader of' : 'follower in'} epoch ${epoch}` }
+}

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: zookeeper
+title: Data before the epoch
+topic: Zab
+seed: 1
+about: A follower stores the leader’s transactions first and the new epoch second. Whenever it crashes, its epoch does not overstate its history.
+setup: { config: { topic: zab, clients: 3 }, disk: { sync: 20ms } }
+script:
+  - { at: 1500ms, do: { create: /a, client: c3 } }
+  - { at: 2s, do: [{ kill: n1 }, { create: /b, client: c3, as: write }] }
+  - { when: write succeeded, delay: 100ms, do: { kill: n2 } }
+  - { when: n3 is looking, title: n1 returns and takes /b from n3., do: { restart: n1 } }
+  - { when: n1 has epoch 2 on disk, title: n1 and n3 lose power., do: [{ crash: n1 }, { crash: n3 }] }
+  - { when: n1 is down, delay: 300ms, do: [{ restart: n1 }, { restart: n2 }] }
+  - { when: n1 leads epoch 3, title: "n1 wins by its epoch, and it has /b." }
+expect: [n1 leads epoch 3 and n2 serves and /b exists everywhere]
+until: 9s

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: zookeeper
+title: A leader orders the writes
+topic: Zab
+seed: 1
+about: Three servers elect a leader, agree on an epoch, and commit a write once two of them have it on disk.
+speed: 0.15
+setup: { config: { topic: zab, clients: 1 } }
+script:
+  - { at: 0s, title: Three servers vote for a leader., say: "The newest history wins. All logs are empty, so the highest id does." }
+  - { when: there is a leader, title: n3 leads epoch 1., say: It gives each write a zxid and proposes it to the followers. }
+  - { when: all clients are connected, do: { create: /a = 1, client: c1, as: write } }
+  - when: /a exists on n3
+    delay: 12ms
+    title: A majority has /a on disk, so n3 commits it.
+    say: "Try this: kill the leader and see who takes over."
+    pause: true
+expect: [n3 leads epoch 1, write succeeded, /a exists everywhere]
+until: 2s

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: zookeeper
+title: The queue for a lock
+topic: locks
+seed: 1
+about: Five clients queue for a lock. Each watches only the znode before its own, so each release wakes one of them.
+setup: { config: { clients: 5 } }
+script:
+  - { at: 3s, title: c1 releases the lock., say: Only c2 wakes., do: { unlock: c1 } }
+  - { at: 4s, do: { unlock: c2 } }
+  - { at: 5s, do: { unlock: c3 } }
+  - { at: 6s, do: { unlock: c4 } }
+expect: [c5 holds /lock and c2 got 1 events and c3 got 1 events and c4 got 1 events and c5 got 1 events]
+until: 7s

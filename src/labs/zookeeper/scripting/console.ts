@@ -1,0 +1,55 @@
+import { must } from '../../../base/assert.ts'
+import { seconds } from '../../../base/units.ts'
+import { eventSet } from '../../../kernel/event.ts'
+import { Simulation } from '../../../kernel/simulation.ts'
+import type { LabConsole } from '../../../lab/definition/console.ts'
+import type { LabBase } from '../../../lab/definition/definition.ts'
+import { defaultSetup } from '../../../lab/definition/setup.ts'
+import type { ZooConfig } from '../protocol/config.ts'
+import { commandOf, hasPrompt, isPastedOutput } from '../protocol/console/parse.ts'
+import { promptText } from '../protocol/console/print.ts'
+import type { Zoo } from '../types.ts'
+import { clientState } from '../view-model/states.ts'
+
+/** The time that one line may take on the simulated clock. */
+const PATIENCE = seconds(600)
+const INSTANT = { type: 'constant', value: 10 } as const
+
+/** Connects one zkCli to a simulated ensemble on a fast network. Time passes only while a command runs. */
+export function openConsole(
+  lab: LabBase<Zoo>,
+  settings: Partial<ZooConfig> = {},
+  servers = lab.defaults.servers,
+): LabConsole {
+  const config: ZooConfig = {
+    ...lab.defaults.config,
+    ...settings,
+    sessionTimeout: seconds(30),
+    topic: 'znodes',
+    clients: 1,
+  }
+  const usual = defaultSetup(lab, 1, servers, config)
+  const setup = { ...usual, network: { ...usual.network, latency: INSTANT }, disk: { ...usual.disk, sync: INSTANT } }
+  const answers: string[] = []
+  const simulation = new Simulation<Zoo>(lab, { setup, commands: [] }, undefined, {
+    wants: eventSet(['completed']),
+    observe: (event) => void (event.type === 'completed' && answers.push(event.outcome.text ?? '')),
+  })
+  const runUntil = (isDone: () => boolean): void => {
+    const limit = simulation.now + PATIENCE
+    while (!isDone()) if (!simulation.step(limit)) return
+  }
+  const client = () => must(clientState(simulation, 'c1'), 'the client')
+  runUntil(() => client().phase === 'connected')
+  return {
+    prompt: () => promptText('localhost', client().phase, (client().transcript.at(-1)?.number ?? -1) + 1),
+    run(line) {
+      simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'console', line } })
+      runUntil(() => answers.length > 0)
+      return must(answers.pop(), `an answer to “${line.slice(0, 80)}”`)
+    },
+    hasPrompt,
+    isPastedOutput,
+    isQuit: (line) => commandOf(line) === 'quit',
+  }
+}

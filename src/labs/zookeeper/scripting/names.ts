@@ -1,0 +1,88 @@
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import type { Requests, Topic } from '../../../lab/definition/definition.ts'
+import type { Action, Operation } from '../protocol/client/state.ts'
+import type { Message } from '../protocol/messages.ts'
+import type { Zoo } from '../types.ts'
+import { holdersOf, leaderOf, serverState } from '../view-model/states.ts'
+
+export const messageTypes = [
+  ...([
+    'Notification',
+    'FOLLOWERINFO',
+    'LEADERINFO',
+    'ACKEPOCH',
+    'DIFF',
+    'TRUNC',
+    'SNAP',
+    'NEWLEADER',
+    'UPTODATE',
+  ] as const),
+  ...(['REQUEST', 'PROPOSAL', 'ACK', 'COMMIT', 'INFORM', 'PING', 'SYNC', 'REVALIDATE', 'Close'] as const),
+  ...(['Connect', 'Connected', 'Request', 'Reply', 'WatchEvent', 'Heartbeat', 'StoreWrite'] as const),
+] satisfies Message['type'][]
+
+export const timerNames = {
+  server: [
+    'resendVote',
+    'finalize',
+    'connect',
+    'leaderSilent',
+    'initLimit',
+    'tick',
+    'expiry',
+    'reap',
+    'notify',
+    'retransmit',
+  ],
+  client: ['heartbeat', 'serverSilent', 'sessionLost', 'reconnect', 'begin', 'work', 'release', 'retransmit'],
+  store: [],
+}
+
+const PATH = ['path']
+
+export const requests: Requests<Action['type'], Operation['type']> = {
+  actions: {
+    lock: PATH,
+    elect: PATH,
+    register: PATH,
+    discover: PATH,
+    readConfig: PATH,
+    unlock: [],
+    moveTo: ['server'],
+  },
+  operations: {
+    create: PATH,
+    setData: ['path', 'data'],
+    setACL: ['path', 'acl'],
+    delete: PATH,
+    multi: ['paths'],
+    closeSession: [],
+    getData: PATH,
+    exists: PATH,
+    getChildren: PATH,
+    getACL: PATH,
+    getEphemerals: PATH,
+    getAllChildrenNumber: PATH,
+    sync: PATH,
+    removeWatches: ['path', 'kinds'],
+    auth: ['scheme', 'credentials'],
+    write: ['path', 'data'],
+    publish: ['path', 'data'],
+    console: ['line'],
+  },
+}
+
+export const aliases: Record<string, (world: World<Zoo>) => ProcessId | null> = {
+  leader: leaderOf,
+  follower: (world) => world.ids('server').find((id) => serverState(world, id)?.role.type === 'learner') ?? null,
+  crashed: (world) => world.ids('server').find((id) => world.status(id) === 'down') ?? null,
+  holder: (world) => holdersOf(world)[0] ?? null,
+}
+
+export const topics: readonly Topic<Zoo>[] = (
+  [
+    ['locks', 'Locks', 'intro'],
+    ['znodes', 'Znodes', 'intro-znodes'],
+    ['zab', 'Zab', 'intro-zab'],
+  ] as const
+).map(([id, title, opening]) => ({ id, title, opening, includes: ({ config }) => config.topic === id }))

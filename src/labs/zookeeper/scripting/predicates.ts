@@ -1,0 +1,192 @@
+import type { World } from '../../../kernel/types.ts'
+import type { Predicate } from '../../../lab/definition/definition.ts'
+import { type ClientState, lockOf, type Outcome } from '../protocol/client/state.ts'
+import { find, type Znode } from '../protocol/data/tree.ts'
+import { isServing, type ServerState } from '../protocol/server/state.ts'
+import type { Zoo } from '../types.ts'
+import {
+  clientState,
+  holdersOf,
+  leaderOf,
+  leadersOf,
+  newestServer,
+  serverState,
+  treesAgree,
+} from '../view-model/states.ts'
+
+type Sentence = Predicate<Zoo>
+
+/** The first slot names the process, and `value` is the other slot. */
+const ofServer = (pattern: string, says: string, test: (self: ServerState, value: string) => boolean): Sentence => ({
+  pattern,
+  says,
+  holds(world, [id = '', value = '']) {
+    const self = serverState(world, id)
+    return self !== null && test(self, value)
+  },
+})
+
+const ofClient = (pattern: string, says: string, test: (self: ClientState, value: string) => boolean): Sentence => ({
+  pattern,
+  says,
+  holds(world, [id = '', value = '']) {
+    const self = clientState(world, id)
+    return self !== null && test(self, value)
+  },
+})
+
+const ofOutcome = (pattern: string, says: string, test: (outcome: Outcome, value: string) => boolean): Sentence => ({
+  pattern,
+  says,
+  noted: true,
+  holds(_world, [id = '', value = ''], seen) {
+    const { done, outcome } = seen.outcome(id)
+    return done && test(outcome as Outcome, value)
+  },
+})
+
+function znodeOn(world: World<Zoo>, id: string | null, path: string): Znode | undefined {
+  const self = serverState(world, id ?? '')
+  return self === null ? undefined : find(self.db.root, path)
+}
+
+const running = (world: World<Zoo>) => world.ids('server').filter((id) => world.status(id) !== 'down')
+const clients = (world: World<Zoo>) => world.ids('client').flatMap((id) => clientState(world, id) ?? [])
+
+const ABOUT_TREES: readonly Sentence[] = [
+  {
+    pattern: 'PATH exists on SERVER',
+    says: 'The znode is in this server’s tree.',
+    holds: (world, [path = '', id = '']) => znodeOn(world, id, path) !== undefined,
+  },
+  {
+    pattern: 'PATH exists everywhere',
+    says: 'Every server that is not down has the znode.',
+    holds: (world, [path = '']) =>
+      running(world).length > 0 && running(world).every((id) => znodeOn(world, id, path) !== undefined),
+  },
+  {
+    pattern: 'PATH is VALUE on SERVER',
+    says: 'The znode has this data in this server’s tree.',
+    holds: (world, [path = '', value, id = '']) => znodeOn(world, id, path)?.data === value,
+  },
+  {
+    pattern: 'PATH has NUMBER children',
+    says: 'The znode has exactly this many children in the newest tree.',
+    holds: (world, [path = '', count]) => znodeOn(world, newestServer(world), path)?.children.length === Number(count),
+  },
+  {
+    pattern: 'all trees agree',
+    says: 'Every server that can join the leader serves, and all have applied the same transactions.',
+    holds: treesAgree,
+  },
+]
+
+const ABOUT_SERVERS: readonly Sentence[] = [
+  { pattern: 'there is a leader', says: 'A leader serves.', holds: (world) => leaderOf(world) !== null },
+  {
+    pattern: 'NUMBER servers lead',
+    says: 'Exactly this many servers serve as leader.',
+    holds: (world, [count]) => leadersOf(world).length === Number(count),
+  },
+  ofServer('SERVER is leader', 'It serves as leader.', (self) => isServing(self) && self.role.type === 'leader'),
+  ofServer(
+    'SERVER leads epoch NUMBER',
+    'It serves as leader of this epoch.',
+    (self, epoch) => self.role.type === 'leader' && isServing(self) && self.role.epoch === Number(epoch),
+  ),
+  ofServer('SERVER serves', 'It accepts clients, as leader, follower or observer.', isServing),
+  ofServer('SERVER is looking', 'It takes part in an election.', ({ role }) => role.type === 'looking'),
+  {
+    ...ofServer(
+      'SERVER was synced by WORD',
+      'Its current leader brought it up to date by DIFF, TRUNC or SNAP.',
+      ({ role }, how) => role.type === 'learner' && role.syncedBy === how,
+    ),
+    words: ['DIFF', 'TRUNC', 'SNAP'],
+  },
+  {
+    pattern: 'SERVER has epoch NUMBER on disk',
+    says: 'This is the currentEpoch that would survive a crash.',
+    holds(world, [id = '', epoch]) {
+      const disk = world.durable(id)
+      return disk?.kind === 'server' && disk.currentEpoch === Number(epoch)
+    },
+  },
+]
+
+const ABOUT_CLIENTS: readonly Sentence[] = [
+  {
+    pattern: 'all clients are connected',
+    says: 'Every client that is not down has a session and a server.',
+    holds: (world) => clients(world).every(({ phase }) => phase === 'connected'),
+  },
+  ofClient('CLIENT is connected', 'It has a session and a server.', ({ phase }) => phase === 'connected'),
+  ofClient(
+    'CLIENT is connected to SERVER',
+    'Its session is at this server.',
+    ({ phase, server }, id) => phase === 'connected' && server === id,
+  ),
+  ofClient('CLIENT is expired', 'It has learned that a session of its own expired.', ({ expiries }) => expiries > 0),
+  {
+    pattern: 'CLIENT has a session',
+    says: 'The newest tree has a session of this client, whatever the client believes.',
+    holds: (world, [id]) =>
+      serverState(world, newestServer(world) ?? '')?.db.sessions.some(({ client }) => client === id) === true,
+  },
+  ofClient(
+    'CLIENT got NUMBER events',
+    'Exactly this many watch events have reached it.',
+    ({ events }, count) => events === Number(count),
+  ),
+  ofClient(
+    'CLIENT holds PATH',
+    'It believes that it holds this lock, or has won this election.',
+    (self, path) => lockOf(self)?.step === 'holding' && lockOf(self)?.path === path,
+  ),
+  ofClient(
+    'CLIENT waits for PATH',
+    'It sleeps in this queue until a watch fires.',
+    (self, path) => lockOf(self)?.step === 'waiting' && lockOf(self)?.path === path,
+  ),
+  {
+    pattern: 'NUMBER clients hold PATH',
+    says: 'Exactly this many clients believe that they hold this lock.',
+    holds: (world, [count, path]) => holdersOf(world, path).length === Number(count),
+  },
+  ofClient(
+    'CLIENT knows NUMBER services',
+    'Its latest listing for `discover` has exactly this many names.',
+    ({ recipes }, count) =>
+      recipes.some((recipe) => recipe.type === 'discover' && recipe.names.length === Number(count)),
+  ),
+  ofClient(
+    'CLIENT uses configuration VALUE',
+    'All parts that `readConfig` last accepted have this value.',
+    ({ recipes }, value) =>
+      recipes.some(
+        (recipe) => recipe.type === 'readConfig' && new Set(recipe.inUse).size === 1 && recipe.inUse[0] === value,
+      ),
+  ),
+  ofClient(
+    'CLIENT used a mixed configuration',
+    '`readConfig` has accepted parts with different values.',
+    ({ recipes }) => recipes.some((recipe) => recipe.type === 'readConfig' && recipe.mixed),
+  ),
+  {
+    pattern: 'the store refused CLIENT',
+    says: 'One of the shared store’s latest writes came from this client and had an old fencing token.',
+    holds(world, [id]) {
+      const store = world.has('store') ? world.state('store') : null
+      return store?.kind === 'store' && store.writes.some(({ by, verdict }) => by === id && verdict === 'refused')
+    },
+  },
+  ofOutcome('OPERATION succeeded', 'The client was told ok.', ({ type }) => type === 'ok'),
+  ofOutcome(
+    'OPERATION failed with WORD',
+    'The client got this error, such as NoNode, NoAuth or ConnectionLoss.',
+    (outcome, error) => outcome.type === 'failed' && outcome.error === error,
+  ),
+]
+
+export const predicates = [...ABOUT_TREES, ...ABOUT_SERVERS, ...ABOUT_CLIENTS]

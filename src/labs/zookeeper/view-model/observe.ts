@@ -1,0 +1,123 @@
+import { instantAt } from '../../../kernel/clock.ts'
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import { answerText, changeLines, changeText } from '../narration/words.ts'
+import { type ClientState, lockOf } from '../protocol/client/state.ts'
+import { quorumOf, votersOf } from '../protocol/config.ts'
+import { sequenceOf } from '../protocol/data/paths.ts'
+import { isServing, type ServerState } from '../protocol/server/state.ts'
+import type { Zoo } from '../types.ts'
+import { lastClosing, queueOf, rowsOf } from './observe-tree.ts'
+import { clientState, leaderOf, newestServer, serverState } from './states.ts'
+import type { ClientView, ServerView, ZooView } from './view-types.ts'
+
+const ENTRIES_SHOWN = 12
+
+export function observe(world: World<Zoo>): ZooView {
+  const { config } = world
+  const voters = votersOf(world.ids('server'), config)
+  const leader = leaderOf(world)
+  const newest = serverState(world, newestServer(world) ?? '')
+  const store = world.has('store') ? world.state('store') : null
+  const writes = store?.kind === 'store' ? store.writes : []
+  return {
+    topic: config.topic,
+    leader,
+    quorum: quorumOf(voters.length, config),
+    servers: world.ids('server').map((id) => viewServer(world, id, voters.includes(id))),
+    clients: world.ids('client').map((id) => viewClient(world, id, sessionOf(world, id, leader, newest))),
+    ...rowsOf(world, newest),
+    queue: queueOf(world, newest),
+    store: world.has('store') ? { status: world.status('store'), fencing: !config.mistakes.noFencing, writes } : null,
+  }
+}
+
+function viewServer(world: World<Zoo>, id: ProcessId, votes: boolean): ServerView {
+  const self = serverState(world, id)
+  const durable = world.durable(id)
+  const disk = self ?? (durable?.kind === 'server' ? durable : null)
+  const role = self?.role
+  const first = Math.max(disk?.log.first ?? 0, (disk?.log.length ?? 0) - ENTRIES_SHOWN)
+  return {
+    id,
+    status: world.status(id),
+    role: role === undefined ? 'down' : role.type === 'learner' ? (votes ? 'follower' : 'observer') : role.type,
+    phase: role === undefined ? null : role.type === 'looking' ? 'election' : role.phase,
+    leader: self?.vote.leader ?? null,
+    epoch: disk?.currentEpoch ?? 0,
+    zxid: self?.db.zxid ?? disk?.log.last()?.zxid ?? 0,
+    snapshot: disk?.log.at(first - 1)?.zxid ?? disk?.snapshot.zxid ?? 0,
+    log: (disk?.log.slice(first) ?? []).map((txn) => ({
+      zxid: txn.zxid,
+      lines: changeLines(txn),
+      text: changeText(txn),
+      committed: self !== null && isServing(self) ? txn.zxid <= self.db.zxid : isOnQuorum(world, txn.zxid),
+    })),
+  }
+}
+
+/** A server without a leader cannot tell what is committed, so the picture judges by the logs of all servers. */
+function isOnQuorum(world: World<Zoo>, zxid: number): boolean {
+  const voters = votersOf(world.ids('server'), world.config)
+  const copies = voters.filter((id) => {
+    const disk = world.durable(id)
+    if (disk?.kind !== 'server') return false
+    return (
+      zxid <= disk.snapshot.zxid || disk.log.slice(disk.log.length - 4 * ENTRIES_SHOWN).some((txn) => txn.zxid === zxid)
+    )
+  })
+  return copies.length >= quorumOf(voters.length, world.config)
+}
+
+function sessionOf(
+  world: World<Zoo>,
+  id: ProcessId,
+  leader: ProcessId | null,
+  newest: ServerState | null,
+): ClientView['session'] {
+  const own = clientState(world, id)?.session ?? 0
+  const session = newest?.db.sessions.findLast((one) => (own === 0 ? one.client === id : one.id === own))
+  if (session === undefined) return newest !== null && lastClosing(newest, id)?.call === 0 ? 'expired' : null
+  const role = serverState(world, leader ?? '')?.role
+  const lease = role?.type === 'leader' ? role.leases.get(session.id) : undefined
+  if (leader === null) return { timeout: session.timeout, expiresAt: null }
+  const clock = world.clock(leader)
+  const offset = world.config.mistakes.wallClockSessions ? clock.offset : 0
+  return { timeout: session.timeout, expiresAt: lease === undefined ? 0 : instantAt(clock, lease.expiresAt - offset) }
+}
+
+function viewClient(world: World<Zoo>, id: ProcessId, session: ClientView['session']): ClientView {
+  const self = clientState(world, id)
+  const lock = self === null ? undefined : lockOf(self)
+  const discovery = self?.recipes.find((recipe) => recipe.type === 'discover')
+  const last = self?.last ?? null
+  const parent = world.config.mistakes.watchParent ? lock?.path : lock?.target
+  return {
+    id,
+    status: world.status(id),
+    phase: self?.phase ?? 'down',
+    server: self?.server ?? null,
+    session,
+    activity: self === null ? 'idle' : activityOf(self),
+    watching: lock?.step === 'waiting' ? (parent ?? null) : discovery?.stale === false ? discovery.path : null,
+    number: sequenceOf(lock?.node ?? ''),
+    knows: discovery?.names ?? [],
+    watches: self?.watches.slice(0, 20) ?? [],
+    events: self?.events ?? 0,
+    last: last && { text: answerText(last.operation, last.outcome), bad: last.outcome.type !== 'ok' },
+    transcript: self?.transcript ?? [],
+    typed:
+      self?.jobs
+        .slice(0, 50)
+        .flatMap(({ operation }) => (operation.type === 'console' ? [operation.line.slice(0, 200)] : [])) ?? [],
+  }
+}
+
+function activityOf(self: ClientState): ClientView['activity'] {
+  const lock = lockOf(self)
+  if (lock?.step === 'holding' || lock?.step === 'waiting') return lock.step
+  if (lock !== undefined)
+    return lock.step === 'list' && lock.leaving === 'no' && self.lastEvent?.path === lock.target ? 'woken' : 'asking'
+  if (self.recipes.some((recipe) => recipe.type === 'register' && recipe.step === 'registered')) return 'registered'
+  if (self.recipes.some((recipe) => recipe.type === 'discover')) return 'watching'
+  return self.recipes.length > 0 ? 'asking' : 'idle'
+}

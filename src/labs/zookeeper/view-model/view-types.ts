@@ -1,0 +1,106 @@
+import type { Micros } from '../../../base/units.ts'
+import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { ClientState, TranscriptLine } from '../protocol/client/state.ts'
+import type { ZooConfig } from '../protocol/config.ts'
+import type { Mode, Watch } from '../protocol/data/requests.ts'
+import type { Zxid } from '../protocol/data/zxid.ts'
+import type { StoreState } from '../protocol/store-state.ts'
+
+export interface ZooView {
+  topic: ZooConfig['topic']
+  leader: ProcessId | null
+  quorum: number
+  servers: readonly ServerView[]
+  clients: readonly ClientView[]
+  /** The znodes of all servers, parents first, without `/zookeeper`. */
+  rows: readonly Row[]
+  /** The number of further znodes. */
+  moreRows: number
+  queue: Queue
+  store: { status: Status; fencing: boolean; writes: StoreState['writes'] } | null
+}
+
+export type Phase = 'election' | 'discovery' | 'synchronization' | 'broadcast'
+
+export interface ServerView {
+  id: ProcessId
+  status: Status
+  role: 'leader' | 'follower' | 'observer' | 'looking' | 'down'
+  phase: Phase | null
+  /** The server that it follows or votes for. */
+  leader: ProcessId | null
+  epoch: number
+  zxid: Zxid
+  /** The end of its log. Older transactions are in its snapshot, up to `snapshot`. */
+  log: readonly Entry[]
+  snapshot: Zxid
+}
+
+export interface Entry {
+  zxid: Zxid
+  /** Two short lines, and the whole in words. */
+  lines: readonly [string, string]
+  text: string
+  committed: boolean
+}
+
+export interface Row {
+  path: string
+  depth: number
+  mode: Mode
+  /** The client of an ephemeral znode. */
+  owner: ProcessId | null
+  /** Its ACL, if that is not the open one. */
+  acl: string | null
+  /** The newest tree no longer has it. */
+  deleted: boolean
+  /** One for each server; null where it is missing. */
+  copies: readonly (Copy | null)[]
+}
+
+export interface Copy {
+  data: string
+  version: number
+  /** Another server has a newer version. */
+  old: boolean
+  watchers: readonly ProcessId[]
+}
+
+export interface ClientView {
+  id: ProcessId
+  status: Status
+  phase: ClientState['phase'] | 'down'
+  server: ProcessId | null
+  /** As the leader knows it. `expiresAt` is null while there is no leader. */
+  session: { timeout: Micros; expiresAt: Micros | null } | 'expired' | null
+  activity: 'idle' | 'asking' | 'waiting' | 'woken' | 'holding' | 'registered' | 'watching'
+  /** The znode that it watches in the queue, the sequence number that it claims, or the services that it knows. */
+  watching: string | null
+  number: number | null
+  knows: readonly string[]
+  watches: readonly Watch[]
+  events: number
+  /** Its latest operation in a few words. */
+  last: { text: string; bad: boolean } | null
+  transcript: readonly TranscriptLine[]
+  /** The console lines that have no answer yet. */
+  typed: readonly string[]
+}
+
+/** The children of the znode that the clients' recipe uses. */
+export interface Queue {
+  path: string
+  kind: 'lock' | 'elect' | 'register'
+  tickets: readonly Ticket[]
+}
+
+export interface Ticket {
+  path: string
+  name: string
+  number: number | null
+  owner: ProcessId | null
+  /** It went with its owner's session. */
+  deleted: boolean
+  /** Its session is not its owner's current one. */
+  orphan: boolean
+}

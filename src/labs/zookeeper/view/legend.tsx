@@ -1,0 +1,47 @@
+import type { Sign } from '../../../ui/lab-view.ts'
+import { Crown, Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Eye } from './marks.tsx'
+
+export const legend: readonly Sign[] = [
+  {
+    sign: (
+      <rect
+        x={-24}
+        y={-14}
+        width={48}
+        height={28}
+        rx={8}
+        fill="var(--green-soft)"
+        stroke="var(--green)"
+        strokeWidth={2}
+      />
+    ),
+    says: 'An ephemeral znode, in the colour of the client whose session keeps it alive.',
+  },
+  {
+    sign: <circle r={9} fill="none" stroke="var(--green)" strokeWidth={18} strokeDasharray="40 57" opacity={0.45} />,
+    says: 'The time that a session has left at the leader. Heartbeats refill it.',
+  },
+  { sign: <Eye x={0} y={0} r={18} client="c3" />, says: 'A watch, in the colour of its client. It fires once.' },
+  { sign: <Crown y={10} color="var(--dim)" />, says: 'The leader of the ensemble.' },
+  {
+    sign: <Pill text="ok" color="var(--blue)" hollow />,
+    says: 'A message. Answers are outlined, and heartbeats are small dots.',
+  },
+  {
+    sign: (
+      <rect
+        x={-20}
+        y={-16}
+        width={40}
+        height={32}
+        rx={8}
+        fill="none"
+        stroke="var(--blue)"
+        strokeWidth={2}
+        strokeDasharray="5 4"
+      />
+    ),
+    says: 'In a log: a transaction that is not committed there yet. Its colour is its epoch.',
+  },
+]

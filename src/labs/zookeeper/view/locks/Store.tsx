@@ -1,0 +1,75 @@
+import { m } from 'framer-motion'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import type { ZooView } from '../../view-model/view-types.ts'
+import { colorOf, softOf } from '../colors.ts'
+import type { LocksPlan } from './layout.ts'
+
+/** The resource behind the lock. Its padlock has the colour of the first znode, and shuts once the owner knows. */
+export function Store({ view, plan, narrow }: { view: ZooView; plan: LocksPlan; narrow: boolean }) {
+  const { store, queue, clients } = view
+  if (store === null) return null
+  const { size } = plan.store
+  const owner = queue.tickets.find(({ deleted }) => !deleted)?.owner ?? null
+  const isShut = clients.some(({ id, activity }) => id === owner && activity === 'holding')
+  const odd = oddWrite(store)
+  const text = storeText(store)
+  const isRoomy = plan.step >= 250
+  const [x, y] = narrow ? [108 * size + 16, -4] : [0, 128 * size + (isRoomy ? 32 : 24)]
+  return (
+    <Server id="store" label={`The shared store, ${text}`} status={store.status}>
+      <g transform={`scale(${size})`} style={{ color: colorOf(owner) }}>
+        <path
+          d="M-108 -97V97a108 31 0 0 0 216 0V-97"
+          fill={odd?.verdict === 'stale' ? 'var(--bad-soft)' : 'var(--panel)'}
+          stroke="var(--line-strong)"
+          strokeWidth={3}
+        />
+        <ellipse cy={-97} rx={108} ry={31} fill="var(--grey-soft)" stroke="var(--line-strong)" strokeWidth={3} />
+        <m.g initial={false} animate={{ y: isShut ? 0 : -26 }}>
+          <path className="zk-stroke" d="M-28 52V-2a28 28 0 0 1 56 0V20" style={{ strokeWidth: 12 }} />
+        </m.g>
+        <rect
+          x={-52}
+          y={18}
+          width={104}
+          height={78}
+          rx={16}
+          fill={isShut ? 'currentcolor' : softOf(owner)}
+          stroke="currentcolor"
+          strokeWidth={4}
+        />
+        <path
+          d="M0 39a10 10 0 0 1 4 19v16h-8v-16a10 10 0 0 1 4 -19z"
+          fill={isShut ? 'var(--on-strong)' : 'currentcolor'}
+        />
+        <StatusBadge status={store.status} x={96} y={-110} r={24} />
+      </g>
+      <text className={narrow ? 'name' : 'name mid'} x={x} y={y} style={{ fontSize: isRoomy ? 24 : 19 }}>
+        Shared store
+      </text>
+      <text
+        className={`${narrow ? '' : 'mid '}${odd === undefined ? 'note' : odd.verdict === 'stale' ? 'zk-bad' : 'zk-strong'}`}
+        x={x}
+        y={y + (isRoomy ? 24 : 20)}
+        style={{ fontSize: plan.step >= 310 ? 17 : 14 }}
+      >
+        {text}
+      </text>
+    </Server>
+  )
+}
+
+type StoreView = NonNullable<ZooView['store']>
+
+/** A recent write that was refused, or should have been. */
+const oddWrite = ({ writes }: StoreView) => writes.slice(-2).findLast(({ verdict }) => verdict !== 'accepted')
+
+function storeText(store: StoreView): string {
+  const odd = oddWrite(store)
+  if (odd !== undefined)
+    return odd.verdict === 'refused' ? `refused ${odd.by}’s old token ${odd.number}` : `overwritten by ${odd.by}`
+  const last = store.writes.at(-1)
+  if (last === undefined) return 'nothing written yet'
+  return store.fencing ? `newest token: ${last.number}, from ${last.by}` : `last write from ${last.by}`
+}

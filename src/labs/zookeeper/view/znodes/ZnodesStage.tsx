@@ -1,0 +1,116 @@
+import { memo } from 'react'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { Flying } from '../../../../lab/narration/world-view.ts'
+import type { Plan } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Card, Person, StatusBadge, Wire } from '../../../../ui/stage/scene/shapes.tsx'
+import { shorten } from '../../narration/words.ts'
+import type { ClientView, ZooView } from '../../view-model/view-types.ts'
+import { colorOf } from '../colors.ts'
+import { clientOf, lookOf, ServerDisc, SessionClock } from '../marks.tsx'
+import { planZnodes, type ZnodesPlan } from './layout.ts'
+import { Trees } from './Trees.tsx'
+
+const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 640, height: 360 })
+
+/** Messages between servers are grey here, and dots where the servers stand too close for pills. */
+function message(flight: Flying, plan: Plan) {
+  const look = lookOf(flight)
+  if (clientOf(flight) !== undefined) return look
+  return { ...look, color: 'var(--dim)', text: (plan as ZnodesPlan).step < 240 ? undefined : look.text }
+}
+
+export function ZnodesStage(props: LabProps<ZooView>) {
+  const { view } = props
+  const under = (plan: ZnodesPlan) => (
+    <>
+      {plan.cards.map((card) => (
+        <Card key={card.x} {...card} />
+      ))}
+      {view.clients.map(
+        ({ id, server, phase }) =>
+          server !== null &&
+          phase !== 'closed' && (
+            <Wire key={id} from={id} to={server} color={colorOf(id)} dashed={phase !== 'connected'} />
+          ),
+      )}
+    </>
+  )
+  return (
+    <Scene
+      {...props}
+      label="The tree of znodes on each server, and the clients"
+      plan={planZnodes}
+      message={message}
+      least={least}
+      under={under}
+    >
+      {(plan) => (
+        <>
+          <Trees rows={view.rows} moreRows={view.moreRows} servers={view.servers} plan={plan} />
+          {view.servers.map((server) => (
+            <ServerDisc key={server.id} server={server} r={plan.serverRadius} colored={false} />
+          ))}
+          {view.servers.map(({ id }) => {
+            const { x = 0, y = 0 } = plan.spots.get(id) ?? {}
+            return (
+              plan.step >= 240 &&
+              props.world.flights.some(({ held, to }) => held && to === id) && (
+                <text
+                  key={id}
+                  className="end zk-strong"
+                  x={x - plan.serverRadius - 12}
+                  y={y + 5}
+                  style={{ fontSize: 16 }}
+                >
+                  updates delayed
+                </text>
+              )
+            )
+          })}
+          {view.clients.map((client) => (
+            <Client key={client.id} client={client} size={plan.clientSize} room={plan.clientStep} />
+          ))}
+        </>
+      )}
+    </Scene>
+  )
+}
+
+const Client = memo(function Client({ client, size, room }: { client: ClientView; size: number; room: number }) {
+  const { id, status, phase, last, session, server } = client
+  const state =
+    status !== 'up' ? status : phase === 'connected' ? null : phase === 'closed' ? 'no session' : 'connecting'
+  const isRoomy = room > 280
+  const answer = isRoomy ? last?.text : last?.text.replace(/^.* → /, '→ ')
+  const text = (session === 'expired' ? 'expired' : state) ?? answer ?? `at ${server}`
+  return (
+    <Server
+      id={id}
+      label={`${id}, ${state ?? `connected to ${server}`}${last === null ? '' : `, ${last.text}`}`}
+      status={status}
+    >
+      <Person size={size} color={status === 'down' ? 'var(--line-strong)' : colorOf(id)} />
+      <StatusBadge status={status} x={16 * size} y={-14 * size} r={9} />
+      {room > 100 && (
+        <SessionClock x={-18 * size - (isRoomy ? 24 : 13)} y={0} r={isRoomy ? 15 : 10} client={client} worded={false} />
+      )}
+      <text
+        className="name"
+        x={18 * size + (isRoomy ? 8 : 2)}
+        y={8}
+        style={{ fill: colorOf(id), fontSize: isRoomy ? 22 : room > 100 ? 17 : 14 }}
+      >
+        {id}
+      </text>
+      <text
+        className={`mid ${last?.bad === true || session === 'expired' ? 'zk-bad' : last === null || state !== null ? 'note' : 'zk-strong'}`}
+        y={18 * size + 28}
+        style={{ fontSize: isRoomy ? 18 : 14 }}
+      >
+        {shorten(text, Math.floor(room / (isRoomy ? 10 : 8)))}
+      </text>
+    </Server>
+  )
+})
