@@ -86,7 +86,7 @@ test('a teacher’s file opens as an exercise, and opening it again keeps the st
   await expect(program).not.toContainText('m.echo')
   await page.getByRole('button', { name: 'Restore previous program' }).click()
   await page.getByRole('button', { name: 'Run tests' }).click()
-  await expect(page.getByRole('heading', { name: 'The test passes' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'The test passes', exact: true })).toBeVisible()
   await expect(page.getByRole('combobox', { name: 'Exercise' })).toContainText('Echo (from a file) ✓')
 })
 
@@ -125,6 +125,6 @@ test('a list that grows without bound fails the tests, and the page names the li
   await expect(program).toContainText('news(self, m)')
   await rewrite(program, solutionOf('broadcast').replace(/const fresh = .*/, 'const fresh = values'))
   await program.press('Control+Enter')
-  await expect(page.getByRole('heading', { name: '5 of 5 tests fail' })).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByRole('heading', { name: '5 of 5 tests fail', exact: true })).toBeVisible({ timeout: 30_000 })
   await expect(page.getByText(/^Line 17: Message too large in n\d’s gossip: .* field “seen”/)).toBeVisible()
 })

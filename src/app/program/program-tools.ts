@@ -20,19 +20,6 @@ import { nextFrame } from '../worker/wait-for-frame.ts'
 
 const get = useStore.getState
 
-/** Keeps the old frame until the new run has one. Otherwise the stage would unmount, and the editor lose its focus. */
-async function keepingFrame<T>(change: () => T | Promise<T>): Promise<T> {
-  const { frame } = get()
-  const stop = useStore.subscribe((state) => {
-    if (frame !== null && state.frame === null && state.lab?.engine.id === PROGRAM_LAB) useStore.setState({ frame })
-  })
-  try {
-    return await change()
-  } finally {
-    stop()
-  }
-}
-
 /** Starts a new run of an exercise, with its workload. */
 async function begin(exercise: Exercise, code: string): Promise<void> {
   const { lab, run } = get()
@@ -51,7 +38,7 @@ async function begin(exercise: Exercise, code: string): Promise<void> {
     until: '1s',
   }
   const read = await readScenario(engineLoaders, file)
-  if (read.ok) await keepingFrame(() => startAfresh(read.value.scenario.run.setup))
+  if (read.ok) startAfresh(read.value.scenario.run.setup)
   else actions.say({ text: `This exercise cannot be run. ${read.error}.`, tone: 'bad' })
 }
 
@@ -73,7 +60,7 @@ function replace(code: string): void {
 
 /** Executes a failed test's run, so that the checks list the failure, and plays it from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
-  if ((await keepingFrame(() => openScenario(scenario))) !== null) return
+  if ((await openScenario(scenario)) !== null) return
   actions.pause()
   actions.seek(parseDuration(scenario.until ?? '0ms') ?? 0)
   const { generation } = get()

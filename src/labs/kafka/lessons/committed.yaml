@@ -197,7 +197,7 @@ steps:
 
   - when: m11 succeeded and c1 has read m11
     delay: 30ms
-    title: The same crash, twice
+    title: What to read
     words: |
       Compare the receipts. With acks=1, m7 was acknowledged and lost. With acks=all, m11 had no receipt yet, so the producer sent it again.
 

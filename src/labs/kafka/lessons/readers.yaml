@@ -109,7 +109,7 @@ steps:
 
   - when: c3 has read m11
     delay: 50ms
-    title: At most once
+    title: What to read
     words: |
       Consumer 3 started at the flag, so m8, m9 and m10 were never processed: **at most once**.
 

@@ -81,7 +81,7 @@ steps:
 
   - when: c1 has read bye
     delay: 50ms
-    title: Exactly once
+    title: What to read
     words: |
       “debit2” stays in the log, and the consumer skips it. If a consumer commits its offset in the same transaction as its output, each result counts **exactly once**.
 

@@ -13,13 +13,18 @@ const PICTURES = {
 
 /** The picture of the run's topic, or the replicas of a partition that the user has opened. */
 export function KafkaStage(props: LabProps<KafkaView>) {
+  const { groups, transactions } = props.view
+  return <TopicStage key={`${groups.length} ${transactions === null}`} {...props} />
+}
+
+function TopicStage(props: LabProps<KafkaView>) {
   const { view, selected } = props
   const Picture = PICTURES[useStageMode(view)]
   // The caption is about the last thing that was pressed.
   useEffect(() => {
     if (selected !== null) toggleSelection(null)
   }, [selected])
-  // Each run starts with the picture of its topic.
+  // Another topic starts with its own picture.
   useEffect(() => resetStage, [])
   return <Picture {...props} />
 }

@@ -18,12 +18,22 @@ export interface RowCardProps extends Size {
   head: number
 }
 
-/** The card of a log with its name and role, around the origin. */
-export function RowCard(props: RowCardProps) {
+/** The card of a log, around the origin. */
+export function RowCard({ width, height, tone, status, hue }: RowCardProps) {
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(16, height / 4) }
+  return (
+    <g className="kafka-row" data-tone={tone} data-is={status} style={{ color: hueColor(hue) }}>
+      {status !== 'down' && <Card {...box} />}
+      <rect className="kafka-row-edge" {...box} />
+    </g>
+  )
+}
+
+/** The name and role on that card, in the same coordinates. */
+export function RowName(props: RowCardProps) {
   const { width, height, name, short, role, tone, status, hue, head } = props
   const { narrow } = useScene().room
   const box = { x: -width / 2, y: -height / 2, width, height }
-  const rx = Math.min(16, height / 4)
   const hasIcon = narrow ? head > 60 : head > 150 && height > 48
   const room = narrow ? width - 8 : head - (hasIcon ? 96 : 22)
   const title = fitText(room < 80 ? short : name, room, narrow ? 18 : height > 60 ? 22 : 17)
@@ -31,8 +41,6 @@ export function RowCard(props: RowCardProps) {
   const anchor = narrow ? ' mid' : ''
   return (
     <g className="kafka-row" data-tone={tone} data-is={status} style={{ color: hueColor(hue) }}>
-      {status !== 'down' && <Card {...box} rx={rx} />}
-      <rect className="kafka-row-edge" {...box} rx={rx} />
       {hasIcon && <Icon {...props} narrow={narrow} />}
       {!hasIcon && <StatusBadge status={status} x={box.x + 4} y={box.y + 4} r={10} />}
       {!hasIcon && tone === 'leads' && <Crown x={box.x + 22} y={box.y + 5} size={0.62} color={hueColor(hue)} />}

@@ -1,5 +1,7 @@
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
-import { middleOf } from '../../../../ui/stage/scene/plan.ts'
+import type { Box } from '../../../../ui/stage/geometry.ts'
+import { inset, middleOf } from '../../../../ui/stage/scene/plan.ts'
+import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
 import { Server, type ServerProps } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { KafkaConfig } from '../../protocol/config.ts'
@@ -10,10 +12,10 @@ import { chosenPartition, replicaOn } from '../chosen.ts'
 import { describe, roleOf } from '../describe.ts'
 import { nameOf, wordOf } from '../names.ts'
 import { Machine } from '../parts/icons.tsx'
-import type { LogPlan } from '../parts/log-plan.ts'
+import { type LogPlan, spotOf } from '../parts/log-plan.ts'
 import { Log, recordLabel } from '../parts/Log.tsx'
 import { memoByValue } from '../parts/memo-by-value.ts'
-import { RowCard, type RowCardProps } from '../parts/RowCard.tsx'
+import { RowCard, type RowCardProps, RowName } from '../parts/RowCard.tsx'
 
 interface Shown {
   view: KafkaView
@@ -45,6 +47,7 @@ function Broker({ view, world, plan, broker, row }: Shown & { broker: BrokerView
   return (
     <>
       <BrokerCard
+        box={row.box}
         server={{
           id,
           status,
@@ -70,14 +73,26 @@ function Broker({ view, world, plan, broker, row }: Shown & { broker: BrokerView
   )
 }
 
+/** Only the part with the name opens the menu, because the records on the card are buttons too. */
 export const BrokerCard = memoByValue(function BrokerCard(props: {
-  server: Omit<ServerProps, 'children'>
+  server: Omit<ServerProps, 'children' | 'spot'>
   card: RowCardProps
+  box: Box
 }) {
+  const { server, card, box } = props
+  const head = useScene().room.narrow ? { ...box, height: card.head - 6 } : { ...box, width: card.head - 8 }
+  const [middle, spot] = [middleOf(box), spotOf(inset(head, 5))]
   return (
-    <Server {...props.server}>
-      <RowCard {...props.card} />
-    </Server>
+    <>
+      <g transform={`translate(${middle.x} ${middle.y})`}>
+        <RowCard {...card} />
+      </g>
+      <Server {...server} spot={spot}>
+        <g transform={`translate(${middle.x - spot.x} ${middle.y - spot.y})`}>
+          <RowName {...card} />
+        </g>
+      </Server>
+    </>
   )
 })
 

@@ -9,10 +9,10 @@ import type { CellView, KafkaView, PartitionView } from '../../view-model/view-t
 import { shownCopy } from '../chosen.ts'
 import { describe } from '../describe.ts'
 import { nameOf, partitionName, wordOf } from '../names.ts'
-import { type LogPlan, spotOf } from '../parts/log-plan.ts'
+import type { LogPlan } from '../parts/log-plan.ts'
 import { Log, recordLabel } from '../parts/Log.tsx'
 import type { RecordLook } from '../parts/RecordShape.tsx'
-import { RowCard, type RowCardProps } from '../parts/RowCard.tsx'
+import { RowCard, type RowCardProps, RowName } from '../parts/RowCard.tsx'
 import { BrokerCard } from '../replication/Brokers.tsx'
 import { setStageMode } from '../selection.ts'
 
@@ -49,13 +49,11 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
   return (
     <g className={id === TXNS ? 'kafka-coordinator' : undefined}>
       {id === TXNS && leader !== null ? (
-        <BrokerCard
-          server={{ id: leader, status, label: describe(view, world, leader), spot: spotOf(row.box) }}
-          card={card}
-        />
+        <BrokerCard server={{ id: leader, status, label: describe(view, world, leader) }} box={row.box} card={card} />
       ) : (
         <Mark id={id} label={`Show the replicas of ${id}`} at={middleOf(row.box)} onPress={open}>
           <RowCard {...card} />
+          <RowName {...card} />
         </Mark>
       )}
       <Log
