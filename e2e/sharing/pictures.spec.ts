@@ -9,7 +9,7 @@ import { expect, test } from '../support/lab-page.ts'
 const SUBJECTS = [
   ['Stage', ['n1', 'n5', 'follower', 'down'], 40],
   ['Space-time diagram', ['n1', 'n5', '1.0 s'], 40],
-  ['Logs', ['n1', 'n5', 'no-op', 'committed'], 40],
+  ['Logs', ['n1', 'n5', 'Replicated log', 'committed'], 40],
   ['Client history', ['c1', 'read'], 40],
 ] as const
 
@@ -41,7 +41,7 @@ test('stage, diagram, logs and history are files that stand alone; the run is a 
   if (!file.ok) throw new Error(file.error)
   const { result } = await runToEnd(file.value.lab, file.value.scenario)
   expect(result).toMatchObject({ fingerprint, outcome: 'passed' })
-  // On a phone the side is folded away, and drawn all the same.
+  // A panel is drawn on a phone too.
   await page.setViewportSize({ width: 390, height: 844 })
   await dialog.getByRole('combobox', { name: 'Picture of' }).selectOption('Logs')
   const folded = (await press('SVG')).toString('utf8')
@@ -50,7 +50,7 @@ test('stage, diagram, logs and history are files that stand alone; the run is a 
 
   // A picture is looked at elsewhere: on a page that has nothing of this one.
   const desk = await page.context().newPage()
-  expect((await readSvg(desk, folded)).texts).toContain('no-op')
+  expect((await readSvg(desk, folded)).texts).toContain('Replicated log')
   for (const [subject, words, least] of SUBJECTS) {
     const { svg = '', png: pixels = Buffer.alloc(0) } = files.get(subject) ?? {}
     const read = await readSvg(desk, svg)

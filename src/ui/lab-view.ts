@@ -96,7 +96,7 @@ export interface LabProps<V> {
   speed?: number
   /** The display scale, for example for a projector. Defaults to 1. */
   scale?: number
-  /** Set on a first visit, where the stage shares the window with a headline. Draw only the servers. */
+  /** Set where the stage shares its room: on a first visit, and on a phone with *Inspect* open. Draw only the servers. */
   bare?: boolean
   /** The selected process, shared by the stage and the panels. */
   selected: ProcessId | null

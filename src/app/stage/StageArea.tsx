@@ -36,7 +36,7 @@ function Slot() {
 
 function LabStage({ shown }: { shown: Shown }) {
   const { Stage } = shown.lab.view
-  const bare = useStore((s) => s.welcome)
+  const bare = useStore((s) => s.welcome || (s.details && innerWidth <= 640))
   return (
     <MessageReaderContext value={messageReader}>
       <Stage {...useLabProps(shown)} bare={bare} />

@@ -26,11 +26,11 @@ export const spanOf = (speed: number, zoom: number): Micros =>
 
 /** Shrinks a window in steps until the events up to `end` fill most of it. */
 export function fitted(span: Micros, end: Micros): Micros {
-  const steps = Math.floor(Math.log((AHEAD * span) / Math.max(1, end)) / Math.log(FIT_STEP))
-  return Math.round(span / FIT_STEP ** clamp(steps, 0, MOST_FIT_STEPS))
+  const steps = Math.floor(Math.log((AHEAD * span) / Math.max(LEAST_FITTED, end)) / Math.log(FIT_STEP))
+  return Math.round(span / FIT_STEP ** Math.max(0, steps))
 }
 const FIT_STEP = 1.4
-const MOST_FIT_STEPS = 8
+const LEAST_FITTED: Micros = SECOND / 20
 
 /** The window of this length in which the cursor keeps its place. */
 function resized({ from, to }: Interval, span: Micros, now: Micros): Interval {
