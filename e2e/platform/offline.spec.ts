@@ -83,7 +83,7 @@ test.describe('without a service worker', () => {
     await page.unroute('**/assets/ClientPanel-*.js')
     await reloadByNotice(page)
     expect((await lab.state()).lab).toBe('paxos')
-    await expect(page.getByText('Nobody has asked for anything yet.')).toBeVisible()
+    await expect(page.getByRole('region', { name: 'What clients were told' })).toBeVisible()
     expect(lab.said.splice(0).join()).toContain('ERR_FAILED')
   })
 
