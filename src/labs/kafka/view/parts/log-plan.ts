@@ -1,4 +1,3 @@
-import { range, scaleBand } from 'd3'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
@@ -29,8 +28,8 @@ export const idsOf = (processes: readonly Standing[], letter: string): ProcessId
 /** Divides a box evenly along an axis. */
 export function divide(box: Box, count: number, axis: 'x' | 'y', gap: number): Box[] {
   const size = axis === 'x' ? 'width' : 'height'
-  const band = scaleBand(range(count), [box[axis], box[axis] + box[size] + gap])
-  return range(count).map((i) => ({ ...box, [axis]: band(i), [size]: band.bandwidth() - gap }))
+  const step = (box[size] + gap) / count
+  return Array.from({ length: count }, (_, i) => ({ ...box, [axis]: box[axis] + i * step, [size]: step - gap }))
 }
 
 /** `top` leaves room for the tabs, and `extra` for long names. The caller adds the spots of the brokers and the controller. */

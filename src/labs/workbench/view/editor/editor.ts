@@ -116,6 +116,7 @@ const extensions = (listeners: Listeners): readonly Extension[] => [
     indentWithTab,
   ]),
   EditorView.contentAttributes.of({
+    tabindex: '0',
     'aria-label': 'Program',
     'aria-description': 'Tab indents. Escape, then Tab, leaves the editor.',
   }),
