@@ -4,6 +4,7 @@ import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import { compareStamps, type Version, versionId, versionsOf } from '../protocol/conflicts.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
 import { readingOf } from './order.ts'
+import { scrollsByKeyboard } from './scrolls.ts'
 import { keyOf, vectorText } from './words.ts'
 
 /** The versions of a note, with their holders, vectors and stamps. */
@@ -26,7 +27,7 @@ export function NotePanel({ view, world }: LabProps<ClocksView>) {
       <h3 className="section-title">{key}</h3>
       {rows.length === 0 && <p className="dim">Nobody has decided anything yet.</p>}
       {rows.length > 0 && (
-        <div className="clocks-scroll">
+        <div className="clocks-scroll" ref={scrollsByKeyboard}>
           <DataTable
             dense
             className="clocks-table"

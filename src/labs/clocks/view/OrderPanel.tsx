@@ -2,6 +2,7 @@ import type { LabProps } from '../../../ui/lab-view.ts'
 import { valuesText } from '../narration/labels.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
 import { eventsOf, idOf, orderBy, readingOf, relationsTo } from './order.ts'
+import { scrollsByKeyboard } from './scrolls.ts'
 import { CLOCK_NAMES, type ClockName, select, useSelection } from './selection.ts'
 
 const COLUMNS = ['wall', 'lamport', 'hybrid'] as const
@@ -21,7 +22,7 @@ export function OrderPanel({ view }: LabProps<ClocksView>) {
   return (
     <section className="section">
       <h3 className="section-title">Decisions in the order of each clock</h3>
-      <div className="clocks-scroll">
+      <div className="clocks-scroll" ref={scrollsByKeyboard}>
         <svg
           className="clocks-order"
           width={width}

@@ -104,7 +104,7 @@ const History = memo(function History({ placed, subject }: { placed: Placed; sub
           +{earlier} earlier
         </text>
       )}
-      {!narrow && (
+      {!narrow && frame.height > 520 && (
         <g transform={`translate(${right - 24} ${frame.y + 20})`}>
           <text className="note end" x={-52} y={4}>
             time

@@ -69,7 +69,7 @@ export function Exchange({ box, friend, server, readings, flights, at }: Exchang
       {replied && back && (
         <Leg from={replied} to={back} color={SERVER} name="reply" took={end - (trueAt[2] ?? 0)} isRoomy={isRoomy} />
       )}
-      {sent && back && <Halfway x={(sent.x + back.x) / 2} top={top} bottom={bottom} isRoomy={isRoomy} />}
+      {sent && back && <Halfway from={sent} to={back} top={top} />}
       {points.map((point, i) => (
         <Reading key={`t${i.toString()}`} point={point} index={i} value={shown[i] ?? 0} size={isRoomy ? 24 : 16} />
       ))}
@@ -118,7 +118,9 @@ function Leg(props: { from: Point; to: Point; color: string; name: string; took:
 }
 
 /** The friend cannot see the two delays, and assumes that the server read its clock halfway. */
-function Halfway({ x, top, bottom, isRoomy }: { x: number; top: number; bottom: number; isRoomy: boolean }) {
+function Halfway({ from, to, top }: { from: Point; to: Point; top: number }) {
+  const { x, y: bottom } = between(from, to, 0.5)
+  const isRoomy = to.x - from.x > 520 && bottom - top > 140
   return (
     <>
       <path className="clocks-halfway" d={`M${x} ${top + 14}V${bottom + 14}`} />
