@@ -1,7 +1,7 @@
 import { expect, test } from '../support/lab-page.ts'
 
 /** The opening scene's key moment: the new leader's write is in flight. */
-const KEY_MOMENT = 567
+const KEY_MOMENT = 577
 
 test('the opening scene shows two leaders and their logs, and healing overwrites the minority’s write', async ({
   lab,

@@ -39,7 +39,7 @@ script:
 
   # Timed so that, after healing, the loss of x = 5 is the last thing that the caption tells.
   - when: entry 3 is committed
-    delay: 40ms
+    delay: 50ms
     do: { write: x = 7, via: leader, as: third }
 
   - when: n3 holds 4 entries

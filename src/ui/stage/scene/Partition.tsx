@@ -1,4 +1,4 @@
-import { polygonHull } from 'd3'
+import { greatest, polygonHull } from 'd3'
 import { type ReactNode, useMemo } from 'react'
 import { linkKey } from '../../../base/link-key.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
@@ -61,16 +61,25 @@ function partitionOf(division: Division, plan: Plan, area: Box): Partition {
     x: clamp(x, area.x + LABEL.width / 2, area.x + area.width - LABEL.width / 2),
     y: clamp(y, area.y + LABEL.height / 2, area.y + area.height - LABEL.height / 2),
   }))
-  const spots = [...plan.spots.values(), ...division.groups.flat().flatMap(bulge)]
-  const roomAt = ({ x, y }: Point) => Math.min(30, ...[-40, 0, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
-  return { ...division, lines, fenced, islands, label: places.reduce((a, b) => (roomAt(b) > roomAt(a) ? b : a)) }
+  return { ...division, lines, fenced, islands, label: greatest(places, roomForLabel(plan, groups)) ?? area }
+}
+
+/** Scores a place for the label. Above all it must be clear of servers and labels, then of clients and links. */
+function roomForLabel(plan: Plan, groups: readonly (readonly Spot[])[]): (at: Point) => number {
+  const servers = groups.flat()
+  const links = (servers.length > MOST_WITH_LINKS ? [] : servers).flatMap((a, i) =>
+    servers.slice(i + 1).flatMap((b) => [0.3, 0.4, 0.5, 0.6, 0.7].map((share) => ({ ...between(a, b, share), r: 4 }))),
+  )
+  const room = ({ x, y }: Point, spots: readonly Spot[]) =>
+    Math.min(20, ...[-40, -20, 0, 20, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
+  return (at) => 6 * room(at, [...servers, ...(plan.labels ?? [])]) + room(at, [...plan.spots.values()]) + room(at, links)
 }
 
 /** Places for the label at one end of a line: past it, on it, above it and below it. */
 const besideEnd = (end: Point, other: Point): Point[] => {
   const way = unit(other, end)
   const past = { x: end.x + way.x * 56, y: end.y + way.y * 18 }
-  return [past, end, { ...end, y: end.y - 20 }, { ...end, y: end.y + 20 }]
+  return [past, end, { ...end, y: end.y - 20 }, { ...end, y: end.y + 20 }, { ...past, y: past.y - 28 }, { ...past, y: past.y + 28 }]
 }
 
 /** One area around the whole group if a gap separates it from the others, else one around each mark. */

@@ -11,9 +11,9 @@ import { LogScrollbar } from './LogScrollbar.tsx'
 
 const NAME_WIDTH = 34
 /** For a text of five letters; longer ones get wider cells, up to a bound. */
-const CELL_WIDTH = 47
-const LETTER_WIDTH = 8
-const WIDEST_CELL = 96
+const CELL_WIDTH = 58
+const LETTER_WIDTH = 9
+const WIDEST_CELL = 112
 /** Makes the window follow the end of the log. */
 const FOLLOW = -1
 

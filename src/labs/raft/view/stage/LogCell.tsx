@@ -67,7 +67,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
         >
           <title>{label}</title>
-          <Face text={text} grid={grid} />
+          <Face text={dropped === null ? text : ''} grid={grid} />
         </Mark>
       )}
       {dropped !== null && (

@@ -71,12 +71,19 @@ function planRing(area: Box, processes: readonly Standing[], narrow: boolean): O
   return {
     spots,
     bulges,
+    labels: servers.map((server) => labelSpot(server, r, server.y < centre.y - 1)),
     area,
     r,
     centre,
     ring: ids.length < 3 ? null : { rx, ry: centre.y - first.y },
     crowded: ids.length > 5 && distance(first, second) < 2 * r + 76,
   }
+}
+
+/** The room that a server's role may take, with its crown or votes. */
+function labelSpot({ x, y }: Point, r: number, above: boolean): Spot {
+  const height = above ? crownHeight(r) + 22 : r * 0.15 + 26
+  return { x, y: y + (above ? -1 : 1) * (r + height / 2), width: 72, height }
 }
 
 export const crownHeight = (r: number): number => 8 + r * 0.46
