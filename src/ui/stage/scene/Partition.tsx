@@ -72,14 +72,22 @@ function roomForLabel(plan: Plan, groups: readonly (readonly Spot[])[]): (at: Po
   )
   const room = ({ x, y }: Point, spots: readonly Spot[]) =>
     Math.min(20, ...[-40, -20, 0, 20, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
-  return (at) => 6 * room(at, [...servers, ...(plan.labels ?? [])]) + room(at, [...plan.spots.values()]) + room(at, links)
+  return (at) =>
+    6 * room(at, [...servers, ...(plan.labels ?? [])]) + room(at, [...plan.spots.values()]) + room(at, links)
 }
 
 /** Places for the label at one end of a line: past it, on it, above it and below it. */
 const besideEnd = (end: Point, other: Point): Point[] => {
   const way = unit(other, end)
   const past = { x: end.x + way.x * 56, y: end.y + way.y * 18 }
-  return [past, end, { ...end, y: end.y - 20 }, { ...end, y: end.y + 20 }, { ...past, y: past.y - 28 }, { ...past, y: past.y + 28 }]
+  return [
+    past,
+    end,
+    { ...end, y: end.y - 20 },
+    { ...end, y: end.y + 20 },
+    { ...past, y: past.y - 28 },
+    { ...past, y: past.y + 28 },
+  ]
 }
 
 /** One area around the whole group if a gap separates it from the others, else one around each mark. */
