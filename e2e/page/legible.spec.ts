@@ -57,6 +57,8 @@ test('the first visit is legible, and the check finds tiny, cut-off and overlapp
   await page.goto('/')
   await page.getByRole('button', { name: 'Pause' }).click()
   expect(await illegible(page, 'first visit')).toEqual([])
+  // The page's security policy would ignore the planted styles.
+  await page.goto('about:blank')
   await page.setContent(`<p style="font-size: 11px">tiny</p><p style="width: 20px; overflow: hidden">shortened</p>
     <svg><text x="9" y="20">one</text><text x="14" y="22">two</text></svg>${'<button>Go</button>'.repeat(21)}`)
   expect((await illegible(page, 'planted')).slice(0, 4).map((finding) => finding.split(': ')[1])).toEqual([
