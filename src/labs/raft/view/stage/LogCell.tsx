@@ -1,4 +1,4 @@
-import { m, useReducedMotion } from 'framer-motion'
+import { m } from 'framer-motion'
 import { memo, useContext, useState } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { AskWhy } from '../../../../ui/ask-why.ts'
@@ -41,7 +41,6 @@ interface LogCellProps {
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { server, index, row, grid, term, text, committed, down, lastTerm } = props
   const ask = useContext(AskWhy)
-  const isStill = useReducedMotion()
   const [shown, setShown] = useState({ term, text })
   const [dropped, setDropped] = useState<string | null>(null)
   if (shown.term !== term) {
@@ -75,7 +74,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
         <m.g
           className="raft-dropped"
           initial={{ y: 0, rotate: 0, opacity: 1 }}
-          animate={{ ...(isStill ? {} : { y: grid.height * 0.45, rotate: 12 }), opacity: 0 }}
+          animate={{ y: grid.height * 0.45, rotate: 12, opacity: 0 }}
           transition={{ delay: 1, duration: 0.7, ease: 'easeIn' }}
           onAnimationComplete={() => setDropped(null)}
         >
