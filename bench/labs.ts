@@ -1,4 +1,4 @@
-// Frames per second of every lab's stage: as it opens, and under its own workload at real speed.
+// Frames per second of every topic's stage: in its opening scene, and under the lab's workload at real speed.
 import type { Browser, Page } from '@playwright/test'
 import { labsOnDisk } from '../src/cli/loaders.packed.ts'
 import type { AnyLab } from '../src/lab/definition/definition.ts'
@@ -12,12 +12,18 @@ const WATCH_MS = 3_000
 export const labFigures = (): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const figures: Figure[] = []
-    for (const load of Object.values(labsOnDisk())) figures.push(...(await figuresOf(browser, await load())))
+    for (const lab of await Promise.all(Object.values(labsOnDisk()).map((load) => load())))
+      for (const topic of lab.topics ?? []) figures.push(...(await figuresOf(browser, lab, topic)))
     return figures
   })
 
-async function figuresOf(browser: Browser, { id, defaults }: AnyLab): Promise<Figure[]> {
-  const page = await labPage(browser, `?lab=${id}`)
+async function figuresOf(
+  browser: Browser,
+  { id: lab, defaults }: AnyLab,
+  topic: { id: string; opening: string },
+): Promise<Figure[]> {
+  const id = topic.id === lab ? lab : `${lab}.${topic.id}`
+  const page = await labPage(browser, `?scenario=${lab}/${topic.opening}`)
   const idle = await playedAt(page, defaults.speed)
   await page.evaluate(
     async (workload) => void (await window.netsplit.dispatch({ type: 'workload', workload })),
@@ -34,5 +40,7 @@ async function figuresOf(browser: Browser, { id, defaults }: AnyLab): Promise<Fi
 async function playedAt(page: Page, speed: number): Promise<number> {
   await page.evaluate(async (speed) => void (await window.netsplit.play(speed)), speed)
   await page.waitForTimeout(WARM_UP_MS)
+  // An opening scene may have paused at its key moment.
+  await page.evaluate(async (speed) => void (await window.netsplit.play(speed)), speed)
   return await framesPerSecond(page, WATCH_MS)
 }
