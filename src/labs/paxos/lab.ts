@@ -75,7 +75,6 @@ export const lab = labWithVariants<Paxos>(
     about: {
       title: 'Paxos',
       says: 'Servers agree on one value, on a log or on a register per key, without a leader that everybody must trust (Lamport 1998).',
-      sees: '{sees}',
       subject: 'Consensus',
     },
     protocol: { size },
@@ -99,26 +98,15 @@ export const lab = labWithVariants<Paxos>(
     },
     processes: (servers) => serversWithClients(servers),
     topics: [
-      topic('value', 'One value', 'too-late'),
-      topic('log', 'Log', 'stable-leader'),
-      topic('keys', 'Keys', 'same-name-twice'),
+      topic('value', 'One value', 'intro'),
+      topic('log', 'Log', 'intro-log'),
+      topic('keys', 'Keys', 'intro-keys'),
     ],
     lane,
     operationText,
     outcomeText,
     label,
     hue,
-    // The view fills in the hints of its mode.
-    firstSteps: [
-      { text: '{firstTry}', command: 'invoke', told: /must propose|is told: (written|applied|not applied)/ },
-      {
-        text: '{secondTry}',
-        command: 'crash',
-        told: /must propose|leads in ballot|is told: (written|applied|not applied)/,
-        closes: 'Nothing that was chosen is lost: any majority includes somebody who has voted for it.',
-      },
-    ],
-    firstStepsNeed: 3,
     settings: commonSettings,
     presets: PRESETS,
     history,

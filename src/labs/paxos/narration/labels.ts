@@ -49,22 +49,30 @@ export function label(message: Message): string {
   switch (message.type) {
     case 'Prepare':
     case 'KeyPrepare':
-      return `prepare ${ballotText(message.ballot)}`
+      return `Prepare ${ballotText(message.ballot)}`
     case 'Promise':
       return promiseLabel(message.votes)
     case 'KeyPromise':
-      return 'promise'
+      return 'Promise'
     case 'Accept':
-      return `accept ${valueText(message.value)}`
+      return `Accept ${valueText(message.value)}`
     case 'KeyPropose':
-      return `accept ${message.proposal.value ?? 'nothing'}`
+      return `Propose ${message.proposal.value ?? 'no change'}`
     case 'Reject':
     case 'KeyReject':
-      return `no, ${ballotText(message.promised)}`
+      return 'Refused'
     case 'Chosen':
-      return message.values.length === 1 ? `chosen ${valueText(message.values[0] as Value)}` : 'chosen'
+      return message.values.length === 1 ? `Chosen ${valueText(message.values[0] as Value)}` : 'Chosen'
     case 'LastVote':
       return message.vote === null ? 'no vote' : valueText(message.vote.value)
+    case 'KeyCommit':
+      return `Commit ${message.row.value ?? 'no change'}`
+    case 'KeyRow':
+      return message.row.value ?? 'no value'
+    case 'Request':
+      return operationText(message.what)
+    case 'Answer':
+      return outcomeText(message.outcome).text
     default:
       return LABELS[message.type]
   }
@@ -72,24 +80,20 @@ export function label(message: Message): string {
 
 /** A promise with several votes shows only their number. */
 function promiseLabel(votes: readonly SlotVote[]): string {
-  if (votes.length === 0) return 'promise'
+  if (votes.length === 0) return 'Promise'
   return votes.length === 1
-    ? `promise, ${valueText((votes[0] as SlotVote).vote.value)}`
-    : `promise, ${votes.length} votes`
+    ? `Promise: ${valueText((votes[0] as SlotVote).vote.value)}`
+    : `Promise: ${votes.length} votes`
 }
 
 const LABELS = {
-  Accepted: 'accepted',
+  Accepted: 'Accepted',
   Heartbeat: 'heartbeat',
   Learn: 'which?',
   Look: 'your vote?',
-  KeyRead: 'read',
-  KeyRow: 'row',
-  KeyAccepted: 'accepted',
-  KeyCommit: 'commit',
-  KeyCommitted: 'committed',
-  Request: 'request',
-  Answer: 'answer',
+  KeyRead: 'Read',
+  KeyAccepted: 'Accepted',
+  KeyCommitted: 'Committed',
   NotLeader: 'not leader',
 } as const
 
@@ -106,6 +110,11 @@ export function hue(message: Message): number | null {
       return hueOfValue(message.value, message.ballot)
     case 'Promise':
       return plainHue(message.votes)
+    case 'KeyPropose':
+      return message.proposal.value === null ? null : hueOf(message.proposal.value)
+    case 'KeyCommit':
+    case 'KeyRow':
+      return message.row.value === null ? null : hueOf(message.row.value)
     case 'Heartbeat':
       return roundOf(message.ballot)
     default:

@@ -29,17 +29,17 @@ export const valueStory = storyOf((id, note, world) => {
   switch (note.type) {
     case 'began': {
       const known = valueState(world, id)?.chosen.at(0)
-      const though = known ? `. It could just answer ${known.id}; the ballot shows that asking again is safe` : ''
-      return say(`${id} begins ballot ${ballotText(note.ballot)} and would like ${note.value}${though}`, [id])
+      const though = known ? `, although it knows that ${known.id} is chosen` : ''
+      return say(`${id} begins ballot ${ballotText(note.ballot)} for ${note.value}${though}`, [id])
     }
     case 'asks':
-      return tellAsked(id, note)
+      return tellAsked(id, note, world)
     case 'voted':
       return tellVote(id, note, world)
     case 'learned':
       return note.votes === null
         ? say(`${id} hears that ${note.value.id} is chosen`, [id])
-        : say(`${id} counts ${note.votes} votes in one ballot and learns that ${note.value.id} is chosen`, [id], 'good')
+        : say(`${id} counts ${note.votes} votes in one ballot and learns that ${note.value.id} is chosen`, [id])
     default:
       return null
   }
@@ -55,7 +55,7 @@ export const logStory = storyOf((id, note) => {
       return say(`${id} no longer leads: ${note.to ?? 'another'} has a higher ballot`, [id])
     case 'learned':
       if (note.votes === null) return null
-      return say(`${valueText(note.value)} is chosen in slot ${note.slot}, with ${note.votes} votes`, [id], 'good')
+      return say(`${valueText(note.value)} is chosen in slot ${note.slot}, with ${note.votes} votes`, [id])
     default:
       return null
   }
@@ -75,7 +75,7 @@ function tellCommon(id: ProcessId, note: Note): Sentence | null {
     return say(`${id} is back: its disk has kept its promise (${ballotText(note.promised)}) and its votes`, [id])
   if (note.type !== 'beaten') return null
   const [ballot, higher] = [note.ballot, note.by].map(ballotText)
-  return say(`${id} gives up ballot ${ballot}: an acceptor has promised the higher ballot ${higher}`, [id], 'bad')
+  return say(`${id} gives up ballot ${ballot}: the higher ballot ${higher} has overtaken it`, [id])
 }
 
 /** The vote that completes a quorum chooses the value, before any server knows it. */
@@ -86,17 +86,18 @@ function tellVote(id: ProcessId, { ballot, value }: Extract<Note, { type: 'voted
     diskOf(world, one)?.record.some((mark) => mark.ballot === ballot && mark.value === value.id),
   ).length
   return votes === acceptQuorum(world, servers.length)
-    ? say(`${text}. With ${votes} of ${servers.length} votes, ${value.id} is chosen`, [id], 'good')
+    ? say(`With ${votes} of ${servers.length} votes in ballot ${ballotText(ballot)}, ${value.id} is chosen`, [id], 'good')
     : say(text, [id])
 }
 
-function tellAsked(id: ProcessId, { ballot, value, bound }: Extract<Note, { type: 'asks' }>): Sentence {
+function tellAsked(id: ProcessId, note: Extract<Note, { type: 'asks' }>, world: World<Paxos>): Sentence {
+  const { ballot, value, bound } = note
   const text = valueText(value)
-  return bound === null
-    ? say(`A quorum has promised ballot ${ballotText(ballot)} and reports no vote: ${id} is free to propose ${text}`, [
-        id,
-      ])
-    : say(`${id} must propose ${text}: its promises report a vote for it in ballot ${ballotText(bound)}`, [id])
+  if (bound === null) return say(`No promise for ballot ${ballotText(ballot)} reports a vote, so ${id} proposes ${text}`, [id])
+  const { wanted = text, promises = [] } = valueState(world, id)?.proposals.find((one) => one.ballot === ballot) ?? {}
+  const witness = promises.find(({ votes }) => votes[0]?.vote.ballot === bound)?.from ?? 'An acceptor'
+  const reason = `${witness} reported a vote for ${text}, so ${id} must propose ${text}`
+  return wanted === text ? say(reason, [id]) : say(`${reason} instead of ${wanted}`, [id], 'good')
 }
 
 function takenText({ taken, gaps }: Extract<Note, { type: 'leads' }>): string {

@@ -112,7 +112,8 @@ function propose(self: ValueState, env: ValueEnv): void {
   self.isBackingOff = false
   const wanted = wantedValue(self, env)
   beginBallot(self, SLOT, wanted, env)
-  self.proposals = [...self.proposals, { ballot: self.tried, wanted, value: null, bound: null }].slice(-MAX_PROPOSALS)
+  const proposal = { ballot: self.tried, wanted, value: null, bound: null, promises: [] }
+  self.proposals = [...self.proposals, proposal].slice(-MAX_PROPOSALS)
   env.setTimer('retry', env.config.resend, { types: ['Promise', 'Reject'], asked: ['Prepare'] })
 }
 
@@ -125,7 +126,7 @@ function onQuorumOfPromises(self: ValueState, attempt: Attempt, env: ValueEnv): 
   const wanted = wantedValue(self, env)
   const value = vote?.value ?? plainValue(env.config.mistakes.noVoteIsAValue ? 'null' : wanted)
   const bound = vote?.ballot ?? null
-  const proposal = { ballot: attempt.ballot, wanted, value: value.id, bound }
+  const proposal = { ballot: attempt.ballot, wanted, value: value.id, bound, promises: attempt.promises }
   self.proposals = self.proposals.map((one) => (one.ballot === proposal.ballot ? proposal : one))
   askVotes(self, attempt, [{ slot: SLOT, value, bound }], env)
   env.setTimer('retry', env.config.resend, { types: ['Accepted', 'Reject'], asked: ['Accept'] })

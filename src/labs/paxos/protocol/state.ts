@@ -74,6 +74,8 @@ export interface Proposal {
   readonly value: string | null
   /** The ballot of the reported vote that forced this value. */
   readonly bound: Ballot | null
+  /** The promises that began phase 2. */
+  readonly promises: Attempt['promises']
 }
 
 /** A client's question whether a value is chosen, with the votes reported so far. */

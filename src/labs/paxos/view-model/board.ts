@@ -1,11 +1,11 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import { type Ballot, ballotText, ownerOf } from '../protocol/ballot.ts'
 import { acceptQuorum } from '../protocol/quorum.ts'
-import type { Proposal, Stable } from '../protocol/state.ts'
+import type { Attempt, Stable } from '../protocol/state.ts'
 import { hueOf } from '../protocol/value.ts'
 import type { Paxos } from '../types.ts'
 import { diskOf, valueState } from './servers.ts'
-import type { BallotView, CellView, ValueView } from './view-types.ts'
+import type { BallotView, CellView, ReportView, ValueView } from './view-types.ts'
 
 /** The most rows that the board shows. */
 const ROWS = 12
@@ -40,10 +40,11 @@ function rowOf(world: World<Paxos>, ballot: Ballot, disks: readonly (Stable | nu
   return {
     ballot: ballotText(ballot),
     owner,
-    value: viewValue(vote?.value ?? attempt?.open.get(1)?.value.id ?? null),
-    wanted: proposal?.wanted ?? null,
+    value: viewValue(vote?.value ?? proposal?.value ?? null),
+    wanted: viewValue(proposal?.wanted ?? null),
+    reports: (attempt?.promises ?? proposal?.promises ?? []).map(reportOf),
     isOpen: attempt !== null,
-    bound: boundOf(proposal),
+    boundBy: proposal?.bound ? ballotText(proposal.bound) : null,
     fate: votes >= needed ? 'chosen' : votes + open >= needed ? 'possible' : 'never',
     cells,
   }
@@ -56,10 +57,10 @@ function cellOf(ballot: Ballot, disk: Stable | null): CellView {
   return { kind: disk.promised === ballot ? 'promised' : 'open', by: null }
 }
 
-/** The reported vote that forced the proposer to give up its preferred value, if any. */
-function boundOf(proposal: Proposal | undefined): BallotView['bound'] {
-  if (proposal === undefined || proposal.bound === null || proposal.wanted === proposal.value) return null
-  return { wanted: proposal.wanted, by: ballotText(proposal.bound) }
+function reportOf({ from, votes: [first] }: Attempt['promises'][number]): ReportView {
+  if (first === undefined) return { from, vote: null }
+  const { ballot, value } = first.vote
+  return { from, vote: { ballot: ballotText(ballot), value: { text: value.id, hue: hueOf(value.id) } } }
 }
 
 export const viewValue = (text: string | null): ValueView | null => (text === null ? null : { text, hue: hueOf(text) })

@@ -1,12 +1,12 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import type { Window } from '../../../lab/definition/definition.ts'
-import { describeRivals, HINTS } from '../narration/hints.ts'
 import { operationText } from '../narration/labels.ts'
 import { type Ballot, ballotText, NO_BALLOT, roundOf } from '../protocol/ballot.ts'
 import type { Row } from '../protocol/keys/messages.ts'
+import { highestOf } from '../protocol/keys/state.ts'
 import { acceptQuorum, prepareQuorum } from '../protocol/quorum.ts'
 import { atSlot, type Attempt } from '../protocol/state.ts'
-import { NO_OP, valueText } from '../protocol/value.ts'
+import { hueOf, NO_OP, valueText } from '../protocol/value.ts'
 import type { Paxos } from '../types.ts'
 import { ballotsOf, chosenValue, spreadValue, viewValue } from './board.ts'
 import { currentLeader, diskOf, logState, registersOf, serverState, valueState } from './servers.ts'
@@ -17,14 +17,11 @@ const MAX_SLOTS = 200
 const MAX_KEYS = 20
 
 export function observeValue(world: World<Paxos>): PaxosView {
-  const view = commonView(world)
-  const chosen = viewValue(chosenValue(world))
   return {
-    ...view,
-    sees: describeRivals(view.servers, chosen),
+    ...commonView(world),
     ballots: ballotsOf(world),
     spread: spreadValue(world),
-    chosen,
+    chosen: viewValue(chosenValue(world)),
   }
 }
 
@@ -35,13 +32,12 @@ export const observeLog = (world: World<Paxos>, window: Window): PaxosView => ({
   log: viewLog(world, window),
 })
 
-export const observeKeys = (world: World<Paxos>): PaxosView => ({ ...commonView(world), keys: viewKeys(world) })
+export const observeKeys = (world: World<Paxos>): PaxosView => ({ ...commonView(world), keys: viewKeys(world), latestKey: latestKey(world) })
 
 function commonView(world: World<Paxos>): PaxosView {
   const { mode } = world.config
   const ids = world.ids('server')
   return {
-    ...HINTS[mode],
     mode,
     acceptQuorum: acceptQuorum(world, ids.length),
     prepareQuorum: prepareQuorum(world, ids.length),
@@ -53,6 +49,7 @@ function commonView(world: World<Paxos>): PaxosView {
     chosen: null,
     log: null,
     keys: [],
+    latestKey: null,
   }
 }
 
@@ -85,11 +82,18 @@ const viewBallot = (ballot: Ballot): string | null => (ballot === NO_BALLOT ? nu
 function viewRounds(world: World<Paxos>, id: ProcessId): ServerView['rounds'] {
   const state = world.state(id)
   if (state?.kind !== 'replica') return []
-  return [...state.rounds.values()].map(({ client, what, ballot, phase, isForeign }) => ({
+  const timers = world.timers(id)
+  return [...state.rounds.values()].map(({ id: round, client, what, ballot, phase, isForeign, answers, needed }) => ({
     client,
     text: operationText(what),
+    key: what.key,
+    wish: 'value' in what ? `wants ${what.value}` : `reads ${what.key}`,
+    hue: 'value' in what ? hueOf(what.value) : null,
     ballot: ballotText(ballot),
     phase,
+    count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
+    needed,
+    isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
     isForeign,
   }))
 }
@@ -137,6 +141,7 @@ function viewSlot(world: World<Paxos>, id: ProcessId, slot: number): SlotView {
     kind: value === null ? 'empty' : chosen === null ? 'voted' : executed ? 'executed' : 'chosen',
     text: value === null ? '' : valueText(value),
     isNoOp: value?.id === NO_OP.id,
+    round: vote !== null && vote.value.id === value?.id ? roundOf(vote.ballot) : null,
   }
 }
 
@@ -155,6 +160,14 @@ function viewKeys(world: World<Paxos>): readonly KeyView[] {
       }
     }),
   }))
+}
+
+function latestKey(world: World<Paxos>): string | null {
+  let [latest, highest]: [string | null, Ballot] = [null, NO_BALLOT]
+  for (const id of world.ids('server'))
+    for (const [key, register] of registersOf(world, id))
+      if (highestOf(register) > highest) [latest, highest] = [key, highestOf(register)]
+  return latest
 }
 
 const rowView = (row: Row | null): { ballot: string; value: string | null } | null =>

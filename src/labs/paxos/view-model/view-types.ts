@@ -1,11 +1,10 @@
 import type { ProcessId, Status } from '../../../kernel/types.ts'
-import type { Hints } from '../narration/hints.ts'
 import type { Mode } from '../protocol/config.ts'
 import type { Phase } from '../protocol/keys/state.ts'
 import type { Role } from '../protocol/state.ts'
 
 /** Plain data for the screen, bounded by the window. Ballots are texts, such as `2.3`. */
-export interface PaxosView extends Hints {
+export interface PaxosView {
   mode: Mode
   /** The numbers of votes that choose a value, and of promises that a ballot needs. */
   acceptQuorum: number
@@ -22,6 +21,8 @@ export interface PaxosView extends Hints {
   chosen: ValueView | null
   log: LogView | null
   keys: readonly KeyView[]
+  /** Keys: the key with the highest ballot. */
+  latestKey: string | null
 }
 
 /** A value with its colour on the page. */
@@ -53,8 +54,17 @@ export interface ServerView {
 export interface RoundView {
   client: ProcessId
   text: string
+  key: string
+  /** What it wants in two words, and the colour of that value. */
+  wish: string
+  hue: number | null
   ballot: string
   phase: Phase
+  /** The replicas that have agreed in this phase, and how many it needs. */
+  count: number
+  needed: number
+  /** It was refused, and waits before its next ballot. */
+  isWaiting: boolean
   /** It is finishing another coordinator's write first. */
   isForeign: boolean
 }
@@ -75,14 +85,22 @@ export interface BallotView {
   /** The proposed value; null before phase 2. */
   value: ValueView | null
   /** The proposer's preferred value; null if a crash has erased it. */
-  wanted: string | null
+  wanted: ValueView | null
+  /** The promises that its proposer has received, until they were enough. */
+  reports: readonly ReportView[]
   /** Its proposer still waits for promises or votes. */
   isOpen: boolean
-  /** Set if a reported vote forced another value: the preferred value, and the ballot of that vote. */
-  bound: { wanted: string; by: string } | null
+  /** The ballot of the reported vote whose value it had to propose. */
+  boundBy: string | null
   fate: 'chosen' | 'possible' | 'never'
   /** For each server, in their order. */
   cells: readonly CellView[]
+}
+
+/** A promise, with the acceptor's last vote. */
+export interface ReportView {
+  from: ProcessId
+  vote: { ballot: string; value: ValueView } | null
 }
 
 /** `promised`: it will vote in no lower ballot. `shut`: it never votes here, because it has promised `by`. */
@@ -101,6 +119,8 @@ export interface SlotView {
   kind: 'empty' | 'voted' | 'chosen' | 'executed'
   text: string
   isNoOp: boolean
+  /** The round of the server's vote, which sets its colour; null without a vote. */
+  round: number | null
 }
 
 export interface KeyView {

@@ -2,11 +2,11 @@ import type { ProcessId } from '../../../kernel/types.ts'
 import { capitalize, listOf } from '../../../kit/text.ts'
 import type { BallotView, CellView, PaxosView } from '../view-model/view-types.ts'
 
-/** The sentence above the board. */
+/** Says whether a value is chosen. */
 export function verdictOf({ chosen, spread, acceptQuorum, servers, ballots }: PaxosView): string {
   const winners = new Set(ballots.flatMap(({ fate, value }) => (fate === 'chosen' ? (value?.text ?? []) : [])))
   if (winners.size > 1) return `Agreement is broken: ${listOf([...winners].toReversed())} are chosen.`
-  if (chosen !== null) return `${capitalize(chosen.text)} is chosen, for ever.`
+  if (chosen !== null) return `${capitalize(chosen.text)} is chosen, and that can never change.`
   if (spread !== null)
     return `${capitalize(spread)} is not chosen: its votes are from different ballots, and do not count together.`
   const rule = `A value is chosen when ${acceptQuorum} of ${servers.length} vote for it in the same ballot.`
@@ -19,13 +19,13 @@ export function explainBallot(row: BallotView, view: PaxosView): string {
 }
 
 function proposalText(row: BallotView, { prepareQuorum, servers }: PaxosView): string {
-  const { ballot, owner, value, wanted, isOpen, bound } = row
+  const { ballot, owner, value, wanted, isOpen, boundBy } = row
   if (value === null && !isOpen)
-    return `${owner} began ballot ${ballot}${wanted === null ? '' : ` for ${wanted}`}, and gave it up before it could ask for votes.`
+    return `${owner} began ballot ${ballot}${wanted === null ? '' : ` for ${wanted.text}`}, and gave it up before it could ask for votes.`
   if (value === null)
     return `For ballot ${ballot}, ${owner} first needs promises from ${prepareQuorum} of ${servers.length} servers. Each promise reports that server’s last vote.`
-  if (bound === null) return `Ballot ${ballot} proposes ${value.text}.`
-  return `${owner} wanted ${bound.wanted}, but a promise reported a vote for ${value.text} in ballot ${bound.by}. A reported vote may be part of a quorum that has already chosen, so ${owner} must propose ${value.text}.`
+  if (boundBy === null || wanted === null || wanted.text === value.text) return `Ballot ${ballot} proposes ${value.text}.`
+  return `${owner} wanted ${wanted.text}, but a promise reported a vote for ${value.text} in ballot ${boundBy}. A reported vote may be part of a quorum that has already chosen, so ${owner} must propose ${value.text}.`
 }
 
 function fateText({ fate, value, cells }: BallotView, { acceptQuorum, servers }: PaxosView): string {

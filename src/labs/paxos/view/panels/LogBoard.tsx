@@ -1,6 +1,6 @@
-import type { LabProps } from '../../../ui/lab-view.ts'
-import { Tool } from '../../../ui/Tool.tsx'
-import type { LogView, PaxosView, SlotView } from '../view-model/view-types.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Tool } from '../../../../ui/Tool.tsx'
+import type { LogView, PaxosView, SlotView } from '../../view-model/view-types.ts'
 
 /** Slots per page of the table. */
 const SHOWN = 12
@@ -11,7 +11,7 @@ export function LogBoard({ view, setWindow }: Pick<LabProps<PaxosView>, 'view' |
   if (log === null) return null
   const slots = log.rows[0]?.slots ?? []
   return (
-    <section className="paxos-log" aria-label="Log">
+    <section className="section paxos-log" aria-label="Log">
       <p className="paxos-verdict" role="status">
         {leader === null ? 'No leader: writes wait.' : `${leader} leads. One promise of each server covers all slots.`}
       </p>

@@ -1,10 +1,10 @@
-import { DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { KeyView, PaxosView } from '../view-model/view-types.ts'
+import { DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { KeyView, PaxosView } from '../../view-model/view-types.ts'
 
 /** Each replica's state for each key: the highest promise, the last vote and the last commit. */
 export function KeyTable({ view }: { view: PaxosView }) {
   return (
-    <section className="paxos-keys" aria-label="Keys">
+    <section className="section paxos-keys" aria-label="Keys">
       <p className="paxos-verdict">
         {view.keys.length === 0
           ? 'No key yet. Each key that a client writes runs its own Paxos.'

@@ -1,7 +1,7 @@
-import { DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { PaxosView, ServerView } from '../view-model/view-types.ts'
-import { conditionOf, PHASES } from './describe.ts'
+import { DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { PaxosView, ServerView } from '../../view-model/view-types.ts'
+import { conditionOf, PHASES } from '../describe.ts'
 
 /** Each server's promise and knowledge, or with keys its operations. */
 export function Servers(props: LabProps<PaxosView>) {

@@ -1,0 +1,31 @@
+format: 1
+lab: paxos
+title: A log of commands
+about: A leader asks for promises once. After that, each command needs one round trip to be chosen in its slot.
+topic: log
+seed: 1
+servers: 5
+speed: 0.03
+setup: { config: { mode: log, electionTimeoutMin: 150ms, electionTimeoutMax: 300ms }, network: { latency: 15ms }, disk: { sync: 1ms } }
+script:
+  - at: 0ms
+    title: n3 asks for promises once, for every slot of the log.
+    say: With three promises it is the leader. This is Multi-Paxos.
+    do: { fire: n3 election }
+  - { at: 20ms, do: { write: x = 1, via: n3, client: c1, as: first } }
+  - when: n3 is leader
+    title: n3 leads. Each command now takes one round trip.
+    say: Every slot runs its own Paxos, and three votes choose its command.
+  - { at: 55ms, do: { write: y = 2, via: n3, client: c2, as: second } }
+  - { at: 104ms, do: { write: x = 3, via: n3, client: c3, as: third } }
+  - at: 130ms
+    title: Two commands are chosen, and n3 asks for votes on the third.
+    say: "Try this: crash the leader. Does x = 3 survive?"
+    pause: true
+  - when: third succeeded
+    title: All three commands are chosen, in the same order on every server.
+    say: "Try this: crash the leader, then write again."
+expect:
+  - 3 slots are executed everywhere and all stores agree
+  - always no violation
+until: 1s

@@ -1,0 +1,137 @@
+import { hueOf } from '../../protocol/value.ts'
+import type { BallotView, CellView, KeyView, PaxosView, SlotView } from '../../view-model/view-types.ts'
+import { explainBallot, explainCell } from '../explain-board.ts'
+
+/** A row of the board: a ballot, a slot of the log, or a register of a key. */
+export interface Row {
+  id: string
+  title: string
+  note: string
+  /** For screen readers. */
+  label: string
+  /** The colour of the proposer. */
+  hue: number | null
+  cells: readonly Cell[]
+  tally: Tally | null
+}
+
+export interface Cell {
+  look: 'empty' | 'closed' | 'outline' | 'soft' | 'solid'
+  hue: number | null
+  /** The text, then shorter forms for narrow columns. */
+  texts: readonly string[]
+  /** The second line, in the same way. */
+  notes?: readonly string[]
+  glows?: boolean
+  tooltip: string
+}
+
+export interface Tally {
+  count: number
+  needed: number
+  hue: number | null
+  text: string
+  state: 'open' | 'over' | 'chosen' | 'conflict'
+}
+
+/** The newest ballots, oldest first. Chosen ballots and the one whose vote was reported stay in view. */
+export function ballotRows(view: PaxosView, focus: BallotView | undefined, most: number): Row[] {
+  const { ballots } = view
+  const winners = ballots.filter(({ fate }) => fate === 'chosen')
+  const firstWinners = winners.filter((row) => row === winners.findLast(({ value }) => value?.text === row.value?.text))
+  const reported = ballots.find(({ ballot }) => ballot === focus?.boundBy)
+  const kept = [...new Set([ballots[0], focus, ...firstWinners, reported, ...ballots])].filter(Boolean).slice(0, most)
+  return ballots
+    .filter((row) => kept.includes(row))
+    .toReversed()
+    .map((row) => ({
+      id: row.ballot,
+      title: `Ballot ${row.ballot}`,
+      note: `round ${row.ballot.split('.')[0]}, by ${row.owner}`,
+      label: `Ballot ${row.ballot}. ${explainBallot(row, view)}`,
+      hue: row.wanted?.hue ?? null,
+      cells: row.cells.map((cell, i) => ballotCell(view.servers[i]?.id ?? '', row, cell, focus)),
+      tally: ballotTally(row, view.acceptQuorum, firstWinners.length > 1),
+    }))
+}
+
+function ballotCell(id: string, row: BallotView, cell: CellView, focus: BallotView | undefined): Cell {
+  const tooltip = explainCell(id, row, cell)
+  if (cell.kind === 'open') return { look: 'empty', hue: null, texts: [], tooltip }
+  if (cell.kind === 'shut') return { look: 'closed', hue: null, texts: ['no vote', '–'], tooltip }
+  if (cell.kind === 'promised') {
+    const hasArrived = row.reports.some(({ from }) => from === id)
+    const notes = !row.isOpen || row.value !== null ? [] : hasArrived ? [`received by ${row.owner}`, 'received'] : ['sent']
+    return { look: 'outline', hue: row.wanted?.hue ?? null, texts: ['promised', 'P'], notes, tooltip }
+  }
+  const { text = '', hue = null } = row.value ?? {}
+  const glows = focus?.reports.some(({ from, vote }) => from === id && vote?.ballot === row.ballot) ?? false
+  const notes = glows ? [`reported to ${focus?.owner}`, 'reported'] : []
+  return { look: 'solid', hue, texts: [`voted ${text}`, text], notes, glows, tooltip }
+}
+
+function ballotTally({ cells, fate, value }: BallotView, needed: number, isConflict: boolean): Tally {
+  const count = cells.filter(({ kind }) => kind === 'voted').length
+  const base = { count, needed, hue: value?.hue ?? null }
+  if (fate === 'chosen') return { ...base, text: 'chosen', state: isConflict ? 'conflict' : 'chosen' }
+  if (fate === 'never') return { ...base, text: 'not chosen', state: 'over' }
+  return { ...base, text: `${count} of ${needed} votes`, state: 'open' }
+}
+
+/** The newest slots. If the log is stuck at a gap, the rows start there. */
+export function slotRows({ log, acceptQuorum: needed }: PaxosView, most: number): Row[] {
+  const columns = log?.rows ?? []
+  const slots = (columns[0]?.slots ?? []).map((_, i) => columns.flatMap((column) => column.slots[i] ?? []))
+  const gap = slots.findIndex((cells) => cells.every(({ kind }) => kind !== 'executed'))
+  const first = Math.max(0, Math.min(slots.length - most, gap < 0 ? slots.length : gap))
+  return slots.slice(first, first + most).map((cells) => {
+    const known = cells.find(({ kind }) => kind === 'chosen' || kind === 'executed')
+    const round = Math.max(0, ...cells.map((cell) => cell.round ?? 0))
+    const count = cells.filter((cell) => cell.round === round).length
+    const isChosen = known !== undefined || count >= needed
+    const text = isChosen ? 'chosen' : `${count} of ${needed} votes`
+    const title = `Slot ${cells[0]?.slot}`
+    const drawn = cells.map((cell, i) => slotCell(columns[i]?.id ?? '', cell, round))
+    return {
+      id: title,
+      title,
+      note: '',
+      label: `${title}, ${text}. ${drawn.map(({ tooltip }) => tooltip).join('. ')}`,
+      hue: null,
+      cells: drawn,
+      tally: { count: isChosen ? needed : count, needed, hue: round, text, state: isChosen ? 'chosen' : 'open' },
+    }
+  })
+}
+
+function slotCell(id: string, { kind, text, round }: SlotView, newest: number): Cell {
+  if (kind === 'empty') return { look: 'empty', hue: null, texts: [], tooltip: `${id}: nothing` }
+  const short = text.replaceAll(' ', '')
+  const texts = kind === 'executed' ? [`${text} ✓`, `${short} ✓`, short] : kind === 'voted' ? [`voted ${text}`, text, short] : [text, short]
+  return { look: kind === 'voted' ? 'soft' : 'solid', hue: round ?? newest, texts, tooltip: `${id}: ${text}, ${kind}` }
+}
+
+const REGISTERS = [
+  { register: 'promised', title: 'Promised', note: 'highest ballot' },
+  { register: 'accepted', title: 'Accepted', note: 'last vote' },
+  { register: 'committed', title: 'Committed', note: 'what a read sees' },
+] as const
+
+/** The three registers that every replica keeps for a key. */
+export function keyRows({ servers }: PaxosView, key: KeyView | undefined): Row[] {
+  return REGISTERS.map(({ register, title, note }) => {
+    const cells = servers.map(({ id }, i): Cell => {
+      const held = key?.replicas[i]?.[register] ?? null
+      if (held === null) return { look: 'empty', hue: null, texts: [], tooltip: `${id}: nothing` }
+      if (typeof held === 'string')
+        return { look: 'outline', hue: null, texts: [`ballot ${held}`, held], tooltip: `${id}: ballot ${held}` }
+      const { ballot, value } = held
+      const more = { notes: [`in ballot ${ballot}`, ballot], tooltip: `${id}: ${value ?? 'no change'}, ballot ${ballot}` }
+      if (value === null) return { ...more, look: 'closed', hue: null, texts: ['no change', '–'] }
+      const look = register === 'committed' ? 'solid' : 'soft'
+      return { ...more, look, hue: hueOf(value), texts: [`${key?.key} = ${value}`, value] }
+    })
+    const label = `${title}. ${cells.map(({ tooltip }) => tooltip).join('. ')}`
+    return { id: register, title, note, label, hue: null, cells, tally: null }
+  })
+}

@@ -1,0 +1,125 @@
+import type { ProcessId } from '../../../../kernel/types.ts'
+import type { Flying } from '../../../../lab/narration/world-view.ts'
+import type { Phase } from '../../protocol/keys/state.ts'
+import type { BallotView, PaxosView, RoundView, ServerView } from '../../view-model/view-types.ts'
+import type { Step } from './Cards.tsx'
+import { type Frame, rowsArea } from './frame.ts'
+import { ballotRows, keyRows, type Row, slotRows } from './rows.ts'
+
+/** A server in its proposing role, drawn above its own column. */
+export interface Proposer {
+  id: ProcessId
+  column: number
+  isDown: boolean
+  isActive: boolean
+  hue: number | null
+  says: string
+}
+
+export type CardContent =
+  | { owner: ProcessId; ballot: BallotView }
+  | { owner: ProcessId; title: string; steps: readonly Step[]; hue: number | null }
+
+/** What the stage draws in one of the three modes. */
+export interface Scene {
+  /** The name and the task of the upper and the lower role. */
+  roles: readonly [top: string, does: string, bottom: string, does: string]
+  proposers: readonly Proposer[]
+  card: CardContent | null
+  board: { rows: readonly Row[]; least: number; label: string; empty: string }
+}
+
+/** `picked` is the ballot or key that the user has chosen. */
+export function sceneOf(view: PaxosView, frame: Frame, picked: string | null): Scene {
+  const fitting = (pitch: number, most: number) => Math.max(1, Math.min(most, Math.floor(rowsArea(frame).height / pitch)))
+  if (view.mode === 'log') return logScene(view, fitting(frame.isNarrow ? 50 : frame.isShort ? 34 : 46, 6))
+  if (view.mode === 'keys') return keysScene(view, picked)
+  return valueScene(view, fitting(frame.isNarrow ? 56 : frame.isShort ? 44 : 52, 4), picked)
+}
+
+function proposersOf(view: PaxosView, describe: (server: ServerView) => Pick<Proposer, 'isActive' | 'hue' | 'says'> | null) {
+  return view.servers.flatMap((server, column): Proposer[] => {
+    const found = describe(server)
+    return found === null ? [] : [{ id: server.id, column, isDown: server.status === 'down', ...found }]
+  })
+}
+
+function valueScene(view: PaxosView, most: number, picked: string | null): Scene {
+  const { ballots } = view
+  const focus = ballots.find(({ ballot }) => ballot === picked) ?? ballots[0]
+  const rows = ballotRows(view, focus, most)
+  const shown = ballots.filter(({ ballot, isOpen }) => isOpen || rows.some(({ id }) => id === ballot))
+  return {
+    roles: ['Proposers', 'ask for votes', 'Acceptors', `${view.acceptQuorum} votes choose a value`],
+    proposers: proposersOf(view, ({ id }) => {
+      const own = shown.find(({ owner }) => owner === id)
+      if (own === undefined) return null
+      const value = own.wanted ?? own.value
+      const verb = own.wanted === null ? 'proposed' : own.isOpen ? 'wants' : 'wanted'
+      return { isActive: own.isOpen, hue: value?.hue ?? null, says: value === null ? '' : `${verb} ${value.text}` }
+    }),
+    card: focus === undefined || focus.wanted === null ? null : { owner: focus.owner, ballot: focus },
+    board: { rows, least: 2, label: 'Ballots', empty: 'Each ballot gets a row here.' },
+  }
+}
+
+function logScene(view: PaxosView, most: number): Scene {
+  const owner = view.servers.find(({ id }) => id === view.leader) ?? view.servers.find(({ attempt }) => attempt !== null)
+  return {
+    roles: ['Leader', 'the only proposer', 'Acceptors', `${view.acceptQuorum} votes choose a command`],
+    proposers: proposersOf(view, ({ id, role, attempt }) => {
+      if (attempt === null) return null
+      const says = role !== 'leader' ? 'candidate' : id === view.leader ? 'leader' : 'old leader'
+      return { isActive: role === 'leader', hue: Number.parseInt(attempt.ballot, 10), says }
+    }),
+    card: owner === undefined ? null : leaderCard(owner, view.prepareQuorum),
+    board: { rows: slotRows(view, most), least: Math.min(4, most), label: 'Log', empty: 'Each command gets a slot of the log here.' },
+  }
+}
+
+function leaderCard({ id, attempt }: ServerView, needed: number): CardContent | null {
+  if (attempt === null) return null
+  const { ballot, phase, count } = attempt
+  const steps: Step[] = [
+    phase === 1
+      ? { name: '1. Prepare', note: `${count} of ${needed} promises`, state: 'now' }
+      : { name: '1. Prepare ✓', note: 'once, for all slots', state: 'done' },
+    { name: '2. Accept', note: 'for each command', state: phase === 1 ? 'later' : 'now' },
+  ]
+  const title = `${id} ${phase === 1 ? 'wants to lead' : 'leads'} in ballot ${ballot}`
+  return { owner: id, title, steps, hue: Number.parseInt(ballot, 10) }
+}
+
+const KEY_STEPS = ['Prepare', 'Read', 'Propose', 'Commit'] as const
+const STEP_OF: Readonly<Record<Phase, number>> = { prepare: 0, repair: 1, read: 1, finish: 2, propose: 2, commit: 3 }
+
+function keysScene(view: PaxosView, picked: string | null): Scene {
+  const name = picked ?? view.latestKey
+  const key = view.keys.find((one) => one.key === name) ?? view.keys[0]
+  const rounds = view.servers.flatMap(({ id, rounds: own }) => own.map((round) => ({ id, ...round })))
+  const [lead] = rounds
+    .filter((round) => key === undefined || round.key === key.key)
+    .toSorted((a, b) => b.ballot.localeCompare(a.ballot, 'en', { numeric: true }))
+  return {
+    roles: ['Coordinators', 'one for each request', 'Replicas', key === undefined ? 'one Paxos per key' : `of the key “${key.key}”`],
+    proposers: proposersOf(view, ({ rounds: [own] }) =>
+      own === undefined ? null : { isActive: !own.isWaiting, hue: own.hue, says: own.isWaiting ? 'refused, waits' : own.wish },
+    ),
+    card: lead === undefined ? null : coordinatorCard(lead.id, lead),
+    board: { rows: keyRows(view, key), least: 3, label: 'Registers', empty: '' },
+  }
+}
+
+function coordinatorCard(id: ProcessId, { text, phase, count, needed, isWaiting, isForeign, hue }: RoundView): CardContent {
+  const now = STEP_OF[phase]
+  const steps = KEY_STEPS.map((name, i): Step => {
+    if (i === now) return { name, note: isWaiting ? 'refused' : `${count} of ${needed}`, state: 'now' }
+    return i < now ? { name, note: '✓', state: 'done' } : { name, note: '', state: 'later' }
+  })
+  return { owner: id, title: isForeign ? `${id} first finishes an older write` : `${id}: ${text}`, steps, hue }
+}
+
+const ANSWERS = new Set(['Promise', 'Accepted', 'Reject', 'KeyPromise', 'KeyRow', 'KeyAccepted', 'KeyCommitted', 'KeyReject', 'Request', 'Learn'])
+
+/** The server that takes part in a message as proposer. The other end is an acceptor or a client. */
+export const proposerEnd = ({ type, from, to }: Flying): ProcessId => (ANSWERS.has(type) ? to : from)
