@@ -6,7 +6,7 @@ import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { keysMonitors, logMonitors, valueMonitors } from './checks/monitors/index.ts'
 import { logServerOfAnyVersion, valueServerOfAnyVersion } from './legacy/v1.ts'
-import { hue, label, operationText, outcomeText } from './narration/labels.ts'
+import { hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
 import { actionText, keysStory, logStory, valueStory } from './narration/story.ts'
 import { keyClient, logClient, valueClient } from './protocol/client.ts'
 import { DEFAULT_CONFIG, type Mode } from './protocol/config.ts'
@@ -106,6 +106,7 @@ export const lab = labWithVariants<Paxos>(
     operationText,
     outcomeText,
     label,
+    payload,
     hue,
     settings: commonSettings,
     presets: PRESETS,

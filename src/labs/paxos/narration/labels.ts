@@ -44,35 +44,55 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
   }
 }
 
-/** A word or two for the mark on the stage. */
+/** The value that a message carries, for its pill. */
+export function payload(message: Message): string | null {
+  switch (message.type) {
+    case 'Prepare':
+    case 'KeyPrepare':
+      return ballotText(message.ballot)
+    case 'Promise':
+      return message.votes.length === 0 ? null : promiseLabel(message.votes).replace('promise, ', '')
+    case 'Accept':
+      return valueText(message.value)
+    case 'Chosen':
+      return message.values.length === 1 ? valueText(message.values[0] as Value) : `${message.values.length} slots`
+    case 'KeyPropose':
+      return message.proposal.value ?? 'no change'
+    case 'KeyCommit':
+    case 'KeyRow':
+      return message.row.value ?? 'no value'
+    case 'Request':
+      return operationText(message.what).replace(/ if absent$/, '')
+    case 'Answer':
+      return outcomeText(message.outcome).text
+    case 'LastVote':
+      return label(message)
+    default:
+      return null
+  }
+}
+
+/** A word or two for diagrams and exports. */
 export function label(message: Message): string {
   switch (message.type) {
     case 'Prepare':
     case 'KeyPrepare':
-      return `Prepare ${ballotText(message.ballot)}`
+      return `prepare ${ballotText(message.ballot)}`
     case 'Promise':
       return promiseLabel(message.votes)
     case 'KeyPromise':
-      return 'Promise'
+      return 'promise'
     case 'Accept':
-      return `Accept ${valueText(message.value)}`
+      return `accept ${valueText(message.value)}`
     case 'KeyPropose':
-      return `Propose ${message.proposal.value ?? 'no change'}`
+      return `accept ${message.proposal.value ?? 'nothing'}`
     case 'Reject':
     case 'KeyReject':
-      return 'Refused'
+      return `no, ${ballotText(message.promised)}`
     case 'Chosen':
-      return message.values.length === 1 ? `Chosen ${valueText(message.values[0] as Value)}` : 'Chosen'
+      return message.values.length === 1 ? `chosen ${valueText(message.values[0] as Value)}` : 'chosen'
     case 'LastVote':
       return message.vote === null ? 'no vote' : valueText(message.vote.value)
-    case 'KeyCommit':
-      return `Commit ${message.row.value ?? 'no change'}`
-    case 'KeyRow':
-      return message.row.value ?? 'no value'
-    case 'Request':
-      return operationText(message.what)
-    case 'Answer':
-      return outcomeText(message.outcome).text
     default:
       return LABELS[message.type]
   }
@@ -80,20 +100,24 @@ export function label(message: Message): string {
 
 /** A promise with several votes shows only their number. */
 function promiseLabel(votes: readonly SlotVote[]): string {
-  if (votes.length === 0) return 'Promise'
+  if (votes.length === 0) return 'promise'
   return votes.length === 1
-    ? `Promise: ${valueText((votes[0] as SlotVote).vote.value)}`
-    : `Promise: ${votes.length} votes`
+    ? `promise, ${valueText((votes[0] as SlotVote).vote.value)}`
+    : `promise, ${votes.length} votes`
 }
 
 const LABELS = {
-  Accepted: 'Accepted',
+  Accepted: 'accepted',
   Heartbeat: 'heartbeat',
   Learn: 'which?',
   Look: 'your vote?',
-  KeyRead: 'Read',
-  KeyAccepted: 'Accepted',
-  KeyCommitted: 'Committed',
+  KeyRead: 'read',
+  KeyRow: 'row',
+  KeyAccepted: 'accepted',
+  KeyCommit: 'commit',
+  KeyCommitted: 'committed',
+  Request: 'request',
+  Answer: 'answer',
   NotLeader: 'not leader',
 } as const
 

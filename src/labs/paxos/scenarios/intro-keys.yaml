@@ -15,7 +15,7 @@ script:
     do: { insertIfAbsent: name = ann, via: n1, as: ann }
   - { at: 6ms, do: { insertIfAbsent: name = bob, via: n2, as: bob } }
   - at: 48ms
-    title: Bob’s ballot is higher, so the replicas refuse Ann’s proposal.
+    title: Bob’s ballot is higher, so the replicas will refuse Ann’s proposal.
     say: "A conditional write takes four round trips: prepare, read, propose, commit."
   - when: key name is bob on n2
     delay: 7ms

@@ -1,142 +1,170 @@
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { ServerSelect } from '../../../ui/controls/ServerSelect.tsx'
-import { Icon } from '../../../ui/icons.tsx'
+import { Option, SplitButton } from '../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import { WriteBar, WriteButton, type Wrong } from '../../../ui/write-bar/WriteBar.tsx'
+import { Tool } from '../../../ui/Tool.tsx'
+import type { PaxosConfig } from '../protocol/config.ts'
 import type { Request } from '../protocol/operations.ts'
 import type { PaxosView, ServerView } from '../view-model/view-types.ts'
 import { invoke } from './actions.ts'
 
-/** The client's operations in the current mode, and the choice of mode. */
-export function PaxosBar(props: LabProps<PaxosView>) {
-  const { view, begin } = props
+type Props = LabProps<PaxosView>
+
+/** A client's request, a crash, and for one value the duel. */
+export function PaxosBar(props: Props) {
+  const { mode } = props.view
   return (
     <>
-      {view.mode === 'value' ? <ValueBar {...props} /> : <KeyBar {...props} />}
-      <select
-        className="select paxos-mode"
-        aria-label="Agree on"
-        value={view.mode}
-        disabled={begin === undefined}
-        onChange={({ target }) => begin?.({ config: { mode: target.value } })}
-      >
-        <option value="value">One value</option>
-        <option value="log">A log</option>
-        <option value="keys">Per key</option>
-      </select>
+      {mode === 'value' ? <Propose {...props} /> : <Write key={mode} {...props} />}
+      <CrashOrRestart {...props} />
+      {mode === 'value' && <Duel {...props} />}
     </>
   )
 }
 
-/** The default is the last running server, so that it must learn the value from the others. */
-const lastOf = ({ servers }: PaxosView): ProcessId =>
-  (servers.findLast(({ status }) => status === 'up') ?? servers.at(-1))?.id ?? ''
-
-/** One value: propose one, or ask for it. */
-function ValueBar({ view, dispatch }: LabProps<PaxosView>) {
-  const [value, setValue] = useState('green')
-  const [chosen, setVia] = useState<ProcessId | null>(null)
-  const [wrong, setWrong] = useState(false)
-  const via = chosen ?? lastOf(view)
+/** Asks through the server that the user has picked, or else through `usual`. */
+function useClient({ view, dispatch }: Props, usual: ServerView | undefined) {
+  const [picked, pick] = useState<ProcessId | null>(null)
+  const via = view.servers.find(({ id }) => id === picked)?.id ?? usual?.id ?? ''
   const ask = (what: Request) => {
     const command = invoke(view, via, what)
     if (command !== null) dispatch(command)
   }
-  const propose = (event: FormEvent) => {
-    event.preventDefault()
-    const text = value.trim()
-    setWrong(text === '')
-    if (text !== '') ask({ type: 'propose', value: text })
-  }
-  return (
-    <form className="write-bar" aria-label="Client" onSubmit={propose} noValidate>
-      <input
-        className="input mono paxos-value"
-        aria-label="Value to propose"
-        value={value}
-        maxLength={24}
-        aria-invalid={wrong || undefined}
-        onChange={(event) => setValue(event.target.value)}
-      />
-      <Icon name="arrow" size={14} />
-      <ServerSelect
-        label="Ask which server"
-        servers={view.servers}
-        value={via}
-        onChange={setVia}
-        describe={optionText}
-      />
-      <button type="submit" className="button primary">
-        Propose
-      </button>
-      <button type="button" className="button" onClick={() => ask({ type: 'look' })}>
-        Is a value chosen?
-      </button>
-      <p className="write-bar-note" data-problem={wrong || undefined} role="status">
-        {wrong ? 'Type a value to propose, such as green.' : null}
-      </p>
-    </form>
+  const select = (
+    <Option label="Server">
+      <ServerSelect label="Ask which server" servers={view.servers} value={via} onChange={pick} describe={optionText} />
+    </Option>
   )
+  return { via, ask, select }
 }
 
 const optionText = ({ id, status }: ServerView): string => (status === 'down' ? `${id} (down)` : id)
+const isUp = ({ status }: ServerView): boolean => status === 'up'
 
-/** Log: write and read. Keys: insert, set on a condition, read. */
-function KeyBar({ view, dispatch }: LabProps<PaxosView>) {
-  const [draft, setDraft] = useState({ key: 'x', value: '1' })
-  const [chosen, setVia] = useState<ProcessId | null>(null)
-  const [wrong, setWrong] = useState<Wrong | null>(null)
-  const isLog = view.mode === 'log'
-  const via = chosen ?? view.leader ?? view.servers[0]?.id ?? ''
-  const { key, value } = draft
-  const ask = (what: Request) => {
-    const problem = problemOf(key, value)
-    setWrong(problem)
-    const command = problem === null ? invoke(view, via, what) : null
-    if (command !== null) dispatch(command)
+function Propose(props: Props) {
+  const { view } = props
+  const [typed, setTyped] = useState<string | null>(null)
+  // The last server is the default, so that it must learn the value from the others.
+  const { ask, select } = useClient(props, view.servers.findLast(isUp) ?? view.servers.at(-1))
+  const draft = typed ?? (view.chosen?.text === 'green' ? 'pink' : 'green')
+  const value = draft.trim()
+  const propose = (then?: () => void) => {
+    ask({ type: 'propose', value })
+    then?.()
   }
-  const held = view.keys.find((one) => one.key === key)?.replicas.find(({ id }) => id === via)?.committed?.value ?? null
   return (
-    <WriteBar
-      draft={draft}
-      onDraft={(change) => setDraft({ ...draft, ...change })}
-      wrong={wrong}
-      onWrite={() => ask(isLog ? { type: 'write', key, value } : { type: 'cas', key, expected: null, value })}
-    >
-      <Icon name="arrow" size={14} />
-      <ServerSelect
-        label="Ask which server"
-        servers={view.servers}
-        value={via}
-        onChange={setVia}
-        describe={optionText}
-      />
-      {isLog ? (
-        <WriteButton />
-      ) : (
-        <button type="submit" className="button primary">
-          Insert if absent
-        </button>
+    <SplitButton primary label={`Propose ${value}`} optionsLabel="Value and server" onPress={(open) => (value === '' ? open() : propose())}>
+      {(close) => (
+        <form
+          onSubmit={(event) => {
+            event.preventDefault()
+            if (value !== '') propose(close)
+          }}
+        >
+          <Field label="Value" text={draft} onText={setTyped} problem={value === '' ? 'Type a value to propose, such as green.' : null} />
+          {select}
+          <div className="split-row">
+            <Tool submits className="button primary">
+              Propose
+            </Tool>
+            <Tool
+              onClick={() => {
+                ask({ type: 'look' })
+                close()
+              }}
+            >
+              Is a value chosen?
+            </Tool>
+          </div>
+        </form>
       )}
-      {!isLog && held !== null && (
-        <button type="button" className="button" onClick={() => ask({ type: 'cas', key, expected: held, value })}>
-          Set if {held}
-        </button>
-      )}
-      {!isLog && (
-        <button type="button" className="button" onClick={() => ask({ type: 'write', key, value })}>
-          Write
-        </button>
-      )}
-      <button type="button" className="button" onClick={() => ask({ type: isLog ? 'read' : 'serialRead', key })}>
-        Read
-      </button>
-    </WriteBar>
+    </SplitButton>
   )
 }
 
-function problemOf(key: string, value: string): Wrong | null {
-  if (!/^\w+$/.test(key)) return { field: 'key', says: 'A key has letters, digits and _ only, such as x.' }
-  return /^\S+$/.test(value) ? null : { field: 'value', says: 'A value is one word, such as 5.' }
+/** Log: write and read. Keys: insert, set on a condition, write and read. */
+function Write(props: Props) {
+  const { view } = props
+  const isLog = view.mode === 'log'
+  const [draft, setDraft] = useState<{ key?: string; value?: string }>({})
+  const { via, ask, select } = useClient(props, view.servers.find(({ id }) => id === view.leader) ?? view.servers.findLast(isUp))
+  const usual = isLog ? String((view.log?.lastSlot ?? 0) + 1) : 'eve'
+  const { key = isLog ? 'x' : (view.latestKey ?? 'name'), value = usual } = draft
+  const keyProblem = /^\w+$/.test(key) ? null : 'A key has letters, digits and _ only, such as x.'
+  const valueProblem = /^\S+$/.test(value) ? null : 'A value is one word, such as 5.'
+  const problem = keyProblem ?? valueProblem
+  const held = view.keys.find((one) => one.key === key)?.replicas.find(({ id }) => id === via)?.committed?.value ?? null
+  const requests = requestsOf(isLog, key, value, held)
+  const [[, first]] = requests
+  return (
+    <SplitButton primary label={`${isLog ? 'Write' : 'Insert'} ${key} = ${value}`} optionsLabel="Key, value and server" onPress={(open) => (problem === null ? ask(first) : open())}>
+      {(close) => {
+        const send = (what: Request) => {
+          ask(what)
+          close()
+        }
+        return (
+          <form
+            onSubmit={(event) => {
+              event.preventDefault()
+              if (problem === null) send(first)
+            }}
+          >
+            <Field label="Key" text={key} onText={(text) => setDraft({ ...draft, key: text })} problem={keyProblem} />
+            <Field label="Value" text={value} onText={(text) => setDraft({ ...draft, value: text })} problem={valueProblem} />
+            {select}
+            <div className="split-row">
+              {requests.map(([name, what]) => (
+                <Tool key={name} submits={what === first} disabled={problem} onClick={() => what !== first && send(what)}>
+                  {name}
+                </Tool>
+              ))}
+            </div>
+          </form>
+        )
+      }}
+    </SplitButton>
+  )
+}
+
+type Named = [name: string, request: Request]
+
+function requestsOf(isLog: boolean, key: string, value: string, held: string | null): [Named, ...Named[]] {
+  const write: Named = ['Write', { type: 'write', key, value }]
+  if (isLog) return [write, ['Read', { type: 'read', key }]]
+  const swap: Named[] = held === null ? [] : [[`Set if ${held}`, { type: 'cas', key, expected: held, value }]]
+  return [['Insert if absent', { type: 'cas', key, expected: null, value }], ...swap, write, ['Read', { type: 'serialRead', key }]]
+}
+
+function Field({ label, text, problem, onText }: { label: string; text: string; problem: string | null; onText(text: string): void }) {
+  return (
+    <>
+      <Option label={label}>
+        <input className="input mono" value={text} maxLength={24} aria-invalid={problem !== null || undefined} onChange={({ target }) => onText(target.value)} />
+      </Option>
+      {problem !== null && <p role="alert">{problem}</p>}
+    </>
+  )
+}
+
+/** Restarts a server that is down. If all are up, crashes the leader or the latest proposer. */
+function CrashOrRestart({ view, dispatch }: Props) {
+  const down = view.servers.find(({ status }) => status === 'down')?.id
+  if (down !== undefined) return <Tool onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+  const busy = view.servers.find(({ rounds }) => rounds.length > 0) ?? view.servers[0]
+  const id = view.leader ?? view.ballots[0]?.owner ?? busy?.id ?? ''
+  return <Tool onClick={() => dispatch({ type: 'crash', process: id })}>Crash {id === view.leader ? 'the leader' : id}</Tool>
+}
+
+/** Starts a new run in which two proposers retry at once, or ends such a duel. */
+function Duel({ world, dispatch, begin }: Props) {
+  if ((world.config as PaxosConfig).retry === 'at once')
+    return <Tool onClick={() => dispatch({ type: 'configure', config: { retry: 'backoff' } })}>Add a random wait</Tool>
+  if (begin === undefined) return null
+  return (
+    <Tool className="button paxos-duel" title="Starts a new run in which two proposers retry without waiting" onClick={() => begin({ config: { retry: 'at once', ownValues: 2 } })}>
+      Start a duel
+    </Tool>
+  )
 }

@@ -1,16 +1,15 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { FlightSign } from '../../../ui/stage/FlightSign.tsx'
-import { PaxosMark, type PaxosMarkProps } from './PaxosMark.tsx'
+import { Disc, Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { CellMark } from './stage/Board.tsx'
+import type { Cell } from './stage/rows.ts'
 
-const PLAIN: PaxosMarkProps = { id: 'n1', radius: 20, roomy: false, status: 'up', condition: '', hue: 1, filled: false }
+const cell = (look: Cell['look'], text: string) => <CellMark cell={{ look, hue: 1, texts: [text], tooltip: text }} width={60} height={32} />
 
 export const legend: readonly Sign[] = [
-  { sign: <PaxosMark {...PLAIN} />, says: 'A server. Its colour is the value that it would like.' },
-  { sign: <PaxosMark {...PLAIN} filled />, says: 'It knows that this value is chosen, or it leads the log.' },
-  { sign: <PaxosMark {...PLAIN} status="down" />, says: 'A server that is down.' },
-  { sign: <FlightSign shape="ballot" />, says: 'Prepare: promise to vote in no lower ballot.' },
-  { sign: <FlightSign shape="ack" />, says: 'A promise. With a square behind it, it reports a vote.' },
-  { sign: <FlightSign shape="parcel" />, says: 'Accept: vote for this value. Later, Chosen: it is decided.' },
-  { sign: <FlightSign shape="vote" />, says: 'A vote; with a cross, a refusal.' },
-  { sign: <FlightSign shape="ask" />, says: 'A client asks; the hollow square is the answer.' },
+  { sign: <Disc r={22} name="n1" color="var(--blue)" filled />, says: 'A proposer, in the colour of the value that it wants.' },
+  { sign: <Disc r={22} name="n2" color="var(--dim)" />, says: 'An acceptor. Its column shows what is on its disk.' },
+  { sign: cell('outline', 'P'), says: 'Promised: it will vote in no lower ballot.' },
+  { sign: cell('solid', 'blue'), says: 'A vote. In a log: a chosen command, with a tick once it is executed.' },
+  { sign: cell('closed', 'no vote'), says: 'It has promised a higher ballot, so it can never vote here.' },
+  { sign: <Pill text="blue" color="var(--blue)" />, says: 'A message that carries a value. Click it to drop or delay it.' },
 ]

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { listOf } from '../../../../kit/text.ts'
 import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import { Card as Sheet } from '../../../../ui/stage/scene/shapes.tsx'
 import type { BallotView, ReportView, ValueView } from '../../view-model/view-types.ts'
 import { fit } from './frame.ts'
 
@@ -18,7 +18,7 @@ function Card({ box, title, children }: { box: Box; title: string; children: Rea
   const { size, pad, y } = metricsOf(box)
   return (
     <g className="paxos-card" transform={`translate(${box.x} ${box.y})`}>
-      <rect className="card" width={box.width} height={box.height} rx={16} />
+      <Sheet x={0} y={0} width={box.width} height={box.height} rx={16} />
       <text className="title" x={pad} y={y(0)} style={{ fontSize: size + 1 }}>
         {fit(title, box.width - pad, size)}
       </text>
@@ -79,7 +79,7 @@ function linesOf(reports: readonly ReportView[]): { who: string; vote: ReportVie
   if (sorted.length <= 3) return sorted.map(({ from, vote }) => ({ who: from, vote }))
   return [...new Set(sorted.map(ballotOf))].slice(-3).map((ballot) => {
     const group = sorted.filter((one) => ballotOf(one) === ballot)
-    const who = group.length > 1 ? `${group.length} ×` : listOf(group.map(({ from }) => from))
+    const who = group.length > 1 ? `${group.length} ×` : (group[0]?.from ?? '')
     return { who, vote: group[0]?.vote ?? null }
   })
 }

@@ -1,92 +1,132 @@
-import type { ProcessId } from '../../../kernel/types.ts'
-import type { Flying } from '../../../lab/narration/world-view.ts'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { FlightShape } from '../../../ui/stage/flight-marks.ts'
-import { Stage } from '../../../ui/stage/Stage.tsx'
-import type { PaxosView } from '../view-model/view-types.ts'
+import { useCallback, useState } from 'react'
+import type { ProcessId } from '../../../../kernel/types.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { Standing } from '../../../../ui/stage/layout.ts'
+import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
+import { bent, type Plan, type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import type { Mode } from '../../protocol/config.ts'
+import type { PaxosView } from '../../view-model/view-types.ts'
+import { describeServer } from '../describe.ts'
 import { Board } from './Board.tsx'
-import { conditionOf, describeServer } from './describe.ts'
-import { KeyTable } from './KeyTable.tsx'
-import { LogBoard } from './LogBoard.tsx'
-import { PaxosMark } from './PaxosMark.tsx'
+import { PromisesCard, StepsCard } from './Cards.tsx'
+import { contentOf, type Proposer } from './content.ts'
+import { cardBox, columnX, fit, type Frame, frameOf } from './frame.ts'
+import { lookOf, proposerEnd } from './messages.ts'
+import { Acceptor, Backdrop, Clients, Proposers } from './Roles.tsx'
 
-/** The servers with their messages, and beside them the contents of their disks. */
+interface PaxosPlan extends Plan {
+  frame: Frame
+  ids: readonly ProcessId[]
+}
+
+/** Proposers above, acceptors below, and under each acceptor what is on its disk. */
 export function PaxosStage(props: LabProps<PaxosView>) {
   const { view, world } = props
+  const { mode } = view
+  const plan = useCallback((room: Room, processes: readonly Standing[]) => planOf(room, processes, mode), [mode])
+  // A pick lasts until the next ballot begins.
+  const newest = view.ballots[0]?.ballot ?? view.latestKey
+  const [pick, setPick] = useState<{ id: string | null; newest: string | null }>({ id: null, newest })
+  if (pick.newest !== newest) setPick({ id: null, newest })
+  const onPick = useCallback((id: string) => setPick((before) => ({ ...before, id })), [])
+  // In a log, only leaders and candidates propose. Otherwise a server rises as soon as a request is on its way to it.
+  const risen = mode === 'log' ? view.servers.filter(({ attempt }) => attempt !== null).map(({ id }) => id) : world.flights.map(proposerEnd)
+  const drawn = (frame: Frame) => drawnOf(view, frame, pick.id, risen)
   return (
-    <div className="paxos" data-mode={view.mode}>
-      <div className="paxos-frame">
-        <div className="paxos-cluster">
-          <Stage
-            {...props}
-            build="bare"
-            describe={(id) => describeServer(view, world, id)}
-            data={(id) => ({ 'data-leader': id === view.leader || undefined })}
-            renderServer={({ id }, { radius, roomy }) => markOf(view, id, radius, roomy)}
-            shape={shapeOf}
-            caption={(id) => view.clients.find((client) => client.id === id)?.text ?? null}
-          />
-        </div>
-        <div className="paxos-board">
-          {view.mode === 'value' ? (
-            <Board view={view} />
-          ) : view.mode === 'log' ? (
-            <LogBoard view={view} setWindow={props.setWindow} />
-          ) : (
-            <KeyTable view={view} />
-          )}
-        </div>
-      </div>
-    </div>
+    <Scene
+      {...props}
+      label="Proposers, acceptors and their votes"
+      className="paxos"
+      plan={plan}
+      least={least}
+      mostPills={16}
+      island={noIsland}
+      message={(flight, laid) => lookOf(flight, (laid as PaxosPlan).frame, (laid as PaxosPlan).ids, risen)}
+      under={({ frame }) => {
+        const { roles, proposers, box } = drawn(frame)
+        const isCovered = box !== null && box.x < frame.margin + 170
+        return <Backdrop frame={frame} roles={roles} columns={proposers.map(({ column }) => column)} isCovered={isCovered} />
+      }}
+    >
+      {({ frame }) => <Figures {...props} frame={frame} drawn={drawn(frame)} picked={pick.id} onPick={onPick} />}
+    </Scene>
   )
 }
 
-function markOf(view: PaxosView, id: ProcessId, radius: number, roomy: boolean) {
-  const server = view.servers.find((one) => one.id === id)
-  if (server === undefined) return null
-  const { status, learned, wants, attempt } = server
-  return (
-    <PaxosMark
-      id={id}
-      radius={radius}
-      roomy={roomy}
-      status={status}
-      condition={conditionOf(server, view)}
-      hue={view.mode === 'log' ? server.round : ((learned ?? attempt?.value ?? wants)?.hue ?? null)}
-      filled={learned !== null || server.role === 'leader'}
-    />
-  )
-}
+const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 700, height: 340 })
+const noIsland = () => null
 
-function shapeOf({ type, label }: Flying): FlightShape {
-  switch (type) {
-    case 'Prepare':
-    case 'KeyPrepare':
-      return 'ballot'
-    case 'Promise':
-    case 'KeyPromise':
-      return label.includes(',') ? 'parcel' : 'ack'
-    case 'Accept':
-    case 'KeyPropose':
-    case 'Chosen':
-    case 'KeyCommit':
-      return 'parcel'
-    case 'Accepted':
-    case 'KeyAccepted':
-      return 'vote'
-    case 'Reject':
-    case 'KeyReject':
-      return 'no'
-    case 'Request':
-    case 'Look':
-    case 'Learn':
-    case 'KeyRead':
-      return 'ask'
-    case 'NotLeader':
-      return 'refusal'
-    case 'Heartbeat':
-      return 'arrow'
-    default:
-      return 'answer'
+/** A server's spot spans both of its roles, so that a cut runs between whole columns. */
+function planOf(room: Room, processes: readonly Standing[], mode: Mode): PaxosPlan {
+  const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
+  const frame = frameOf(room, ids.length, mode)
+  const { radius, proposerY, acceptorY } = frame
+  const area = { x: 0, y: proposerY + radius, width: room.width, height: acceptorY - proposerY - 2 * radius }
+  const size = { y: area.y + area.height / 2, width: 2 * radius, height: area.height }
+  const top = (id: ProcessId) => ({ x: columnX(frame, ids.indexOf(id)), y: acceptorY - radius })
+  return {
+    frame,
+    ids,
+    area,
+    spots: new Map(ids.map((id, column) => [id, { ...size, x: columnX(frame, column) }])),
+    route: (from, to) => bent(top(from), top(to), top(from).x < top(to).x ? 0.14 : -0.14),
   }
+}
+
+function drawnOf(view: PaxosView, frame: Frame, picked: string | null, risen: readonly ProcessId[]) {
+  const content = contentOf(view, frame, picked)
+  const proposers = view.servers.flatMap(({ id, status }, column): Proposer | [] => {
+    const idle = { id, column, isDown: status === 'down', isActive: false, hue: null, says: '' }
+    return content.proposers.find((one) => one.id === id) ?? (risen.includes(id) ? idle : [])
+  })
+  const owner = view.servers.findIndex(({ id }) => id === content.card?.owner)
+  const box = owner < 0 ? null : cardBox(frame, proposers.map(({ column }) => column), owner)
+  return { ...content, proposers, box }
+}
+
+interface FiguresProps extends LabProps<PaxosView> {
+  frame: Frame
+  drawn: ReturnType<typeof drawnOf>
+  picked: string | null
+  onPick(id: string): void
+}
+
+function Figures({ view, world, frame, drawn, picked, onPick }: FiguresProps) {
+  const { proposers, card, box, board } = drawn
+  return (
+    <>
+      <Clients frame={frame} ids={view.clients.filter(({ text }) => text !== null).map(({ id }) => id)} />
+      <Proposers frame={frame} all={proposers} />
+      {view.servers.map(({ id, status, learned }, column) => (
+        <Acceptor key={id} {...{ frame, column, id, status, learned }} label={describeServer(view, world, id)} isLeader={id === view.leader} />
+      ))}
+      <Board frame={frame} {...board} onPick={view.mode === 'value' ? onPick : undefined} />
+      {view.keys.length > 1 && !frame.isNarrow && (
+        <KeyTabs frame={frame} keys={view.keys.map(({ key }) => key)} current={picked ?? view.latestKey} onPick={onPick} />
+      )}
+      {card !== null &&
+        box !== null &&
+        ('ballot' in card ? <PromisesCard box={box} row={card.ballot} needed={view.prepareQuorum} /> : <StepsCard box={box} {...card} />)}
+    </>
+  )
+}
+
+/** Chooses the key whose registers the board shows. The panel has all keys. */
+function KeyTabs({ frame, keys, current, onPick }: { frame: Frame; keys: readonly string[]; current: string | null; onPick(key: string): void }) {
+  const x = columnX(frame, frame.columns - 0.5) + 12
+  const width = Math.min(130, frame.width - frame.margin - x - 12)
+  const shown = keys.slice(0, Math.floor((frame.height - frame.acceptorY - 40) / 38))
+  return (
+    <Marks label="Keys" ids={shown}>
+      {shown.map((key, i) => (
+        <Mark key={key} id={key} className="paxos-key-tab" label={`Show the key ${key}`} selected={key === current} at={{ x, y: frame.acceptorY + 20 + i * 38 }} onPress={() => onPick(key)}>
+          <rect width={Math.min(width, textWidth(`key ${key}`, 15) + 24)} height={32} rx={16} />
+          <text x={12} y={21}>
+            {fit(`key ${key}`, width - 20, 15)}
+          </text>
+        </Mark>
+      ))}
+    </Marks>
+  )
 }

@@ -1,5 +1,6 @@
 import type { Box, Point } from '../../../../ui/stage/geometry.ts'
 import { clamp } from '../../../../ui/stage/geometry.ts'
+import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 import type { Mode } from '../../protocol/config.ts'
 
@@ -20,8 +21,8 @@ export interface Frame extends Size {
   client: Point
 }
 
-export function frameOf({ width, height }: Size, columns: number, mode: Mode): Frame {
-  const [isNarrow, isShort] = [width < 620, height < (width < 620 ? 520 : 500)]
+export function frameOf({ width, height, narrow: isNarrow }: Room, columns: number, mode: Mode): Frame {
+  const isShort = height < 500
   const side = isNarrow ? 14 : width >= 1250 ? 270 : width >= 900 ? 196 : 150
   const step = Math.min(columns <= 3 ? 230 : 176, (width - 2 * side) / columns)
   const radius = Math.round(clamp(Math.min(height * 0.062, step * 0.36), 14, isNarrow ? 24 : 44))
@@ -67,6 +68,7 @@ export function cardBox(frame: Frame, occupied: readonly number[], owner: number
 
 /** Shortens a text to about this width. The mark's tooltip has all of it. */
 export function fit(text: string, width: number, fontSize: number): string {
-  const most = Math.floor(width / (fontSize * 0.54))
-  return text.length <= most ? text : most < 4 ? text.slice(0, Math.max(1, most)) : `${text.slice(0, most - 1)}…`
+  const share = width / (textWidth(text, fontSize) * 0.94)
+  const most = Math.floor(text.length * share)
+  return share >= 1 ? text : most < 4 ? text.slice(0, Math.max(1, most)) : `${text.slice(0, most - 1)}…`
 }

@@ -1,5 +1,4 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import type { Flying } from '../../../../lab/narration/world-view.ts'
 import type { Phase } from '../../protocol/keys/state.ts'
 import type { BallotView, PaxosView, RoundView, ServerView } from '../../view-model/view-types.ts'
 import type { Step } from './Cards.tsx'
@@ -21,7 +20,7 @@ export type CardContent =
   | { owner: ProcessId; title: string; steps: readonly Step[]; hue: number | null }
 
 /** What the stage draws in one of the three modes. */
-export interface Scene {
+export interface Content {
   /** The name and the task of the upper and the lower role. */
   roles: readonly [top: string, does: string, bottom: string, does: string]
   proposers: readonly Proposer[]
@@ -30,7 +29,7 @@ export interface Scene {
 }
 
 /** `picked` is the ballot or key that the user has chosen. */
-export function sceneOf(view: PaxosView, frame: Frame, picked: string | null): Scene {
+export function contentOf(view: PaxosView, frame: Frame, picked: string | null): Content {
   const fitting = (pitch: number, most: number) => Math.max(1, Math.min(most, Math.floor(rowsArea(frame).height / pitch)))
   if (view.mode === 'log') return logScene(view, fitting(frame.isNarrow ? 50 : frame.isShort ? 34 : 46, 6))
   if (view.mode === 'keys') return keysScene(view, picked)
@@ -44,7 +43,7 @@ function proposersOf(view: PaxosView, describe: (server: ServerView) => Pick<Pro
   })
 }
 
-function valueScene(view: PaxosView, most: number, picked: string | null): Scene {
+function valueScene(view: PaxosView, most: number, picked: string | null): Content {
   const { ballots } = view
   const focus = ballots.find(({ ballot }) => ballot === picked) ?? ballots[0]
   const rows = ballotRows(view, focus, most)
@@ -63,7 +62,7 @@ function valueScene(view: PaxosView, most: number, picked: string | null): Scene
   }
 }
 
-function logScene(view: PaxosView, most: number): Scene {
+function logScene(view: PaxosView, most: number): Content {
   const owner = view.servers.find(({ id }) => id === view.leader) ?? view.servers.find(({ attempt }) => attempt !== null)
   return {
     roles: ['Leader', 'the only proposer', 'Acceptors', `${view.acceptQuorum} votes choose a command`],
@@ -93,7 +92,7 @@ function leaderCard({ id, attempt }: ServerView, needed: number): CardContent | 
 const KEY_STEPS = ['Prepare', 'Read', 'Propose', 'Commit'] as const
 const STEP_OF: Readonly<Record<Phase, number>> = { prepare: 0, repair: 1, read: 1, finish: 2, propose: 2, commit: 3 }
 
-function keysScene(view: PaxosView, picked: string | null): Scene {
+function keysScene(view: PaxosView, picked: string | null): Content {
   const name = picked ?? view.latestKey
   const key = view.keys.find((one) => one.key === name) ?? view.keys[0]
   const rounds = view.servers.flatMap(({ id, rounds: own }) => own.map((round) => ({ id, ...round })))
@@ -118,8 +117,3 @@ function coordinatorCard(id: ProcessId, { text, phase, count, needed, isWaiting,
   })
   return { owner: id, title: isForeign ? `${id} first finishes an older write` : `${id}: ${text}`, steps, hue }
 }
-
-const ANSWERS = new Set(['Promise', 'Accepted', 'Reject', 'KeyPromise', 'KeyRow', 'KeyAccepted', 'KeyCommitted', 'KeyReject', 'Request', 'Learn'])
-
-/** The server that takes part in a message as proposer. The other end is an acceptor or a client. */
-export const proposerEnd = ({ type, from, to }: Flying): ProcessId => (ANSWERS.has(type) ? to : from)
