@@ -4,6 +4,12 @@ import { expect, type LabPage, test } from '../support/lab-page.ts'
 const viewOf = async (lab: LabPage): Promise<GeneralsView> => (await lab.state()).view as unknown as GeneralsView
 const standing = async (lab: LabPage, id: string) => (await viewOf(lab)).people.find((one) => one.id === id)?.standing
 
+async function chooseTraitor({ page }: LabPage, id: string): Promise<void> {
+  await page.getByRole('button', { name: /^Traitor: / }).click()
+  await page.getByRole('combobox', { name: 'Traitor' }).selectOption(id)
+  await page.keyboard.press('Escape')
+}
+
 test('one more acknowledgement leaves an army alone as well', async ({ lab, page }) => {
   await lab.open('?lab=generals')
   await lab.seek(400)
@@ -12,14 +18,14 @@ test('one more acknowledgement leaves an army alone as well', async ({ lab, page
   await expect.poll(async () => (await viewOf(lab)).armies?.words).toBe(3)
   await lab.seek(500)
   expect([await standing(lab, 'A1'), await standing(lab, 'A2')]).toEqual(['attacks', 'stays'])
+  await expect(lab.caption).toContainText('Message 3 of 3 was captured, so at dawn A1 attacks alone')
+  await lab.inspect('Who knows what')
   await expect(page.locator('.strip-row[data-alone]')).toHaveText(/A1 attacks alone/)
-  await expect(page.getByText(/up to 16 messengers.*alone in 1 of 8/)).toBeVisible()
+  await expect(page.getByText(/up to 16 messengers.*8 patterns.*alone in 1 of them/)).toBeVisible()
 })
 
 test('a user plays the traitor by keyboard: what it says to whom, and a message on its way', async ({ lab, page }) => {
-  await lab.open('?lab=generals')
-  await page.getByRole('combobox', { name: 'Problem' }).selectOption('oral')
-  await page.getByRole('combobox', { name: 'Traitor' }).selectOption('C')
+  await lab.open('?scenario=generals/intro-byzantine')
   const toL2 = page.getByRole('button', { name: /^C tells L2: retreat/ })
   await toL2.focus()
   await page.keyboard.press('Enter')
@@ -31,13 +37,14 @@ test('a user plays the traitor by keyboard: what it says to whom, and a message 
   await expect.poll(async () => (await lab.state()).commands.length).toBe(1)
   await lab.seek(139)
   expect((await viewOf(lab)).council?.told).toContainEqual({ from: 'C', to: 'L1', value: 'retreat' })
+  await lab.inspect('Who knows what')
   await expect(page.getByRole('row', { name: 'C differs retreat attack attack' })).toBeVisible()
 })
 
 test('the words of a loyal general cannot be changed, and the menu says why', async ({ lab, page }) => {
-  await lab.open('?lab=generals')
-  await page.getByRole('combobox', { name: 'Problem' }).selectOption('oral')
-  await expect.poll(async () => (await viewOf(lab)).problem).toBe('oral')
+  await lab.open('?scenario=generals/intro-byzantine')
+  await chooseTraitor(lab, '')
+  await expect(page.getByRole('button', { name: 'Traitor: none' })).toBeVisible()
   await lab.seek(110)
   await page.locator('[data-message="C>L1#1"]').focus()
   await page.keyboard.press('Enter')
@@ -52,7 +59,7 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
 }) => {
   await lab.open('?scenario=generals/be-the-traitor')
   const task = page.getByRole('region', { name: 'Challenge' })
-  await page.getByRole('combobox', { name: 'Traitor' }).selectOption('C')
+  await chooseTraitor(lab, 'C')
   await page.getByRole('button', { name: /^C tells L2: retreat/ }).press('Enter')
   await expect.poll(async () => (await lab.state()).commands.length).toBe(2)
   await expect(page.getByRole('button', { name: 'Generals: one more' })).toHaveAttribute('aria-disabled', 'true')
@@ -64,4 +71,25 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
   await page.getByRole('button', { name: 'Messages: one more' }).first().click()
   await expect.poll(async () => (await viewOf(lab)).armies?.words).toBe(3)
   await expect(task.getByText('Both armies attack, and the enemy knows the plan')).toBeVisible()
+})
+
+test('the monitors disagree across a cut, and agree again when it is healed', async ({ lab, page }) => {
+  await lab.open('?scenario=generals/intro-monitors')
+  await lab.seek(300)
+  await expect(page.locator('.generals-tile[data-verdict="down"]')).toHaveCount(4)
+  await page.getByRole('button', { name: /^Heal the cut/ }).press('Enter')
+  await lab.advance(500)
+  await expect(lab.caption).toContainText('The monitors agree: every server is up')
+})
+
+test('PBFT survives one lying replica, and a second one splits the loyal ones', async ({ lab, page }) => {
+  await lab.open('?scenario=generals/intro-pbft')
+  await lab.seek(120)
+  await page.getByRole('button', { name: 'Let r0 lie' }).click()
+  await lab.until('r1 has executed 3 requests and r2 has executed 3 requests and r3 has executed 3 requests')
+  await lab.advance(50)
+  expect((await viewOf(lab)).log?.split).toBeNull()
+  await page.getByRole('button', { name: 'Let r1 lie' }).click()
+  await lab.until('two loyal replicas differ')
+  await expect(lab.caption).toContainText('r2 and r3 are loyal, but executed different requests')
 })

@@ -4,7 +4,7 @@ import type { Topic } from '../../lab/definition/definition.ts'
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { armyMonitors, generalMonitors, replicaMonitors } from './checks/monitors/index.ts'
-import { hue, label, outcomeText, requestText } from './narration/labels.ts'
+import { hue, label, outcomeText, payload, requestText } from './narration/labels.ts'
 import { actionText, story } from './narration/story.ts'
 import { general } from './protocol/byzantine/general.ts'
 import { armyClient, pbftClient } from './protocol/client.ts'
@@ -101,7 +101,6 @@ export const lab = labWithVariants<Generals>(
     about: {
       title: 'Generals',
       says: 'Two generals whose messengers get lost, Byzantine generals some of whom lie, and PBFT, which withstands liars.',
-      sees: '{sees}',
       subject: 'Consensus',
     },
     protocol: { size, digest },
@@ -123,10 +122,10 @@ export const lab = labWithVariants<Generals>(
       speed: 0.03,
     },
     topics: [
-      topic('two-generals', 'Two Generals', 'enemy-knows-the-plan', 'messengers'),
-      topic('monitors', 'Two monitors', 'network-between', 'monitors'),
-      topic('byzantine', 'Byzantine generals', 'four-generals-commander', 'oral', 'signed'),
-      topic('pbft', 'PBFT', 'lying-primary', 'replicas'),
+      topic('two-generals', 'Two Generals', 'intro', 'messengers'),
+      topic('monitors', 'Two monitors', 'intro-monitors', 'monitors'),
+      topic('byzantine', 'Byzantine generals', 'intro-byzantine', 'oral', 'signed'),
+      topic('pbft', 'PBFT', 'intro-pbft', 'replicas'),
     ],
     workload(random, n, { keys, readShare }) {
       const key = 'xyzuvw'[random.int(Math.min(6, keys))] as string
@@ -135,20 +134,11 @@ export const lab = labWithVariants<Generals>(
     operationText: requestText,
     outcomeText,
     label,
+    payload,
     hue,
     mayReplace,
     instead,
     lane,
-    firstSteps: [
-      {
-        text: '{tries}',
-        // The view has a hint for each problem. They lead from one problem to the next.
-        command: 'begin',
-        told: /leads view/,
-        closes: 'The replicas have replaced their primary. Four withstand one traitor: try a second one.',
-      },
-    ],
-    firstStepsNeed: 2,
     settings: commonSettings,
     history,
     jumps: [

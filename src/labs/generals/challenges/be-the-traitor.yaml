@@ -3,8 +3,7 @@ format: 1
 lab: generals
 title: Be the traitor
 about: |
-  Four generals, and **one of them is yours**. Make anybody the traitor, choose what it says to whom, and change its messages on
-  their way. Bring two loyal lieutenants to do different things. The run begins 100 ms before the commander speaks.
+  Make two loyal lieutenants disagree. Choose **one traitor** among the four generals, and click its orders to change them before you press play.
 topic: generals
 difficulty: medium
 seed: 1
@@ -14,7 +13,7 @@ setup:
   config: { problem: oral }
 challenge:
   goal:
-    text: Loyal lieutenants disagree, though only one general lies and all loyal messages arrive in time
+    text: One traitor makes loyal lieutenants disagree
     expect: violation of "Loyal Lieutenants Agree"
   tools: { act: any, message: any }
   hints:

@@ -14,6 +14,7 @@ setup:
 challenge:
   goal: { text: One army attacks alone, expect: one army attacks alone }
   tools: { message: 1 }
+  why: The sender of the last message attacks without knowing whether it arrived. More messages only change who that is.
   hints:
     - Each general attacks if it has all the messages that it expects. Who expects the last one?
     - If an early message is lost, no later one is sent, and both miss something.

@@ -4,8 +4,7 @@ lab: generals
 title: Together for certain
 about: |
   The enemy in the valley knows your plan, and takes the messengers whose loss hurts most. Find a plan with which **both armies
-  attack**. Below the stage you change how many messages there are; with *More tools* also how many messengers carry each, and how
-  many may be missing when a general attacks.
+  attack**. Change the number of messages below. The arrow beside *Run again* has more options.
 topic: messengers
 difficulty: medium
 seed: 1
@@ -27,7 +26,7 @@ challenge:
       time, **the general who sent it cannot tell the difference**, so it does the same as before. Somewhere on the way from *both*
       to *nobody*, then, one attacks and the other stays. The enemy waits for that message.
 
-      The strip below the stage shows these runs. The lab's tests try every pattern of losses of every plan for up to 16 messengers,
+      The table on the stage shows these runs. The lab's tests try every pattern of losses of every plan for up to 16 messengers,
       450 plans: in each, some pattern leaves an army alone.
     searched: |
       There is no lucky run: this enemy does not guess. `netsplit hunt generals --seeds 1..2000` looks for broken promises

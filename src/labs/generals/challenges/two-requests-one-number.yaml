@@ -15,6 +15,7 @@ setup:
 challenge:
   goal: { text: Two requests at one number, expect: violation of "One Request per Number" }
   tools: { act: 1, mistake: 1, message: any, ask: any }
+  why: Two quorums must share a loyal replica. If they share only the traitor, it votes for both requests.
   hints:
     - Of five replicas, how many must two groups of three share? Who could that be?
     - The liar has to be the primary, and needs two requests that it can tell apart.

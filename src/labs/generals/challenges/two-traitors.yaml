@@ -15,6 +15,7 @@ setup:
 challenge:
   goal: { text: The loyal lieutenants disagree, expect: the loyal lieutenants disagree }
   tools: { act: 4 }
+  why: The commander splits the two loyal lieutenants, and the second traitor confirms a different order to each. Two traitors take seven generals.
   hints:
     - With a loyal commander two lieutenants are left, or one. Make the commander a traitor.
     - Two loyal lieutenants hear the same of each other. The other traitor must tell them different things.

@@ -45,7 +45,7 @@ export function guaranteeOf(world: World<Generals>): PromiseView | null {
     return {
       holds: false,
       most,
-      says: `The promise no longer holds: ${liars} among ${n} ${what}, and agreement is guaranteed only with up to ${most}.`,
+      says: `Too many traitors: ${liars} among ${n} ${what}, and agreement is guaranteed only with up to ${most}.`,
     }
   return {
     holds: true,

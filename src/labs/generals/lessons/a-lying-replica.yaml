@@ -20,10 +20,7 @@ setup:
 steps:
   - title: Four replicas
     words: |
-      Each **replica** keeps the same store. They stay equal if all execute the same requests in the same order, so one of them,
-      the **primary** r0, gives each request a number.
-
-      In Raft everybody believes the leader. Here anybody may be a **traitor**, the primary too.
+      Four **replicas** must execute the same requests in the same order. The **primary**, r0, gives each request a number. Unlike in Raft, any replica may be a **traitor**, even the primary.
     notes: |
       Ask how many replicas Raft needs to survive one crash: three. Here it will be four for one liar.
     highlight: [r0]
@@ -34,13 +31,10 @@ steps:
   - delay: 50ms
     title: They tell each other
     words: |
-      r0 has told the others: number 1 is `x = 1`. Now each tells all others what it was told. If r0 had told them different
-      things, they would notice here.
-
-      Three of four that say the same are a **quorum**. The request has **prepared**.
+      Pre-prepare: r0 said that number 1 is `x = 1`. Prepare: now the backups tell everybody what they heard. With three matching reports, a **quorum**, the request is **prepared**.
     notes: |
       Point at the marks between the backups. Ask what r2 would see if r0 had told it something else: no quorum.
-    highlight: [message Prepare, panel knows]
+    highlight: [message Prepare]
     speed: 0.03
     questions:
       - ask: r2 will soon know that a quorum agrees. Will it execute the request at once?
@@ -50,8 +44,7 @@ steps:
   - delay: 15ms
     title: And once more
     words: |
-      So each says that it has seen a quorum: **commit**. With a quorum of those the request is **committed**, and whatever
-      happens to the primary, the next one will hear of it.
+      Commit: each replica announces that it has seen a **quorum**. With three such messages the request is **committed** and executed. Even a new primary will then hear of it.
     notes: |
       This is the third phase, and the question everybody asks. The scenario *Why PBFT needs a third phase* leaves it out.
     highlight: [message Commit]
@@ -60,9 +53,7 @@ steps:
   - when: first succeeded
     title: Now the primary lies
     words: |
-      c1 accepts two matching replies, because one of them must be from a loyal replica.
-
-      Make r0 a **traitor**. It will give number 2 to one request towards r1 and r3, and to another one towards r2.
+      c1 trusts two matching replies, because one must be from a loyal replica. Next, r0 turns **traitor**: it will give number 2 to two different requests.
     notes: |
       Let somebody say what could go wrong: r1 and r2 could end up with different stores for ever.
     highlight: [r0]
@@ -78,13 +69,10 @@ steps:
     delay: 5ms
     title: It does not matter
     words: |
-      Both clients have their answers, and r1, r2 and r3 have the same requests at the same numbers. One **liar** among four is
-      harmless, whatever it says.
-
-      A second liar changes that.
+      The lie failed. Under *Executed*, r1, r2 and r3 have the same requests in the same order. r2 was told otherwise, found no **quorum**, and fetched the agreed requests.
     notes: |
-      Point at the panel: r2 was told another story and has caught up. Ask for the rule: 3f + 1 replicas for f liars.
-    highlight: [panel knows]
+      Point at the log: r2 was told another story and has caught up. Ask for the rule: 3f + 1 replicas for f liars.
+    highlight: [r2]
     speed: 0.05
     offer: Make r1 a traitor, too
     do: [{ traitor: r1 split }, { write: x = 4, client: c1 }, { write: x = 5, client: c2 }]
@@ -95,13 +83,12 @@ steps:
 
   - when: two loyal replicas differ
     delay: 5ms
-    title: The promise no longer holds
+    title: One traitor too many
     words: |
-      r2 and r3 are both loyal, and have different requests at one number. No **replica** can notice it. PBFT promised to
-      withstand one **traitor** among four, and there are two.
+      r2 and r3 are loyal, but executed different requests at one number: see the two colours. Four **replicas** withstand one **traitor**. Two traitors would take seven.
     notes: |
-      Point at the red cells. Ask how many replicas would withstand two: seven.
-    highlight: [r2, r3, panel knows]
+      Point at the number with the red cross. Ask how many replicas would withstand two: seven.
+    highlight: [r2, r3]
 
   - delay: 1ms
     title: What to read
@@ -114,6 +101,13 @@ steps:
       *Two requests, one number*.
     notes: |
       The scenario *Why PBFT needs a third phase* answers the question that is left most often.
+
+recap:
+  - "PBFT needs 3f + 1 replicas to withstand f Byzantine ones."
+  - "A request passes three phases: pre-prepare, prepare and commit."
+  - "A quorum is 2f + 1 replicas. Any two quorums share a loyal replica, so one number cannot get two requests."
+  - "A client waits for f + 1 matching replies."
+  - "If the primary makes no progress, a view change replaces it."
 
 expect:
   - two loyal replicas differ

@@ -19,10 +19,7 @@ setup:
 steps:
   - title: Three generals
     words: |
-      C commands, L1 and L2 obey. No messenger is lost here, but **one of the three is a traitor**. You can see that it is L2. L1
-      cannot.
-
-      All loyal lieutenants must do the same. And if the commander is loyal, they must do what it ordered.
+      Commander C gives an order. The loyal lieutenants must all do the same, and obey C if it is loyal. But L2, with the mask, is a **traitor**. L1 does not know that.
     notes: |
       Ask for traitors in real systems: a disk that returns wrong data, a server with last year’s software, a stolen key.
     highlight: [C]
@@ -31,18 +28,14 @@ steps:
   - delay: 1ms
     title: The same problem in a datacentre
     words: |
-      Two monitors watch one server. It reports *ok* to one and *critical* to the other. When they compare notes, neither knows
-      whether the server or the other monitor is broken. That is a **Byzantine fault**, and the three are our generals.
-
-      The scenario *A server that says two things* shows it.
+      Computers do this too: a broken server can report *ok* to one monitor and *critical* to another. That is a **Byzantine fault**. See *A server that says two things*.
     notes: |
       A cut between two datacentres also makes monitors disagree. But nobody lies there, so it does not take 3m + 1.
     speed: 0.02
   - delay: 124ms
     title: An order
     words: |
-      L1 has heard *attack*. But a commander who is a **traitor** might have told L2 something else. So the lieutenants tell each
-      other what they heard.
+      Round 1: L1 has heard *attack*. But if C were the **traitor**, it might have told L2 something else. So in round 2 the lieutenants tell each other what they heard.
     notes: |
       Somebody may click the messenger from L2 to L1: what a traitor says can be changed on its way.
     highlight: [L1, message Say]
@@ -51,10 +44,10 @@ steps:
   - delay: 40ms
     title: Two reports
     words: |
-      C said *attack*, and L2 says that C said *retreat*. One of them lies. L1 follows the majority, and a tie means retreat.
+      L1’s card has two reports: *attack* from C, and *retreat* from L2. One of them is a **traitor**. L1 follows the majority, and a tie means retreat.
     notes: |
       Let the room be L1: whom do they believe, and what if they are wrong?
-    highlight: [L1, panel knows]
+    highlight: [L1]
     speed: 0.02
     questions:
       - ask: What will L1 do?
@@ -72,28 +65,21 @@ steps:
   - when: L1 decides to retreat
     title: A loyal commander is not obeyed
     words: |
-      Would another rule help? Say L1 always believes the commander. Then let **C be the traitor**, and tell L1 *attack* and L2
-      *retreat*. L1 hears the very same words, attacks, and L2 does not.
-
-      L1 cannot tell the two cases apart, so with three generals **every rule fails** in one of them.
+      Should L1 always trust C? Then a **traitor** C could tell L1 *attack* and L2 *retreat*. L1’s card would look exactly the same. With three generals, every rule fails in one case.
     notes: |
-      Under “Why do you need four?” beside the stage each of the two lies in turn, and a button adds the fourth general.
-    highlight: [panel knows]
+      Under Inspect, “Who knows what” lets each of the two lie in turn, and adds the fourth general.
+    highlight: [L1]
 
   - delay: 1ms
     title: A fourth general
     words: |
-      With four generals, each lieutenant hears three reports. If a lieutenant is the **traitor**, two true reports outvote it. If
-      the commander is, all three lieutenants count the same three reports, and agree.
-
-      Run both: *Four generals and one liar* and *Four generals, and the commander lies*.
+      A fourth general adds a third report to each card, so two true reports outvote one lie. In general, m **traitors** take 3m + 1 generals. See *Four generals and one liar*.
     notes: |
       Ask how many generals two traitors take: seven.
   - delay: 1ms
     title: Signatures
     words: |
-      If orders are signed, L2 cannot invent a retreat. A commander who signs two orders proves that it is the **traitor**, and both
-      lieutenants retreat. So three are enough: see *Three generals with signatures*.
+      With signed orders, L2 could not invent a retreat, and a commander who signs two orders exposes itself as the **traitor**. Then three are enough: see *Three generals with signatures*.
     notes: |
       This needs a known bound on message delay. PBFT has none, so it needs 3f + 1 replicas even with signatures.
   - title: What to read
@@ -104,6 +90,13 @@ steps:
       nobody has to lie for two observers to disagree: *The network between two datacentres*.
     notes: |
       The challenge *Be the traitor* lets everybody try to divide four generals.
+
+recap:
+  - "A Byzantine process may do anything, such as telling different things to different receivers."
+  - "The goal has two parts: all loyal lieutenants agree, and they obey a loyal commander."
+  - "Three generals cannot survive one traitor, because a lieutenant cannot tell who lies."
+  - "With oral messages, m traitors take 3m + 1 generals and m + 1 rounds."
+  - "With signatures and a known bound on message delay, m + 2 generals are enough."
 
 expect:
   - L1 decides to retreat

@@ -20,10 +20,7 @@ setup:
 steps:
   - title: An order
     words: |
-      These are the **Two Generals**. A1 and A2 win if both attack at dawn, and each is lost if it goes alone. Between them
-      messengers may be captured.
-
-      In a moment A1 will send the order. It cannot know whether the order arrives, so A2 must send an **acknowledgement**.
+      The **Two Generals** win only if both attack at dawn. Any messenger may be captured in the valley. A1 will send the order, and needs an **acknowledgement** that it arrived.
     notes: |
       Ask the room whether A1 may attack if it hears nothing. It may not: A2 perhaps never got the order.
     highlight: [A1]
@@ -32,22 +29,17 @@ steps:
   - delay: 125ms
     title: An answer
     words: |
-      The order has come, and A2 answers. Now A2 is in the place of A1: it has sent a message and cannot know whether it arrives.
-      If its acknowledgement is lost, A1 stays at home, and A2 would go alone.
-
-      So A1 must **acknowledge** the acknowledgement.
+      A2 has the order and replies. Now A2 has the same doubt: if its **acknowledgement** is lost, A1 stays and A2 attacks alone. So A1 must acknowledge the reply.
     notes: |
-      Point at the panel beside the stage: a row for each message that may be the last to come. Let somebody predict how
+      Point at the table: a column for each message that may be the last to come. Let somebody predict how
       many acknowledgements it takes.
-    highlight: [A2, message Word, panel knows]
+    highlight: [A2, message Word]
     speed: 0.02
 
   - delay: 20ms
     title: One more
     words: |
-      The third message is on its way, the last of this plan. Each army attacks if it has every message that it expects.
-
-      Now lose it.
+      The third message, A1’s **acknowledgement**, is the last of this plan. Each army attacks only if it has received every message that it expects.
     notes: |
       Somebody may click the messenger and choose Drop, or use the button. Ask first who will attack.
     highlight: [message Word]
@@ -67,37 +59,28 @@ steps:
     delay: 5ms
     title: It only moves the problem
     words: |
-      One more **acknowledgement** did not help: now it is the other army that goes alone. This holds for every number of messages.
-
-      If all arrive, both attack. If none arrives, nobody does. Take messages away one by one: somewhere in between the outcome
-      changes, and the one who sent that message cannot tell the two cases apart.
+      One more **acknowledgement** only moved the risk to A1. Look at the table: between *both stay* and *both attack*, some column always has one army alone, however many messages you add.
     notes: |
-      This is the whole proof. Let the room find the red row in the panel, and ask what a hundred messages would change.
+      This is the whole proof. Let the room find the red column in the table, and ask what a hundred messages would change.
       The usual mistake is to take unlikely for impossible.
-    highlight: [panel knows]
   - delay: 1ms
     title: Copies help
     words: |
-      Certainty is impossible, but failure can be rare. Suppose one messenger in five is lost, and you have five messengers.
-
-      As an order and four **acknowledgements**, they leave one army alone in 8.2 % of the runs. As five copies of the order, they do
-      so in 0.032 %, because all five must be lost. The scenario *Copies instead of acknowledgements* runs that plan.
+      Certainty is impossible, but failure can be rare. Say one messenger in five is lost. An order and four **acknowledgements** leave an army alone in 8.2 % of runs; five copies of the order, in 0.032 %.
     notes: |
       Let the room compute both: 0.8⁴ × 0.2, and 0.2⁵.
     speed: 0.03
     offer: Send a job without a deadline
     do: [{ hold: A2 > A1 }, { deed: c1, as: ask }]
     questions:
-      - ask: A client now gives A1 a job for A2, without a deadline. The first answer of A2 will be lost. Will A2 have done it?
+      - ask: A1 now sends A2 a job without a deadline. If the answer is lost, has A2 run the job?
         when: a deed was done 1 times
         why: It was done when the request came. Only the news of it is late.
 
   - when: Done from A2 to A1 is held
     title: Done, and nobody knows
     words: |
-      A2 has done it, and its answer will be lost. A1 does what every real system does: it asks again.
-
-      That is safe if the request is **idempotent**: it has a name, and A2 remembers which names it has served.
+      A2 has run the job, but its answer is stuck. A1 does what real systems do: it retries. That is safe if the job is **idempotent**: A2 remembers its id and runs it only once.
     notes: |
       Ask who has ever paid twice because a page hung. The retry was right, and the name of the request was missing.
     highlight: [A2]
@@ -122,6 +105,12 @@ steps:
       Then *The Byzantine generals*.
     notes: |
       The scenario *Mistake: act on every copy* shows the payment that is made twice.
+
+recap:
+  - "If messages can be lost, no protocol can guarantee that two parties act together."
+  - "The sender of the last message never knows whether it arrived, so more acknowledgements only move the doubt."
+  - "Sending copies makes failure unlikely, but not impossible."
+  - "Real systems avoid a common deadline: they retry until acknowledged, and make requests idempotent."
 
 expect:
   - one army attacks alone

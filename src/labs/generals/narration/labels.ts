@@ -1,6 +1,6 @@
 import type { Message } from '../protocol/messages.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
-import { operationText } from '../protocol/pbft/messages.ts'
+import { digestOf, operationText } from '../protocol/pbft/messages.ts'
 
 export const requestText = (what: Operation): string => (what.type === 'deed' ? 'a job on A2' : operationText(what))
 
@@ -38,11 +38,55 @@ export function label(message: Message): string {
   }
 }
 
-const short = (digest: string): string => digest.replace(/^\S+ /, '')
+/** What a message says, for its pill. Null for a routine message. */
+export function payload(message: Message): string | null {
+  switch (message.type) {
+    case 'Word':
+      return letterText(message.n)
+    case 'Report':
+      return message.status === 'ok' ? null : message.status
+    case 'Heard':
+    case 'Checkpoint':
+      return null
+    case 'Signed':
+      return `${message.value} · ${message.signatures.map((signature) => signature.split(':')[0]).join(' ')}`
+    case 'PrePrepare':
+    case 'Prepare':
+    case 'Commit':
+      return short(message.digest)
+    case 'ViewChange':
+      return `View ${message.view}?`
+    case 'NewView':
+      return `New view ${message.view}`
+    case 'Ask':
+    case 'Deed':
+      return 'job'
+    case 'Done':
+    case 'Answer':
+      return 'done'
+    default:
+      return label(message)
+  }
+}
 
-/** Each order and status has its own colour. A message of PBFT has the colour of its view. */
+/** The n-th message of the two generals. */
+export const letterText = (n: number): string => (n === 1 ? 'Attack at dawn' : n === 2 ? 'Agreed' : `Got no. ${n - 1}`)
+
+/** The colour of a request, from its client and timestamp. Null for the null request. */
+export function requestHue(digest: string): number | null {
+  const [, client, timestamp] = /^c(\d+):(\d+) /.exec(digest) ?? []
+  return client === undefined ? null : 1 + ((2 * (Number(timestamp) - 1) + Number(client) - 1) % 7)
+}
+
+/** A request without its client and timestamp. */
+export const short = (digest: string): string => digest.replace(/^\S+ /, '')
+
+/** Each order and status has its own colour. A message of PBFT has the colour of its request, or else of its view. */
 export function hue(message: Message): number | null {
   if (message.type === 'Say' || message.type === 'Signed') return message.value === 'attack' ? 2 : 1
   if (message.type === 'Report' || message.type === 'Heard') return message.status === 'ok' ? 3 : 2
+  if (message.type === 'Word') return 2 - (message.n % 2)
+  if (message.type === 'Request') return requestHue(digestOf(message.request))
+  if ('digest' in message && message.type !== 'Checkpoint') return requestHue(message.digest)
   return 'view' in message && message.view > 0 ? message.view : null
 }

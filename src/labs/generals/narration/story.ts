@@ -39,9 +39,9 @@ const asked = (what: Operation): string => (what.type === 'deed' ? 'run a job on
 function tell(id: ProcessId, note: Note, world: World<Generals>): Sentence | null {
   switch (note.type) {
     case 'turned':
-      return say(`${id} is a traitor: it ${HOW[note.plan]}`, [id], 'bad')
+      return say(`${id} is a traitor: it ${HOW[note.plan]}`, [id])
     case 'lied':
-      return say(`${id} lies to ${note.to}: the order is “${note.value}”`, [id, note.to], 'bad')
+      return say(`${id} lies to ${note.to}: the order is “${note.value}”`, [id, note.to])
     case 'dawned':
       return say(dawned(id, note), [id])
     case 'captured':

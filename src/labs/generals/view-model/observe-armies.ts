@@ -1,6 +1,6 @@
 import type { World } from '../../../kernel/types.ts'
 import { plural } from '../../../kit/text.ts'
-import { NEXT_PROBLEM } from '../narration/hints.ts'
+import { START } from '../protocol/config.ts'
 import { dawnOf } from '../protocol/two-generals/army.ts'
 import { attacks, everyLoss, MAX_ENUMERATED, messengers, type Plan } from '../protocol/two-generals/plan.ts'
 import type { Generals } from '../types.ts'
@@ -19,7 +19,6 @@ export const observeArmies = (world: World<Generals>): GeneralsView => ({
       standing: state.decided === null ? 'waits for dawn' : state.decided === 'attack' ? 'attacks' : 'stays',
     }
   }),
-  ...(world.config.words > 2 && { tries: NEXT_PROBLEM }),
   armies: viewArmies(world),
 })
 
@@ -38,6 +37,7 @@ function viewArmies(world: World<Generals>): ArmiesView {
   // The chance that a messenger is lost at random.
   const loss = world.config.capture === 'network' ? world.network.loss : world.config.taken / 100
   const chances = spare === 0 ? messengers({ words, copies, loss }) : null
+  const enemy = serverState(world, 'B')
   const asCopies = messengers({ words: 1, copies: words * copies, loss })
   return {
     words,
@@ -45,6 +45,8 @@ function viewArmies(world: World<Generals>): ArmiesView {
     spare,
     dawn: dawnOf(world.config),
     arrived: Math.max(0, ...got),
+    lost: lostMessage(world, Math.max(0, ...got)),
+    captives: enemy?.kind === 'enemy' ? enemy.taken : 0,
     rows,
     loss,
     tried: lossPatterns({ words, copies, spare }),
@@ -52,6 +54,17 @@ function viewArmies(world: World<Generals>): ArmiesView {
     asCopies,
   }
 }
+
+/** Each arrival sends the next message at once. So if that one is not on its way, it is lost. */
+function lostMessage(world: World<Generals>, arrived: number): number | null {
+  if (arrived === world.config.words || world.now < START) return null
+  const areReady = ['A1', 'A2'].every((id) => world.status(id) === 'up' && serverState(world, id)?.kind === 'army')
+  if (!areReady || world.timers('A1').some(({ timer }) => timer === 'start') || isHeldUp(world)) return null
+  return world.flights().some(({ message }) => message.type === 'Word' && message.n > arrived) ? null : arrived + 1
+}
+
+/** A paused enemy keeps messengers waiting. */
+const isHeldUp = (world: World<Generals>): boolean => world.has('B') && !['up', 'down'].includes(world.status('B'))
 
 /** A cache by plan: counting takes up to 65,536 steps, too many for each frame. */
 const counted = new Map<string, ReturnType<typeof everyLoss>>()

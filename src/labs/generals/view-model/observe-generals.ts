@@ -2,12 +2,12 @@ import type { ProcessId, World } from '../../../kernel/types.ts'
 import type { Window } from '../../../lab/definition/definition.ts'
 import { outcomeOf } from '../checks/decisions.ts'
 import { roundsOf } from '../protocol/byzantine/general.ts'
-import { type Opinion, opinion } from '../protocol/byzantine/oral-messages.ts'
+import { type Opinion, opinion, pathKey } from '../protocol/byzantine/oral-messages.ts'
 import type { GeneralState } from '../protocol/state.ts'
 import type { Generals } from '../types.ts'
 import { commonView } from './participants.ts'
 import { serverState } from './server-state.ts'
-import type { CouncilView, GeneralsView } from './view-types.ts'
+import type { CouncilView, GeneralsView, LieutenantView } from './view-types.ts'
 
 /** The window's `chosen` is the index of the lieutenant whose tree is shown. */
 export const observeGenerals = (world: World<Generals>, window: Window): GeneralsView => ({
@@ -44,7 +44,25 @@ function viewCouncil(world: World<Generals>, chosen: number): CouncilView {
     told,
     tree: treeOf(world, of, state),
     proofs,
+    lieutenants: all.slice(1).map((id) => viewLieutenant(world, id, generals.find((one) => one.id === id)?.state)),
   }
+}
+
+/** With more than two rounds, a decided lieutenant's reports are the majorities that it has counted. */
+function viewLieutenant(world: World<Generals>, id: ProcessId, state: GeneralState | undefined): LieutenantView {
+  if (state === undefined) return { id, reports: [], decided: null }
+  const all = world.ids('server')
+  const [commander = '', ...lieutenants] = all
+  const { held, decided } = state
+  if (state.kind === 'signed') return { id, decided, reports: Object.values(held).map((value) => ({ from: commander, value })) }
+  const depth = roundsOf(world.config)
+  const rule = { all, self: id, depth, ownWinsTie: world.config.mistakes.tieGoesToOwnOrder }
+  const reports = (depth === 1 ? [id] : lieutenants).map((from) => {
+    if (from === id) return { from: commander, value: held[commander] ?? null }
+    const path = [commander, from]
+    return { from, value: depth > 2 && decided !== null ? opinion(rule, held, path).value : (held[pathKey(path)] ?? null) }
+  })
+  return { id, reports, decided }
 }
 
 /** The most leaves that fit on a screen. */

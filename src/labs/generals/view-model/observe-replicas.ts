@@ -67,7 +67,7 @@ function viewCell(state: ReplicaState | undefined, number: number): CellView {
   const slot = state === undefined ? undefined : slotAt(state.stored, number)
   if (state === undefined || slot === undefined) {
     const isGone = state !== undefined && number <= state.stored.executed
-    return { state: isGone ? 'gone' : 'empty', digest: '', prepares: 0, commits: 0 }
+    return { state: isGone ? 'gone' : 'empty', digest: '', prepares: 0, commits: 0, view: 0, votes: [] }
   }
   const { view, digest, committed, certificate } = slot
   const count = (type: 'Prepare' | 'Commit'): number => votersFor(state.votes, { type, view, number, digest }).length
@@ -77,5 +77,7 @@ function viewCell(state: ReplicaState | undefined, number: number): CellView {
     digest,
     prepares: count('Prepare'),
     commits: count('Commit'),
+    view,
+    votes: (state.votes.get(number) ?? []).filter((vote) => vote.view === view && vote.type !== 'Checkpoint'),
   }
 }

@@ -1,6 +1,5 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import { guaranteeOf, isTraitor } from '../checks/guarantee.ts'
-import { HINTS } from '../narration/hints.ts'
 import type { Generals, ServerState } from '../types.ts'
 import { serverState } from './server-state.ts'
 import type { GeneralsView, PersonView } from './view-types.ts'
@@ -30,7 +29,6 @@ export function commonView(world: World<Generals>, describe: Describe): Generals
   })
   return {
     problem,
-    ...HINTS[problem],
     people,
     promise: guaranteeOf(world),
     armies: null,

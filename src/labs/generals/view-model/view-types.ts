@@ -5,9 +5,6 @@ import type { Plan } from '../protocol/state.ts'
 /** Plain data for the screen, bounded by the number of processes and by the window. */
 export interface GeneralsView {
   problem: Problem
-  /** A description of the stage for new users, and a first thing to try. */
-  sees: string
-  tries: string
   people: readonly PersonView[]
   promise: PromiseView | null
   armies: ArmiesView | null
@@ -43,6 +40,10 @@ export interface ArmiesView {
   dawn: number
   /** How many messages have arrived so far, one after the other. */
   arrived: number
+  /** The message that was sent and can no longer arrive, or null. */
+  lost: number | null
+  /** The messengers that the enemy has taken. */
+  captives: number
   /** Every run that the loss of a message can lead to, the complete one first. */
   rows: readonly StripRow[]
   /** The chance that a messenger is lost at random. */
@@ -83,6 +84,14 @@ export interface CouncilView {
   tree: { of: ProcessId; root: OpinionView } | null
   /** The signed orders that each lieutenant holds. */
   proofs: readonly { id: ProcessId; values: readonly Value[] }[]
+  /** What each lieutenant has heard and decided. */
+  lieutenants: readonly LieutenantView[]
+}
+export interface LieutenantView {
+  id: ProcessId
+  /** Oral: a report per lieutenant, with the commander's order in its own place. Signed: each order that it holds. */
+  reports: readonly { from: ProcessId; value: Value | null }[]
+  decided: Value | null
 }
 export interface OpinionView {
   path: readonly string[]
@@ -113,4 +122,8 @@ export interface CellView {
   digest: string
   prepares: number
   commits: number
+  /** The view in which it accepted the proposal. */
+  view: number
+  /** The votes that it holds for this number in that view, its own included. */
+  votes: readonly { type: 'Prepare' | 'Commit' | 'Checkpoint'; digest: string; by: readonly ProcessId[] }[]
 }

@@ -1,165 +1,118 @@
-import type { ReactNode } from 'react'
+import { Option, SplitButton } from '../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import { MoreTools } from '../../../ui/MoreTools.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
-import type { GeneralsConfig, Problem } from '../protocol/config.ts'
+import type { GeneralsConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { GeneralsView } from '../view-model/view-types.ts'
+import { actOn } from './act-on.ts'
+import { Count, FIXED } from './Count.tsx'
 import { canLie } from './describe.ts'
 import { lie } from './lie.ts'
 
-/** The reason shown on controls that a challenge has fixed. */
-const FIXED = 'the challenge sets this'
+type Props = LabProps<GeneralsView>
 
-const PROBLEMS: readonly { problem: Problem; title: string; servers: number }[] = [
-  { problem: 'messengers', title: 'Two generals', servers: 2 },
-  { problem: 'monitors', title: 'Two monitors', servers: 6 },
-  { problem: 'oral', title: 'Generals who lie', servers: 4 },
-  { problem: 'signed', title: 'Signed orders', servers: 3 },
-  { problem: 'replicas', title: 'A service with liars (PBFT)', servers: 4 },
-]
-
-/** The choice of problem, and its main settings. */
-export function GeneralsBar(props: LabProps<GeneralsView>) {
-  const { view, begin } = props
-  return (
-    <div className="generals-bar" role="group" aria-label="Problem">
-      <label className="generals-count">
-        <span>Problem</span>
-        <select
-          className="select"
-          aria-label="Problem"
-          value={view.problem}
-          disabled={begin === undefined}
-          onChange={({ target }) => {
-            const next = PROBLEMS.find(({ problem }) => problem === target.value)
-            if (next !== undefined) begin?.({ config: { problem: next.problem }, servers: next.servers })
-          }}
-        >
-          {PROBLEMS.map(({ problem, title }) => (
-            <option key={problem} value={problem}>
-              {title}
-            </option>
-          ))}
-        </select>
-      </label>
-      {TOOLS[view.problem](props)}
-    </div>
-  )
+/** The main settings of the current problem. */
+export function GeneralsBar(props: Props) {
+  const { problem } = props.view
+  if (problem === 'messengers') return <ArmyTools {...props} />
+  if (problem === 'monitors') return <MonitorTools {...props} />
+  return problem === 'replicas' ? <ReplicaTools {...props} /> : <CouncilTools {...props} />
 }
 
-const TOOLS: Readonly<Record<Problem, (props: LabProps<GeneralsView>) => ReactNode>> = {
-  messengers: (props) => <ArmyTools {...props} />,
-  monitors: (props) => <MonitorTools {...props} />,
-  oral: (props) => <CouncilTools {...props} />,
-  signed: (props) => <CouncilTools {...props} />,
-  replicas: (props) => <ReplicaTools {...props} />,
-}
+const configOf = ({ world }: Props): GeneralsConfig => world.config as GeneralsConfig
 
-const configOf = ({ world }: LabProps<GeneralsView>): GeneralsConfig => world.config as GeneralsConfig
+/** Starts a new run with one setting changed. */
+const setter = ({ begin }: Props, key: keyof GeneralsConfig) => begin && ((to: number) => begin({ config: { [key]: to } }))
 
-function ArmyTools(props: LabProps<GeneralsView>) {
+function ArmyTools(props: Props) {
   const { begin, dispatch } = props
   const { words, copies, spare, capture } = configOf(props)
   return (
     <>
-      <Count
-        label="Messages"
-        value={words}
-        min={1}
-        max={16}
-        onChange={begin && ((to) => begin({ config: { words: to } }))}
-      />
-      <MoreTools>
-        <Count
-          label="Messengers each"
-          value={copies}
-          min={1}
-          max={16}
-          onChange={begin && ((to) => begin({ config: { copies: to } }))}
-        />
-        <Count
-          label="May be missing"
-          value={spare}
-          min={0}
-          max={8}
-          onChange={begin && ((to) => begin({ config: { spare: to } }))}
-        />
-        <Tool
-          pressed={capture === 'worst'}
-          title="It lets messengers pass until one is worth taking; else it takes one in five"
-          disabled={begin === undefined ? FIXED : null}
-          onClick={() => begin?.({ config: { capture: capture === 'worst' ? 'random' : 'worst' } })}
-        >
-          The enemy knows the plan
-        </Tool>
-        <Tool
-          title="Real systems avoid a common deadline: A1 resends a client’s job until A2 confirms it, and A2 runs it only once"
-          onClick={() => dispatch({ type: 'invoke', client: 'c1', operation: { type: 'deed' } })}
-        >
-          Send a job with retries
-        </Tool>
-      </MoreTools>
+      <Count label="Messages" value={words} min={1} max={16} onChange={setter(props, 'words')} />
+      <SplitButton label={begin ? 'Run again' : 'Plan'} optionsLabel="Plan and enemy" {...(begin && { onPress: () => begin({}) })}>
+        {(close) => (
+          <>
+            <Count label="Messengers each" value={copies} min={1} max={16} onChange={setter(props, 'copies')} />
+            <Count label="May be missing" value={spare} min={0} max={8} onChange={setter(props, 'spare')} />
+            <Option label="Enemy">
+              <select className="select" value={capture} disabled={begin === undefined} onChange={({ target }) => begin?.({ config: { capture: target.value } })}>
+                <option value="worst">knows the plan</option>
+                <option value="random">captures at random</option>
+                <option value="network">leaves it to you</option>
+              </select>
+            </Option>
+            <Tool
+              uses="ask"
+              title="Real systems avoid a common deadline: A1 resends a client’s job until A2 confirms it, and A2 runs it only once"
+              onClick={() => {
+                dispatch({ type: 'invoke', client: 'c1', operation: { type: 'deed' } })
+                close()
+              }}
+            >
+              Send a job with retries
+            </Tool>
+          </>
+        )}
+      </SplitButton>
     </>
   )
 }
 
-function MonitorTools(props: LabProps<GeneralsView>) {
+function MonitorTools(props: Props) {
   const { begin, dispatch, world } = props
   const { thirdMonitor, exchange } = configOf(props)
   const servers = world.processes.length + (thirdMonitor ? -1 : 1)
   return (
     <>
-      <Tool pressed={exchange} onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}>
-        Monitors compare notes
+      <Tool uses="setting" pressed={exchange} onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}>
+        Compare notes
       </Tool>
-      <Tool
-        pressed={thirdMonitor}
-        disabled={begin === undefined ? FIXED : null}
-        onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers })}
-      >
-        A third monitor
+      <Tool pressed={thirdMonitor} disabled={begin === undefined ? FIXED : null} onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers, replay: true })}>
+        Third monitor
       </Tool>
     </>
   )
 }
 
-function CouncilTools(props: LabProps<GeneralsView>) {
+function CouncilTools(props: Props) {
   const { begin, world, view } = props
   const { traitors, order } = configOf(props)
   const generals = world.processes.length
+  const isSigned = view.problem === 'signed'
+  const fixed = begin === undefined ? FIXED : null
+  const signatures = (className: string) => (
+    <Tool className={className} disabled={fixed} onClick={() => begin?.({ config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals })}>
+      Signatures: {isSigned ? 'on' : 'off'}
+    </Tool>
+  )
   return (
     <>
-      <Count
-        label="Generals"
-        value={generals}
-        min={3}
-        max={view.problem === 'oral' && traitors > 2 ? 10 : 13}
-        onChange={begin && ((servers) => begin({ servers }))}
-      />
-      <WhoLies {...props} />
-      <MoreTools>
-        <Count
-          label="Traitors to withstand"
-          value={traitors}
-          min={0}
-          max={Math.min(3, generals - 2)}
-          onChange={begin && ((to) => begin({ config: { traitors: to } }))}
-        />
-        <Tool
-          title="The commander’s order"
-          disabled={begin === undefined ? FIXED : null}
-          onClick={() => begin?.({ config: { order: order === 'attack' ? 'retreat' : 'attack' } })}
-        >
-          Order: {order}
-        </Tool>
-      </MoreTools>
+      <SplitButton label={traitorText(view)} optionsLabel="Traitor and rules">
+        {() => (
+          <>
+            <WhoLies {...props} />
+            <Count label="Traitors to withstand" value={traitors} min={0} max={Math.min(3, generals - 2)} onChange={setter(props, 'traitors')} />
+            <Tool disabled={fixed} onClick={() => begin?.({ config: { order: order === 'attack' ? 'retreat' : 'attack' } })}>
+              Commander’s order: {order}
+            </Tool>
+            {signatures('button generals-narrow')}
+          </>
+        )}
+      </SplitButton>
+      {signatures('button generals-wide')}
+      <Count label="Generals" value={generals} min={3} max={!isSigned && traitors > 2 ? 10 : 13} onChange={begin && ((servers) => begin({ servers }))} />
     </>
   )
 }
 
+function traitorText({ people }: GeneralsView): string {
+  const liars = people.filter(({ traitor }) => traitor !== null)
+  return liars.length > 1 ? `${liars.length} traitors` : `Traitor: ${liars[0]?.id ?? 'none'}`
+}
+
 /** Picks one traitor with the plan `split`. The panel *Liars* has the other choices. */
-function WhoLies(props: LabProps<GeneralsView>) {
+function WhoLies(props: Props) {
   const { view, begin } = props
   const people = view.people.filter((person) => canLie(view, person))
   const liars = people.filter(({ traitor }) => traitor !== null)
@@ -168,14 +121,8 @@ function WhoLies(props: LabProps<GeneralsView>) {
     else lie(props, id, { plan: 'split', lines: {} })
   }
   return (
-    <label className="generals-count">
-      <span>Traitor</span>
-      <select
-        className="select"
-        aria-label="Traitor"
-        value={liars.length > 1 ? 'several' : (liars[0]?.id ?? '')}
-        onChange={({ target }) => change(target.value)}
-      >
+    <Option label="Traitor">
+      <select className="select" aria-label="Traitor" value={liars.length > 1 ? 'several' : (liars[0]?.id ?? '')} onChange={({ target }) => change(target.value)}>
         <option value="" disabled={(view.council === null || begin === undefined) && liars.length > 0}>
           nobody
         </option>
@@ -184,60 +131,43 @@ function WhoLies(props: LabProps<GeneralsView>) {
         ))}
         {liars.length > 1 && <option disabled>several</option>}
       </select>
-    </label>
+    </Option>
   )
 }
 
-function ReplicaTools(props: LabProps<GeneralsView>) {
-  const { begin, world, dispatch, view } = props
-  const replicas = world.processes.filter(({ role }) => role === 'server').length
-  const ask = (client: string, operation: Operation) => dispatch({ type: 'invoke', client, operation })
+function ReplicaTools(props: Props) {
+  const { begin, dispatch, view } = props
+  const { replicas = [], asked = 0 } = view.log ?? {}
+  const ask = (client: string, operation: Operation) => ({ type: 'invoke', client, operation }) as const
   // Another value each time, so that two requests differ.
-  const value = String((view.log?.asked ?? 0) + 1)
+  const write = (client: string, offset = 1) => ask(client, { type: 'write', key: 'x', value: String(asked + offset) })
+  const loyal = view.people.filter(({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up')
+  const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
+  // A lying primary needs two requests that it can tell apart.
+  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [write('c1'), write('c2', 2)])
   return (
     <>
-      {['c1', 'c2'].map((client) => (
-        <Tool key={client} onClick={() => ask(client, { type: 'write', key: 'x', value })}>
-          {client}: x = {value}
+      <SplitButton primary uses="ask" label={`Write x = ${asked + 1}`} optionsLabel="Requests and replicas" onPress={() => dispatch(write('c1'))}>
+        {() => (
+          <>
+            <div className="split-row">
+              <Tool uses="ask" onClick={() => dispatch(write('c2'))}>
+                c2: write x = {asked + 1}
+              </Tool>
+              <Tool uses="ask" onClick={() => dispatch(ask('c1', { type: 'read', key: 'x' }))}>
+                c1: read x
+              </Tool>
+            </div>
+            <WhoLies {...props} />
+            <Count label="Replicas" value={replicas.length} min={4} max={13} onChange={begin && ((servers) => begin({ servers }))} />
+          </>
+        )}
+      </SplitButton>
+      {next !== undefined && (
+        <Tool uses="act" title={`${next.id} becomes a traitor, and both clients write`} onClick={() => betray(next.id)}>
+          Let {next.id} lie
         </Tool>
-      ))}
-      <Tool onClick={() => ask('c1', { type: 'read', key: 'x' })}>c1: read x</Tool>
-      <WhoLies {...props} />
-      <Count label="Replicas" value={replicas} min={4} max={13} onChange={begin && ((servers) => begin({ servers }))} />
+      )}
     </>
-  )
-}
-
-/** A number with a button on either side. */
-export function Count(props: {
-  label: string
-  value: number
-  min: number
-  max: number
-  /** Undefined if the value is fixed. */
-  onChange: ((value: number) => void) | undefined
-}) {
-  const { label, value, min, max, onChange } = props
-  return (
-    <span className="generals-count" role="group" aria-label={`${label}: ${value}`}>
-      <span>{label}</span>
-      <Tool
-        className="icon-button small"
-        label={`${label}: one less`}
-        disabled={onChange === undefined ? FIXED : value <= min ? `${min} is the least` : null}
-        onClick={() => onChange?.(value - 1)}
-      >
-        −
-      </Tool>
-      <strong>{value}</strong>
-      <Tool
-        className="icon-button small"
-        label={`${label}: one more`}
-        disabled={onChange === undefined ? FIXED : value >= max ? `${max} is the most` : null}
-        onClick={() => onChange?.(value + 1)}
-      >
-        +
-      </Tool>
-    </span>
   )
 }

@@ -3,32 +3,36 @@ import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { GeneralsView } from '../view-model/view-types.ts'
 import { offers } from './actions.ts'
-import { ArmiesStage } from './ArmiesStage.tsx'
+import { ArmiesStage } from './armies/ArmiesStage.tsx'
+import { caption } from './caption.ts'
 import { describe } from './describe.ts'
 import { GeneralsBar } from './GeneralsBar.tsx'
-import { PeopleStage } from './PeopleStage.tsx'
 import './generals.css'
 
-const WhoKnows = onDemand(async () => (await import('./WhoKnows.tsx')).WhoKnows, PanelSkeleton)
-const Liars = onDemand(async () => (await import('./Liars.tsx')).Liars, PanelSkeleton)
+const CouncilStage = onDemand(async () => (await import('./council/CouncilStage.tsx')).CouncilStage)
+const MonitorsStage = onDemand(async () => (await import('./monitors/MonitorsStage.tsx')).MonitorsStage)
+const ReplicasStage = onDemand(async () => (await import('./replicas/ReplicasStage.tsx')).ReplicasStage)
+const WhoKnows = onDemand(async () => (await import('./panels/WhoKnows.tsx')).WhoKnows, PanelSkeleton)
+const Liars = onDemand(async () => (await import('./panels/Liars.tsx')).Liars, PanelSkeleton)
 
 export const view: LabView<GeneralsView> = {
   Stage: GeneralsStage,
   Bar: GeneralsBar,
+  caption,
   panels: [
     { id: 'knows', title: 'Who knows what', Component: WhoKnows },
     { id: 'liars', title: 'Liars', Component: Liars },
   ],
   actions: async () => offers,
-  page: {
-    noun: { one: 'general', many: 'generals' },
-    without: ['metrics'],
-    hints: ['Click a messenger to lose it or let it through', 'Click a general for what it can do'],
-  },
+  page: { noun: { one: 'general', many: 'generals' }, without: ['metrics'] },
   legend: async () => (await import('./legend.tsx')).legend,
   describe: (view, _world, id) => describe(view, id),
 }
 
 function GeneralsStage(props: LabProps<GeneralsView>) {
-  return props.view.armies === null ? <PeopleStage {...props} /> : <ArmiesStage {...props} armies={props.view.armies} />
+  const { armies, wall, council, log } = props.view
+  if (armies !== null) return <ArmiesStage {...props} armies={armies} />
+  if (wall !== null) return <MonitorsStage {...props} wall={wall} />
+  if (council !== null) return <CouncilStage {...props} council={council} />
+  return log && <ReplicasStage {...props} log={log} />
 }

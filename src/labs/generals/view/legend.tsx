@@ -1,15 +1,14 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { FlightSign } from '../../../ui/stage/FlightSign.tsx'
-import { GeneralMark } from './GeneralMark.tsx'
+import { Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Portrait } from './council/Portrait.tsx'
+import { Chip } from './replicas/Round.tsx'
+
+const CHIP = { width: 56, height: 26, hue: 1 }
 
 export const legend: readonly Sign[] = [
-  { sign: <GeneralMark id="A1" radius={20} />, says: 'An army, a general or a replica; below it, what it does.' },
-  {
-    sign: <GeneralMark id="L2" radius={18} traitor="split" />,
-    says: 'A mask: a traitor, who may say anything to anybody.',
-  },
-  { sign: <FlightSign shape="parcel" />, says: 'A messenger. Click it to lose it or let it through.' },
-  { sign: <FlightSign shape="arrow" hue={2} />, says: 'An order to attack; one to retreat is blue.' },
-  { sign: <FlightSign shape="ballot" />, says: 'A replica has accepted a request (Prepare).' },
-  { sign: <FlightSign shape="vote" />, says: 'A replica knows that enough others have accepted it (Commit).' },
+  { sign: <Portrait r={24} isTraitor={false} />, says: 'A loyal general.' },
+  { sign: <Portrait r={24} isTraitor />, says: 'A mask marks a traitor, who may say anything to anybody.' },
+  { sign: <Pill text="job" color="var(--dim)" />, says: 'A message. Click it to drop or delay it.' },
+  { sign: <Chip {...CHIP} text="2 of 3" isDone={false} />, says: 'PBFT: the matching votes that a replica has, and needs.' },
+  { sign: <Chip {...CHIP} text="x = 1" isDone />, says: 'PBFT: a request. Its messages have the same colour.' },
 ]

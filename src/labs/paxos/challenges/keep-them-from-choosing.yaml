@@ -3,8 +3,7 @@ format: 1
 lab: paxos
 title: Keep them from choosing
 about: |
-  Nothing is broken, nothing is lost, and nobody crashes. You may only let servers **begin a ballot**. Keep every value from being
-  chosen for one second.
+  Stop Paxos from choosing for one second. You have one move, up to 24 times: click a server and choose **Begin a ballot**.
 topic: one value
 difficulty: hard
 seed: 1
@@ -13,6 +12,7 @@ setup: { network: { latency: 25ms } }
 challenge:
   goal: { text: Nothing is chosen in the first second, expect: always not a value is chosen, within: 1s }
   tools: { act: 24 }
+  why: Each new ballot makes the acceptors refuse the one before. This is a **livelock**. Paxos stays safe, but it cannot guarantee to finish.
   hints:
     - A ballot needs promises and then votes, four messages in a row. What makes an acceptor refuse its vote?
     - Let another server begin a ballot when the first one has its promises. Then do the same to that one.

@@ -3,8 +3,7 @@ format: 1
 lab: paxos
 title: Two values
 about: |
-  The same **without a mistake**: crash, cut, hold and delay as you like, and let servers begin as many ballots as you want. Get two
-  values chosen.
+  Get two values chosen **without a mistake**. You may crash servers, cut links, delay messages and begin ballots as you like.
 topic: one value
 difficulty: medium
 seed: 1

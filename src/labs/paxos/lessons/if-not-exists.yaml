@@ -19,10 +19,7 @@ setup: { config: { mode: keys }, network: { latency: 10ms }, disk: { sync: 1ms }
 steps:
   - title: Two people want one name
     words: |
-      Cassandra has no leader. Any server takes a write, and the last one wins. That is no good for a user name: only one person may get it.
-
-      So a write may have a condition, `INSERT … IF NOT EXISTS`. Cassandra calls it a **lightweight transaction**, and runs Paxos for
-      that key.
+      Only one person may get a user name, but Cassandra has no leader. So `INSERT … IF NOT EXISTS`, a **lightweight transaction**, runs Paxos for that one key.
     notes: |
       Ask who has met a table of user names with two owners. Reading first and writing then does not help: both read
       “free”.
@@ -43,19 +40,16 @@ steps:
   - when: (ann succeeded and bob was declined) or (ann was declined and bob succeeded)
     title: One has it
     words: |
-      Bob has the name, and Ann is told so. Look at the three columns of the table: the highest **promise**, the last **vote**, and what is
-      committed.
-
-      Next, a write that gets stuck: only n1 will accept it.
+      Bob has the name. Each replica keeps three things per key: its highest **promise**, its last **vote**, and the committed value. Next, a write of x reaches only n1.
     notes: |
-      Point at the diagram: four round trips for one write. That is why nobody uses lightweight transactions for everything.
+      Recall the card: four round trips for one write. That is why nobody uses lightweight transactions for everything.
     speed: 0.03
     offer: Cut n1 off while it writes x = 1
     do: { cas: "x: nothing -> 1", via: n1, as: write }
     then:
       - { when: n1 is up, delay: 45ms, do: { cut: n1 > n2 n3 } }
     questions:
-      - ask: n1 has accepted x = 1, n2 and n3 have not. What will the client be told?
+      - ask: Only n1 will accept x = 1. What will the client be told?
         choices:
           - { text: "Applied", when: write succeeded }
           - { text: "Not applied", when: write was declined }
@@ -65,9 +59,7 @@ steps:
   - when: write is unknown
     title: Unknown is an answer
     words: |
-      A timeout does not mean “no”. The write is stored at n1, and the next **ballot** that hears of it will finish it.
-
-      Now somebody reads x from n2 and n3, which know nothing of it.
+      The client timed out, and that does not mean “no”. n1 has accepted x = 1, and any later **ballot** that hears of this **vote** will finish the write.
     notes: |
       Most programs take a timeout for a failure and try again. Ask what that does to “insert if absent”: the client may be
       told that the name is taken, by itself.
@@ -76,7 +68,7 @@ steps:
     offer: Read x without n1
     do: [{ heal: all }, { cut: n1 | n2 n3 }, { serialRead: x, via: n2, as: before }]
     questions:
-      - ask: The read finds nothing. Later somebody asks n1 and n2. Can x = 1 still appear?
+      - ask: A read without n1 will find nothing. Can x = 1 appear in a later read?
         when: after returned 1
         by: 2
         why: The read has proposed an empty update in a higher ballot. A quorum has accepted that, and it covers the old vote.
@@ -84,8 +76,7 @@ steps:
   - when: before succeeded
     title: The door is closed
     words: |
-      The read was answered with “nothing”, and that must stay true. So a serial read proposes, too: an **empty update**, which changes
-      nothing and outvotes what is older.
+      The read returned nothing, and that must stay true. So a read proposes too: *no change*, in a higher **ballot**. It overrides n1’s older **vote** for x = 1.
     notes: |
       Cassandra left this out until versions 3.0.24 and 3.11.10 (CASSANDRA-12126), to save a round trip. The scenario *Mistake: serial reads do not
       propose* shows the result.
@@ -104,6 +95,12 @@ steps:
       **Try on your own:** the scenarios *The same name twice* and *A read closes the door*.
     notes: |
       If there is time, open the scenario *Mistake: read along with the promises*, message by message.
+
+recap:
+  - "Compare-and-set writes a key only if it holds an expected value. Without a leader, that takes consensus for each key."
+  - "Cassandra’s lightweight transaction takes four round trips: prepare, read, propose and commit."
+  - "After a timeout the outcome is unknown: a later ballot may still finish the write."
+  - "A serial read also runs Paxos, so that an older unfinished write cannot appear after it."
 
 expect:
   - always no violation

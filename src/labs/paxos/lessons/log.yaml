@@ -19,10 +19,7 @@ setup: { config: { mode: log }, network: { latency: 10ms }, disk: { sync: 1ms } 
 steps:
   - title: A Paxos for each slot
     words: |
-      A database needs more than one value. It keeps a **log** of commands, and each **slot** of the log runs its own Paxos: what is
-      chosen in slot 7 stays there for ever.
-
-      Two phases for every command would be slow. The trick: a **promise** covers *all* slots at once.
+      A database needs a log of commands, so each **slot** of the log runs its own Paxos. Two phases per command would be slow. Instead, one **promise** covers all slots.
     notes: |
       *Single-decree Paxos* comes first, because it explains promises. Ask what a promise for all slots must
       report: the last vote of each slot.
@@ -41,9 +38,9 @@ steps:
     delay: 15ms
     title: A leader
     words: |
-      n1 has its **majority** and leads. For each command it now sends `Accept` alone: there and back, and the command is **chosen**.
+      n1 has promises from a **majority**, so it is the **leader**. For each command it now sends only `Accept`: one round trip, and the command is **chosen**.
     notes: |
-      Point at the diagram below: after the first fan of messages there are no more Prepares. It is the same as
+      After the first fan of messages there are no more Prepares. It is the same as
       AppendEntries in Raft.
     highlight: [n1]
     speed: 0.03
@@ -57,8 +54,7 @@ steps:
   - when: first succeeded
     title: Something gets lost
     words: |
-      Now n1’s messages are lost for a moment. Two clients write b, and n1 gives their commands **slots** 2 and 3. Then the network is whole
-      again, and a third client writes c, in slot 4.
+      a = 1 is **chosen** in slot 1. Next, n1’s messages for **slots** 2 and 3 get lost. Then the network recovers, and a third command takes slot 4.
     notes: |
       The leader may work on several slots at a time, here up to eight. That is what makes gaps possible; a Raft leader has none,
       because followers take entries in order only.
@@ -75,11 +71,9 @@ steps:
   - when: slot 4 is chosen
     title: A gap
     words: |
-      Slot 4 is chosen. In slots 2 and 3 only n1 has voted. Commands are executed in order, so c = 1 has to wait.
-
-      And now n1 crashes.
+      **Slot** 4 is **chosen**, but only n1 has voted in slots 2 and 3. Commands are executed in order, so c = 1 must wait behind the gap.
     notes: |
-      Let the room look at the table: which cells would a new leader hear of, if it asks n2 and n3?
+      Let the room look at the board: which cells would a new leader hear of, if it asks n2 and n3?
     highlight: [n1]
     speed: 0.05
     offer: Crash n1
@@ -97,10 +91,7 @@ steps:
     delay: 12ms
     title: No-ops
     words: |
-      n3 leads in its own **ballot**. It knows that slots 1 and 4 are chosen, so it skips them. No promise reports a vote in slots 2
-      and 3, so it fills them with **no-ops**.
-
-      The clients of the lost commands ask again, and get later slots. Nothing that was acknowledged is lost.
+      n3 leads in a higher **ballot**. No promise reported a vote in slots 2 and 3, so it fills them with **no-ops**. The clients of the lost commands retry and get later slots.
     notes: |
       Ask what n3 would do if it had not heard that slot 4 is chosen. The promises report the vote for c = 1, so by the rule of
       *Single-decree Paxos* it would propose that value again.
@@ -118,6 +109,12 @@ steps:
       **Try on your own:** the scenarios *Flexible quorums* and *A stable leader*.
     notes: |
       Open the scenario *Flexible quorums* if there is time, and ask what the leader’s crash costs there.
+
+recap:
+  - "Multi-Paxos runs one instance of Paxos for each slot of a log."
+  - "A leader runs phase 1 once for all slots. Each command then takes one round trip."
+  - "Slots can be chosen out of order, but commands are executed in order."
+  - "A new leader proposes every reported vote again, and fills the other gaps with no-ops."
 
 expect:
   - always no violation

@@ -80,6 +80,26 @@ export const glossary: Glossary = [
     source: 'Cassandra documentation, “Lightweight transactions”',
   },
   {
+    term: 'termination',
+    says: 'Every server that does not crash decides in the end.',
+    source: 'Cachin, Guerraoui & Rodrigues 2011 §5.1',
+  },
+  {
+    term: 'validity',
+    says: 'A server decides only a value that some server has proposed.',
+    source: 'Cachin, Guerraoui & Rodrigues 2011 §5.1',
+  },
+  {
+    term: 'integrity',
+    says: 'A server decides at most once: it never changes its decision.',
+    source: 'Cachin, Guerraoui & Rodrigues 2011 §5.1',
+  },
+  {
+    term: 'agreement',
+    says: 'No two servers decide different values.',
+    source: 'Cachin, Guerraoui & Rodrigues 2011 §5.1',
+  },
+  {
     term: 'livelock',
     forms: ['duelling proposers'],
     says: 'Servers keep working but make no progress, as when two proposers keep beating each other’s ballots.',

@@ -54,7 +54,7 @@ function Propose(props: Props) {
     then?.()
   }
   return (
-    <SplitButton primary label={`Propose ${value}`} optionsLabel="Value and server" onPress={(open) => (value === '' ? open() : propose())}>
+    <SplitButton primary uses="ask" label={`Propose ${value}`} optionsLabel="Value and server" onPress={(open) => (value === '' ? open() : propose())}>
       {(close) => (
         <form
           onSubmit={(event) => {
@@ -98,7 +98,7 @@ function Write(props: Props) {
   const requests = requestsOf(isLog, key, value, held)
   const [[, first]] = requests
   return (
-    <SplitButton primary label={`${isLog ? 'Write' : 'Insert'} ${key} = ${value}`} optionsLabel="Key, value and server" onPress={(open) => (problem === null ? ask(first) : open())}>
+    <SplitButton primary uses="ask" label={`${isLog ? 'Write' : 'Insert'} ${key} = ${value}`} optionsLabel="Key, value and server" onPress={(open) => (problem === null ? ask(first) : open())}>
       {(close) => {
         const send = (what: Request) => {
           ask(what)
@@ -151,16 +151,16 @@ function Field({ label, text, problem, onText }: { label: string; text: string; 
 /** Restarts a server that is down. If all are up, crashes the leader or the latest proposer. */
 function CrashOrRestart({ view, dispatch }: Props) {
   const down = view.servers.find(({ status }) => status === 'down')?.id
-  if (down !== undefined) return <Tool onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+  if (down !== undefined) return <Tool uses="restart" onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
   const busy = view.servers.find(({ rounds }) => rounds.length > 0) ?? view.servers[0]
   const id = view.leader ?? view.ballots[0]?.owner ?? busy?.id ?? ''
-  return <Tool onClick={() => dispatch({ type: 'crash', process: id })}>Crash {id === view.leader ? 'the leader' : id}</Tool>
+  return <Tool uses="crash" onClick={() => dispatch({ type: 'crash', process: id })}>Crash {id === view.leader ? 'the leader' : id}</Tool>
 }
 
 /** Starts a new run in which two proposers retry at once, or ends such a duel. */
 function Duel({ world, dispatch, begin }: Props) {
   if ((world.config as PaxosConfig).retry === 'at once')
-    return <Tool onClick={() => dispatch({ type: 'configure', config: { retry: 'backoff' } })}>Add a random wait</Tool>
+    return <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { retry: 'backoff' } })}>Add a random wait</Tool>
   if (begin === undefined) return null
   return (
     <Tool className="button paxos-duel" title="Starts a new run in which two proposers retry without waiting" onClick={() => begin({ config: { retry: 'at once', ownValues: 2 } })}>

@@ -1,5 +1,5 @@
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { GeneralsView } from '../view-model/view-types.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { GeneralsView } from '../../view-model/view-types.ts'
 import { LogGrid } from './LogGrid.tsx'
 import { Strip } from './Strip.tsx'
 import { Tree } from './Tree.tsx'

@@ -1,9 +1,9 @@
-import { ServerSelect } from '../../../ui/controls/ServerSelect.tsx'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import { Tool } from '../../../ui/Tool.tsx'
-import type { GeneralsConfig } from '../protocol/config.ts'
-import type { CouncilView, GeneralsView, OpinionView } from '../view-model/view-types.ts'
-import { personOf } from './describe.ts'
+import { ServerSelect } from '../../../../ui/controls/ServerSelect.tsx'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Tool } from '../../../../ui/Tool.tsx'
+import type { GeneralsConfig } from '../../protocol/config.ts'
+import type { CouncilView, GeneralsView, OpinionView } from '../../view-model/view-types.ts'
+import { personOf } from '../describe.ts'
 import { WhoToldWhom } from './WhoToldWhom.tsx'
 
 /** The reports that one lieutenant has received, and its decision. */
@@ -136,20 +136,20 @@ function WhyFour(props: LabProps<GeneralsView>) {
 
 function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
   const { mistakes } = world.config as GeneralsConfig
-  const liars = view.people.flatMap(({ id, traitor }) => (traitor === null ? [] : [id])).join()
+  const liars = view.people.flatMap(({ id, traitor }) => (traitor === null ? [] : [`${id} ${traitor}`])).join()
   return (
     <>
       <h3 className="section-title">Why do you need four?</h3>
       <p>
-        A lieutenant that hears two different orders <strong>cannot know who lies</strong>. If it overrules the
-        commander, a lying L2 makes it disobey a loyal one. If it trusts the commander, a lying C divides L1 and L2.
+        A lieutenant that hears two different orders <strong>cannot know who lies</strong>. If a tie means retreat, a lying L2 can make L1 ignore a loyal commander. If L1 always trusts the commander, a lying
+        C can split L1 and L2.
       </p>
       {begin !== undefined && (
-        <div className="generals-bar">
+        <div className="split-row">
           {FAILURES.map(({ label, id, plan, trusts }) => (
             <Tool
               key={id}
-              pressed={liars === id && mistakes.tieGoesToOwnOrder === trusts}
+              pressed={liars === `${id} ${plan}` && mistakes.tieGoesToOwnOrder === trusts}
               onClick={() =>
                 begin({
                   config: {
@@ -174,6 +174,6 @@ function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
 
 /** Each way to break a tie, with the traitor that defeats it. */
 const FAILURES = [
-  { label: 'Overrule C, and L2 lies', id: 'L2', plan: 'flip', trusts: false },
+  { label: 'A tie means retreat, and L2 lies', id: 'L2', plan: 'flip', trusts: false },
   { label: 'Trust C, and C lies', id: 'C', plan: 'split', trusts: true },
 ]

@@ -1,5 +1,5 @@
-import { DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { CouncilView } from '../view-model/view-types.ts'
+import { DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { CouncilView } from '../../view-model/view-types.ts'
 
 /** The commander's order as each general passed it on. A row with two different orders exposes its sender. */
 export function WhoToldWhom({ ids, told }: { ids: readonly string[]; told: CouncilView['told'] }) {

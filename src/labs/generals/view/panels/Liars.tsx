@@ -1,10 +1,10 @@
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { Value } from '../protocol/config.ts'
-import type { Plan } from '../protocol/state.ts'
-import type { GeneralsView, PersonView } from '../view-model/view-types.ts'
-import { listeners } from './actions.ts'
-import { canLie, PLANS } from './describe.ts'
-import { lie } from './lie.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { Value } from '../../protocol/config.ts'
+import type { Plan } from '../../protocol/state.ts'
+import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
+import { listeners } from '../actions.ts'
+import { canLie, PLANS } from '../describe.ts'
+import { lie } from '../lie.ts'
 
 /** Sets each participant's plan and fixed orders. */
 export function Liars(props: LabProps<GeneralsView>) {
@@ -16,7 +16,7 @@ export function Liars(props: LabProps<GeneralsView>) {
         <h3 className="section-title">Nobody lies here</h3>
         <p>
           Two loyal generals, and messengers who may be lost: that is enough to make agreement impossible. Choose
-          another problem below the stage to play the traitor.
+          the topic Byzantine generals to play the traitor.
         </p>
       </section>
     )

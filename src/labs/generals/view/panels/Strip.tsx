@@ -1,8 +1,8 @@
-import { percent } from '../../../kit/text.ts'
-import { DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { ArmiesView, GeneralsView, StripRow } from '../view-model/view-types.ts'
-import { Count } from './GeneralsBar.tsx'
+import { percent } from '../../../../kit/text.ts'
+import { DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { ArmiesView, GeneralsView, StripRow } from '../../view-model/view-types.ts'
+import { Count } from '../Count.tsx'
 
 /** Shows why no number of acknowledgements is enough, with a row for each message that can be lost. */
 export function Strip({ armies, begin }: LabProps<GeneralsView> & { armies: ArmiesView }) {
@@ -43,7 +43,7 @@ function triedText({ most, patterns, alone }: ArmiesView['tried']): string {
   const bound = `Every loss pattern is tried for up to ${most} messengers`
   return patterns === 0
     ? `${bound}. This plan has more, and the rows above prove it for any number.`
-    : `${bound}. With this plan, one army is alone in ${alone.toLocaleString('en')} of ${patterns.toLocaleString('en')}.`
+    : `${bound}. This plan has ${patterns.toLocaleString('en')} patterns, and one army attacks alone in ${alone.toLocaleString('en')} of them.`
 }
 
 const isAlone = ({ first, second }: StripRow): boolean => first !== second

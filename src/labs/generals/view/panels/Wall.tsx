@@ -1,6 +1,6 @@
-import { type Column, DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { GeneralsView, WallView } from '../view-model/view-types.ts'
+import { type Column, DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { GeneralsView, WallView } from '../../view-model/view-types.ts'
 
 const SIGNS = { up: '✓ up', down: '✕ down', unclear: '? unclear' } as const
 

@@ -1,6 +1,6 @@
-import { type Column, DataTable } from '../../../ui/controls/DataTable.tsx'
-import type { LabProps } from '../../../ui/lab-view.ts'
-import type { CellView, GeneralsView, LogView } from '../view-model/view-types.ts'
+import { type Column, DataTable } from '../../../../ui/controls/DataTable.tsx'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { CellView, GeneralsView, LogView } from '../../view-model/view-types.ts'
 
 const SIGNS: Readonly<Record<CellView['state'], string>> = {
   empty: '',

@@ -1,0 +1,25 @@
+format: 1
+lab: generals
+title: Which monitor is right?
+about: The link between two datacentres breaks. Every server still runs, but each monitor reports the other side as down.
+topic: monitors
+seed: 1
+servers: 6
+speed: 0.07
+setup: { network: { latency: 45ms }, config: { problem: monitors } }
+script:
+  - at: 0ms
+    title: Every server reports to both monitors.
+    say: A monitor that gets no report for 150 ms believes that the server is down.
+  - at: 120ms
+    title: The link between the datacentres breaks.
+    say: Nobody tells the monitors. They only notice that reports stop.
+    do: { cut: m1 s1 s2 | m2 s3 s4 }
+  - when: m1 takes s3 to be down and m1 takes s4 to be down and m2 takes s1 to be down and m2 takes s2 to be down
+    title: All four servers run, but each monitor says that two are down.
+    say: "From outside, a cut looks just like a crash. Try this: heal the network."
+    pause: true
+expect:
+  - the monitors differ about s1 and the monitors differ about s4
+  - always no violation
+until: 1s

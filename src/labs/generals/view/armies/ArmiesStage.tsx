@@ -1,0 +1,209 @@
+import { range } from 'd3'
+import type { Status } from '../../../../kernel/types.ts'
+import { hueColor } from '../../../../ui/hue.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Move } from '../../../../ui/motion/Move.tsx'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
+import { pathOf } from '../../../../ui/stage/scene/plan.ts'
+import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Card, Person, Pill, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { letterText } from '../../narration/labels.ts'
+import type { ArmiesView, GeneralsView } from '../../view-model/view-types.ts'
+import { describe, personOf } from '../describe.ts'
+import { Cage, Castle, General, Soldier, Tent } from './figures.tsx'
+import { Landscape, Runner } from './Landscape.tsx'
+import { Outcomes } from './Outcomes.tsx'
+import { type ArmiesPlan, groundAt, planArmies, roadAt, roadBetween, type Terrain } from './terrain.ts'
+
+const look: LookOf = ({ from, to, payload }, plan) => ({
+  text: payload ?? undefined,
+  route: roadBetween((plan as ArmiesPlan).terrain, from, to, 26) ?? undefined,
+})
+const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 760, height: 350 })
+const noIsland = () => null
+
+/** Two armies on their hills. The enemy holds the valley that every messenger must cross. */
+export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView }) {
+  const { view, armies, world } = props
+  const { words, arrived, lost, captives, rows, dawn } = armies
+  const hasJob = world.processes.some(({ id, timers }) => id === 'A1' && timers.some(({ timer }) => timer.startsWith('repeat')))
+  const isSettled = lost !== null || arrived === words
+  return (
+    <Scene {...props} label="Two armies and the valley between them" className="generals" plan={planArmies} least={least} message={look} island={noIsland} under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} />}>
+      {({ terrain, spots }) => (
+        <>
+          <Enemy terrain={terrain} status={personOf(view, 'B')?.status ?? null} label={describe(view, 'B')} />
+          {(['A1', 'A2'] as const).map((id) => {
+            const { status = 'up', standing = '' } = personOf(view, id) ?? {}
+            return <Army key={id} {...{ terrain, id, status, standing, words, arrived, lost }} label={describe(view, id)} />
+          })}
+          <Capture terrain={terrain} lost={lost} captives={captives} />
+          {world.flights.slice(0, 16).map((flight) => (
+            <Runner key={flight.id} terrain={terrain} flight={flight} />
+          ))}
+          {(hasJob || world.flights.some(({ from, to }) => from === 'c1' || to === 'c1')) && <Person x={spots.get('c1')?.x ?? 0} y={spots.get('c1')?.y ?? 0} size={0.7} />}
+          <Outcomes terrain={terrain} rows={rows} current={isSettled ? arrived : null} />
+        </>
+      )}
+    </Scene>
+  )
+}
+
+/** `status` is null if the enemy is only scenery, because the network loses the messengers. */
+const Enemy = memoByValue(function Enemy({ terrain, status, label }: { terrain: Terrain; status: Status | null; label: string }) {
+  const { x = 0, y = 0 } = useScene().plan.spots.get('B') ?? {}
+  const { size, narrow, isShort } = terrain
+  const castle = (
+    <>
+      <g transform={`translate(0 ${66 * size}) scale(${size * (narrow ? 0.8 : 0.95)})`}>
+        <Castle />
+      </g>
+      {!narrow && (
+        <text className="title mid" y={-92 * size} style={{ fill: 'var(--dim)', fontSize: isShort ? 15 : 20 }}>
+          the enemy
+        </text>
+      )}
+    </>
+  )
+  if (status === null) return <g transform={`translate(${x} ${y})`}>{castle}</g>
+  return (
+    <Server id="B" label={label} status={status}>
+      {castle}
+      <StatusBadge status={status} x={70 * size} y={-50 * size} />
+    </Server>
+  )
+})
+
+interface ArmyProps extends Pick<ArmiesView, 'words' | 'arrived' | 'lost'> {
+  terrain: Terrain
+  id: 'A1' | 'A2'
+  label: string
+  status: Status
+  standing: string
+}
+
+const Army = memoByValue(function Army(props: ArmyProps) {
+  const { terrain, id, label, status, standing } = props
+  const { width, peak, size, narrow } = terrain
+  const { x: homeX = 0, y: homeY = 0 } = useScene().plan.spots.get(id) ?? {}
+  const side = id === 'A1' ? -1 : 1
+  const marches = standing === 'attacks'
+  const gap = (marches ? 40 : 34) * size
+  const front = peak * (marches ? (narrow ? 0.54 : 0.44) : narrow ? 0.62 : 0.73)
+  const at = (distance: number) => {
+    const x = width / 2 + side * distance
+    return { x: x - homeX, y: groundAt(terrain, x) + 6 * size - homeY }
+  }
+  const scale = (times: number) => `scale(${-side * size * times} ${size * times})`
+  const tent = at(peak * (narrow ? 1.07 : 1.2))
+  return (
+    <>
+      <Server id={id} label={label} status={status}>
+        <g className="figure" style={{ color: hueColor(side < 0 ? 1 : 2) }} opacity={status === 'down' ? 0.35 : 1}>
+          <g transform={`translate(${tent.x} ${tent.y}) ${scale(1)}`}>
+            <Tent />
+          </g>
+          {range(narrow ? 3 : 6).map((rank) => (
+            <Move key={rank} {...at(front + (rank === 0 ? 0 : (rank + 0.4) * gap))}>
+              <g transform={scale(rank === 0 ? 1.35 : 1)}>{rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}</g>
+            </Move>
+          ))}
+        </g>
+        <StatusBadge status={status} x={0} y={-40 * size} />
+      </Server>
+      <Speech {...props} side={side} />
+      <Mail {...props} side={side} />
+    </>
+  )
+})
+
+/** What a general knows, in two halves. It cannot see what became of its own last message. */
+function thoughtsOf({ id, words, arrived, standing }: ArmyProps): [string, string] {
+  const parity = id === 'A1' ? 0 : 1
+  const last = arrived % 2 === parity ? arrived : arrived - 1
+  const isDawn = standing !== 'waits for dawn'
+  if (last <= 0 && id === 'A2') return isDawn ? ['No order', 'has come.'] : ['I wait for', 'an order.']
+  if (last <= 0) return isDawn && words > 1 ? ['No reply. Did my', 'order get through?'] : ['Will my order', 'get through?']
+  if (last === words) return ['I have the last', 'message.']
+  if (last === 1) return ['I have the order,', 'and I have replied.']
+  return [`I sent message ${last + 1}.`, 'Did it arrive?']
+}
+
+function Speech(props: ArmyProps & { side: number }) {
+  const { terrain, id, standing, status, side } = props
+  const { narrow, isShort, speechHeight: height } = terrain
+  const width = narrow ? terrain.width / 2 - 12 : isShort ? 290 : 340
+  const x = terrain.width / 2 + side * (narrow ? width / 2 + 4 : terrain.peak * 0.85) - width / 2
+  const [first, second] = thoughtsOf(props)
+  const pad = narrow || isShort ? 14 : 24
+  const lines = status === 'down' || standing === 'forgot all' ? [] : narrow ? [`“${first}`, `${second}”`] : [`“${first} ${second}”`]
+  return (
+    <g transform={`translate(${x} ${isShort ? 4 : 10})`} aria-hidden="true">
+      <Card x={0} y={0} width={width} height={height} rx={16} />
+      <path className="card" d={`M${width / 2 - 11} ${height - 1}l11 12 11 -12`} />
+      <text className="name" x={pad} y={height * (narrow ? 0.34 : 0.44)} style={{ fill: hueColor(side < 0 ? 1 : 2), fontSize: narrow ? 18 : isShort ? 20 : 26 }}>
+        {id} {status === 'up' ? standing : `is ${status}`}
+      </text>
+      {lines.map((line, i) => (
+        <text key={line} x={pad} y={narrow ? height * 0.61 + i * 17 : height * 0.79} style={{ fontSize: narrow || isShort ? 14 : 16 }}>
+          {line}
+        </text>
+      ))}
+    </g>
+  )
+}
+
+const letterOf = (n: number, narrow: boolean): string => (narrow && n === 1 ? 'Attack' : letterText(n))
+
+/** The latest letter on an army's hill, or the place of the one that never came. */
+function Mail({ terrain, side, arrived, lost }: ArmyProps & { side: number }) {
+  const { width, peak, floor, narrow, isShort } = terrain
+  const isOwn = (n: number) => n > 0 && n % 2 === (side < 0 ? 0 : 1)
+  const n = [lost ?? 0, arrived, arrived - 1].find(isOwn)
+  const earlier = Math.floor(((n ?? 1) - 1) / 2)
+  return (
+    <Presence>
+      {n !== undefined && (
+        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 1)} y={floor + (narrow || isShort ? 26 : -36)}>
+          <g className={n === lost ? 'generals-missing' : undefined}>
+            <Pill text={letterOf(n, narrow)} color={n === lost ? 'var(--ink)' : hueColor(2 - (n % 2))} hollow={n === lost} />
+          </g>
+          <text className="mid" y={34} style={{ fontSize: narrow ? 13 : 15 }}>
+            {n === lost ? 'never arrived' : earlier > 0 ? `and ${earlier} before` : 'arrived'}
+          </text>
+        </Appear>
+      )}
+    </Presence>
+  )
+}
+
+const Capture = memoByValue(function Capture({ terrain, lost, captives }: { terrain: Terrain } & Pick<ArmiesView, 'lost' | 'captives'>) {
+  const { width, size, narrow } = terrain
+  const color = hueColor(lost === null ? null : 2 - (lost % 2))
+  const trail = lost === null ? null : roadBetween(terrain, lost % 2 === 1 ? 'A1' : 'A2', 'B')
+  return (
+    <>
+      {trail !== null && <path className="generals-trail" d={pathOf(trail, 0, 0.92, 40)} stroke={color} strokeWidth={5 * size} strokeDasharray={`0 ${13 * size}`} />}
+      <Presence>
+        {(lost !== null || captives > 0) && (
+          <Appear x={width / 2} y={roadAt(terrain, width / 2) + 8 * size}>
+            <g className="figure" style={{ color: 'var(--dim)' }} transform={`translate(${-68 * size} 0) scale(${size * 0.9})`}>
+              <Soldier />
+            </g>
+            <g className="figure" style={{ color }} transform={`scale(${size})`}>
+              <Cage />
+            </g>
+            {lost !== null && <Pill x={lost === 1 && !narrow ? -66 : -44} y={26} text={letterOf(lost, narrow)} color={color} />}
+            <text className="title" x={lost === null ? -40 : 14} y={32} style={{ fill: 'var(--bad)', fontSize: narrow ? 14 : 18 }}>
+              {captives > 1 || lost === null ? `${captives} captured` : 'captured'}
+            </text>
+          </Appear>
+        )}
+      </Presence>
+    </>
+  )
+})
