@@ -82,7 +82,7 @@ steps:
         why: Each finds a quorum with the two liars, and the two quorums share nobody loyal.
 
   - when: two loyal replicas differ
-    delay: 5ms
+    delay: 22ms
     title: One traitor too many
     words: |
       r2 and r3 are loyal, but executed different requests at one number: see the two colours. Four **replicas** withstand one **traitor**. Two traitors would take seven.

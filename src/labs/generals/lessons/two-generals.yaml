@@ -48,7 +48,7 @@ steps:
     do: { drop: A1 > A2 }
     unless: one army attacks alone
     questions:
-      - ask: The third message is lost. Who attacks at dawn?
+      - ask: Read the table. If the third message is lost, who attacks?
         choices:
           - { text: Both, when: both armies attack }
           - { text: One of them alone, when: one army attacks alone }

@@ -54,13 +54,17 @@ function viewLieutenant(world: World<Generals>, id: ProcessId, state: GeneralSta
   const all = world.ids('server')
   const [commander = '', ...lieutenants] = all
   const { held, decided } = state
-  if (state.kind === 'signed') return { id, decided, reports: Object.values(held).map((value) => ({ from: commander, value })) }
+  if (state.kind === 'signed')
+    return { id, decided, reports: Object.values(held).map((value) => ({ from: commander, value })) }
   const depth = roundsOf(world.config)
   const rule = { all, self: id, depth, ownWinsTie: world.config.mistakes.tieGoesToOwnOrder }
   const reports = (depth === 1 ? [id] : lieutenants).map((from) => {
     if (from === id) return { from: commander, value: held[commander] ?? null }
     const path = [commander, from]
-    return { from, value: depth > 2 && decided !== null ? opinion(rule, held, path).value : (held[pathKey(path)] ?? null) }
+    return {
+      from,
+      value: depth > 2 && decided !== null ? opinion(rule, held, path).value : (held[pathKey(path)] ?? null),
+    }
   })
   return { id, reports, decided }
 }

@@ -18,11 +18,19 @@ export function Count({ label, value, min, max, onChange }: CountProps) {
   return (
     <span className="generals-count" role="group" aria-label={`${label}: ${value}`}>
       <span>{label}</span>
-      <Tool label={`${label}: one less`} disabled={why(value <= min, `${min} is the least`)} onClick={() => onChange?.(value - 1)}>
+      <Tool
+        label={`${label}: one less`}
+        disabled={why(value <= min, `${min} is the least`)}
+        onClick={() => onChange?.(value - 1)}
+      >
         −
       </Tool>
       <strong>{value}</strong>
-      <Tool label={`${label}: one more`} disabled={why(value >= max, `${max} is the most`)} onClick={() => onChange?.(value + 1)}>
+      <Tool
+        label={`${label}: one more`}
+        disabled={why(value >= max, `${max} is the most`)}
+        onClick={() => onChange?.(value + 1)}
+      >
         +
       </Tool>
     </span>

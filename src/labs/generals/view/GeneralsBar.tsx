@@ -22,7 +22,8 @@ export function GeneralsBar(props: Props) {
 const configOf = ({ world }: Props): GeneralsConfig => world.config as GeneralsConfig
 
 /** Starts a new run with one setting changed. */
-const setter = ({ begin }: Props, key: keyof GeneralsConfig) => begin && ((to: number) => begin({ config: { [key]: to } }))
+const setter = ({ begin }: Props, key: keyof GeneralsConfig) =>
+  begin && ((to: number) => begin({ config: { [key]: to } }))
 
 function ArmyTools(props: Props) {
   const { begin, dispatch } = props
@@ -30,13 +31,22 @@ function ArmyTools(props: Props) {
   return (
     <>
       <Count label="Messages" value={words} min={1} max={16} onChange={setter(props, 'words')} />
-      <SplitButton label={begin ? 'Run again' : 'Plan'} optionsLabel="Plan and enemy" {...(begin && { onPress: () => begin({}) })}>
+      <SplitButton
+        label={begin ? 'Rerun' : 'Plan'}
+        optionsLabel="Plan and enemy"
+        {...(begin && { onPress: () => begin({}) })}
+      >
         {(close) => (
           <>
             <Count label="Messengers each" value={copies} min={1} max={16} onChange={setter(props, 'copies')} />
             <Count label="May be missing" value={spare} min={0} max={8} onChange={setter(props, 'spare')} />
             <Option label="Enemy">
-              <select className="select" value={capture} disabled={begin === undefined} onChange={({ target }) => begin?.({ config: { capture: target.value } })}>
+              <select
+                className="select"
+                value={capture}
+                disabled={begin === undefined}
+                onChange={({ target }) => begin?.({ config: { capture: target.value } })}
+              >
                 <option value="worst">knows the plan</option>
                 <option value="random">captures at random</option>
                 <option value="network">leaves it to you</option>
@@ -65,10 +75,18 @@ function MonitorTools(props: Props) {
   const servers = world.processes.length + (thirdMonitor ? -1 : 1)
   return (
     <>
-      <Tool uses="setting" pressed={exchange} onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}>
+      <Tool
+        uses="setting"
+        pressed={exchange}
+        onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}
+      >
         Compare notes
       </Tool>
-      <Tool pressed={thirdMonitor} disabled={begin === undefined ? FIXED : null} onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers, replay: true })}>
+      <Tool
+        pressed={thirdMonitor}
+        disabled={begin === undefined ? FIXED : null}
+        onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers, replay: true })}
+      >
         Third monitor
       </Tool>
     </>
@@ -82,7 +100,11 @@ function CouncilTools(props: Props) {
   const isSigned = view.problem === 'signed'
   const fixed = begin === undefined ? FIXED : null
   const signatures = (className: string) => (
-    <Tool className={className} disabled={fixed} onClick={() => begin?.({ config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals })}>
+    <Tool
+      className={className}
+      disabled={fixed}
+      onClick={() => begin?.({ config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals })}
+    >
       Signatures: {isSigned ? 'on' : 'off'}
     </Tool>
   )
@@ -92,8 +114,17 @@ function CouncilTools(props: Props) {
         {() => (
           <>
             <WhoLies {...props} />
-            <Count label="Traitors to withstand" value={traitors} min={0} max={Math.min(3, generals - 2)} onChange={setter(props, 'traitors')} />
-            <Tool disabled={fixed} onClick={() => begin?.({ config: { order: order === 'attack' ? 'retreat' : 'attack' } })}>
+            <Count
+              label="Traitors to withstand"
+              value={traitors}
+              min={0}
+              max={Math.min(3, generals - 2)}
+              onChange={setter(props, 'traitors')}
+            />
+            <Tool
+              disabled={fixed}
+              onClick={() => begin?.({ config: { order: order === 'attack' ? 'retreat' : 'attack' } })}
+            >
               Commander’s order: {order}
             </Tool>
             {signatures('button generals-narrow')}
@@ -101,7 +132,13 @@ function CouncilTools(props: Props) {
         )}
       </SplitButton>
       {signatures('button generals-wide')}
-      <Count label="Generals" value={generals} min={3} max={!isSigned && traitors > 2 ? 10 : 13} onChange={begin && ((servers) => begin({ servers }))} />
+      <Count
+        label="Generals"
+        value={generals}
+        min={3}
+        max={!isSigned && traitors > 2 ? 10 : 13}
+        onChange={begin && ((servers) => begin({ servers }))}
+      />
     </>
   )
 }
@@ -122,7 +159,12 @@ function WhoLies(props: Props) {
   }
   return (
     <Option label="Traitor">
-      <select className="select" aria-label="Traitor" value={liars.length > 1 ? 'several' : (liars[0]?.id ?? '')} onChange={({ target }) => change(target.value)}>
+      <select
+        className="select"
+        aria-label="Traitor"
+        value={liars.length > 1 ? 'several' : (liars[0]?.id ?? '')}
+        onChange={({ target }) => change(target.value)}
+      >
         <option value="" disabled={(view.council === null || begin === undefined) && liars.length > 0}>
           nobody
         </option>
@@ -141,13 +183,21 @@ function ReplicaTools(props: Props) {
   const ask = (client: string, operation: Operation) => ({ type: 'invoke', client, operation }) as const
   // Another value each time, so that two requests differ.
   const write = (client: string, offset = 1) => ask(client, { type: 'write', key: 'x', value: String(asked + offset) })
-  const loyal = view.people.filter(({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up')
+  const loyal = view.people.filter(
+    ({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up',
+  )
   const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
   // A lying primary needs two requests that it can tell apart.
   const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [write('c1'), write('c2', 2)])
   return (
     <>
-      <SplitButton primary uses="ask" label={`Write x = ${asked + 1}`} optionsLabel="Requests and replicas" onPress={() => dispatch(write('c1'))}>
+      <SplitButton
+        primary
+        uses="ask"
+        label={`Write x = ${asked + 1}`}
+        optionsLabel="Requests and replicas"
+        onPress={() => dispatch(write('c1'))}
+      >
         {() => (
           <>
             <div className="split-row">
@@ -159,7 +209,13 @@ function ReplicaTools(props: Props) {
               </Tool>
             </div>
             <WhoLies {...props} />
-            <Count label="Replicas" value={replicas.length} min={4} max={13} onChange={begin && ((servers) => begin({ servers }))} />
+            <Count
+              label="Replicas"
+              value={replicas.length}
+              min={4}
+              max={13}
+              onChange={begin && ((servers) => begin({ servers }))}
+            />
           </>
         )}
       </SplitButton>

@@ -16,26 +16,56 @@ export function caption(view: GeneralsView, world: WorldView): Caption | null {
 function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption {
   const standings = ['A1', 'A2'].map((id) => ({ id, standing: personOf(view, id)?.standing }))
   if (standings.some(({ standing }) => standing === 'waits for dawn'))
-    return { text: 'Two armies must attack together at dawn. Alone, either loses.', hint: 'Try this: click a messenger’s letter and drop it.' }
+    return {
+      text: 'Two armies must attack together at dawn. Alone, either loses.',
+      hint: 'Try this: click a messenger’s letter and drop it.',
+    }
   const attackers = standings.filter(({ standing }) => standing === 'attacks').map(({ id }) => id)
-  const hint = words < 4 ? 'Try this: add one more message. Does it help?' : 'No number of messages helps: the sender of the last one never knows if it arrived.'
-  if (attackers.length === 2) return { text: 'Both armies attack at dawn, and win.', hint: 'The red column shows that one lost messenger could have ruined it.', tone: 'good' }
+  const hint =
+    words < 4
+      ? 'Try this: add one more message. Does it help?'
+      : 'No number of messages helps: the sender of the last one never knows if it arrived.'
+  if (attackers.length === 2)
+    return {
+      text: 'Both armies attack at dawn, and win.',
+      hint: 'The red column shows that one lost messenger could have ruined it.',
+      tone: 'good',
+    }
   const cause = lost === null ? 'At dawn' : `Message ${lost} of ${words} was captured, so at dawn`
-  return attackers.length === 1 ? { text: `${cause} ${attackers[0]} attacks alone.`, hint, tone: 'bad' } : { text: `${cause} nobody attacks.`, hint }
+  return attackers.length === 1
+    ? { text: `${cause} ${attackers[0]} attacks alone.`, hint, tone: 'bad' }
+    : { text: `${cause} nobody attacks.`, hint }
 }
 
 function wallCaption({ machines }: WallView, { cuts, config }: WorldView): Caption {
-  const names = (list: WallView['machines']) => listOf(list.map(({ id }) => id), { max: 4 })
+  const names = (list: WallView['machines']) =>
+    listOf(
+      list.map(({ id }) => id),
+      { max: 4 },
+    )
   const differ = machines.filter(({ verdicts }) => new Set(verdicts).size > 1 || verdicts.includes('unclear'))
   const wrong = machines.filter(({ up, verdicts }) => up && verdicts.every((one) => one === 'down'))
   if (differ.length > 0) {
-    const hint = cuts.length > 0 ? 'A cut looks just like a crash. Try this: heal the network.' : (config as GeneralsConfig).exchange ? 'With two monitors, neither can tell who lies. Try this: add a third.' : 'Try this: let them compare notes.'
+    const hint =
+      cuts.length > 0
+        ? 'A cut looks just like a crash. Try this: heal the network.'
+        : (config as GeneralsConfig).exchange
+          ? 'With two monitors, neither can tell who lies. Try this: add a third.'
+          : 'Try this: let them compare notes.'
     return { text: `The monitors cannot agree on ${names(differ)}.`, hint, tone: 'bad' }
   }
-  if (wrong.length > 0) return { text: `All monitors agree about ${names(wrong)}, and all are wrong.`, hint: 'Agreement is not truth.', tone: 'bad' }
+  if (wrong.length > 0)
+    return {
+      text: `All monitors agree about ${names(wrong)}, and all are wrong.`,
+      hint: 'Agreement is not truth.',
+      tone: 'bad',
+    }
   const down = machines.filter(({ verdicts }) => verdicts[0] === 'down')
   return {
-    text: down.length === 0 ? 'The monitors agree: every server is up.' : `The monitors agree: ${names(down)} ${down.length === 1 ? 'is' : 'are'} down.`,
+    text:
+      down.length === 0
+        ? 'The monitors agree: every server is up.'
+        : `The monitors agree: ${names(down)} ${down.length === 1 ? 'is' : 'are'} down.`,
     hint: 'Try this: click a server and crash it, or make it a traitor.',
     tone: 'good',
   }
@@ -43,10 +73,16 @@ function wallCaption({ machines }: WallView, { cuts, config }: WorldView): Capti
 
 function councilCaption({ people, promise, problem }: GeneralsView, { outcome }: CouncilView): Caption {
   const liars = people.filter(({ traitor }) => traitor !== null).map(({ id }) => id)
-  if (outcome === null) return { text: 'Loyal lieutenants must agree, and must obey a loyal commander.', hint: 'They tell each other what they heard, and then decide.' }
+  if (outcome === null)
+    return {
+      text: 'Loyal lieutenants must agree, and must obey a loyal commander.',
+      hint: 'They tell each other what they heard, and then decide.',
+    }
   const isTooFew = problem === 'oral' && people.length === 3
   if (!outcome.good) {
-    const hint = isTooFew ? 'Three generals cannot survive a traitor. Try this: add a fourth, or switch on signatures.' : (promise?.says ?? '')
+    const hint = isTooFew
+      ? 'Three generals cannot survive a traitor. Try this: add a fourth, or switch on signatures.'
+      : (promise?.says ?? '')
     return { text: `${outcome.says}.`, hint, tone: 'bad' }
   }
   if (liars.length === 0) return { text: `${outcome.says}.`, hint: 'Try this: choose a traitor.', tone: 'good' }
@@ -57,13 +93,26 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
       : promise?.holds === false
         ? `${promise.says} Try this: change a lie.`
         : 'Try this: click an order to change it. Then try with three generals.'
-  return { text: `${outcome.says}, despite the ${liars.length === 1 ? 'traitor' : 'traitors'} ${listOf(liars)}.`, hint, tone: 'good' }
+  return {
+    text: `${outcome.says}, despite the ${liars.length === 1 ? 'traitor' : 'traitors'} ${listOf(liars)}.`,
+    hint,
+    tone: 'good',
+  }
 }
 
 function logCaption({ people, promise }: GeneralsView, { split, asked }: LogView): Caption {
   if (split !== null)
-    return { text: `${listOf(split.ids)} are loyal, but executed different requests at number ${split.number}.`, hint: promise?.says ?? '', tone: 'bad' }
-  if (asked === 0) return { text: 'The replicas must execute the same requests in the same order.', hint: 'Try this: write a value.' }
+    return {
+      text: `${listOf(split.ids)} are loyal, but executed different requests at number ${split.number}.`,
+      hint: promise?.says ?? '',
+      tone: 'bad',
+    }
+  if (asked === 0)
+    return { text: 'The replicas must execute the same requests in the same order.', hint: 'Try this: write a value.' }
   const hasLiar = people.some(({ traitor }) => traitor !== null)
-  return { hint: hasLiar ? `${promise?.says} Try this: let one more replica lie.` : 'Try this: let the primary lie. Do the others still agree?' }
+  return {
+    hint: hasLiar
+      ? `${promise?.says} Try this: let one more replica lie.`
+      : 'Try this: let the primary lie. Do the others still agree?',
+  }
 }

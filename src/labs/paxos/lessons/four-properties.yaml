@@ -87,7 +87,6 @@ steps:
       n1 decided null before its crash, and now it has decided blue: **integrity** fails. Anything that n1 did because of its first decision cannot be taken back.
     notes: |
       Validity, agreement and integrity are safety properties: once broken, they stay broken.
-    highlight: [n1]
 
   - delay: 1ms
     title: What to read

@@ -107,7 +107,6 @@ steps:
     notes: |
       This one rule makes the value safe: every later ballot repeats it. The card shows the reports of this run.
       Ask why the *highest* vote and not the most frequent one; the scenario *Two of three say x* is the answer.
-    highlight: [n1]
     speed: 0.05
 
   - delay: 1ms

@@ -86,14 +86,19 @@ function tellVote(id: ProcessId, { ballot, value }: Extract<Note, { type: 'voted
     diskOf(world, one)?.record.some((mark) => mark.ballot === ballot && mark.value === value.id),
   ).length
   return votes === acceptQuorum(world, servers.length)
-    ? say(`With ${votes} of ${servers.length} votes in ballot ${ballotText(ballot)}, ${value.id} is chosen`, [id], 'good')
+    ? say(
+        `With ${votes} of ${servers.length} votes in ballot ${ballotText(ballot)}, ${value.id} is chosen`,
+        [id],
+        'good',
+      )
     : say(text, [id])
 }
 
 function tellAsked(id: ProcessId, note: Extract<Note, { type: 'asks' }>, world: World<Paxos>): Sentence {
   const { ballot, value, bound } = note
   const text = valueText(value)
-  if (bound === null) return say(`No promise for ballot ${ballotText(ballot)} reports a vote, so ${id} proposes ${text}`, [id])
+  if (bound === null)
+    return say(`No promise for ballot ${ballotText(ballot)} reports a vote, so ${id} proposes ${text}`, [id])
   const { wanted = text, promises = [] } = valueState(world, id)?.proposals.find((one) => one.ballot === ballot) ?? {}
   const witness = promises.find(({ votes }) => votes[0]?.vote.ballot === bound)?.from ?? 'An acceptor'
   const reason = `${witness} reported a vote for ${text}, so ${id} must propose ${text}`

@@ -30,6 +30,6 @@ export function hueOf(id: string): number {
   const known = COLOURS.indexOf(id as (typeof COLOURS)[number])
   if (known >= 0) return known
   let sum = 0
-  for (let i = 0; i < id.length; i++) sum = (sum * 31 + id.charCodeAt(i)) % 7
+  for (let i = 0; i < id.length; i++) sum = (sum * 2 + id.charCodeAt(i)) % 7
   return 1 + sum
 }

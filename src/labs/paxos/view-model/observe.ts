@@ -32,7 +32,11 @@ export const observeLog = (world: World<Paxos>, window: Window): PaxosView => ({
   log: viewLog(world, window),
 })
 
-export const observeKeys = (world: World<Paxos>): PaxosView => ({ ...commonView(world), keys: viewKeys(world), latestKey: latestKey(world) })
+export const observeKeys = (world: World<Paxos>): PaxosView => ({
+  ...commonView(world),
+  keys: viewKeys(world),
+  latestKey: latestKey(world),
+})
 
 function commonView(world: World<Paxos>): PaxosView {
   const { mode } = world.config

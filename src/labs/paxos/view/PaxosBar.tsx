@@ -54,7 +54,13 @@ function Propose(props: Props) {
     then?.()
   }
   return (
-    <SplitButton primary uses="ask" label={`Propose ${value}`} optionsLabel="Value and server" onPress={(open) => (value === '' ? open() : propose())}>
+    <SplitButton
+      primary
+      uses="ask"
+      label={`Propose ${value}`}
+      optionsLabel="Value and server"
+      onPress={(open) => (value === '' ? open() : propose())}
+    >
       {(close) => (
         <form
           onSubmit={(event) => {
@@ -62,7 +68,12 @@ function Propose(props: Props) {
             if (value !== '') propose(close)
           }}
         >
-          <Field label="Value" text={draft} onText={setTyped} problem={value === '' ? 'Type a value to propose, such as green.' : null} />
+          <Field
+            label="Value"
+            text={draft}
+            onText={setTyped}
+            problem={value === '' ? 'Type a value to propose, such as green.' : null}
+          />
           {select}
           <div className="split-row">
             <Tool submits className="button primary">
@@ -88,7 +99,10 @@ function Write(props: Props) {
   const { view } = props
   const isLog = view.mode === 'log'
   const [draft, setDraft] = useState<{ key?: string; value?: string }>({})
-  const { via, ask, select } = useClient(props, view.servers.find(({ id }) => id === view.leader) ?? view.servers.findLast(isUp))
+  const { via, ask, select } = useClient(
+    props,
+    view.servers.find(({ id }) => id === view.leader) ?? view.servers.findLast(isUp),
+  )
   const usual = isLog ? String((view.log?.lastSlot ?? 0) + 1) : 'eve'
   const { key = isLog ? 'x' : (view.latestKey ?? 'name'), value = usual } = draft
   const keyProblem = /^\w+$/.test(key) ? null : 'A key has letters, digits and _ only, such as x.'
@@ -98,7 +112,13 @@ function Write(props: Props) {
   const requests = requestsOf(isLog, key, value, held)
   const [[, first]] = requests
   return (
-    <SplitButton primary uses="ask" label={`${isLog ? 'Write' : 'Insert'} ${key} = ${value}`} optionsLabel="Key, value and server" onPress={(open) => (problem === null ? ask(first) : open())}>
+    <SplitButton
+      primary
+      uses="ask"
+      label={`${isLog ? 'Write' : 'Insert'} ${key} = ${value}`}
+      optionsLabel="Key, value and server"
+      onPress={(open) => (problem === null ? ask(first) : open())}
+    >
       {(close) => {
         const send = (what: Request) => {
           ask(what)
@@ -112,11 +132,21 @@ function Write(props: Props) {
             }}
           >
             <Field label="Key" text={key} onText={(text) => setDraft({ ...draft, key: text })} problem={keyProblem} />
-            <Field label="Value" text={value} onText={(text) => setDraft({ ...draft, value: text })} problem={valueProblem} />
+            <Field
+              label="Value"
+              text={value}
+              onText={(text) => setDraft({ ...draft, value: text })}
+              problem={valueProblem}
+            />
             {select}
             <div className="split-row">
               {requests.map(([name, what]) => (
-                <Tool key={name} submits={what === first} disabled={problem} onClick={() => what !== first && send(what)}>
+                <Tool
+                  key={name}
+                  submits={what === first}
+                  disabled={problem}
+                  onClick={() => what !== first && send(what)}
+                >
                   {name}
                 </Tool>
               ))}
@@ -134,14 +164,35 @@ function requestsOf(isLog: boolean, key: string, value: string, held: string | n
   const write: Named = ['Write', { type: 'write', key, value }]
   if (isLog) return [write, ['Read', { type: 'read', key }]]
   const swap: Named[] = held === null ? [] : [[`Set if ${held}`, { type: 'cas', key, expected: held, value }]]
-  return [['Insert if absent', { type: 'cas', key, expected: null, value }], ...swap, write, ['Read', { type: 'serialRead', key }]]
+  return [
+    ['Insert if absent', { type: 'cas', key, expected: null, value }],
+    ...swap,
+    write,
+    ['Read', { type: 'serialRead', key }],
+  ]
 }
 
-function Field({ label, text, problem, onText }: { label: string; text: string; problem: string | null; onText(text: string): void }) {
+function Field({
+  label,
+  text,
+  problem,
+  onText,
+}: {
+  label: string
+  text: string
+  problem: string | null
+  onText(text: string): void
+}) {
   return (
     <>
       <Option label={label}>
-        <input className="input mono" value={text} maxLength={24} aria-invalid={problem !== null || undefined} onChange={({ target }) => onText(target.value)} />
+        <input
+          className="input mono"
+          value={text}
+          maxLength={24}
+          aria-invalid={problem !== null || undefined}
+          onChange={({ target }) => onText(target.value)}
+        />
       </Option>
       {problem !== null && <p role="alert">{problem}</p>}
     </>
@@ -151,19 +202,36 @@ function Field({ label, text, problem, onText }: { label: string; text: string; 
 /** Restarts a server that is down. If all are up, crashes the leader or the latest proposer. */
 function CrashOrRestart({ view, dispatch }: Props) {
   const down = view.servers.find(({ status }) => status === 'down')?.id
-  if (down !== undefined) return <Tool uses="restart" onClick={() => dispatch({ type: 'restart', process: down })}>Restart {down}</Tool>
+  if (down !== undefined)
+    return (
+      <Tool uses="restart" onClick={() => dispatch({ type: 'restart', process: down })}>
+        Restart {down}
+      </Tool>
+    )
   const busy = view.servers.find(({ rounds }) => rounds.length > 0) ?? view.servers[0]
   const id = view.leader ?? view.ballots[0]?.owner ?? busy?.id ?? ''
-  return <Tool uses="crash" onClick={() => dispatch({ type: 'crash', process: id })}>Crash {id === view.leader ? 'the leader' : id}</Tool>
+  return (
+    <Tool uses="crash" onClick={() => dispatch({ type: 'crash', process: id })}>
+      Crash {id === view.leader ? 'the leader' : id}
+    </Tool>
+  )
 }
 
 /** Starts a new run in which two proposers retry at once, or ends such a duel. */
 function Duel({ world, dispatch, begin }: Props) {
   if ((world.config as PaxosConfig).retry === 'at once')
-    return <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { retry: 'backoff' } })}>Add a random wait</Tool>
+    return (
+      <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { retry: 'backoff' } })}>
+        Add a random wait
+      </Tool>
+    )
   if (begin === undefined) return null
   return (
-    <Tool className="button paxos-duel" title="Starts a new run in which two proposers retry without waiting" onClick={() => begin({ config: { retry: 'at once', ownValues: 2 } })}>
+    <Tool
+      className="button paxos-duel"
+      title="Starts a new run in which two proposers retry without waiting"
+      onClick={() => begin({ config: { retry: 'at once', ownValues: 2 } })}
+    >
       Start a duel
     </Tool>
   )

@@ -9,7 +9,8 @@ export function caption(view: PaxosView, world: WorldView): Caption {
   const up = view.servers.filter(({ status }) => status === 'up').length
   const needed = view.leader === null ? Math.max(view.acceptQuorum, view.prepareQuorum) : view.acceptQuorum
   const winners = new Set(view.ballots.flatMap(({ fate, value }) => (fate === 'chosen' ? [value?.text] : [])))
-  if (winners.size > 1) return { text: verdictOf(view), hint: 'Paxos forbids this. Look for a mistake under Settings.', tone: 'bad' }
+  if (winners.size > 1)
+    return { text: verdictOf(view), hint: 'Paxos forbids this. Look for a mistake under Settings.', tone: 'bad' }
   if (up < needed) {
     const text = `Only ${up} of ${view.servers.length} servers ${up === 1 ? 'is' : 'are'} up, and a quorum takes ${needed}.`
     return { text, hint: 'Try this: restart a server. Its promises and votes are still on its disk.' }
@@ -17,7 +18,10 @@ export function caption(view: PaxosView, world: WorldView): Caption {
   if (view.mode === 'value') return valueCaption(view, world.config as PaxosConfig)
   if (view.mode === 'log') return logCaption(view)
   return view.keys.length === 0
-    ? { text: 'There is no leader: each key runs its own Paxos.', hint: 'Try this: insert a key, and follow its four round trips.' }
+    ? {
+        text: 'There is no leader: each key runs its own Paxos.',
+        hint: 'Try this: insert a key, and follow its four round trips.',
+      }
     : { hint: 'Try this: insert the same key again. What is the client told?' }
 }
 
@@ -38,8 +42,12 @@ function valueCaption(view: PaxosView, { retry }: PaxosConfig): Caption {
 }
 
 function logCaption({ leader, log }: PaxosView): Caption {
-  if (leader === null) return { text: 'There is no leader, so writes wait.', hint: 'The first server to time out asks for promises.' }
+  if (leader === null)
+    return { text: 'There is no leader, so writes wait.', hint: 'The first server to time out asks for promises.' }
   return (log?.lastSlot ?? 0) === 0
-    ? { text: `${leader} leads. Its promises cover every slot of the log.`, hint: 'Try this: write a value, and watch it fill a slot.' }
+    ? {
+        text: `${leader} leads. Its promises cover every slot of the log.`,
+        hint: 'Try this: write a value, and watch it fill a slot.',
+      }
     : { hint: `The log has ${plural(log?.lastSlot ?? 0, 'slot')}. Try this: crash the leader. Is anything lost?` }
 }

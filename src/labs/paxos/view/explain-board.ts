@@ -24,7 +24,8 @@ function proposalText(row: BallotView, { prepareQuorum, servers }: PaxosView): s
     return `${owner} began ballot ${ballot}${wanted === null ? '' : ` for ${wanted.text}`}, and gave it up before it could ask for votes.`
   if (value === null)
     return `For ballot ${ballot}, ${owner} first needs promises from ${prepareQuorum} of ${servers.length} servers. Each promise reports that server’s last vote.`
-  if (boundBy === null || wanted === null || wanted.text === value.text) return `Ballot ${ballot} proposes ${value.text}.`
+  if (boundBy === null || wanted === null || wanted.text === value.text)
+    return `Ballot ${ballot} proposes ${value.text}.`
   return `${owner} wanted ${wanted.text}, but a promise reported a vote for ${value.text} in ballot ${boundBy}. A reported vote may be part of a quorum that has already chosen, so ${owner} must propose ${value.text}.`
 }
 

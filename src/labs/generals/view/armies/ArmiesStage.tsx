@@ -30,22 +30,37 @@ const noIsland = () => null
 export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView }) {
   const { view, armies, world } = props
   const { words, arrived, lost, captives, rows, dawn } = armies
-  const hasJob = world.processes.some(({ id, timers }) => id === 'A1' && timers.some(({ timer }) => timer.startsWith('repeat')))
+  const hasJob = world.processes.some(
+    ({ id, timers }) => id === 'A1' && timers.some(({ timer }) => timer.startsWith('repeat')),
+  )
   const isSettled = lost !== null || arrived === words
   return (
-    <Scene {...props} label="Two armies and the valley between them" className="generals" plan={planArmies} least={least} message={look} island={noIsland} under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} />}>
+    <Scene
+      {...props}
+      label="Two armies and the valley between them"
+      className="generals-armies"
+      plan={planArmies}
+      least={least}
+      message={look}
+      island={noIsland}
+      under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} />}
+    >
       {({ terrain, spots }) => (
         <>
           <Enemy terrain={terrain} status={personOf(view, 'B')?.status ?? null} label={describe(view, 'B')} />
           {(['A1', 'A2'] as const).map((id) => {
             const { status = 'up', standing = '' } = personOf(view, id) ?? {}
-            return <Army key={id} {...{ terrain, id, status, standing, words, arrived, lost }} label={describe(view, id)} />
+            return (
+              <Army key={id} {...{ terrain, id, status, standing, words, arrived, lost }} label={describe(view, id)} />
+            )
           })}
           <Capture terrain={terrain} lost={lost} captives={captives} />
           {world.flights.slice(0, 16).map((flight) => (
             <Runner key={flight.id} terrain={terrain} flight={flight} />
           ))}
-          {(hasJob || world.flights.some(({ from, to }) => from === 'c1' || to === 'c1')) && <Person x={spots.get('c1')?.x ?? 0} y={spots.get('c1')?.y ?? 0} size={0.7} />}
+          {(hasJob || world.flights.some(({ from, to }) => from === 'c1' || to === 'c1')) && (
+            <Person x={spots.get('c1')?.x ?? 0} y={spots.get('c1')?.y ?? 0} size={0.7} />
+          )}
           <Outcomes terrain={terrain} rows={rows} current={isSettled ? arrived : null} />
         </>
       )}
@@ -54,7 +69,15 @@ export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView
 }
 
 /** `status` is null if the enemy is only scenery, because the network loses the messengers. */
-const Enemy = memoByValue(function Enemy({ terrain, status, label }: { terrain: Terrain; status: Status | null; label: string }) {
+const Enemy = memoByValue(function Enemy({
+  terrain,
+  status,
+  label,
+}: {
+  terrain: Terrain
+  status: Status | null
+  label: string
+}) {
   const { x = 0, y = 0 } = useScene().plan.spots.get('B') ?? {}
   const { size, narrow, isShort } = terrain
   const castle = (
@@ -109,7 +132,9 @@ const Army = memoByValue(function Army(props: ArmyProps) {
           </g>
           {range(narrow ? 3 : 6).map((rank) => (
             <Move key={rank} {...at(front + (rank === 0 ? 0 : (rank + 0.4) * gap))}>
-              <g transform={scale(rank === 0 ? 1.35 : 1)}>{rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}</g>
+              <g transform={scale(rank === 0 ? 1.35 : 1)}>
+                {rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}
+              </g>
             </Move>
           ))}
         </g>
@@ -127,7 +152,8 @@ function thoughtsOf({ id, words, arrived, standing }: ArmyProps): [string, strin
   const last = arrived % 2 === parity ? arrived : arrived - 1
   const isDawn = standing !== 'waits for dawn'
   if (last <= 0 && id === 'A2') return isDawn ? ['No order', 'has come.'] : ['I wait for', 'an order.']
-  if (last <= 0) return isDawn && words > 1 ? ['No reply. Did my', 'order get through?'] : ['Will my order', 'get through?']
+  if (last <= 0)
+    return isDawn && words > 1 ? ['No reply. Did my', 'order get through?'] : ['Will my order', 'get through?']
   if (last === words) return ['I have the last', 'message.']
   if (last === 1) return ['I have the order,', 'and I have replied.']
   return [`I sent message ${last + 1}.`, 'Did it arrive?']
@@ -140,16 +166,31 @@ function Speech(props: ArmyProps & { side: number }) {
   const x = terrain.width / 2 + side * (narrow ? width / 2 + 4 : terrain.peak * 0.85) - width / 2
   const [first, second] = thoughtsOf(props)
   const pad = narrow || isShort ? 14 : 24
-  const lines = status === 'down' || standing === 'forgot all' ? [] : narrow ? [`“${first}`, `${second}”`] : [`“${first} ${second}”`]
+  const lines =
+    status === 'down' || standing === 'forgot all'
+      ? []
+      : narrow
+        ? [`“${first}`, `${second}”`]
+        : [`“${first} ${second}”`]
   return (
     <g transform={`translate(${x} ${isShort ? 4 : 10})`} aria-hidden="true">
       <Card x={0} y={0} width={width} height={height} rx={16} />
       <path className="card" d={`M${width / 2 - 11} ${height - 1}l11 12 11 -12`} />
-      <text className="name" x={pad} y={height * (narrow ? 0.34 : 0.44)} style={{ fill: hueColor(side < 0 ? 1 : 2), fontSize: narrow ? 18 : isShort ? 20 : 26 }}>
+      <text
+        className="name"
+        x={pad}
+        y={height * (narrow ? 0.34 : 0.44)}
+        style={{ fill: hueColor(side < 0 ? 1 : 2), fontSize: narrow ? 18 : isShort ? 20 : 26 }}
+      >
         {id} {status === 'up' ? standing : `is ${status}`}
       </text>
       {lines.map((line, i) => (
-        <text key={line} x={pad} y={narrow ? height * 0.61 + i * 17 : height * 0.79} style={{ fontSize: narrow || isShort ? 14 : 16 }}>
+        <text
+          key={line}
+          x={pad}
+          y={narrow ? height * 0.61 + i * 17 : height * 0.79}
+          style={{ fontSize: narrow || isShort ? 14 : 16 }}
+        >
           {line}
         </text>
       ))}
@@ -170,7 +211,11 @@ function Mail({ terrain, side, arrived, lost }: ArmyProps & { side: number }) {
       {n !== undefined && (
         <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 1)} y={floor + (narrow || isShort ? 26 : -36)}>
           <g className={n === lost ? 'generals-missing' : undefined}>
-            <Pill text={letterOf(n, narrow)} color={n === lost ? 'var(--ink)' : hueColor(2 - (n % 2))} hollow={n === lost} />
+            <Pill
+              text={letterOf(n, narrow)}
+              color={n === lost ? 'var(--ink)' : hueColor(2 - (n % 2))}
+              hollow={n === lost}
+            />
           </g>
           <text className="mid" y={34} style={{ fontSize: narrow ? 13 : 15 }}>
             {n === lost ? 'never arrived' : earlier > 0 ? `and ${earlier} before` : 'arrived'}
@@ -181,24 +226,47 @@ function Mail({ terrain, side, arrived, lost }: ArmyProps & { side: number }) {
   )
 }
 
-const Capture = memoByValue(function Capture({ terrain, lost, captives }: { terrain: Terrain } & Pick<ArmiesView, 'lost' | 'captives'>) {
+const Capture = memoByValue(function Capture({
+  terrain,
+  lost,
+  captives,
+}: { terrain: Terrain } & Pick<ArmiesView, 'lost' | 'captives'>) {
   const { width, size, narrow } = terrain
   const color = hueColor(lost === null ? null : 2 - (lost % 2))
   const trail = lost === null ? null : roadBetween(terrain, lost % 2 === 1 ? 'A1' : 'A2', 'B')
   return (
     <>
-      {trail !== null && <path className="generals-trail" d={pathOf(trail, 0, 0.92, 40)} stroke={color} strokeWidth={5 * size} strokeDasharray={`0 ${13 * size}`} />}
+      {trail !== null && (
+        <path
+          className="generals-trail"
+          d={pathOf(trail, 0, 0.92, 40)}
+          stroke={color}
+          strokeWidth={5 * size}
+          strokeDasharray={`0 ${13 * size}`}
+        />
+      )}
       <Presence>
         {(lost !== null || captives > 0) && (
           <Appear x={width / 2} y={roadAt(terrain, width / 2) + 8 * size}>
-            <g className="figure" style={{ color: 'var(--dim)' }} transform={`translate(${-68 * size} 0) scale(${size * 0.9})`}>
+            <g
+              className="figure"
+              style={{ color: 'var(--dim)' }}
+              transform={`translate(${-68 * size} 0) scale(${size * 0.9})`}
+            >
               <Soldier />
             </g>
             <g className="figure" style={{ color }} transform={`scale(${size})`}>
               <Cage />
             </g>
-            {lost !== null && <Pill x={lost === 1 && !narrow ? -66 : -44} y={26} text={letterOf(lost, narrow)} color={color} />}
-            <text className="title" x={lost === null ? -40 : 14} y={32} style={{ fill: 'var(--bad)', fontSize: narrow ? 14 : 18 }}>
+            {lost !== null && (
+              <Pill x={lost === 1 && !narrow ? -66 : -44} y={26} text={letterOf(lost, narrow)} color={color} />
+            )}
+            <text
+              className="title"
+              x={lost === null ? -40 : 14}
+              y={32}
+              style={{ fill: 'var(--bad)', fontSize: narrow ? 14 : 18 }}
+            >
               {captives > 1 || lost === null ? `${captives} captured` : 'captured'}
             </text>
           </Appear>

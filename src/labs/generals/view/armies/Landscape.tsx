@@ -19,12 +19,21 @@ export const Landscape = memo(function Landscape({ terrain, dawn }: { terrain: T
   const disc = useRef<SVGGElement>(null)
   useFollow(disc, (now) => `translate(${sun.x} ${(sun.y + sun.r * (1.3 - 1.7 * clamp(now / dawn, 0, 1))).toFixed(1)})`)
   const land = (top: (x: number) => number, base: number) =>
-    area<number>().x((x) => x).y0(base).y1(top)(range(0, width + 8, 8)) ?? ''
-  const ridge = (x: number) => sun.y + size * (12 * Math.cos((x - sun.x) / 110 / size) - 7 * Math.sin((x - sun.x) / 47 / size))
+    area<number>()
+      .x((x) => x)
+      .y0(base)
+      .y1(top)(range(0, width + 8, 8)) ?? ''
+  const ridge = (x: number) =>
+    sun.y + size * (12 * Math.cos((x - sun.x) / 110 / size) - 7 * Math.sin((x - sun.x) / 47 / size))
   const road = roadBetween(terrain, 'A1', 'A2')
   return (
     <g aria-hidden="true">
-      <Fade id={`${id}sky`} from={0} to={sun.y} colors={['var(--stage)', tint('pink-soft', 40), 'var(--orange-soft)']} />
+      <Fade
+        id={`${id}sky`}
+        from={0}
+        to={sun.y}
+        colors={['var(--stage)', tint('pink-soft', 40), 'var(--orange-soft)']}
+      />
       <Fade id={`${id}grass`} from={crest} to={bottom} colors={[40, 29, 17, 0].map((share) => tint('green', share))} />
       <rect width={width} height={floor} fill={`url(#${id}sky)`} />
       <g ref={disc} fill="#f5a23b">
@@ -33,7 +42,10 @@ export const Landscape = memo(function Landscape({ terrain, dawn }: { terrain: T
         <circle r={sun.r} opacity={0.85} />
       </g>
       <path d={land(ridge, floor + 56 * size)} style={{ fill: tint('violet', 15) }} />
-      <path d={land((x) => floor - size * (62 + 8 * Math.cos((x - width / 2) / 120 / size)), floor + 1)} style={{ fill: tint('green', 11) }} />
+      <path
+        d={land((x) => floor - size * (62 + 8 * Math.cos((x - width / 2) / 120 / size)), floor + 1)}
+        style={{ fill: tint('green', 11) }}
+      />
       <path d={land((x) => groundAt(terrain, x), bottom)} fill={`url(#${id}grass)`} />
       {road !== null && <path className="generals-road" d={pathOf(road, 0, 1, 80)} strokeWidth={17 * size} />}
     </g>

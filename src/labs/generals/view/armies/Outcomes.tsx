@@ -6,7 +6,11 @@ import type { StripRow } from '../../view-model/view-types.ts'
 import type { Terrain } from './terrain.ts'
 
 /** What each army does at dawn, for every number of messages that arrive. `current` is this run's number, once known. */
-export const Outcomes = memoByValue(function Outcomes(props: { terrain: Terrain; rows: readonly StripRow[]; current: number | null }) {
+export const Outcomes = memoByValue(function Outcomes(props: {
+  terrain: Terrain
+  rows: readonly StripRow[]
+  current: number | null
+}) {
   const { terrain, rows, current } = props
   const { narrow, isShort, bottom } = terrain
   const width = Math.min(terrain.width - 16, Math.max(940, 228 + rows.length * 60))
@@ -31,8 +35,20 @@ export const Outcomes = memoByValue(function Outcomes(props: { terrain: Terrain;
         </text>
       ))}
       {rows.map(({ arrived, first, second }) => (
-        <g key={arrived} transform={`translate(${left + (arrived + 0.5) * step} 0)`} data-alone={first !== second || undefined}>
-          <text className="mid" y={y(0) + 5} style={{ fontSize: step < 24 ? 13 : fontSize, fontWeight: 600, fill: first === second ? undefined : 'var(--bad)' }}>
+        <g
+          key={arrived}
+          transform={`translate(${left + (arrived + 0.5) * step} 0)`}
+          data-alone={first !== second || undefined}
+        >
+          <text
+            className="mid"
+            y={y(0) + 5}
+            style={{
+              fontSize: step < 24 ? 13 : fontSize,
+              fontWeight: 600,
+              fill: first === second ? undefined : 'var(--bad)',
+            }}
+          >
             {arrived === current && step > 200 ? 'this time: ' : ''}
             {heading(arrived, rows.length - 1, step)}
           </text>
@@ -40,7 +56,14 @@ export const Outcomes = memoByValue(function Outcomes(props: { terrain: Terrain;
             // The two armies.
             // oxlint-disable-next-line react/no-array-index-key
             <g key={i} transform={`translate(0 ${y(i + 1)})`}>
-              <rect x={-step * 0.45} y={3 - pitch / 2} width={step * 0.9} height={pitch - 6} rx={7} fill={attacks ? hueColor(i + 1) : 'var(--grey-soft)'} />
+              <rect
+                x={-step * 0.45}
+                y={3 - pitch / 2}
+                width={step * 0.9}
+                height={pitch - 6}
+                rx={7}
+                fill={attacks ? hueColor(i + 1) : 'var(--grey-soft)'}
+              />
               <text className={attacks ? 'title mid on' : 'note mid'} y={5} style={{ fontSize }}>
                 {cellText(attacks, first !== second, step / fontSize)}
               </text>
@@ -50,7 +73,14 @@ export const Outcomes = memoByValue(function Outcomes(props: { terrain: Terrain;
       ))}
       {now !== undefined && (
         <Move x={left + now.arrived * step} y={top + 1}>
-          <rect width={step} height={3 * pitch + 2} rx={10} fill="none" stroke={now.first === now.second ? 'var(--ink)' : 'var(--bad)'} strokeWidth={2} />
+          <rect
+            width={step}
+            height={3 * pitch + 2}
+            rx={10}
+            fill="none"
+            stroke={now.first === now.second ? 'var(--ink)' : 'var(--bad)'}
+            strokeWidth={2}
+          />
         </Move>
       )}
     </g>
@@ -72,5 +102,8 @@ function cellText(attacks: boolean, isAlone: boolean, ems: number): string {
 
 const describe = (rows: readonly StripRow[]): string =>
   rows
-    .map(({ arrived, first, second }) => `If ${arrived} arrive, A1 ${first ? 'attacks' : 'stays'} and A2 ${second ? 'attacks' : 'stays'}.`)
+    .map(
+      ({ arrived, first, second }) =>
+        `If ${arrived} arrive, A1 ${first ? 'attacks' : 'stays'} and A2 ${second ? 'attacks' : 'stays'}.`,
+    )
     .join(' ')

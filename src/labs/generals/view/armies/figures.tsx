@@ -33,7 +33,11 @@ export function General({ marches }: { marches: boolean }) {
       <path d={`M-5 -40Q-16 -30 ${marches ? -27 : -20} -10L-4 -14z`} opacity={0.55} />
       <Body strides={marches} />
       <path d={HELMET} />
-      <path className="line" strokeWidth={4.5} d={`M-13 -54Q-8 -69 7 -63${marches ? 'M5 -35 19 -40' : 'M6 -35 16 -42 10 -51'}`} />
+      <path
+        className="line"
+        strokeWidth={4.5}
+        d={`M-13 -54Q-8 -69 7 -63${marches ? 'M5 -35 19 -40' : 'M6 -35 16 -42 10 -51'}`}
+      />
       {marches && <path className="line" strokeWidth={2.5} d="M19 -40 36 -58M18 -46l7 6" />}
     </>
   )
@@ -43,7 +47,11 @@ export function Messenger({ isCaught = false }: { isCaught?: boolean }) {
   return (
     <>
       <Body strides={!isCaught} />
-      <path className="line" strokeWidth={4} d={isCaught ? 'M-7 -35l-13 -8M7 -35l13 -8' : 'M-7 -35l-10 8M7 -35l12 -3'} />
+      <path
+        className="line"
+        strokeWidth={4}
+        d={isCaught ? 'M-7 -35l-13 -8M7 -35l13 -8' : 'M-7 -35l-10 8M7 -35l12 -3'}
+      />
       {!isCaught && <rect className="pale" x={17} y={-46} width={16} height={11} rx={1} />}
     </>
   )
@@ -74,7 +82,10 @@ export function Castle() {
       <path style={stone(80)} d={wall(-30, 60, 124, 4)} />
       <path style={stone(62)} d={wall(-80, 160, 66, 9)} />
       <path style={stone(92)} d={wall(-112, 42, 94, 3) + wall(70, 42, 94, 3)} />
-      <path style={stone(0)} d={['M-95 -58', 'M87 -58', 'M-4 -88'].map((at) => `${at}v-12a4 4 0 0 1 8 0v12z`).join('')} />
+      <path
+        style={stone(0)}
+        d={['M-95 -58', 'M87 -58', 'M-4 -88'].map((at) => `${at}v-12a4 4 0 0 1 8 0v12z`).join('')}
+      />
       <path style={stone(100)} d="M-16 0v-24a16 16 0 0 1 32 0v24z" />
     </>
   )
@@ -86,7 +97,11 @@ export function Cage() {
       <path style={{ fill: 'var(--bad-soft)' }} d="M-35 0v-52a35 30 0 0 1 70 0v52z" />
       <Messenger isCaught />
       <g className="figure" style={{ color: 'var(--bad)' }}>
-        <path className="line" strokeWidth={2.5} d="M-35 0v-52a35 30 0 0 1 70 0v52M-14 0v-52q0 -22 14 -30q14 8 14 30v52" />
+        <path
+          className="line"
+          strokeWidth={2.5}
+          d="M-35 0v-52a35 30 0 0 1 70 0v52M-14 0v-52q0 -22 14 -30q14 8 14 30v52"
+        />
         <path className="line" strokeWidth={5} d="M-39 0h78M0 -82v-5" />
       </g>
     </>

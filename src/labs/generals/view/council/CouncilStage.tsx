@@ -23,11 +23,16 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   const [commander, ...lieutenants] = view.people as readonly [PersonView, ...PersonView[]]
   const isSigned = view.problem === 'signed'
   const orders = lieutenants.map(({ id }, i) => {
-    const hasArrived = isSigned ? council.lieutenants[i]?.reports.length !== 0 : council.told.some(({ from, to }) => from === commander.id && to === id)
+    const hasArrived = isSigned
+      ? council.lieutenants[i]?.reports.length !== 0
+      : council.told.some(({ from, to }) => from === commander.id && to === id)
     return hasArrived ? wordOf(props, commander, id) : null
   })
   // With many lieutenants, only the lines into one card are drawn.
-  const focus = Math.max(0, lieutenants.findIndex(({ id }) => id === selected))
+  const focus = Math.max(
+    0,
+    lieutenants.findIndex(({ id }) => id === selected),
+  )
   const lines = lieutenants.flatMap(({ id: to, traitor }, j) => {
     if (traitor !== null || (lieutenants.length > 3 && j !== focus)) return []
     return lieutenants.flatMap(({ id: from }, i) => {
@@ -36,7 +41,16 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
     })
   })
   return (
-    <Scene {...props} label="The commander and the lieutenants" className="generals" plan={planCouncil} least={least} message={look} island={noIsland} under={({ grid }) => <Lines grid={grid} orders={orders} reports={lines} rounds={council.rounds} />}>
+    <Scene
+      {...props}
+      label="The commander and the lieutenants"
+      className="generals"
+      plan={planCouncil}
+      least={least}
+      message={look}
+      island={noIsland}
+      under={({ grid }) => <Lines grid={grid} orders={orders} reports={lines} rounds={council.rounds} />}
+    >
       {({ grid }) => (
         <>
           {view.people.map(({ id, role, status, traitor }) => (
@@ -45,11 +59,23 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
           {commander.traitor === null &&
             lieutenants.map(({ id }, i) => (
               <g key={id} transform={`translate(${columnX(grid, i)} ${grid.orderY})`}>
-                <Word width={Math.min(104, grid.step - 6)} height={grid.isShort ? 28 : 38} value={orders[i] ?? null} text={orders[i]?.slice(0, grid.step > 70 ? 9 : 1) ?? ''} />
+                <Word
+                  width={Math.min(104, grid.step - 6)}
+                  height={grid.isShort ? 28 : 38}
+                  value={orders[i] ?? null}
+                  text={orders[i]?.slice(0, grid.step > 70 ? 9 : 1) ?? ''}
+                />
               </g>
             ))}
-          {council.lieutenants.map((of, i) => lieutenants[i]?.traitor === null && <Reports key={of.id} grid={grid} column={i} of={of} isSigned={isSigned} />)}
-          {view.people.map((liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />)}
+          {council.lieutenants.map(
+            (of, i) =>
+              lieutenants[i]?.traitor === null && (
+                <Reports key={of.id} grid={grid} column={i} of={of} isSigned={isSigned} />
+              ),
+          )}
+          {view.people.map(
+            (liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
+          )}
           <Verdict grid={grid} outcome={council.outcome} />
         </>
       )}
@@ -67,7 +93,13 @@ interface LinesProps {
 /** A line takes the colour of the order that has arrived on it. */
 const Lines = memoByValue(function Lines({ grid, orders, reports, rounds }: LinesProps) {
   const line = (key: string, d: string, value: string | null) => (
-    <path key={key} className="generals-line" data-empty={value === null || undefined} d={d} style={{ stroke: hueColor(hueOfOrder(value)) }} />
+    <path
+      key={key}
+      className="generals-line"
+      data-empty={value === null || undefined}
+      d={d}
+      style={{ stroke: hueColor(hueOfOrder(value)) }}
+    />
   )
   const round = (y: number, name: string, what: string) => (
     <>
@@ -86,29 +118,41 @@ const Lines = memoByValue(function Lines({ grid, orders, reports, rounds }: Line
       {grid.width >= 1000 && grid.count <= 3 && (
         <>
           {round(grid.orderY - 4, 'Round 1', 'C gives orders')}
-          {rounds > 1 && round((grid.lieutenantY + grid.cardY) / 2, rounds > 2 ? `Rounds 2 to ${rounds}` : 'Round 2', 'they pass them on')}
+          {rounds > 1 &&
+            round(
+              (grid.lieutenantY + grid.cardY) / 2,
+              rounds > 2 ? `Rounds 2 to ${rounds}` : 'Round 2',
+              'they pass them on',
+            )}
         </>
       )}
     </g>
   )
 })
 
-const Officer = memoByValue(function Officer(props: Pick<PersonView, 'id' | 'role' | 'status' | 'traitor'> & { grid: Grid; label: string }) {
+const Officer = memoByValue(function Officer(
+  props: Pick<PersonView, 'id' | 'role' | 'status' | 'traitor'> & { grid: Grid; label: string },
+) {
   const { grid, id, role, status, traitor, label } = props
   const isCommander = role === 'commander'
   const r = grid.r * (isCommander ? 1.15 : 1)
   const room = isCommander ? 200 : grid.step - 2 * r
   const hasNote = room > 140
-  const note = traitor === null ? `loyal ${role}` : isCommander ? 'commander, a traitor' : 'traitor'
+  const note = traitor === null ? `loyal ${role}` : isCommander ? 'lying commander' : 'traitor'
   const fontSize = room < 40 ? 14 : r > 36 ? 26 : 20
   return (
     <Server id={id} label={label} status={status}>
       <Portrait r={r} isTraitor={traitor !== null} status={status} />
-      <text className={room < 40 ? 'name mid generals-halo' : 'name'} x={room < 40 ? 0 : r + (hasNote ? 12 : 4)} y={room < 40 ? -r - 6 : hasNote ? -2 : -6} style={{ fontSize }}>
+      <text
+        className={room < 40 ? 'name mid generals-halo' : 'name'}
+        x={room < 40 ? 0 : r + (hasNote ? 16 : 4)}
+        y={room < 40 ? -r - 6 : hasNote ? -2 : -6}
+        style={{ fontSize }}
+      >
         {id}
       </text>
       {hasNote && (
-        <text className="note" x={r + 12} y={19} style={{ fontSize: r > 36 ? 15 : 14 }}>
+        <text className="note" x={r + 16} y={19} style={{ fontSize: r > 36 ? 15 : 14 }}>
           {note}
         </text>
       )}
@@ -126,7 +170,16 @@ const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; ou
     <Presence>
       {outcome !== null && (
         <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 17 : 25)}>
-          {reach > gap + 20 && [-1, 1].map((side) => <path key={side} d={`M${side * reach} -14v4q0 10 ${-side * 10} 10H${side * gap}`} fill="none" stroke={color} strokeWidth={2} />)}
+          {reach > gap + 20 &&
+            [-1, 1].map((side) => (
+              <path
+                key={side}
+                d={`M${side * reach} -14v4q0 10 ${-side * 10} 10H${side * gap}`}
+                fill="none"
+                stroke={color}
+                strokeWidth={2}
+              />
+            ))}
           <text className="title mid" y={6} style={{ fill: color, fontSize }}>
             {text}
           </text>

@@ -14,10 +14,12 @@ type Props = LabProps<GeneralsView>
 
 /** The order that a general has given to another, or will give by its plan. Null if it stays silent. */
 export function wordOf({ view, world }: Props, from: PersonView, to: string): Value | null {
-  const told = (a: string | undefined, b: string) => view.council?.told.find((one) => one.from === a && one.to === b)?.value
+  const told = (a: string | undefined, b: string) =>
+    view.council?.told.find((one) => one.from === a && one.to === b)?.value
   const commander = view.people[0] as PersonView
   const { order } = world.config as GeneralsConfig
-  const truth = from === commander ? order : (told(commander.id, from.id) ?? orderFor(commander, from.id, order) ?? 'retreat')
+  const truth =
+    from === commander ? order : (told(commander.id, from.id) ?? orderFor(commander, from.id, order) ?? 'retreat')
   return from.lines[to] ?? told(from.id, to) ?? orderFor(from, to, truth)
 }
 
@@ -29,15 +31,28 @@ export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
   const pitch = Math.min(52, (grid.cardHeight + 10) / all.length)
   // Too many for the stage. The panel *Liars* has them all.
   if (column >= 0 && (pitch < 26 || grid.step < 100)) return null
-  const size = column < 0 ? { width: Math.min(208, grid.step - 8), height: grid.isShort ? 32 : 44 } : { width: Math.min(208, grid.cardWidth - (grid.narrow ? 28 : 56)), height: Math.min(44, pitch - 3) }
+  const size =
+    column < 0
+      ? { width: Math.min(208, grid.step - 8), height: grid.isShort ? 32 : 44 }
+      : { width: Math.min(208, grid.cardWidth - (grid.narrow ? 28 : 56)), height: Math.min(44, pitch - 3) }
   return (
     <Marks label={`What ${liar.id} says to whom`} ids={all.map((id) => `tell-${liar.id}-${id}`)}>
       {all.map((id, i) => {
         const said = wordOf(props, liar, id)
         const next = said === 'attack' ? 'retreat' : 'attack'
-        const at = column < 0 ? { x: columnX(grid, i), y: grid.orderY } : { x: columnX(grid, column) + (grid.narrow ? 13 : 24), y: grid.cardY + (i + 0.5) * pitch }
+        const at =
+          column < 0
+            ? { x: columnX(grid, i), y: grid.orderY }
+            : { x: columnX(grid, column) + (grid.narrow ? 13 : 24), y: grid.cardY + (i + 0.5) * pitch }
         return (
-          <Mark key={id} id={`tell-${liar.id}-${id}`} at={at} className="generals-switch" label={`${liar.id} tells ${id}: ${said ?? 'nothing'}. Press to make it ${next}`} onPress={() => lie(props, liar.id, { plan: liar.traitor, lines: { ...liar.lines, [id]: next } })}>
+          <Mark
+            key={id}
+            id={`tell-${liar.id}-${id}`}
+            at={at}
+            className="generals-switch"
+            label={`${liar.id} tells ${id}: ${said ?? 'nothing'}. Press to make it ${next}`}
+            onPress={() => lie(props, liar.id, { plan: liar.traitor, lines: { ...liar.lines, [id]: next } })}
+          >
             <Switch {...size} said={said} />
             {column >= 0 && (
               <text className="note end" x={-size.width / 2 - 6} y={5}>
@@ -72,7 +87,13 @@ function Switch({ width, height, said }: { width: number; height: number; said: 
         </Move>
       )}
       {(['attack', 'retreat'] as const).map((value, i) => (
-        <text key={value} className={value === said ? 'title mid on' : 'note mid'} x={(i - 0.5) * (width / 2 - 4)} y={6} style={{ fontSize: 17 }}>
+        <text
+          key={value}
+          className={value === said ? 'title mid on' : 'note mid'}
+          x={(i - 0.5) * (width / 2 - 4)}
+          y={6}
+          style={{ fontSize: 17 }}
+        >
           {value}
         </text>
       ))}

@@ -5,13 +5,20 @@ import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 export function Portrait({ r, isTraitor, status = 'up' }: { r: number; isTraitor: boolean; status?: Status }) {
   return (
     <>
-      <g className="figure" transform={`scale(${r / 48})`} style={{ color: isTraitor ? 'var(--ink)' : 'var(--dim)' }} opacity={status === 'down' ? 0.4 : 1}>
+      <g
+        className="figure"
+        transform={`scale(${r / 48})`}
+        style={{ color: isTraitor ? 'var(--ink)' : 'var(--dim)' }}
+        opacity={status === 'down' ? 0.4 : 1}
+      >
         <circle className="pale" r={48} />
         <path d="M-32 36Q-28 25 -10 24h20Q28 25 32 36A48 48 0 0 1 -32 36z" />
         <rect className="pale" x={-16} y={-14} width={32} height={41} rx={16} />
         <path d="M-18 -8Q-20 -26 0 -36Q20 -26 18 -8zM0 15q-5 -4 -12 3q8 2 12 -1q4 3 12 1q-7 -7 -12 -3z" />
         <path className="line" strokeWidth={4} d={isTraitor ? 'M-20 -8h40' : 'M-20 -8h40M0 -8V7'} />
-        {isTraitor && <path d="M0 -35Q10 -46 24 -33Q28 -27 27 -20Q18 -36 2 -32zM-17 -3H17V7Q8 12 0 6Q-8 12 -17 7zM16 1l11 -3 -2 6 3 6z" />}
+        {isTraitor && (
+          <path d="M0 -35Q10 -46 24 -33Q28 -27 27 -20Q18 -36 2 -32zM-17 -3H17V7Q8 12 0 6Q-8 12 -17 7zM16 1l11 -3 -2 6 3 6z" />
+        )}
         <g style={isTraitor ? { fill: 'var(--panel)' } : undefined}>
           <circle cx={-7} cy={3} r={2.2} />
           <circle cx={7} cy={3} r={2.2} />

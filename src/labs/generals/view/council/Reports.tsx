@@ -6,17 +6,25 @@ import type { Value } from '../../protocol/config.ts'
 import type { LieutenantView } from '../../view-model/view-types.ts'
 import { columnX, type Grid, slotX } from './plan.ts'
 
-export const hueOfOrder = (value: string | null): number | null => (value === 'attack' ? 2 : value === 'retreat' ? 1 : null)
+export const hueOfOrder = (value: string | null): number | null =>
+  value === 'attack' ? 2 : value === 'retreat' ? 1 : null
 
 const VALUES = ['attack', 'retreat'] as const
 
 /** A loyal lieutenant's card: the reports that it counts, and its decision. */
-export const Reports = memoByValue(function Reports(props: { grid: Grid; column: number; of: LieutenantView; isSigned: boolean }) {
+export const Reports = memoByValue(function Reports(props: {
+  grid: Grid
+  column: number
+  of: LieutenantView
+  isSigned: boolean
+}) {
   const { grid, column, of, isSigned } = props
   const { cardWidth: width, cardHeight: height, slots, isShort } = grid
   const { id, reports, decided } = of
   const votes = reports.filter(({ value }) => (value ?? 'retreat') === decided).length
-  const score = !isSigned ? `${votes} to ${reports.length - votes}` : ['no order', 'one order', 'C signed both'][reports.length]
+  const score = !isSigned
+    ? `${votes} to ${reports.length - votes}`
+    : ['no order', 'one order', 'C signed both'][reports.length]
   const isRow = slots === 'row'
   const label = `${id} has heard: ${reports.map(({ from, value }) => `${value ?? 'nothing'} from ${from}`).join(', ') || 'nothing'}`
   return (
@@ -31,7 +39,13 @@ export const Reports = memoByValue(function Reports(props: { grid: Grid; column:
       <Presence>
         {decided !== null && (
           <Appear x={0} y={height - (isRow ? (isShort ? 13 : 24) : 30)}>
-            <text className="name mid" style={{ fill: hueColor(hueOfOrder(decided)), fontSize: isRow && !isShort && width > 300 ? 26 : width > 90 ? 20 : 16 }}>
+            <text
+              className="name mid"
+              style={{
+                fill: hueColor(hueOfOrder(decided)),
+                fontSize: isRow && !isShort && width > 300 ? 26 : width > 90 ? 20 : 16,
+              }}
+            >
               {isRow ? `${id} ${decided}s` : width > 72 ? `${decided}s` : decided[0]?.toUpperCase()}
               {isRow && (
                 <tspan className="note" dx={10} style={{ fontSize: width > 300 ? 17 : 14, fontWeight: 480 }}>
@@ -54,11 +68,22 @@ export const Reports = memoByValue(function Reports(props: { grid: Grid; column:
 function Slots({ grid, of: { reports, decided }, isSigned }: { grid: Grid; of: LieutenantView; isSigned: boolean }) {
   const { cardWidth, slots, isShort, count } = grid
   const isRow = slots === 'row'
-  const size = isRow ? { width: Math.min(104, cardWidth / count - 10), height: isShort ? 28 : 38 } : { width: Math.min(96, cardWidth - 46), height: 24 }
+  const size = isRow
+    ? { width: Math.min(104, cardWidth / count - 10), height: isShort ? 28 : 38 }
+    : { width: Math.min(96, cardWidth - 46), height: 24 }
   return reports.map(({ from, value }, i) => (
-    <g key={isSigned ? value : from} transform={isRow ? `translate(${slotX({ ...grid, count: reports.length }, i)} 0)` : `translate(15 ${22 + i * 28})`}>
+    <g
+      key={isSigned ? value : from}
+      transform={
+        isRow ? `translate(${slotX({ ...grid, count: reports.length }, i)} 0)` : `translate(15 ${22 + i * 28})`
+      }
+    >
       <Word {...size} value={value} text={value ?? (decided === null ? '' : 'none')} />
-      <text className={isRow ? 'note mid' : 'note end'} x={isRow ? 0 : -size.width / 2 - 6} y={isRow ? size.height / 2 + (isShort ? 16 : 22) : 5}>
+      <text
+        className={isRow ? 'note mid' : 'note end'}
+        x={isRow ? 0 : -size.width / 2 - 6}
+        y={isRow ? size.height / 2 + (isShort ? 16 : 22) : 5}
+      >
         {isRow ? `${isSigned ? 'signed by' : 'from'} ${from}` : from}
       </text>
     </g>
@@ -70,18 +95,40 @@ function Tally({ width, reports }: { width: number; reports: LieutenantView['rep
     const count = reports.filter(({ value }) => value === order).length
     return (
       <g key={order} transform={`translate(0 ${20 + i * 28})`}>
-        <Word width={Math.min(110, width - 6)} height={24} value={count === 0 ? null : order} text={width > 96 ? `${count} × ${order}` : width > 50 ? `${count} ${order[0]?.toUpperCase()}` : `${count}`} />
+        <Word
+          width={Math.min(110, width - 6)}
+          height={24}
+          value={count === 0 ? null : order}
+          text={width > 96 ? `${count} × ${order}` : width > 50 ? `${count} ${order[0]?.toUpperCase()}` : `${count}`}
+        />
       </g>
     )
   })
 }
 
 /** An order at rest. Without a value it is an empty slot. */
-export function Word({ width, height, value, text }: { width: number; height: number; value: Value | null; text: string }) {
+export function Word({
+  width,
+  height,
+  value,
+  text,
+}: {
+  width: number
+  height: number
+  value: Value | null
+  text: string
+}) {
   const hue = hueOfOrder(value)
   return (
     <g className="generals-word" data-empty={value === null || undefined}>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} style={{ fill: value === null ? 'var(--panel)' : hueSoft(hue), stroke: hueColor(hue) }} />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
+        style={{ fill: value === null ? 'var(--panel)' : hueSoft(hue), stroke: hueColor(hue) }}
+      />
       <text className="title mid" y={height > 30 ? 6 : 5} style={{ fontSize: height > 30 && width > 80 ? 17 : 14 }}>
         {text}
       </text>

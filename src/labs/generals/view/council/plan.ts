@@ -29,16 +29,29 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   const count = ids.length
   const isShort = height < 500
   const step = Math.min(380, (width - (narrow ? 8 : width >= 1000 && count <= 3 ? 250 : 24)) / count)
-  const r = clamp(Math.min(height * 0.07, step * (narrow ? 0.23 : 0.3)), 12, 50)
   const stacked = count * 28 + 62
   const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.42 ? 'stack' : 'tally'
   const cardHeight = slots === 'row' ? (isShort ? 84 : 124) : slots === 'stack' ? stacked : 118
   const cardY = height - cardHeight - (isShort ? 38 : 54)
+  const r = clamp(Math.min(cardY * 0.096, step * (narrow ? 0.23 : 0.3)), 12, 50)
   const commanderY = r * 1.15 + (isShort ? 6 : 12)
   const lieutenantY = commanderY + (cardY - commanderY) * (isShort ? 0.64 : 0.58)
-  const orderY = lieutenantY - r - (isShort ? 24 : 50)
+  const orderY = lieutenantY - r - clamp(cardY * 0.1, 26, 50)
   const cardWidth = step - (step > 200 ? 22 : step > 60 ? 6 : 2)
-  const grid: Grid = { ...room, isShort, count, step, r, commanderY, orderY, lieutenantY, cardY, cardWidth, cardHeight, slots }
+  const grid: Grid = {
+    ...room,
+    isShort,
+    count,
+    step,
+    r,
+    commanderY,
+    orderY,
+    lieutenantY,
+    cardY,
+    cardWidth,
+    cardHeight,
+    slots,
+  }
   const spots = new Map<ProcessId, Spot>([
     [commander, { x: width / 2, y: commanderY, r: r * 1.15 }],
     ...ids.map((id, i): [ProcessId, Spot] => [id, { x: columnX(grid, i), y: lieutenantY, r }]),
@@ -50,7 +63,8 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   return { grid, spots, route, area: { x: 0, y: 0, width, height: cardY - 24 } }
 }
 
-export const columnX = ({ width, count, step }: Grid, column: number): number => width / 2 + (column - (count - 1) / 2) * step
+export const columnX = ({ width, count, step }: Grid, column: number): number =>
+  width / 2 + (column - (count - 1) / 2) * step
 
 /** From −0.5 to 0.5, for spreading lines over a mark. */
 const spread = ({ count }: Grid, index: number): number => (index + 0.5) / count - 0.5
@@ -65,5 +79,9 @@ export function orderRoute(grid: Grid, to: number): Route {
 
 export function reportRoute(grid: Grid, from: number, to: number): Route {
   const start: Point = { x: columnX(grid, from) + spread(grid, to) * grid.r, y: grid.lieutenantY + grid.r * 0.9 }
-  return curved(start, { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.slots === 'row' ? 14 : 0) }, 'y')
+  return curved(
+    start,
+    { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.slots === 'row' ? 14 : 0) },
+    'y',
+  )
 }

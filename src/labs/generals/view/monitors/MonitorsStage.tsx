@@ -19,7 +19,9 @@ const noIsland = () => null
 export function MonitorsStage(props: LabProps<GeneralsView> & { wall: WallView }) {
   const { view, wall, world } = props
   const isCut = (from: string, to: string) => world.cuts.some((link) => link.from === from && link.to === to)
-  const wires = wall.monitors.flatMap((to) => wall.machines.map(({ id: from }) => ({ from, to, dashed: isCut(from, to) })))
+  const wires = wall.monitors.flatMap((to) =>
+    wall.machines.map(({ id: from }) => ({ from, to, dashed: isCut(from, to) })),
+  )
   return (
     <Scene
       {...props}
@@ -49,22 +51,36 @@ export function MonitorsStage(props: LabProps<GeneralsView> & { wall: WallView }
           const common = { id, status, traitor, width, height, label: describe(view, id) }
           const place = wall.monitors.indexOf(id)
           if (place < 0) return <Machine key={id} {...common} />
-          return <Monitor key={id} {...common} tiles={wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))} />
+          return (
+            <Monitor
+              key={id}
+              {...common}
+              tiles={wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))}
+            />
+          )
         })
       }
     </Scene>
   )
 }
 
-const Wires = memoByValue(function Wires({ wires }: { wires: readonly { from: string; to: string; dashed: boolean }[] }) {
-  return wires.map((wire) => <Wire key={wire.from + wire.to} {...wire} color={wire.dashed ? 'var(--bad)' : 'var(--green)'} />)
+const Wires = memoByValue(function Wires({
+  wires,
+}: {
+  wires: readonly { from: string; to: string; dashed: boolean }[]
+}) {
+  return wires.map((wire) => (
+    <Wire key={wire.from + wire.to} {...wire} color={wire.dashed ? 'var(--bad)' : 'var(--green)'} />
+  ))
 })
 
 type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label: string }
 
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }
 
-const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: readonly { id: string; verdict: Verdict }[] }) {
+const Monitor = memoByValue(function Monitor(
+  props: MarkProps & { tiles: readonly { id: string; verdict: Verdict }[] },
+) {
   const { id, status, traitor, width, height, label, tiles } = props
   const [heading, pad] = height > 150 ? [54, 14] : [28, 5]
   const columns = Math.min(tiles.length, Math.max(2, Math.floor((width - 2 * pad) / 42)))
@@ -74,14 +90,34 @@ const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: readonl
   return (
     <Server id={id} label={label} status={status}>
       <Card x={-width / 2} y={-height / 2} width={width} height={height} rx={16} />
-      <text className="title" x={pad + 6 - width / 2} y={heading * 0.68 - height / 2} style={{ fontSize: height > 150 ? 20 : 15 }}>
+      <text
+        className="title"
+        x={pad + 6 - width / 2}
+        y={heading * 0.68 - height / 2}
+        style={{ fontSize: height > 150 ? 20 : 15 }}
+      >
         Monitor {id} {status === 'up' ? 'believes' : `is ${status}`}
       </text>
       {status !== 'down' &&
         tiles.map(({ id: about, verdict }, i) => (
-          <g key={about} className="generals-tile" data-verdict={verdict} transform={`translate(${pad - width / 2 + ((i % columns) + 0.5) * tile.width} ${heading - height / 2 + (Math.floor(i / columns) + 0.5) * tile.height})`}>
-            <rect x={pad / 3 - tile.width / 2} y={1 - tile.height / 2} width={tile.width - pad / 1.5} height={tile.height - 2} rx={Math.min(12, tile.height / 4)} />
-            <text className="name mid" y={tile.height < 44 ? 5 : isLarge ? -6 : -3} style={{ fontSize: isLarge ? 26 : tile.height < 44 ? 13 : 17 }}>
+          <g
+            key={about}
+            className="generals-tile"
+            data-verdict={verdict}
+            transform={`translate(${pad - width / 2 + ((i % columns) + 0.5) * tile.width} ${heading - height / 2 + (Math.floor(i / columns) + 0.5) * tile.height})`}
+          >
+            <rect
+              x={pad / 3 - tile.width / 2}
+              y={1 - tile.height / 2}
+              width={tile.width - pad / 1.5}
+              height={tile.height - 2}
+              rx={Math.min(12, tile.height / 4)}
+            />
+            <text
+              className="name mid"
+              y={tile.height < 44 ? 5 : isLarge ? -6 : -3}
+              style={{ fontSize: isLarge ? 26 : tile.height < 44 ? 13 : 17 }}
+            >
               {tile.height < 44 ? about + SIGNS[verdict] : about}
             </text>
             {tile.height >= 44 && (
@@ -113,7 +149,12 @@ const Machine = memoByValue(function Machine({ id, status, traitor, width, heigh
       <text className="name mid" x={isLarge ? 30 : 0} y={-2} style={{ fontSize: isLarge ? 26 : 18 }}>
         {id}
       </text>
-      <text className="note mid" x={isLarge ? 30 : 0} y={isLarge ? 22 : 15} style={{ fontSize: isLarge ? 16 : width > 56 ? 14 : 13 }}>
+      <text
+        className="note mid"
+        x={isLarge ? 30 : 0}
+        y={isLarge ? 22 : 15}
+        style={{ fontSize: isLarge ? 16 : width > 56 ? 14 : 13 }}
+      >
         {truth}
       </text>
       {traitor !== null && <Mask x={22 - width / 2} y={-height / 2} />}

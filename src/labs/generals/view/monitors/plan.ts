@@ -16,8 +16,12 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
   const half = Math.ceil(machines.length / 2)
   const spots = new Map<ProcessId, Box>()
   const centres = ['West datacentre', 'East datacentre'].map((name, side) => {
-    const size = narrow ? { width: width - 12, height: (height - 52) / 2 } : { width: Math.min(600, (width - 168) / 2), height: height - 28 }
-    const box = narrow ? { ...size, x: 6, y: 4 + side * (size.height + 44) } : { ...size, x: width / 2 + (side === 0 ? -64 - size.width : 64), y: 12 }
+    const size = narrow
+      ? { width: width - 12, height: (height - 52) / 2 }
+      : { width: Math.min(600, (width - 168) / 2), height: height - 28 }
+    const box = narrow
+      ? { ...size, x: 6, y: 4 + side * (size.height + 44) }
+      : { ...size, x: width / 2 + (side === 0 ? -64 - size.width : 64), y: 12 }
     const isMirrored = narrow && side === 1
     const y = (fromTop: number) => (isMirrored ? box.y + box.height - fromTop : box.y + fromTop)
     const heading = narrow || height < 500 ? 32 : 62
@@ -25,10 +29,16 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
     const rack = Math.min(110, (box.height - heading) * 0.25)
     const row = (members: readonly ProcessId[], centre: number, most: number, tall: number) => {
       const step = (box.width - 16) / members.length
-      for (const [i, id] of members.entries()) spots.set(id, { x: box.x + 8 + (i + 0.5) * step, y: y(centre), width: Math.min(most, step - 8), height: tall })
+      for (const [i, id] of members.entries())
+        spots.set(id, { x: box.x + 8 + (i + 0.5) * step, y: y(centre), width: Math.min(most, step - 8), height: tall })
     }
     row(side === 0 ? monitors.slice(0, 1) : monitors.slice(1), heading + screen / 2, 480, screen)
-    row(side === 0 ? machines.slice(0, half) : machines.slice(half), box.height - rack / 2 - (narrow ? 8 : height < 500 ? 14 : 32), 170, rack)
+    row(
+      side === 0 ? machines.slice(0, half) : machines.slice(half),
+      box.height - rack / 2 - (narrow ? 8 : height < 500 ? 14 : 32),
+      170,
+      rack,
+    )
     return { name, box, labelY: y(heading / 2) + 7 }
   })
   const route = (from: ProcessId, to: ProcessId) => {
@@ -39,7 +49,11 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
     const rack = isMonitor(to) ? a : b
     const up = Math.sign(rack.y - monitor.y)
     const port = ((machines.indexOf(machine) + 0.5) / machines.length - 0.5) * monitor.width * 0.9
-    const path = curved({ x: rack.x, y: rack.y - (up * rack.height) / 2 }, { x: monitor.x + port, y: monitor.y + (up * monitor.height) / 2 }, 'y')
+    const path = curved(
+      { x: rack.x, y: rack.y - (up * rack.height) / 2 },
+      { x: monitor.x + port, y: monitor.y + (up * monitor.height) / 2 },
+      'y',
+    )
     return isMonitor(to) ? path : (share: number) => path(1 - share)
   }
   return { spots, centres, route }

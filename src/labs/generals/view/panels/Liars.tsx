@@ -15,8 +15,8 @@ export function Liars(props: LabProps<GeneralsView>) {
       <section className="section">
         <h3 className="section-title">Nobody lies here</h3>
         <p>
-          Two loyal generals, and messengers who may be lost: that is enough to make agreement impossible. Choose
-          the topic Byzantine generals to play the traitor.
+          Two loyal generals, and messengers who may be lost: that is enough to make agreement impossible. Choose the
+          topic Byzantine generals to play the traitor.
         </p>
       </section>
     )

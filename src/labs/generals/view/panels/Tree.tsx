@@ -141,8 +141,8 @@ function ThreeFail({ view, world, begin }: LabProps<GeneralsView>) {
     <>
       <h3 className="section-title">Why do you need four?</h3>
       <p>
-        A lieutenant that hears two different orders <strong>cannot know who lies</strong>. If a tie means retreat, a lying L2 can make L1 ignore a loyal commander. If L1 always trusts the commander, a lying
-        C can split L1 and L2.
+        A lieutenant that hears two different orders <strong>cannot know who lies</strong>. If a tie means retreat, a
+        lying L2 can make L1 ignore a loyal commander. If L1 always trusts the commander, a lying C can split L1 and L2.
       </p>
       {begin !== undefined && (
         <div className="split-row">

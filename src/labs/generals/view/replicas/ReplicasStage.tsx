@@ -18,12 +18,20 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const { view, log } = props
   const used = log.numbers.filter(({ cells }) => cells.some(({ state }) => state !== 'empty'))
   const isOpen = ({ cells }: LogView['numbers'][number]) =>
-    cells.some(({ digest, state }, i) => digest !== '' && state !== 'executed' && personOf(view, log.replicas[i]?.id ?? '')?.traitor === null)
+    cells.some(
+      ({ digest, state }, i) =>
+        digest !== '' && state !== 'executed' && personOf(view, log.replicas[i]?.id ?? '')?.traitor === null,
+    )
   const focus = used.find(({ number }) => number === log.split?.number) ?? used.find(isOpen) ?? used.at(-1)
   const entries = used
-    .filter(({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= (log.split?.number ?? number))
+    .filter(
+      ({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= (log.split?.number ?? number),
+    )
     .slice(-3)
-    .map(({ number, cells }) => ({ number, digests: cells.map(({ state, digest }) => (state === 'executed' ? digest : null)) }))
+    .map(({ number, cells }) => ({
+      number,
+      digests: cells.map(({ state, digest }) => (state === 'executed' ? digest : null)),
+    }))
   return (
     <Scene
       {...props}
@@ -55,18 +63,33 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
 }
 
 /** The lanes, the phases and the clients. */
-const Diagram = memoByValue(function Diagram({ lanes, quorum, number }: { lanes: Lanes; quorum: number; number: number }) {
+const Diagram = memoByValue(function Diagram({
+  lanes,
+  quorum,
+  number,
+}: {
+  lanes: Lanes
+  quorum: number
+  number: number
+}) {
   const { width, height, narrow, bounds, ids, head, log, r } = lanes
-  const notes = ['', `“this is number ${number}”`, `${quorum} heard the same`, `${quorum} know that`, '']
+  const notes = ['', `“this is number ${number}”`, '“here is what I heard”', `“${quorum} of us agree”`, '']
   return (
     <g aria-hidden="true">
       {PHASES.map((name, i) => {
         const [from = 0, to = 0] = [bounds[i], bounds[i + 1]]
-        const box = narrow ? { x: 2, y: from, width: width - 4, height: to - from } : { x: from, y: 6, width: to - from, height: height - 14 }
+        const box = narrow
+          ? { x: 2, y: from, width: width - 4, height: to - from }
+          : { x: from, y: 6, width: to - from, height: height - 14 }
         return (
           <g key={name}>
             {i % 2 === 1 && <rect className="generals-phase" {...box} rx={14} />}
-            <text className={narrow ? 'title generals-halo' : 'name mid'} x={narrow ? 8 : (from + to) / 2} y={narrow ? (from + to) / 2 + 5 : height < 500 ? 26 : 36} style={{ fontSize: narrow ? 13 : width >= 1200 ? 20 : 16 }}>
+            <text
+              className={narrow ? 'title generals-halo' : 'name mid'}
+              x={narrow ? 8 : (from + to) / 2}
+              y={narrow ? (from + to) / 2 + 5 : height < 500 ? 26 : 36}
+              style={{ fontSize: narrow ? 13 : width >= 1200 ? 20 : 16 }}
+            >
               {name}
             </text>
             {!narrow && height >= 500 && (
@@ -85,7 +108,11 @@ const Diagram = memoByValue(function Diagram({ lanes, quorum, number }: { lanes:
             {!(narrow && id === 'c1') && <path className="generals-lane" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />}
             {isClient && <Person {...a} size={Math.min(1.1, r / 24)} color="var(--dim)" />}
             {isClient && (
-              <text className={narrow ? 'note mid' : 'note end'} x={narrow ? a.x : a.x - r - 8} y={narrow ? a.y - r - 6 : a.y + 5}>
+              <text
+                className={narrow ? 'note mid' : 'note end'}
+                x={narrow ? a.x : a.x - r - 8}
+                y={narrow ? a.y - r - 6 : a.y + 5}
+              >
                 {narrow ? id : `client ${id}`}
               </text>
             )}
@@ -96,18 +123,37 @@ const Diagram = memoByValue(function Diagram({ lanes, quorum, number }: { lanes:
   )
 })
 
-const Replica = memoByValue(function Replica(props: Pick<PersonView, 'id' | 'status' | 'traitor'> & { lanes: Lanes; role: string; label: string }) {
+const Replica = memoByValue(function Replica(
+  props: Pick<PersonView, 'id' | 'status' | 'traitor'> & { lanes: Lanes; role: string; label: string },
+) {
   const { lanes, id, status, traitor, role, label } = props
   const { r, narrow, pitch, width } = lanes
-  const words = [width < 1000 ? role.replace('wants ', '') : role, ...(traitor !== null && pitch > 40 ? ['traitor'] : [])]
+  const words = [
+    width < 1000 ? role.replace('wants ', '') : role,
+    ...(traitor !== null && pitch > 40 ? ['traitor'] : []),
+  ]
   return (
     <Server id={id} label={label} status={status} data={{ 'data-role': role }}>
-      <Disc r={r} name={id} color={traitor === null ? 'var(--dim)' : 'var(--ink)'} filled={traitor !== null} status={status} />
-      {role === 'primary' && (narrow || pitch > 70) && <Crown y={-r - 3} size={Math.min(0.7, r / 30)} color="var(--gold)" />}
+      <Disc
+        r={r}
+        name={id}
+        color={traitor === null ? 'var(--dim)' : 'var(--ink)'}
+        filled={traitor !== null}
+        status={status}
+      />
+      {role === 'primary' && (narrow || pitch > 70) && (
+        <Crown y={-r - 3} size={Math.min(0.7, r / 30)} color="var(--gold)" />
+      )}
       {traitor !== null && r >= 20 && <Mask x={0} y={r} />}
       {!narrow &&
         words.map((word, i) => (
-          <text key={word} className={word === 'backup' ? 'note end' : 'title end'} x={-r - 10} y={5 + (i - (words.length - 1) / 2) * 18} style={{ fontSize: 15 }}>
+          <text
+            key={word}
+            className={word === 'backup' ? 'note end' : 'title end'}
+            x={-r - 14}
+            y={5 + (i - (words.length - 1) / 2) * 18}
+            style={{ fontSize: 15 }}
+          >
             {word}
           </text>
         ))}
@@ -129,18 +175,37 @@ const Executed = memoByValue(function Executed({ lanes, entries, split }: Execut
   const shown = entries.slice(-Math.max(1, Math.floor(((narrow ? height : width) - log - (narrow ? 6 : 30)) / step)))
   const size = narrow ? { width: Math.min(60, pitch - 3), height: 23 } : { width: 76, height: Math.min(40, pitch - 4) }
   const top = first - pitch / 2
-  const card = narrow ? { x: 2, y: log - 20, width: width - 4, height: height - log + 16 } : { x: log, y: top - (height < 500 ? 28 : 66), width: width - log - 16, height: pitch * (ids.length - 1) + (height < 500 ? 28 : 66) }
+  const card = narrow
+    ? { x: 2, y: log - 20, width: width - 4, height: height - log + 16 }
+    : {
+        x: log,
+        y: top - (height < 500 ? 28 : 66),
+        width: width - log - 16,
+        height: pitch * (ids.length - 1) + (height < 500 ? 28 : 66),
+      }
   const along = (k: number) => log + (narrow ? 3 : 10) + (k + 0.5) * step
   return (
-    <g role="img" aria-label={`Executed: ${shown.map(({ number, digests }) => `number ${number}: ${digests.map((digest) => short(digest ?? 'not yet')).join(', ')}`).join('; ') || 'nothing'}`}>
+    <g
+      role="img"
+      aria-label={`Executed: ${shown.map(({ number, digests }) => `number ${number}: ${digests.map((digest) => short(digest ?? 'not yet')).join(', ')}`).join('; ') || 'nothing'}`}
+    >
       <Card {...card} rx={14} />
-      <text className={narrow ? 'title' : 'name'} x={card.x + (narrow ? 6 : 16)} y={card.y + (narrow ? 16 : height < 500 ? 22 : 30)} style={{ fontSize: narrow ? 13 : width >= 1200 ? 20 : 16 }}>
+      <text
+        className={narrow ? 'title' : 'name'}
+        x={card.x + (narrow ? 6 : 16)}
+        y={card.y + (narrow ? 16 : height < 500 ? 22 : 30)}
+        style={{ fontSize: narrow ? 13 : width >= 1200 ? 20 : 16 }}
+      >
         Executed
       </text>
       <Presence>
         {shown.flatMap(({ number, digests }, k) => [
           <Appear key={number} {...pointOn(lanes, 'c1', along(k))}>
-            <text className="title mid" y={narrow ? 5 : pitch * 0.4} style={{ fontSize: narrow ? 13 : 15, fill: number === split ? 'var(--bad)' : 'var(--dim)' }}>
+            <text
+              className="title mid"
+              y={narrow ? 5 : pitch * 0.4}
+              style={{ fontSize: narrow ? 13 : 15, fill: number === split ? 'var(--bad)' : 'var(--dim)' }}
+            >
               {number === split ? '✕ ' : ''}
               {size.width < 50 ? number : `no. ${number}`}
             </text>
@@ -148,7 +213,12 @@ const Executed = memoByValue(function Executed({ lanes, entries, split }: Execut
           ...digests.map((digest, i) =>
             digest === null ? null : (
               <Appear key={`${number} ${ids[i + 1]}`} {...pointOn(lanes, ids[i + 1] ?? '', along(k))}>
-                <Chip {...size} text={size.width < 50 ? short(digest).slice(-2).trim() : short(digest)} hue={requestHue(digest)} isDone />
+                <Chip
+                  {...size}
+                  text={size.width < 50 ? short(digest).slice(-2).trim() : short(digest)}
+                  hue={requestHue(digest)}
+                  isDone
+                />
               </Appear>
             ),
           ),

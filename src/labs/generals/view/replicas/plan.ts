@@ -33,7 +33,7 @@ export function planReplicas(room: Room, processes: readonly Standing[]): Replic
   const head = narrow ? r + 26 : width >= 1000 ? 150 : 100
   const log = narrow ? height - (height < 500 ? 62 : 88) : width - clamp(width * 0.2, 150, 290)
   const [start, end] = [head + r + 8, log - (narrow ? 24 : 30)]
-  const bounds = [0, 0.14, 0.35, 0.6, 0.85, 1].map((share) => start + share * (end - start))
+  const bounds = [0, 0.14, 0.34, 0.57, 0.8, 1].map((share) => start + share * (end - start))
   const lanes = { ...room, ids, first: from + pitch / 2, pitch, head, bounds, log, r }
   const spots = new Map(ids.map((id): [ProcessId, Spot] => [id, { ...pointOn(lanes, id, head), r }]))
   return { lanes, spots }
@@ -48,14 +48,27 @@ export function pointOn({ ids, first, pitch, narrow }: Lanes, id: ProcessId, alo
 export const crossing = (lanes: Lanes, phase: number, from: ProcessId, to: ProcessId): Route =>
   straight(pointOn(lanes, from, lanes.bounds[phase] ?? 0), pointOn(lanes, to, lanes.bounds[phase + 1] ?? 0))
 
-const PHASE_OF: Readonly<Record<string, number>> = { Request: 0, Read: 0, PrePrepare: 1, Prepare: 2, Commit: 3, Reply: 4 }
+const PHASE_OF: Readonly<Record<string, number>> = {
+  Request: 0,
+  Read: 0,
+  PrePrepare: 1,
+  Prepare: 2,
+  Commit: 3,
+  Reply: 4,
+}
 
 /** Votes are dots in the colour of their request. View changes and recovery fly between the replicas' marks. */
 export function lookOf({ type, from, to, payload }: Flying, plan: Plan): Look {
   const { lanes } = plan as ReplicasPlan
   const phase = PHASE_OF[type]
-  const text = type === 'Prepare' || type === 'Commit' ? undefined : (payload ?? undefined)
-  if (phase !== undefined) return { text, route: crossing(lanes, phase, from, to), ...(type === 'Reply' && { hollow: true, color: 'var(--dim)' }) }
+  const text =
+    type === 'Prepare' || type === 'Commit' || (type === 'Reply' && lanes.narrow) ? undefined : (payload ?? undefined)
+  if (phase !== undefined)
+    return {
+      text,
+      route: crossing(lanes, phase, from, to),
+      ...(type === 'Reply' && { hollow: true, color: 'var(--dim)' }),
+    }
   const [a, b] = [pointOn(lanes, from, lanes.head + lanes.r), pointOn(lanes, to, lanes.head + lanes.r)]
   const isForward = lanes.ids.indexOf(from) < lanes.ids.indexOf(to)
   return { text, hollow: true, color: 'var(--ink)', route: bent(a, b, isForward === lanes.narrow ? -0.3 : 0.3) }

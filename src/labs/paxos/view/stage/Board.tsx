@@ -121,7 +121,7 @@ function WideHeading({ frame, row, isTall }: { frame: Frame; row: Row; isTall: b
 }
 
 const tallyText = ({ state, text }: Tally): string =>
-  state === 'chosen' ? `✓ ${text}` : state === 'conflict' ? `✕ ${text}` : text
+  state === 'chosen' ? `✓ ${text}` : state === 'conflict' ? `${text}: conflict` : text
 
 /** A dot for each vote that choosing takes. */
 function Dots({ tally: { count, needed, hue } }: { tally: Tally }) {

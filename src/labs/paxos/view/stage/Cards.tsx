@@ -46,7 +46,14 @@ export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box;
           return (
             <Appear key={who} x={pad} y={y(i + 1)}>
               {vote !== null && vote.ballot === boundBy && (
-                <rect x={-8} y={-line * 0.48 - size * 0.34} width={width} height={line * 0.96} rx={8} fill={hueSoft(vote.value.hue)} />
+                <rect
+                  x={-8}
+                  y={-line * 0.48 - size * 0.34}
+                  width={width}
+                  height={line * 0.96}
+                  rx={8}
+                  fill={hueSoft(vote.value.hue)}
+                />
               )}
               <text style={{ fontSize: size, fontWeight: 660 }}>
                 {who}
@@ -57,9 +64,19 @@ export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box;
             </Appear>
           )
         })}
+        {isLarge && value !== null && boundBy !== null && (
+          <Appear key="arrow" x={x - pill.width / 2 - 14} y={y(Math.min(3, linesOf(reports).length)) - 6}>
+            <path className="paxos-arrow" d="M-52 0H0m-8 -7 8 7 -8 7" stroke={hueColor(value.hue)} />
+          </Appear>
+        )}
         {wanted !== null && (
           <Appear key="wanted" x={x} y={box.height * 0.33}>
-            <ValuePill {...pill} value={wanted} label={isOpen && !isOverruled ? 'wants' : 'wanted'} isStruck={isOverruled} />
+            <ValuePill
+              {...pill}
+              value={wanted}
+              label={isOpen && !isOverruled ? 'wants' : 'wanted'}
+              isStruck={isOverruled}
+            />
           </Appear>
         )}
         {value !== null && (
@@ -97,14 +114,29 @@ function ValuePill({ value: { text, hue }, label, width, height, isSolid = false
   const fontSize = height > 30 ? 20 : 16
   return (
     <>
-      <text className={isSolid ? 'title mid' : 'note mid'} y={-height / 2 - 6} style={{ fontSize: height > 30 ? 15 : 13 }}>
+      <text
+        className={isSolid ? 'title mid' : 'note mid'}
+        y={-height / 2 - 6}
+        style={{ fontSize: height > 30 ? 15 : 13 }}
+      >
         {label}
       </text>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} fill={isSolid ? hueColor(hue) : hueSoft(hue)} />
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
+        fill={isSolid ? hueColor(hue) : hueSoft(hue)}
+      />
       <text
         className="name mid"
         y={fontSize * 0.33}
-        style={{ fontSize, fill: isSolid ? hueInk(hue) : undefined, textDecoration: isStruck ? 'line-through' : undefined }}
+        style={{
+          fontSize,
+          fill: isSolid ? hueInk(hue) : undefined,
+          textDecoration: isStruck ? 'line-through' : undefined,
+        }}
       >
         {fit(text, width - 12, fontSize)}
       </text>
@@ -119,7 +151,12 @@ export interface Step {
 }
 
 /** The phases of a leader or a coordinator, and how far it is. */
-export const StepsCard = memoByValue(function StepsCard(props: { box: Box; title: string; steps: readonly Step[]; hue: number | null }) {
+export const StepsCard = memoByValue(function StepsCard(props: {
+  box: Box
+  title: string
+  steps: readonly Step[]
+  hue: number | null
+}) {
   const { box, title, steps, hue } = props
   const { size, pad, y, isLarge } = metricsOf(box)
   const pitch = (box.width - 2 * pad) / steps.length
@@ -127,7 +164,12 @@ export const StepsCard = memoByValue(function StepsCard(props: { box: Box; title
   return (
     <Card box={box} title={title}>
       {steps.map(({ name, note, state }, i) => (
-        <g key={name} className="paxos-step" data-state={state} transform={`translate(${pad + (i + 0.5) * pitch} ${y(1.35)})`}>
+        <g
+          key={name}
+          className="paxos-step"
+          data-state={state}
+          transform={`translate(${pad + (i + 0.5) * pitch} ${y(1.35)})`}
+        >
           <rect
             x={3 - pitch / 2}
             y={-height / 2}
@@ -136,7 +178,11 @@ export const StepsCard = memoByValue(function StepsCard(props: { box: Box; title
             rx={height / 2}
             style={{ fill: { now: hueColor(hue), done: hueSoft(hue), later: undefined }[state] }}
           />
-          <text className="title mid" y={size * 0.35} style={{ fontSize: size, fill: state === 'now' ? hueInk(hue) : undefined }}>
+          <text
+            className="title mid"
+            y={size * 0.35}
+            style={{ fontSize: size, fill: state === 'now' ? hueInk(hue) : undefined }}
+          >
             {name}
           </text>
           <text className="note mid" y={height / 2 + size + 5} style={{ fontSize: isLarge ? 15 : 13 }}>

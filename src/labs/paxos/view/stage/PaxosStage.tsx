@@ -31,7 +31,10 @@ export function PaxosStage(props: LabProps<PaxosView>) {
   if (pick.newest !== newest) setPick({ id: null, newest })
   const onPick = useCallback((id: string) => setPick((before) => ({ ...before, id })), [])
   // In a log, only leaders and candidates propose. Otherwise a server rises as soon as a request is on its way to it.
-  const risen = mode === 'log' ? view.servers.filter(({ attempt }) => attempt !== null).map(({ id }) => id) : world.flights.map(proposerEnd)
+  const risen =
+    mode === 'log'
+      ? view.servers.filter(({ attempt }) => attempt !== null).map(({ id }) => id)
+      : world.flights.map(proposerEnd)
   const drawn = (frame: Frame) => drawnOf(view, frame, pick.id, risen)
   return (
     <Scene
@@ -42,11 +45,16 @@ export function PaxosStage(props: LabProps<PaxosView>) {
       least={least}
       mostPills={16}
       island={noIsland}
-      message={(flight, laid) => lookOf(flight, (laid as PaxosPlan).frame, (laid as PaxosPlan).ids, risen)}
+      message={(flight, laid) => {
+        const { frame, ids } = laid as PaxosPlan
+        return lookOf(flight, frame, ids, mode === 'log' ? risen : ids)
+      }}
       under={({ frame }) => {
         const { roles, proposers, box } = drawn(frame)
         const isCovered = box !== null && box.x < frame.margin + 170
-        return <Backdrop frame={frame} roles={roles} columns={proposers.map(({ column }) => column)} isCovered={isCovered} />
+        return (
+          <Backdrop frame={frame} roles={roles} columns={proposers.map(({ column }) => column)} isCovered={isCovered} />
+        )
       }}
     >
       {({ frame }) => <Figures {...props} frame={frame} drawn={drawn(frame)} picked={pick.id} onPick={onPick} />}
@@ -81,7 +89,14 @@ function drawnOf(view: PaxosView, frame: Frame, picked: string | null, risen: re
     return content.proposers.find((one) => one.id === id) ?? (risen.includes(id) ? idle : [])
   })
   const owner = view.servers.findIndex(({ id }) => id === content.card?.owner)
-  const box = owner < 0 ? null : cardBox(frame, proposers.map(({ column }) => column), owner)
+  const box =
+    owner < 0
+      ? null
+      : cardBox(
+          frame,
+          proposers.map(({ column }) => column),
+          owner,
+        )
   return { ...content, proposers, box }
 }
 
@@ -99,28 +114,60 @@ function Figures({ view, world, frame, drawn, picked, onPick }: FiguresProps) {
       <Clients frame={frame} ids={view.clients.filter(({ text }) => text !== null).map(({ id }) => id)} />
       <Proposers frame={frame} all={proposers} />
       {view.servers.map(({ id, status, learned }, column) => (
-        <Acceptor key={id} {...{ frame, column, id, status, learned }} label={describeServer(view, world, id)} isLeader={id === view.leader} />
+        <Acceptor
+          key={id}
+          {...{ frame, column, id, status, learned }}
+          label={describeServer(view, world, id)}
+          isLeader={id === view.leader}
+        />
       ))}
       <Board frame={frame} {...board} onPick={view.mode === 'value' ? onPick : undefined} />
       {view.keys.length > 1 && !frame.isNarrow && (
-        <KeyTabs frame={frame} keys={view.keys.map(({ key }) => key)} current={picked ?? view.latestKey} onPick={onPick} />
+        <KeyTabs
+          frame={frame}
+          keys={view.keys.map(({ key }) => key)}
+          current={picked ?? view.latestKey}
+          onPick={onPick}
+        />
       )}
       {card !== null &&
         box !== null &&
-        ('ballot' in card ? <PromisesCard box={box} row={card.ballot} needed={view.prepareQuorum} /> : <StepsCard box={box} {...card} />)}
+        ('ballot' in card ? (
+          <PromisesCard box={box} row={card.ballot} needed={view.prepareQuorum} />
+        ) : (
+          <StepsCard box={box} {...card} />
+        ))}
     </>
   )
 }
 
 /** Chooses the key whose registers the board shows. The panel has all keys. */
-function KeyTabs({ frame, keys, current, onPick }: { frame: Frame; keys: readonly string[]; current: string | null; onPick(key: string): void }) {
+function KeyTabs({
+  frame,
+  keys,
+  current,
+  onPick,
+}: {
+  frame: Frame
+  keys: readonly string[]
+  current: string | null
+  onPick(key: string): void
+}) {
   const x = columnX(frame, frame.columns - 0.5) + 12
   const width = Math.min(130, frame.width - frame.margin - x - 12)
   const shown = keys.slice(0, Math.floor((frame.height - frame.acceptorY - 40) / 38))
   return (
     <Marks label="Keys" ids={shown}>
       {shown.map((key, i) => (
-        <Mark key={key} id={key} className="paxos-key-tab" label={`Show the key ${key}`} selected={key === current} at={{ x, y: frame.acceptorY + 20 + i * 38 }} onPress={() => onPick(key)}>
+        <Mark
+          key={key}
+          id={key}
+          className="paxos-key-tab"
+          label={`Show the key ${key}`}
+          selected={key === current}
+          at={{ x, y: frame.acceptorY + 20 + i * 38 }}
+          onPress={() => onPick(key)}
+        >
           <rect width={Math.min(width, textWidth(`key ${key}`, 15) + 24)} height={32} rx={16} />
           <text x={12} y={21}>
             {fit(`key ${key}`, width - 20, 15)}

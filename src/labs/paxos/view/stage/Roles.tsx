@@ -39,9 +39,19 @@ export const Backdrop = memoByValue(function Backdrop({ frame, roles, columns, i
   return (
     <g aria-hidden="true">
       {columns.map((column) => (
-        <path key={column} className="paxos-band" d={`M${columnX(frame, column)} ${proposerY}V${acceptorY}`} strokeWidth={2 * radius + 12} />
+        <path
+          key={column}
+          className="paxos-band"
+          d={`M${columnX(frame, column)} ${proposerY}V${acceptorY}`}
+          strokeWidth={2 * radius + 12}
+        />
       ))}
-      <Card x={margin} y={acceptorY} width={width - 2 * margin} height={height - acceptorY - (isShort || isNarrow ? 6 : 14)} />
+      <Card
+        x={margin}
+        y={acceptorY}
+        width={width - 2 * margin}
+        height={height - acceptorY - (isShort || isNarrow ? 6 : 14)}
+      />
       {!isNarrow && !isCovered && role(proposerY - 2, roles[0], roles[1])}
       {!isNarrow && role(acceptorY - small - 22, roles[2], roles[3])}
     </g>
@@ -70,8 +80,19 @@ export const Proposers = memoByValue(function Proposers({ frame, all }: { frame:
               onPointerDown={(event) => event.stopPropagation()}
               onClick={({ clientX, clientY }) => open(id, { x: clientX, y: clientY })}
             >
-              <Disc r={radius} name={id} sub={isDown ? 'crashed' : undefined} color={hueColor(hue)} filled={isActive} status={isDown ? 'down' : 'up'} />
-              <text className={isActive ? 'title mid' : 'note mid'} y={-radius - (frame.isShort || isNarrow ? 11 : 16)} style={{ fontSize }}>
+              <Disc
+                r={radius}
+                name={id}
+                sub={isDown ? 'crashed' : undefined}
+                color={hueColor(hue)}
+                filled={isActive}
+                status={isDown ? 'down' : 'up'}
+              />
+              <text
+                className={isActive ? 'title mid' : 'note mid'}
+                y={-radius - (frame.isShort || isNarrow ? 11 : 16)}
+                style={{ fontSize }}
+              >
                 {text}
               </text>
             </g>
@@ -105,7 +126,15 @@ export const Acceptor = memoByValue(function Acceptor(props: AcceptorProps) {
       <Presence>
         {learned !== null && (
           <Appear x={0} y={r < 30 ? -r - 4 : r - 2}>
-            <rect x={-width / 2} y={-11} width={width} height={22} rx={11} fill={hueSoft(learned.hue)} stroke={hueColor(learned.hue)} />
+            <rect
+              x={-width / 2}
+              y={-11}
+              width={width}
+              height={22}
+              rx={11}
+              fill={hueSoft(learned.hue)}
+              stroke={hueColor(learned.hue)}
+            />
             <text className="title mid" y={5} style={{ fontSize: 14 }}>
               {tag}
             </text>
@@ -118,7 +147,7 @@ export const Acceptor = memoByValue(function Acceptor(props: AcceptorProps) {
 
 /** One mark for all clients that wait for an answer. */
 export const Clients = memoByValue(function Clients({ frame, ids }: { frame: Frame; ids: readonly ProcessId[] }) {
-  const isSmall = frame.isNarrow || frame.isShort
+  const isSmall = frame.isNarrow || frame.acceptorY - frame.proposerY < 200
   const name = ids.length === 1 ? `client ${ids[0]}` : `${ids.length} clients`
   return (
     <Presence>

@@ -30,13 +30,17 @@ export interface Content {
 
 /** `picked` is the ballot or key that the user has chosen. */
 export function contentOf(view: PaxosView, frame: Frame, picked: string | null): Content {
-  const fitting = (pitch: number, most: number) => Math.max(1, Math.min(most, Math.floor(rowsArea(frame).height / pitch)))
+  const fitting = (pitch: number, most: number) =>
+    Math.max(1, Math.min(most, Math.floor(rowsArea(frame).height / pitch)))
   if (view.mode === 'log') return logScene(view, fitting(frame.isNarrow ? 50 : frame.isShort ? 34 : 46, 6))
   if (view.mode === 'keys') return keysScene(view, picked)
   return valueScene(view, fitting(frame.isNarrow ? 56 : frame.isShort ? 44 : 52, 4), picked)
 }
 
-function proposersOf(view: PaxosView, describe: (server: ServerView) => Pick<Proposer, 'isActive' | 'hue' | 'says'> | null) {
+function proposersOf(
+  view: PaxosView,
+  describe: (server: ServerView) => Pick<Proposer, 'isActive' | 'hue' | 'says'> | null,
+) {
   return view.servers.flatMap((server, column): Proposer[] => {
     const found = describe(server)
     return found === null ? [] : [{ id: server.id, column, isDown: server.status === 'down', ...found }]
@@ -63,7 +67,8 @@ function valueScene(view: PaxosView, most: number, picked: string | null): Conte
 }
 
 function logScene(view: PaxosView, most: number): Content {
-  const owner = view.servers.find(({ id }) => id === view.leader) ?? view.servers.find(({ attempt }) => attempt !== null)
+  const owner =
+    view.servers.find(({ id }) => id === view.leader) ?? view.servers.find(({ attempt }) => attempt !== null)
   return {
     roles: ['Leader', 'the only proposer', 'Acceptors', `${view.acceptQuorum} votes choose a command`],
     proposers: proposersOf(view, ({ id, role, attempt }) => {
@@ -72,7 +77,12 @@ function logScene(view: PaxosView, most: number): Content {
       return { isActive: role === 'leader', hue: Number.parseInt(attempt.ballot, 10), says }
     }),
     card: owner === undefined ? null : leaderCard(owner, view.prepareQuorum),
-    board: { rows: slotRows(view, most), least: Math.min(4, most), label: 'Log', empty: 'Each command gets a slot of the log here.' },
+    board: {
+      rows: slotRows(view, most),
+      least: Math.min(4, most),
+      label: 'Log',
+      empty: 'Each command gets a slot of the log here.',
+    },
   }
 }
 
@@ -100,16 +110,26 @@ function keysScene(view: PaxosView, picked: string | null): Content {
     .filter((round) => key === undefined || round.key === key.key)
     .toSorted((a, b) => b.ballot.localeCompare(a.ballot, 'en', { numeric: true }))
   return {
-    roles: ['Coordinators', 'one for each request', 'Replicas', key === undefined ? 'one Paxos per key' : `of the key “${key.key}”`],
+    roles: [
+      'Coordinators',
+      'one for each request',
+      'Replicas',
+      key === undefined ? 'one Paxos per key' : `of the key “${key.key}”`,
+    ],
     proposers: proposersOf(view, ({ rounds: [own] }) =>
-      own === undefined ? null : { isActive: !own.isWaiting, hue: own.hue, says: own.isWaiting ? 'refused, waits' : own.wish },
+      own === undefined
+        ? null
+        : { isActive: !own.isWaiting, hue: own.hue, says: own.isWaiting ? 'refused, waits' : own.wish },
     ),
     card: lead === undefined ? null : coordinatorCard(lead.id, lead),
     board: { rows: keyRows(view, key), least: 3, label: 'Registers', empty: '' },
   }
 }
 
-function coordinatorCard(id: ProcessId, { text, phase, count, needed, isWaiting, isForeign, hue }: RoundView): CardContent {
+function coordinatorCard(
+  id: ProcessId,
+  { text, phase, count, needed, isWaiting, isForeign, hue }: RoundView,
+): CardContent {
   const now = STEP_OF[phase]
   const steps = KEY_STEPS.map((name, i): Step => {
     if (i === now) return { name, note: isWaiting ? 'refused' : `${count} of ${needed}`, state: 'now' }

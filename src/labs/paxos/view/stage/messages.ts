@@ -25,7 +25,12 @@ const NAMES: Readonly<Record<string, string>> = {
 }
 
 /** Requests fly down from a proposer and answers up to it. `risen` are the servers that are drawn as proposers. */
-export function lookOf(flight: Flying, frame: Frame, ids: readonly ProcessId[], risen: readonly ProcessId[]): Look | null {
+export function lookOf(
+  flight: Flying,
+  frame: Frame,
+  ids: readonly ProcessId[],
+  risen: readonly ProcessId[],
+): Look | null {
   const { type, from, to, hue, payload = null } = flight
   const upper = proposerEnd(flight)
   const lower = upper === from ? to : from
@@ -37,7 +42,7 @@ export function lookOf(flight: Flying, frame: Frame, ids: readonly ProcessId[], 
   const [a, b] = upper === from ? [top, bottom] : [bottom, top]
   const line = straight(edgeOf(a, b, 4), edgeOf(b, a, 4))
   // Neighbours on a fan lead and trail in turns, so that their pills do not touch.
-  const lead = ids.indexOf(lower) % 2 === 0 ? -0.38 : 0.38
+  const lead = ids.indexOf(lower) % 2 === 0 ? -0.62 : 0.62
   const route = (share: number) => line(share + lead * share * (1 - share))
   if (type === 'Heartbeat' || type === 'Learn') return { route }
   const name = NAMES[type] ?? type.replace(/^Key/, '')

@@ -61,7 +61,8 @@ function ballotCell(id: string, row: BallotView, cell: CellView, focus: BallotVi
   if (cell.kind === 'shut') return { look: 'closed', hue: null, texts: ['no vote', '–'], tooltip }
   if (cell.kind === 'promised') {
     const hasArrived = row.reports.some(({ from }) => from === id)
-    const notes = !row.isOpen || row.value !== null ? [] : hasArrived ? [`received by ${row.owner}`, 'received'] : ['sent']
+    const notes =
+      !row.isOpen || row.value !== null ? [] : hasArrived ? [`received by ${row.owner}`, 'received'] : ['sent']
     return { look: 'outline', hue: row.wanted?.hue ?? null, texts: ['promised', 'P'], notes, tooltip }
   }
   const { text = '', hue = null } = row.value ?? {}
@@ -107,7 +108,12 @@ export function slotRows({ log, acceptQuorum: needed }: PaxosView, most: number)
 function slotCell(id: string, { kind, text, round }: SlotView, newest: number): Cell {
   if (kind === 'empty') return { look: 'empty', hue: null, texts: [], tooltip: `${id}: nothing` }
   const short = text.replaceAll(' ', '')
-  const texts = kind === 'executed' ? [`${text} ✓`, `${short} ✓`, short] : kind === 'voted' ? [`voted ${text}`, text, short] : [text, short]
+  const texts =
+    kind === 'executed'
+      ? [`${text} ✓`, `${short} ✓`, short]
+      : kind === 'voted'
+        ? [`voted ${text}`, text, short]
+        : [text, short]
   return { look: kind === 'voted' ? 'soft' : 'solid', hue: round ?? newest, texts, tooltip: `${id}: ${text}, ${kind}` }
 }
 
@@ -126,7 +132,10 @@ export function keyRows({ servers }: PaxosView, key: KeyView | undefined): Row[]
       if (typeof held === 'string')
         return { look: 'outline', hue: null, texts: [`ballot ${held}`, held], tooltip: `${id}: ballot ${held}` }
       const { ballot, value } = held
-      const more = { notes: [`in ballot ${ballot}`, ballot], tooltip: `${id}: ${value ?? 'no change'}, ballot ${ballot}` }
+      const more = {
+        notes: [`in ballot ${ballot}`, ballot],
+        tooltip: `${id}: ${value ?? 'no change'}, ballot ${ballot}`,
+      }
       if (value === null) return { ...more, look: 'closed', hue: null, texts: ['no change', '–'] }
       const look = register === 'committed' ? 'solid' : 'soft'
       return { ...more, look, hue: hueOf(value), texts: [`${key?.key} = ${value}`, value] }
