@@ -99,10 +99,8 @@ function Write(props: Props) {
   const { view } = props
   const isLog = view.mode === 'log'
   const [draft, setDraft] = useState<{ key?: string; value?: string }>({})
-  const { via, ask, select } = useClient(
-    props,
-    view.servers.find(({ id }) => id === view.leader) ?? view.servers.findLast(isUp),
-  )
+  const leader = view.servers.find(({ id }) => id === view.leader)
+  const { via, ask, select } = useClient(props, leader ?? view.servers.findLast(isUp))
   const usual = isLog ? String((view.log?.lastSlot ?? 0) + 1) : 'eve'
   const { key = isLog ? 'x' : (view.latestKey ?? 'name'), value = usual } = draft
   const keyProblem = /^\w+$/.test(key) ? null : 'A key has letters, digits and _ only, such as x.'

@@ -34,41 +34,9 @@ export const Outcomes = memoByValue(function Outcomes(props: {
           {narrow ? '' : ' at dawn'}
         </text>
       ))}
-      {rows.map(({ arrived, first, second }) => (
-        <g
-          key={arrived}
-          transform={`translate(${left + (arrived + 0.5) * step} 0)`}
-          data-alone={first !== second || undefined}
-        >
-          <text
-            className="mid"
-            y={y(0) + 5}
-            style={{
-              fontSize: step < 24 ? 13 : fontSize,
-              fontWeight: 600,
-              fill: first === second ? undefined : 'var(--bad)',
-            }}
-          >
-            {arrived === current && step > 200 ? 'this time: ' : ''}
-            {heading(arrived, rows.length - 1, step)}
-          </text>
-          {[first, second].map((attacks, i) => (
-            // The two armies.
-            // oxlint-disable-next-line react/no-array-index-key
-            <g key={i} transform={`translate(0 ${y(i + 1)})`}>
-              <rect
-                x={-step * 0.45}
-                y={3 - pitch / 2}
-                width={step * 0.9}
-                height={pitch - 6}
-                rx={7}
-                fill={attacks ? hueColor(i + 1) : 'var(--grey-soft)'}
-              />
-              <text className={attacks ? 'title mid on' : 'note mid'} y={5} style={{ fontSize }}>
-                {cellText(attacks, first !== second, step / fontSize)}
-              </text>
-            </g>
-          ))}
+      {rows.map((row) => (
+        <g key={row.arrived} transform={`translate(${left + (row.arrived + 0.5) * step} ${top})`}>
+          <Column {...{ row, step, pitch, fontSize }} words={rows.length - 1} isCurrent={row === now} />
         </g>
       ))}
       {now !== undefined && (
@@ -86,6 +54,52 @@ export const Outcomes = memoByValue(function Outcomes(props: {
     </g>
   )
 })
+
+interface ColumnProps {
+  row: StripRow
+  words: number
+  isCurrent: boolean
+  step: number
+  pitch: number
+  fontSize: number
+}
+
+function Column({ row: { arrived, first, second }, words, isCurrent, step, pitch, fontSize }: ColumnProps) {
+  const y = (line: number) => (line + 0.5) * pitch
+  return (
+    <>
+      <text
+        className="mid"
+        y={y(0) + 5}
+        style={{
+          fontSize: step < 24 ? 13 : fontSize,
+          fontWeight: 600,
+          fill: first === second ? undefined : 'var(--bad)',
+        }}
+      >
+        {isCurrent && step > 200 ? 'this time: ' : ''}
+        {heading(arrived, words, step)}
+      </text>
+      {[first, second].map((attacks, i) => (
+        // The two armies.
+        // oxlint-disable-next-line react/no-array-index-key
+        <g key={i} transform={`translate(0 ${y(i + 1)})`}>
+          <rect
+            x={-step * 0.45}
+            y={3 - pitch / 2}
+            width={step * 0.9}
+            height={pitch - 6}
+            rx={7}
+            fill={attacks ? hueColor(i + 1) : 'var(--grey-soft)'}
+          />
+          <text className={attacks ? 'title mid on' : 'note mid'} y={5} style={{ fontSize }}>
+            {cellText(attacks, first !== second, step / fontSize)}
+          </text>
+        </g>
+      ))}
+    </>
+  )
+}
 
 function heading(arrived: number, words: number, step: number): string {
   if (step < 70) return String(arrived)

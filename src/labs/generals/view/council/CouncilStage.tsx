@@ -28,18 +28,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
       : council.told.some(({ from, to }) => from === commander.id && to === id)
     return hasArrived ? wordOf(props, commander, id) : null
   })
-  // With many lieutenants, only the lines into one card are drawn.
-  const focus = Math.max(
-    0,
-    lieutenants.findIndex(({ id }) => id === selected),
-  )
-  const lines = lieutenants.flatMap(({ id: to, traitor }, j) => {
-    if (traitor !== null || (lieutenants.length > 3 && j !== focus)) return []
-    return lieutenants.flatMap(({ id: from }, i) => {
-      const value = i === j ? orders[i] : council.told.find((one) => one.from === from && one.to === to)?.value
-      return i === j || council.rounds > 1 ? [{ i, j, value: value ?? null }] : []
-    })
-  })
+  const lines = reportLines(council, lieutenants, orders, selected)
   return (
     <Scene
       {...props}
@@ -81,6 +70,26 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
       )}
     </Scene>
   )
+}
+
+/** With many lieutenants, only the lines into the selected card are drawn. */
+function reportLines(
+  council: CouncilView,
+  lieutenants: readonly PersonView[],
+  orders: LinesProps['orders'],
+  selected: string | null,
+): LinesProps['reports'] {
+  const focus = Math.max(
+    0,
+    lieutenants.findIndex(({ id }) => id === selected),
+  )
+  return lieutenants.flatMap(({ id: to, traitor }, j) => {
+    if (traitor !== null || (lieutenants.length > 3 && j !== focus)) return []
+    return lieutenants.flatMap(({ id: from }, i) => {
+      const value = i === j ? orders[i] : council.told.find((one) => one.from === from && one.to === to)?.value
+      return i === j || council.rounds > 1 ? [{ i, j, value: value ?? null }] : []
+    })
+  })
 }
 
 interface LinesProps {

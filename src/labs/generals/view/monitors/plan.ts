@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
-import { curved, edgeOf, type Plan, type Room, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
+import { curved, edgeOf, type Plan, type Room, straight } from '../../../../ui/stage/scene/plan.ts'
 import { isMonitor } from '../../protocol/monitoring.ts'
 
 export interface MonitorsPlan extends Plan {
@@ -44,7 +44,7 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
   const route = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [spots.get(from), spots.get(to)]
     if (a === undefined || b === undefined) return null
-    if (isMonitor(from) === isMonitor(to)) return straight(edgeOf(a as Spot, b), edgeOf(b as Spot, a))
+    if (isMonitor(from) === isMonitor(to)) return straight(edgeOf(a, b), edgeOf(b, a))
     const [machine, monitor] = isMonitor(to) ? [from, b] : [to, a]
     const rack = isMonitor(to) ? a : b
     const up = Math.sign(rack.y - monitor.y)
