@@ -100,7 +100,9 @@ test('says that a client has given up', async ({ lab, page }) => {
   await page.getByRole('button', { name: /^Write \w+ = / }).click()
   await expect(lab.caption).toContainText(/Nobody leads|No answer yet/)
   await lab.advance(700)
-  await expect(lab.caption).toContainText(/c\d gives up waiting/)
+  // A later failed election is as important, and takes the caption.
+  await expect(lab.caption).toHaveAttribute('data-tone', 'bad')
+  await expect(await lab.inspect()).toContainText(/c\d gives up waiting/)
 })
 
 test('offers the same next value in the menu and in the bar', async ({ lab, page }) => {

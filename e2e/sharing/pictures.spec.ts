@@ -8,7 +8,7 @@ import { expect, test } from '../support/lab-page.ts'
 /** What is drawn, words that are in it, and how many marks at least. */
 const SUBJECTS = [
   ['Stage', ['n1', 'n5', 'follower', 'crashed'], 40],
-  ['Space-time diagram', ['n1', 'n5', '1.0 s'], 40],
+  ['Space-time diagram', ['n1', 'n5', '1.50 s'], 40],
   ['Logs', ['n1', 'n5', 'Replicated log', 'committed'], 40],
   ['Client history', ['c1', 'read'], 40],
 ] as const
