@@ -65,7 +65,7 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
   await expect(page.getByRole('button', { name: 'Generals: one more' })).toHaveAttribute('aria-disabled', 'true')
   await lab.seek(400)
   expect((await viewOf(lab)).council?.outcome).toEqual({ says: 'All loyal lieutenants attack', good: true })
-  await expect(task.getByText('not yet')).toBeVisible()
+  await expect(task.getByText('Not solved yet')).toBeVisible()
 
   await lab.open('?scenario=generals/together-for-certain')
   await page.getByRole('button', { name: 'Messages: one more' }).first().click()
