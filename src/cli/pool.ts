@@ -31,8 +31,11 @@ export class Pool<Task extends object, Answer> {
   readonly #waiting: (() => void)[] = []
 
   constructor(program: URL, jobs: number) {
+    // A test runner loads TypeScript in its own way, which children do not inherit.
+    const needsLoader = program.pathname.endsWith('.ts') && !process.execArgv.some((arg) => arg.includes('tsx'))
+    const execArgv = needsLoader ? ['--import', 'tsx'] : process.execArgv
     this.#all = Array.from({ length: jobs }, () => {
-      const child = fork(fileURLToPath(program), { serialization: 'advanced' })
+      const child = fork(fileURLToPath(program), { serialization: 'advanced', execArgv })
       child.once('message', () => this.#free(child))
       return child
     })
