@@ -8,7 +8,7 @@ test('a fast wall clock loses a later plan, and Lamport clocks keep it', async (
   await expect(lab.server('ben')).toHaveAccessibleName(/400 ms ahead/)
   await page.getByRole('button', { name: 'Lamport', exact: true }).click()
   await expect(page.getByRole('button', { name: 'Lamport', exact: true })).toHaveAttribute('aria-pressed', 'true')
-  await lab.seek(360)
+  await expect(lab.caption).toContainText('Dave’s Thursday wins: 7 beats 4')
   await expect(lab.server('dave')).toHaveAccessibleName(/holds Thursday/)
 })
 
@@ -24,6 +24,7 @@ test('two events are compared with the keyboard alone, and only vectors call the
   await expect(page.getByRole('img', { name: /\[2,2,0,0\].*\[3,0,2,0\].*Concurrent/ })).toBeVisible()
   await page.getByRole('button', { name: 'Lamport', exact: true }).press('Enter')
   await expect(page.getByRole('img', { name: /Looks ordered/ })).toBeVisible()
+  await expect(lab.caption).toContainText('4 < 5 looks ordered')
 })
 
 test('a slow request makes the measured offset wrong by half of the detour', async ({ lab, page }) => {
@@ -33,6 +34,7 @@ test('a slow request makes the measured offset wrong by half of the detour', asy
   await page.getByRole('button', { name: 'Slow request' }).click()
   await lab.advance(140)
   await expect(page.locator('.clocks-result')).toContainText(/\+20 ms.*120 ms/)
+  await expect(lab.caption).toContainText('unequal trips fool NTP by 20 ms')
 })
 
 for (const [width, height] of [

@@ -178,6 +178,7 @@ test('the opening scene follows a write, and a new server takes over only the ke
   await page.getByRole('button', { name: 'Add a server' }).click()
   await lab.advance(350)
   await expect(lab.caption).toContainText('n5 has joined: it takes over 2 of 12 keys')
+  await expect(page.locator('.ring-key', { hasText: 'n2 → n5' })).toHaveCount(2)
   await expect(page.getByRole('button', { name: /^key \w+, owned by n5/ })).toHaveCount(2)
   await page.getByRole('button', { name: 'Virtual nodes: off' }).click()
   await expect(page.getByRole('button', { name: 'Virtual nodes: on' })).toBeVisible()

@@ -20,7 +20,7 @@ export function startAfresh(setup: Setup<LabTypes>, commands: readonly TimedComm
 }
 
 /** Starts a fresh run with the current settings and these overrides. */
-export const beginWith: PageActions['beginWith'] = ({ config, servers, replay = false }) => {
+export const beginWith: PageActions['beginWith'] = ({ config, servers, replay = false, paused = false }) => {
   const { lab, run, frame } = get()
   if (lab === null || run === null || frame === null) return
   const now = setupNow(lab.engine, run.setup, frame.world)
@@ -31,6 +31,7 @@ export const beginWith: PageActions['beginWith'] = ({ config, servers, replay = 
     .filter(({ at }) => replay && at <= frame.moment.at)
     .map(({ at, command }) => ({ at, command }))
   startAfresh(setup, done, done.length === 0 ? 0 : frame.moment.at)
+  if (paused) set({ playing: false })
 }
 
 /** Opens one run of a survey. */

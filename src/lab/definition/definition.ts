@@ -83,6 +83,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T> {
   readonly verbs: readonly Verb<T>[]
   /** Describes a notable event in one sentence; null for other events. */
   story(event: Event<T>, world: World<T>): Sentence | null
+  /** Respells process ids in the sentences that all labs share: `dave` as `Dave`. */
+  spell?(text: string, world: World<T>): string
   /** Describes an action, as a phrase that follows “You”. Identical phrases at the same instant are merged. */
   actionText?(action: T['action'], process: ProcessId): string
   /** Returns this lab with servers that run user programs in `box`. Omit if the lab does not support programs. */

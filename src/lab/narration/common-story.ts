@@ -18,6 +18,11 @@ export function commonStory(
   world: World<LabTypes>,
   before: Settings,
 ): Sentence | null {
+  const told = tellEvent(lab, event, world, before)
+  return told === null || lab.spell === undefined ? told : { ...told, text: lab.spell(told.text, world) }
+}
+
+function tellEvent(lab: AnyLab, event: Event<LabTypes>, world: World<LabTypes>, before: Settings): Sentence | null {
   switch (event.type) {
     case 'commanded':
       return tellCommand(lab, event.command, event.scripted ? 'The scenario' : 'You', world, before)

@@ -3,7 +3,7 @@ import type { Lab } from '../../lab/definition/definition.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { label, operationText, outcomeText } from './narration/labels.ts'
-import { story } from './narration/story.ts'
+import { spell, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { digest } from './protocol/digest.ts'
@@ -84,6 +84,7 @@ export const lab: Lab<Clocks> = {
   verbs,
   aliases: {},
   story,
+  spell,
   explain: async () => (await import('./narration/explain.ts')).explainer,
   glossary: async () => (await import('./narration/glossary.ts')).glossary,
   hunt: async () => (await import('./checks/hunt.ts')).hints,

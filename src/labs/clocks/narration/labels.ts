@@ -7,17 +7,18 @@ import { compareVectors } from '../protocol/logical-clocks.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Operation, Outcome, Request } from '../protocol/operations.ts'
 
-/** A request in words: `ben decides Friday`. */
+/** A request in words: `Ben decides Friday`. */
 export function operationText(what: Operation): string {
-  const { via = 'its friend', key } = what
+  const { via, key } = what
+  const name = via === undefined ? 'its friend' : capitalize(via)
   const about = key === DINNER ? '' : `${key} = `
   switch (what.type) {
     case 'decide':
-      return `${via} decides ${about}${what.value}`
+      return `${name} decides ${about}${what.value}`
     case 'tell':
-      return `${via} tells ${what.to ?? 'the next friend'}`
+      return `${name} tells ${what.to === undefined ? 'the next friend' : capitalize(what.to)}`
     case 'ask':
-      return `what ${via} holds`
+      return `what ${name} holds`
   }
 }
 
@@ -27,9 +28,9 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
     case 'decided':
       return { text: `decided ${outcome.version.value}`, verdict: 'ok' }
     case 'heard':
-      return { text: `heard by ${outcome.by}`, verdict: 'ok' }
+      return { text: `heard by ${capitalize(outcome.by)}`, verdict: 'ok' }
     case 'refused':
-      return { text: `refused by ${outcome.by}`, verdict: 'failed' }
+      return { text: `refused by ${capitalize(outcome.by)}`, verdict: 'failed' }
     case 'held':
       return { text: valuesText(outcome.versions), verdict: 'ok' }
     case 'unknown':

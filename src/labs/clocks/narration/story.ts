@@ -13,13 +13,13 @@ import { aheadText, lossText, operationText, roughly, valuesText } from './label
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
 export function story(event: Event<Clocks>, world: World<Clocks>): Sentence | null {
   const sentence = tell(event, world)
-  if (sentence === null) return null
-  // Friends' ids are their names in lower case.
+  return sentence && { ...sentence, text: spell(sentence.text, world) }
+}
+
+/** Friends' ids are their names in lower case. */
+export function spell(text: string, world: World<Clocks>): string {
   const friends = world.ids('server')
-  return {
-    ...sentence,
-    text: sentence.text.replaceAll(/[a-z]+/g, (word) => (friends.includes(word) ? capitalize(word) : word)),
-  }
+  return text.replaceAll(/[a-z]+/g, (word) => (friends.includes(word) ? capitalize(word) : word))
 }
 
 function tell(event: Event<Clocks>, world: World<Clocks>): Sentence | null {

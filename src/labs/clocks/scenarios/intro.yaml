@@ -13,7 +13,7 @@ script:
   - { at: 350ms, title: Cathy has not heard of Tuesday. She proposes Thursday., say: "Her vector counts the events that she knows of." }
   - at: 410ms
     title: "Cathy’s Thursday and Dave’s Tuesday are concurrent: neither knew of the other."
-    say: "Try this: switch to Lamport. Can you still tell?"
+    say: "A3 means “knows of 3 events of Alice”. Try this: switch to Lamport. Can you still tell?"
     pause: true
 expect:
   - { text: Dave holds both plans, expect: dave holds 2 siblings }

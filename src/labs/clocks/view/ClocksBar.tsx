@@ -13,7 +13,7 @@ import { clockSettings } from './actions.ts'
 import { chosenFriend } from './FriendChoice.tsx'
 import { eventsOf } from './order.ts'
 import { CLOCK_NAMES, CLOCKS, select, useSelection } from './selection.ts'
-import { showsNtp, usualClock } from './subject.ts'
+import { showsNtp, situationOf, usualClock } from './subject.ts'
 import { clientOf, DAYS, keyOf } from './words.ts'
 
 type Props = LabProps<ClocksView>
@@ -28,22 +28,33 @@ export function ClocksBar(props: Props) {
       </>
     )
   return (
-    <>
+    <div className="clocks-controls">
       <ClockSwitch {...props} />
       <Requests {...props} />
-      {isLastWrite(world.config as ClocksConfig) && <SetClock {...props} />}
-    </>
+      {isLastWrite(world.config as ClocksConfig) && (
+        <div className="clocks-set">
+          <SetClock {...props} />
+        </div>
+      )}
+    </div>
   )
 }
 
 /** Chooses the clock that labels the events. Under last write wins it also picks the winner, so the run is repeated. */
-function ClockSwitch({ view, world, begin }: Props) {
+function ClockSwitch({ view, world, begin, playing }: Props) {
   const config = world.config as ClocksConfig
   const chosen = useSelection(({ clock }) => clock)
   const options = CLOCKS.map((value) => ({ value, label: CLOCK_NAMES[value] }))
   if (!isLastWrite(config)) {
     const value = chosen ?? usualClock(eventsOf(view), config)
-    return <Segments label="Clock" options={options} value={value} onChange={(clock) => select({ clock })} />
+    return (
+      <Segments
+        label="Clock"
+        options={options}
+        value={value}
+        onChange={(clock) => select({ clock, askedIn: situationOf(view, world) })}
+      />
+    )
   }
   if (begin === undefined) return null
   return (
@@ -51,7 +62,10 @@ function ClockSwitch({ view, world, begin }: Props) {
       label="Clock that picks the winner"
       options={options.filter(({ value }) => value !== 'vector')}
       value={config.stamp}
-      onChange={(stamp) => begin({ config: { stamp }, replay: true })}
+      onChange={(stamp) => {
+        select({ askedIn: situationOf(view, world) })
+        begin({ config: { stamp }, replay: true, paused: !playing })
+      }}
     />
   )
 }
@@ -186,11 +200,20 @@ function AskTime(props: Props) {
   const ask = { type: 'act', process: id, action: { type: 'askTime' } } as const
   const askSlowly = () => {
     const [first, ...rest] = links(slow)
+    select({ askedIn: situationOf(view, world), slowAt: props.at })
     if (first !== undefined) dispatch(first, [...rest, ask, ...links(latency)])
   }
   return (
     <>
-      <Tool className="button primary" uses="act" disabled={disabled} onClick={() => dispatch(ask)}>
+      <Tool
+        className="button primary"
+        uses="act"
+        disabled={disabled}
+        onClick={() => {
+          select({ slowAt: null })
+          dispatch(ask)
+        }}
+      >
         <Words verb="Ask" rest="for the time" />
       </Tool>
       <Tool uses="network" disabled={disabled} title="The request takes longer than its reply" onClick={askSlowly}>

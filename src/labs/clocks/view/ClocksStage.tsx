@@ -13,6 +13,6 @@ export function ClocksStage(props: LabProps<ClocksView>) {
   useEffect(() => {
     if (isEmpty) select({ events: [] })
   }, [isEmpty])
-  useEffect(() => () => select({ events: [], clock: null }), [])
+  useEffect(() => () => select({ events: [], clock: null, askedIn: null, slowAt: null }), [])
   return showsNtp(props.view, props.world) ? <NtpStage {...props} /> : <Diagram {...props} />
 }

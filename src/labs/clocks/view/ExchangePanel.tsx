@@ -1,3 +1,4 @@
+import { capitalize } from '../../../kit/text.ts'
 import { useState } from 'react'
 import { formatDuration } from '../../../base/units.ts'
 import { Facts } from '../../../ui/Facts.tsx'
@@ -18,7 +19,7 @@ export function ExchangePanel(props: LabProps<ClocksView>) {
       <section className="section">
         <h3 className="section-title">Asking a time server</h3>
         {exchange === undefined ? (
-          <p className="dim">{friend.id} has no reply from a time server yet.</p>
+          <p className="dim">{capitalize(friend.id)} has no reply from a time server yet.</p>
         ) : (
           <>
             <div className="clocks-choices" role="group" aria-label="Time server">
@@ -34,7 +35,7 @@ export function ExchangePanel(props: LabProps<ClocksView>) {
                 </button>
               ))}
             </div>
-            <Exchange friend={friend.id} server={exchange.server} sample={exchange.sample} />
+            <Exchange friend={capitalize(friend.id)} server={exchange.server} sample={exchange.sample} />
           </>
         )}
       </section>

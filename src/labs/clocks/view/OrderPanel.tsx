@@ -1,3 +1,4 @@
+import { capitalize } from '../../../kit/text.ts'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { valuesText } from '../narration/labels.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
@@ -53,7 +54,7 @@ export function OrderPanel({ view }: LabProps<ClocksView>) {
                   {event.values.join()}
                 </text>
                 <text x={6} y={23} className="clocks-order-small">
-                  {event.friend}{' '}
+                  {capitalize(event.friend)}{' '}
                   {i === 0
                     ? `${Math.round(event.trueAt / 1000)} ms`
                     : readingOf(COLUMNS[i - 1] as ClockName, event, friends)}
@@ -97,7 +98,8 @@ function Pairs({ decisions, events }: { decisions: readonly EventView[]; events:
         {pairs.slice(-MOST).map(([a, b]) => (
           <li key={`${idOf(a)} ${idOf(b)}`}>
             <button type="button" className="link-button" onClick={() => select({ events: [a, b].map(idOf) })}>
-              {a.friend}’s {valuesText(a.values.map((value) => ({ value })))} and {b.friend}’s {b.values.join()}
+              {capitalize(a.friend)}’s {valuesText(a.values.map((value) => ({ value })))} and {capitalize(b.friend)}’s{' '}
+              {b.values.join()}
             </button>
           </li>
         ))}

@@ -1,3 +1,4 @@
+import { capitalize } from '../../../kit/text.ts'
 import { formatDuration, type Micros } from '../../../base/units.ts'
 import { Facts } from '../../../ui/Facts.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
@@ -16,7 +17,7 @@ export function SourcesPanel(props: LabProps<ClocksView>) {
       <section className="section">
         <h3 className="section-title">What the time servers say</h3>
         {estimate === null ? (
-          <p className="dim">{id} has no reply from a time server yet.</p>
+          <p className="dim">{capitalize(id)} has no reply from a time server yet.</p>
         ) : (
           <Intervals estimate={estimate} />
         )}
@@ -34,7 +35,7 @@ export function SourcesPanel(props: LabProps<ClocksView>) {
 
 function conclusion(id: string, { low, liars, sources }: Estimate): string {
   if (low === null)
-    return `${sources.length} servers do not agree, and there is no majority: ${id} leaves its watch alone.`
+    return `${sources.length} servers do not agree, and there is no majority: ${capitalize(id)} leaves its watch alone.`
   if (liars.length === 0) return 'All intervals overlap in the shaded range.'
   return `Most intervals overlap in the shaded range. ${liars.join(' and ')} ${liars.length === 1 ? 'lies' : 'lie'} outside and ${liars.length === 1 ? 'is' : 'are'} ignored.`
 }

@@ -1,19 +1,23 @@
-import { formatDuration } from '../../../base/units.ts'
+import { formatDuration, MS } from '../../../base/units.ts'
 import { capitalize } from '../../../kit/text.ts'
 import type { WorldView } from '../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { aheadText, roughly } from '../narration/labels.ts'
 import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
-import type { ClocksView, EventView } from '../view-model/view-types.ts'
-import { eventsOf, eventText, idOf } from './order.ts'
-import { useSelection } from './selection.ts'
-import { showsNtp, subjectOf } from './subject.ts'
+import type { ClocksView, EventView, Readings } from '../view-model/view-types.ts'
+import { eventsOf, eventText, idOf, orderBy, readingOf } from './order.ts'
+import { CLOCK_NAMES, useSelection } from './selection.ts'
+import { showsNtp, situationOf, type Subject, subjectOf } from './subject.ts'
+import { winnerOf } from './diagram/verdict.ts'
+import { tripsOf } from './ntp/trips.ts'
 
 export function caption(view: ClocksView, world: WorldView): Caption {
-  if (showsNtp(view, world)) return ntpCaption(view)
+  if (showsNtp(view, world)) return slowCaption(view, world) ?? ntpCaption(view)
   const config = world.config as ClocksConfig
   const selection = useSelection.getState()
-  const { first, second, relations } = subjectOf(eventsOf(view), config, selection)
+  const subject = subjectOf(eventsOf(view), config, selection)
+  const { first, second } = subject
+  const friends = view.friends.map(({ id }) => id)
   if (first === undefined)
     return { text: 'Nobody has a plan for dinner yet.', hint: 'Try this: propose a day, then tell a friend.' }
   const hint = isLastWrite(config)
@@ -23,20 +27,64 @@ export function caption(view: ClocksView, world: WorldView): Caption {
     return selection.events.length === 0
       ? { hint: 'Try this: let another friend propose a day.' }
       : { text: `${eventText(first)}.`, hint: 'Click a second event to compare the two.', overrides: true }
+  const isAnswer = selection.events.length > 0 || selection.askedIn === situationOf(view, world)
+  const words = contestOf(first, second, subject, friends) ?? orderOf(first, second, subject, friends, isAnswer)
+  return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
+}
+
+/** Under last write wins: which of two plans the timestamps keep. */
+function contestOf(first: EventView, second: EventView, subject: Subject, friends: string[]): Caption | null {
+  const contest = winnerOf(first, second, subject)
+  if (contest === null) return null
+  const { winner, loser } = contest
+  const [high, low] = [winner, loser].map((event) => readingOf(subject.clock, event, friends))
+  const wins = `${nameOf(winner)} wins: ${high === low ? 'the name breaks the tie' : `${high} beats ${low}`}.`
+  const order = orderBy('vector', winner, loser)
+  if (order === 'before') return { text: `${wins} The newer ${nounOf(loser)} loses.` }
+  if (order === 'neither') return { text: `${wins} Neither knew of the other.` }
+  const why = subject.clock === 'wall' ? '' : `${CLOCK_NAMES[subject.clock]} clocks count past all they hear. `
+  return { text: `${wins} The newer plan is kept.`, hint: `${why}Try this: let Alice propose a day. Is it kept too?` }
+}
+
+function orderOf(first: EventView, second: EventView, subject: Subject, friends: string[], isAnswer: boolean): Caption {
+  const { relations, clock } = subject
   const order = relations.get(idOf(second))
   const [a, b] = order === 'before' ? [second, first] : [first, second]
-  const text =
-    order === 'neither'
-      ? `${nameOf(a)} and ${nameOf(b)} are concurrent: neither knew of the other.`
-      : `${nameOf(a)} happened before ${nameOf(b)}.`
-  return selection.events.length === 0 ? { text, hint } : { text, hint, overrides: true }
+  if (order !== 'neither') return { text: `${nameOf(a)} happened before ${nameOf(b)}.` }
+  const concurrent = `${nameOf(a)} and ${nameOf(b)} are concurrent`
+  const [low, high] = (orderBy(clock, a, b) === 'after' ? [b, a] : [a, b]).map((one) => readingOf(clock, one, friends))
+  if (clock === 'vector' || !isAnswer || low === high) return { text: `${concurrent}: neither knew of the other.` }
+  return {
+    text: `${CLOCK_NAMES[clock]} clocks cannot tell: ${low} < ${high} looks ordered, yet neither knew of the other.`,
+    hint: `${concurrent}, and only vector clocks show it.`,
+  }
 }
 
 /** What an event is called: its plan, `send` or `receive`. */
 export const nounOf = ({ kind, values }: EventView): string =>
   kind === 'decided' ? values.join() : kind === 'told' ? 'send' : 'receive'
 
-const nameOf = (event: EventView): string => `${capitalize(event.friend)}’s ${nounOf(event)}`
+export const nameOf = (event: EventView): string => `${capitalize(event.friend)}’s ${nounOf(event)}`
+
+/** Follows the user's slow request, until the next exchange or fault. */
+function slowCaption(view: ClocksView, world: WorldView): Caption | null {
+  const { slowAt, askedIn } = useSelection.getState()
+  if (slowAt === null || askedIn !== situationOf(view, world)) return null
+  const isSlow = ({ trueAt: [sent = 0] }: Readings) => Math.abs(sent - slowAt) < MS
+  const friend = view.friends.find(({ asking, exchanges }) => [...asking, ...exchanges].some(isSlow))
+  if (friend === undefined) return null
+  const name = capitalize(friend.id)
+  const done = friend.exchanges.find(isSlow)
+  if (done === undefined)
+    return { text: `This request takes longer than its reply, and ${name} cannot see that.`, overrides: true }
+  const { there, back, error } = tripsOf(done)
+  const [a, b, c] = [there, back, Math.abs(error)].map((time) => formatDuration(roughly(time)))
+  return {
+    text: `The offset is wrong: unequal trips fool NTP by ${c}, half of their difference.`,
+    hint: `${a} there, ${b} back. That is why NTP trusts the fastest of its recent exchanges.`,
+    overrides: true,
+  }
+}
 
 function ntpCaption({ friends: [friend] }: ClocksView): Caption {
   const hint = 'Try this: set a time server’s clock wrong, then ask for the time. Who believes it?'

@@ -10,9 +10,17 @@ import type { ClockName, ClockSelection } from './selection.ts'
 export const showsNtp = (view: ClocksView, { config }: WorldView): boolean =>
   view.friends.every(({ events }) => events.length === 0) && topicOf(config as ClocksConfig) === 'ntp'
 
+/** Changes with every event and fault, which ends the caption's answer to a press. */
+export const situationOf = ({ friends, timeServers }: ClocksView, { cuts }: WorldView): string =>
+  JSON.stringify([
+    friends.map(({ events }) => events.at(-1)?.number),
+    [...friends, ...timeServers].map(({ status, offset }) => [status, offset]),
+    cuts.length,
+  ])
+
 /** The events that the diagram explains, and the clock that it shows. */
 export interface Subject {
-  /** The event whose past and future are shaded. */
+  /** The event that the others are compared with. */
   first: EventView | undefined
   second: EventView | undefined
   /** Every other event's place relative to the first. */
@@ -20,9 +28,17 @@ export interface Subject {
   /** The decisions that last-write-wins has dropped somewhere, by id. */
   lost: ReadonlySet<string>
   clock: ClockName
+  /** Whether the timestamps pick the winner. */
+  picksWinner: boolean
+  /** Whether the first event's past and future are shaded. */
+  isShaded: boolean
 }
 
-export function subjectOf(events: readonly EventView[], config: ClocksConfig, selection: ClockSelection): Subject {
+export function subjectOf(
+  events: readonly EventView[],
+  config: ClocksConfig,
+  selection: Pick<ClockSelection, 'events' | 'clock'>,
+): Subject {
   const picked = selection.events.flatMap((id) => events.find((event) => idOf(event) === id) ?? [])
   const [first, second] = picked.length > 0 ? picked : latestPair(events)
   return {
@@ -31,6 +47,8 @@ export function subjectOf(events: readonly EventView[], config: ClocksConfig, se
     relations: first === undefined ? new Map() : relationsTo(idOf(first), events),
     lost: new Set(events.flatMap(({ lost }) => lost.map(versionId))),
     clock: isLastWrite(config) ? config.stamp : (selection.clock ?? usualClock(events, config)),
+    picksWinner: isLastWrite(config),
+    isShaded: picked.length > 0 || !isLastWrite(config),
   }
 }
 

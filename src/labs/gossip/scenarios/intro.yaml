@@ -21,7 +21,7 @@ script:
   - at: 298ms
     pause: true
     title: g13 and g16 each pass the rumour to three servers picked at random.
-    say: "Nobody is in charge. Try this: crash g1. Does the rumour die with it?"
+    say: "Pale dots go to servers that already know. Try this: crash g1. Does the rumour die with it?"
 
 expect:
   - { text: The rumour reaches everyone, expect: rumour deploy has reached everyone, within: 2s }

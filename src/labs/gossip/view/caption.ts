@@ -11,6 +11,14 @@ export function caption(view: GossipView, { cuts }: WorldView): Caption {
   const doubted = servers.find(({ suspectedBy }) => suspectedBy > 0)
   const down = servers.find(({ status }) => status === 'down')
   const hint = hintOf(view, doubted ?? down, cuts.length > 0)
+  if (rumour !== undefined && down?.believed === 'alive' && doubted === undefined && cuts.length === 0) {
+    const heard = rumour.at.length < rumour.of ? `${rumour.at.length} of ${rumour.of}` : `all ${rumour.of}`
+    return {
+      text: `${down.id} is dead, but the rumour lives on: ${heard} servers have heard it.`,
+      hint: `They still think ${down.id} is up. Try this: raise the speed and watch them find out.`,
+      tone: 'good',
+    }
+  }
   if (rumour !== undefined && rumour.at.length < rumour.of) {
     const how =
       settings.mode === 'memberlist' ? `Each server that knows it tells ${settings.gossipNodes} others at random.` : ''

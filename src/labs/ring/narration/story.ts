@@ -132,10 +132,12 @@ function tellMembership(
 function tellJoined(id: string, received: number, world: World<Ring>): Sentence {
   const disk = diskOf(world, id)
   const keys = disk === null ? [] : viewKeys(world, disk.view)
-  const first = keys.filter(({ owners }) => owners[0] === id).length
+  const moved = keys.filter(({ owners }) => owners[0] === id).map(({ key }) => key)
+  const first = moved.length
+  const names = first > 0 && first <= 2 ? `, ${moved.join(' and ')}` : ''
   const stored = disk?.shelf.size ?? received
   const more = stored > first ? `, and keeps copies of ${stored - first} more` : ''
-  return say(`${id} has joined: it takes over ${first} of ${plural(keys.length, 'key')}${more}`, [id], 'good')
+  return say(`${id} has joined: it takes over ${first} of ${plural(keys.length, 'key')}${names}${more}`, [id], 'good')
 }
 
 function tellWrote(id: string, note: Extract<Note, { type: 'wrote' }>): Sentence {

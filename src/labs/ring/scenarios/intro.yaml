@@ -29,13 +29,13 @@ script:
       - write: fig = 2
       - write: rice = 3
   - at: 68ms
-    title: A client writes mango. Its owners are the next three servers clockwise.
-    say: A write succeeds once two of its three owners confirm.
+    title: A client writes mango. Its hash is its place on the ring.
+    say: From there, walk clockwise. The first three servers are its owners.
     do: { write: mango = 7, as: mango }
   - { at: 88ms, do: { delay: WriteReplica n2 > n4 by 40ms } }
   - at: 123ms
-    title: Two of mango’s three owners have confirmed, so the write succeeds.
-    say: "Try this: add a server. Which keys move?"
+    title: mango is hashed onto the ring, and stored on the next three servers clockwise.
+    say: "Two of them must confirm the write. Try this: add a server. Which keys move?"
     pause: true
 
 expect:

@@ -49,6 +49,7 @@ export function partOf({ key, request }: Focus, id: ProcessId, view: RingLabView
     return part('waiting', request.type === 'read' ? 'asked' : standing === 'current' ? 'stored it' : 'no copy yet')
   if (key.copies.length === 0) return part('waiting', 'no copy yet')
   if (standing === 'missing') return part('bad', 'has no copy')
-  if (standing === 'current') return part('done', `holds ${value}`)
+  if (standing === 'current')
+    return part('done', key.key.length + value.length <= 11 ? `${key.key} = ${value}` : `value ${value}`)
   return part('bad', `${standing === 'behind' ? 'stale' : 'conflict'}: ${value}`)
 }

@@ -62,13 +62,19 @@ const remembers = {
   copy: (followed: Followed): Followed => new Map(followed),
 }
 
-export const decisionsSurvive = monitor<Clocks, Followed>({
-  ...remembers,
+export const decisionsSurvive = monitor<Clocks, { followed: Followed; dropped: string | null }>({
+  on: remembers.on,
+  begin: () => ({ followed: new Map(), dropped: null }),
+  copy: ({ followed, dropped }) => ({ followed: new Map(followed), dropped }),
+  unpromised: ({ dropped }) => dropped,
   name: 'Decisions Survive',
   says: 'Only a decision that descends from another may replace it. Last-write-wins does not promise this, so it is not checked there.',
   source: 'DeCandia et al. 2007 §4.4; Kingsbury 2013',
-  watch(followed, event, world) {
+  watch(memory, event, world) {
     const { config } = world
+    const { followed } = memory
+    if (event.type === 'noted' && event.note.type === 'overruled' && !config.mistakes.lastWriteIsSafe)
+      memory.dropped = `last write wins has lost ${event.note.lost.value}`
     learn(followed, event)
     const change = changeIn(event, world)
     if (change === null || (isLastWrite(config) && !config.mistakes.lastWriteIsSafe)) return null

@@ -76,23 +76,19 @@ function Column(props: { sheet: Sheet; clock: ClockName; event: EventView; other
   const { narrow, card, friends, pitch } = sheet
   const color = planColor(event.values[0])
   const isTall = !narrow && card.height > 480
+  const middle = cellOf(sheet, k, middleLane(sheet))
   const head = narrow
-    ? { x: card.x + 9, y: cellOf(sheet, k, 0).y - 4 }
-    : { x: cellOf(sheet, k, 0).x, y: card.y + (isTall ? 32 : 22) }
+    ? { x: card.x + 9, y: middle.y - 4 }
+    : { x: middle.x, y: clock === 'vector' ? card.y + (isTall ? 32 : 22) : middle.y - 72 }
   const half = narrow ? 15 : Math.min(23, pitch * 0.3)
+  const isHigher = other === undefined || orderBy(clock, event, other) === 'after'
   const cells =
     clock === 'vector'
       ? friends.map((id, lane) => {
           const count = event.vector[id] ?? 0
           return { lane, text: String(count), isAhead: other === undefined || count > (other.vector[id] ?? 0) }
         })
-      : [
-          {
-            lane: middleLane(sheet),
-            text: readingOf(clock, event, friends),
-            isAhead: other === undefined || orderBy(clock, event, other) === 'after',
-          },
-        ]
+      : [{ lane: middleLane(sheet), text: readingOf(clock, event, friends), isAhead: isHigher }]
   return (
     <>
       <g transform={`translate(${head.x} ${head.y})`} textAnchor={narrow ? 'start' : 'middle'}>
@@ -160,7 +156,7 @@ function Signs({
         )
       })}
       {clock !== 'vector' && (
-        <text className="note mid" x={top.x} y={top.y - 48}>
+        <text className="note mid" x={top.x} y={top.y - 108}>
           {CLOCK_NAMES[clock]} timestamps{clock !== 'lamport' && ', ms'}
         </text>
       )}
@@ -168,21 +164,17 @@ function Signs({
   )
 }
 
-function Conclusion({
-  sheet: { card, narrow },
-  verdict,
-  isVector,
-}: {
-  sheet: Sheet
-  verdict: Verdict
-  isVector: boolean
-}) {
+function Conclusion({ sheet, verdict, isVector }: { sheet: Sheet; verdict: Verdict; isVector: boolean }) {
+  const { card, narrow } = sheet
   // On a narrow stage, vectors fill the card and the caption gives the verdict.
   if (narrow && isVector) return null
   const isTall = card.height > 480
   const at = narrow
     ? [card.x + card.width - 96, card.y + 46]
-    : [card.x + card.width / 2, card.y + card.height - (isTall ? 42 : 32)]
+    : [
+        card.x + card.width / 2,
+        isVector ? card.y + card.height - (isTall ? 42 : 32) : cellOf(sheet, 0, middleLane(sheet)).y + 72,
+      ]
   return (
     <g transform={`translate(${at.join(' ')})`} textAnchor="middle">
       <text

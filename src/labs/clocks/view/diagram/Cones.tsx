@@ -2,20 +2,21 @@ import { curveBumpX, curveBumpY, line } from 'd3'
 import { m } from 'framer-motion'
 import { plural } from '../../../../kit/text.ts'
 import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import { nameOf } from '../caption.ts'
 import { idOf, type Order } from '../order.ts'
 import type { Subject } from '../subject.ts'
 import type { Placed } from './Lanes.tsx'
 
 const REGIONS = [
-  { order: 'before', name: 'Happened before', short: 'Before', color: 'var(--violet)' },
-  { order: 'neither', name: 'Concurrent', short: 'Concurrent', color: 'var(--ink)' },
-  { order: 'after', name: 'Happened after', short: 'After', color: 'var(--gold)' },
+  { order: 'before', name: 'Happened before', short: 'Before', link: 'could influence', color: 'var(--violet)' },
+  { order: 'neither', name: 'Concurrent', short: 'Concurrent', link: 'independent of', color: 'var(--ink)' },
+  { order: 'after', name: 'Happened after', short: 'After', link: 'could know of', color: 'var(--gold)' },
 ] as const
 
 /** Shades the past and the future of the chosen event. Everything between the two is concurrent with it. */
 export function Cones({ placed, subject }: { placed: Placed; subject: Subject }) {
   const { first, relations } = subject
-  if (first === undefined) return null
+  if (first === undefined || !subject.isShaded) return null
   const { narrow, frame, length } = placed.sheet
   const orders = [...relations.values()]
   const isLow = !narrow && frame.height < 480
@@ -25,16 +26,16 @@ export function Cones({ placed, subject }: { placed: Placed; subject: Subject })
         initial={false}
         animate={{ d: cone(placed, subject, 'before') }}
         fill="var(--violet-soft)"
-        opacity={0.75}
+        opacity={0.6}
       />
-      <m.path initial={false} animate={{ d: cone(placed, subject, 'after') }} fill="var(--gold-soft)" opacity={0.75} />
-      {REGIONS.map(({ order, name, short, color }, i) => {
+      <m.path initial={false} animate={{ d: cone(placed, subject, 'after') }} fill="var(--gold-soft)" opacity={0.6} />
+      {REGIONS.map(({ order, name, short, link, color }, i) => {
         const middle = length * (0.14 + 0.36 * i)
         const count = plural(orders.filter((other) => other === order).length, 'event')
         const [x, y] = narrow
           ? [frame.x + 7, frame.y + middle]
           : [frame.x + middle, frame.y + frame.height - (isLow ? 12 : 42)]
-        const size = narrow ? 14 : isLow ? 15 : 21
+        const size = narrow ? 14 : isLow ? 15 : length > 900 ? 21 : 18
         return (
           <g key={order} transform={`translate(${x} ${y})`} textAnchor={narrow ? 'start' : 'middle'}>
             <text className="name" style={{ fill: color, fontSize: size }}>
@@ -43,7 +44,9 @@ export function Cones({ placed, subject }: { placed: Placed; subject: Subject })
             </text>
             {!isLow && (
               <text className="note" y={narrow ? 17 : 22}>
-                {count}
+                {narrow
+                  ? count
+                  : `${length > 900 ? link : order === 'neither' ? 'with' : ''} ${nameOf(first).slice(0, 20)}`}
               </text>
             )}
           </g>

@@ -16,6 +16,7 @@ import { Friends } from './Friends.tsx'
 import { Arrows, Lanes, type Placed, UnderWay } from './Lanes.tsx'
 import { type Sheet, sheetOf } from './sheet.ts'
 import { TellGesture } from './TellGesture.tsx'
+import { TimeScale } from './TimeScale.tsx'
 
 const hidden = () => null
 
@@ -93,7 +94,6 @@ const History = memo(function History({ placed, subject }: { placed: Placed; sub
   const { sheet, events, along } = placed
   const { frame, narrow } = sheet
   const earlier = events.filter((event) => along(event) < sheet.radius).length
-  const right = frame.x + frame.width
   return (
     <>
       <Cones placed={placed} subject={subject} />
@@ -104,14 +104,7 @@ const History = memo(function History({ placed, subject }: { placed: Placed; sub
           +{earlier} earlier
         </text>
       )}
-      {!narrow && frame.height > 520 && (
-        <g transform={`translate(${right - 24} ${frame.y + 20})`}>
-          <text className="note end" x={-52} y={4}>
-            time
-          </text>
-          <path className="clocks-time" d="M-44 0H0m-7-5l7 5-7 5" />
-        </g>
-      )}
+      {!narrow && <TimeScale placed={placed} from={earlier > 0 ? 130 : 28} />}
     </>
   )
 })

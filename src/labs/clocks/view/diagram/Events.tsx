@@ -1,5 +1,6 @@
 import { m } from 'framer-motion'
-import { memo, useState } from 'react'
+import { memo, type ReactNode, useState } from 'react'
+import { MS } from '../../../../base/units.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { EventView } from '../../view-model/view-types.ts'
@@ -29,8 +30,6 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
         const order = relations.get(id)
         const reading = readingOf(clock, event, sheet.friends)
         const isCompared = event === first || event === second
-        const hasRoom = !sheet.narrow && (sheet.friends.length <= 5 || clock !== 'vector' || isCompared)
-        const isRead = id === pointed || (hasRoom && (event.kind === 'decided' || clock === 'lamport'))
         return (
           <Mark
             key={id}
@@ -49,13 +48,48 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
               rank={event === first ? 1 : event === second ? 2 : 0}
               isLost={lost.has(id)}
             />
-            <Labels event={event} sheet={sheet} reading={isRead ? reading : null} isLost={lost.has(id)} />
+            <Labels
+              event={event}
+              sheet={sheet}
+              reading={stampOf(event, sheet, subject, id === pointed)}
+              isLost={lost.has(id)}
+            />
           </Mark>
         )
       })}
     </Marks>
   )
 })
+
+/** The timestamp beside an event, or null where there is no room for it. */
+function stampOf(event: EventView, sheet: Sheet, { clock, first, second }: Subject, isPointed: boolean): ReactNode {
+  const { friends, narrow, radius } = sheet
+  const isDecision = event.kind === 'decided'
+  const isCompared = event === first || event === second
+  if (clock === 'vector') {
+    const isWhole = isPointed || (!narrow && isDecision && (friends.length <= 5 || isCompared))
+    if (!isWhole && radius <= 20) return null
+    // The friend's own entry is the one that the event has raised.
+    return (isWhole ? friends : [event.friend]).map((id, i) => (
+      <tspan key={id} className="clocks-entry" data-own={id === event.friend || undefined} dx={i > 0 ? 5 : 0}>
+        <tspan>{id.slice(0, 1).toUpperCase()}</tspan>
+        {event.vector[id] ?? 0}
+      </tspan>
+    ))
+  }
+  if (!isPointed && !isDecision && (narrow || clock !== 'lamport')) return null
+  const reading = readingOf(clock, event, friends)
+  const truth = Math.round(event.trueAt / MS)
+  const error = Math.round(event.wall / MS) - truth
+  if (clock !== 'wall' || narrow || !isCompared || first?.friend === second?.friend || Math.abs(error) < 50)
+    return reading
+  return (
+    <>
+      {truth}
+      <tspan className="clocks-skew">{error > 0 ? ` + ${error} fast` : ` − ${-error} slow`}</tspan> = {reading}
+    </>
+  )
+}
 
 function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: Sheet; rank: number; isLost: boolean }) {
   const isDecision = event.kind === 'decided'
@@ -90,7 +124,7 @@ function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: Sheet; r
 }
 
 /** The reading goes to the side that the event's arrow leaves free, and the outcome to the other. */
-function Labels(props: { event: EventView; sheet: Sheet; reading: string | null; isLost: boolean }) {
+function Labels(props: { event: EventView; sheet: Sheet; reading: ReactNode; isLost: boolean }) {
   const { event, sheet, reading, isLost } = props
   const { kind, friend, other, holds, values } = event
   const { friends, radius, narrow, pitch } = sheet
@@ -102,8 +136,9 @@ function Labels(props: { event: EventView; sheet: Sheet; reading: string | null;
     <>
       {reading !== null && (
         <text
-          className="mid clocks-reading"
-          y={isBelow ? reach + 17 : -reach - (radius > 20 ? 10 : 7)}
+          className={narrow ? 'end clocks-reading' : 'mid clocks-reading'}
+          x={narrow ? -reach - 3 : 0}
+          y={narrow ? 5 : isBelow ? reach + 17 : -reach - (radius > 20 ? 10 : 7)}
           style={{ fontSize: radius > 20 ? 17 : 14 }}
         >
           {reading}

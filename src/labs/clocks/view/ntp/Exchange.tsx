@@ -6,6 +6,7 @@ import { between, type Box, type Point } from '../../../../ui/stage/geometry.ts'
 import { Card, Pill } from '../../../../ui/stage/scene/shapes.tsx'
 import type { Readings } from '../../view-model/view-types.ts'
 import { Arrow, segment } from '../diagram/Lanes.tsx'
+import { tripsOf } from './trips.ts'
 
 export const FRIEND = 'var(--blue)'
 export const SERVER = 'var(--orange)'
@@ -69,7 +70,7 @@ export function Exchange({ box, friend, server, readings, flights, at }: Exchang
       {replied && back && (
         <Leg from={replied} to={back} color={SERVER} name="reply" took={end - (trueAt[2] ?? 0)} isRoomy={isRoomy} />
       )}
-      {sent && back && <Halfway from={sent} to={back} top={top} />}
+      {readings && back && <Halfway {...{ readings, friend, x, top, bottom }} />}
       {points.map((point, i) => (
         <Reading key={`t${i.toString()}`} point={point} index={i} value={shown[i] ?? 0} size={isRoomy ? 24 : 16} />
       ))}
@@ -118,18 +119,57 @@ function Leg(props: { from: Point; to: Point; color: string; name: string; took:
 }
 
 /** The friend cannot see the two delays, and assumes that the server read its clock halfway. */
-function Halfway({ from, to, top }: { from: Point; to: Point; top: number }) {
-  const { x, y: bottom } = between(from, to, 0.5)
-  const isRoomy = to.x - from.x > 520 && bottom - top > 140
+function Halfway(props: { readings: Readings; friend: string; x(time: Micros): number; top: number; bottom: number }) {
+  const { readings, friend, x, top, bottom } = props
+  const [t0 = 0, t1 = 0, t2 = 0, t3 = 0] = readings.trueAt
+  const [s0 = 0, s1 = 0, s2 = 0, s3 = 0] = readings.shown
+  const [assumed, real] = [x((t0 + t3) / 2), x((t1 + t2) / 2)]
+  const [own, theirs] = [(s0 + s3) / 2, (s1 + s2) / 2]
+  const error = Math.abs(tripsOf(readings).error)
+  const isWrong = error >= MS
+  const span = x(t3) - x(t0)
+  const isRoomy = span > 360 && bottom - top > 200
+  const middle = (assumed + real) / 2
   return (
     <>
-      <path className="clocks-halfway" d={`M${x} ${top + 14}V${bottom + 14}`} />
-      <text className="note mid" x={x} y={bottom + 34} style={{ fontSize: isRoomy ? 17 : 14 }}>
-        {isRoomy ? 'NTP assumes that the server answered halfway' : 'halfway'}
+      {isWrong && (
+        <rect
+          className="clocks-error"
+          x={Math.min(assumed, real)}
+          y={top}
+          width={Math.abs(real - assumed)}
+          height={bottom - top}
+          style={{ opacity: 0.12 }}
+        />
+      )}
+      <path
+        className="clocks-halfway"
+        d={`M${assumed} ${top + 14}V${bottom - (isRoomy ? 76 : 34)}M${assumed} ${bottom - 6}v20`}
+      />
+      {isWrong && <path className="clocks-dropped" d={`M${assumed} ${bottom - 14}v8m0-4H${real}m0-4v8`} />}
+      <text
+        className="name mid"
+        x={middle}
+        y={bottom - (isRoomy ? 48 : 18)}
+        style={{ fill: 'var(--bad)', fontSize: isRoomy ? 24 : 15 }}
+      >
+        {isWrong ? `${millis(error)} ms error` : `${millis(Math.abs(own - theirs))} ms apart`}
+      </text>
+      {isRoomy && (
+        <text className="note mid" x={middle} y={bottom - 24} style={{ fontSize: 16 }}>
+          {isWrong
+            ? 'the answer was not halfway'
+            : `${capitalize(friend)} reads ${tenths(own)}, ${readings.server} reads ${tenths(theirs)}`}
+        </text>
+      )}
+      <text className="note mid" x={assumed} y={bottom + 34} style={{ fontSize: isRoomy ? 17 : 14 }}>
+        {span > 560 ? 'NTP assumes that the server answered halfway' : 'halfway'}
       </text>
     </>
   )
 }
+
+const tenths = (t: Micros): string => String(Math.round(t / 100) / 10).replace('-', '−')
 
 function Reading({
   point: { x, y },

@@ -1,4 +1,5 @@
 import { useCallback } from 'react'
+import { MS } from '../../../../base/units.ts'
 import { capitalize } from '../../../../kit/text.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { Box } from '../../../../ui/stage/geometry.ts'
@@ -11,7 +12,7 @@ import { aheadText } from '../../narration/labels.ts'
 import type { ClocksView, FriendView, TimeServerView } from '../../view-model/view-types.ts'
 import { chosenFriend } from '../FriendChoice.tsx'
 import { describeFriend, isCutOff } from '../words.ts'
-import { Exchange, FRIEND, SERVER } from './Exchange.tsx'
+import { Exchange, FRIEND, millis, SERVER } from './Exchange.tsx'
 import { Result } from './Result.tsx'
 import { Watch } from './Watch.tsx'
 
@@ -66,7 +67,7 @@ export function NtpStage(props: LabProps<ClocksView>) {
           ))}
           {plan.keyAt !== null && (
             <text className="note mid" x={room.width / 2} y={plan.keyAt}>
-              One turn is one second. The thin hand is the true time, and the red wedge is the clock’s error.
+              One turn is one second. A red wedge is a clock’s error, dashed once NTP has corrected it.
             </text>
           )}
           <Exchange
@@ -122,7 +123,7 @@ function planOf({ width, height, narrow }: Room, processes: readonly Standing[])
 }
 
 interface ClockProps {
-  owner: TimeServerView
+  owner: FriendView | TimeServerView
   plan: NtpPlan
   at: number
   name: string
@@ -131,7 +132,10 @@ interface ClockProps {
   isCut: boolean
 }
 
-function Clock({ owner: { id, status, ahead }, plan: { r, stacked }, at, name, label, color, isCut }: ClockProps) {
+function Clock({ owner, plan: { r, stacked }, at, name, label, color, isCut }: ClockProps) {
+  const { id, status, ahead } = owner
+  const was =
+    'correction' in owner && Math.abs(ahead) < MS && Math.abs(owner.correction) > 10 * MS ? -owner.correction : 0
   const error = aheadText(ahead)
   const brief = error.replace(/(.*) ahead/, '+$1').replace(/(.*) behind/, '−$1')
   const says =
@@ -140,7 +144,7 @@ function Clock({ owner: { id, status, ahead }, plan: { r, stacked }, at, name, l
   return (
     <Server id={id} label={label} status={status}>
       <g transform={`translate(${dial.x} ${dial.y})`}>
-        <Watch r={r} now={at} ahead={ahead} color={color} />
+        <Watch r={r} now={at} ahead={ahead} was={was} color={color} />
         <StatusBadge status={status} x={r * 0.8} y={-r * 0.8} r={9} />
       </g>
       <g
@@ -160,6 +164,12 @@ function Clock({ owner: { id, status, ahead }, plan: { r, stacked }, at, name, l
         >
           {says}
         </text>
+        {was !== 0 && !stacked && r > 30 && (
+          <text className="note" y={38} style={{ fill: 'var(--bad)' }}>
+            was {was > 0 && '+'}
+            {millis(was)} ms
+          </text>
+        )}
       </g>
     </Server>
   )

@@ -1,19 +1,27 @@
 import { scaleLinear } from 'd3'
 import { m } from 'framer-motion'
+import { MS } from '../../../../base/units.ts'
 import { capitalize } from '../../../../kit/text.ts'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { Estimate } from '../../protocol/ntp/time-keeping.ts'
 import type { ExchangeView, FriendView } from '../../view-model/view-types.ts'
+import { aheadText } from '../../narration/labels.ts'
 import { millis, SERVER } from './Exchange.tsx'
+import { tripsOf } from './trips.ts'
+
+/** Intervals that are all alike say nothing. */
+function disagree(estimate: Estimate | null): boolean {
+  const aheads = estimate?.sources.map(({ ahead }) => ahead) ?? []
+  return Math.max(...aheads) - Math.min(...aheads) > MS
+}
 
 /** The offset and round trip of the exchange, and each server's interval for the true time. */
 export function Result(props: { box: Box; friend: FriendView; exchange: ExchangeView | undefined; narrow: boolean }) {
   const { box, friend, exchange, narrow } = props
-  const { offset, delay } = exchange?.sample ?? {}
   const isTall = box.height > 340
   const pad = narrow ? 14 : 24
-  const estimate = (friend.estimate?.sources.length ?? 0) > 1 ? friend.estimate : null
+  const estimate = disagree(friend.estimate) ? friend.estimate : null
   const step = isTall ? (estimate === null ? 150 : box.height > 480 ? 124 : 100) : narrow ? 0 : 58
   const top = isTall
     ? estimate === null
@@ -22,19 +30,11 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
     : narrow && estimate === null
       ? box.height / 2 - 22
       : 26
-  const figures = [
-    {
-      name: 'Offset',
-      formula: '((t1−t0) + (t2−t3)) / 2',
-      value: offset === undefined ? '?' : `${offset >= 500 ? '+' : ''}${millis(offset)} ms`,
-    },
-    { name: 'Round trip', formula: '(t3−t0) − (t2−t1)', value: delay === undefined ? '?' : `${millis(delay)} ms` },
-  ]
   const used = top + step + (isTall ? step - 18 : narrow ? 52 : 34)
   return (
     <g className="clocks-result">
       <Card {...box} rx={20} />
-      {figures.map(({ name, formula, value }, i) => (
+      {figuresOf(exchange, friend).map(({ name, formula, value, says }, i) => (
         <g
           key={name}
           transform={`translate(${box.x + pad + (narrow ? i * box.width * 0.53 : 0)} ${box.y + top + i * step})`}
@@ -50,6 +50,11 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
           >
             {value}
           </text>
+          {isTall && estimate === null && (
+            <text className="note" y={92} style={{ fontSize: 16 }}>
+              {says}
+            </text>
+          )}
         </g>
       ))}
       {estimate !== null && (
@@ -61,6 +66,32 @@ export function Result(props: { box: Box; friend: FriendView; exchange: Exchange
       )}
     </g>
   )
+}
+
+function figuresOf(exchange: ExchangeView | undefined, friend: FriendView) {
+  const { offset, delay } = exchange?.sample ?? {}
+  return [
+    {
+      name: 'Offset',
+      formula: '((t1−t0) + (t2−t3)) / 2',
+      value: offset === undefined ? '?' : `${offset >= 500 ? '+' : ''}${millis(offset)} ms`,
+      says: offsetText(exchange, friend.id),
+    },
+    {
+      name: 'Round trip',
+      formula: '(t3−t0) − (t2−t1)',
+      value: delay === undefined ? '?' : `${millis(delay)} ms`,
+      says: 'the time spent travelling',
+    },
+  ]
+}
+
+function offsetText(exchange: ExchangeView | undefined, friend: string): string {
+  if (exchange === undefined) return ''
+  const { error } = tripsOf(exchange)
+  const { offset } = exchange.sample
+  if (Math.abs(error) < MS) return `${capitalize(friend)} was ${aheadText(-offset)}`
+  return `with equal trips: ${millis(offset - error)} ms`
 }
 
 /** The true time lies where most intervals overlap. A server outside that range is ignored. */

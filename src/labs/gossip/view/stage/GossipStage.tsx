@@ -131,6 +131,11 @@ function lookOf(
   if (payload !== null) {
     const standing = NEWS.exec(payload)?.[1] as Standing | undefined
     const color = `var(${standing === undefined ? rumourColour(payload) : NEWS_COLOURS[standing]})`
+    // A rumour is news only to a running server that has not heard it.
+    const isRepeat =
+      payload === view.rumours[0]?.text &&
+      view.servers.some(({ id, knows, status }) => id === to && (knows || status === 'down'))
+    if (isRepeat && !isRing) return { color: `color-mix(in srgb, ${color} 30%, transparent)` }
     return { text: standing === undefined || !isRumourSpreading ? payload.slice(0, 16) : undefined, color }
   }
   const isUnanswered =

@@ -66,7 +66,7 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
         </text>
       ))}
       <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} />
-      {foot === '' && subject?.news === null && view.matrix !== null ? (
+      {cuts === 0 && view.focus === null && subject?.news === null && view.matrix !== null ? (
         <Key colour={subject.colour} x={pad} y={height - pad - 4} both={!narrow} />
       ) : (
         <text

@@ -2,10 +2,12 @@ import { memo } from 'react'
 import { type Box, boxAround, overlaps } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import type { KeyView } from '../../view-model/view-types.ts'
+import { CIRCLE } from '../arcs.ts'
 import { ownerColor } from '../colours.ts'
 import { setDraft } from '../draft.ts'
 import { select, useSelection } from '../selection.ts'
 import { boxOutside, type Geometry, placeOfKey, pointAt } from './geometry.ts'
+import type { Moves } from './use-moves.ts'
 
 /** Keys are labelled if there are at most this many. */
 const MAX_NAMED = 28
@@ -20,24 +22,19 @@ interface KeyDotsProps {
   followed: string | null
   /** Areas that names keep clear of. */
   taken: readonly Box[]
+  moves: Moves
 }
 
 /** Keys as dots on the band, in the colour of their first owner. A name that would touch something is left out. */
-export const KeyDots = memo(function KeyDots({ keys, names, byLetters, geometry, followed, taken }: KeyDotsProps) {
+export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
+  const { keys, names, byLetters, geometry, followed, moves } = props
   const picked = useSelection(({ key }) => key)
   const servers = names.split(' ')
-  const { ring, band, small, server, seats } = geometry
+  const { ring, band, small } = geometry
   const size = small ? 14 : 17
   // The band of letters has no room for dots.
   const orbit = byLetters ? ring + band * 0.8 : ring
-  const used = [...taken, ...Array.from(seats.values(), (seat) => boxAround(seat, server * 0.85, server * 0.85))]
-  const labelOf = (key: string, place: number): Box | null => {
-    if (keys.length > MAX_NAMED || key === followed) return null
-    const box = boxOutside(geometry, place, orbit + band / 2 + 4, key.length * size * 0.56 + 2, size * 1.25)
-    if (used.some((other) => overlaps(box, other))) return null
-    used.push(box)
-    return box
-  }
+  const labelOf = labelPlacer(props, orbit, size)
   return (
     <Marks className="ring-dots" label="Keys" ids={keys.map(({ key }) => key)}>
       {keys.map((one) => {
@@ -61,6 +58,7 @@ export const KeyDots = memo(function KeyDots({ keys, names, byLetters, geometry,
             onPress={() => choose(key, key === picked)}
           >
             <circle r={Math.max(12, band / 2)} fill="transparent" />
+            {moves.has(key) && <circle r={r + 6} fill="none" stroke={fill} strokeWidth={3} />}
             {!agreed && key !== followed && <circle className="ring-key-disputed" r={r + 4} />}
             {isStranded ? (
               <path className="ring-key-stranded" d={`M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`} />
@@ -68,14 +66,12 @@ export const KeyDots = memo(function KeyDots({ keys, names, byLetters, geometry,
               <circle className="ring-key-dot" r={r} style={{ fill }} />
             )}
             {label !== null && (
-              <text
-                className="mid ring-halo"
+              <Name
                 x={label.x + label.width / 2 - at.x}
                 y={label.y + size - at.y}
-                style={{ fill, fontSize: size }}
-              >
-                {key}
-              </text>
+                {...{ one, fill, size }}
+                from={moves.get(key)}
+              />
             )}
           </Mark>
         )
@@ -83,6 +79,40 @@ export const KeyDots = memo(function KeyDots({ keys, names, byLetters, geometry,
     </Marks>
   )
 })
+
+/** Gives each name the first free place beside its key. */
+function labelPlacer({ keys, geometry, followed, taken, moves }: KeyDotsProps, orbit: number, size: number) {
+  const { band, server, seats } = geometry
+  const used = [...taken, ...Array.from(seats.values(), (seat) => boxAround(seat, server * 0.85, server * 0.85))]
+  return (key: string, place: number): Box | null => {
+    if (keys.length > MAX_NAMED || key === followed) return null
+    const [letters, lines] = moves.has(key) ? [Math.max(8, key.length), 2] : [key.length, 1]
+    const boxAt = (where: number, radius: number) =>
+      boxOutside(geometry, where, radius, letters * size * 0.56 + 2, size * 1.25 * lines)
+    const out = orbit + band / 2 + 4
+    // Seen from the opposite place, a negative radius puts the name inside the band.
+    const inside = moves.has(key) ? [boxAt(place + CIRCLE / 2, band / 2 + 4 - orbit)] : []
+    const box = [boxAt(place, out), boxAt(place, out + size * 0.6), boxAt(place - CIRCLE * 0.012, out), ...inside].find(
+      (one) => !used.some((other) => overlaps(one, other)),
+    )
+    if (box !== undefined) used.push(box)
+    return box ?? null
+  }
+}
+
+function Name(props: { one: KeyView; from: string | undefined; x: number; y: number; fill: string; size: number }) {
+  const { one, from, x, y, fill, size } = props
+  return (
+    <text className="mid ring-halo" x={x} y={y} style={{ fill, fontSize: size }}>
+      {one.key}
+      {from !== undefined && (
+        <tspan x={x} dy={size * 1.2} fill="var(--ink)" fontWeight={720}>
+          {from} → {one.owners[0]}
+        </tspan>
+      )}
+    </text>
+  )
+}
 
 /** The stage follows the chosen key, and the dock reads and writes it. */
 function choose(key: string, isChosen: boolean): void {

@@ -55,7 +55,9 @@ export function KeyWalk({ focus, walk, view, geometry }: KeyWalkProps) {
         y={name.y + name.height * 0.74}
         style={{ fill: color, fontSize: nameSize(geometry) }}
       >
+        {walk.isHashed && <tspan className="ring-hash">hash(</tspan>}
         {focus.key.key}
+        {walk.isHashed && <tspan className="ring-hash">)</tspan>}
       </text>
     </g>
   )
@@ -76,13 +78,19 @@ function Arrows({ walk: { stops, place }, geometry }: Pick<KeyWalkProps, 'walk' 
 const ENDINGS = ['th', 'st', 'nd', 'rd']
 
 function Owner({ stop, rank, part, geometry }: { stop: Stop; rank: number; part: Part; geometry: Geometry }) {
-  const { at, label } = stop
+  const { at, label, numeral } = stop
   const isLeft = at.x < geometry.centre.x
   return (
     <>
       <g transform={`translate(${at.x} ${at.y})`}>
         <Sign sign={part.sign} size={geometry.small ? 12 : 16} />
       </g>
+      {label === null && (
+        <text className="title mid ring-halo" x={numeral.x} y={numeral.y + 5} style={{ fontSize: 14 }}>
+          {rank}
+          {ENDINGS[rank] ?? 'th'}
+        </text>
+      )}
       {label !== null && (
         <g
           transform={`translate(${label.x + (isLeft ? label.width : 0)} ${label.y})`}

@@ -4,9 +4,10 @@ import { type Focus, partOf } from '../focus.ts'
 import type { Geometry } from './geometry.ts'
 
 /** The clients, drawn as one laptop, and the count that matters now. */
-export function Middle({ view, focus, geometry }: { view: RingLabView; focus: Focus | null; geometry: Geometry }) {
+export function Middle(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; moved: number }) {
+  const { view, focus, geometry, moved } = props
   const { client, small, ring } = geometry
-  const { big, text, note, isBad } = countOf(view, focus)
+  const { big, text, note, isBad } = countOf(view, focus, moved)
   const [size, top] = small ? [24, 52] : [44, 96]
   return (
     <g className="ring-middle" transform={`translate(${client.x} ${client.y})`} aria-hidden="true">
@@ -37,6 +38,7 @@ export function Middle({ view, focus, geometry }: { view: RingLabView; focus: Fo
 function countOf(
   view: RingLabView,
   focus: Focus | null,
+  moved: number,
 ): { big: string; text: string; note?: string; isBad?: boolean } {
   const { keyCount, disputed, stranded, needs } = view
   if (focus?.request) {
@@ -50,6 +52,8 @@ function countOf(
   }
   if (stranded > 0 && view.requests.length === 0)
     return { big: `${stranded} of ${keyCount}`, text: 'keys are on', note: 'the wrong server', isBad: true }
+  if (focus === null && moved > 0)
+    return { big: `${moved} of ${view.keys.length}`, text: 'keys moved', note: 'to a new 1st owner' }
   if (focus !== null && focus.key.owners.length > 1) {
     const { owners, key } = focus.key
     const current = owners.filter((id) => partOf(focus, id, view)?.sign === 'done').length

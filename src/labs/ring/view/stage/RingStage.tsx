@@ -19,6 +19,7 @@ import { KeyWalk } from './KeyWalk.tsx'
 import { Middle } from './Middle.tsx'
 import { RingMark, type RingMarkProps } from './RingMark.tsx'
 import { Shares } from './Shares.tsx'
+import { type Moves, useMoves } from './use-moves.ts'
 import { Ghost, useTokenDrag } from './use-token-drag.tsx'
 import { walkOf } from './walk.ts'
 import './ring-stage.css'
@@ -29,7 +30,8 @@ type RingPlan = Plan & { geometry: Geometry }
 export function RingStage(props: LabProps<RingLabView>) {
   const { view, world, selected } = props
   const chosen = useSelection(({ key, hovered }) => hovered ?? key)
-  const focus = focusOf(view, world, chosen)
+  const moves = useMoves(view, props.at)
+  const focus = moves.size > 0 && chosen === null ? null : focusOf(view, world, chosen)
   const { drag, handlers } = useTokenDrag(props)
   const names = view.servers.map(({ id }) => id).join(' ')
   // The plan changes only when a seat does.
@@ -61,7 +63,7 @@ export function RingStage(props: LabProps<RingLabView>) {
       >
         {({ geometry }) => (
           <>
-            <Picture view={view} focus={focus} geometry={geometry} names={names} />
+            <Picture view={view} focus={focus} geometry={geometry} names={names} moves={moves} />
             {drag !== null && <Ghost drag={drag} geometry={geometry} />}
           </>
         )}
@@ -107,8 +109,8 @@ const lookOf =
     return { text: payload ?? undefined, color, ...(REPLIES.has(type) ? { hollow: true } : { ink: ownerInk(index) }) }
   }
 
-function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; names: string }) {
-  const { view, focus, geometry, names } = props
+function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; names: string; moves: Moves }) {
+  const { view, focus, geometry, names, moves } = props
   const { layout, servers, keys, circle } = view
   const hasBand = layout === 'ring' || layout === 'ranges'
   const walk = focus === null || !hasBand ? null : walkOf(focus.key, view, geometry)
@@ -117,13 +119,13 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
   const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
-      <Middle view={view} focus={focus} geometry={geometry} />
+      <Middle moved={moves.size} view={view} focus={focus} geometry={geometry} />
       {focus !== null && walk !== null && <KeyWalk focus={focus} walk={walk} view={view} geometry={geometry} />}
       {hasBand && (
         <KeyDots
           byLetters={layout === 'ranges'}
           followed={focus?.key.key ?? null}
-          {...{ keys, names, geometry, taken }}
+          {...{ keys, names, geometry, taken, moves }}
         />
       )}
       {servers.map((server, index) => (

@@ -1,0 +1,28 @@
+import { MS, SECOND } from '../../../../base/units.ts'
+import type { Placed } from './Lanes.tsx'
+
+/** Events are spaced by cause, not by duration, so the scale has a tick with the true time of each decision. */
+export function TimeScale({ placed: { sheet, events, along }, from }: { placed: Placed; from: number }) {
+  const { frame, length } = sheet
+  const ticks: { x: number; time: number }[] = []
+  for (const event of events) {
+    const x = along(event)
+    const isFree = x >= (ticks.at(-1)?.x ?? from - 60) + 60 && x < length - 130
+    if (event.kind === 'decided' && isFree) ticks.push({ x, time: event.trueAt })
+  }
+  return (
+    <g transform={`translate(${frame.x} ${frame.y})`}>
+      {ticks.map(({ x, time }) => (
+        <g key={x}>
+          <path className="clocks-time" d={`M${x} 0v7`} />
+          <text className="note mid" x={x} y={22}>
+            {time < SECOND ? `${Math.round(time / MS)} ms` : `${(time / SECOND).toFixed(2)} s`}
+          </text>
+        </g>
+      ))}
+      <text className="note end" x={length - 16} y={22}>
+        true time →
+      </text>
+    </g>
+  )
+}
