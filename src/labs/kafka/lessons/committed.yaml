@@ -202,6 +202,7 @@ steps:
       Compare the receipts. With acks=1, m7 was acknowledged and lost. With acks=all, m11 had no receipt yet, so the producer sent it again.
 
       Read on: [Replication](https://kafka.apache.org/documentation/#replication) in Kafka’s documentation.
+      Before KRaft, ZooKeeper listed the live brokers, elected the controller and stored the metadata: see *ZooKeeper: znodes, sessions and watches*.
     notes: |
       With ten minutes left, open the scenario *Lost, and nobody crashed* or the challenge *Lose a record with acks=all*.
       KIP-101 tells how committed records were lost before logs had epochs, and KIP-966 what happens if the last replica loses its disk.

@@ -104,7 +104,7 @@ steps:
     speed: 1.5
   - delay: 3s
     title: A session runs down
-    words: c1’s heartbeats have stopped. Its session lasts until the leader has heard nothing for the whole timeout of 6 s.
+    words: c1’s heartbeats have stopped. The leader waits for the whole timeout of 6 s, then ends the session at its next check, up to 2 s later.
     notes: Point at c1’s clock. A shorter timeout fails over faster and expires more healthy clients.
     offer: Wait
     then: [{ when: c2 got 2 events, do: { create: /controller = c2, mode: ephemeral, client: c2, as: takeover } }]
@@ -128,7 +128,7 @@ recap:
   - Writes go through the leader, need a quorum, and are **linearizable**.
   - Reads are answered by one server and may be **stale**. A session never goes backwards and sees its own writes.
   - A **watch** fires once and carries no data.
-  - An **ephemeral** znode is deleted when its session ends, a whole timeout after its client fell silent.
+  - An **ephemeral** znode is deleted when its session ends, which is when the client closes it or has been silent for a whole timeout.
   - Before KRaft, Kafka used ZooKeeper to list live brokers, elect its controller and store topic metadata.
 expect: [always no violation]
 until: 20s

@@ -30,11 +30,11 @@ steps:
   - when: c2 holds /lock
     delay: 100ms
     title: One release, one wake-up
-    words: c2 woke, listed the queue, and found itself first. If everybody watched `/lock`, each release would wake them all, the **herd effect**.
-    notes: For 100 waiters, that is 4,950 events instead of 99.
+    words: c2 woke, listed the queue, and found itself first. If everybody watched `/lock`, each release would wake them all. That is the **herd effect**.
+    notes: For 100 clients in the queue, that is 4,950 events instead of 99.
   - delay: 1ms
     title: The holder pauses
-    words: Now c2 freezes, as in a long garbage collection. It sends no heartbeats, so its **session** runs down.
+    words: Now c2 freezes, as in a long garbage collection. It will send no heartbeats, so its **session** will run down.
     notes: Swapping and a suspended virtual machine have the same effect.
     questions:
       - ask: How many workers will believe that they hold the lock?
@@ -51,7 +51,7 @@ steps:
     notes: Checking the lock just before each write does not help. The pause can come after the check.
   - delay: 1ms
     title: Fencing
-    words: Each write to the store carries a **fencing token** that grows with every holder. The store remembers the highest one. Now c2 resumes and writes.
+    words: Each write to the store carries a **fencing token**, drawn as a key, that grows with every holder. The store remembers the highest one. Now c2 resumes and writes.
     notes: The token is the zxid that created the znode. The picture shows the znode’s number, which starts again if the parent is deleted.
     questions:
       - { ask: Does the store accept c2’s write?, when: not the store refused c2, answer: "No", why: It has already seen c3’s higher token. }

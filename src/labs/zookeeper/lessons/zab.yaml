@@ -41,19 +41,21 @@ steps:
     title: The newest history wins
     words: n1 leads epoch 2. Before it served anybody, it sent n2 the missing transaction, so a quorum has its whole history.
     notes: That is a DIFF. A follower with too much gets a TRUNC, and one that is far behind gets a SNAP.
-  - delay: 1ms
+    do: { moveTo: n1, client: c1 }
+    speed: 0.3
+  - when: c1 is connected to n1
     title: Without a quorum
-    words: Now n2 is killed too. n1 is alone, but it still has the whole tree.
+    words: c1 is back at n1. Now n2 is killed too, which leaves n1 alone with the whole tree.
     notes: Many expect a minority to keep serving reads.
     questions:
-      - { ask: Can c1 still read /a three seconds later?, when: late succeeded, answer: "No", why: A server without a leader closes its connections. }
+      - { ask: Can c1 still read /a at n1 three seconds later?, when: late succeeded, answer: "No", why: A server without a leader closes its connections. }
     offer: Kill n2
     do: { kill: n2 }
-    then: [{ when: n1 is looking, delay: 1s, do: { get: /a, as: late } }]
+    then: [{ when: n1 is looking, delay: 1s, do: [{ moveTo: n1, client: c1 }, { get: /a, as: late }] }]
     speed: 1
   - when: late failed with ConnectionLoss
     title: A minority is silent
-    words: n1 stepped down at its next check for a quorum. It answers nothing until a second server returns.
+    words: n1 stepped down at its next check for a quorum. It refused c1’s connection, and answers nothing until a second server returns.
     notes: A read-only mode exists, but it is off by default.
   - delay: 1ms
     title: What to read
@@ -68,4 +70,4 @@ recap:
   - The highest epoch wins an election, then the highest zxid, then the highest id.
   - A server without a quorum stops answering, even reads.
 expect: [always no violation]
-until: 12s
+until: 6s

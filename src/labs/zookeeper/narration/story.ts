@@ -49,7 +49,7 @@ function serverSentence(id: ProcessId, note: ServerNote): Sentence | null {
     case 'leading':
       return say(`${id} leads epoch ${note.epoch}: a quorum has its history`, [id, ...note.followers], 'good')
     case 'following': {
-      const how = { DIFF: 'got the transactions it missed', TRUNC: 'cut its log back', SNAP: 'got a whole snapshot' }
+      const how = { DIFF: 'is up to date', TRUNC: 'cut its log back', SNAP: 'got a whole snapshot' }
       return say(`${id} follows ${note.leader} and ${how[note.by]} (${note.by})`, [id, note.leader])
     }
     case 'truncated':
