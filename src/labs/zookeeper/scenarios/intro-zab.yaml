@@ -9,7 +9,7 @@ speed: 0.15
 setup: { config: { topic: zab, clients: 1 } }
 script:
   - { at: 0s, title: Three servers vote for a leader., say: "The newest history wins. All logs are empty, so the highest id does." }
-  - { when: there is a leader, title: n3 leads epoch 1., say: It gives each write a zxid and proposes it to the followers. }
+  - { when: there is a leader, title: n3 leads epoch 1., say: An epoch is one leader’s time in office. n3 numbers each write and proposes it. }
   - { when: all clients are connected, do: { create: /a = 1, client: c1, as: write } }
   - when: /a exists on n3
     delay: 12ms

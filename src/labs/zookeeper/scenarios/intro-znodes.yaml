@@ -11,16 +11,17 @@ script:
   - at: 0s
     title: Every server holds its own copy of a small tree of znodes.
     say: Writes go through the leader. Reads stay at the client’s own server.
-    do: [{ create: /app, client: c3 }, { create: /app/version = v1, client: c3 }, { create: /app/owner = c3, mode: ephemeral, client: c3 }]
-  - { when: /app/owner exists everywhere, do: { get: /app/version, watch: yes, client: c1, as: first } }
+    do: [{ create: /app, client: c3 }, { create: /app/version = v1, client: c3 }]
+  - { when: /app/version exists everywhere, do: { get: /app/version, watch: yes, client: c1, as: first } }
   - when: first succeeded
     title: n2 falls behind, and c3 changes the version.
     say: n1 and n3 are a quorum, so the write succeeds without n2.
     do: [{ hold: n3 > n2 }, { set: /app/version = v2, client: c3, as: write }]
-  - { when: write succeeded, delay: 80ms, do: [{ get: /app/version, watch: yes, client: c1, as: fresh }, { get: /app/version, client: c2, as: read }] }
-  - when: read succeeded and fresh succeeded
-    title: c2 reads v1 after the write of v2 succeeded. Its server n2 is behind.
-    say: "Try this: play on and read again, or open the console and type get /app/version."
+  - { when: write succeeded, delay: 80ms, do: { get: /app/version, watch: yes, client: c1, as: fresh } }
+  - { when: fresh succeeded, do: { get: /app/version, client: c2, as: read } }
+  - when: read succeeded
+    title: c2 reads the old v1, because a read asks only its own server.
+    say: "Try this: press Sync, which waits until n2 has caught up. Then read again."
     pause: true
   - { when: read succeeded, delay: 300ms, do: { release: all } }
 expect: [read returned v1, fresh returned v2, c1 got 1 events, /app/version is v2 on n2]

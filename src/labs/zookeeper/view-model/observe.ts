@@ -1,5 +1,6 @@
 import { instantAt } from '../../../kernel/clock.ts'
 import type { ProcessId, World } from '../../../kernel/types.ts'
+import { missedBy } from '../narration/story.ts'
 import { answerText, changeLines, changeText } from '../narration/words.ts'
 import { type ClientState, lockOf } from '../protocol/client/state.ts'
 import { quorumOf, votersOf } from '../protocol/config.ts'
@@ -43,6 +44,7 @@ function viewServer(world: World<Zoo>, id: ProcessId, votes: boolean): ServerVie
     role: role === undefined ? 'down' : role.type === 'learner' ? (votes ? 'follower' : 'observer') : role.type,
     phase: role === undefined ? null : role.type === 'looking' ? 'election' : role.phase,
     leader: self?.vote.leader ?? null,
+    offered: self?.firstVote ?? null,
     epoch: disk?.currentEpoch ?? 0,
     zxid: self?.db.zxid ?? disk?.log.last()?.zxid ?? 0,
     snapshot: disk?.log.at(first - 1)?.zxid ?? disk?.snapshot.zxid ?? 0,
@@ -103,7 +105,11 @@ function viewClient(world: World<Zoo>, id: ProcessId, session: ClientView['sessi
     knows: discovery?.names ?? [],
     watches: self?.watches.slice(0, 20) ?? [],
     events: self?.events ?? 0,
-    last: last && { text: answerText(last.operation, last.outcome), bad: last.outcome.type !== 'ok' },
+    last: last && {
+      text: answerText(last.operation, last.outcome),
+      bad: last.outcome.type !== 'ok',
+      old: missedBy(world, id) !== null,
+    },
     transcript: self?.transcript ?? [],
     typed:
       self?.jobs

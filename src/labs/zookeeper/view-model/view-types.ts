@@ -29,6 +29,8 @@ export interface ServerView {
   phase: Phase | null
   /** The server that it follows or votes for. */
   leader: ProcessId | null
+  /** The history that it offered in the last election, if it took part. */
+  offered: { peerEpoch: number; zxid: Zxid } | null
   epoch: number
   zxid: Zxid
   /** The end of its log. Older transactions are in its snapshot, up to `snapshot`. */
@@ -80,8 +82,8 @@ export interface ClientView {
   knows: readonly string[]
   watches: readonly Watch[]
   events: number
-  /** Its latest operation in a few words. */
-  last: { text: string; bad: boolean } | null
+  /** Its latest operation in a few words. It is `old` if it read a value that has been replaced. */
+  last: { text: string; bad: boolean; old: boolean } | null
   transcript: readonly TranscriptLine[]
   /** The console lines that have no answer yet. */
   typed: readonly string[]

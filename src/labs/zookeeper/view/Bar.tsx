@@ -104,12 +104,14 @@ function Request({ view: { rows, clients }, dispatch, type }: Props & { type: 'r
   const { path = row?.path ?? '/a', data = next, client = usual } = chosen
   const send = (operation: Operation): void => dispatch({ type: 'invoke', client, operation })
   const choices = choicesOf(type, path, data)
+  const isOld = type === 'read' && clients.some(({ id, last }) => id === client && last?.old)
+  const [label, first]: Choice = isOld ? ['Sync', { type: 'sync', path }] : choices[0]
   return (
     <SplitButton
-      label={type === 'read' ? 'Read' : 'Write'}
+      label={label}
       primary={type === 'read'}
       optionsLabel={`Options of the ${type}`}
-      onPress={() => send(choices[0][1])}
+      onPress={() => send(first)}
     >
       {(close) => (
         <>
@@ -140,9 +142,9 @@ function Request({ view: { rows, clients }, dispatch, type }: Props & { type: 'r
             </Option>
           )}
           <div className="split-row">
-            {choices.map(([label, operation]) => (
-              <Tool key={label} uses="ask" onClick={() => [send(operation), close()]}>
-                {label}
+            {choices.map(([name, operation]) => (
+              <Tool key={name} uses="ask" onClick={() => [send(operation), close()]}>
+                {name}
               </Tool>
             ))}
           </div>

@@ -23,6 +23,10 @@ export const legend: readonly Sign[] = [
     says: 'The time that a session has left at the leader. Heartbeats refill it.',
   },
   { sign: <Eye x={0} y={0} r={18} client="c3" />, says: 'A watch, in the colour of its client. It fires once.' },
+  {
+    sign: <path d="M0 0a9 9 0 1 0 0 0.1H20v7m-7 0V0" fill="none" stroke="var(--green)" strokeWidth={3} />,
+    says: 'A fencing token. The store refuses a number below the one on its padlock.',
+  },
   { sign: <Crown y={10} color="var(--dim)" />, says: 'The leader of the ensemble.' },
   {
     sign: <Pill text="ok" color="var(--blue)" hollow />,

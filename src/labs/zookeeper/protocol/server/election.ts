@@ -28,7 +28,8 @@ export function startElection(self: ServerState, env: Env<Zoo>): void {
   }
   self.role = role
   self.round++
-  propose(self, role, ownVote(self, env), env)
+  self.firstVote = ownVote(self, env)
+  propose(self, role, self.firstVote, env)
   checkQuorum(self, role, env)
 }
 
@@ -124,6 +125,7 @@ function joinSettled(
   const leads = leader === env.self ? isThisRound : role.settled.get(leader)?.state === 'leading'
   if (!leads || !(isQuorum(inRound, env) || isQuorum(outside, env))) return null
   self.round = round
+  if (leader !== env.self) self.firstVote = null
   self.vote = { leader, zxid, peerEpoch }
   return leader
 }

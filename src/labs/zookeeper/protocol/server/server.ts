@@ -42,6 +42,7 @@ export const server: Process<Zoo, ServerState> = {
       jobs: [],
       round: 0,
       vote: { leader: env.self, zxid: 0, peerEpoch: 0 },
+      firstVote: null,
       role: { type: 'looking', votes: new Map(), settled: new Map(), resendAfter: 0, finalizing: false },
       quit: 'started',
       connections: new Map(),

@@ -30,6 +30,8 @@ export interface ServerState extends Disk, Connected {
   jobs: readonly { readonly write: WriteId; readonly job: Job }[]
   round: number
   vote: Vote
+  /** Its vote for itself in the last election, or null if it joined an existing leader. Only the picture uses it. */
+  firstVote: Vote | null
   role: Looking | Learner | Leader
   /** Set when the role must end. The server then starts an election. */
   quit: QuitReason | null

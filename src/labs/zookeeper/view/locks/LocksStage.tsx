@@ -52,9 +52,9 @@ export function LocksStage(props: LabProps<ZooView>) {
             <ServerDisc key={server.id} server={server} r={laid.serverRadius} colored={false} />
           ))}
           {hasStore && <Store view={view} plan={laid} narrow={room.narrow} />}
-          {columns.map((column) => {
+          {columns.map((column, i) => {
             const client = view.clients.find(({ id }) => id === column.client)
-            const parts = { column, client, kind: view.queue.kind, plan: laid }
+            const parts = { column, client, kind: view.queue.kind, plan: laid, isFirst: i === 0 }
             return <Place key={column.key} {...parts} isCut={client !== undefined && isCut(client)} />
           })}
           {view.clients.map(
@@ -90,15 +90,21 @@ interface PlaceProps {
   kind: ZooView['queue']['kind']
   plan: LocksPlan
   isCut: boolean
+  isFirst: boolean
 }
 
 /** One place in the queue, which glides when the queue moves up. */
-function Place({ column: { key, ticket }, client, kind, plan, isCut }: PlaceProps) {
+function Place({ column: { key, ticket }, client, kind, plan, isCut, isFirst }: PlaceProps) {
   const x = plan.xs.get(key)
   if (x === undefined) return null
   return (
     <Move x={x} y={0}>
       {client && <Cord plan={plan} client={client} hasTicket={ticket?.deleted === false} isCut={isCut} />}
+      {isFirst && client?.session && plan.step < 250 && plan.step >= 110 && (
+        <text className="note end" x={-6} y={plan.clock.y - plan.clock.r - 5}>
+          session
+        </text>
+      )}
       <Presence>
         {ticket && (
           <Appear key={ticket.path} x={0} y={plan.ticket.top} falls>
@@ -236,19 +242,20 @@ function WatchLine({
   const x = plan.xs.get(id)
   if (x === undefined) return null
   const eye = eyeOf(plan, x, watched)
+  const isRoomy = plan.step >= 300 && plan.clock.y - plan.card.y - plan.card.height > 64
   const r = Math.min(23, 6 + plan.worker.size * 15)
   return (
     <g style={{ color: colorOf(id) }} aria-hidden="true" pointerEvents="none">
       <path className="zk-stroke" d={pathOf(watchRoute(eye, plan, x))} strokeDasharray="0.1 9" />
       <Eye {...eye} r={r} client={id} fired={fired} />
-      {plan.step >= 300 && watched !== null && plan.clock.y - plan.card.y - plan.card.height > 64 && (
+      {plan.step >= 110 && watched !== null && (isRoomy || plan.step < 250) && (
         <text
           className="zk-own"
-          x={eye.x + 22}
-          y={plan.card.y + plan.card.height + 26}
-          style={{ fontSize: 16, fontWeight: 600 }}
+          x={eye.x + (isRoomy ? 22 : 16)}
+          y={plan.card.y + plan.card.height + (isRoomy ? 26 : 18)}
+          style={{ fontSize: isRoomy ? 16 : 14, fontWeight: 600 }}
         >
-          {id}’s watch
+          {isRoomy ? `${id}’s watch` : 'watch'}
         </text>
       )}
     </g>

@@ -5,13 +5,14 @@ import type { ZooView } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../colors.ts'
 import type { LocksPlan } from './layout.ts'
 
-/** The resource behind the lock. Its padlock has the colour of the first znode, and shuts once the owner knows. */
+/** The resource behind the lock. It knows nothing of ZooKeeper. Its padlock shows the highest token that it has seen. */
 export function Store({ view, plan, narrow }: { view: ZooView; plan: LocksPlan; narrow: boolean }) {
-  const { store, queue, clients } = view
+  const { store } = view
   if (store === null) return null
   const { size } = plan.store
-  const owner = queue.tickets.find(({ deleted }) => !deleted)?.owner ?? null
-  const isShut = clients.some(({ id, activity }) => id === owner && activity === 'holding')
+  const newest = store.writes.findLast(({ verdict }) => verdict !== 'refused')
+  const owner = newest?.by ?? null
+  const isShut = store.fencing && newest !== undefined
   const odd = oddWrite(store)
   const text = storeText(store)
   const isRoomy = plan.step >= 250
@@ -39,10 +40,13 @@ export function Store({ view, plan, narrow }: { view: ZooView; plan: LocksPlan; 
           stroke="currentcolor"
           strokeWidth={4}
         />
-        <path
-          d="M0 39a10 10 0 0 1 4 19v16h-8v-16a10 10 0 0 1 4 -19z"
-          fill={isShut ? 'var(--on-strong)' : 'currentcolor'}
-        />
+        {isShut ? (
+          <text className="name mid" y={74} style={{ fill: 'var(--on-strong)', fontSize: 48 }}>
+            {newest.number}
+          </text>
+        ) : (
+          <path d="M0 39a10 10 0 0 1 4 19v16h-8v-16a10 10 0 0 1 4 -19z" fill="currentcolor" />
+        )}
         <StatusBadge status={store.status} x={96} y={-110} r={24} />
       </g>
       <text className={narrow ? 'name' : 'name mid'} x={x} y={y} style={{ fontSize: isRoomy ? 24 : 19 }}>
@@ -71,5 +75,5 @@ function storeText(store: StoreView): string {
     return odd.verdict === 'refused' ? `refused ${odd.by}’s old token ${odd.number}` : `overwritten by ${odd.by}`
   const last = store.writes.at(-1)
   if (last === undefined) return 'nothing written yet'
-  return store.fencing ? `newest token: ${last.number}, from ${last.by}` : `last write from ${last.by}`
+  return store.fencing ? `takes token ${last.number} or higher` : `last write from ${last.by}`
 }

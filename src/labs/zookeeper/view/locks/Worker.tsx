@@ -50,6 +50,9 @@ export const Worker = memo(function Worker({ client, kind, plan }: WorkerProps) 
         />
         {!isDown && <StatusBadge status={status} x={58} y={-44} r={20} />}
       </g>
+      {activity === 'holding' && client.number !== null && (
+        <Token number={client.number} color={color} size={size} worded={plan.step >= 300} />
+      )}
       <text
         className="name mid"
         y={48 * size + (isRoomy ? 32 : 24)}
@@ -67,6 +70,33 @@ export const Worker = memo(function Worker({ client, kind, plan }: WorkerProps) 
     </Server>
   )
 })
+
+/** The holder's fencing token, as a key with the number of its znode. */
+function Token({ number, color, size, worded }: { number: number; color: string; size: number; worded: boolean }) {
+  const r = Math.max(number > 99 ? 16 : 12, 19 * size)
+  return (
+    <g transform={`translate(${(worded ? 96 : 58) * size} ${(worded ? 4 : 34) * size})`} style={{ color }}>
+      <path
+        className="zk-stroke"
+        d={`M${r} 0h${r * (worded ? 1.5 : 0.9)}v${r * 0.5}m${-r * 0.5} 0V0`}
+        style={{ strokeWidth: r * 0.28 }}
+      />
+      <circle r={r} fill="var(--panel)" stroke={color} strokeWidth={r * 0.2} />
+      <text
+        className="name mid"
+        y={Math.max(5, r * 0.36)}
+        style={{ fill: color, fontSize: number > 99 ? 14 : Math.max(14, r) }}
+      >
+        {number}
+      </text>
+      {worded && (
+        <text className="zk-own" x={-r} y={r + 20} style={{ fontSize: 16, fontWeight: 600 }}>
+          token
+        </text>
+      )}
+    </g>
+  )
+}
 
 function Face({
   mood,

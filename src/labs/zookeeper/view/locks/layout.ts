@@ -9,6 +9,8 @@ export interface Column {
   ticket: Ticket | null
 }
 
+const ALWAYS_FIT = 3
+
 export function columnsOf({ queue, clients }: ZooView): Column[] {
   const columns = queue.tickets.map((ticket): Column => {
     const isOwn = !ticket.orphan && queue.tickets.findLast(({ owner }) => owner === ticket.owner) === ticket
@@ -17,9 +19,10 @@ export function columnsOf({ queue, clients }: ZooView): Column[] {
   })
   const others = clients.filter(({ id }) => !columns.some(({ client }) => client === id))
   const all = [...columns, ...others.map(({ id }) => ({ key: id, client: id, ticket: null }))]
-  // Old crashes make way, so that the head of the queue stays in the picture.
+  // Only the latest deleted znode is shown. In a long queue, old crashes also make way for its head.
   const stale = all.filter(({ ticket }) => ticket?.deleted === true).slice(0, -1)
-  return [...all.filter((column) => !stale.includes(column)), ...stale]
+  const bare = (column: Column): Column => (stale.includes(column) ? { ...column, ticket: null } : column)
+  return (all.length <= ALWAYS_FIT ? all : [...all.filter((column) => !stale.includes(column)), ...stale]).map(bare)
 }
 
 export interface LocksPlan extends Plan {

@@ -1,55 +1,47 @@
-import { m } from 'framer-motion'
 import { memo } from 'react'
-import { capitalize } from '../../../../kit/text.ts'
 import { hueColor, hueInk } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-import type { Box } from '../../../../ui/stage/geometry.ts'
 import { shorten } from '../../narration/words.ts'
 import { counterOf, epochOf, zxidText } from '../../protocol/data/zxid.ts'
-import type { Entry, Phase, ServerView } from '../../view-model/view-types.ts'
+import type { Entry, ServerView } from '../../view-model/view-types.ts'
+import { Ballot } from './Ballot.tsx'
+import type { ZabPlan } from './layout.ts'
 
-const PHASES: readonly Phase[] = ['election', 'discovery', 'synchronization', 'broadcast']
-
-/** Each server's log, with one column for each zxid, under the phase that the newest leader is in. */
-export const Logs = memo(function Logs({ servers, box }: { servers: readonly ServerView[]; box: Box }) {
-  const { isRoomy, pad, head, row, cell } = sizesOf(box, servers.length)
-  const left = box.x + pad + 40
+/** Each server's log, with one column for each zxid. */
+export const Logs = memo(function Logs({ servers, plan }: { servers: readonly ServerView[]; plan: ZabPlan }) {
+  const { lanes, cell, card, isTall } = plan
+  const { left, row, top } = lanes
   const all = [...new Set(servers.flatMap(({ log }) => log.map(({ zxid }) => zxid)))].toSorted((a, b) => a - b)
-  const zxids = all.slice(-Math.floor((box.x + box.width - pad - left + 6) / cell.width))
+  const zxids = all.slice(-Math.floor((lanes.right - left + 6) / cell.width))
   const xOf = (zxid: number): number => left + (zxids.indexOf(zxid) + 0.5) * cell.width
+  const head = top + (row - lanes.height) / 2 - 8
+  const foot = top + row * servers.length + 14
   return (
     <g role="group" aria-label="Transaction logs">
-      <Phases
-        servers={servers}
-        x={box.x + pad}
-        y={box.y + (isRoomy ? 22 : 8)}
-        width={box.width - 2 * pad}
-        height={isRoomy ? 40 : 30}
-      />
-      <text className="note" x={box.x + pad} y={box.y + head - 8}>
-        zxid
-      </text>
       {zxids.map((zxid) => (
-        <text key={zxid} className="note mid" x={xOf(zxid)} y={box.y + head - 8}>
-          {counterOf(zxid) > 999 ? `${epochOf(zxid)}, …${String(counterOf(zxid)).slice(-3)}` : zxidText(zxid)}
+        <text key={zxid} className="note mid" x={xOf(zxid)} y={head}>
+          {counterOf(zxid) > 999
+            ? `${epochOf(zxid)}, …${String(counterOf(zxid)).slice(-3)}`
+            : `${cell.width > 100 ? 'zxid ' : ''}${zxidText(zxid)}`}
         </text>
       ))}
-      {servers.map(({ id, log, snapshot, status }, i) => {
-        const y = box.y + head + row * (i + 0.5)
+      {card === null && (
+        <text className="note" x={lanes.right + 16} y={head}>
+          Last election
+        </text>
+      )}
+      {servers.map((server, i) => {
+        const { id, log, snapshot, status } = server
+        const y = top + row * (i + 0.5)
+        const covered = zxids.filter((zxid) => zxid <= snapshot).length
         return (
           <g key={id} data-log={id}>
-            <Name id={id} status={status} x={box.x + pad} y={y} row={row} />
-            <path
-              className="zk-branch"
-              d={`M${left} ${y}H${box.x + box.width - pad}`}
-              style={{ stroke: 'var(--line)' }}
-            />
-            <Snapshot
-              left={left}
-              y={y}
-              width={zxids.filter((zxid) => zxid <= snapshot).length * cell.width - 6}
-              height={cell.height}
-            />
+            {card === null ? (
+              <Ballot server={server} servers={servers} x={lanes.right} y={y} height={lanes.height} />
+            ) : (
+              <Name id={id} status={status} x={card.x + 12} y={y} row={row} />
+            )}
+            <Snapshot left={left} y={y} width={covered * cell.width - 6} height={cell.height} />
             <Presence>
               {log
                 .filter(({ zxid }) => zxids.includes(zxid))
@@ -62,45 +54,27 @@ export const Logs = memo(function Logs({ servers, box }: { servers: readonly Ser
           </g>
         )
       })}
-      {isRoomy && (
-        <text className="note" x={box.x + pad} y={box.y + box.height - 18}>
-          A zxid is (epoch, counter). Dashed: logged. Solid: committed.
-        </text>
-      )}
+      {isTall && <Key x={left + 4} y={foot} />}
     </g>
   )
 })
 
-function Phases({ servers, x, y, width, height }: { servers: readonly ServerView[] } & Box) {
-  const leaders = servers.filter(({ role }) => role === 'leader').toSorted((a, b) => b.epoch - a.epoch)
-  const now = PHASES.indexOf(leaders[0]?.phase ?? 'election')
-  const step = width / PHASES.length
+function Key({ x, y }: { x: number; y: number }) {
+  const color = 'var(--dim)'
+  const swatch = { y: -9, width: 18, height: 18, rx: 5, stroke: color, strokeWidth: 2 }
   return (
-    <g role="img" aria-label={`Phase: ${PHASES[now]}`}>
-      <rect x={x} y={y} width={width} height={height} rx={height / 2} fill="var(--grey-soft)" />
-      <m.g initial={false} animate={{ x: now * step }}>
-        <rect
-          x={x + 3}
-          y={y + 3}
-          width={step - 6}
-          height={height - 6}
-          rx={height / 2 - 3}
-          fill="var(--panel)"
-          stroke="var(--ink)"
-          strokeWidth={1.5}
-        />
-      </m.g>
-      {PHASES.map((phase, i) => (
-        <text
-          key={phase}
-          className={i === now ? 'mid zk-strong' : 'mid note'}
-          x={x + step * (i + 0.5)}
-          y={y + height / 2 + 5}
-          style={{ fontSize: step > 140 ? 16 : 14 }}
-        >
-          {phase === 'synchronization' && step < 130 ? 'Sync' : capitalize(phase)}
-        </text>
-      ))}
+    <g transform={`translate(${x} ${y})`}>
+      <rect {...swatch} fill="var(--panel)" strokeDasharray="4 3" />
+      <text className="note" x={26} y={5}>
+        proposed
+      </text>
+      <rect {...swatch} x={116} fill={color} />
+      <text className="note" x={142} y={5}>
+        committed
+      </text>
+      <text className="note" x={244} y={5}>
+        A zxid numbers a log entry: (leader’s epoch, counter).
+      </text>
     </g>
   )
 }
@@ -178,16 +152,4 @@ function Name({ id, status, x, y, row }: Pick<ServerView, 'id' | 'status'> & { x
       {id}
     </text>
   )
-}
-
-function sizesOf(box: Box, servers: number) {
-  const isRoomy = box.width > 480 && box.height > 300
-  const pad = isRoomy ? 24 : 12
-  const head = isRoomy ? 118 : 70
-  const row = (box.height - head - (isRoomy ? 40 : 6)) / servers
-  const cell = {
-    width: isRoomy ? (box.width > 600 && row > 80 ? 104 : 82) : 62,
-    height: Math.min(76, row - Math.min(12, row * 0.15)),
-  }
-  return { isRoomy, pad, head, row, cell }
 }

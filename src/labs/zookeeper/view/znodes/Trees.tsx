@@ -1,11 +1,12 @@
 import { memo, use } from 'react'
+import { plural } from '../../../../kit/text.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { AskWhy } from '../../../../ui/ask-why.ts'
 import { shorten, shortPath } from '../../narration/words.ts'
 import { nameOf, parentOf } from '../../protocol/data/paths.ts'
-import { zxidText } from '../../protocol/data/zxid.ts'
+import { epochOf } from '../../protocol/data/zxid.ts'
 import type { Copy, Row, ServerView } from '../../view-model/view-types.ts'
 import { colorOf, softOf } from '../colors.ts'
 import { Eye } from '../marks.tsx'
@@ -33,6 +34,7 @@ export const Trees = memo(function Trees(props: TreesProps) {
   const { y = 0, height = 0, x: left = 0 } = plan.cards[0] ?? {}
   const { rows, more, metrics } = fitRows(props, height)
   const { row } = metrics
+  const newest = Math.max(...servers.map(({ zxid, status }) => (status === 'down' ? 0 : zxid)))
   const top = y + HEADER + row / 2
   return (
     <>
@@ -41,7 +43,7 @@ export const Trees = memo(function Trees(props: TreesProps) {
         const card = plan.cards[column]
         return (
           <g key={server.id} opacity={server.status === 'down' ? 0.75 : 1}>
-            <Header server={server} plan={plan} x={centre} y={y + 31} />
+            <Header server={server} newest={newest} plan={plan} x={centre} y={y + 31} />
             {plan.isShared || card === undefined ? (
               rows.map((one, i) => (
                 <Value
@@ -90,11 +92,13 @@ export const Trees = memo(function Trees(props: TreesProps) {
 
 function Header({
   server: { id, status, zxid },
+  newest,
   plan,
   x,
   y,
 }: {
   server: ServerView
+  newest: number
   plan: ZnodesPlan
   x: number
   y: number
@@ -111,11 +115,16 @@ function Header({
       <text className="title" x={x - half} y={y}>
         {id}’s copy
       </text>
-      <text className="note end" x={x + half} y={y}>
-        {status === 'down' ? 'down' : shorten(`zxid ${zxidText(zxid)}`, 18)}
+      <text className={zxid < newest ? 'end zk-strong' : 'note end'} x={x + half} y={y} style={{ fontSize: 15 }}>
+        {status === 'down' ? 'down' : lagText(zxid, newest)}
       </text>
     </>
   )
+}
+
+function lagText(zxid: number, newest: number): string {
+  if (zxid >= newest) return 'up to date'
+  return epochOf(zxid) === epochOf(newest) ? `${plural(newest - zxid, 'write')} behind` : 'behind'
 }
 
 /** One server's tree with its values, or only the names if `server` is null. */
@@ -182,8 +191,10 @@ function Znode({
   const width = name.length * size * 0.6 + 20 + padlock
   const height = Math.min(metrics.row * 0.76, size * 2.3)
   const tag = row.owner === null ? (row.mode === 'persistent' ? '' : row.mode) : 'ephemeral'
-  const note = copy === null ? (row.deleted ? 'deleted' : 'not here yet') : row.deleted ? 'still here' : tag
-  const used = width + 10 + (copy?.data ? textWidth(copy.data, size) + size + 8 : 0) + (copy?.watchers.length ?? 0) * 30
+  const [watcher, second] = copy?.watchers ?? []
+  const watch = watcher === undefined ? '' : second === undefined ? `${watcher}’s watch` : 'watches'
+  const note = copy === null ? (row.deleted ? 'deleted' : 'not here yet') : row.deleted ? 'still here' : tag || watch
+  const used = width + 10 + (copy?.data ? textWidth(copy.data, size) + size + 8 : 0) + (copy?.watchers.length ?? 0) * 33
   return (
     <>
       <rect
@@ -244,7 +255,15 @@ function Value({ copy, x, y, room, metrics, centred = false }: ValueProps) {
   return (
     <g transform={`translate(${centred ? x - width / 2 : x} ${y})`}>
       {!copy.old && width > 0 && (
-        <rect y={-height / 2} width={width} height={height} rx={height / 2.6} fill="var(--ink)" />
+        <rect
+          y={-height / 2}
+          width={width}
+          height={height}
+          rx={height / 2.6}
+          fill="var(--teal-soft)"
+          stroke="var(--teal)"
+          strokeWidth={2}
+        />
       )}
       {copy.old && (
         <rect
@@ -259,12 +278,7 @@ function Value({ copy, x, y, room, metrics, centred = false }: ValueProps) {
         />
       )}
       {text === '' && centred && <circle r={5} fill="var(--dim)" />}
-      <text
-        className="mid zk-strong"
-        x={width / 2}
-        y={size * 0.35}
-        style={{ fontSize: size, fill: copy.old ? undefined : 'var(--panel)' }}
-      >
+      <text className="mid zk-strong" x={width / 2} y={size * 0.35} style={{ fontSize: size }}>
         {text}
       </text>
       {tag > 0 && (
@@ -273,7 +287,7 @@ function Value({ copy, x, y, room, metrics, centred = false }: ValueProps) {
         </text>
       )}
       {eyes.map((client, i) => (
-        <Eye key={client} x={width + tag + (centred ? 8 : 16) + 30 * i} y={0} r={centred ? 9 : 13} client={client} />
+        <Eye key={client} x={width + tag + (centred ? 8 : 20) + 30 * i} y={0} r={centred ? 9 : 13} client={client} />
       ))}
     </g>
   )
@@ -286,11 +300,11 @@ function fitRows(props: TreesProps, height: number) {
   const fit = Math.floor(space / MIN_ROW)
   const rows = props.rows.slice(0, props.rows.length > fit ? fit - 1 : fit)
   const more = props.moreRows + props.rows.length - rows.length
-  const row = Math.min(plan.isShared ? 58 : 80, space / Math.max(4, rows.length + Math.sign(more)))
+  const row = Math.min(plan.isShared ? 58 : 96, space / Math.max(3, rows.length + Math.sign(more)))
   const metrics = {
     row,
-    size: Math.max(14, Math.min(plan.isShared ? 16 : plan.step / 19, 23, row * 0.36)),
-    indent: plan.isShared ? 14 : Math.min(40, plan.step / 12),
+    size: Math.max(14, Math.min(plan.isShared ? 16 : plan.step / 18, 26, row * 0.36)),
+    indent: plan.isShared ? 14 : Math.min(40, plan.step / 13),
   }
   return { rows, more, metrics }
 }

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
-import type { Plan } from '../../../../ui/stage/scene/plan.ts'
+import { type Plan, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, Person, StatusBadge, Wire } from '../../../../ui/stage/scene/shapes.tsx'
@@ -25,9 +25,17 @@ export function ZnodesStage(props: LabProps<ZooView>) {
   const { view } = props
   const under = (plan: ZnodesPlan) => (
     <>
-      {plan.cards.map((card) => (
-        <Card key={card.x} {...card} />
-      ))}
+      {plan.cards.map((card, i) => {
+        const { x = 0, y = 0 } = plan.spots.get(view.servers[i]?.id ?? '') ?? {}
+        const isOld = view.rows.some(({ copies }) => copies[i]?.old)
+        return (
+          <g key={card.x}>
+            {!plan.isShared && <path className="zk-branch" d={`M${x} ${card.y + card.height}V${y}`} />}
+            <Card {...card} />
+            {!plan.isShared && isOld && <rect {...card} rx={18} fill="none" stroke="var(--gold)" strokeWidth={2.5} />}
+          </g>
+        )
+      })}
       {view.clients.map(
         ({ id, server, phase }) =>
           server !== null &&
@@ -85,6 +93,9 @@ const Client = memo(function Client({ client, size, room }: { client: ClientView
   const isRoomy = room > 280
   const answer = isRoomy ? last?.text : last?.text.replace(/^.* → /, '→ ')
   const text = (session === 'expired' ? 'expired' : state) ?? answer ?? `at ${server}`
+  const isOld = text === answer && last?.old === true
+  const shown = shorten(isOld ? `${text} (old)` : text, Math.floor(room / (isRoomy ? 10 : 8)))
+  const width = textWidth(shown, isRoomy ? 18 : 14) + 14
   return (
     <Server
       id={id}
@@ -104,12 +115,29 @@ const Client = memo(function Client({ client, size, room }: { client: ClientView
       >
         {id}
       </text>
+      {isRoomy && session !== null && (
+        <text className="note end" x={-18 * size - 46} y={5}>
+          session
+        </text>
+      )}
+      {isOld && (
+        <rect
+          x={-width / 2}
+          y={18 * size + (isRoomy ? 6 : 11)}
+          width={width}
+          height={isRoomy ? 32 : 24}
+          rx={12}
+          fill="var(--gold-soft)"
+          stroke="var(--gold)"
+          strokeWidth={2}
+        />
+      )}
       <text
         className={`mid ${last?.bad === true || session === 'expired' ? 'zk-bad' : last === null || state !== null ? 'note' : 'zk-strong'}`}
         y={18 * size + 28}
         style={{ fontSize: isRoomy ? 18 : 14 }}
       >
-        {shorten(text, Math.floor(room / (isRoomy ? 10 : 8)))}
+        {shown}
       </text>
     </Server>
   )
