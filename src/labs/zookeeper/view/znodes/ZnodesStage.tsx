@@ -25,17 +25,7 @@ export function ZnodesStage(props: LabProps<ZooView>) {
   const { view } = props
   const under = (plan: ZnodesPlan) => (
     <>
-      {plan.cards.map((card, i) => {
-        const { x = 0, y = 0 } = plan.spots.get(view.servers[i]?.id ?? '') ?? {}
-        const isOld = view.rows.some(({ copies }) => copies[i]?.old)
-        return (
-          <g key={card.x}>
-            {!plan.isShared && <path className="zk-branch" d={`M${x} ${card.y + card.height}V${y}`} />}
-            <Card {...card} />
-            {!plan.isShared && isOld && <rect {...card} rx={18} fill="none" stroke="var(--gold)" strokeWidth={2.5} />}
-          </g>
-        )
-      })}
+      <Cards view={view} plan={plan} />
       {view.clients.map(
         ({ id, server, phase }) =>
           server !== null &&
@@ -84,6 +74,21 @@ export function ZnodesStage(props: LabProps<ZooView>) {
       )}
     </Scene>
   )
+}
+
+/** A card is outlined while its server has an old value. */
+function Cards({ view, plan }: { view: ZooView; plan: ZnodesPlan }) {
+  return plan.cards.map((card, i) => {
+    const { x = 0, y = 0 } = plan.spots.get(view.servers[i]?.id ?? '') ?? {}
+    const isOld = view.rows.some(({ copies }) => copies[i]?.old)
+    return (
+      <g key={card.x}>
+        {!plan.isShared && <path className="zk-branch" d={`M${x} ${card.y + card.height}V${y}`} />}
+        <Card {...card} />
+        {!plan.isShared && isOld && <rect {...card} rx={18} fill="none" stroke="var(--gold)" strokeWidth={2.5} />}
+      </g>
+    )
+  })
 }
 
 const Client = memo(function Client({ client, size, room }: { client: ClientView; size: number; room: number }) {
