@@ -20,26 +20,9 @@ const least = (narrow: boolean) => (narrow ? { width: 340, height: 440 } : { wid
 
 export function ZabStage(props: LabProps<ZooView>) {
   const { view } = props
-  const under = ({ card, lanes, spots }: ZabPlan) => (
+  const under = (plan: ZabPlan) => (
     <>
-      {card === null ? (
-        view.servers.map(({ id }) => {
-          const { x = 0, y = 0 } = spots.get(id) ?? {}
-          const { height, end } = lanes
-          return (
-            <Card
-              key={id}
-              x={x - 12}
-              y={y - height / 2 + 2}
-              width={end - x + 12}
-              height={height - 4}
-              rx={Math.min(18, height / 4)}
-            />
-          )
-        })
-      ) : (
-        <Card {...card} />
-      )}
+      <Cards view={view} plan={plan} />
       {view.servers.map(
         ({ id, role, leader, phase, epoch }) =>
           (role === 'follower' || role === 'observer') &&
@@ -81,4 +64,14 @@ export function ZabStage(props: LabProps<ZooView>) {
       )}
     </Scene>
   )
+}
+
+function Cards({ view, plan: { card, lanes, spots } }: { view: ZooView; plan: ZabPlan }) {
+  if (card !== null) return <Card {...card} />
+  const { height, end } = lanes
+  return view.servers.map(({ id }) => {
+    const { x = 0, y = 0 } = spots.get(id) ?? {}
+    const box = { x: x - 12, y: y - height / 2 + 2, width: end - x + 12, height: height - 4 }
+    return <Card key={id} {...box} rx={Math.min(18, height / 4)} />
+  })
 }
