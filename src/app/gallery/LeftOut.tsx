@@ -40,7 +40,6 @@ const SUBJECTS: readonly Subject[] = [
   { name: 'remote procedure calls', also: ['RPC', 'gRPC'] },
   { name: 'MapReduce', also: ['map reduce', 'Hadoop'] },
   { name: 'ZooKeeper', also: ['Zab'] },
-  { name: 'blockchains', also: ['proof of work', 'Bitcoin'], closest: 'generals/a-lying-replica' },
 ]
 
 /** The subject without a lesson that the words name: exactly, or also in part if `loosely`. */

@@ -30,6 +30,7 @@ const side = fields({
 
 const part = fields({
   at,
+  in: v.optional(v.pipe(sideName, v.description('The only side that runs its commands. Its words show on both.'))),
   title: v.optional(text),
   say: v.optional(text),
   pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses here, unless the user has acted.'))),

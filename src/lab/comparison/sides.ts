@@ -74,6 +74,9 @@ export async function readSides(
   const wrong = sidesProblem(file)
   if (wrong !== null) return wrong
   const parts = partsOf(file)
+  const names = file.sides.map(({ name }) => name)
+  const stray = parts.find(({ part }) => part.in !== undefined && !names.includes(part.in))
+  if (stray !== undefined) return refuse([...stray.path, 'in'], `expected ${names.join(' or ')}, found “${stray.part.in}”`)
   const first = await readSide(labs, file, 0, parts)
   if (!first.ok) return first
   const second = await readSide(labs, file, 1, parts)
@@ -143,6 +146,11 @@ function partsOf({ script = [], steps = [] }: SidesFile): Placed[] {
   return [...script.map((part, i) => ({ part, path: ['script', i] })), ...steps.flatMap(ofStep)]
 }
 
+/** A part for the other side keeps its time and words, so that both scripts have the same parts. */
+function partFor(side: string, { in: only = side, do: commands, ...rest }: Part): object {
+  return defined({ ...rest, do: only === side ? commands : undefined })
+}
+
 /** One side is an ordinary scenario: the common script with the side's own lab and setup. */
 async function readSide(
   labs: LabLoaders,
@@ -162,7 +170,7 @@ async function readSide(
     lab: id,
     ...common,
     servers: file.servers ?? SERVERS,
-    script: parts.map(({ part }) => defined(part)),
+    script: parts.map(({ part }) => partFor(name, part)),
     expect: own.map(({ said }) => said),
   })
   if (read.ok) {

@@ -1,0 +1,79 @@
+import { must } from '../../../base/assert.ts'
+import { ms, seconds } from '../../../base/units.ts'
+import type { Simulation } from '../../../kernel/simulation.ts'
+import type { Experiment, Figure } from '../../../lab/definition/figures.ts'
+import { lab } from '../lab.ts'
+import { ancestor } from '../protocol/block.ts'
+import type { ChainConfig } from '../protocol/config.ts'
+import { doubleSpend, trial } from '../studies/attacks.ts'
+import { overtakes, selfishShare } from '../studies/odds.ts'
+import type { Chain } from '../types.ts'
+import { minedBy, nodeState } from '../view-model/states.ts'
+
+const figures = (source: string, rows: readonly (readonly [title: string, published: number, unit?: string])[]): Figure[] =>
+  rows.map(([title, published, unit = 'share'], column) => ({ title, source, column, statistic: { type: 'mean' }, unit, digits: unit === 'share' ? 2 : 3, published, judged: 'equal' }))
+
+const first = (run: Simulation<Chain>) => must(nodeState(run, 'n1'), 'n1')
+const ATTACKS = [[30, 1], [30, 3], [30, 6], [10, 1]] as const
+const SPAN = 3000
+
+/** The selfish miner's share of the chain, and its blocks per interval. */
+function selfish(seed: number, tieBreak: ChainConfig['tieBreak']): number[] {
+  const run = trial(lab, seed, 2, { power: 40, tieBreak })
+  run.apply({ type: 'act', process: 'n2', action: { type: 'strategy', strategy: 'selfish' } })
+  run.advanceTo(seconds(10 * SPAN))
+  const { tip } = first(run)
+  return [minedBy(tip, 'n2') / tip.block.height, minedBy(tip, 'n2') / SPAN]
+}
+
+function meanInterval(seed: number): number[] {
+  const run = trial(lab, seed, 2, { window: 20 })
+  while (first(run).tip.block.height < 440) run.advanceTo(run.now + seconds(200))
+  const timeAt = (height: number): number => ancestor(first(run).tip, height).block.time
+  return [(timeAt(439) - timeAt(39)) / 400 / 10_000]
+}
+
+function staleShare(seed: number): number[] {
+  const run = trial(lab, seed, 6, {}, ms(300))
+  run.advanceTo(seconds(3000))
+  return [1 - first(run).tip.block.height / first(run).disk.blocks.length]
+}
+
+export const experiments: readonly Experiment[] = [
+  {
+    id: 'double-spend',
+    title: 'How often a double spend succeeds',
+    setup: 'A delay of 1 ms and a fixed difficulty. The attacker must get ahead, and gives up 20 blocks behind.',
+    trials: { short: 100, long: 4000 },
+    prepare: () => (seed) => ATTACKS.map(([power, depth]) => Number(doubleSpend(lab, seed, power, depth))),
+    figures: figures('Rosenfeld 2014, §4, for a lead of one block', ATTACKS.map(([power, depth]) => [`${power} % against ${depth}`, overtakes(power / 100, depth).ahead])),
+  },
+  {
+    id: 'selfish',
+    title: 'What selfish mining earns',
+    setup: 'A selfish miner with 40 %, a delay of 1 ms and a fixed difficulty, for 3,000 intervals.',
+    trials: { short: 10, long: 60 },
+    prepare: () => (seed) => [...selfish(seed, 'first'), ...selfish(seed, 'random').slice(0, 1)],
+    figures: figures('Eyal & Sirer 2014, equation 8', [
+      ['Share of the chain, first seen wins', selfishShare(0.4, 0)],
+      ['Blocks per interval; honestly 0.4', 0.341, 'blocks'],
+      ['Share of the chain, random tie break', selfishShare(0.4, 0.5)],
+    ]),
+  },
+  {
+    id: 'interval',
+    title: 'The mean block interval',
+    setup: 'A window of 20 blocks, measured over 20 windows.',
+    trials: { short: 20, long: 200 },
+    prepare: () => meanInterval,
+    figures: figures('The difficulty rule of Bitcoin Core', [['window / (window − 2)', 20 / 18, 'intervals']]),
+  },
+  {
+    id: 'stale',
+    title: 'Stale blocks',
+    setup: 'Six equal miners, a delay d of 300 ms and an interval T of 10 s.',
+    trials: { short: 20, long: 100 },
+    prepare: () => staleShare,
+    figures: figures('A Poisson process, for small x', [['x / (1 + x), with x = (1 − 1/n) d / T', 0.025 / 1.025]]),
+  },
+]

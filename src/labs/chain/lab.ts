@@ -1,0 +1,55 @@
+import { ms, seconds } from '../../base/units.ts'
+import type { Lab } from '../../lab/definition/definition.ts'
+import { serversWithClients } from '../../lab/definition/servers-with-clients.ts'
+import { mistakes } from './checks/mistakes.ts'
+import { monitors } from './checks/monitors.ts'
+import { actionText, operationText, outcomeText, payload, story } from './narration/story.ts'
+import { DEFAULT_CONFIG } from './protocol/config.ts'
+import { size } from './protocol/messages.ts'
+import { node } from './protocol/node.ts'
+import { wallet } from './protocol/wallet.ts'
+import { messageTypes, requests, timerNames, topics } from './scripting/names.ts'
+import { predicates } from './scripting/predicates.ts'
+import { PRESETS, SETTINGS } from './scripting/settings.ts'
+import { verbs } from './scripting/verbs.ts'
+import type { Chain } from './types.ts'
+import { observe } from './view-model/observe.ts'
+import { nodeState } from './view-model/states.ts'
+
+export const lab: Lab<Chain> = {
+  id: 'chain',
+  version: '1',
+  handling: ms(1),
+  about: { title: 'Blockchain', says: 'Proof of work, forks and double spending: agreement without members or votes.', subject: 'Consensus' },
+  protocol: { roles: { server: node, client: wallet }, size },
+  defaults: {
+    servers: 6, minServers: 2, maxServers: 12, config: DEFAULT_CONFIG,
+    network: { latency: { type: 'uniform', min: ms(200), max: ms(400) }, loss: 0, duplication: 0, fifo: false, bandwidth: 0 },
+    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    workload: { rate: 0.2, readShare: 0, keys: 1, distribution: 'uniform' },
+    opensAt: seconds(10),
+    speed: 4,
+  },
+  processes: (servers) => serversWithClients(servers, 2),
+  workload: (random) => ({ type: 'pay', amount: 1 + random.int(20), background: true }),
+  mayReplace: () => 'a changed block would need new work; a node’s menu can mine an invalid one',
+  lane(world, id) {
+    const self = nodeState(world, id)
+    if (self === null) return { weight: 'thin', hue: null, label: 'running' }
+    return self.secret === null ? { weight: 'thin', hue: 3, label: 'mining' } : { weight: 'dashed', hue: 5, label: 'mining in secret' }
+  },
+  operationText, outcomeText, label: ({ type }) => type, payload,
+  hue: ({ type }) => (type === 'block' ? 3 : null),
+  observe, topics, settings: SETTINGS, presets: PRESETS, monitors,
+  jumps: [
+    { id: 'block', label: 'New block', says: 'A node finds a block.', notes: ['mined'] },
+    { id: 'reorganisation', label: 'Reorganisation', says: 'A node changes to another branch.', notes: ['reorganised'] },
+    { id: 'undone', label: 'Undone payment', says: 'A payment loses its confirmations.', notes: ['undone'] },
+    { id: 'difficulty', label: 'New difficulty', says: 'A block begins a new window.', notes: ['retargeted'] },
+  ],
+  mistakes, predicates, messageTypes, timerNames, requests, verbs, aliases: {}, story, actionText,
+  studies: { attacks: async () => (await import('./studies/attacks.ts')).attacks(lab) },
+  explain: async () => (await import('./narration/explain.ts')).explainer,
+  glossary: async () => (await import('./narration/glossary.ts')).glossary,
+  hunt: async () => (await import('./checks/hunt.ts')).hints,
+}

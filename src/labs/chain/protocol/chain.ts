@@ -1,0 +1,119 @@
+import type { Env } from '../../../kernel/types.ts'
+import type { Chain } from '../types.ts'
+import { above, type Block, type Entry, entryOf, forkOf, genesis, type Payment } from './block.ts'
+import type { Message, Status } from './messages.ts'
+import { isCovered, problemOf, spendOf } from './rules.ts'
+import type { NodeState } from './state.ts'
+
+const MAX_MEMPOOL = 1000
+export const MAX_WATCHED = 100
+
+export function broadcast(message: Message, env: Env<Chain>): void {
+  for (const peer of env.peers('server')) if (peer !== env.self) env.send(peer, message)
+}
+
+/** Checks a block and adds it to the tree. */
+export function insert(self: NodeState, block: Block, parent: Entry, env: Env<Chain>): Entry {
+  const entry = entryOf(block, parent, problemOf(self, env.self, block, parent, env.config))
+  self.tree.set(block.id, entry)
+  for (const payment of block.payments) self.spends.set(payment.coin, [...(self.spends.get(payment.coin) ?? []), { payment, entry }])
+  return entry
+}
+
+/** How much better than the tip a block is. */
+const lead = ({ tip }: NodeState, entry: Entry, env: Env<Chain>): number =>
+  env.config.mistakes.countBlocks ? entry.block.height - tip.block.height : entry.work - tip.work
+
+/** Rebuilds the tree from the disk. */
+export function load(self: NodeState, env: Env<Chain>): void {
+  self.tip = genesis(env.config)
+  self.tree = new Map([[self.tip.block.id, self.tip]])
+  self.spends = new Map()
+  for (const block of self.disk.blocks.slice()) {
+    const parent = self.tree.get(block.parent)
+    const entry = parent && insert(self, block, parent, env)
+    if (entry?.problem === null && lead(self, entry, env) > 0) self.tip = entry
+    for (const payment of block.payments) watch(self, payment, env)
+  }
+}
+
+/** Stores public blocks, and follows the valid branch with the most work. */
+export function accept(self: NodeState, entries: readonly Entry[], env: Env<Chain>): void {
+  if (entries.length === 0) return
+  const old = self.tip
+  self.disk = { ...self.disk, blocks: self.disk.blocks.copy() }
+  for (const entry of entries) {
+    const { block, problem } = entry
+    self.disk.blocks.append(block)
+    if (problem !== null) {
+      env.note({ type: 'rejected', block: block.id, height: block.height, why: problem })
+      continue
+    }
+    env.note({ type: 'accepted', block: block.id })
+    const ahead = lead(self, entry, env)
+    if (ahead > 0 || (ahead === 0 && env.config.tieBreak === 'random' && env.random() < 0.5)) self.tip = entry
+  }
+  env.persist(self.disk)
+  if (self.tip !== old) switchFrom(self, old, env)
+}
+
+/** Updates the mempool and the wallet after the tip has moved. */
+export function switchFrom(self: NodeState, old: Entry, env: Env<Chain>): void {
+  const { height } = forkOf(old, self.tip).block
+  const [left, joined] = [above(old, height), above(self.tip, height)]
+  for (const payment of joined.flatMap(({ block }) => block.payments)) {
+    self.mempool.delete(payment.coin)
+    watch(self, payment, env)
+  }
+  if (left.length > 0) {
+    const undone = left.flatMap(({ block }) => block.payments).filter(({ coin }) => !spendOf(self, coin, self.tip))
+    for (const payment of env.config.mistakes.emptyMempool ? [] : undone.filter(isCovered)) {
+      self.mempool.set(payment.coin, payment)
+      if (payment.from === walletOf(env)) broadcast({ type: 'tx', payment }, env)
+    }
+    self.left = old
+    env.note({ type: 'reorganised', left: left.length, joined: joined.length, undone })
+  }
+  report(self, env)
+}
+
+/** Admits a payment to the mempool. Returns whether it is there now. */
+export function admit(self: NodeState, payment: Payment, env: Env<Chain>): boolean {
+  if (!isCovered(payment)) return false
+  watch(self, payment, env)
+  if (spendOf(self, payment.coin, self.tip)) return false
+  const rival = self.mempool.get(payment.coin)
+  if (rival?.id === payment.id) return true
+  if (rival === undefined ? self.mempool.size >= MAX_MEMPOOL : !env.config.replaceByFee || payment.fee <= rival.fee) return false
+  if (rival !== undefined && rival.to === walletOf(env)) env.note({ type: 'replaced', old: rival.id, by: payment.id })
+  self.mempool.set(payment.coin, payment)
+  return true
+}
+
+/** Wallet c1 uses node n1, and so on. */
+const walletOf = (env: Env<Chain>): string => `c${env.self.slice(1)}`
+
+function watch({ watched }: NodeState, payment: Payment, env: Env<Chain>): void {
+  const wallet = walletOf(env)
+  if ((payment.from !== wallet && payment.to !== wallet) || watched.has(payment.id)) return
+  watched.set(payment.id, { payment, confirmations: -1, rival: 0 })
+  if (watched.size > MAX_WATCHED) watched.delete(watched.keys().next().value as string)
+}
+
+export function statusOf(self: NodeState, payment: Payment): Status {
+  const spend = spendOf(self, payment.coin, self.tip)
+  const depth = spend === undefined ? 0 : self.tip.block.height - spend.entry.block.height + 1
+  return spend?.payment.id === payment.id ? { payment, confirmations: depth, rival: 0 } : { payment, confirmations: 0, rival: depth }
+}
+
+/** Tells the wallet how deep its payments are: those that have changed, or all. */
+export function report(self: NodeState, env: Env<Chain>, all = false): void {
+  const payments: Status[] = []
+  for (const old of self.watched.values()) {
+    const now = statusOf(self, old.payment)
+    if (all || now.confirmations !== old.confirmations || now.rival !== old.rival) payments.push(now)
+  }
+  for (const status of payments) self.watched.set(status.payment.id, status)
+  if (payments.length > 0 && env.peers('client').includes(walletOf(env)))
+    env.send(walletOf(env), { type: 'status', at: self.disk.blocks.length, payments })
+}

@@ -1,0 +1,46 @@
+import type { Log } from '../../../base/log.ts'
+import type { Block, Entry, Payment } from './block.ts'
+import type { Status } from './messages.ts'
+
+export const STRATEGIES = ['honest', 'doubleSpend', 'byHand', 'selfish', 'withhold', 'warp'] as const
+/** `byHand` is a double spend, and `withhold` is secret mining, in which the user decides when to publish. */
+export type Strategy = (typeof STRATEGIES)[number]
+
+export interface NodeDisk {
+  /** The public blocks, in the order of arrival. */
+  readonly blocks: Log<Block>
+  readonly hasOldLimit: boolean
+  readonly attacks: number
+}
+
+export interface Spend {
+  readonly payment: Payment
+  readonly entry: Entry
+}
+
+export interface NodeState {
+  kind: 'node'
+  disk: NodeDisk
+  tree: Map<string, Entry>
+  /** For each coin, the blocks of any branch that spend it. */
+  spends: Map<string, readonly Spend[]>
+  /** The end of the best public branch. */
+  tip: Entry
+  /** The end of the branch that the node left last. */
+  left: Entry | null
+  /** By coin. */
+  mempool: Map<string, Payment>
+  /** The payments of the node's wallet, as last reported. */
+  watched: Map<string, Status>
+  /** The mean of the running mining timer. */
+  mean: number
+  /** The latest try with real hashing. */
+  attempt: { readonly nonce: number; readonly hash: string } | null
+  /** An edited copy of the chain, from the changed block on. */
+  edited: readonly Block[]
+  strategy: Strategy
+  /** The end of the branch that an attacker mines on, and its unpublished blocks. */
+  secret: Entry | null
+  hidden: readonly Entry[]
+  theft: { readonly payment: Payment; readonly shipped: boolean } | null
+}

@@ -1,0 +1,116 @@
+import type { Env, OperationId, Process } from '../../../kernel/types.ts'
+import type { Chain } from '../types.ts'
+import { COIN_VALUE, type Payment, takeBack } from './block.ts'
+import { MAX_WATCHED } from './chain.ts'
+import { MERCHANT, RESEND_EVERY } from './config.ts'
+import type { Status } from './messages.ts'
+
+/** `takeBack` spends the coin of the wallet's last payment again, to itself, with five times the fee. */
+export type Operation = { readonly type: 'pay'; readonly amount: number; readonly background?: boolean } | { readonly type: 'takeBack' }
+export type Outcome = { readonly type: 'ok'; readonly confirmations: number } | { readonly type: 'failed'; readonly why: string } | { readonly type: 'unknown' }
+
+export interface WalletDisk {
+  readonly made: number
+}
+
+export interface Receipt extends Status {
+  /** The open operation that waits for this payment. */
+  readonly operation: OperationId | null
+  readonly since: number
+  readonly reportedAt: number
+  /** The most confirmations that it has lost at once. */
+  readonly lost: number
+  readonly shipped: boolean
+}
+
+export interface WalletState {
+  kind: 'wallet'
+  made: number
+  last: Payment | null
+  receipts: Map<string, Receipt>
+}
+
+/** A wallet gives up after this many block intervals. */
+const PATIENCE = 60
+const homeOf = (env: Env<Chain>): string => `n${env.self.slice(1)}`
+
+/** Pays through its node and believes what that node reports. The merchant's wallet also ships goods. */
+export const wallet: Process<Chain, WalletState> = {
+  start(durable, env) {
+    env.setTimer('resend', RESEND_EVERY)
+    return { kind: 'wallet', made: durable !== null && 'made' in durable ? durable.made : 0, last: null, receipts: new Map() }
+  },
+
+  invoke(self, { id, what }, env) {
+    const payment = paymentFor(self, what, env)
+    if (typeof payment === 'string') return env.complete(id, { type: 'failed', why: payment })
+    self.last = what.type === 'pay' ? payment : null
+    remember(self, { ...receiptFor(payment, env), operation: id }, env)
+    env.send(homeOf(env), { type: 'tx', payment })
+  },
+
+  receive(self, _from, message, env) {
+    if (message.type !== 'status') return
+    for (const status of message.payments) {
+      const old = self.receipts.get(status.payment.id) ?? receiptFor(status.payment, env)
+      if (message.at >= old.reportedAt) remember(self, update(old, { ...old, ...status, reportedAt: message.at }, env), env)
+    }
+  },
+
+  expire(self, _timer, env) {
+    env.setTimer('resend', RESEND_EVERY)
+    for (const receipt of self.receipts.values()) {
+      const { payment, operation, since, confirmations, rival } = receipt
+      if (payment.from === env.self && confirmations + rival === 0) env.send(homeOf(env), { type: 'tx', payment })
+      if (operation === null || env.elapsed() - since < PATIENCE * env.config.spacing) continue
+      env.complete(operation, { type: 'unknown' })
+      self.receipts.set(payment.id, { ...receipt, operation: null })
+    }
+  },
+
+  copy: (self) => ({ ...self, receipts: new Map(self.receipts) }),
+}
+
+/** The payments of the workload have ids with a `w`, so that the page does not follow them. */
+export const isBackground = ({ id }: Payment): boolean => id.includes('w')
+
+function paymentFor(self: WalletState, what: Operation, env: Env<Chain>): Payment | string {
+  if (what.type === 'takeBack') return self.last === null ? 'there is no payment to take back' : takeBack(self.last)
+  if (!Number.isInteger(what.amount) || what.amount < 1 || what.amount >= COIN_VALUE) return `the amount must be a whole number from 1 to ${COIN_VALUE - 1}`
+  env.persist({ made: ++self.made })
+  const id = `${env.self === 'c1' ? '' : env.self}${what.background === true ? 'w' : 'p'}${self.made}`
+  return { id, coin: id, from: env.self, to: env.self === MERCHANT ? 'c1' : MERCHANT, amount: what.amount, fee: 1 }
+}
+
+const receiptFor = (payment: Payment, env: Env<Chain>): Receipt => ({ payment, confirmations: 0, rival: 0, operation: null, since: env.elapsed(), reportedAt: 0, lost: 0, shipped: false })
+
+function remember({ receipts }: WalletState, receipt: Receipt, env: Env<Chain>): void {
+  receipts.set(receipt.payment.id, receipt)
+  if (receipts.size <= 2 * MAX_WATCHED) return
+  const oldest = receipts.values().next().value as Receipt
+  if (oldest.operation !== null) env.complete(oldest.operation, { type: 'unknown' })
+  receipts.delete(oldest.payment.id)
+}
+
+function update(old: Receipt, now: Receipt, env: Env<Chain>): Receipt {
+  const { payment, confirmations, rival } = now
+  const needed = env.config.confirmations
+  let { lost, shipped, operation } = now
+  if (confirmations === 0 && old.confirmations > 0) {
+    lost = Math.max(lost, old.confirmations)
+    env.note({ type: 'undone', payment: payment.id, had: old.confirmations, conflicted: rival > 0 })
+  }
+  if (confirmations > old.confirmations && confirmations <= needed && !isBackground(payment))
+    env.note({ type: 'confirmed', payment: payment.id, confirmations })
+  if (shipped && rival > 0 && old.rival === 0) env.note({ type: 'robbed', payment: payment.id, by: payment.from })
+  if (!shipped && env.self === MERCHANT && payment.from !== MERCHANT && confirmations >= needed && rival === 0) {
+    shipped = true
+    env.send(payment.from, { type: 'goods', payment: payment.id })
+    env.note({ type: 'shipped', payment: payment.id, to: payment.from, confirmations })
+  }
+  if (operation !== null && (rival > 0 ? rival : confirmations) >= needed) {
+    env.complete(operation, rival > 0 ? { type: 'failed', why: 'another payment spent its coin' } : { type: 'ok', confirmations })
+    operation = null
+  }
+  return { ...now, lost, shipped, operation }
+}

@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: chain
+title: A double spend
+about: n6 pays the merchant, and secretly mines a branch in which it pays itself.
+topic: attacks
+seed: 6
+fixedSeed: true
+speed: 10
+setup: { config: { topic: attacks, power: 30, window: 2016 } }
+script:
+  - { at: 0s, title: n6 has 30 % of the hash power. }
+  - { at: 1s, title: "n6 pays the merchant, and mines a rival branch in secret.", say: "In that branch, the same coin goes back to n6.", do: { strategy: n6 doubleSpend } }
+  - { when: the merchant shipped, title: The merchant sees 3 confirmations and ships., say: n6 publishes as soon as its branch is heavier. }
+  - when: the merchant lost a payment
+    delay: 300ms
+    title: n6’s branch is heavier, and undoes a payment with 3 confirmations.
+    say: "Try this: make the merchant wait for 6, and double spend again."
+    pause: true
+expect: [the merchant lost a payment and payment n6p1 lost 3 confirmations and not n1 has 5 blocks within 60s]
+until: 70s

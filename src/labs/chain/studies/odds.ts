@@ -1,0 +1,50 @@
+import { exp, ln } from '../../../base/math.ts'
+
+const MAX_CONFIRMATIONS = 100_000
+/** The double spends that the page plays for each number of confirmations. */
+export const TRIALS = 200
+
+function expectShare(name: string, value: number): void {
+  if (typeof value !== 'number' || !(value >= 0 && value <= 1)) throw new RangeError(`${name}: expected a number from 0 to 1, found ${String(value)}`)
+}
+
+const expOrZero = (x: number): number => (x < -700 ? 0 : exp(x))
+
+/**
+ * The probability that an attacker with this share of the hash power undoes a payment with this many confirmations.
+ * `ahead`: its branch gets longer, which moves other nodes. `level`: it draws level (Rosenfeld). `nakamoto`: the white
+ * paper's approximation of `level`.
+ */
+export function overtakes(share: number, confirmations: number): { ahead: number; level: number; nakamoto: number } {
+  expectShare('share', share)
+  if (!Number.isInteger(confirmations) || confirmations < 0 || confirmations > MAX_CONFIRMATIONS)
+    throw new RangeError(`confirmations: expected a whole number from 0 to ${MAX_CONFIRMATIONS}, found ${String(confirmations)}`)
+  const [q, p, z] = [share, 1 - share, confirmations]
+  if (q >= 0.5) return { ahead: 1, level: 1, nakamoto: 1 }
+  if (z === 0) return { ahead: q / p, level: 1, nakamoto: 1 }
+  if (q === 0) return { ahead: 0, level: 0, nakamoto: 0 }
+  // Sums over the attacker's k blocks. All terms are positive and kept as logarithms, so tiny odds stay accurate.
+  const [ratio, mean] = [ln(q / p), (z * q) / p]
+  const sums = { ahead: 0, level: 0, nakamoto: 0 }
+  let [exact, poisson] = [z * ln(p), -mean]
+  for (let k = 0; k <= 3 * z + 200; k++) {
+    sums.ahead += expOrZero(exact + ratio * Math.max(0, z - k + 1))
+    sums.level += expOrZero(exact + ratio * Math.max(0, z - k))
+    sums.nakamoto += expOrZero(poisson + ratio * Math.max(0, z - k))
+    exact += ln((q * (k + z)) / (k + 1))
+    poisson += ln(mean / (k + 1))
+  }
+  return sums
+}
+
+/**
+ * A selfish miner's share of the blocks in the chain (Eyal and Sirer). `alpha` is its share of the hash power, and
+ * `gamma` the share of the others that mine on its block in a tie. From half of the power on, it is 1.
+ */
+export function selfishShare(alpha: number, gamma: number): number {
+  expectShare('alpha', alpha)
+  expectShare('gamma', gamma)
+  if (alpha >= 0.5) return 1
+  const rest = 1 - alpha
+  return (alpha * rest * rest * (4 * alpha + gamma * (1 - 2 * alpha)) - alpha * alpha * alpha) / (1 - alpha * (1 + (2 - alpha) * alpha))
+}

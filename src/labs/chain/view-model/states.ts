@@ -1,0 +1,28 @@
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import { above, type Entry } from '../protocol/block.ts'
+import type { NodeState } from '../protocol/state.ts'
+import type { Receipt } from '../protocol/wallet.ts'
+import type { Chain } from '../types.ts'
+
+export function nodeState(world: World<Chain>, id: ProcessId): NodeState | null {
+  const state = world.has(id) ? world.state(id) : null
+  return state?.kind === 'node' ? state : null
+}
+
+export const runningNodes = (world: World<Chain>): NodeState[] => world.ids('server').flatMap((id) => nodeState(world, id) ?? [])
+
+export function receiptsOf(world: World<Chain>, id: ProcessId): Receipt[] {
+  const state = world.has(id) ? world.state(id) : null
+  return state?.kind === 'wallet' ? [...state.receipts.values()] : []
+}
+
+export const allReceipts = (world: World<Chain>): Receipt[] => world.ids('client').flatMap((id) => receiptsOf(world, id))
+export const followOneTip = (world: World<Chain>): boolean => new Set(runningNodes(world).map(({ tip }) => tip.block.id)).size === 1
+
+/** The public tip with the most work. */
+export const heaviestTip = (world: World<Chain>): Entry | null =>
+  runningNodes(world).reduce<Entry | null>((best, { tip }) => (best === null || tip.work > best.work ? tip : best), null)
+
+/** How many of the last `most` blocks up to `tip` a miner found. */
+export const minedBy = (tip: Entry, miner: ProcessId, most = Infinity): number =>
+  above(tip, Math.max(0, tip.block.height - most)).filter(({ block }) => block.miner === miner).length
