@@ -2,7 +2,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 test('a changed block is mined again, a real header is checked, and the odds are measured', async ({ lab, page }) => {
   await lab.open('?scenario=chain/intro')
-  await lab.seek(37_000)
+  await lab.seek(30_000)
   const broken = page.locator('.chain-block[data-broken]')
   await expect(broken).toHaveCount(4)
   await page.getByRole('button', { name: 'Mine again' }).click()
@@ -17,4 +17,10 @@ test('a changed block is mined again, a real header is checked, and the odds are
   await lab.chooseTopic('Attacks')
   await page.getByRole('button', { name: /^Measure/ }).click()
   await expect(page.locator('.chain-dot')).toHaveCount(10, { timeout: 45_000 })
+})
+
+test('beside Raft, each side runs its own part of the script', async ({ page }) => {
+  await page.goto('/?scenario=raft-and-chain/intro')
+  await expect(page.getByText('The payment has 3 confirmations')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('no answer').first()).toBeVisible()
 })

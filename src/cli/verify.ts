@@ -87,8 +87,8 @@ function goalOfBoth(
 /** The second run of a comparison, as a standalone shared run. */
 function besideOf(read: ReadRun, beside: NonNullable<ReadRun['shared']['beside']>): ReadRun {
   const { shared, besideLab } = read
-  const { expectations = shared.plan?.expectations ?? [] } = beside
-  const plan = shared.plan && { ...shared.plan, expectations }
+  const { expectations = shared.plan?.expectations ?? [], script = shared.plan?.script ?? [] } = beside
+  const plan = shared.plan && { ...shared.plan, expectations, script }
   return { ...read, lab: besideLab, shared: { ...shared, ...beside, plan } }
 }
 

@@ -23,14 +23,14 @@ export function contentProblem(lab: AnyLab, besideLab: AnyLab, data: SharedData)
 
 function besideProblem(
   lab: AnyLab,
-  { setup, shares = 0, commands = [], fired = [], expectations = [] }: NonNullable<SharedData['beside']>,
+  { setup, shares = 0, commands = [], fired = [], expectations = [], script = [] }: NonNullable<SharedData['beside']>,
   shown: NonNullable<SharedData['commands']>,
 ): string | null {
   if (shares > shown.length) return `beside.shares: expected at most ${shown.length}, found ${shares}`
   const problem =
     (setup === undefined ? null : setupProblem(lab, setup)) ??
     commandsProblem(lab, [...shown.slice(0, shares), ...commands], shares) ??
-    planProblem(lab, { script: [], expectations: expectations as SharedPlan['expectations'] }) ??
+    planProblem(lab, { script, expectations } as Pick<SharedPlan, 'script' | 'expectations'>) ??
     firedProblem(fired)
   return problem === null ? null : `beside.${problem}`
 }

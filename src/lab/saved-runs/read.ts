@@ -148,7 +148,7 @@ function besideOf(
   isPlanned: boolean,
 ): SharedBeside {
   const all = [...commandsOf(data).slice(0, shares), ...(commands as SharedRun['run']['commands'])]
-  const { labVersion = data.labVersion, expectations } = rest as Pick<BesideData, 'labVersion' | 'expectations'>
+  const { labVersion = data.labVersion, expectations, script } = rest as Pick<BesideData, 'labVersion' | 'expectations' | 'script'>
   const run = {
     format: 1,
     engine: data.engine,
@@ -165,6 +165,7 @@ function besideOf(
     run,
     fired: done,
     ...(expectations !== undefined && { expectations: expectations as SharedPlan['expectations'] }),
+    ...(script !== undefined && { script: script as SharedPlan['script'] }),
     until,
     moment,
     fingerprint,

@@ -226,6 +226,8 @@ const beside = fields({
   labVersion: v.optional(text(40)),
   /** Set if they differ from the main run's expectations. */
   expectations: v.optional(expectations),
+  /** Set if it differs from the main run's script. */
+  script: v.optional(list(part, MOST_PARTS)),
   /** Its branch id. */
   branch: v.optional(whole(1_000_000, 1)),
   setup: v.optional(setup),

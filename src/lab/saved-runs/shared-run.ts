@@ -41,6 +41,8 @@ export interface SharedBeside {
   fired: readonly Fired[]
   /** Expectations for a run of another lab. Defaults to those of the main run. */
   expectations?: readonly Expectation[]
+  /** Its script, if a part is for one side only. Defaults to that of the main run. */
+  script?: Script
   /** How far both are compared. */
   until: Micros
   moment: Moment
@@ -134,6 +136,7 @@ function besideData(lab: AnyLab, beside: SharedBeside, shown: Run<LabTypes>, who
   return {
     names: [its, other],
     ...(branch !== null && { branch }),
+    ...(beside.script !== undefined && { script: beside.script as never }),
     ...(!same(run.setup, shown.setup) && { setup: setupData(lab, run.setup, whole) }),
     ...(shares > 0 && { shares }),
     ...(rest.length > 0 && { commands: rest as never }),
@@ -147,7 +150,7 @@ function besideData(lab: AnyLab, beside: SharedBeside, shown: Run<LabTypes>, who
 /** A run of another lab shares nothing with the first one. */
 function otherLabData(
   lab: AnyLab | null,
-  { names, run, fired, expectations, until, moment, fingerprint }: SharedBeside,
+  { names, run, fired, expectations, script, until, moment, fingerprint }: SharedBeside,
 ): SharedData['beside'] {
   const { workload, ...setup } = run.setup
   const full = { ...setup, ...(workload && { workload }) } as never
@@ -159,6 +162,7 @@ function otherLabData(
     ...(run.commands.length > 0 && { commands: run.commands as never }),
     ...(fired.length > 0 && { fired: fired as never }),
     ...(expectations !== undefined && { expectations: expectations as never }),
+    ...(script !== undefined && { script: script as never }),
     until,
     moment,
     ...(fingerprint !== null && { fingerprint }),

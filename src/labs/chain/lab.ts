@@ -19,7 +19,7 @@ import { nodeState } from './view-model/states.ts'
 export const lab: Lab<Chain> = {
   id: 'chain',
   version: '1',
-  handling: ms(1),
+  handling: ms(10),
   about: { title: 'Blockchain', says: 'Proof of work, forks and double spending: agreement without members or votes.', subject: 'Consensus' },
   protocol: { roles: { server: node, client: wallet }, size },
   defaults: {

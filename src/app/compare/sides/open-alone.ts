@@ -9,8 +9,8 @@ export function openAlone(index: 0 | 1): void {
   const { sides, plan, until } = useSides.getState()
   const at = Math.floor(sidesCursor.now())
   if (sides === null || plan === null) return
-  const { lab, run, fired, expected } = sides[index]
-  const { title, about, script } = plan
+  const { lab, run, fired, expected, script } = sides[index]
+  const { title, about } = plan
   actions.openDialog(null)
   leaveLink()
   enterLab(lab, {

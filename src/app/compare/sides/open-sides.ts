@@ -37,8 +37,8 @@ export async function coverPage(lab: string, speed = WATCHING): Promise<void> {
 async function sideShown({ name, lab: engine, scenario }: Side): Promise<SideShown | null> {
   const lab = await loadLab(engine.id, { version: engine.version })
   if (lab === null) return null
-  const { run, expectations: expected } = scenario
-  return { ...NOTHING_TOLD, name, lab, expected, run, fired: [] }
+  const { run, script, expectations: expected } = scenario
+  return { ...NOTHING_TOLD, name, lab, expected, script, run, fired: [] }
 }
 
 export const NOTHING_TOLD = { frame: null, stories: [], operations: [], violations: [], expectations: [] } as const

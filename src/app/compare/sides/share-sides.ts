@@ -52,6 +52,7 @@ async function sidesOnShow(id: string): Promise<{ lab: AnyLab; other: AnyLab; sh
       branch: null,
       ...doneIn(b),
       ...(b.run.lab !== a.run.lab && { expectations: b.expected }),
+      ...(JSON.stringify(b.script) !== JSON.stringify(script) && { script: b.script }),
       until,
       moment: b.frame.moment,
       fingerprint: prints[1],
@@ -70,10 +71,10 @@ function doneIn({ run, fired }: SideShown): Pick<SideShown, 'run' | 'fired'> {
 export async function openSharedSides({ lab, besideLab, shared }: ReadRun): Promise<boolean> {
   const { run, plan, fired, moment, view, fingerprint, beside } = shared
   if (beside === undefined) return false
-  const a = await shownOf(beside.names[0], lab, { run, fired, expectations: plan?.expectations })
-  const b = await shownOf(beside.names[1], besideLab, beside)
-  if (a === null || b === null) return false
   const { id = '', title = 'Comparison', about = '', script = [], challenge = null, together = [] } = plan ?? {}
+  const a = await shownOf(beside.names[0], lab, { run, fired, script, expectations: plan?.expectations })
+  const b = await shownOf(beside.names[1], besideLab, { script, ...beside })
+  if (a === null || b === null) return false
   startSides({ id, title, about, script, steps: [], recap: [], challenge, together }, [a, b], beside.until, {
     moments: [moment, beside.moment],
     playing: false,
@@ -93,10 +94,11 @@ async function shownOf(
   {
     run,
     fired,
+    script,
     expectations = [],
-  }: Pick<SideShown, 'run' | 'fired'> & { expectations?: SideShown['expected'] | undefined },
+  }: Pick<SideShown, 'run' | 'fired' | 'script'> & { expectations?: SideShown['expected'] | undefined },
 ): Promise<SideShown | null> {
   const lab = await loadLab(engine.id, { version: engine.version })
   const here = { ...run, engine: ENGINE_VERSION, labVersion: engine.version }
-  return lab === null ? null : { ...NOTHING_TOLD, name, lab, expected: expectations, run: here, fired }
+  return lab === null ? null : { ...NOTHING_TOLD, name, lab, expected: expectations, script, run: here, fired }
 }

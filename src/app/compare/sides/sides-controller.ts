@@ -48,7 +48,7 @@ export function startSides(
   useSides.setState({ ...NOTHING_OPEN, plan, sides, until })
   const end = plan.steps.length > 0 ? null : until
   const open = (i: 0 | 1): SideEngine =>
-    new SideEngine(sides[i], plan.script, moments[i], end, { put: (news) => put(i, news), failed: fail })
+    new SideEngine(sides[i], sides[i].script, moments[i], end, { put: (news) => put(i, news), failed: fail })
   engines = [open(0), open(1)]
   now = moments[0].at
   for (const listener of listeners) listener(now)

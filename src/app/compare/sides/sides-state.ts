@@ -29,6 +29,8 @@ export interface SideShown extends Pick<PageState, 'stories' | 'operations' | 'v
   lab: NonNullable<PageState['lab']>
   /** The scenario's expectations for this side. */
   expected: readonly Expectation[]
+  /** The common script, without the commands that are for the other side. */
+  script: SidesPlan['script']
   run: AnyRun
   fired: readonly Fired[]
   frame: Frame | null

@@ -15,7 +15,7 @@ sides:
 script:
   - { at: 1s, title: n1 and n2 are cut off from the other three., do: { cut: n1 n2 | n3 n4 n5 } }
   - { at: 1500ms, in: Raft, do: { write: x = 10, via: n1, client: c1, as: small } }
-  - { at: 1500ms, in: Blockchain, title: A client asks the small side., say: Raft needs a majority. Mining needs nobody else., do: { pay: 10 coins, client: c1, as: small } }
+  - { at: 1500ms, in: Blockchain, title: A client asks the small side., say: "Raft is asked to write, and needs a majority. The chain is asked to pay, and mines on.", do: { pay: 10 coins, client: c1, as: small } }
   - { at: 18s, title: Raft’s small side has stopped. The chain’s has confirmed the payment., say: Play on to heal the cut. Which answer will last?, pause: true }
   - { at: 19s, title: The cut heals., do: { heal: all } }
   - { at: 23s, title: The heavier branch has undone the confirmed payment., say: "Raft promised nothing, and takes nothing back. The payment must be mined again." }

@@ -4,7 +4,7 @@ lab: chain
 title: Take the money back
 about: n6 has 30 % of the hash power, and the merchant waits for one confirmation. Get the goods and keep the coin.
 topic: attacks
-seed: 1
+seed: 3
 difficulty: medium
 speed: 6
 setup: { config: { topic: attacks, power: 30, window: 2016, confirmations: 1 } }

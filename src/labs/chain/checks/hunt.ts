@@ -17,7 +17,7 @@ export const hints: HuntHints<Chain> = {
   usual: { faults: ['crash', 'isolate', 'cut', 'act'] },
   mistakes: {
     countBlocks: { faults: ['isolate', 'cut'], config: { window: 4 }, gap: seconds(40) },
-    ownLimit: { workload: { rate: 1 } },
+    ownLimit: { faults: ['act'], act: () => ({ pay: '1 coin' }), gap: seconds(1), faultsFor: seconds(40) },
     emptyMempool: { faults: ['isolate', 'cut'] },
   },
 }

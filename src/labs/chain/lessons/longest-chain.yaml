@@ -4,7 +4,7 @@ lab: chain
 title: "Blockchains: agreement by work"
 about: Follow a payment into a block and out again, and see what confirmations are worth.
 topic: blockchain
-seed: 3
+seed: 10
 fixedSeed: true
 course:
   chapter: Byzantine faults
@@ -104,5 +104,5 @@ recap:
   - In a partition both sides go on. Afterwards, a **reorganisation** discards the lighter side’s blocks.
   - Finality is **probabilistic**. The odds of a double spend fall exponentially with confirmations, if the attacker has less than half of the power.
   - A majority can reorder payments, but cannot make nodes accept an invalid block.
-expect: [always no violation]
+expect: [always no violation, always (nothing is cut or not payment p2 has 3 confirmations on n1 or n1 follows a lighter branch)]
 until: 330s

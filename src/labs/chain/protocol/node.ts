@@ -1,4 +1,5 @@
 import { Log } from '../../../base/log.ts'
+import { SECOND } from '../../../base/units.ts'
 import type { Env, Place, Process, ProcessId } from '../../../kernel/types.ts'
 import { type Action, type Chain, FLAWS } from '../types.ts'
 import { above, ancestor, type Block, contains, type Entry, genesis } from './block.ts'
@@ -25,7 +26,7 @@ export const node: Process<Chain, NodeState> = {
     }
     load(self, env)
     keepMining(self, env)
-    env.setTimer('announce', Math.ceil(RESEND_EVERY * (1 - env.random())))
+    env.setTimer('announce', Math.ceil(SECOND * (1 - env.random())))
     return self
   },
 

@@ -1,5 +1,5 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
-import { above, type Block, contains, type Entry, firstBits, forkOf, genesis, workOf } from '../protocol/block.ts'
+import { above, ancestor, type Block, contains, type Entry, firstBits, forkOf, genesis, workOf } from '../protocol/block.ts'
 import { MERCHANT, shareOf } from '../protocol/config.ts'
 import { isBroken } from '../protocol/mining.ts'
 import { ruledBits } from '../protocol/rules.ts'
@@ -57,7 +57,7 @@ function headsOf(world: World<Chain>, best: Entry): { heads: Entry[]; fork: Entr
   const [rival] = (live.length > 0 ? live : left).toSorted((a, b) => b.work - a.work)
   if (rival === undefined) return { heads: [best], fork: null }
   const fork = forkOf(best, rival)
-  const order = (head: Entry): string => above(head, fork.block.height)[0]?.block.miner.padStart(4, '0') ?? ''
+  const order = (head: Entry): string => head === fork ? '' : ancestor(head, fork.block.height + 1).block.miner.padStart(4, '0')
   return { heads: order(best) <= order(rival) ? [best, rival] : [rival, best], fork }
 }
 
@@ -65,10 +65,11 @@ function headsOf(world: World<Chain>, best: Entry): { heads: Entry[]; fork: Entr
 const hasJustLeft = (world: World<Chain>, { block }: Entry): boolean => world.now - block.time * 1000 < 3 * LINGERS * world.config.spacing
 
 function viewBlock(world: World<Chain>, block: Block, payment: PaymentView | null): BlockView {
-  const { id, parent, height, miner, nonce, payments } = block
+  const { id, parent, height, miner, nonce, payments, reward } = block
   const shown = world.config.topic === 'work' ? payments[0] : payments.find(({ coin }) => coin === payment?.coin)
   return {
-    id, parent, height, miner, nonce, payments: payments.length, payment: shown ?? null,
+    id, parent, height, miner, nonce, reward, payments: payments.length, payment: shown ?? null,
+    isAttackers: world.config.topic === 'attacks' && miner === world.ids('server').at(-1),
     isSecret: nodeState(world, miner)?.hidden.some((entry) => entry.block.id === id) ?? false,
     isInvalid: runningNodes(world).some(({ tree }) => typeof tree.get(id)?.problem === 'string'),
   }
@@ -81,7 +82,7 @@ function viewBranch(world: World<Chain>, head: Entry, fork: Entry | null, paymen
   const last = above(head, Math.max(from, height - SHOWN))
   const holder = nodes.flatMap(({ spends }) => spends.get(payment?.coin ?? '') ?? []).find(({ entry }) => entry.block.height > from && entry.block.height <= height - SHOWN && contains(head, entry))
   const attacker = world.ids('server').at(-1) ?? ''
-  const isOwned = fork !== null && world.config.topic === 'attacks' && last.length > 0 && last.every(({ block }) => block.miner === attacker)
+  const isOwned = fork !== null && world.config.topic === 'attacks' && height > from && ancestor(head, from + 1).block.miner === attacker
   const isFollowed = nodes.some(({ tip }) => tip.block.height > from && contains(head, tip)) || last.length === 0
   const isSecret = nodes.some(({ hidden }) => hidden.at(-1)?.block.id === head.block.id)
   return {

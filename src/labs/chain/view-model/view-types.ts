@@ -12,6 +12,8 @@ export interface BlockView {
   payments: number
   /** The followed payment or its rival; with real hashing, the block's first payment. */
   payment: Payment | null
+  reward: number
+  isAttackers: boolean
   isSecret: boolean
   /** It misses the target, or a node has rejected it. */
   isInvalid: boolean
@@ -25,7 +27,7 @@ export interface BranchView {
   work: number
   height: number
   state: 'followed' | 'secret' | 'abandoned'
-  /** The only miner of the branch, if it is the attacker. */
+  /** The attacker, if it began the branch. */
   owner: ProcessId | null
 }
 

@@ -48,7 +48,7 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
   const { text, shares, start } = useMeasured(study, share)
   const measured = shares?.[confirmations - 1]
   const [words, middle] = [card.x + (narrow ? 12 : 170), card.y + card.height / 2]
-  const from = narrow ? card.x + 8 : card.x + Math.max(470, card.width * 0.44)
+  const from = narrow ? card.x + 8 : card.x + Math.max(card.height > 120 ? 470 : 520, card.width * 0.44)
   const step = (card.x + card.width - (narrow ? 8 : 20) - from) / MOST
   const floor = card.y + card.height - (narrow ? 22 : 30)
   const unit = (card.height - (narrow ? 96 : 60)) / Math.max(odds[0] ?? 1, ...(shares ?? []))
@@ -60,6 +60,7 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
         <>
           <text className="chain-figure mid" x={card.x + 88} y={middle + 12}>{percent(now)}</text>
           {measured !== undefined && <text className="note mid" x={card.x + 88} y={middle + 42}>measured {percent(measured)}</text>}
+          <text className="note end" x={from} y={floor + 17}>confirmations</text>
           <text x={words} y={middle - 24}>The odds that {percent(share)} of the hash power</text>
           <text x={words} y={middle - 2}>undoes {plural(confirmations, 'confirmation')}</text>
         </>

@@ -14,7 +14,7 @@ export function Bar(props: Props) {
   const { topic } = view.config
   return (
     <>
-      <Tool uses="ask" className={topic === 'forks' ? 'button primary' : 'button'} onClick={() => dispatch({ type: 'invoke', client: 'c1', operation: { type: 'pay', amount: 10 } })}>
+      <Tool uses="ask" className={topic === 'forks' && props.world.cuts.length === 0 ? 'button primary' : 'button'} onClick={() => dispatch({ type: 'invoke', client: 'c1', operation: { type: 'pay', amount: 10 } })}>
         Pay 10
       </Tool>
       {topic === 'work' && <WorkTools {...props} />}

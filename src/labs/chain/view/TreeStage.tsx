@@ -23,7 +23,8 @@ export function TreeStage(props: LabProps<ChainView>) {
   const { view } = props
   const seats = JSON.stringify(view.nodes.map(({ id, branch }) => [id, branch ?? 0]))
   const branches = view.branches.length
-  const plan = useCallback((room: Room) => planTree(room, JSON.parse(seats) as [string, number][], branches), [seats, branches])
+  const used = Math.max(...view.branches.map(({ blocks }) => blocks.length)) + (view.fork === null ? 0 : 1)
+  const plan = useCallback((room: Room) => planTree(room, JSON.parse(seats) as [string, number][], branches, used), [seats, branches, used])
   return (
     <Scene {...props} className="chain" label="The blocks, and the nodes that mine on them" plan={plan} least={leastRoom} message={look} under={(laid) => <Links view={view} plan={laid} />}>
       {(laid) => (
@@ -76,11 +77,18 @@ function Links({ view, plan }: { view: ChainView; plan: TreePlan }) {
   )
 }
 
+function contentsText({ isInvalid, height, payments, reward }: BlockView, narrow: boolean): string {
+  if (isInvalid) return 'invalid'
+  if (height === 0) return 'genesis'
+  if (payments === 0) return narrow ? `+${reward}` : `reward ${reward}`
+  return narrow ? `${payments} paid` : plural(payments, 'payment')
+}
+
 function Block({ block, branch, plan }: Placed & { plan: TreePlan }) {
   const { width, height } = plan.block
   const { payment } = block
   const isStale = branch?.state === 'abandoned'
-  const tone = block.isInvalid ? 'invalid' : block.isSecret || branch?.owner ? 'attacker' : 'honest'
+  const tone = block.isInvalid ? 'invalid' : block.isSecret || block.isAttackers ? 'attacker' : 'honest'
   const [inner, top] = [width / 2 - (plan.narrow ? 5 : 11), -height / 2 + (plan.narrow ? 17 : 22)]
   const depth = (branch?.height ?? 0) - block.height + 1
   const hasMiner = !plan.narrow || block.height < 100
@@ -90,7 +98,7 @@ function Block({ block, branch, plan }: Placed & { plan: TreePlan }) {
       <text className="chain-strong" x={-inner} y={top}>#{block.height}</text>
       {hasMiner && <text className="note end" x={inner} y={top}>{block.miner === '' ? '' : plan.narrow ? block.miner : `by ${block.miner}`}</text>}
       {payment === null ? (
-        <text className="note mid" y={16}>{block.isInvalid ? 'invalid' : block.height === 0 ? 'genesis' : block.payments === 0 ? '' : plan.narrow ? `${block.payments} paid` : plural(block.payments, 'payment')}</text>
+        <text className="note mid" y={16}>{contentsText(block, plan.narrow)}</text>
       ) : (
         <>
           <Coin y={plan.narrow ? 10 : 1} r={height > 100 ? 19 : 15} amount={payment.amount} isUndone={isStale} />

@@ -9,7 +9,7 @@ export function caption(view: ChainView, world: WorldView): Caption {
   const { config, edited, payment } = view
   if (config.topic === 'work') {
     if (edited === null) return { hint: 'Try this: click an old block to change it.' }
-    return { hint: edited.broken > 0 ? 'Each broken block needs new work, while the others keep mining.' : 'The copy is valid again, but has no more work than the real chain, so nobody would follow it.' }
+    return { text: `${edited.by}’s changed copy has ${plural(edited.broken, 'broken block')}.`, hint: edited.broken > 0 ? 'Each broken block needs new work, while the others keep mining.' : 'The copy is valid again, but has no more work than the real chain, so nobody would follow it.' }
   }
   const attacker = view.nodes.find(({ strategy }) => strategy !== 'honest' && strategy !== 'warp')
   if (attacker !== undefined) {

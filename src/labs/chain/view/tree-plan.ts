@@ -18,8 +18,8 @@ export interface TreePlan extends Plan {
 
 export const leastRoom = (narrow: boolean) => (narrow ? { width: 360, height: 470 } : { width: 880, height: 440 })
 
-/** `seats` has each node's id and branch. Nodes stand right of their branch, or on a phone above and below it. */
-export function planTree(room: Room, seats: readonly (readonly [ProcessId, number])[], branches: number): TreePlan {
+/** `seats` has each node's id and branch, and `used` counts the columns of blocks. Nodes stand right of their branch, or on a phone above and below it. */
+export function planTree(room: Room, seats: readonly (readonly [ProcessId, number])[], branches: number, used: number): TreePlan {
   const { width, narrow } = room
   const isLow = room.height < 560
   const cardHeight = narrow ? 124 : isLow ? 112 : 148
@@ -31,6 +31,7 @@ export function planTree(room: Room, seats: readonly (readonly [ProcessId, numbe
   const rows = branches === 1 ? [middle] : [middle - apart, middle + apart]
   const step = block.width + (narrow ? 16 : isLow ? 30 : 42)
   const columns = Math.min(7, Math.floor((width - margin - (narrow ? 0 : isLow ? 230 : 270)) / step))
+  const left = margin + block.width / 2
   const spots = new Map<ProcessId, Spot>()
   for (const [row, y] of rows.entries()) {
     const ids = seats.filter(([, branch]) => branch === row).map(([id]) => id)
@@ -41,12 +42,12 @@ export function planTree(room: Room, seats: readonly (readonly [ProcessId, numbe
         const x = width / 2 + (i - (ids.length - 1) / 2) * Math.min(56, (width - 24) / ids.length)
         spots.set(id, { x, y: row === 0 ? Math.max(22, y - 112) : Math.min(card.y - 26, y + 102), r })
       } else {
-        const x = margin + columns * step + 44 + Math.floor(i / lines) * (2 * r + (r < 20 ? 10 : 26))
+        const x = margin + Math.min(columns, used) * step + 44 + Math.floor(i / lines) * (2 * r + (r < 20 ? 10 : 26))
         spots.set(id, { x, y: y + ((i % lines) - (lines - 1) / 2) * (2 * r + 14), r })
       }
     }
   }
-  return { spots, narrow, card, block, left: margin + block.width / 2, step, columns, rows, middle, area: { x: 0, y: 0, width, height: card.y } }
+  return { spots, narrow, card, block, left, step, columns, rows, middle, area: { x: 0, y: 0, width, height: card.y } }
 }
 
 /** The last blocks that fit, keeping the one with the followed payment. */
