@@ -40,9 +40,9 @@ describe('the odds', () => {
     expect([ahead, level, nakamoto].map((odds) => Number(odds.toFixed(5)))).toEqual(expected)
   })
 
-  it('match the white paper’s tables', () => {
-    const enough = (share: number): number => Array.from({ length: 400 }, (_, z) => overtakes(share, z).nakamoto).findIndex((odds) => odds < 0.001)
-    expect([0.1, 0.2, 0.3, 0.4, 0.45].map(enough)).toEqual([5, 11, 24, 89, 340])
+  it.each([[0.1, 5], [0.2, 11], [0.3, 24], [0.4, 89], [0.45, 340]])('of %f fall below 0.1 %% at the white paper’s %i confirmations', (share, depth) => {
+    expect(overtakes(share, depth).nakamoto).toBeLessThan(0.001)
+    expect(overtakes(share, depth - 1).nakamoto).toBeGreaterThan(0.001)
   })
 
   it('of selfish mining break even at Eyal and Sirer’s thresholds', () => {
