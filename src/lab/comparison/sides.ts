@@ -76,7 +76,8 @@ export async function readSides(
   const parts = partsOf(file)
   const names = file.sides.map(({ name }) => name)
   const stray = parts.find(({ part }) => part.in !== undefined && !names.includes(part.in))
-  if (stray !== undefined) return refuse([...stray.path, 'in'], `expected ${names.join(' or ')}, found “${stray.part.in}”`)
+  if (stray !== undefined)
+    return refuse([...stray.path, 'in'], `expected ${names.join(' or ')}, found “${stray.part.in}”`)
   const first = await readSide(labs, file, 0, parts)
   if (!first.ok) return first
   const second = await readSide(labs, file, 1, parts)

@@ -148,7 +148,11 @@ function besideOf(
   isPlanned: boolean,
 ): SharedBeside {
   const all = [...commandsOf(data).slice(0, shares), ...(commands as SharedRun['run']['commands'])]
-  const { labVersion = data.labVersion, expectations, script } = rest as Pick<BesideData, 'labVersion' | 'expectations' | 'script'>
+  const {
+    labVersion = data.labVersion,
+    expectations,
+    script,
+  } = rest as Pick<BesideData, 'labVersion' | 'expectations' | 'script'>
   const run = {
     format: 1,
     engine: data.engine,

@@ -20,11 +20,24 @@ export const lab: Lab<Chain> = {
   id: 'chain',
   version: '1',
   handling: ms(10),
-  about: { title: 'Blockchain', says: 'Proof of work, forks and double spending: agreement without members or votes.', subject: 'Consensus' },
+  about: {
+    title: 'Blockchain',
+    says: 'Proof of work, forks and double spending: agreement without members or votes.',
+    subject: 'Consensus',
+  },
   protocol: { roles: { server: node, client: wallet }, size },
   defaults: {
-    servers: 6, minServers: 2, maxServers: 12, config: DEFAULT_CONFIG,
-    network: { latency: { type: 'uniform', min: ms(200), max: ms(400) }, loss: 0, duplication: 0, fifo: false, bandwidth: 0 },
+    servers: 6,
+    minServers: 2,
+    maxServers: 12,
+    config: DEFAULT_CONFIG,
+    network: {
+      latency: { type: 'uniform', min: ms(200), max: ms(400) },
+      loss: 0,
+      duplication: 0,
+      fifo: false,
+      bandwidth: 0,
+    },
     disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
     workload: { rate: 0.2, readShare: 0, keys: 1, distribution: 'uniform' },
     opensAt: seconds(10),
@@ -36,18 +49,40 @@ export const lab: Lab<Chain> = {
   lane(world, id) {
     const self = nodeState(world, id)
     if (self === null) return { weight: 'thin', hue: null, label: 'running' }
-    return self.secret === null ? { weight: 'thin', hue: 3, label: 'mining' } : { weight: 'dashed', hue: 5, label: 'mining in secret' }
+    return self.secret === null
+      ? { weight: 'thin', hue: 3, label: 'mining' }
+      : { weight: 'dashed', hue: 5, label: 'mining in secret' }
   },
-  operationText, outcomeText, label: ({ type }) => type, payload,
+  operationText,
+  outcomeText,
+  label: ({ type }) => type,
+  payload,
   hue: ({ type }) => (type === 'block' ? 3 : null),
-  observe, topics, settings: SETTINGS, presets: PRESETS, monitors,
+  observe,
+  topics,
+  settings: SETTINGS,
+  presets: PRESETS,
+  monitors,
   jumps: [
     { id: 'block', label: 'New block', says: 'A node finds a block.', notes: ['mined'] },
-    { id: 'reorganisation', label: 'Reorganisation', says: 'A node changes to another branch.', notes: ['reorganised'] },
+    {
+      id: 'reorganisation',
+      label: 'Reorganisation',
+      says: 'A node changes to another branch.',
+      notes: ['reorganised'],
+    },
     { id: 'undone', label: 'Undone payment', says: 'A payment loses its confirmations.', notes: ['undone'] },
     { id: 'difficulty', label: 'New difficulty', says: 'A block begins a new window.', notes: ['retargeted'] },
   ],
-  mistakes, predicates, messageTypes, timerNames, requests, verbs, aliases: {}, story, actionText,
+  mistakes,
+  predicates,
+  messageTypes,
+  timerNames,
+  requests,
+  verbs,
+  aliases: {},
+  story,
+  actionText,
   studies: { attacks: async () => (await import('./studies/attacks.ts')).attacks(lab) },
   explain: async () => (await import('./narration/explain.ts')).explainer,
   glossary: async () => (await import('./narration/glossary.ts')).glossary,

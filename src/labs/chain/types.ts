@@ -36,10 +36,21 @@ export type Action =
   | { readonly type: 'adoptLimit' }
 
 export type Note =
-  | { readonly type: 'mined'; readonly block: string; readonly height: number; readonly secret: boolean; readonly nonce: number | null }
+  | {
+      readonly type: 'mined'
+      readonly block: string
+      readonly height: number
+      readonly secret: boolean
+      readonly nonce: number | null
+    }
   | { readonly type: 'accepted'; readonly block: string }
   | { readonly type: 'rejected'; readonly block: string; readonly height: number; readonly why: string }
-  | { readonly type: 'reorganised'; readonly left: number; readonly joined: number; readonly undone: readonly Payment[] }
+  | {
+      readonly type: 'reorganised'
+      readonly left: number
+      readonly joined: number
+      readonly undone: readonly Payment[]
+    }
   | { readonly type: 'retargeted'; readonly height: number; readonly factor: number }
   | { readonly type: 'published'; readonly blocks: number }
   | { readonly type: 'gaveUp'; readonly blocks: number }

@@ -36,7 +36,8 @@ export const plan: FaultPlan<Chain> = {
       return { type: 'act', process, action: { type: 'strategy', strategy: random.pick(STRATEGIES) } }
     },
     afterHealing({ simulation }) {
-      for (const process of simulation.ids('server')) simulation.apply({ type: 'act', process, action: { type: 'strategy', strategy: 'honest' } })
+      for (const process of simulation.ids('server'))
+        simulation.apply({ type: 'act', process, action: { type: 'strategy', strategy: 'honest' } })
       for (let at = 240; at < 3000; at += 7) {
         simulation.advanceTo(seconds(at))
         if (followOneTip(simulation)) return null

@@ -10,11 +10,28 @@ import { overtakes, selfishShare } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { minedBy, nodeState } from '../view-model/states.ts'
 
-const figures = (source: string, rows: readonly (readonly [title: string, published: number, unit?: string])[]): Figure[] =>
-  rows.map(([title, published, unit = 'share'], column) => ({ title, source, column, statistic: { type: 'mean' }, unit, digits: unit === 'share' ? 2 : 3, published, judged: 'equal' }))
+const figures = (
+  source: string,
+  rows: readonly (readonly [title: string, published: number, unit?: string])[],
+): Figure[] =>
+  rows.map(([title, published, unit = 'share'], column) => ({
+    title,
+    source,
+    column,
+    statistic: { type: 'mean' },
+    unit,
+    digits: unit === 'share' ? 2 : 3,
+    published,
+    judged: 'equal',
+  }))
 
 const first = (run: Simulation<Chain>) => must(nodeState(run, 'n1'), 'n1')
-const ATTACKS = [[30, 1], [30, 3], [30, 6], [10, 1]] as const
+const ATTACKS = [
+  [30, 1],
+  [30, 3],
+  [30, 6],
+  [10, 1],
+] as const
 const SPAN = 3000
 
 /** The selfish miner's share of the chain, and its blocks per interval. */
@@ -46,7 +63,10 @@ export const experiments: readonly Experiment[] = [
     setup: 'A delay of 1 ms and a fixed difficulty. The attacker must get ahead, and gives up 20 blocks behind.',
     trials: { short: 100, long: 4000 },
     prepare: () => (seed) => ATTACKS.map(([power, depth]) => Number(doubleSpend(lab, seed, power, depth))),
-    figures: figures('Rosenfeld 2014, §4, for a lead of one block', ATTACKS.map(([power, depth]) => [`${power} % against ${depth}`, overtakes(power / 100, depth).ahead])),
+    figures: figures(
+      'Rosenfeld 2014, §4, for a lead of one block',
+      ATTACKS.map(([power, depth]) => [`${power} % against ${depth}`, overtakes(power / 100, depth).ahead]),
+    ),
   },
   {
     id: 'selfish',

@@ -8,7 +8,9 @@ export const hints: HuntHints<Chain> = {
   act(random, world) {
     const id = random.pick(world.ids('server'))
     if (world.status(id) !== 'up') return null
-    return random.chance(0.7) ? { forge: `${id} ${random.pick(FLAWS)}` } : { strategy: `${id} ${random.pick(['doubleSpend', 'selfish', 'warp'])}` }
+    return random.chance(0.7)
+      ? { forge: `${id} ${random.pick(FLAWS)}` }
+      : { strategy: `${id} ${random.pick(['doubleSpend', 'selfish', 'warp'])}` }
   },
   faultsFor: seconds(200),
   gap: seconds(15),

@@ -7,7 +7,10 @@ import { overtakes } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { nodeState, receiptsOf } from '../view-model/states.ts'
 
-const answer = (question: string, ...texts: string[]): WhyNot => ({ question, reasons: texts.map((text) => ({ text })) })
+const answer = (question: string, ...texts: string[]): WhyNot => ({
+  question,
+  reasons: texts.map((text) => ({ text })),
+})
 
 function comparison(world: World<Chain>, id: ProcessId, own: Entry, other: Entry): WhyNot {
   const fork = forkOf(own, other)
@@ -16,7 +19,9 @@ function comparison(world: World<Chain>, id: ProcessId, own: Entry, other: Entry
   return answer(
     `Why does ${id} follow this branch?`,
     `Since block ${fork.block.height}, its branch has ${words(own)}. The other has ${words(other)}.`,
-    world.config.mistakes.countBlocks ? 'By mistake, nodes count blocks here.' : 'Work decides, not length: a block with an easier target counts for less.',
+    world.config.mistakes.countBlocks
+      ? 'By mistake, nodes count blocks here.'
+      : 'Work decides, not length: a block with an easier target counts for less.',
   )
 }
 
@@ -40,7 +45,12 @@ function aboutNode(world: World<Chain>, id: ProcessId): WhyNot[] {
     if (known?.problem === null) return [comparison(world, id, self.tip, known)]
     const text = known ? `${id} rejected that block: ${known.problem}.` : `${id} has not received that block.`
     const obstacle = known ? null : between(world, peer, id)
-    return [{ question: `Why does ${id} not follow ${peer}’s block ${tip.block.height}?`, reasons: obstacle ? [{ text }, obstacle] : [{ text }] }]
+    return [
+      {
+        question: `Why does ${id} not follow ${peer}’s block ${tip.block.height}?`,
+        reasons: obstacle ? [{ text }, obstacle] : [{ text }],
+      },
+    ]
   }
   return self.left === null ? [] : [comparison(world, id, self.tip, self.left)]
 }
@@ -49,24 +59,36 @@ export const explainer: Explainer<Chain> = {
   standing(world, id) {
     const tip = nodeState(world, id)?.tip.block
     if (tip === undefined || tip.height === 0) return null
-    return { question: `Why is block ${tip.height} the tip of ${id}?`, turn: (event) => event.type === 'noted' && event.note.type === 'accepted' && event.note.block === tip.id }
+    return {
+      question: `Why is block ${tip.height} the tip of ${id}?`,
+      turn: (event) => event.type === 'noted' && event.note.type === 'accepted' && event.note.block === tip.id,
+    }
   },
 
   rule(event, world) {
     if (event.type !== 'noted') return null
     const { note, process: id } = event
     const self = nodeState(world, `n${id.slice(1)}`)
-    if ((note.type === 'reorganised' || note.type === 'undone') && self?.left) return comparison(world, `n${id.slice(1)}`, self.tip, self.left)
+    if ((note.type === 'reorganised' || note.type === 'undone') && self?.left)
+      return comparison(world, `n${id.slice(1)}`, self.tip, self.left)
     if (note.type === 'shipped' || note.type === 'robbed' || note.type === 'confirmed') return enough(world)
     if (note.type !== 'edited') return null
-    return answer('Why do the later blocks break?', 'A header holds the hash of its payments and the hash of its parent. A change gives each later block a new hash, which almost never meets the target.')
+    return answer(
+      'Why do the later blocks break?',
+      'A header holds the hash of its payments and the hash of its parent. A change gives each later block a new hash, which almost never meets the target.',
+    )
   },
 
   whyNot(world, subject) {
     if (subject.type !== 'process') return []
     const id = subject.process
     const open = receiptsOf(world, id).find(({ operation }) => operation !== null)
-    const waits = open && answer(`Why does ${id} wait?`, `Payment ${open.payment.id} has ${open.confirmations} of ${world.config.confirmations} confirmations at its node.`)
+    const waits =
+      open &&
+      answer(
+        `Why does ${id} wait?`,
+        `Payment ${open.payment.id} has ${open.confirmations} of ${world.config.confirmations} confirmations at its node.`,
+      )
     return [...aboutNode(world, id), ...(waits ? [waits] : []), enough(world)]
   },
 }

@@ -4,17 +4,41 @@ const PAPER = 'Nakamoto 2008'
 const GUIDE = 'Bitcoin Developer Guide'
 
 export const glossary: Glossary = [
-  { term: 'proof of work', says: 'A header whose hash is at most the target. It takes many tries to find, and one to check.', source: PAPER },
+  {
+    term: 'proof of work',
+    says: 'A header whose hash is at most the target. It takes many tries to find, and one to check.',
+    source: PAPER,
+  },
   { term: 'nonce', says: 'A number in the header that a miner changes to get another hash.', source: PAPER },
-  { term: 'target', says: 'The largest hash that a valid block may have. A lower target means more work.', source: GUIDE },
-  { term: 'difficulty', says: 'How much work a block needs. It is adjusted so that blocks keep their mean interval.', source: GUIDE },
-  { term: 'hash power', says: 'The hashes that a miner tries per second. Its share of them is its chance of the next block.', source: GUIDE },
+  {
+    term: 'target',
+    says: 'The largest hash that a valid block may have. A lower target means more work.',
+    source: GUIDE,
+  },
+  {
+    term: 'difficulty',
+    says: 'How much work a block needs. It is adjusted so that blocks keep their mean interval.',
+    source: GUIDE,
+  },
+  {
+    term: 'hash power',
+    says: 'The hashes that a miner tries per second. Its share of them is its chance of the next block.',
+    source: GUIDE,
+  },
   { term: 'mempool', says: 'The valid payments that a node knows and that are not in its chain yet.', source: GUIDE },
   { term: 'confirmation', says: 'The block that holds a payment, and each block after it.', source: GUIDE },
   { term: 'fork', says: 'Two blocks with the same parent, and the branches that grow from them.', source: GUIDE },
   { term: 'reorganisation', says: 'A node undoes its last blocks to follow a branch with more work.', source: GUIDE },
   { term: 'stale block', says: 'A valid block outside the heaviest branch. Its miner earns nothing.', source: GUIDE },
-  { term: 'double spend', says: 'Two payments of one coin. Only one can be in a branch, but the branch can change.', source: PAPER },
-  { term: 'selfish mining', says: 'Withholding blocks and publishing them so that the blocks of others become stale.', source: 'Eyal & Sirer 2014' },
+  {
+    term: 'double spend',
+    says: 'Two payments of one coin. Only one can be in a branch, but the branch can change.',
+    source: PAPER,
+  },
+  {
+    term: 'selfish mining',
+    says: 'Withholding blocks and publishing them so that the blocks of others become stale.',
+    source: 'Eyal & Sirer 2014',
+  },
   { term: 'time warp', says: 'Backdating blocks so that the rule lowers the difficulty.', source: 'BIP 94' },
 ]

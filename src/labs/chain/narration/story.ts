@@ -8,12 +8,22 @@ import type { Operation, Outcome } from '../protocol/wallet.ts'
 import type { Action, Chain, Note } from '../types.ts'
 
 export function story(event: Event<Chain>, world: World<Chain>): Sentence | null {
-  if (event.type === 'noted') return walletSentence(event.process, event.note) ?? nodeSentence(event.process, event.note, world)
-  if (event.type === 'invoked') return say(`${event.process} ${event.what.type === 'pay' ? `pays ${event.what.amount}` : 'spends the same coin again, to itself'}`, [event.process])
+  if (event.type === 'noted')
+    return walletSentence(event.process, event.note) ?? nodeSentence(event.process, event.note, world)
+  if (event.type === 'invoked')
+    return say(
+      `${event.process} ${event.what.type === 'pay' ? `pays ${event.what.amount}` : 'spends the same coin again, to itself'}`,
+      [event.process],
+    )
   if (event.type !== 'completed') return null
   const { process: id, outcome } = event
-  if (outcome.type === 'ok') return say(`${id} counts its payment as made, with ${plural(outcome.confirmations, 'confirmation')}`, [id], 'good')
-  return say(outcome.type === 'failed' ? `${id}’s payment fails: ${outcome.why}` : `${id} gives up waiting`, [id], 'bad')
+  if (outcome.type === 'ok')
+    return say(`${id} counts its payment as made, with ${plural(outcome.confirmations, 'confirmation')}`, [id], 'good')
+  return say(
+    outcome.type === 'failed' ? `${id}’s payment fails: ${outcome.why}` : `${id} gives up waiting`,
+    [id],
+    'bad',
+  )
 }
 
 function walletSentence(id: string, note: Note): Sentence | null {
@@ -21,9 +31,17 @@ function walletSentence(id: string, note: Note): Sentence | null {
     case 'confirmed':
       return say(`${id} sees ${plural(note.confirmations, 'confirmation')} of payment ${note.payment}`, [id])
     case 'undone':
-      return say(`${id} sees payment ${note.payment} lose ${plural(note.had, 'confirmation')}: ${note.conflicted ? 'the heavier branch spends its coin' : 'it is back in the mempool'}`, [id], 'bad')
+      return say(
+        `${id} sees payment ${note.payment} lose ${plural(note.had, 'confirmation')}: ${note.conflicted ? 'the heavier branch spends its coin' : 'it is back in the mempool'}`,
+        [id],
+        'bad',
+      )
     case 'shipped':
-      return say(`The merchant ships to ${note.to} after ${plural(note.confirmations, 'confirmation')}`, [id, note.to], 'good')
+      return say(
+        `The merchant ships to ${note.to} after ${plural(note.confirmations, 'confirmation')}`,
+        [id, note.to],
+        'good',
+      )
     case 'robbed':
       return say(`The merchant has shipped and is not paid: ${note.by} has the coin back`, [id, note.by], 'bad')
     default:
@@ -34,22 +52,41 @@ function walletSentence(id: string, note: Note): Sentence | null {
 function nodeSentence(id: string, note: Note, world: World<Chain>): Sentence | null {
   switch (note.type) {
     case 'mined':
-      return say(`${id} finds block ${note.height}${note.nonce === null ? '' : ` with nonce ${note.nonce}`}${note.secret ? ' and keeps it secret' : ''}`, [id])
+      return say(
+        `${id} finds block ${note.height}${note.nonce === null ? '' : ` with nonce ${note.nonce}`}${note.secret ? ' and keeps it secret' : ''}`,
+        [id],
+      )
     case 'rejected':
       return say(`${id} rejects block ${note.height}: ${note.why}`, [id], 'bad')
     case 'reorganised':
-      return say(`${id} reorganises: it leaves ${plural(note.left, 'block')} for another branch of ${note.joined}`, [id])
+      return say(`${id} reorganises: it leaves ${plural(note.left, 'block')} for another branch of ${note.joined}`, [
+        id,
+      ])
     case 'retargeted':
-      return say(`Block ${note.height} begins a window of ${world.config.window}: the difficulty is multiplied by ${note.factor.toFixed(2)}`, [id])
+      return say(
+        `Block ${note.height} begins a window of ${world.config.window}: the difficulty is multiplied by ${note.factor.toFixed(2)}`,
+        [id],
+      )
     case 'published':
       return say(`${id} publishes ${plural(note.blocks, 'secret block')}`, [id])
     case 'gaveUp':
       return say(`${id} gives up, and loses the rewards of ${plural(note.blocks, 'secret block')}`, [id], 'good')
     case 'replaced':
-      return say(`${id} replaces payment ${note.old} with ${note.by}, which spends the same coin for a higher fee`, [id], 'bad')
+      return say(
+        `${id} replaces payment ${note.old} with ${note.by}, which spends the same coin for a higher fee`,
+        [id],
+        'bad',
+      )
     case 'edited': {
-      const deed = note.hashes === 0 ? `changes block ${note.height}` : `mines block ${note.height} again with ${plural(note.hashes, 'hash', 'hashes')}`
-      return say(`${id} ${deed}: ${plural(note.broken, 'block')} of its copy ${note.broken === 1 ? 'misses' : 'miss'} the target`, [id], note.broken > 0 ? 'bad' : 'good')
+      const deed =
+        note.hashes === 0
+          ? `changes block ${note.height}`
+          : `mines block ${note.height} again with ${plural(note.hashes, 'hash', 'hashes')}`
+      return say(
+        `${id} ${deed}: ${plural(note.broken, 'block')} of its copy ${note.broken === 1 ? 'misses' : 'miss'} the target`,
+        [id],
+        note.broken > 0 ? 'bad' : 'good',
+      )
     }
     default:
       return null
@@ -72,7 +109,10 @@ export function actionText(action: Action, id: string): string {
 }
 
 export const operationText = (what: Operation): string => (what.type === 'pay' ? `pay ${what.amount}` : 'take it back')
-export const outcomeText = ({ type }: Outcome) => ({ text: type, verdict: type === 'unknown' ? ('open' as const) : type })
+export const outcomeText = ({ type }: Outcome) => ({
+  text: type,
+  verdict: type === 'unknown' ? ('open' as const) : type,
+})
 
 export function payload(message: Message): string | null {
   if (message.type === 'tx') return `pay ${message.payment.amount}`

@@ -53,7 +53,17 @@ export function workOf(bits: number): number {
 }
 
 export function genesis(config: ChainConfig): Entry {
-  const block = { version: VERSION, parent: '0'.repeat(64), height: 0, miner: '', time: 0, bits: firstBits(config), nonce: 0, payments: [], reward: 0 }
+  const block = {
+    version: VERSION,
+    parent: '0'.repeat(64),
+    height: 0,
+    miner: '',
+    time: 0,
+    bits: firstBits(config),
+    nonce: 0,
+    payments: [],
+    reward: 0,
+  }
   const id = config.topic === 'work' ? hashOf(block) : 'genesis'
   return { block: { ...block, id }, parent: null, skip: null, work: 0, problem: null }
 }
@@ -66,7 +76,8 @@ export function entryOf(block: Block, parent: Entry, problem: string | null): En
 /** The block at this height on the way to `entry`, or `entry` if it is lower. */
 export function ancestor(entry: Entry, height: number): Entry {
   let at = entry
-  while (at.block.height > height && at.parent !== null) at = at.skip !== null && at.skip.block.height >= height ? at.skip : at.parent
+  while (at.block.height > height && at.parent !== null)
+    at = at.skip !== null && at.skip.block.height >= height ? at.skip : at.parent
   return at
 }
 
@@ -87,5 +98,10 @@ export function above(tip: Entry, height: number): Entry[] {
 }
 
 /** A second payment of the same coin, back to the payer. */
-export const takeBack = (payment: Payment): Payment => ({ ...payment, id: `${payment.id}x`, to: payment.from, fee: Math.min(5 * payment.fee, COIN_VALUE - payment.amount) })
+export const takeBack = (payment: Payment): Payment => ({
+  ...payment,
+  id: `${payment.id}x`,
+  to: payment.from,
+  fee: Math.min(5 * payment.fee, COIN_VALUE - payment.amount),
+})
 export const coinOf = (paymentId: string): string => paymentId.replace(/x$/, '')

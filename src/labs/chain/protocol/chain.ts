@@ -16,7 +16,8 @@ export function broadcast(message: Message, env: Env<Chain>): void {
 export function insert(self: NodeState, block: Block, parent: Entry, env: Env<Chain>): Entry {
   const entry = entryOf(block, parent, problemOf(self, env.self, block, parent, env.config))
   self.tree.set(block.id, entry)
-  for (const payment of block.payments) self.spends.set(payment.coin, [...(self.spends.get(payment.coin) ?? []), { payment, entry }])
+  for (const payment of block.payments)
+    self.spends.set(payment.coin, [...(self.spends.get(payment.coin) ?? []), { payment, entry }])
   return entry
 }
 
@@ -84,7 +85,8 @@ export function admit(self: NodeState, payment: Payment, env: Env<Chain>): boole
   if (spendOf(self, payment.coin, self.tip)) return false
   const rival = self.mempool.get(payment.coin)
   if (rival?.id === payment.id) return true
-  if (rival === undefined ? self.mempool.size >= MAX_MEMPOOL : !env.config.replaceByFee || payment.fee <= rival.fee) return false
+  if (rival === undefined ? self.mempool.size >= MAX_MEMPOOL : !env.config.replaceByFee || payment.fee <= rival.fee)
+    return false
   if (rival !== undefined && rival.to === walletOf(env)) env.note({ type: 'replaced', old: rival.id, by: payment.id })
   self.mempool.set(payment.coin, payment)
   return true
@@ -103,7 +105,9 @@ function watch({ watched }: NodeState, payment: Payment, env: Env<Chain>): void 
 export function statusOf(self: NodeState, payment: Payment): Status {
   const spend = spendOf(self, payment.coin, self.tip)
   const depth = spend === undefined ? 0 : self.tip.block.height - spend.entry.block.height + 1
-  return spend?.payment.id === payment.id ? { payment, confirmations: depth, rival: 0 } : { payment, confirmations: 0, rival: depth }
+  return spend?.payment.id === payment.id
+    ? { payment, confirmations: depth, rival: 0 }
+    : { payment, confirmations: 0, rival: depth }
 }
 
 /** Tells the wallet how deep its payments are: those that have changed, or all. */

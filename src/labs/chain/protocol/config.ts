@@ -37,7 +37,14 @@ export const DEFAULT_CONFIG: ChainConfig = {
   tieBreak: 'first',
   replaceByFee: true,
   warpRule: false,
-  mistakes: { countBlocks: false, ownLimit: false, headersOnly: false, noSums: false, emptyMempool: false, believeBits: false },
+  mistakes: {
+    countBlocks: false,
+    ownLimit: false,
+    headersOnly: false,
+    noSums: false,
+    emptyMempool: false,
+    believeBits: false,
+  },
 }
 
 export const MERCHANT = 'c2'

@@ -15,13 +15,16 @@ export function blockHash(header: Uint8Array | string): string {
 /** Hex may have either case, white space and a leading `0x`. */
 export function headerBytes(header: Uint8Array | string): Uint8Array {
   if (typeof header !== 'string') {
-    if (ArrayBuffer.isView(header) && header.byteLength === HEADER_BYTES && header.length === HEADER_BYTES) return header
+    if (ArrayBuffer.isView(header) && header.byteLength === HEADER_BYTES && header.length === HEADER_BYTES)
+      return header
     throw new RangeError('header: expected 80 bytes in a Uint8Array, or 160 hex digits')
   }
   const hex = header.replaceAll(/\s/g, '').replace(/^0x/i, '')
   const wrong = /[^0-9a-f]/iu.exec(hex)
-  if (wrong !== null) throw new RangeError(`header: expected hex digits, found “${wrong[0]}” at digit ${wrong.index + 1}`)
-  if (hex.length !== 2 * HEADER_BYTES) throw new RangeError(`header: expected 160 hex digits (80 bytes), found ${hex.length}`)
+  if (wrong !== null)
+    throw new RangeError(`header: expected hex digits, found “${wrong[0]}” at digit ${wrong.index + 1}`)
+  if (hex.length !== 2 * HEADER_BYTES)
+    throw new RangeError(`header: expected 160 hex digits (80 bytes), found ${hex.length}`)
   return hexToBytes(hex)
 }
 

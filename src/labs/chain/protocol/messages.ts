@@ -20,7 +20,8 @@ export type Message =
   | { readonly type: 'goods'; readonly payment: string }
 
 export function size(message: Message): number {
-  if (message.type === 'block') return message.blocks.reduce((sum, { payments }) => sum + 330 + 250 * payments.length, 24)
+  if (message.type === 'block')
+    return message.blocks.reduce((sum, { payments }) => sum + 330 + 250 * payments.length, 24)
   if (message.type === 'headers') return 24 + 81 * message.ids.length
   if (message.type === 'getdata') return 24 + 36 * message.ids.length
   if (message.type === 'getheaders') return 60 + 32 * message.locator.length

@@ -59,7 +59,12 @@ export function tryNonce(self: NodeState, env: Env<Chain>): void {
 export function findBlock(self: NodeState, env: Env<Chain>, flaw?: Flaw): void {
   const block = flaw === undefined ? template(self, env) : FLAWED[flaw](template(self, env))
   if (env.config.topic === 'work') found(self, solve(block), env)
-  else found(self, { ...block, id: `b${block.height}-${env.self}-${Math.floor(env.random() * 4294967296).toString(36)}` }, env)
+  else
+    found(
+      self,
+      { ...block, id: `b${block.height}-${env.self}-${Math.floor(env.random() * 4294967296).toString(36)}` },
+      env,
+    )
 }
 
 const FLAWED: Record<Flaw, (block: Template) => Template> = {
@@ -78,7 +83,13 @@ function found(self: NodeState, block: Block, env: Env<Chain>): void {
   const parent = self.secret ?? self.tip
   const entry = insert(self, block, parent, env)
   const secret = hides(self) && entry.problem === null
-  env.note({ type: 'mined', block: block.id, height: block.height, secret, nonce: env.config.topic === 'work' ? block.nonce : null })
+  env.note({
+    type: 'mined',
+    block: block.id,
+    height: block.height,
+    secret,
+    nonce: env.config.topic === 'work' ? block.nonce : null,
+  })
   if (block.bits !== parent.block.bits && block.height % env.config.window === 0)
     env.note({ type: 'retargeted', height: block.height, factor: workOf(block.bits) / workOf(parent.block.bits) })
   if (secret) return hide(self, entry, env)
@@ -104,11 +115,21 @@ export function remine(self: NodeState, env: Env<Chain>): void {
   const broken = self.edited.find(isBroken)
   if (broken === undefined) return
   const solved = solve({ ...broken, nonce: 0 })
-  relink(self, self.edited.map((block) => (block === broken ? solved : block)), { height: broken.height, hashes: solved.nonce + 1 }, env)
+  relink(
+    self,
+    self.edited.map((block) => (block === broken ? solved : block)),
+    { height: broken.height, hashes: solved.nonce + 1 },
+    env,
+  )
 }
 
 /** Each header holds its parent's hash, so one changed hash changes all later ones. */
-function relink(self: NodeState, blocks: readonly Block[], what: { height: number; hashes: number }, env: Env<Chain>): void {
+function relink(
+  self: NodeState,
+  blocks: readonly Block[],
+  what: { height: number; hashes: number },
+  env: Env<Chain>,
+): void {
   const linked: Block[] = []
   for (const block of blocks) {
     const next = { ...block, parent: linked.at(-1)?.id ?? block.parent }

@@ -20,9 +20,21 @@ export const node: Process<Chain, NodeState> = {
   start(durable, env) {
     const fresh = { blocks: new Log<Block>(), hasOldLimit: env.self === 'n1' || env.self === 'n2', attacks: 0 }
     const self: NodeState = {
-      kind: 'node', disk: durable !== null && 'blocks' in durable ? durable : fresh,
-      tree: new Map(), spends: new Map(), tip: genesis(env.config), left: null, mempool: new Map(), watched: new Map(),
-      mean: 0, attempt: null, edited: [], strategy: 'honest', secret: null, hidden: [], theft: null,
+      kind: 'node',
+      disk: durable !== null && 'blocks' in durable ? durable : fresh,
+      tree: new Map(),
+      spends: new Map(),
+      tip: genesis(env.config),
+      left: null,
+      mempool: new Map(),
+      watched: new Map(),
+      mean: 0,
+      attempt: null,
+      edited: [],
+      strategy: 'honest',
+      secret: null,
+      hidden: [],
+      theft: null,
     }
     load(self, env)
     keepMining(self, env)
@@ -57,7 +69,13 @@ export const node: Process<Chain, NodeState> = {
 
   refusal,
 
-  copy: (self) => ({ ...self, tree: new Map(self.tree), spends: new Map(self.spends), mempool: new Map(self.mempool), watched: new Map(self.watched) }),
+  copy: (self) => ({
+    ...self,
+    tree: new Map(self.tree),
+    spends: new Map(self.spends),
+    mempool: new Map(self.mempool),
+    watched: new Map(self.watched),
+  }),
 }
 
 function refusal(self: NodeState, action: Action, { config }: Place<Chain>): string | null {
@@ -70,7 +88,9 @@ function refusal(self: NodeState, action: Action, { config }: Place<Chain>): str
       return self.hidden.length > 0 ? null : 'it has no secret block'
     case 'edit':
       if (config.topic !== 'work') return 'only the topic Proof of work has real hashes'
-      return Number.isInteger(action.height) && action.height >= 1 && action.height <= self.tip.block.height ? null : `it has no mined block ${action.height}`
+      return Number.isInteger(action.height) && action.height >= 1 && action.height <= self.tip.block.height
+        ? null
+        : `it has no mined block ${action.height}`
     case 'remine':
       return self.edited.some(isBroken) ? null : 'it has no broken block'
     case 'adoptLimit':

@@ -26,7 +26,8 @@ export function adopt(self: NodeState, strategy: Strategy, env: Env<Chain>): voi
 }
 
 function abandon(self: NodeState, env: Env<Chain>): void {
-  if (self.hidden.length > 0 || self.strategy === 'doubleSpend') env.note({ type: 'gaveUp', blocks: self.hidden.length })
+  if (self.hidden.length > 0 || self.strategy === 'doubleSpend')
+    env.note({ type: 'gaveUp', blocks: self.hidden.length })
   if (self.hidden.length > 0) self.left = self.secret
   for (const { block } of self.hidden) self.tree.delete(block.id)
   self.secret = null
@@ -67,6 +68,11 @@ export function react(self: NodeState, env: Env<Chain>): void {
   } else if (self.strategy === 'selfish' && !contains(secret, tip)) {
     // Eyal and Sirer, algorithm 1.
     if (secret.work < tip.work) abandon(self, env)
-    else publish(self, lead <= 1 ? hidden.length : hidden.filter(({ block }) => block.height <= tip.block.height).length, env)
+    else
+      publish(
+        self,
+        lead <= 1 ? hidden.length : hidden.filter(({ block }) => block.height <= tip.block.height).length,
+        env,
+      )
   }
 }

@@ -6,8 +6,13 @@ import { MERCHANT, RESEND_EVERY } from './config.ts'
 import type { Status } from './messages.ts'
 
 /** `takeBack` spends the coin of the wallet's last payment again, to itself, with five times the fee. */
-export type Operation = { readonly type: 'pay'; readonly amount: number; readonly background?: boolean } | { readonly type: 'takeBack' }
-export type Outcome = { readonly type: 'ok'; readonly confirmations: number } | { readonly type: 'failed'; readonly why: string } | { readonly type: 'unknown' }
+export type Operation =
+  | { readonly type: 'pay'; readonly amount: number; readonly background?: boolean }
+  | { readonly type: 'takeBack' }
+export type Outcome =
+  | { readonly type: 'ok'; readonly confirmations: number }
+  | { readonly type: 'failed'; readonly why: string }
+  | { readonly type: 'unknown' }
 
 export interface WalletDisk {
   readonly made: number
@@ -38,7 +43,12 @@ const homeOf = (env: Env<Chain>): string => `n${env.self.slice(1)}`
 export const wallet: Process<Chain, WalletState> = {
   start(durable, env) {
     env.setTimer('resend', RESEND_EVERY)
-    return { kind: 'wallet', made: durable !== null && 'made' in durable ? durable.made : 0, last: null, receipts: new Map() }
+    return {
+      kind: 'wallet',
+      made: durable !== null && 'made' in durable ? durable.made : 0,
+      last: null,
+      receipts: new Map(),
+    }
   },
 
   invoke(self, { id, what }, env) {
@@ -53,7 +63,8 @@ export const wallet: Process<Chain, WalletState> = {
     if (message.type !== 'status') return
     for (const status of message.payments) {
       const old = self.receipts.get(status.payment.id) ?? receiptFor(status.payment, env)
-      if (message.at >= old.reportedAt) remember(self, update(old, { ...old, ...status, reportedAt: message.at }, env), env)
+      if (message.at >= old.reportedAt)
+        remember(self, update(old, { ...old, ...status, reportedAt: message.at }, env), env)
     }
   },
 
@@ -76,13 +87,23 @@ export const isBackground = ({ id }: Payment): boolean => id.includes('w')
 
 function paymentFor(self: WalletState, what: Operation, env: Env<Chain>): Payment | string {
   if (what.type === 'takeBack') return self.last === null ? 'there is no payment to take back' : takeBack(self.last)
-  if (!Number.isInteger(what.amount) || what.amount < 1 || what.amount >= COIN_VALUE) return `the amount must be a whole number from 1 to ${COIN_VALUE - 1}`
+  if (!Number.isInteger(what.amount) || what.amount < 1 || what.amount >= COIN_VALUE)
+    return `the amount must be a whole number from 1 to ${COIN_VALUE - 1}`
   env.persist({ made: ++self.made })
   const id = `${env.self === 'c1' ? '' : env.self}${what.background === true ? 'w' : 'p'}${self.made}`
   return { id, coin: id, from: env.self, to: env.self === MERCHANT ? 'c1' : MERCHANT, amount: what.amount, fee: 1 }
 }
 
-const receiptFor = (payment: Payment, env: Env<Chain>): Receipt => ({ payment, confirmations: 0, rival: 0, operation: null, since: env.elapsed(), reportedAt: 0, lost: 0, shipped: false })
+const receiptFor = (payment: Payment, env: Env<Chain>): Receipt => ({
+  payment,
+  confirmations: 0,
+  rival: 0,
+  operation: null,
+  since: env.elapsed(),
+  reportedAt: 0,
+  lost: 0,
+  shipped: false,
+})
 
 function remember({ receipts }: WalletState, receipt: Receipt, env: Env<Chain>): void {
   receipts.set(receipt.payment.id, receipt)
@@ -109,7 +130,10 @@ function update(old: Receipt, now: Receipt, env: Env<Chain>): Receipt {
     env.note({ type: 'shipped', payment: payment.id, to: payment.from, confirmations })
   }
   if (operation !== null && (rival > 0 ? rival : confirmations) >= needed) {
-    env.complete(operation, rival > 0 ? { type: 'failed', why: 'another payment spent its coin' } : { type: 'ok', confirmations })
+    env.complete(
+      operation,
+      rival > 0 ? { type: 'failed', why: 'another payment spent its coin' } : { type: 'ok', confirmations },
+    )
     operation = null
   }
   return { ...now, lost, shipped, operation }

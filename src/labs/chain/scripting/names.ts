@@ -9,5 +9,14 @@ export const requests: Requests<Action['type'], Chain['operation']['type']> = {
   operations: { pay: ['amount'], takeBack: [] },
 }
 
-const topic = (id: Chain['config']['topic'], title: string, opening: string): Topic<Chain> => ({ id, title, opening, includes: ({ config }) => config.topic === id })
-export const topics = [topic('work', 'Proof of work', 'intro'), topic('forks', 'Forks', 'intro-forks'), topic('attacks', 'Attacks', 'intro-attacks')]
+const topic = (id: Chain['config']['topic'], title: string, opening: string): Topic<Chain> => ({
+  id,
+  title,
+  opening,
+  includes: ({ config }) => config.topic === id,
+})
+export const topics = [
+  topic('work', 'Proof of work', 'intro'),
+  topic('forks', 'Forks', 'intro-forks'),
+  topic('attacks', 'Attacks', 'intro-attacks'),
+]

@@ -7,11 +7,24 @@ import { spendOf } from '../protocol/rules.ts'
 import type { NodeState } from '../protocol/state.ts'
 import type { Outcome } from '../protocol/wallet.ts'
 import type { Chain } from '../types.ts'
-import { allReceipts, followOneTip, heaviestTip, minedBy, nodeState, receiptsOf, runningNodes } from '../view-model/states.ts'
+import {
+  allReceipts,
+  followOneTip,
+  heaviestTip,
+  minedBy,
+  nodeState,
+  receiptsOf,
+  runningNodes,
+} from '../view-model/states.ts'
 
 /** A sentence that begins with a node. It is false while the node is down. */
-const ofNode = (pattern: string, says: string, holds: (self: NodeState, args: readonly string[], world: World<Chain>) => boolean): Predicate<Chain> => ({
-  pattern, says,
+const ofNode = (
+  pattern: string,
+  says: string,
+  holds: (self: NodeState, args: readonly string[], world: World<Chain>) => boolean,
+): Predicate<Chain> => ({
+  pattern,
+  says,
   holds(world, args) {
     const self = nodeState(world, args[0] ?? '')
     return self !== null && holds(self, args, world)
@@ -24,26 +37,96 @@ function confirmations(self: NodeState | null, id: string): number {
   return spend?.payment.id === id ? self.tip.block.height - spend.entry.block.height + 1 : 0
 }
 
-const difficulty = ({ tip }: NodeState, world: World<Chain>): number => (100 * workOf(tip.block.bits)) / workOf(firstBits(world.config))
+const difficulty = ({ tip }: NodeState, world: World<Chain>): number =>
+  (100 * workOf(tip.block.bits)) / workOf(firstBits(world.config))
 
 export const predicates: readonly Predicate<Chain>[] = [
-  { pattern: 'payment WORD has NUMBER confirmations on SERVER', says: 'At least this many.', holds: (world, [id = '', count, node = '']) => confirmations(nodeState(world, node), id) >= Number(count) },
-  { pattern: 'payment WORD is in the mempool of SERVER', says: 'It waits for a block there.', holds: (world, [id = '', node = '']) => nodeState(world, node)?.mempool.get(coinOf(id))?.id === id },
-  { pattern: 'payment WORD lost NUMBER confirmations', says: 'A wallet saw at least this many, and then none.', noted: true, holds: (world, [id, count]) => allReceipts(world).some(({ payment, lost }) => payment.id === id && lost >= Number(count)) },
-  { pattern: 'a payment lost NUMBER confirmations', says: 'The same for any payment.', noted: true, holds: (world, [count]) => allReceipts(world).some(({ lost }) => lost >= Number(count)) },
-  { pattern: 'the merchant shipped', says: 'The merchant has sent goods for a payment.', noted: true, holds: (world) => receiptsOf(world, MERCHANT).some(({ shipped }) => shipped) },
-  { pattern: 'the merchant lost a payment', says: 'It shipped, and its node now has another payment of that coin in the chain.', holds: (world) => receiptsOf(world, MERCHANT).some(({ shipped, rival }) => shipped && rival > 0) },
-  { pattern: 'OPERATION was confirmed', says: 'The wallet was told ok.', holds: (_world, [id = ''], seen) => (seen.outcome(id).outcome as Outcome | null)?.type === 'ok' },
+  {
+    pattern: 'payment WORD has NUMBER confirmations on SERVER',
+    says: 'At least this many.',
+    holds: (world, [id = '', count, node = '']) => confirmations(nodeState(world, node), id) >= Number(count),
+  },
+  {
+    pattern: 'payment WORD is in the mempool of SERVER',
+    says: 'It waits for a block there.',
+    holds: (world, [id = '', node = '']) => nodeState(world, node)?.mempool.get(coinOf(id))?.id === id,
+  },
+  {
+    pattern: 'payment WORD lost NUMBER confirmations',
+    says: 'A wallet saw at least this many, and then none.',
+    noted: true,
+    holds: (world, [id, count]) =>
+      allReceipts(world).some(({ payment, lost }) => payment.id === id && lost >= Number(count)),
+  },
+  {
+    pattern: 'a payment lost NUMBER confirmations',
+    says: 'The same for any payment.',
+    noted: true,
+    holds: (world, [count]) => allReceipts(world).some(({ lost }) => lost >= Number(count)),
+  },
+  {
+    pattern: 'the merchant shipped',
+    says: 'The merchant has sent goods for a payment.',
+    noted: true,
+    holds: (world) => receiptsOf(world, MERCHANT).some(({ shipped }) => shipped),
+  },
+  {
+    pattern: 'the merchant lost a payment',
+    says: 'It shipped, and its node now has another payment of that coin in the chain.',
+    holds: (world) => receiptsOf(world, MERCHANT).some(({ shipped, rival }) => shipped && rival > 0),
+  },
+  {
+    pattern: 'OPERATION was confirmed',
+    says: 'The wallet was told ok.',
+    holds: (_world, [id = ''], seen) => (seen.outcome(id).outcome as Outcome | null)?.type === 'ok',
+  },
   { pattern: 'all nodes follow one tip', says: 'All running nodes have the same last block.', holds: followOneTip },
-  ofNode('SERVER follows a lighter branch', 'Another node follows more work.', ({ tip }, _args, world) => tip.work < (heaviestTip(world)?.work ?? 0)),
-  ofNode('SERVER follows the longest branch', 'No node follows more blocks.', ({ tip }, _args, world) => runningNodes(world).every((other) => other.tip.block.height <= tip.block.height)),
-  ofNode('SERVER has NUMBER blocks', 'Its tip has at least this height.', ({ tip }, [, count]) => tip.block.height >= Number(count)),
-  ofNode('SERVER has NUMBER secret blocks', 'At least this many.', ({ hidden }, [, count]) => hidden.length >= Number(count)),
-  ofNode('SERVER has NUMBER broken blocks', 'Exactly this many blocks of its edited copy miss the target.', ({ edited }, [, count]) => edited.filter(isBroken).length === Number(count)),
-  ofNode('SERVER has NUMBER stale blocks', 'At least this many blocks that it knows are outside its chain.', ({ disk, tip }, [, count]) => disk.blocks.length - tip.block.height >= Number(count)),
-  ofNode('SERVER is ahead in secret', 'Its secret branch has more work than the public one.', ({ secret, tip }) => secret !== null && secret.work > tip.work),
+  ofNode(
+    'SERVER follows a lighter branch',
+    'Another node follows more work.',
+    ({ tip }, _args, world) => tip.work < (heaviestTip(world)?.work ?? 0),
+  ),
+  ofNode('SERVER follows the longest branch', 'No node follows more blocks.', ({ tip }, _args, world) =>
+    runningNodes(world).every((other) => other.tip.block.height <= tip.block.height),
+  ),
+  ofNode(
+    'SERVER has NUMBER blocks',
+    'Its tip has at least this height.',
+    ({ tip }, [, count]) => tip.block.height >= Number(count),
+  ),
+  ofNode(
+    'SERVER has NUMBER secret blocks',
+    'At least this many.',
+    ({ hidden }, [, count]) => hidden.length >= Number(count),
+  ),
+  ofNode(
+    'SERVER has NUMBER broken blocks',
+    'Exactly this many blocks of its edited copy miss the target.',
+    ({ edited }, [, count]) => edited.filter(isBroken).length === Number(count),
+  ),
+  ofNode(
+    'SERVER has NUMBER stale blocks',
+    'At least this many blocks that it knows are outside its chain.',
+    ({ disk, tip }, [, count]) => disk.blocks.length - tip.block.height >= Number(count),
+  ),
+  ofNode(
+    'SERVER is ahead in secret',
+    'Its secret branch has more work than the public one.',
+    ({ secret, tip }) => secret !== null && secret.work > tip.work,
+  ),
   ofNode('SERVER is honest', 'It follows no attack, or has ended it.', ({ strategy }) => strategy === 'honest'),
   ofNode('SERVER has left a branch', 'It has reorganised, or given up secret blocks.', ({ left }) => left !== null),
-  ofNode('SERVER has a difficulty below NUMBER', 'In per cent of the first difficulty.', (self, [, limit], world) => difficulty(self, world) < Number(limit)),
-  { ...ofNode('SERVER earned NUMBER blocks', 'It mined at least this many blocks of its public chain.', ({ tip }, [id = '', count]) => tip.block.height >= Number(count) && minedBy(tip, id) >= Number(count)), noted: true },
+  ofNode(
+    'SERVER has a difficulty below NUMBER',
+    'In per cent of the first difficulty.',
+    (self, [, limit], world) => difficulty(self, world) < Number(limit),
+  ),
+  {
+    ...ofNode(
+      'SERVER earned NUMBER blocks',
+      'It mined at least this many blocks of its public chain.',
+      ({ tip }, [id = '', count]) => tip.block.height >= Number(count) && minedBy(tip, id) >= Number(count),
+    ),
+    noted: true,
+  },
 ]

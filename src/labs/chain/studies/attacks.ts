@@ -9,7 +9,13 @@ import { nodeState } from '../view-model/states.ts'
 import { TRIALS } from './odds.ts'
 
 /** A run with a constant delay, an instant disk and, unless the settings say otherwise, a fixed difficulty. */
-export function trial(lab: Lab<Chain>, seed: number, nodes: number, config: Partial<ChainConfig>, delay: Micros = 1000): Simulation<Chain> {
+export function trial(
+  lab: Lab<Chain>,
+  seed: number,
+  nodes: number,
+  config: Partial<ChainConfig>,
+  delay: Micros = 1000,
+): Simulation<Chain> {
   const setup = defaultSetup(lab, seed, nodes, { ...lab.defaults.config, window: 1_000_000, ...config })
   const network = { ...setup.network, latency: { type: 'constant', value: delay } as const }
   const disk = { sync: { type: 'constant', value: 0 } as const, lying: false }
@@ -29,7 +35,8 @@ export function doubleSpend(lab: Lab<Chain>, seed: number, power: number, confir
 /** Measures the share of successful double spends for 1 to `most` confirmations. */
 export const attacks = (lab: Lab<Chain>) =>
   function* ({ power, most }: { power: number; most: number }): Generator<StudyProgress, number[]> {
-    if (!(power >= 1 && power <= 90 && most >= 1 && most <= 10)) throw new RangeError('expected a power from 1 to 90, and at most 10 confirmations')
+    if (!(power >= 1 && power <= 90 && most >= 1 && most <= 10))
+      throw new RangeError('expected a power from 1 to 90, and at most 10 confirmations')
     const shares: number[] = []
     for (let depth = 1; depth <= most; depth++) {
       let won = 0

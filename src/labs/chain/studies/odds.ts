@@ -5,7 +5,8 @@ const MAX_CONFIRMATIONS = 100_000
 export const TRIALS = 200
 
 function expectShare(name: string, value: number): void {
-  if (typeof value !== 'number' || !(value >= 0 && value <= 1)) throw new RangeError(`${name}: expected a number from 0 to 1, found ${String(value)}`)
+  if (typeof value !== 'number' || !(value >= 0 && value <= 1))
+    throw new RangeError(`${name}: expected a number from 0 to 1, found ${String(value)}`)
 }
 
 const expOrZero = (x: number): number => (x < -700 ? 0 : exp(x))
@@ -18,7 +19,9 @@ const expOrZero = (x: number): number => (x < -700 ? 0 : exp(x))
 export function overtakes(share: number, confirmations: number): { ahead: number; level: number; nakamoto: number } {
   expectShare('share', share)
   if (!Number.isInteger(confirmations) || confirmations < 0 || confirmations > MAX_CONFIRMATIONS)
-    throw new RangeError(`confirmations: expected a whole number from 0 to ${MAX_CONFIRMATIONS}, found ${String(confirmations)}`)
+    throw new RangeError(
+      `confirmations: expected a whole number from 0 to ${MAX_CONFIRMATIONS}, found ${String(confirmations)}`,
+    )
   const [q, p, z] = [share, 1 - share, confirmations]
   if (q >= 0.5) return { ahead: 1, level: 1, nakamoto: 1 }
   if (z === 0) return { ahead: q / p, level: 1, nakamoto: 1 }
@@ -46,5 +49,8 @@ export function selfishShare(alpha: number, gamma: number): number {
   expectShare('gamma', gamma)
   if (alpha >= 0.5) return 1
   const rest = 1 - alpha
-  return (alpha * rest * rest * (4 * alpha + gamma * (1 - 2 * alpha)) - alpha * alpha * alpha) / (1 - alpha * (1 + (2 - alpha) * alpha))
+  return (
+    (alpha * rest * rest * (4 * alpha + gamma * (1 - 2 * alpha)) - alpha * alpha * alpha) /
+    (1 - alpha * (1 + (2 - alpha) * alpha))
+  )
 }

@@ -20,6 +20,10 @@ export function readHeader(hex: string) {
     time: at(68),
     bits: hexOfBits(bits),
     nonce: at(76),
-    problem: meetsTarget(hash, bits) ? (isTooEasy ? 'the target is easier than Bitcoin’s main network allows' : null) : 'the hash is above the target',
+    problem: meetsTarget(hash, bits)
+      ? isTooEasy
+        ? 'the target is easier than Bitcoin’s main network allows'
+        : null
+      : 'the hash is above the target',
   }
 }

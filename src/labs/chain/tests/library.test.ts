@@ -19,12 +19,18 @@ describe('Bitcoin Core’s vectors', () => {
     [0x04123456, 0x12345600n, 0x04123456],
     [0x05009234, 0x92340000n, 0x05009234],
     [0x20123456, 0x123456n << 232n, 0x20123456],
-  ])('decodes and encodes the bits %i', (bits, target, again) => expect([toTarget(bits), toBits(target)]).toEqual([target, again]))
+  ])('decodes and encodes the bits %i', (bits, target, again) =>
+    expect([toTarget(bits), toBits(target)]).toEqual([target, again]),
+  )
 
   it('hashes the genesis block', () => {
     const hash = '000000000019d6689c085ae165831e934ff763ae46a2a6c172b3f1b60a8ce26f'
     expect(blockHash(Buffer.from(GENESIS_HEADER, 'hex'))).toBe(hash)
-    expect(readHeader(` 0x${GENESIS_HEADER.toUpperCase()}\r\n`)).toMatchObject({ hash, nonce: 2083236893, problem: null })
+    expect(readHeader(` 0x${GENESIS_HEADER.toUpperCase()}\r\n`)).toMatchObject({
+      hash,
+      nonce: 2083236893,
+      problem: null,
+    })
     expect(readHeader(GENESIS_HEADER.replace(/c$/, 'd')).problem).toContain('above the target')
     expect(blockWork(0x1d00ffff)).toBe(0x100010001n)
   })
@@ -40,7 +46,13 @@ describe('the odds', () => {
     expect([ahead, level, nakamoto].map((odds) => Number(odds.toFixed(5)))).toEqual(expected)
   })
 
-  it.each([[0.1, 5], [0.2, 11], [0.3, 24], [0.4, 89], [0.45, 340]])('of %f fall below 0.1 %% at the white paper’s %i confirmations', (share, depth) => {
+  it.each([
+    [0.1, 5],
+    [0.2, 11],
+    [0.3, 24],
+    [0.4, 89],
+    [0.45, 340],
+  ])('of %f fall below 0.1 %% at the white paper’s %i confirmations', (share, depth) => {
     expect(overtakes(share, depth).nakamoto).toBeLessThan(0.001)
     expect(overtakes(share, depth - 1).nakamoto).toBeGreaterThan(0.001)
   })

@@ -1,5 +1,15 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
-import { above, ancestor, type Block, contains, type Entry, firstBits, forkOf, genesis, workOf } from '../protocol/block.ts'
+import {
+  above,
+  ancestor,
+  type Block,
+  contains,
+  type Entry,
+  firstBits,
+  forkOf,
+  genesis,
+  workOf,
+} from '../protocol/block.ts'
 import { MERCHANT, shareOf } from '../protocol/config.ts'
 import { isBroken } from '../protocol/mining.ts'
 import { ruledBits } from '../protocol/rules.ts'
@@ -38,13 +48,23 @@ export function observe(world: World<Chain>): ChainView {
 /** The newest payment that a user or an attacker made. */
 function followed(world: World<Chain>): PaymentView | null {
   const own = allReceipts(world).filter(({ payment }) => !isBackground(payment) && payment.from !== payment.to)
-  const firsts = own.toSorted((a, b) => a.since - b.since).filter((one, i, all) => all.findIndex(({ payment }) => payment.id === one.payment.id) === i)
+  const firsts = own
+    .toSorted((a, b) => a.since - b.since)
+    .filter((one, i, all) => all.findIndex(({ payment }) => payment.id === one.payment.id) === i)
   const newest = firsts.at(-1)
   if (newest === undefined) return null
   const { payment, confirmations, lost, rival } = newest
   const merchant = receiptsOf(world, MERCHANT).find((one) => one.payment.id === payment.id)
   const waitsAt = world.ids('server').filter((id) => nodeState(world, id)?.mempool.get(payment.coin)?.id === payment.id)
-  return { ...payment, confirmations, lost, waitsAt, isConflicted: (merchant?.rival ?? rival) > 0, isShipped: merchant?.shipped ?? false, atMerchant: merchant?.confirmations ?? 0 }
+  return {
+    ...payment,
+    confirmations,
+    lost,
+    waitsAt,
+    isConflicted: (merchant?.rival ?? rival) > 0,
+    isShipped: merchant?.shipped ?? false,
+    atMerchant: merchant?.confirmations ?? 0,
+  }
 }
 
 /** The heaviest tip and its strongest rival, in an order that stays the same while they grow. */
@@ -53,22 +73,33 @@ function headsOf(world: World<Chain>, best: Entry): { heads: Entry[]; fork: Entr
   const isRival = (entry: Entry): boolean => !contains(best, entry)
   const live = nodes.flatMap(({ secret, tip }) => (secret ? [secret, tip] : [tip])).filter(isRival)
   const isRecent = ({ block }: Entry): boolean => best.block.height - block.height <= LINGERS
-  const left = nodes.flatMap((self) => self.left ?? []).filter((entry) => isRival(entry) && (isRecent(entry) || hasJustLeft(world, entry)))
+  const left = nodes
+    .flatMap((self) => self.left ?? [])
+    .filter((entry) => isRival(entry) && (isRecent(entry) || hasJustLeft(world, entry)))
   const [rival] = (live.length > 0 ? live : left).toSorted((a, b) => b.work - a.work)
   if (rival === undefined) return { heads: [best], fork: null }
   const fork = forkOf(best, rival)
-  const order = (head: Entry): string => head === fork ? '' : ancestor(head, fork.block.height + 1).block.miner.padStart(4, '0')
+  const order = (head: Entry): string =>
+    head === fork ? '' : ancestor(head, fork.block.height + 1).block.miner.padStart(4, '0')
   return { heads: order(best) <= order(rival) ? [best, rival] : [rival, best], fork }
 }
 
 /** Whether a branch far behind was still mined on a moment ago, as on the small side of a healed cut. */
-const hasJustLeft = (world: World<Chain>, { block }: Entry): boolean => world.now - block.time * 1000 < 3 * LINGERS * world.config.spacing
+const hasJustLeft = (world: World<Chain>, { block }: Entry): boolean =>
+  world.now - block.time * 1000 < 3 * LINGERS * world.config.spacing
 
 function viewBlock(world: World<Chain>, block: Block, payment: PaymentView | null): BlockView {
   const { id, parent, height, miner, nonce, payments, reward } = block
   const shown = world.config.topic === 'work' ? payments[0] : payments.find(({ coin }) => coin === payment?.coin)
   return {
-    id, parent, height, miner, nonce, reward, payments: payments.length, payment: shown ?? null,
+    id,
+    parent,
+    height,
+    miner,
+    nonce,
+    reward,
+    payments: payments.length,
+    payment: shown ?? null,
     isAttackers: world.config.topic === 'attacks' && miner === world.ids('server').at(-1),
     isSecret: nodeState(world, miner)?.hidden.some((entry) => entry.block.id === id) ?? false,
     isInvalid: runningNodes(world).some(({ tree }) => typeof tree.get(id)?.problem === 'string'),
@@ -80,9 +111,15 @@ function viewBranch(world: World<Chain>, head: Entry, fork: Entry | null, paymen
   const from = fork?.block.height ?? -1
   const nodes = runningNodes(world)
   const last = above(head, Math.max(from, height - SHOWN))
-  const holder = nodes.flatMap(({ spends }) => spends.get(payment?.coin ?? '') ?? []).find(({ entry }) => entry.block.height > from && entry.block.height <= height - SHOWN && contains(head, entry))
+  const holder = nodes
+    .flatMap(({ spends }) => spends.get(payment?.coin ?? '') ?? [])
+    .find(({ entry }) => entry.block.height > from && entry.block.height <= height - SHOWN && contains(head, entry))
   const attacker = world.ids('server').at(-1) ?? ''
-  const isOwned = fork !== null && world.config.topic === 'attacks' && height > from && ancestor(head, from + 1).block.miner === attacker
+  const isOwned =
+    fork !== null &&
+    world.config.topic === 'attacks' &&
+    height > from &&
+    ancestor(head, from + 1).block.miner === attacker
   const isFollowed = nodes.some(({ tip }) => tip.block.height > from && contains(head, tip)) || last.length === 0
   const isSecret = nodes.some(({ hidden }) => hidden.at(-1)?.block.id === head.block.id)
   return {
@@ -90,7 +127,11 @@ function viewBranch(world: World<Chain>, head: Entry, fork: Entry | null, paymen
     length: height - Math.max(0, from),
     work: (head.work - (fork?.work ?? 0)) / workOf(firstBits(world.config)),
     height,
-    state: isSecret ? 'secret' : isFollowed || nodes.some(({ secret }) => secret?.block.id === head.block.id) || fork === null ? 'followed' : 'abandoned',
+    state: isSecret
+      ? 'secret'
+      : isFollowed || nodes.some(({ secret }) => secret?.block.id === head.block.id) || fork === null
+        ? 'followed'
+        : 'abandoned',
     owner: isOwned ? attacker : null,
   }
 }
@@ -119,10 +160,16 @@ function viewEdited(world: World<Chain>): ChainView['edited'] {
   for (const by of world.ids('server')) {
     const edited = nodeState(world, by)?.edited ?? []
     if (edited[0] === undefined) continue
-    const blocks = edited.slice(0, SHOWN).map((block) => ({ ...viewBlock(world, block, null), isInvalid: isBroken(block) }))
+    const blocks = edited
+      .slice(0, SHOWN)
+      .map((block) => ({ ...viewBlock(world, block, null), isInvalid: isBroken(block) }))
     const tip = nodeState(world, by)?.tip
     const from = edited[0].height
-    const originals = tip ? above(tip, from - 2).slice(0, SHOWN).map(({ block }) => viewBlock(world, block, null)) : []
+    const originals = tip
+      ? above(tip, from - 2)
+          .slice(0, SHOWN)
+          .map(({ block }) => viewBlock(world, block, null))
+      : []
     return { by, from, broken: edited.filter(isBroken).length, blocks, originals }
   }
   return null

@@ -9,19 +9,25 @@ export function nodeState(world: World<Chain>, id: ProcessId): NodeState | null 
   return state?.kind === 'node' ? state : null
 }
 
-export const runningNodes = (world: World<Chain>): NodeState[] => world.ids('server').flatMap((id) => nodeState(world, id) ?? [])
+export const runningNodes = (world: World<Chain>): NodeState[] =>
+  world.ids('server').flatMap((id) => nodeState(world, id) ?? [])
 
 export function receiptsOf(world: World<Chain>, id: ProcessId): Receipt[] {
   const state = world.has(id) ? world.state(id) : null
   return state?.kind === 'wallet' ? [...state.receipts.values()] : []
 }
 
-export const allReceipts = (world: World<Chain>): Receipt[] => world.ids('client').flatMap((id) => receiptsOf(world, id))
-export const followOneTip = (world: World<Chain>): boolean => new Set(runningNodes(world).map(({ tip }) => tip.block.id)).size === 1
+export const allReceipts = (world: World<Chain>): Receipt[] =>
+  world.ids('client').flatMap((id) => receiptsOf(world, id))
+export const followOneTip = (world: World<Chain>): boolean =>
+  new Set(runningNodes(world).map(({ tip }) => tip.block.id)).size === 1
 
 /** The public tip with the most work. */
 export const heaviestTip = (world: World<Chain>): Entry | null =>
-  runningNodes(world).reduce<Entry | null>((best, { tip }) => (best === null || tip.work > best.work ? tip : best), null)
+  runningNodes(world).reduce<Entry | null>(
+    (best, { tip }) => (best === null || tip.work > best.work ? tip : best),
+    null,
+  )
 
 /** How many of the last `most` blocks up to `tip` a miner found. */
 export const minedBy = (tip: Entry, miner: ProcessId, most = Infinity): number =>

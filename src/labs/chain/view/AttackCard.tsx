@@ -21,22 +21,32 @@ export function AttackCard(props: Props) {
   return (
     <>
       <Card {...props.plan.card} />
-      {isSelfish ? <Shares {...props} attacker={attacker} /> : <Odds key={attacker.share} {...props} share={attacker.share} />}
+      {isSelfish ? (
+        <Shares {...props} attacker={attacker} />
+      ) : (
+        <Odds key={attacker.share} {...props} share={attacker.share} />
+      )}
     </>
   )
 }
 
 function useMeasured(study: Props['study'], share: number) {
-  const [measured, setMeasured] = useState<{ text: string; shares?: number[] }>({ text: `Measure: play ${TRIALS} attacks each` })
+  const [measured, setMeasured] = useState<{ text: string; shares?: number[] }>({
+    text: `Measure: play ${TRIALS} attacks each`,
+  })
   const cancel = useRef<(() => void) | null>(null)
   useEffect(() => () => cancel.current?.(), [])
   const start = (): void => {
     cancel.current?.()
-    cancel.current = study('attacks', { power: Math.round(100 * share), most: MOST }, {
-      progress: ({ done }) => setMeasured({ text: `Measuring: ${percent(done)}` }),
-      done: (shares) => setMeasured({ text: `Dots: measured, ${TRIALS} attacks each`, shares: shares as number[] }),
-      failed: (text) => setMeasured({ text }),
-    })
+    cancel.current = study(
+      'attacks',
+      { power: Math.round(100 * share), most: MOST },
+      {
+        progress: ({ done }) => setMeasured({ text: `Measuring: ${percent(done)}` }),
+        done: (shares) => setMeasured({ text: `Dots: measured, ${TRIALS} attacks each`, shares: shares as number[] }),
+        failed: (text) => setMeasured({ text }),
+      },
+    )
   }
   return { ...measured, start }
 }
@@ -55,14 +65,28 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
   return (
     <g className="chain-odds">
       {narrow ? (
-        <text className="chain-strong" x={words} y={card.y + 22}>Odds that {percent(share)} undoes 1 to {MOST} confirmations</text>
+        <text className="chain-strong" x={words} y={card.y + 22}>
+          Odds that {percent(share)} undoes 1 to {MOST} confirmations
+        </text>
       ) : (
         <>
-          <text className="chain-figure mid" x={card.x + 88} y={middle + 12}>{percent(now)}</text>
-          {measured !== undefined && <text className="note mid" x={card.x + 88} y={middle + 42}>measured {percent(measured)}</text>}
-          <text className="note end" x={from} y={floor + 17}>confirmations</text>
-          <text x={words} y={middle - 24}>The odds that {percent(share)} of the hash power</text>
-          <text x={words} y={middle - 2}>undoes {plural(confirmations, 'confirmation')}</text>
+          <text className="chain-figure mid" x={card.x + 88} y={middle + 12}>
+            {percent(now)}
+          </text>
+          {measured !== undefined && (
+            <text className="note mid" x={card.x + 88} y={middle + 42}>
+              measured {percent(measured)}
+            </text>
+          )}
+          <text className="note end" x={from} y={floor + 17}>
+            confirmations
+          </text>
+          <text x={words} y={middle - 24}>
+            The odds that {percent(share)} of the hash power
+          </text>
+          <text x={words} y={middle - 2}>
+            undoes {plural(confirmations, 'confirmation')}
+          </text>
         </>
       )}
       <Marks label="Measurement" ids={MEASURE}>
@@ -76,10 +100,22 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
         const style = i + 1 === confirmations ? 'mid chain-strong' : 'mid note'
         return (
           <g key={x}>
-            <rect className="chain-bar" data-now={i + 1 === confirmations || undefined} x={x - step * 0.34} y={floor - value * unit - 1} width={step * 0.68} height={value * unit + 1} rx={3} />
+            <rect
+              className="chain-bar"
+              data-now={i + 1 === confirmations || undefined}
+              x={x - step * 0.34}
+              y={floor - value * unit - 1}
+              width={step * 0.68}
+              height={value * unit + 1}
+              rx={3}
+            />
             {dot !== undefined && <circle className="chain-dot" cx={x} cy={floor - dot * unit} r={4} />}
-            <text className={style} x={x} y={floor - Math.max(value, dot ?? 0) * unit - 8}>{step < 56 ? percent(value).replace(' %', '') : percent(value)}</text>
-            <text className={style} x={x} y={floor + 17}>{i + 1}</text>
+            <text className={style} x={x} y={floor - Math.max(value, dot ?? 0) * unit - 8}>
+              {step < 56 ? percent(value).replace(' %', '') : percent(value)}
+            </text>
+            <text className={style} x={x} y={floor + 17}>
+              {i + 1}
+            </text>
           </g>
         )
       })}
@@ -99,9 +135,21 @@ function Shares({ view: { config, counted }, plan: { card, narrow }, attacker }:
     const y = card.y + card.height / 2 + (i - 1) * 32
     return (
       <g key={title}>
-        <text className="end" x={left - 10} y={y + 5}>{title}</text>
-        <rect className="chain-bar" data-now={i === 2 || undefined} x={left} y={y - 10} width={share * full} height={20} rx={4} />
-        <text className="chain-strong" x={left + share * full + 8} y={y + 5}>{percent(share)}</text>
+        <text className="end" x={left - 10} y={y + 5}>
+          {title}
+        </text>
+        <rect
+          className="chain-bar"
+          data-now={i === 2 || undefined}
+          x={left}
+          y={y - 10}
+          width={share * full}
+          height={20}
+          rx={4}
+        />
+        <text className="chain-strong" x={left + share * full + 8} y={y + 5}>
+          {percent(share)}
+        </text>
       </g>
     )
   })

@@ -14,7 +14,11 @@ export function Bar(props: Props) {
   const { topic } = view.config
   return (
     <>
-      <Tool uses="ask" className={topic === 'forks' && props.world.cuts.length === 0 ? 'button primary' : 'button'} onClick={() => dispatch({ type: 'invoke', client: 'c1', operation: { type: 'pay', amount: 10 } })}>
+      <Tool
+        uses="ask"
+        className={topic === 'forks' && props.world.cuts.length === 0 ? 'button primary' : 'button'}
+        onClick={() => dispatch({ type: 'invoke', client: 'c1', operation: { type: 'pay', amount: 10 } })}
+      >
         Pay 10
       </Tool>
       {topic === 'work' && <WorkTools {...props} />}
@@ -30,11 +34,22 @@ function WorkTools(props: Props) {
   return (
     <>
       {edited !== null && edited.broken > 0 ? (
-        <Tool uses="act" className="button primary" onClick={() => order(edited.by, { type: 'remine' })}>Mine again</Tool>
+        <Tool uses="act" className="button primary" onClick={() => order(edited.by, { type: 'remine' })}>
+          Mine again
+        </Tool>
       ) : (
-        <Tool uses="act" className="button primary" disabled={height > 0 ? null : 'no block is mined yet'} onClick={() => order('n1', { type: 'edit', height: Math.max(1, height - 2) })}>Change a block</Tool>
+        <Tool
+          uses="act"
+          className="button primary"
+          disabled={height > 0 ? null : 'no block is mined yet'}
+          onClick={() => order('n1', { type: 'edit', height: Math.max(1, height - 2) })}
+        >
+          Change a block
+        </Tool>
       )}
-      <SplitButton label="Real header" optionsLabel="Check a Bitcoin header">{() => <HeaderCheck {...props} />}</SplitButton>
+      <SplitButton label="Real header" optionsLabel="Check a Bitcoin header">
+        {() => <HeaderCheck {...props} />}
+      </SplitButton>
     </>
   )
 }
@@ -43,7 +58,13 @@ function TwoAtOnce({ view: { nodes }, dispatch }: Props) {
   const running = nodes.filter(({ status }) => status === 'up')
   const find = (place: number) => ({ type: 'fire', process: running.at(place)?.id ?? '', timer: 'mine' }) as const
   return (
-    <Tool uses="timer" disabled={running.length > 1 ? null : 'it takes two running nodes'} onClick={() => dispatch(find(0), [find(-1)])}>Two blocks at once</Tool>
+    <Tool
+      uses="timer"
+      disabled={running.length > 1 ? null : 'it takes two running nodes'}
+      onClick={() => dispatch(find(0), [find(-1)])}
+    >
+      Two blocks at once
+    </Tool>
   )
 }
 
@@ -54,11 +75,26 @@ function AttackTools({ view: { nodes, config }, dispatch }: Props) {
   return (
     <>
       {byHand === undefined ? (
-        <Tool uses="act" className="button primary" onClick={() => order(nodes.at(-1)?.id ?? '', { type: 'strategy', strategy: 'doubleSpend' })}>Double spend</Tool>
+        <Tool
+          uses="act"
+          className="button primary"
+          onClick={() => order(nodes.at(-1)?.id ?? '', { type: 'strategy', strategy: 'doubleSpend' })}
+        >
+          Double spend
+        </Tool>
       ) : (
-        <Tool uses="act" className="button primary" disabled={byHand.hidden > 0 ? null : `${byHand.id} has no secret block`} onClick={() => order(byHand.id, { type: 'publish', all: true })}>Publish</Tool>
+        <Tool
+          uses="act"
+          className="button primary"
+          disabled={byHand.hidden > 0 ? null : `${byHand.id} has no secret block`}
+          onClick={() => order(byHand.id, { type: 'publish', all: true })}
+        >
+          Publish
+        </Tool>
       )}
-      <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { confirmations } })}>Wait for {confirmations}</Tool>
+      <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { confirmations } })}>
+        Wait for {confirmations}
+      </Tool>
     </>
   )
 }

@@ -6,8 +6,20 @@ import type { ChainView } from '../view-model/view-types.ts'
 function check(hex: string): { verdict: string; fields: [string, string | number][] } {
   try {
     const { hash, target, parent, merkleRoot, version, time, bits, nonce, problem } = readHeader(hex)
-    const fields = { Hash: hash, Target: target, Parent: parent, 'Merkle root': merkleRoot, Version: version, Time: new Date(time * 1000).toISOString(), Bits: bits, Nonce: nonce }
-    return { verdict: problem === null ? 'Valid proof of work: the hash is below the target.' : `Invalid: ${problem}.`, fields: Object.entries(fields) }
+    const fields = {
+      Hash: hash,
+      Target: target,
+      Parent: parent,
+      'Merkle root': merkleRoot,
+      Version: version,
+      Time: new Date(time * 1000).toISOString(),
+      Bits: bits,
+      Nonce: nonce,
+    }
+    return {
+      verdict: problem === null ? 'Valid proof of work: the hash is below the target.' : `Invalid: ${problem}.`,
+      fields: Object.entries(fields),
+    }
   } catch (error) {
     return { verdict: (error as Error).message, fields: [] }
   }

@@ -26,8 +26,16 @@ const DEPTHS = [1, 2, 3, 6, 10, 20, 50, 100]
 
 export function OddsPanel({ view }: LabProps<ChainView>) {
   const [power, setPower] = useState(view.config.power || 30)
-  const column = (title: string, kind: 'ahead' | 'level' | 'nakamoto'): Column<number> => ({ title, cell: (depth) => percent(overtakes(power / 100, depth)[kind], 3) })
-  const columns: Column<number>[] = [{ title: 'Confirmations', cell: (depth) => depth }, column('Gets ahead', 'ahead'), column('Draws level', 'level'), column('Nakamoto', 'nakamoto')]
+  const column = (title: string, kind: 'ahead' | 'level' | 'nakamoto'): Column<number> => ({
+    title,
+    cell: (depth) => percent(overtakes(power / 100, depth)[kind], 3),
+  })
+  const columns: Column<number>[] = [
+    { title: 'Confirmations', cell: (depth) => depth },
+    column('Gets ahead', 'ahead'),
+    column('Draws level', 'level'),
+    column('Nakamoto', 'nakamoto'),
+  ]
   return (
     <section className="section">
       <h3 className="section-title">How many confirmations are enough?</h3>
@@ -36,7 +44,10 @@ export function OddsPanel({ view }: LabProps<ChainView>) {
         <input type="range" min={1} max={90} value={power} onChange={({ target }) => setPower(Number(target.value))} />
       </label>
       <DataTable columns={columns} rows={DEPTHS} rowKey={String} dense />
-      <p>Nodes keep the first of two equal branches, so the attacker must get ahead. The white paper approximates the odds of drawing level.</p>
+      <p>
+        Nodes keep the first of two equal branches, so the attacker must get ahead. The white paper approximates the
+        odds of drawing level.
+      </p>
     </section>
   )
 }

@@ -24,9 +24,20 @@ export function TreeStage(props: LabProps<ChainView>) {
   const seats = JSON.stringify(view.nodes.map(({ id, branch }) => [id, branch ?? 0]))
   const branches = view.branches.length
   const used = Math.max(...view.branches.map(({ blocks }) => blocks.length)) + (view.fork === null ? 0 : 1)
-  const plan = useCallback((room: Room) => planTree(room, JSON.parse(seats) as [string, number][], branches, used), [seats, branches, used])
+  const plan = useCallback(
+    (room: Room) => planTree(room, JSON.parse(seats) as [string, number][], branches, used),
+    [seats, branches, used],
+  )
   return (
-    <Scene {...props} className="chain" label="The blocks, and the nodes that mine on them" plan={plan} least={leastRoom} message={look} under={(laid) => <Links view={view} plan={laid} />}>
+    <Scene
+      {...props}
+      className="chain"
+      label="The blocks, and the nodes that mine on them"
+      plan={plan}
+      least={leastRoom}
+      message={look}
+      under={(laid) => <Links view={view} plan={laid} />}
+    >
       {(laid) => (
         <>
           {place(view, laid).map((placed) => (
@@ -34,14 +45,32 @@ export function TreeStage(props: LabProps<ChainView>) {
               <Block {...placed} plan={laid} />
             </Move>
           ))}
-          {view.fork !== null && view.branches.map((branch, row) => <BranchTitle key={row === 0 ? 'upper' : 'lower'} view={view} branch={branch} row={row} plan={laid} />)}
+          {view.fork !== null &&
+            view.branches.map((branch, row) => (
+              <BranchTitle key={row === 0 ? 'upper' : 'lower'} view={view} branch={branch} row={row} plan={laid} />
+            ))}
           {view.nodes.map(({ id, status, share, strategy }, i) => {
             const { x, y, r } = laid.spots.get(id) as Point & { r: number }
             const isStrong = view.config.power > 0 && i === view.nodes.length - 1
-            return <Miner key={id} {...{ id, status, x, y }} r={isStrong && r > 24 ? 33 : r} label={describe(view, id)} isAttacker={strategy !== 'honest' || (isStrong && view.config.topic === 'attacks')} sub={percent(share)} />
+            return (
+              <Miner
+                key={id}
+                {...{ id, status, x, y }}
+                r={isStrong && r > 24 ? 33 : r}
+                label={describe(view, id)}
+                isAttacker={strategy !== 'honest' || (isStrong && view.config.topic === 'attacks')}
+                sub={percent(share)}
+              />
+            )
           })}
-          {view.config.topic === 'attacks' && !laid.narrow && <Merchant view={view} x={laid.left} y={laid.middle - laid.block.height / 2 - 92} />}
-          {view.config.topic === 'attacks' ? <AttackCard {...props} plan={laid} /> : <PaymentCard view={view} plan={laid} />}
+          {view.config.topic === 'attacks' && !laid.narrow && (
+            <Merchant view={view} x={laid.left} y={laid.middle - laid.block.height / 2 - 92} />
+          )}
+          {view.config.topic === 'attacks' ? (
+            <AttackCard {...props} plan={laid} />
+          ) : (
+            <PaymentCard view={view} plan={laid} />
+          )}
         </>
       )}
     </Scene>
@@ -52,7 +81,14 @@ function place({ fork, branches }: ChainView, { left, step, columns, rows, middl
   const first = fork === null ? 0 : 1
   return [
     ...(fork === null ? [] : [{ block: fork, branch: null, x: left, y: middle }]),
-    ...branches.flatMap((branch, row) => fitting(branch, columns - first).map((block, i) => ({ block, branch, x: left + (first + i) * step, y: rows[row] ?? middle }))),
+    ...branches.flatMap((branch, row) =>
+      fitting(branch, columns - first).map((block, i) => ({
+        block,
+        branch,
+        x: left + (first + i) * step,
+        y: rows[row] ?? middle,
+      })),
+    ),
   ]
 }
 
@@ -66,12 +102,26 @@ function Links({ view, plan }: { view: ChainView; plan: TreePlan }) {
       {all.map(({ block, branch, x, y }, i) => {
         const before = all[i - 1]?.branch === branch ? all[i - 1] : view.fork && branch ? all[0] : undefined
         if (before === undefined) return null
-        return <path key={block.id} className="chain-link" data-stale={branch?.state === 'abandoned' || undefined} data-gap={before.block.id !== block.parent || undefined} d={pathOf(curved(right(before), { x: x - half, y }))} />
+        return (
+          <path
+            key={block.id}
+            className="chain-link"
+            data-stale={branch?.state === 'abandoned' || undefined}
+            data-gap={before.block.id !== block.parent || undefined}
+            d={pathOf(curved(right(before), { x: x - half, y }))}
+          />
+        )
       })}
       {view.nodes.map(({ id, base }) => {
         const [at, spot] = [all.find(({ block }) => block.id === base), plan.spots.get(id)]
         if (at === undefined || spot === undefined || (plan.narrow && view.fork !== null)) return null
-        return <path key={id} className="chain-wire" d={pathOf(plan.narrow ? curved(at, spot, 'y') : curved(right(at), spot))} />
+        return (
+          <path
+            key={id}
+            className="chain-wire"
+            d={pathOf(plan.narrow ? curved(at, spot, 'y') : curved(right(at), spot))}
+          />
+        )
       })}
     </>
   )
@@ -95,16 +145,30 @@ function Block({ block, branch, plan }: Placed & { plan: TreePlan }) {
   return (
     <g className="chain-block" data-block={block.height} data-tone={tone}>
       <Cube width={width} height={height} tone={tone} isSecret={block.isSecret} isStale={isStale} />
-      <text className="chain-strong" x={-inner} y={top}>#{block.height}</text>
-      {hasMiner && <text className="note end" x={inner} y={top}>{block.miner === '' ? '' : plan.narrow ? block.miner : `by ${block.miner}`}</text>}
+      <text className="chain-strong" x={-inner} y={top}>
+        #{block.height}
+      </text>
+      {hasMiner && (
+        <text className="note end" x={inner} y={top}>
+          {block.miner === '' ? '' : plan.narrow ? block.miner : `by ${block.miner}`}
+        </text>
+      )}
       {payment === null ? (
-        <text className="note mid" y={16}>{contentsText(block, plan.narrow)}</text>
+        <text className="note mid" y={16}>
+          {contentsText(block, plan.narrow)}
+        </text>
       ) : (
         <>
           <Coin y={plan.narrow ? 10 : 1} r={height > 100 ? 19 : 15} amount={payment.amount} isUndone={isStale} />
-          {!plan.narrow && <text className="note mid chain-strong" y={height / 2 - 9}>{payment.to === payment.from ? `back to ${payment.to}` : 'to merchant'}</text>}
+          {!plan.narrow && (
+            <text className="note mid chain-strong" y={height / 2 - 9}>
+              {payment.to === payment.from ? `back to ${payment.to}` : 'to merchant'}
+            </text>
+          )}
           {!plan.narrow && branch !== null && !block.isSecret && (
-            <text className={`mid chain-strong ${isStale ? 'chain-bad' : ''}`} y={height / 2 + 19}>{isStale ? 'undone' : plural(depth, 'confirmation')}</text>
+            <text className={`mid chain-strong ${isStale ? 'chain-bad' : ''}`} y={height / 2 + 19}>
+              {isStale ? 'undone' : plural(depth, 'confirmation')}
+            </text>
           )}
         </>
       )}
@@ -112,17 +176,42 @@ function Block({ block, branch, plan }: Placed & { plan: TreePlan }) {
   )
 }
 
-function BranchTitle({ view, branch, row, plan }: { view: ChainView; branch: BranchView; row: number; plan: TreePlan }) {
+function BranchTitle({
+  view,
+  branch,
+  row,
+  plan,
+}: {
+  view: ChainView
+  branch: BranchView
+  row: number
+  plan: TreePlan
+}) {
   const other = view.branches[1 - row]?.work ?? 0
   const { state, owner, work, length } = branch
   const verdict = state === 'abandoned' ? 'abandoned' : work > other ? 'heavier' : work < other ? 'lighter' : 'a tie'
-  const name = state === 'secret' ? 'Secret branch' : owner === null ? (view.config.topic === 'attacks' ? 'Public branch' : `Branch ${row === 0 ? 'A' : 'B'}`) : `${owner}’s branch`
+  const name =
+    state === 'secret'
+      ? 'Secret branch'
+      : owner === null
+        ? view.config.topic === 'attacks'
+          ? 'Public branch'
+          : `Branch ${row === 0 ? 'A' : 'B'}`
+        : `${owner}’s branch`
   const reach = plan.block.height / 2
   const y = (plan.rows[row] ?? 0) + (row === 0 ? -reach - (plan.narrow ? 16 : 26) : reach + (plan.narrow ? 20 : 44))
   return (
-    <text className="chain-branch" x={plan.narrow ? 10 : plan.left + plan.step - plan.block.width / 2} y={y} data-branch={verdict}>
+    <text
+      className="chain-branch"
+      x={plan.narrow ? 10 : plan.left + plan.step - plan.block.width / 2}
+      y={y}
+      data-branch={verdict}
+    >
       <tspan className={plan.narrow ? 'chain-strong' : 'name'}>{name}</tspan>
-      <tspan dx={plan.narrow ? 6 : 12} className={state === 'abandoned' ? 'chain-bad' : verdict === 'heavier' ? 'chain-strong' : 'note'}>
+      <tspan
+        dx={plan.narrow ? 6 : 12}
+        className={state === 'abandoned' ? 'chain-bad' : verdict === 'heavier' ? 'chain-strong' : 'note'}
+      >
         {plural(length, 'block')}, work {Number(work.toFixed(1))}: {verdict}
       </tspan>
     </text>

@@ -22,11 +22,22 @@ function plan({ width, height, narrow }: Room, processes: readonly Standing[]) {
   const card = { x: margin, y: height - cardHeight - 6, width: width - 2 * margin, height: cardHeight }
   const seat = card.width / ids.length
   const r = Math.min(isLow ? 20 : 28, seat / 2 - 2)
-  const spots = new Map<ProcessId, Point & { r: number }>(ids.map((id, i) => [id, { x: card.x + (i + 0.5) * seat, y: card.y + 42 + r, r }]))
+  const spots = new Map<ProcessId, Point & { r: number }>(
+    ids.map((id, i) => [id, { x: card.x + (i + 0.5) * seat, y: card.y + 42 + r, r }]),
+  )
   const block = narrow ? { width: 104, height: 104 } : isLow ? { width: 150, height: 112 } : { width: 200, height: 150 }
   const columns = narrow ? 3 : 5
   const step = Math.min(block.width + 70, (card.width - block.width - 12) / (columns - 1))
-  return { spots, card, block, narrow, columns, step, left: (width - 10 - (columns - 1) * step) / 2, digits: Math.max(0, Math.min(12, Math.floor(seat / 9) - 2)) }
+  return {
+    spots,
+    card,
+    block,
+    narrow,
+    columns,
+    step,
+    left: (width - 10 - (columns - 1) * step) / 2,
+    digits: Math.max(0, Math.min(12, Math.floor(seat / 9) - 2)),
+  }
 }
 
 const editOf = ({ height }: BlockView): Action => ({ type: 'edit', height })
@@ -37,7 +48,14 @@ type WorkPlan = ReturnType<typeof plan>
 export function WorkStage(props: LabProps<ChainView>) {
   const { view } = props
   return (
-    <Scene {...props} className="chain" label="Blocks linked by their hashes, and the miners" plan={plan} least={leastRoom} message={look}>
+    <Scene
+      {...props}
+      className="chain"
+      label="Blocks linked by their hashes, and the miners"
+      plan={plan}
+      least={leastRoom}
+      message={look}
+    >
       {(laid) => (
         <>
           <Chains {...props} plan={laid} />
@@ -48,60 +66,118 @@ export function WorkStage(props: LabProps<ChainView>) {
   )
 }
 
-function Chains({ view: { branches, fork, edited, height }, dispatch, plan: laid }: LabProps<ChainView> & { plan: WorkPlan }) {
+function Chains({
+  view: { branches, fork, edited, height },
+  dispatch,
+  plan: laid,
+}: LabProps<ChainView> & { plan: WorkPlan }) {
   const { card, block, columns, step, left, narrow } = laid
   const best = branches.toSorted((a, b) => b.work - a.work)[0]?.blocks ?? []
   // An edit stays in view while it is broken, and for a few blocks after its repair.
   const copy = edited !== null && (edited.broken > 0 || height - edited.from < edited.blocks.length + 3) ? edited : null
   const skipped = narrow ? 1 : 0
-  const blocks = copy === null ? [...(fork ? [fork] : []), ...best].slice(-columns) : copy.originals.slice(skipped, skipped + columns)
+  const blocks =
+    copy === null
+      ? [...(fork ? [fork] : []), ...best].slice(-columns)
+      : copy.originals.slice(skipped, skipped + columns)
   const [upper, lower] = [card.y * (copy === null ? 0.54 : 0.3), card.y * 0.78]
   const title = (y: number): Point => ({ x: left - block.width / 2, y: y - block.height / 2 - 24 })
   return (
     <>
-      <text className={narrow ? 'chain-strong' : 'name'} {...title(upper)}>The network’s chain: {plural(height, 'block')} mined</text>
+      <text className={narrow ? 'chain-strong' : 'name'} {...title(upper)}>
+        The network’s chain: {plural(height, 'block')} mined
+      </text>
       <Marks label="Blocks" ids={blocks.map(({ id }) => id)}>
         {blocks.map((one, i) => (
           <Move key={one.id} x={left + i * step} y={upper}>
-            <Mark id={one.id} label={`Change block ${one.height}, hash ${one.id.slice(0, 8)}`} onPress={() => dispatch({ type: 'act', process: 'n1', action: editOf(one) })}>
+            <Mark
+              id={one.id}
+              label={`Change block ${one.height}, hash ${one.id.slice(0, 8)}`}
+              onPress={() => dispatch({ type: 'act', process: 'n1', action: editOf(one) })}
+            >
               <Header block={one} plan={laid} isLinked={i > 0} />
             </Mark>
           </Move>
         ))}
       </Marks>
       {copy !== null && (
-        <text className={`${narrow ? 'chain-strong' : 'name'} ${copy.broken > 0 ? 'chain-bad' : ''}`} {...title(lower)} x={left + (1 - skipped) * step - block.width / 2}>
+        <text
+          className={`${narrow ? 'chain-strong' : 'name'} ${copy.broken > 0 ? 'chain-bad' : ''}`}
+          {...title(lower)}
+          x={left + (1 - skipped) * step - block.width / 2}
+        >
           {copy.by}’s changed copy: {plural(copy.broken, 'broken block')}
         </text>
       )}
       {copy?.blocks.slice(0, columns - 1 + skipped).map((one, i) => (
         <g key={one.height} transform={`translate(${left + (i + 1 - skipped) * step} ${lower})`}>
-          <Header block={one} plan={laid} isLinked={i > 0} isBrokenLink={copy.blocks[i - 1]?.isInvalid === true} isChanged={i === 0} />
+          <Header
+            block={one}
+            plan={laid}
+            isLinked={i > 0}
+            isBrokenLink={copy.blocks[i - 1]?.isInvalid === true}
+            isChanged={i === 0}
+          />
         </g>
       ))}
     </>
   )
 }
 
-function Header(props: { block: BlockView; plan: WorkPlan; isLinked: boolean; isBrokenLink?: boolean; isChanged?: boolean }) {
+function Header(props: {
+  block: BlockView
+  plan: WorkPlan
+  isLinked: boolean
+  isBrokenLink?: boolean
+  isChanged?: boolean
+}) {
   const { block, plan: laid } = props
   const { width, height } = laid.block
-  const [edge, line, digits] = [width / 2 - (laid.narrow ? 6 : 12), height / 5.5, laid.narrow ? 4 : width > 160 ? 10 : 6]
+  const [edge, line, digits] = [
+    width / 2 - (laid.narrow ? 6 : 12),
+    height / 5.5,
+    laid.narrow ? 4 : width > 160 ? 10 : 6,
+  ]
   const yOf = (row: number): number => -height / 2 + line * (row + 1)
   const contents = block.payment === null ? ['reward', block.miner || 'none'] : ['pays', String(block.payment.amount)]
-  const rows = [['parent', block.parent.slice(0, digits)], contents, ['nonce', String(block.nonce)], ['hash', block.id.slice(0, digits)]]
+  const rows = [
+    ['parent', block.parent.slice(0, digits)],
+    contents,
+    ['nonce', String(block.nonce)],
+    ['hash', block.id.slice(0, digits)],
+  ]
   const gap = laid.step - width
   return (
     <g className="chain-block" data-block={block.height} data-broken={block.isInvalid || undefined}>
-      {props.isLinked && <path className="chain-link" data-broken={props.isBrokenLink || undefined} d={`M${-width / 2 - gap} ${yOf(4) - 5}c${gap * 0.8} 0 ${gap * 0.3} ${-3 * line} ${gap} ${-3 * line}`} />}
+      {props.isLinked && (
+        <path
+          className="chain-link"
+          data-broken={props.isBrokenLink || undefined}
+          d={`M${-width / 2 - gap} ${yOf(4) - 5}c${gap * 0.8} 0 ${gap * 0.3} ${-3 * line} ${gap} ${-3 * line}`}
+        />
+      )}
       <Cube width={width} height={height} tone={block.isInvalid ? 'invalid' : 'honest'} />
-      <text className="chain-strong" x={-edge} y={yOf(0)}>#{block.height}</text>
-      <text className={block.isInvalid ? 'end chain-bad' : 'end note'} x={edge} y={yOf(0)}>{block.isInvalid ? 'broken' : block.height === 0 ? 'genesis' : 'valid'}</text>
-      {props.isChanged && <rect className="chain-change" x={-edge - 4} y={yOf(2) - 14} width={2 * edge + 8} height={19} rx={4} />}
+      <text className="chain-strong" x={-edge} y={yOf(0)}>
+        #{block.height}
+      </text>
+      <text className={block.isInvalid ? 'end chain-bad' : 'end note'} x={edge} y={yOf(0)}>
+        {block.isInvalid ? 'broken' : block.height === 0 ? 'genesis' : 'valid'}
+      </text>
+      {props.isChanged && (
+        <rect className="chain-change" x={-edge - 4} y={yOf(2) - 14} width={2 * edge + 8} height={19} rx={4} />
+      )}
       {rows.map(([name, value], i) => (
         <g key={name}>
-          <text className="note" x={-edge} y={yOf(i + 1)}>{name}</text>
-          <text className={`mono end ${i < 3 ? '' : block.isInvalid ? 'chain-bad' : 'chain-strong'}`} x={edge} y={yOf(i + 1)}>{value}</text>
+          <text className="note" x={-edge} y={yOf(i + 1)}>
+            {name}
+          </text>
+          <text
+            className={`mono end ${i < 3 ? '' : block.isInvalid ? 'chain-bad' : 'chain-strong'}`}
+            x={edge}
+            y={yOf(i + 1)}
+          >
+            {value}
+          </text>
         </g>
       ))}
     </g>
@@ -121,8 +197,14 @@ function Tries({ view, plan: { card, spots, digits, narrow } }: { view: ChainVie
         return (
           <g key={id}>
             <Miner {...spot} id={id} status={status} label={describe(view, id)} isAttacker={false} />
-            <text className="mono mid" x={spot.x} y={spot.y + spot.r + 24}>{attempt?.hash.slice(0, digits)}</text>
-            {card.height > 140 && attempt !== null && <text className="note mid" x={spot.x} y={spot.y + spot.r + 45}>nonce {attempt.nonce}</text>}
+            <text className="mono mid" x={spot.x} y={spot.y + spot.r + 24}>
+              {attempt?.hash.slice(0, digits)}
+            </text>
+            {card.height > 140 && attempt !== null && (
+              <text className="note mid" x={spot.x} y={spot.y + spot.r + 45}>
+                nonce {attempt.nonce}
+              </text>
+            )}
           </g>
         )
       })}

@@ -7,16 +7,46 @@ import type { ChainView } from '../view-model/view-types.ts'
 
 export const offers: Offers<ChainView> = ({ nodes, config }, process) => {
   const node = nodes.find(({ id }) => id === process)
-  if (node === undefined) return [[{ id: 'takeBack', label: 'Spend the last coin again', disabled: null, command: { type: 'invoke', client: process, operation: { type: 'takeBack' } } }]]
+  if (node === undefined)
+    return [
+      [
+        {
+          id: 'takeBack',
+          label: 'Spend the last coin again',
+          disabled: null,
+          command: { type: 'invoke', client: process, operation: { type: 'takeBack' } },
+        },
+      ],
+    ]
   const stopped = node.status === 'up' ? null : `${process} is not running`
-  const offer = (label: string, action: NodeAction): Action => ({ id: label, label, disabled: stopped, command: { type: 'act', process, action } })
-  const find: Action = { id: 'find', label: 'Find a block now', disabled: stopped, command: { type: 'fire', process, timer: 'mine' } }
+  const offer = (label: string, action: NodeAction): Action => ({
+    id: label,
+    label,
+    disabled: stopped,
+    command: { type: 'act', process, action },
+  })
+  const find: Action = {
+    id: 'find',
+    label: 'Find a block now',
+    disabled: stopped,
+    command: { type: 'fire', process, timer: 'mine' },
+  }
   const blocks = [
     ...(config.topic === 'work' ? [] : [find]),
     offer('Mine a block that spends a coin twice', { type: 'forge', flaw: 'twice' }),
-    ...(node.hidden > 0 ? [offer('Publish one block', { type: 'publish', all: false }), offer('Publish all blocks', { type: 'publish', all: true })] : []),
+    ...(node.hidden > 0
+      ? [
+          offer('Publish one block', { type: 'publish', all: false }),
+          offer('Publish all blocks', { type: 'publish', all: true }),
+        ]
+      : []),
     ...(config.mistakes.ownLimit ? [offer('Take the lower limit', { type: 'adoptLimit' })] : []),
   ]
-  const strategies = STRATEGIES.filter((one) => (one !== node.strategy || one === 'byHand') && (config.topic === 'attacks' || one === 'honest' || one === 'warp'))
-  return config.topic === 'work' ? [blocks] : [blocks, strategies.map((strategy) => offer(capitalize(STRATEGY_TEXT[strategy]), { type: 'strategy', strategy }))]
+  const strategies = STRATEGIES.filter(
+    (one) =>
+      (one !== node.strategy || one === 'byHand') && (config.topic === 'attacks' || one === 'honest' || one === 'warp'),
+  )
+  return config.topic === 'work'
+    ? [blocks]
+    : [blocks, strategies.map((strategy) => offer(capitalize(STRATEGY_TEXT[strategy]), { type: 'strategy', strategy }))]
 }

@@ -8,7 +8,9 @@ import { WorkStage } from './WorkStage.tsx'
 import './chain.css'
 
 export const view: LabView<ChainView> = {
-  Stage, Bar, caption,
+  Stage,
+  Bar,
+  caption,
   describe: (shown, _world, id) => describe(shown, id),
   page: { noun: { one: 'node', many: 'nodes' } },
   panels: [

@@ -19,7 +19,12 @@ export interface TreePlan extends Plan {
 export const leastRoom = (narrow: boolean) => (narrow ? { width: 360, height: 470 } : { width: 880, height: 440 })
 
 /** `seats` has each node's id and branch, and `used` counts the columns of blocks. Nodes stand right of their branch, or on a phone above and below it. */
-export function planTree(room: Room, seats: readonly (readonly [ProcessId, number])[], branches: number, used: number): TreePlan {
+export function planTree(
+  room: Room,
+  seats: readonly (readonly [ProcessId, number])[],
+  branches: number,
+  used: number,
+): TreePlan {
   const { width, narrow } = room
   const isLow = room.height < 560
   const cardHeight = narrow ? 124 : isLow ? 112 : 148
