@@ -3,7 +3,7 @@ import type { Payment } from './protocol/block.ts'
 import type { ChainConfig } from './protocol/config.ts'
 import type { Message } from './protocol/messages.ts'
 import type { NodeDisk, NodeState, Strategy } from './protocol/state.ts'
-import type { Operation, Outcome, WalletDisk, WalletState } from './protocol/wallet.ts'
+import type { Operation, Outcome, WalletDisk, WalletState } from './protocol/wallet-state.ts'
 import type { ChainView } from './view-model/view-types.ts'
 
 /** The types of this lab, under one name. */

@@ -4,7 +4,7 @@ import { plural, say } from '../../../kit/text.ts'
 import type { Sentence } from '../../../lab/narration/sentence.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Strategy } from '../protocol/state.ts'
-import type { Operation, Outcome } from '../protocol/wallet.ts'
+import type { Operation, Outcome } from '../protocol/wallet-state.ts'
 import type { Action, Chain, Note } from '../types.ts'
 
 export function story(event: Event<Chain>, world: World<Chain>): Sentence | null {

@@ -1,6 +1,5 @@
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { ChainConfig } from './config.ts'
-import { hashOf } from './header.ts'
 import { blockWork } from './target.ts'
 
 export const SUBSIDY = 50
@@ -50,22 +49,6 @@ let latest = { bits: 0, work: 0 }
 export function workOf(bits: number): number {
   if (latest.bits !== bits) latest = { bits, work: Number(blockWork(bits)) }
   return latest.work
-}
-
-export function genesis(config: ChainConfig): Entry {
-  const block = {
-    version: VERSION,
-    parent: '0'.repeat(64),
-    height: 0,
-    miner: '',
-    time: 0,
-    bits: firstBits(config),
-    nonce: 0,
-    payments: [],
-    reward: 0,
-  }
-  const id = config.topic === 'work' ? hashOf(block) : 'genesis'
-  return { block: { ...block, id }, parent: null, skip: null, work: 0, problem: null }
 }
 
 export function entryOf(block: Block, parent: Entry, problem: string | null): Entry {

@@ -1,6 +1,7 @@
 import type { Env } from '../../../kernel/types.ts'
 import type { Chain } from '../types.ts'
-import { above, type Block, type Entry, entryOf, forkOf, genesis, type Payment } from './block.ts'
+import { above, type Block, type Entry, entryOf, forkOf, type Payment } from './block.ts'
+import { genesis } from './genesis.ts'
 import type { Message, Status } from './messages.ts'
 import { isCovered, problemOf, spendOf } from './rules.ts'
 import type { NodeState } from './state.ts'

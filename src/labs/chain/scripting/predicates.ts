@@ -5,7 +5,7 @@ import { MERCHANT } from '../protocol/config.ts'
 import { isBroken } from '../protocol/mining.ts'
 import { spendOf } from '../protocol/rules.ts'
 import type { NodeState } from '../protocol/state.ts'
-import type { Outcome } from '../protocol/wallet.ts'
+import type { Outcome } from '../protocol/wallet-state.ts'
 import type { Chain } from '../types.ts'
 import {
   allReceipts,

@@ -1,15 +1,6 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
-import {
-  above,
-  ancestor,
-  type Block,
-  contains,
-  type Entry,
-  firstBits,
-  forkOf,
-  genesis,
-  workOf,
-} from '../protocol/block.ts'
+import { above, ancestor, type Block, contains, type Entry, firstBits, forkOf, workOf } from '../protocol/block.ts'
+import { genesis } from '../protocol/genesis.ts'
 import { MERCHANT, shareOf } from '../protocol/config.ts'
 import { isBroken } from '../protocol/mining.ts'
 import { ruledBits } from '../protocol/rules.ts'

@@ -1,7 +1,7 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import { above, type Entry } from '../protocol/block.ts'
 import type { NodeState } from '../protocol/state.ts'
-import type { Receipt } from '../protocol/wallet.ts'
+import type { Receipt } from '../protocol/wallet-state.ts'
 import type { Chain } from '../types.ts'
 
 export function nodeState(world: World<Chain>, id: ProcessId): NodeState | null {

@@ -51,17 +51,13 @@ function useMeasured(study: Props['study'], share: number) {
   return { ...measured, start }
 }
 
-function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: number }) {
+function Odds({ view, plan, study, share }: Props & { share: number }) {
+  const { card, narrow } = plan
   const { confirmations } = view.config
-  const odds = useMemo(() => Array.from({ length: MOST }, (_, i) => overtakes(share, i + 1).ahead), [share])
   const now = useMemo(() => overtakes(share, confirmations).ahead, [share, confirmations])
   const { text, shares, start } = useMeasured(study, share)
   const measured = shares?.[confirmations - 1]
   const [words, middle] = [card.x + (narrow ? 12 : 170), card.y + card.height / 2]
-  const from = narrow ? card.x + 8 : card.x + Math.max(card.height > 120 ? 470 : 520, card.width * 0.44)
-  const step = (card.x + card.width - (narrow ? 8 : 20) - from) / MOST
-  const floor = card.y + card.height - (narrow ? 22 : 30)
-  const unit = (card.height - (narrow ? 96 : 60)) / Math.max(odds[0] ?? 1, ...(shares ?? []))
   return (
     <g className="chain-odds">
       {narrow ? (
@@ -78,9 +74,6 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
               measured {percent(measured)}
             </text>
           )}
-          <text className="note end" x={from} y={floor + 17}>
-            confirmations
-          </text>
           <text x={words} y={middle - 24}>
             The odds that {percent(share)} of the hash power
           </text>
@@ -95,6 +88,27 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
           <text className="chain-action">{text}</text>
         </Mark>
       </Marks>
+      <Bars plan={plan} share={share} shares={shares} confirmations={confirmations} />
+    </g>
+  )
+}
+
+/** A bar for the formula and a dot for the measured share, for each number of confirmations. */
+function Bars(props: { plan: TreePlan; share: number; shares: number[] | undefined; confirmations: number }) {
+  const { share, shares, confirmations } = props
+  const { card, narrow } = props.plan
+  const odds = useMemo(() => Array.from({ length: MOST }, (_, i) => overtakes(share, i + 1).ahead), [share])
+  const from = narrow ? card.x + 8 : card.x + Math.max(card.height > 120 ? 470 : 520, card.width * 0.44)
+  const step = (card.x + card.width - (narrow ? 8 : 20) - from) / MOST
+  const floor = card.y + card.height - (narrow ? 22 : 30)
+  const unit = (card.height - (narrow ? 96 : 60)) / Math.max(odds[0] ?? 1, ...(shares ?? []))
+  return (
+    <>
+      {!narrow && (
+        <text className="note end" x={from} y={floor + 17}>
+          confirmations
+        </text>
+      )}
       {odds.map((value, i) => {
         const [x, dot] = [from + (i + 0.5) * step, shares?.[i]]
         const style = i + 1 === confirmations ? 'mid chain-strong' : 'mid note'
@@ -119,7 +133,7 @@ function Odds({ view, plan: { card, narrow }, study, share }: Props & { share: n
           </g>
         )
       })}
-    </g>
+    </>
   )
 }
 
