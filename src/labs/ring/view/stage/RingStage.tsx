@@ -155,7 +155,8 @@ function markOf(
   // On the band, the line past the owners carries the signs, and a tag would cover keys.
   const isTagged =
     part !== null && part.value !== '–' && (!geometry.onBand || (!geometry.labelled && part.sign === 'bad'))
-  const value = isTagged ? part.value : undefined
+  const isRoomy = view.circle === null && view.ranges === null && geometry.server > 28 && part?.says.includes(' = ')
+  const value = isTagged ? (isRoomy ? part.says : part.value) : undefined
   return {
     id,
     index,

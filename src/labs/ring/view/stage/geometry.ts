@@ -50,7 +50,7 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
   const { area, card } = divide(room, places.length)
   const half = Math.min(area.width, area.height) / 2
   const small = half < (onBand ? 250 : 280)
-  const ring = Math.max(50, half - (!hasBand ? 44 : small ? 54 : onBand ? 84 : 58))
+  const ring = Math.max(50, half - (!hasBand ? clamp(half * 0.27, 48, 76) : small ? 54 : onBand ? 84 : 58))
   const band = clamp(ring * 0.125, 14, 32)
   const largest = clamp(ring * (onBand || !hasBand ? 0.17 : 0.14), 19, 44)
   const server = clamp(Math.min(largest, (ring * 2.1) / places.length), 3, 44)
