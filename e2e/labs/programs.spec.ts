@@ -49,6 +49,14 @@ test('a program is written on the page and tested, and a failed test opens the r
   await expect(program).not.toContainText('save(self.seen)')
 })
 
+test('the opening scene’s instruction, followed literally, passes the tests', async ({ lab, page }) => {
+  await lab.open('?scenario=workbench/intro')
+  await page.getByRole('textbox', { name: 'Program' }).locator('.cm-line').nth(3).click()
+  await page.keyboard.type('reply(m, { echo: m.echo })')
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  await expect(lab.caption).toContainText('All 2 tests pass', { timeout: 30_000 })
+})
+
 test('hints come one at a time, and the reference opens beside the code', async ({ lab, page }) => {
   await lab.open('?lab=workbench')
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click()

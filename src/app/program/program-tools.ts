@@ -58,7 +58,7 @@ function replace(code: string): void {
   useStore.setState({ frame })
 }
 
-/** Executes a failed test's run, so that the checks list the failure, and plays it from its first command. */
+/** Opens a failed test's run at its failure. One that passes, or that has a pause, plays from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
   if ((await openScenario(scenario)) !== null) return
   actions.pause()
@@ -66,6 +66,8 @@ async function open(scenario: ScenarioFile): Promise<void> {
   const { generation } = get()
   await nextFrame()
   if (get().generation !== generation) return
+  const [failure] = get().violations
+  if (failure !== undefined && !scenario.script?.some(({ pause }) => pause)) return actions.seek(failure.at)
   actions.seek((parseDuration(scenario.script?.[0]?.at ?? '0ms') ?? 0) - ms(100))
   actions.play()
 }

@@ -23,7 +23,7 @@ setup:
 script:
   - at: 0ms
     title: Two consumers join a group, and its coordinator shares out the partitions.
-    say: New records keep arriving at the end of each partition.
+    say: Each partition numbers its records with offsets. New ones arrive at the end.
   - when: c1 reads 3 partitions and c2 reads 3 partitions
     delay: 250ms
     title: Each partition has one reader in the group, so the two share the work.

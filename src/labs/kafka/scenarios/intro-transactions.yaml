@@ -16,7 +16,7 @@ script:
     do: [{ begin: w1 }, { send: debit, to: p0, as: debit }, { send: credit, to: p1, as: credit }]
   - when: debit succeeded and credit succeeded
     title: Both records are stored, but the consumer may not read them yet.
-    say: "Try this: commit the transaction, or abort it."
+    say: "Try this: commit the transaction, or abort it. What does the consumer get?"
     pause: true
 expect:
   - eventually debit succeeded and credit succeeded and p0 has an open transaction and not c1 has read debit

@@ -21,8 +21,6 @@ script:
     title: “fox” is acknowledged, but only Broker 1 has it so far.
     say: "Try this: crash the leader. Is “fox” lost?"
     pause: true
-  - { at: 1000ms, do: { send: jumps } }
-  - { at: 1850ms, do: { send: over } }
 expect:
   - eventually fox succeeded and not fox is on b2 and not fox is on b3
   - eventually c1 has read brown

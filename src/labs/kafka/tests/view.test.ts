@@ -157,9 +157,13 @@ it.each([
   [
     'classic',
     'Rebalancing: everyone stops until the partitions are shared out.',
-    'p2 moved to Consumer 2; p4 and p5 to Consumer 3',
+    'All partitions paused: p2 moved to Consumer 2; p4 and p5 to Consumer 3',
   ],
-  ['consumer', 'Rebalancing: only p2 and p5 are paused.', 'p2 and p5 moved to Consumer 3'],
+  [
+    'consumer',
+    'Rebalancing: only p2 and p5 are paused.',
+    'Only 2 of 6 partitions paused: p2 and p5 moved to Consumer 3',
+  ],
 ] as const)('the caption follows a rebalance with the protocol %s', (group, during, after) => {
   const setup = { poem: false, group, partitions: 6, consumers: 3, members: 2 }
   const { simulation, view } = run(1, 2000, setup, [{ type: 'act', process: 'c3', action: { type: 'subscribe' } }])
@@ -169,7 +173,7 @@ it.each([
     texts.push(...view().groups.map((one) => groupCaption(view(), one).text))
   }
   expect(texts).toContain(during)
-  expect(texts.at(-1)).toBe(`Rebalanced: ${after}.`)
+  expect(texts.at(-1)).toBe(`${after}.`)
 })
 
 it('the opening scene waits at a moment at which a crash of the leader loses “fox”', async () => {

@@ -22,7 +22,7 @@ script:
     delay: 18ms
     pause: true
     title: All four vote yes. Now only the coordinator may decide.
-    say: Click “Crash after votes”. Or press Play to see the commit.
+    say: Click “Crash after votes”. Can they finish alone? Or press Play to see the commit.
 expect:
   - latte was served
   - always no violation

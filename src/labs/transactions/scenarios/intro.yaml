@@ -19,7 +19,7 @@ setup:
 script:
   - at: 1ms
     pause: true
-    title: One doctor must stay on call. Alice and Bob both want to go home.
+    title: One doctor must stay on call. Alice (T1) and Bob (T2) both want to go home.
     say: Each checks first. Click the statements marked ▶, taking turns. Does anybody stay?
 expect:
   - always no violation

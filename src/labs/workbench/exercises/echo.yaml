@@ -8,10 +8,13 @@ starter: |
   server({
     on: {
       echo(self, m) {
-        // reply(m, { … }) answers the message m.
+        
       },
     },
   })
+
+  // m is the request, and m.echo is its value.
+  // reply(m, { … }) answers it.
 checks: [Same Back, Answered]
 tests:
   - { title: No faults, seeds: 1..10, faults: quiet }

@@ -1,15 +1,19 @@
 format: 1
 lab: workbench
 title: "Exercise 1: Echo"
-about: The first exercise, with three idle servers. Finish the program, and run its tests.
+about: The first exercise, with one request to an example server. Finish the program, and run its tests.
 topic: basics
 seed: 1
-servers: 3
-setup: { config: { exercise: echo } }
+servers: 1
+speed: 0.1
+setup: { config: { exercise: echo }, network: { latency: 100ms } }
 script:
-  - at: 10ms
-    title: Write the program that every server runs, and test it against crashes.
-    say: "Try this: add reply(m, { echo: m.echo }) on line 4, then run the tests."
+  - at: 1ms
+    title: A client sends 7 to an example server.
+    do: { ask: echo echo=7, client: c0 }
+  - at: 145ms
+    title: The example server sends 7 back. Can your program do the same?
+    say: "Type reply(m, { echo: m.echo }) on the empty line 4, then click “Run tests”."
     pause: true
 expect:
   - always no violation

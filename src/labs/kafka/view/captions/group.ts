@@ -38,12 +38,14 @@ export function groupCaption(view: KafkaView, group: GroupView): Caption {
       text: 'With more consumers than partitions, some stay idle.',
       hint: 'Try this: click a consumer and crash it.',
     }
+  const count =
+    protocol === 'classic' || moves.length === shares.length ? 'All' : `Only ${moves.length} of ${shares.length}`
   return moves.length === 0
     ? {
         text: 'Each partition has exactly one reader in the group.',
         hint: 'Try this: add a consumer, or click one and crash it.',
       }
-    : { text: `Rebalanced: ${movesText(moves, 'moved')}.`, hint }
+    : { text: `${count} partitions paused: ${movesText(moves, 'moved')}.`, hint, tone: 'good' }
 }
 
 /** “p2 moved to Consumer 2; p4 and p5 to Consumer 3”. */

@@ -45,7 +45,7 @@ export function transactionCaption(
   if (last?.state === 'committed')
     return {
       text: `Committed: the consumer gets ${quoted(last.values) || 'nothing new'}.`,
-      hint: 'Try this: begin another one, send, and abort it.',
+      hint: 'Kafka keeps order only within a partition. Try this: begin again, send, and abort.',
       tone: 'good',
     }
   if (last?.state === 'aborted')

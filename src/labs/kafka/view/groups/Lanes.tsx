@@ -13,7 +13,7 @@ import { Envelope, Flag } from '../parts/icons.tsx'
 import { memoByValue } from '../parts/memo-by-value.ts'
 import { setStageMode } from '../selection.ts'
 import type { GroupPlan } from './group-plan.ts'
-import type { Share } from './shares.ts'
+import { isRebalancing, type Share, showsOffsets } from './shares.ts'
 
 /** The card behind the partitions, with a key to their marks. */
 export const PartitionsCard = memoByValue(function PartitionsCard({ card, narrow }: { card: Box; narrow: boolean }) {
@@ -31,26 +31,26 @@ export const PartitionsCard = memoByValue(function PartitionsCard({ card, narrow
       <g transform={`translate(${key.x} ${key.y})`}>
         {!narrow && (
           <>
-            <rect width={22} height={18} rx={5} fill={hueSoft(1)} />
+            <rect width={22} height={18} rx={5} fill="none" stroke={hueColor(1)} strokeDasharray="4 3" />
             <text className="note" x={30} y={14}>
-              read
+              read, not committed
             </text>
-            <rect x={80} width={22} height={18} rx={5} fill="var(--dim)" />
-            <text className="note" x={110} y={14}>
-              not read yet
+            <rect x={184} width={22} height={18} rx={5} fill="var(--dim)" />
+            <text className="note" x={214} y={14}>
+              not read
             </text>
           </>
         )}
-        <Flag x={narrow ? 0 : 216} height={18} />
-        <text className="note" x={narrow ? 20 : 238} y={14}>
+        <Flag x={narrow ? 0 : 296} height={18} />
+        <text className="note" x={narrow ? 20 : 318} y={14}>
           committed offset
         </text>
-        {card.width > 620 && (
-          <text className="note end" x={card.width - 60} y={14}>
-            lag = records after the flag
-          </text>
-        )}
       </g>
+      {!narrow && (
+        <text className="note end" x={card.x + card.width - 28} y={card.y + (isLow ? 27 : 44)}>
+          lag = records after the flag
+        </text>
+      )}
     </>
   )
 })
@@ -63,6 +63,7 @@ interface LanesProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
 
 /** Each partition's newest records, committed offset and lag. A press shows its replicas. */
 export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
+  const isSettled = !isRebalancing(group, shares) && group.moves.length > 0
   return (
     <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
       {shares.map(({ partition, readers, next }, i) => {
@@ -81,7 +82,7 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
         const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${lag}`
         const records = (shownCopy(partition)?.cells ?? [])
           .filter(({ offset }) => offset < highWatermark)
-          .map(({ offset, value }) => ({ offset, value }))
+          .map(({ offset, value }) => ({ offset, value: showsOffsets(view) ? String(offset) : value }))
         return (
           lane && (
             <Mark key={id} id={id} label={label} onPress={open}>
@@ -91,6 +92,10 @@ export function Lanes({ view, setWindow, group, shares, plan }: LanesProps) {
                 read={reading?.done ?? saved}
                 hue={holder ? consumerHue(holder) : null}
                 readHue={readers[0] ? consumerHue(readers[0]) : null}
+                saved={saved}
+                wasPaused={
+                  isSettled && (group.protocol === 'classic' || group.moves.some((one) => one.partition === id))
+                }
                 isPaused={readers.length === 0}
               />
             </Mark>
@@ -114,10 +119,14 @@ interface LaneProps {
   hue: number | null
   readHue: number | null
   isPaused: boolean
+  /** It paused in the last rebalance. */
+  wasPaused: boolean
+  /** The committed offset. */
+  saved: number
 }
 
 const Lane = memoByValue(function Lane(props: LaneProps) {
-  const { id, lane, narrow, records, read, lag, hue, readHue, isPaused } = props
+  const { id, lane, narrow, records, read, lag, hue, readHue, isPaused, wasPaused, saved } = props
   const { box, slots, port } = lane
   const isSlim = box.width < 50
   const name = narrow ? { x: port.x, y: box.y + 20 } : { x: box.x + 28, y: port.y + 7 }
@@ -125,6 +134,7 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
   return (
     <g
       className="kafka-lane"
+      data-was-paused={wasPaused || undefined}
       data-paused={isPaused || undefined}
       style={{ color: hueColor(hue), '--reader': hueColor(readHue), '--soft': hueSoft(readHue) } as object}
     >
@@ -143,7 +153,11 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
       <Presence>
         {records.slice(0, slots.length).map(({ offset, value }, i) => (
           <Appear key={offset} {...middleOf(slots[i] as Box)}>
-            <Letter value={value} isRead={offset < read} slot={slots[i] as Box} />
+            <Letter
+              value={value}
+              state={offset < saved ? 'committed' : offset < read ? 'read' : undefined}
+              slot={slots[i] as Box}
+            />
           </Appear>
         ))}
       </Presence>
@@ -151,6 +165,11 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
       <text className={narrow ? 'kafka-lag mid' : 'kafka-lag end'} {...count} style={{ fontSize: narrow ? 14 : 17 }}>
         {isSlim ? lag : `lag ${lag}`}
       </text>
+      {wasPaused && !narrow && box.height >= 56 && (
+        <text className="note end" x={port.x - 16} y={port.y - 16}>
+          was paused
+        </text>
+      )}
       <g
         className="kafka-port"
         transform={`translate(${port.x} ${port.y}) scale(${narrow || box.height < 50 ? 0.75 : 1})`}
@@ -163,10 +182,18 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
 })
 
 /** A record shows its value if that is short, and is an envelope otherwise. */
-function Letter({ value, isRead, slot: { width, height } }: { value: string; isRead: boolean; slot: Box }) {
+function Letter({
+  value,
+  state,
+  slot: { width, height },
+}: {
+  value: string
+  state: 'committed' | 'read' | undefined
+  slot: Box
+}) {
   const size = height > 36 ? 15 : 14
   return (
-    <g className="kafka-letter" data-read={isRead || undefined}>
+    <g className="kafka-letter" data-read={state}>
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(10, height / 4)} />
       {textWidth(value, size) < width + 2 && height >= 18 ? (
         <text y={5} style={{ fontSize: size }}>
@@ -194,7 +221,7 @@ function Committed({ lane: { slots, box }, flag, narrow }: LaneProps) {
   return (
     <Move x={slot.x + slot.width + 3} y={slot.y - 2.5 + past * (slot.height + 5)}>
       <path className="kafka-flag" d={`M0 0h${-slot.width - 3}`} />
-      {box.width > 50 && place > 0 && <Flag y={-16} height={22} size={0.72} />}
+      {box.width > 50 && <Flag y={-16} height={22} size={0.72} />}
     </Move>
   )
 }

@@ -16,7 +16,7 @@ import { Laptop, Machine } from '../parts/icons.tsx'
 import { spotOf } from '../parts/log-plan.ts'
 import { memoByValue } from '../parts/memo-by-value.ts'
 import { type GroupPlan, toMember } from './group-plan.ts'
-import { isRebalancing, seated, type Share } from './shares.ts'
+import { isRebalancing, seated, type Share, showsOffsets } from './shares.ts'
 
 export function GroupBox({ group, shares, plan }: { group: GroupView; shares: readonly Share[]; plan: GroupPlan }) {
   const { narrow, group: box } = plan
@@ -75,7 +75,7 @@ export function Members({ view, world, shares, plan }: Shown & { shares: readonl
         const reads = shares.filter(({ readers }) => readers.includes(id)).map(({ partition }) => partition.id)
         const gets = shares.filter(({ next }) => next === id).map(({ partition }) => partition.id)
         const card = { id, status, box, label: describe(view, world, id), isReading: reads.length > 0 }
-        const got = recent.slice(-5).map(({ value }) => wordOf(value))
+        const got = showsOffsets(view) ? [] : recent.slice(-5).map(({ value }) => wordOf(value))
         return <Member key={id} {...card} doing={doingOf(consumer, reads, gets, box.width)} got={got} />
       })}
     </Presence>

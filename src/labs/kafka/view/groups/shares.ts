@@ -30,5 +30,8 @@ export const sharesOf = (view: KafkaView, { members, state }: GroupView): readon
 export const seated = ({ consumers }: KafkaView): readonly ConsumerView[] =>
   consumers.filter(({ state, status }) => state !== 'outside' || status === 'down')
 
+/** The values of several producers arrive in no order, so their records show offsets instead. */
+export const showsOffsets = ({ producers }: KafkaView): boolean => producers.length > 2
+
 export const isRebalancing = ({ state }: GroupView, shares: readonly Share[]): boolean =>
   state !== 'empty' && (state !== 'stable' || shares.some(({ readers }) => readers.length === 0))

@@ -27,13 +27,18 @@ export function Clients({ view, world, plan }: { view: KafkaView; world: WorldVi
       )
     )
   }
-  const reads = view.transactions !== null && plan.narrow ? (world.config as KafkaConfig).isolation : 'has read'
+  const reads = ({ recent }: ConsumerView) =>
+    view.transactions !== null && plan.narrow
+      ? (world.config as KafkaConfig).isolation
+      : recent.length > 0
+        ? 'has read'
+        : 'nothing read'
   return (
     <>
       {view.producers.map((one) =>
         paper(one, view.producers.length, one.isFenced ? 'fenced' : 'receipts', receiptsOf(view, one, lost)),
       )}
-      {view.consumers.map((one) => paper(one, view.consumers.length, reads, readBy(view, one, lost)))}
+      {view.consumers.map((one) => paper(one, view.consumers.length, reads(one), readBy(view, one, lost)))}
     </>
   )
 }

@@ -25,7 +25,7 @@ export const Log = memoByValue(function Log({ label, partition, slots, records, 
     selection?.type === 'record' && selection.partition === partition && selection.offset === offset
   return (
     <Marks label={label} ids={records.map(({ offset }) => String(offset))}>
-      {slots.slice(0, places).map((slot) => (
+      {slots.slice(records.length, places).map((slot) => (
         <rect key={`${slot.x} ${slot.y}`} className="kafka-slot" {...slot} rx={Math.min(12, slot.height / 4)} />
       ))}
       <Presence>

@@ -40,8 +40,6 @@ export function readBy(view: KafkaView, { recent, readings }: ConsumerView, lost
     const key = `${one.partition} ${one.offset} ${one.epoch}`
     return { key, word: wordOf(one.value), hue: hueOf(view, one), state: 'read' }
   })
-  if (view.transactions?.blocked.length && readings.some(({ lag }) => lag > 0))
-    lines.push({ key: 'blocked', word: 'waits', hue: null, state: 'waiting' })
   const loss = lost.findLast(({ partition }) => readings.some((one) => one.partition === partition))
   const isOf = (one: (typeof recent)[number]) => one.producer === loss?.producer
   if (loss === undefined || recent.some((one) => isOf(one) && one.line === loss.line)) return unique(lines)

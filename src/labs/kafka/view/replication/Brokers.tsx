@@ -65,8 +65,8 @@ function Broker({ view, world, plan, broker, row }: Shown & { broker: BrokerView
         places={replica === undefined || status === 'down' || next ? 0 : row.slots.length}
       />
       {next && (
-        <text className="kafka-lost-word mid" x={middleOf(next).x} y={middleOf(next).y + 7}>
-          lost
+        <text className="kafka-lost-word" x={next.x} y={middleOf(next).y + 7}>
+          {height > width ? '↑ lost' : '← lost'}
         </text>
       )}
     </>

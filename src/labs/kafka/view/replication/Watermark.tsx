@@ -30,7 +30,7 @@ export function Offsets({ view, plan: { rows, area, narrow, corner } }: Shown) {
       )}
       {!narrow && leaderEpoch > 0 && (
         <text className="note" x={corner.width > 160 ? 62 : 16} y={corner.y + 26}>
-          colour = leader epoch
+          one colour per leader
         </text>
       )}
       {rows[0]?.slots.map((slot, i) => (
@@ -136,6 +136,7 @@ const Down = memoByValue(function Down(props: LineProps & { x: number; top: numb
         <path d={`M0 ${top}V${foot + 5}`} />
         <text className={isLeft ? 'end' : ''} x={isLeft ? -12 : 12} y={foot} style={{ fontSize: size }}>
           high watermark
+          {x - area.x > size * 30 && <tspan fontWeight={450}>: consumers read up to here</tspan>}
         </text>
       </Mark>
       {note !== null && room > note.length * 7.4 && (

@@ -41,7 +41,7 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
     tone: status === 'down' ? 'bad' : 'plain',
   }
   const block = view.transactions?.blocked.find((one) => one.partition === id)
-  const stable = block && row.slots[Math.max(0, block.offset - first)]
+  const stable = id === TXNS ? undefined : slotAt(row.slots, Math.max(0, (block?.offset ?? highWatermark) - first))
   const open = () => {
     setStageMode('copies')
     setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
@@ -74,7 +74,9 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
             : lookOf(cell, cell.offset < highWatermark)),
         }))}
       />
-      <Presence>{stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} />}</Presence>
+      <Presence>
+        {stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} blocks={block !== undefined} />}
+      </Presence>
     </g>
   )
 }
@@ -93,8 +95,24 @@ function lookOf(cell: CellView, isReplicated: boolean): RecordLook {
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
 }
 
-/** The last stable offset: a line before the first record of an open transaction. */
-function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card: Box; plan: LogPlan }) {
+/** A slot, or the place after the last one. */
+function slotAt(slots: readonly Box[], i: number): Box | undefined {
+  const [before, last] = slots.slice(-2)
+  return slots[i] ?? (before && last && { ...last, x: 2 * last.x - before.x, y: 2 * last.y - before.y })
+}
+
+/** The last stable offset: a line before the first record of an open transaction, or else at the high watermark. */
+function Stable({
+  slot,
+  card,
+  plan: { narrow, rows, foot },
+  blocks,
+}: {
+  slot: Box
+  card: Box
+  plan: LogPlan
+  blocks: boolean
+}) {
   const apart = (rows[1]?.box.y ?? Infinity) - (rows[0]?.box.y ?? 0) - card.height
   const bottom = card.height + Math.min(24, apart - 4)
   const isLate = slot.x > card.x + card.width - 140
@@ -120,6 +138,7 @@ function Stable({ slot, card, plan: { narrow, rows, foot } }: { slot: Box; card:
           style={{ fontSize: apart > 40 ? 17 : 14 }}
         >
           last stable offset
+          {blocks && card.x + card.width - slot.x > 400 && <tspan fontWeight={450}>: read_committed waits here</tspan>}
         </text>
       )}
     </Appear>

@@ -62,7 +62,7 @@ function viewSaga(world: World<Shop>, ticket: Ticket): TicketView {
   const state = course === 'ended' ? ending : course === 'back' ? 'undoing' : 'open'
   const log = {
     open: `step ${current + 1} of 4`,
-    undoing: 'compensating',
+    undoing: services[due] === 'till' ? 'refund pending' : 'compensating',
     failed: 'cancelled',
     done: 'finished',
     writtenOff: 'finished',

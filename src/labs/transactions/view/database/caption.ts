@@ -59,7 +59,10 @@ function anomalyCaption(
   const cure = excludedFrom === 'serializable' ? 'only SERIALIZABLE' : excludedFrom?.toUpperCase()
   return {
     text: `${capitalize(name)}: ${meaning}.`,
-    hint: cure === undefined ? '' : `In ${system}, ${cure} prevents it. Replay and see.`,
+    hint:
+      cure === undefined
+        ? ''
+        : `${name === 'dirty read' ? '' : 'No serial order fits. '}In ${system}, ${cure} prevents it. Replay and see.`,
     tone: 'bad',
   }
 }

@@ -76,12 +76,12 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
       <g transform={`translate(${box.x + size(52, 27)} 1) scale(${size(100, 58) / 100})`}>
         <Clipboard isDown={isDown} />
       </g>
-      <Label x={x} y={-3} size={size(24, 20)} weight={700} anchor="start">
+      <Label x={x} y={narrow ? -11 : -3} size={size(24, narrow ? 18 : 20)} weight={700} anchor="start">
         Order desk
       </Label>
       <Label
         x={x}
-        y={size(23, 16)}
+        y={narrow ? 7 : size(23, 16)}
         size={size(16, small)}
         tone={isDown ? 'bad' : 'dim'}
         weight={isDown ? 640 : 450}
@@ -89,6 +89,11 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
       >
         {status === 'up' ? role : `${role}, ${isDown ? 'crashed' : status}`}
       </Label>
+      {narrow && (
+        <Label x={x} y={24} size={small} weight={660} anchor="start">
+          {`log: ${ticket?.log ?? 'empty'}`}
+        </Label>
+      )}
       {!narrow && (
         <g transform={`translate(${width / 2 - log.width / 2 - size(15, 5)} 0)`}>
           <rect
@@ -206,17 +211,29 @@ function Belongings({ id, shop, ticket, plan }: PartProps & { id: Service }) {
   )
 }
 
-export function Customer({ customer, shop, plan }: Omit<PartProps, 'ticket'> & { customer: CustomerView }) {
+export function Customer({ customer, shop, ticket, plan }: PartProps & { customer: CustomerView }) {
   const { id, status, place, coins } = customer
   const { size, narrow, small, person, queue, front, foot } = plan
   const top = plan.spots.get(id)?.y ?? 0
   const isRoomy = person.pitch >= 62
   const isLone = !plan.spots.has('c2')
-  const note = place === 'away' || isLone ? `${coins} coins` : 'waits'
+  const isBlocked = place === 'line' && ticket?.blockedSince != null
+  const isRefunded =
+    isLone &&
+    shop.commit === 'saga' &&
+    ticket?.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone')
+  const wait = isBlocked && isRoomy ? 'blocked' : 'waits'
+  const note = place === 'away' || isLone ? `${coins} coins${isRefunded ? ' again' : ''}` : wait
   return (
     <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
       <g transform={`translate(0 ${queue.ground - top}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
         <Person tone={toneOf(id)} />
+        {isBlocked && !narrow && <Sign name="hourglass" tone="warn" y={-162} />}
+        {isRefunded && (
+          <g transform="translate(64 0)">
+            <Coins tone={toneOf(id)} isOpen={false} />
+          </g>
+        )}
       </g>
       <Label
         y={(narrow ? queue.ground + 16 : foot(0).y + front * 0.52) - top}
@@ -226,7 +243,11 @@ export function Customer({ customer, shop, plan }: Omit<PartProps, 'ticket'> & {
         {nameOf(id)}
       </Label>
       {!narrow && (isRoomy || note === 'waits') && (
-        <Label y={foot(0).y + front * 0.83 - top} size={isRoomy ? size(16, small) : small} tone="dim">
+        <Label
+          y={foot(0).y + front * 0.83 - top}
+          size={isRoomy ? size(16, small) : small}
+          tone={isBlocked ? 'warn' : 'dim'}
+        >
           {note}
         </Label>
       )}

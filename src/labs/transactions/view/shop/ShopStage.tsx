@@ -53,7 +53,7 @@ const Picture = memo(
           <Station key={id} id={id} {...props} />
         ))}
         {shop.customers.map((customer) => (
-          <Customer key={customer.id} customer={customer} shop={shop} plan={plan} />
+          <Customer key={customer.id} customer={customer} {...props} />
         ))}
         <Track {...props} blocked={blocked} />
       </>

@@ -146,8 +146,10 @@ function deskRoute({ narrow, desk, foot, art }: FloorPlan, i: number, door: Poin
   const bottom = desk.y + desk.height / 2
   if (narrow) {
     const start = { x: desk.x - desk.width / 2 + 16, y: bottom }
-    const end = i === 0 ? { x: foot(0).x, y: foot(0).y - ART * art - 2 } : { x: 130, y: door.y }
-    return i === 0 ? bent(start, end, 0.04) : around(start, { x: 132, y: bottom + 40 }, end)
+    const end = i === 0 ? { x: foot(0).x, y: foot(0).y - ART * art - 2 } : { x: 142, y: door.y }
+    const route = i === 0 ? bent(start, end, 0.04) : around(start, { x: 142, y: bottom + 40 }, end)
+    // The paths share their start, so a message spends most of its time near its own service.
+    return i === 0 ? route : (share) => route(1 - (1 - share) ** 3)
   }
   if (i === 1 || i === 2) return straight({ x: door.x, y: bottom }, door)
   const y = desk.y + desk.height * 0.1

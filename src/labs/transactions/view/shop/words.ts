@@ -53,9 +53,9 @@ const VOTES = {
   done: 'Voted|yes',
   silent: '',
 }
-const DECISIONS = { none: '', due: 'Prepared', committed: 'Committed', undone: 'Aborted' }
+const DECISIONS = { none: '', due: 'Awaiting|decision', committed: 'Committed', undone: 'Aborted' }
 
-const failed = (times: number): string => `Failed|${['once', 'twice'][times - 1] ?? `${times} times`}`
+const failed = (times: number): string => (times === 1 ? 'First try|failed' : `${times} tries|failed`)
 
 export function firstLabel(
   { service, first, failures }: CellView,
@@ -94,7 +94,7 @@ export function holdingOf(
   if (status !== 'up') return { text: status === 'down' ? 'crashed' : status, isBad: true }
   const broken = machines.filter(({ works }) => !works).length
   if (id === 'bar' && broken > 0)
-    return { text: broken === 1 ? 'one frother broken' : 'broken: espresso only', isBad: true }
+    return { text: broken === 1 ? 'one frother broken' : 'cannot froth milk', isBad: true }
   if (lockedFor !== null)
     return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `locked for ${nameOf(lockedFor)}` }
   if (id === 'till') return { text: `holds ${plural(books.drawer, 'coin')}` }

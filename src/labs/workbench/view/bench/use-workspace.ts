@@ -67,8 +67,9 @@ export function useWorkspace(
       const isReplay = how === 'here' && replay !== null && !tools.hasActed()
       if (isReplay) await showReplay(tools, { ...replay, code: text })
       else useBench.setState({ replay: null })
-      // The opening scene has no requests to replay.
-      if (how === 'afresh' || (name === 'echo' && running === '')) tools.begin(exercise, text)
+      if (how === 'afresh') tools.begin(exercise, text)
+      // The opening scene has only one request, so a new run with a workload follows it.
+      else if (name === 'echo' && running === '') tools.begin({ ...exercise, servers: [1] }, text)
       else if (!isReplay) tools.replace(text)
       startTests(tools, exercise, text)
     },

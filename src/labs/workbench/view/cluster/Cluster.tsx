@@ -1,5 +1,6 @@
 import { memo, useCallback } from 'react'
 import type { ProcessId, Status } from '../../../../kernel/types.ts'
+import { plural } from '../../../../kit/text.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
@@ -11,6 +12,7 @@ import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Crown, Disc, Wire } from '../../../../ui/stage/scene/shapes.tsx'
+import type { WorkbenchConfig } from '../../protocol/config.ts'
 import type { WorkbenchView } from '../../view-model/view-types.ts'
 import { describe, wordingsOf } from '../describe.ts'
 import { type ClusterPlan, clusterPlan } from './cluster-plan.ts'
@@ -23,6 +25,7 @@ const LEAST = () => ({ width: 320, height: 130 })
 export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }) {
   const { view, world, selected, test } = props
   const { server, exchange } = focusOf(view, selected)
+  const isExample = (world.config as WorkbenchConfig).code === ''
   const focus = server?.id ?? ''
   const plan = useCallback((room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus), [focus])
   return (
@@ -34,7 +37,7 @@ export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }
       message={lookOf}
       under={({ servers, r, isRow }) => (
         <>
-          {!isRow && world.cuts.length === 0 && (
+          {!isRow && servers.length > 1 && world.cuts.length === 0 && (
             <path
               className="workbench-ground"
               d={`M${servers.map(({ x, y }) => `${x} ${y}`).join('L')}Z`}
@@ -47,7 +50,7 @@ export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }
     >
       {(laid, { width }) => (
         <>
-          {!laid.isRow && <Heading x={width / 2} test={test} count={view.servers.length} />}
+          {!laid.isRow && <Heading x={width / 2} test={test} count={view.servers.length} isExample={isExample} />}
           <Servers {...props} plan={laid} />
           {server && <Inside server={server} plan={laid} />}
           <Client exchange={exchange} plan={laid} />
@@ -57,8 +60,9 @@ export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }
   )
 }
 
-function Heading({ x, test, count }: { x: number; test: string | null; count: number }) {
-  const title = test ?? (count === 1 ? 'One server runs your program' : `${count} servers run your program`)
+function Heading({ x, test, count, isExample }: { x: number; test: string | null; count: number; isExample: boolean }) {
+  const program = isExample ? 'an example' : 'your program'
+  const title = test ?? (count === 1 ? `One server runs ${program}` : `${count} servers run ${program}`)
   return (
     <>
       <text
@@ -70,7 +74,9 @@ function Heading({ x, test, count }: { x: number; test: string | null; count: nu
         {title}
       </text>
       <text className="note mid" x={x} y={48}>
-        {test === null ? 'each with its own memory and disk' : 'the shortest run that failed this test'}
+        {test === null
+          ? `${count === 1 ? '' : 'each '}with its own memory and disk`
+          : `this test’s shortest failing run, on ${plural(count, 'server')}`}
       </text>
     </>
   )
@@ -94,7 +100,7 @@ function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: Cluste
     const fits = (text: string) => textWidth(text, 13) < r * 1.6
     const sub =
       status === 'up'
-        ? first && wordingsOf(first).find(fits)
+        ? (first ? wordingsOf(first) : ['running']).find(fits)
         : status === 'down' && fits('crashed')
           ? 'crashed'
           : status
@@ -120,7 +126,7 @@ interface DiscProps {
 }
 
 const ServerDisc = memo(function ServerDisc({ id, label, status, leads, term, x, y, r, sub, setAt, dueAt }: DiscProps) {
-  const color = term === null ? (leads ? 'var(--blue)' : 'var(--line-strong)') : hueColor(term)
+  const color = term === null ? 'var(--blue)' : hueColor(term)
   return (
     <Move x={x} y={y}>
       <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, r }}>

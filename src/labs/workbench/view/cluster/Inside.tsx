@@ -16,7 +16,7 @@ export function Inside({ server, plan }: { server: ServerView; plan: ClusterPlan
   const { id, status, fields, disk } = server
   const { inside: box, isSmall } = plan
   const tip = plan.spots.get(id)?.x ?? -1
-  const isBelow = tip > box.x + 12 && plan.servers.length > 2
+  const isBelow = tip > box.x + 12 && plan.servers.length !== 2
   const half = { ...box, width: box.width / 2 }
   const room = half.width - (isSmall ? 50 : 12)
   const [first] = fields
@@ -104,7 +104,7 @@ function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
   )
 }
 
-const TOLD = { waiting: 'waits', ok: 'was told ok', failed: 'was refused', open: 'got no answer' } as const
+const TOLD = { waiting: 'awaits a reply', ok: 'got its reply', failed: 'was refused', open: 'got no answer' } as const
 
 /** One figure for all clients, with a request and its outcome. */
 export function Client({

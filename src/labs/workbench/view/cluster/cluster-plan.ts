@@ -49,7 +49,7 @@ function inRows(area: Box, ids: readonly ProcessId[]) {
 
 function onRing(area: Box, ids: readonly ProcessId[], focus: ProcessId) {
   const across = Math.min(area.width, area.height * 1.2)
-  const r = clamp(Math.min(across / 8, (across * 1.15) / ids.length), 4, 48)
+  const r = clamp(Math.min(across / 8, (across * 1.15) / ids.length), 4, ids.length === 1 ? 68 : 48)
   const first = Math.max(0, ids.indexOf(focus))
   const ring = ringIn(
     inset(area, ids.length < 5 && area.height > 320 ? 36 : 0),

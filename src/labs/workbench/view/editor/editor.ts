@@ -15,6 +15,7 @@ import {
 import type { Problem } from '../../../../lab/program/problem.ts'
 import { colours, theme } from './editor-theme.ts'
 import { completeWords } from './completions.ts'
+import { emptyBody, endOfEmptyBody } from './empty-body.ts'
 import { markedHandler, markHandler } from './mark-handler.ts'
 
 export interface Editor {
@@ -40,7 +41,7 @@ interface Listeners {
  */
 export function openEditor(place: HTMLElement, text: string, id: string, listeners: Listeners): Editor {
   const root = place.shadowRoot ?? place.attachShadow({ mode: 'open' })
-  const config = { doc: text, extensions: extensions(listeners) }
+  const config = { doc: text, selection: { anchor: endOfEmptyBody(text) ?? 0 }, extensions: extensions(listeners) }
   const before = closed.get(id)
   const state = before?.doc === text ? EditorState.fromJSON(before, config, FIELDS) : EditorState.create(config)
   const view = new EditorView({ root, parent: root, state })
@@ -107,6 +108,7 @@ const extensions = (listeners: Listeners): readonly Extension[] => [
   theme,
   EditorView.lineWrapping,
   markedHandler,
+  emptyBody,
   keymap.of([
     { key: 'Mod-Enter', run: () => (listeners.run(), true) },
     ...closeBracketsKeymap,
