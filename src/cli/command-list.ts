@@ -36,6 +36,7 @@ export const COMMANDS: readonly CommandEntry[] = [
     options: {
       '--seed <S>': 'use this seed instead of the file’s',
       '--config <FILE>': 'use the settings of a real system, such as Kafka’s server.properties',
+      '--input <FILE>': 'for the dataflow lab: count the words of this text',
       '--level <LEVEL>': 'for SQL: replace the isolation levels that the file names',
       '--only <TEST>': 'for a program: the test to run; the first by default',
       ...PROGRAM,

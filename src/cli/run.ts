@@ -1,3 +1,4 @@
+import { decodeText } from '../base/decode-text.ts'
 import { formatInstant } from '../base/units.ts'
 import { runSides } from '../engine/compare/run-sides.ts'
 import { EVENT_LIMIT, runTest } from '../engine/search/exercise.ts'
@@ -7,7 +8,7 @@ import { readScenarioOf, type Scenario } from '../lab/scenario/scenario.ts'
 import type { Sided } from '../lab/comparison/sides.ts'
 import { BadInput } from './bad-input.ts'
 import { stoppedText, wordsOfFailed } from './scenario/failed.ts'
-import { fileOf, KINDS, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
+import { bytesOf, fileOf, KINDS, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
 import { print, printJson, complain } from './print.ts'
 import { attemptOf, isProgram, readSubmission } from './program/read.ts'
 import { configFor } from './scenario/config-file.ts'
@@ -20,6 +21,7 @@ interface Options {
   json?: boolean | undefined
   seed?: string | undefined
   config?: string | undefined
+  input?: string | undefined
   exercise?: string | undefined
   only?: string | undefined
   level?: string | undefined
@@ -46,7 +48,7 @@ export async function runCommand(files: readonly string[], options: Options): Pr
  * `run PROGRAM --exercise NAME [--only TEST] [--seed S]`: runs one test, by default the first, and prints its story.
  */
 async function runProgram(files: readonly string[], options: Options): Promise<number> {
-  refuseOptions(options, ['config', 'level'], `${files[0]}: a program takes its settings from the exercise`)
+  refuseOptions(options, ['config', 'level', 'input'], `${files[0]}: a program takes its settings from the exercise`)
   const submission = await readSubmission('run', files, options.exercise)
   const attempt = await attemptOf(submission)
   const { tests } = submission.exercise
@@ -90,9 +92,9 @@ function refuseOptions(options: Options, names: readonly (keyof Options)[], wher
 async function runFile(file: string, options: Options): Promise<boolean> {
   const opened = await openFile(file)
   if (opened.type === 'run' || opened.type === 'trace')
-    refuseOptions(options, ['seed', 'config'], `${nameOf(file)}: ${KINDS[opened.type]} has its own seed and settings`)
+    refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: ${KINDS[opened.type]} has its own seed and settings`)
   if (opened.type === 'script')
-    refuseOptions(options, ['seed', 'config'], `${nameOf(file)}: SQL runs in its written order`)
+    refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: SQL runs in its written order`)
   else refuseOptions(options, ['level'], `${nameOf(file)}: it sets the isolation level of an SQL file`)
   switch (opened.type) {
     case 'script':
@@ -124,11 +126,13 @@ async function runScenario(file: string, text: string, options: Options): Promis
   if (sided !== null && options.config !== undefined)
     throw new BadInput('--config: expected a scenario of one lab, found two sides')
   if (sided !== null) {
+    refuseOptions(options, ['input'], `${nameOf(file)}: it compares two labs`)
     warnOfUnusedSettings(nameOf(file), text, sided)
     return await runBoth(file, sided, options)
   }
+  const input = options.input === undefined ? {} : { input: await readInput(options.input) }
   const given = options.config === undefined ? null : await configFor(options.config, text, file)
-  const { lab, scenario } = await scenarioIn(text, file, { ...change, ...(given && { configFile: given }) })
+  const { lab, scenario } = await scenarioIn(text, file, { ...change, ...input, ...(given && { configFile: given }) })
   warnOfUnusedSettings(nameOf(file), text, { lab, scenario })
   const configFile = given && withoutUnusedSettings(given, { lab, scenario })
   const done = await runToEnd(lab, scenario).catch((error: unknown) => stoppedText(error))
@@ -147,6 +151,15 @@ async function runScenario(file: string, text: string, options: Options): Promis
   const { lines } = await wordsOfFailed(file, lab, scenario, done, options.config)
   print('', ...lines)
   return false
+}
+
+async function readInput(file: string): Promise<string> {
+  const read = decodeText(await bytesOf(file, 'a text file'), nameOf(file))
+  if (!read.ok) throw new BadInput(read.error)
+  const { textProblem } = await import('../labs/dataflow/protocol/text/corpus.ts')
+  const problem = textProblem(read.value)
+  if (problem !== null) throw new BadInput(`--input: ${nameOf(file)}: ${problem}`)
+  return read.value
 }
 
 /** Two labs under one script: every request with both answers. */

@@ -38,7 +38,6 @@ const SUBJECTS: readonly Subject[] = [
   { name: 'sequential consistency', also: [], closest: 'raft/reads' },
   { name: 'Cristian’s and the Berkeley algorithm', also: ['Cristian', 'Berkeley'], closest: 'clocks/what-came-first' },
   { name: 'remote procedure calls', also: ['RPC', 'gRPC'] },
-  { name: 'MapReduce', also: ['map reduce', 'Hadoop'] },
   { name: 'ZooKeeper', also: ['Zab'] },
 ]
 

@@ -321,7 +321,7 @@ export type LabCommand<T extends LabTypes> =
   | { type: 'act'; process: ProcessId; action: T['action'] }
   | { type: 'fire'; process: ProcessId; timer: T['timer'] }
   | { type: 'join'; process: ProcessSetup }
-  | { type: 'message'; id: MessageId; do: { replace: T['message'] } }
+  | { type: 'message'; id: MessageId; do: 'drop' | { replace: T['message'] } }
   | { type: 'inject'; from: ProcessId; to: ProcessId; message: T['message'] }
 
 export interface LaneStyle {

@@ -57,13 +57,25 @@ export type ScenarioRead =
 export interface ScenarioChange {
   seed?: number
   configFile?: ConfigFile
+  /** Replaces the setting `text`, and the expectations, which are about the scenario's own text. */
+  input?: string
+}
+
+/** Parts of the script that wait for the scenario's own text become optional. */
+function withInput(file: ScenarioFile, text: string): ScenarioFile {
+  return {
+    ...file,
+    setup: { ...file.setup, config: { ...file.setup?.config, text } },
+    ...(file.script && { script: file.script.map((part) => ({ ...part, optional: true })) }),
+    expect: file.setup?.mistakes === undefined ? ['always no violation'] : [],
+  }
 }
 
 /** Finds the lab that a scenario names, and reads it. */
 export async function readScenario(
   labs: LabLoaders,
   value: unknown,
-  { configFile, ...change }: ScenarioChange = {},
+  { configFile, input, ...change }: ScenarioChange = {},
 ): Promise<ScenarioRead> {
   const shape = checkShape(value)
   if (!shape.ok) return refuse(shape.problem.path, shape.problem.why)
@@ -75,7 +87,9 @@ export async function readScenario(
   const unknown = rulesProblem(newest, shape.value)
   if (unknown !== null) return unknown
   const lab = labAt(newest, shape.value.rules?.toString())
-  const file = { ...shape.value, ...change }
+  if (input !== undefined && !lab.settings.some(({ key }) => key === 'text'))
+    return refuse(['lab'], `expected a lab that counts a text, such as dataflow, found “${lab.id}”; leave out --input`)
+  const file = { ...(input === undefined ? shape.value : withInput(shape.value, input)), ...change }
   const scenario =
     configFile === undefined
       ? interpret(lab, file)

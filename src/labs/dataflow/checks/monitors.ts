@@ -1,0 +1,104 @@
+import { type Monitor, monitor } from '../../../check/monitor.ts'
+import type { World } from '../../../kernel/types.ts'
+import { rackOf } from '../protocol/batch/hdfs.ts'
+import { resultOf } from '../protocol/batch/jobs.ts'
+import { type Config, hasJobs, hasStream, stateOf } from '../protocol/config.ts'
+import { corpusOf, trueCount, wordsBetween } from '../protocol/text/corpus.ts'
+import { addUp, pairsOf } from '../protocol/text/words.ts'
+import type { Flow, Note } from '../types.ts'
+import { masterOf, storeOf } from '../view-model/states.ts'
+
+type Memory = Map<string | number, number>
+type Check = (note: Note, memory: Memory, world: World<Flow>) => string | null
+
+const applies = new Map<string, (config: Config) => boolean>()
+export const watches = (name: string, config: Config): boolean => applies.get(name)?.(config) ?? true
+
+function watch(name: string, says: string, when: (config: Config) => boolean, check: Check): Monitor<Flow> {
+  applies.set(name, when)
+  return monitor<Flow, Memory>({
+    name,
+    says,
+    source: 'this lab',
+    on: ['noted'],
+    begin: () => new Map(),
+    copy: (memory) => new Map(memory),
+    watch(memory, event, world) {
+      if (event.type !== 'noted' || !when(world.config)) return null
+      const text = check(event.note, memory, world)
+      return text === null ? null : { text, nodes: [event.process] }
+    },
+  })
+}
+
+function bump(memory: Memory, key: string | number, by = 1): number {
+  memory.set(key, (memory.get(key) ?? 0) + by)
+  return memory.get(key) ?? 0
+}
+
+const rightResult: Check = (note, _memory, world) => {
+  const job = masterOf(world)?.job
+  if (note.type !== 'jobDone' || !job) return null
+  const words = wordsBetween(corpusOf(world.config), 0, job.lines, job.keepCapitals)
+  if (note.words !== words.length) return `The job counts ${note.words} words, but the text has ${words.length}`
+  const truth = addUp(pairsOf(words))
+  const wrong = job.program === 'count' ? undefined : resultOf(job).find(([word, count]) => truth.get(word) !== count)
+  return wrong === undefined ? null : `The job counts “${wrong[0]}” as ${wrong[1]}, but the true count is ${truth.get(wrong[0]) ?? 0}`
+}
+
+const oneResult: Check = (note, memory) => {
+  if (note.type === 'submitted') memory.clear()
+  return note.type === 'committed' && bump(memory, note.part) > 1 ? `Two attempts wrote the output of reducer ${note.part}` : null
+}
+
+const jobsEnd: Check = (note, memory) => {
+  if (note.type === 'outputLost' || note.type === 'submitted') memory.clear()
+  if (note.type !== 'pullFailed' || bump(memory, note.holder) !== 8) return null
+  return `Reducers failed 8 times to fetch from ${note.holder}, and no map runs again`
+}
+
+const copiesApart: Check = (note, _memory, world) => {
+  if (note.type !== 'copyOrdered' || note.holders.length < 2) return null
+  const racks = (ids: readonly string[]) => new Set(ids.map((id) => rackOf(id, world.ids('server')))).size
+  const isTogether = racks([...note.holders, note.to]) === 1 && racks(note.live) === 2
+  return isTogether ? `All replicas of block ${note.block + 1} will be on one rack` : null
+}
+
+const noWordForgotten: Check = (note, open) => {
+  if (note.type === 'split' && !open.has(note.root)) open.set(note.root, note.tuples)
+  if (note.type === 'counted' && open.has(note.root) && bump(open, note.root, -1) === 0) open.delete(note.root)
+  if (open.size > 2000) open.delete(open.keys().next().value ?? 0)
+  if (note.type !== 'treeDone' || !open.has(note.root)) return null
+  return `The acker reports a line as done, but ${open.get(note.root)} of its words are not counted`
+}
+
+const onePlace: Check = (note, places) => {
+  if (note.type !== 'counted') return null
+  const first = places.get(note.word) ?? note.task
+  places.set(note.word, first)
+  return first === note.task ? null : `“${note.word}” is counted by count ${first} and by count ${note.task}`
+}
+
+const countedOnce: Check = (note, furthest, world) => {
+  if (note.type !== 'counted') return null
+  const lines = Math.max(note.line + 1, furthest.get('line') ?? 0)
+  furthest.set('line', lines)
+  const truth = trueCount(corpusOf(world.config), note.word, lines)
+  return note.count > truth ? `“${note.word}” is counted ${note.count} times, but has occurred only ${truth} times` : null
+}
+
+const eachEventOnce: Check = (note, _memory, world) => {
+  const twice = note.type === 'viewLoaded' ? storeOf(world).recent.find(({ line }) => line < note.lines) : undefined
+  return twice === undefined ? null : `Line ${twice.line + 1} is in the batch view and in the speed view`
+}
+
+export const monitors = [
+  watch('Right Result', 'A finished job has the counts that one machine would find.', hasJobs, rightResult),
+  watch('One Result per Part', 'Only one attempt commits each part of the output.', hasJobs, oneResult),
+  watch('Jobs End', 'Reducers do not wait forever for output that is lost.', hasJobs, jobsEnd),
+  watch('Copies Apart', 'A new replica leaves its block on two racks, if both are alive.', hasJobs, copiesApart),
+  watch('No Word Forgotten', 'When a line is reported done, all its words are counted.', hasStream, noWordForgotten),
+  watch('One Place per Word', 'A word always goes to the same count task.', hasStream, onePlace),
+  watch('Counted Once', 'With transaction ids, no count is too high.', (config) => stateOf(config) === 'txid', countedOnce),
+  watch('Each Event Once', 'The batch view and the speed view do not overlap.', ({ system }) => system === 'lambda', eachEventOnce),
+]

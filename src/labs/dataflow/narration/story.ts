@@ -1,0 +1,90 @@
+import { formatDuration } from '../../../base/units.ts'
+import type { Event } from '../../../kernel/event.ts'
+import type { World } from '../../../kernel/types.ts'
+import { listOf, plural, say } from '../../../kit/text.ts'
+import type { Sentence } from '../../../lab/narration/sentence.ts'
+import { isBatch } from '../protocol/config.ts'
+import type { Message, Stage } from '../protocol/messages.ts'
+import { corpusOf } from '../protocol/text/corpus.ts'
+import { commonestFirst, type Row, totalOf } from '../protocol/text/words.ts'
+import type { Flow, Note, Outcome } from '../types.ts'
+import { resultIn } from '../view-model/states.ts'
+
+const taskName = ({ stage, part }: { stage: Stage; part: number }): string =>
+  stage === 'reduce' ? `reducer ${part}` : stage === 'sort' ? 'the sort' : `${stage} ${part + 1}`
+const ranking = (rows: readonly Row[]): string => rows.map(([word, count]) => `${word} ${count}`).join(', ')
+
+export function story(event: Event<Flow>, world: World<Flow>): Sentence | null {
+  const id = 'process' in event ? (event.process ?? '') : ''
+  if (event.type === 'completed') return say(`${id} gets the answer: ${outcomeText(event.outcome).text}`, [id])
+  return event.type === 'noted' ? (jobStory(id, event.note, world) ?? streamStory(id, event.note, world)) : null
+}
+
+function jobStory(id: string, note: Note, world: World<Flow>): Sentence | null {
+  switch (note.type) {
+    case 'submitted': {
+      const skips = note.skipped > 0 ? `, and skips ${plural(note.skipped, 'map')} whose files still exist` : ''
+      return say(`${id} starts job ${note.job} with ${plural(note.stages, 'stage')}${skips}`, [id])
+    }
+    case 'started':
+      if (note.backup) return say(`${note.worker} runs a backup copy of ${taskName(note)}`, [note.worker])
+      return note.again ? say(`${note.worker} runs ${taskName(note)} again`, [note.worker]) : null
+    case 'read':
+      return note.from === 'network' ? say(`${id} reads block ${note.part + 1} over the network`, [id]) : null
+    case 'outputLost':
+      return say(`${note.worker}’s disk is out of reach, so its finished ${listOf(note.tasks.map(taskName), { max: 4 })} must run again`, [note.worker], 'bad')
+    case 'workerLost':
+      return say(`${id} has no heartbeat from ${note.worker} and gives it up`, [id, note.worker])
+    case 'nodeDead':
+      return say(`The name node declares ${note.worker} dead, and copies its blocks`, [id, note.worker])
+    case 'jobDone': {
+      if (!isBatch(world.config)) return null
+      const list = note.commonest.length > 0 ? `: ${ranking(note.commonest)}` : ''
+      return say(`Job ${note.job} counted ${plural(note.words, 'word')} in ${formatDuration(note.took)}${list}`, [id], 'good')
+    }
+    default:
+      return null
+  }
+}
+
+function streamStory(id: string, note: Note, world: World<Flow>): Sentence | null {
+  switch (note.type) {
+    case 'moved':
+      return say(`Nimbus moves ${note.task} from ${note.from} to ${note.to}`, [note.from, note.to])
+    case 'replayed':
+      return say(`Line ${note.line + 1} was not fully acked in time, so the spout replays all its words`, [id], 'bad')
+    case 'streamDone': {
+      if (world.config.system === 'lambda') return null
+      const [counts, truth] = [resultIn(world), totalOf(corpusOf(world.config).truth)]
+      const text = `Counted ${totalOf(counts)} words, and the text has ${truth}: ${ranking(commonestFirst(counts).slice(0, 5))}`
+      return say(text, [id], totalOf(counts) === truth ? 'good' : 'bad')
+    }
+    case 'viewLoaded':
+      return say(`A new batch view covers ${plural(note.lines, 'line')}: ${ranking(note.commonest)}`, [id], 'good')
+    default:
+      return null
+  }
+}
+
+export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'open' } {
+  if (outcome.type === 'unknown') return { text: 'unknown', verdict: 'open' }
+  const { count, exact, of } = outcome
+  return { text: exact === of ? String(count) : `${count} (exact for ${exact} of ${of} lines)`, verdict: 'ok' }
+}
+
+/** Names the tasks or the data of a message. The stages route it by this. */
+export function label(message: Message): string {
+  if (message.type === 'Line') return `to split ${message.task}`
+  if (message.type === 'Word') return `split ${message.source} to count ${message.task}`
+  if (message.type === 'Ack') return `ack by ${message.by}`
+  return message.type === 'Part' && message.file?.startsWith('map') ? `to reducer ${message.part}` : message.type
+}
+
+export function payload(message: Message): string | null {
+  if (message.type === 'Line') return `line ${message.line + 1}`
+  if (message.type === 'Word') return message.word.slice(0, 14)
+  if (message.type !== 'Part') return null
+  // One of the pairs stands for the bundle: the commonest long word.
+  const [row = message.rows[0]] = commonestFirst(message.rows.filter(([word]) => word.length > 3))
+  return row === undefined ? null : `${row[0].slice(0, 12)}, ${row[1]}`
+}

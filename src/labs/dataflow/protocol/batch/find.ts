@@ -1,0 +1,46 @@
+import { seconds } from '../../../../base/units.ts'
+import type { FlowEnv } from '../../types.ts'
+import type { Of } from '../messages.ts'
+import type { Master, Worker } from '../state.ts'
+import { corpusOf, LINES_PER_BLOCK } from '../text/corpus.ts'
+import { readersOf } from './hdfs.ts'
+
+/** After this long, the master answers with what it has. */
+const LIMIT = seconds(1)
+
+/** Scatter: asks one holder of each block. */
+export function scatter(self: Master, client: string, { request, word }: Of<'Ask'>, env: FlowEnv): void {
+  const asked = new Map<string, number[]>()
+  for (let block = 0; block < corpusOf(env.config).blocks; block++) {
+    const readers = readersOf(self, block)
+    const holder = readers[block % readers.length]
+    if (holder !== undefined) asked.set(holder, [...(asked.get(holder) ?? []), block])
+  }
+  const query = ++self.ids
+  self.queries.set(query, { client, request, since: env.elapsed(), count: 0, lines: 0, waits: [...asked.keys()] })
+  for (const [holder, blocks] of asked) env.send(holder, { type: 'Find', query, word, blocks })
+}
+
+export function search(self: Worker, from: string, { query, word, blocks }: Of<'Find'>, env: FlowEnv): void {
+  const corpus = corpusOf(env.config)
+  const held = blocks.filter((block) => self.blocks.includes(block))
+  const isHeld = (line: number) => held.includes(Math.floor(line / LINES_PER_BLOCK))
+  const count = corpus.places.get(word)?.filter(isHeld).length ?? 0
+  env.send(from, { type: 'Found', query, count, lines: corpus.lines.filter((_, line) => isHeld(line)).length })
+}
+
+export function gather(self: Master, from: string, { query, count, lines }: Of<'Found'>, env: FlowEnv): void {
+  const open = self.queries.get(query)
+  if (open?.waits.includes(from) !== true) return
+  const waits = open.waits.filter((id) => id !== from)
+  self.queries.set(query, { ...open, count: open.count + count, lines: open.lines + lines, waits })
+  answerQueries(self, env)
+}
+
+export function answerQueries(self: Master, env: FlowEnv): void {
+  for (const [query, { client, request, since, count, lines, waits }] of self.queries) {
+    if (waits.length > 0 && env.elapsed() - since < LIMIT) continue
+    self.queries.delete(query)
+    env.send(client, { type: 'Answer', request, count, exact: lines, of: corpusOf(env.config).lines.length })
+  }
+}

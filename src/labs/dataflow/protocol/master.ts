@@ -1,0 +1,132 @@
+import { ms, seconds } from '../../../base/units.ts'
+import type { Process } from '../../../kernel/types.ts'
+import type { Flow, FlowEnv } from '../types.ts'
+import { answerQueries, gather, scatter } from './batch/find.ts'
+import { initialBlocks, replicate } from './batch/hdfs.ts'
+import { loseOutput, onDone, onPullFailed, PARENT, submit } from './batch/jobs.ts'
+import { runOf, schedule } from './batch/scheduler.ts'
+import { hasStream, isBatch, LOG } from './config.ts'
+import type { Of, Program } from './messages.ts'
+import type { Master, Peer } from './state.ts'
+import { initialHosts, reassign } from './stream/nimbus.ts'
+import { corpusOf } from './text/corpus.ts'
+
+const TICK = ms(100)
+
+/** HDFS's name node, the job master and Storm's Nimbus in one process. After a restart it submits its job again. */
+export const master: Process<Flow, Master> = {
+  start(durable, env) {
+    const old = durable?.kind === 'master' ? durable : null
+    const peers = env.founders('server').map((id): [string, Peer] => {
+      // The places of blocks are only in memory. After a restart they come from heartbeats.
+      const blocks = old === null ? initialBlocks(id, env) : []
+      return [id, { heardAt: env.elapsed(), boot: 0, lost: false, dead: false, blocks, cached: [] }]
+    })
+    const { boot = 0, jobs = 0, version = 0, hosts = initialHosts(env) } = old ?? {}
+    const rest = { boot: boot + 1, jobs, version, hosts, ids: boot * 1e7 }
+    const self: Master = { kind: 'master', peers: new Map(peers), job: null, queries: new Map(), ...rest }
+    save(self, env)
+    env.setTimer('tick', TICK)
+    if (isBatch(env.config)) env.setTimer('submit', env.config.submitAt)
+    if (env.config.system === 'lambda') env.setTimer('submit', env.config.batchEvery)
+    if (env.config.system !== 'stream') env.setTimer('replicate', seconds(1))
+    return self
+  },
+
+  receive(self, from, message, env) {
+    if (message.type === 'Heartbeat') onHeartbeat(self, from, message, env)
+    else if (message.type === 'Ask') scatter(self, from, message, env)
+    else if (message.type === 'Found') gather(self, from, message, env)
+    else if (message.type === 'PullFailed') onPullFailed(self, message, env)
+    else if (message.type === 'LogEnd' && message.lines > 0) begin(self, 'collect', message.lines, env)
+    else if (message.type === 'Done') {
+      const peer = self.peers.get(from)
+      if (peer?.lost === false) self.peers.set(from, { ...peer, cached: message.cached })
+      onDone(self, from, message, env)
+      schedule(self, env)
+    }
+  },
+
+  expire(self, timer, env) {
+    if (timer === 'tick') tick(self, env)
+    else if (timer === 'replicate') {
+      env.setTimer('replicate', seconds(1))
+      replicate(self, env)
+    } else if (isBatch(env.config)) {
+      if (self.job === null) begin(self, 'collect', corpusOf(env.config).lines.length, env)
+    } else if (self.job?.done !== false) {
+      env.setTimer('submit', env.config.batchEvery)
+      env.send(LOG, { type: 'Poll' })
+    }
+  },
+
+  act(self, action, env) {
+    if (action.type === 'run') begin(self, action.program, corpusOf(env.config).lines.length, env)
+  },
+
+  refusal(self, action, { config }) {
+    if (action.type !== 'run') return 'only a worker can be throttled'
+    if (!isBatch(config)) return 'a stream runs all the time'
+    if (!['count', 'collect', 'top'].includes(action.program)) return 'the program must be count, collect or top'
+    if (config.system === 'mapreduce' && action.program !== 'collect') return 'MapReduce runs only collect'
+    return self.job?.done === false ? 'a job is running' : null
+  },
+
+  copy: (self) => ({
+    ...self,
+    peers: new Map(self.peers),
+    queries: new Map(self.queries),
+    job: self.job && { ...self.job, tasks: self.job.tasks.map((task) => ({ ...task })) },
+  }),
+}
+
+function save({ boot, jobs, hosts, version }: Master, env: FlowEnv): void {
+  env.persist({ kind: 'master', boot, jobs, hosts, version })
+}
+
+function begin(self: Master, program: Program, lines: number, env: FlowEnv): void {
+  if (self.job?.done === false) return
+  submit(self, program, lines, env)
+  save(self, env)
+  schedule(self, env)
+}
+
+function tick(self: Master, env: FlowEnv): void {
+  env.setTimer('tick', TICK)
+  for (const [worker, peer] of self.peers) {
+    const silence = env.elapsed() - peer.heardAt
+    if (!peer.lost && silence > env.config.lostAfter) {
+      self.peers.set(worker, { ...peer, lost: true, cached: [] })
+      env.note({ type: 'workerLost', worker })
+      forget(self, worker, env)
+    } else if (peer.lost && !peer.dead && env.config.system !== 'stream' && silence > env.config.deadAfter) {
+      self.peers.set(worker, { ...peer, dead: true })
+      env.note({ type: 'nodeDead', worker })
+    }
+  }
+  if (hasStream(env.config) && reassign(self, env)) save(self, env)
+  schedule(self, env)
+  answerQueries(self, env)
+}
+
+function forget(self: Master, worker: string, env: FlowEnv): void {
+  for (const task of self.job?.tasks ?? []) task.running = task.running.filter((attempt) => attempt.worker !== worker)
+  loseOutput(self, worker, env)
+}
+
+function onHeartbeat(self: Master, from: string, { boot, blocks, cached, running }: Of<'Heartbeat'>, env: FlowEnv): void {
+  const known = self.peers.get(from)?.boot ?? 0
+  if (known !== 0 && boot !== known) forget(self, from, env)
+  self.peers.set(from, { heardAt: env.elapsed(), boot, lost: false, dead: false, blocks, cached })
+  if (hasStream(env.config) && self.version > 0) env.send(from, { type: 'Assign', version: self.version, hosts: self.hosts })
+  const { job } = self
+  const wanted = new Set<number>()
+  for (const task of job?.tasks ?? []) {
+    const attempt = task.running.find(({ worker }) => worker === from)
+    if (job === null || attempt === undefined) continue
+    wanted.add(attempt.id)
+    if (PARENT[task.stage] !== undefined || !running.includes(attempt.id) || !blocks.includes(task.part))
+      env.send(from, runOf(self, job, task, attempt))
+  }
+  for (const attempt of running) if (!wanted.has(attempt)) env.send(from, { type: 'Kill', attempt })
+}

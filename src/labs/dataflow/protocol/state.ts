@@ -1,0 +1,118 @@
+import type { Hosts, Id, Of, Program, Run, Stage, Word } from './messages.ts'
+import type { Row } from './text/words.ts'
+
+/** The master's knowledge of a worker. */
+export type Peer = Readonly<{
+  heardAt: number
+  boot: number
+  lost: boolean
+  dead: boolean
+  blocks: readonly number[]
+  cached: readonly number[]
+}>
+
+export interface Task {
+  readonly stage: Stage
+  readonly part: number
+  running: readonly Readonly<{ id: number; worker: string; since: number }>[]
+  /** The worker that finished it, or null. */
+  doneOn: string | null
+  /** The worker with which its output was last lost. */
+  lostOn: string | null
+  runs: number
+  took: number
+  waitingSince: number
+  /** The committed output of a task in the last stage. */
+  rows: readonly Row[]
+}
+
+export interface Job {
+  readonly id: number
+  readonly program: Program
+  readonly lines: number
+  readonly keepCapitals: boolean
+  readonly startedAt: number
+  readonly tasks: readonly Task[]
+  done: boolean
+}
+
+export type Query = Readonly<{ client: string; request: number; since: number; count: number; lines: number; waits: readonly string[] }>
+
+export interface Master {
+  readonly kind: 'master'
+  peers: Map<string, Peer>
+  job: Job | null
+  jobs: number
+  /** The last id given to an attempt or a query. */
+  ids: number
+  boot: number
+  queries: Map<number, Query>
+  hosts: Hosts
+  version: number
+}
+
+export interface Attempt {
+  run: Run
+  /** The inputs that have arrived, by source. */
+  got: ReadonlyMap<number, readonly Row[]>
+  pulling: readonly Readonly<{ source: number; holder: string; since: number }>[]
+  /** When its computation ends; null while it waits for input. */
+  endsAt: number | null
+}
+
+export interface Spout {
+  /** Null until the store has said where to continue. */
+  next: number | null
+  end: number
+  turn: number
+  pending: readonly Readonly<{ root: number; line: number; id: Id; old: boolean; again: boolean }>[]
+}
+
+/** `acked` is kept only for the picture. */
+export type Tree = Readonly<{ xor: Id; spout: string | null; old: boolean; acked: readonly number[] }>
+
+export interface Worker {
+  readonly kind: 'worker'
+  boot: number
+  slowdown: number
+  blocks: readonly number[]
+  cached: readonly number[]
+  /** Shuffle files, each with one part for every task of the next stage. */
+  files: Map<string, readonly (readonly Row[])[]>
+  attempts: Map<number, Attempt>
+  finished: Map<number, Of<'Done'>>
+  job: number
+  hosts: Hosts
+  version: number
+  spout: Spout | null
+  trees: Map<number, Tree>
+  counts: Map<string, number>
+  /** The tuples of the latest lines, kept only for the picture. */
+  emitted: readonly (readonly Word[])[]
+}
+
+export type Increment = Readonly<{ word: string; line: number; at: number }>
+export type BatchView = Readonly<{ job: number; lines: number; rows: readonly Row[] }>
+
+export interface Store {
+  readonly kind: 'store'
+  counts: Map<string, number>
+  txids: Map<string, number>
+  saved: number
+  batch: BatchView
+  /** Lambda's speed view: the words that the batch view does not cover. */
+  recent: Increment[]
+  unflushed: Readonly<{ to: string; tuple: Word }>[]
+}
+
+export interface Log {
+  readonly kind: 'log'
+  lines: number
+}
+
+export type Durable = Readonly<
+  | { kind: 'master'; boot: number; jobs: number; hosts: Hosts; version: number }
+  | { kind: 'worker'; boot: number; blocks: readonly number[]; hosts: Hosts; version: number }
+  | { kind: 'store'; counts: readonly Row[]; txids: readonly Row[]; saved: number; batch: BatchView; recent: readonly Increment[] }
+  | { kind: 'log'; lines: number }
+>

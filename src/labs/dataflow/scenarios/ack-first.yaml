@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: dataflow
+title: Acking too early
+about: Words are acked while the store is down.
+topic: Storm
+seed: 1
+setup:
+  config: { system: stream }
+  mistakes: [ackFirst]
+script:
+  - { at: 1s, do: { crash: s1 } }
+expect:
+  - violation of "No Word Forgotten"
+until: 3s

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: dataflow
+title: A lost word, at least once
+about: The tuple “raven” of line 48 is lost. The replay counts the other three words twice.
+topic: Storm
+seed: 1
+setup:
+  config: { system: stream }
+script:
+  - { when: raven of line 48 is in flight, do: { dropWord: raven } }
+expect:
+  - the count is finished and 1093 words are counted and the count of nevermore is 12
+  - always no violation
+until: 29s

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: dataflow
+title: Counts in memory
+about: A crash takes a count task’s totals with it. Acked lines are not replayed.
+topic: Storm
+seed: 1
+setup:
+  config: { system: stream, state: memory }
+script:
+  - { at: 5s, do: { crash: w5 } }
+  - { at: 5500ms, do: { restart: w5 } }
+expect:
+  - the count is finished
+  - always not the result is exact
+  - always no violation
+until: 32s

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: dataflow
+title: Cutting the views by the clock
+about: A line that is replayed late lands in both views.
+topic: Lambda
+seed: 1
+setup:
+  config: { system: lambda }
+  mistakes: [cutByClock]
+script:
+  - { when: gently of line 4 is in flight, do: { dropWord: gently } }
+expect:
+  - violation of "Each Event Once"
+until: 7s

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: dataflow
+title: All replicas on one rack
+about: New replicas are placed without regard to racks.
+topic: MapReduce
+seed: 1
+setup:
+  config: { system: mapreduce, deadAfter: 5s }
+  mistakes: [oneRack]
+script:
+  - { at: 1s, do: { crash: w3 } }
+expect:
+  - violation of "Copies Apart"
+until: 9s

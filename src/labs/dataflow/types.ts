@@ -1,0 +1,47 @@
+import type { Env } from '../../kernel/types.ts'
+import type { Client } from './protocol/client.ts'
+import type { Config } from './protocol/config.ts'
+import type { Answer, Message, Program, Stage } from './protocol/messages.ts'
+import type { Durable, Log, Master, Store, Worker } from './protocol/state.ts'
+import type { Row } from './protocol/text/words.ts'
+import type { FlowView } from './view-model/view-types.ts'
+
+/** The types of this lab, under one name. */
+export type Flow = {
+  config: Config
+  state: Master | Worker | Store | Log | Client
+  durable: Durable
+  message: Message
+  timer: Timer
+  operation: { readonly type: 'find'; readonly word: string }
+  outcome: Outcome
+  action: Action
+  note: Note
+  view: FlowView
+}
+
+export type FlowEnv = Env<Flow>
+export type Timer = 'tick' | 'submit' | 'replicate' | 'heartbeat' | 'emit' | 'rotate' | 'flush' | 'append' | `task ${number}` | `giveUp ${number}`
+export type Outcome = ({ readonly type: 'answer' } & Answer) | { readonly type: 'unknown' }
+export type Action = Readonly<{ type: 'run'; program: Program } | { type: 'throttle'; factor: number }>
+
+type OfTask = { stage: Stage; part: number }
+
+export type Note = Readonly<
+  | { type: 'submitted'; job: number; program: Program; stages: number; skipped: number }
+  | ({ type: 'started'; worker: string; again: boolean; backup: boolean } & OfTask)
+  | ({ type: 'read'; from: 'memory' | 'disk' | 'network' } & OfTask)
+  | ({ type: 'committed'; job: number } & OfTask)
+  | ({ type: 'pullFailed'; holder: string } & OfTask)
+  | { type: 'outputLost'; worker: string; tasks: readonly OfTask[] }
+  | { type: 'workerLost' | 'nodeDead'; worker: string }
+  | { type: 'jobDone'; job: number; took: number; words: number; commonest: readonly Row[] }
+  | { type: 'copyOrdered'; block: number; to: string; holders: readonly string[]; live: readonly string[] }
+  | { type: 'moved'; task: string; from: string; to: string }
+  | { type: 'split'; root: number; tuples: number }
+  | { type: 'counted'; word: string; line: number; root: number; task: number; count: number }
+  | { type: 'treeDone'; root: number }
+  | { type: 'replayed'; line: number }
+  | { type: 'streamDone'; lines: number }
+  | { type: 'viewLoaded'; lines: number; commonest: readonly Row[] }
+>

@@ -1,0 +1,139 @@
+import type { World } from '../../../kernel/types.ts'
+import { rackOf } from '../protocol/batch/hdfs.ts'
+import { lastStage, PARENT, tasksOf } from '../protocol/batch/jobs.ts'
+import { fileName } from '../protocol/batch/tasks.ts'
+import { isBatch, LOG, MASTER } from '../protocol/config.ts'
+import type { Job, Task } from '../protocol/state.ts'
+import { type Corpus, corpusOf, LINES_PER_BLOCK, trueCount } from '../protocol/text/corpus.ts'
+import { partitionOf } from '../protocol/text/partition.ts'
+import { addUp, totalOf } from '../protocol/text/words.ts'
+import type { Flow } from '../types.ts'
+import { isFinished, masterOf, resultIn, storeOf, workerOf, workersOf } from './states.ts'
+import type { FlowView, LineView, Machine, Tally, TaskView } from './view-types.ts'
+
+const FAMOUS = ['nevermore', 'raven', 'door', 'lenore']
+
+export function observe(world: World<Flow>): FlowView {
+  const { system, state, cache, keepCapitals, reducers, text } = world.config
+  const corpus = corpusOf(world.config)
+  const job = masterOf(world)?.job ?? null
+  const store = storeOf(world)
+  const spout = workersOf(world).find((worker) => worker.spout !== null)?.spout
+  const sent = isBatch(world.config) ? corpus.lines.length : Math.max(spout?.next ?? 0, store.saved, store.batch.lines)
+  const counts = countsSoFar(world, job)
+  const line = isBatch(world.config) ? null : lineOf(world, corpus)
+  const tally = (word: string): Tally => ({
+    word,
+    count: counts.get(word) ?? 0,
+    truth: trueCount(corpus, word, sent),
+    task: isBatch(world.config) ? partitionOf(word, reducers, system === 'rdd' ? 'rdd' : 'mapreduce') : partitionOf(word, 3, 'stream'),
+  })
+  const words = new Set([
+    ...(system === 'stream' && line?.isOpen ? line.tuples.slice(0, 12).map(({ word }) => word) : []),
+    ...corpus.commonest.slice(0, 3).map(([word]) => word),
+    ...(system === 'lambda' ? ['The', 'And', 'I', 'Nevermore'].filter((word) => counts.has(word)).slice(0, 2) : []),
+    ...(text === '' ? FAMOUS : []),
+    ...corpus.commonest.slice(3, 24).map(([word]) => word),
+  ])
+  const tallies = [...words].map(tally)
+  const [master, log] = [world.durable(MASTER), world.has(LOG) ? world.durable(LOG) : null]
+  const batch = new Map(store.batch.rows)
+  return {
+    system,
+    state,
+    cache,
+    keepCapitals,
+    reducers,
+    isPoem: text === '',
+    openings: corpus.lines.filter((_, i) => i % LINES_PER_BLOCK === 0).map((first) => first.slice(0, 80)),
+    lines: corpus.lines.length,
+    machines: world.processes.filter(({ role }) => role !== 'client').map(({ id }) => machineOf(world, id)),
+    job: job && { id: job.id, program: job.program, done: job.done, lines: job.lines },
+    tasks: job?.tasks.map((task) => taskOf(world, job, task)) ?? [],
+    tallies,
+    total: { count: totalOf(counts), truth: corpus.words.slice(0, sent).reduce((sum, { length }) => sum + length, 0) },
+    finished: isFinished(world),
+    hosts: master?.kind === 'master' ? master.hosts : {},
+    line,
+    lambda: {
+      appended: log?.kind === 'log' ? log.lines : 0,
+      batchLines: store.batch.lines,
+      sent,
+      rows: tallies.slice(0, 7).map((row) => ({ ...row, batch: batch.get(row.word) ?? 0 })),
+    },
+  }
+}
+
+/** During a job, these are the pairs that the reducers have fetched. */
+function countsSoFar(world: World<Flow>, job: Job | null): ReadonlyMap<string, number> {
+  if (!isBatch(world.config) || job === null || job.done) return resultIn(world)
+  const counts = new Map(resultIn(world))
+  for (const task of tasksOf(job, lastStage(job)))
+    for (const rows of attemptOf(world, task)?.values() ?? []) addUp(rows, counts)
+  return counts
+}
+
+/** The inputs of a task's first attempt, also while its result travels to the master. */
+function attemptOf(world: World<Flow>, { running: [first], doneOn }: Task) {
+  const worker = first === undefined || doneOn !== null ? null : workerOf(world, first.worker)
+  const done = worker?.finished.get(first?.id ?? 0)
+  return done === undefined ? worker?.attempts.get(first?.id ?? 0)?.got : new Map([[-1, done.rows]])
+}
+
+function machineOf(world: World<Flow>, id: string): Machine {
+  const [worker, disk, workers] = [workerOf(world, id), world.durable(id), world.ids('server')]
+  return {
+    id,
+    status: world.status(id),
+    rack: workers.includes(id) ? rackOf(id, workers) : null,
+    slowdown: worker?.slowdown ?? 1,
+    blocks: disk?.kind === 'worker' ? disk.blocks : [],
+    cached: worker?.cached ?? [],
+  }
+}
+
+function taskOf(world: World<Flow>, job: Job, task: Task): TaskView {
+  const { stage, part, runs, lostOn, doneOn, running } = task
+  const fileOf = (one: Task) => workerOf(world, one.doneOn ?? '')?.files.get(fileName(world.config, job.id, one.stage, one.part))
+  const isLost = (one: Task) =>
+    one.stage !== lastStage(job) && (one.doneOn === null ? one.lostOn !== null && one.running.length === 0 : fileOf(one) === undefined)
+  const got = attemptOf(world, task)
+  const worker = doneOn ?? running[0]?.worker ?? lostOn
+  const isDown = doneOn === null && worker !== null && world.status(worker) === 'down'
+  return {
+    stage,
+    part,
+    state: isLost(task) || isDown ? 'lost' : doneOn === null ? (running.length > 0 ? 'running' : 'waiting') : 'done',
+    worker,
+    backups: running.slice(1).map((attempt) => attempt.worker),
+    lostOn,
+    runs,
+    inputs: tasksOf(job, PARENT[stage]).map((parent) => {
+      if (doneOn !== null || got?.has(parent.part) || got?.has(-1)) return 'in'
+      return isLost(parent) ? 'lost' : 'waiting'
+    }),
+    sizes: fileOf(task)?.map((rows) => rows.length) ?? [],
+  }
+}
+
+function lineOf(world: World<Flow>, corpus: Corpus): LineView | null {
+  const workers = workersOf(world)
+  const spout = workers.find((worker) => worker.spout !== null)?.spout
+  const open = spout?.pending.toSorted((a, b) => a.line - b.line)[0]
+  const line = open?.line ?? (spout?.next ?? storeOf(world).saved) - 1
+  if (line < 0) return null
+  const emitted = workers.flatMap((worker) => worker.emitted)
+  const tuples = emitted.findLast(([first]) => (open === undefined ? first?.line === line : first?.root === open.root)) ?? []
+  const tree = workers.map(({ trees }) => trees.get(open?.root ?? -1)).find((one) => one !== undefined)
+  const isDone = open === undefined || world.flights().some(({ message }) => message.type === 'LineDone' && message.root === open.root)
+  const shown = tuples.map(({ word, id, task }) => ({ word, id, task, acked: isDone || (tree?.acked.includes(id[1]) ?? false) }))
+  const missing = shown.filter(({ acked }) => !acked)
+  return {
+    number: line + 1,
+    text: (corpus.lines[line] ?? '').slice(0, 160),
+    isOpen: !isDone,
+    isReplay: open?.again ?? false,
+    tuples: shown.length <= 5 ? shown : shown.filter((tuple, i) => missing.slice(0, 5).includes(tuple) || i < 5 - missing.length),
+    checksum: tree?.xor ?? [0, 0],
+  }
+}

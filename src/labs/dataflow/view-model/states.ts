@@ -1,0 +1,46 @@
+import type { World } from '../../../kernel/types.ts'
+import { resultOf } from '../protocol/batch/jobs.ts'
+import { isBatch, MASTER, stateOf, STORE } from '../protocol/config.ts'
+import type { Master, Store, Worker } from '../protocol/state.ts'
+import { storeFrom } from '../protocol/stream/store.ts'
+import { corpusOf } from '../protocol/text/corpus.ts'
+import { addUp } from '../protocol/text/words.ts'
+import type { Flow } from '../types.ts'
+
+export function masterOf(world: World<Flow>): Master | null {
+  const state = world.state(MASTER)
+  return state?.kind === 'master' ? state : null
+}
+
+export function workerOf(world: World<Flow>, id: string): Worker | null {
+  const state = world.has(id) ? world.state(id) : null
+  return state?.kind === 'worker' ? state : null
+}
+
+export const workersOf = (world: World<Flow>): Worker[] => world.ids('server').flatMap((id) => workerOf(world, id) ?? [])
+
+/** The store's state, or what its disk has while it is down. */
+export function storeOf(world: World<Flow>): Store {
+  if (!world.has(STORE)) return storeFrom(null)
+  const state = world.state(STORE)
+  return state?.kind === 'store' ? state : storeFrom(world.durable(STORE))
+}
+
+/** The counts that the system has at this moment. */
+export function resultIn(world: World<Flow>): ReadonlyMap<string, number> {
+  const job = masterOf(world)?.job
+  if (isBatch(world.config)) return new Map(job ? resultOf(job) : [])
+  if (stateOf(world.config) !== 'memory') return storeOf(world).counts
+  return addUp(workersOf(world).flatMap(({ counts }) => [...counts]))
+}
+
+export function isFinished(world: World<Flow>): boolean {
+  if (isBatch(world.config)) return masterOf(world)?.job?.done === true
+  const { saved, batch } = storeOf(world)
+  return (world.config.system === 'lambda' ? batch.lines : saved) === corpusOf(world.config).lines.length
+}
+
+export function isExact(world: World<Flow>): boolean {
+  const [counts, { truth }] = [resultIn(world), corpusOf(world.config)]
+  return counts.size === truth.size && [...truth].every(([word, count]) => counts.get(word) === count)
+}

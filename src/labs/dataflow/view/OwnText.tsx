@@ -1,0 +1,48 @@
+import { useState } from 'react'
+import { decodeText } from '../../../base/decode-text.ts'
+import { Tool } from '../../../ui/Tool.tsx'
+import { MAX_TEXT_BYTES, textProblem } from '../protocol/text/corpus.ts'
+
+/** A form for the user's own text: pasted, chosen or dropped. An empty text stands for the poem. */
+export function OwnText({ onText }: { onText(text: string): void }) {
+  const [text, setText] = useState('')
+  const [error, setError] = useState<string | null>(null)
+  const submit = (given: string) => {
+    const problem = textProblem(given)
+    if (problem === null) onText(given)
+    else setError(`Text: ${problem}`)
+  }
+  const open = async (file: File | undefined) => {
+    if (file === undefined) return
+    // UTF-32 takes up to four times the bytes of UTF-8.
+    if (file.size > 4 * MAX_TEXT_BYTES + 4) return setError(`${file.name}: expected at most 250 kB of text; use a part of it`)
+    const read = decodeText(new Uint8Array(await file.arrayBuffer()), file.name)
+    if (read.ok) submit(read.value)
+    else setError(read.error)
+  }
+  return (
+    <div className="df-text">
+      <textarea
+        aria-label="Your text"
+        placeholder="Paste a text, or drop a .txt file here (up to 250 kB)"
+        rows={5}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        onDrop={(event) => {
+          if (event.dataTransfer.files.length === 0) return
+          event.preventDefault()
+          event.stopPropagation()
+          void open(event.dataTransfer.files[0])
+        }}
+      />
+      <input type="file" aria-label="Text file" accept=".txt,text/plain" onChange={(event) => void open(event.target.files?.[0])} />
+      {error !== null && <p role="alert">{error}</p>}
+      <Tool uses="setting" className="button primary" onClick={() => submit(text)}>
+        Count this text
+      </Tool>
+      <Tool uses="setting" onClick={() => onText('')}>
+        Count the poem
+      </Tool>
+    </div>
+  )
+}
