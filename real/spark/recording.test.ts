@@ -11,12 +11,15 @@ import type { Flow, Note } from '../../src/labs/dataflow/types.ts'
 import { resultIn } from '../../src/labs/dataflow/view-model/states.ts'
 
 const lines = readFileSync(new URL('recording.tsv', import.meta.url), 'utf8').split(/\r?\n/)
-const recorded = (kind: string) => lines.filter((line) => line.startsWith(`${kind}\t`)).map((line) => line.split('\t').slice(1))
+const recorded = (kind: string) =>
+  lines.filter((line) => line.startsWith(`${kind}\t`)).map((line) => line.split('\t').slice(1))
 
 it('sends each word to the same task as Hadoop, Spark and Storm’s formula', () => {
   expect(recorded('word').length).toBeGreaterThan(440)
   for (const [word = '', ...tasks] of recorded('word')) {
-    const own = [3, 7, 1000].flatMap((parts) => (['mapreduce', 'rdd', 'stream'] as const).map((system) => taskOfWord(word, parts, system)))
+    const own = [3, 7, 1000].flatMap((parts) =>
+      (['mapreduce', 'rdd', 'stream'] as const).map((system) => taskOfWord(word, parts, system)),
+    )
     expect(own, word).toEqual(tasks.map(Number))
   }
 })

@@ -92,7 +92,11 @@ function refuseOptions(options: Options, names: readonly (keyof Options)[], wher
 async function runFile(file: string, options: Options): Promise<boolean> {
   const opened = await openFile(file)
   if (opened.type === 'run' || opened.type === 'trace')
-    refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: ${KINDS[opened.type]} has its own seed and settings`)
+    refuseOptions(
+      options,
+      ['seed', 'config', 'input'],
+      `${nameOf(file)}: ${KINDS[opened.type]} has its own seed and settings`,
+    )
   if (opened.type === 'script')
     refuseOptions(options, ['seed', 'config', 'input'], `${nameOf(file)}: SQL runs in its written order`)
   else refuseOptions(options, ['level'], `${nameOf(file)}: it sets the isolation level of an SQL file`)
@@ -156,9 +160,7 @@ async function runScenario(file: string, text: string, options: Options): Promis
 async function readInput(file: string): Promise<string> {
   const read = decodeText(await bytesOf(file, 'a text file'), nameOf(file))
   if (!read.ok) throw new BadInput(read.error)
-  const { textProblem } = await import('../labs/dataflow/protocol/text/corpus.ts')
-  const problem = textProblem(read.value)
-  if (problem !== null) throw new BadInput(`--input: ${nameOf(file)}: ${problem}`)
+  if (read.value === '') throw new BadInput(`--input: expected a text, but ${nameOf(file)} is empty`)
   return read.value
 }
 

@@ -61,6 +61,12 @@ export interface ScenarioChange {
   input?: string
 }
 
+function inputProblem(lab: AnyLab, text: string): string | null {
+  const setting = lab.settings.find(({ key }) => key === 'text')
+  if (setting === undefined) return `expected a lab that counts a text, such as dataflow, found ${lab.id}`
+  return setting.refusal?.({ text }) ?? null
+}
+
 /** Parts of the script that wait for the scenario's own text become optional. */
 function withInput(file: ScenarioFile, text: string): ScenarioFile {
   return {
@@ -87,8 +93,8 @@ export async function readScenario(
   const unknown = rulesProblem(newest, shape.value)
   if (unknown !== null) return unknown
   const lab = labAt(newest, shape.value.rules?.toString())
-  if (input !== undefined && !lab.settings.some(({ key }) => key === 'text'))
-    return refuse(['lab'], `expected a lab that counts a text, such as dataflow, found “${lab.id}”; leave out --input`)
+  const problem = input === undefined ? null : inputProblem(lab, input)
+  if (problem !== null) return refuse(['--input'], problem)
   const file = { ...(input === undefined ? shape.value : withInput(shape.value, input)), ...change }
   const scenario =
     configFile === undefined

@@ -39,14 +39,23 @@ export const lab: Lab<Flow> = {
     minServers: 4,
     maxServers: 8,
     config: DEFAULT_CONFIG,
-    network: { latency: { type: 'uniform', min: ms(40), max: ms(60) }, loss: 0, duplication: 0, fifo: false, bandwidth: 0 },
+    network: {
+      latency: { type: 'uniform', min: ms(40), max: ms(60) },
+      loss: 0,
+      duplication: 0,
+      fifo: false,
+      bandwidth: 0,
+    },
     disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
     workload: { rate: 1, readShare: 1, keys: 3, distribution: 'uniform' },
     opensAt: seconds(1),
     speed: 0.5,
   },
   processes,
-  workload: (random, _n, { keys }, config) => ({ type: 'find', word: corpusOf(config).commonest[random.int(keys)]?.[0] ?? 'raven' }),
+  workload: (random, _n, { keys }, config) => ({
+    type: 'find',
+    word: corpusOf(config).commonest[random.int(keys)]?.[0] ?? 'raven',
+  }),
   mayReplace: () => 'the machines of a cluster trust each other, so this lab does not forge messages',
   lane: () => ({ weight: 'thin', hue: null, label: 'running' }),
   operationText: ({ word }) => `find ${word}`,
@@ -55,7 +64,12 @@ export const lab: Lab<Flow> = {
   payload,
   hue: (message) => (message.type === 'Part' ? message.source : message.type === 'Word' ? message.place : null),
   observe,
-  topics: [topic('mapreduce', 'MapReduce', 'mapreduce'), topic('spark', 'Spark', 'rdd'), topic('storm', 'Storm', 'stream'), topic('lambda', 'Lambda', 'lambda')],
+  topics: [
+    topic('mapreduce', 'MapReduce', 'mapreduce'),
+    topic('spark', 'Spark', 'rdd'),
+    topic('storm', 'Storm', 'stream'),
+    topic('lambda', 'Lambda', 'lambda'),
+  ],
   settings: SETTINGS,
   monitors,
   watches,
@@ -70,7 +84,12 @@ export const lab: Lab<Flow> = {
   verbs,
   aliases: {},
   story,
-  actionText: (action, id) => (action.type === 'run' ? `ran ${action.program}` : action.factor === 1 ? `restored the speed of ${id}` : `made ${id} ${action.factor} times slower`),
+  actionText: (action, id) =>
+    action.type === 'run'
+      ? `ran ${action.program}`
+      : action.factor === 1
+        ? `restored the speed of ${id}`
+        : `made ${id} ${action.factor} times slower`,
   explain: async () => (await import('./narration/explain.ts')).explainer,
   glossary: async () => (await import('./narration/glossary.ts')).glossary,
 }

@@ -1,8 +1,7 @@
 import type { Env } from '../../kernel/types.ts'
-import type { Client } from './protocol/client.ts'
 import type { Config } from './protocol/config.ts'
 import type { Answer, Message, Program, Stage } from './protocol/messages.ts'
-import type { Durable, Log, Master, Store, Worker } from './protocol/state.ts'
+import type { Client, Durable, Log, Master, Store, Worker } from './protocol/state.ts'
 import type { Row } from './protocol/text/words.ts'
 import type { FlowView } from './view-model/view-types.ts'
 
@@ -21,7 +20,17 @@ export type Flow = {
 }
 
 export type FlowEnv = Env<Flow>
-export type Timer = 'tick' | 'submit' | 'replicate' | 'heartbeat' | 'emit' | 'rotate' | 'flush' | 'append' | `task ${number}` | `giveUp ${number}`
+export type Timer =
+  | 'tick'
+  | 'submit'
+  | 'replicate'
+  | 'heartbeat'
+  | 'emit'
+  | 'rotate'
+  | 'flush'
+  | 'append'
+  | `task ${number}`
+  | `giveUp ${number}`
 export type Outcome = ({ readonly type: 'answer' } & Answer) | { readonly type: 'unknown' }
 export type Action = Readonly<{ type: 'run'; program: Program } | { type: 'throttle'; factor: number }>
 

@@ -46,7 +46,16 @@ export const experiments: readonly Experiment[] = [
     setup: 'One line goes to a crashed split task. Times are multiplied by 30, to match Storm’s timeout of 30 s.',
     trials: { short: 100, long: 2000 },
     prepare: () => replayDelay,
-    figures: [{ ...MEAN, title: 'Mean wait', source: 'Storm’s RotatingMap with 2 buckets: 30 to 60 s', unit: 's', digits: 1, published: 45 }],
+    figures: [
+      {
+        ...MEAN,
+        title: 'Mean wait',
+        source: 'Storm’s RotatingMap with 2 buckets: 30 to 60 s',
+        unit: 's',
+        digits: 1,
+        published: 45,
+      },
+    ],
   },
   {
     id: 'short-ids',
@@ -54,6 +63,15 @@ export const experiments: readonly Experiment[] = [
     setup: 'One line of ten words, with ids of 8 bits.',
     trials: { short: 1000, long: 10_000 },
     prepare: () => earlyZero,
-    figures: [{ ...MEAN, title: 'Lines done too early', source: '1 − (1 − 2⁻⁸)¹¹', unit: 'share', digits: 2, published: 0.0421 }],
+    figures: [
+      {
+        ...MEAN,
+        title: 'Lines done too early',
+        source: '1 − (1 − 2⁻⁸)¹¹',
+        unit: 'share',
+        digits: 2,
+        published: 0.0421,
+      },
+    ],
   },
 ]

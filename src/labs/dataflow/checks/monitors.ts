@@ -43,12 +43,16 @@ const rightResult: Check = (note, _memory, world) => {
   if (note.words !== words.length) return `The job counts ${note.words} words, but the text has ${words.length}`
   const truth = addUp(pairsOf(words))
   const wrong = job.program === 'count' ? undefined : resultOf(job).find(([word, count]) => truth.get(word) !== count)
-  return wrong === undefined ? null : `The job counts “${wrong[0]}” as ${wrong[1]}, but the true count is ${truth.get(wrong[0]) ?? 0}`
+  return wrong === undefined
+    ? null
+    : `The job counts “${wrong[0]}” as ${wrong[1]}, but the true count is ${truth.get(wrong[0]) ?? 0}`
 }
 
 const oneResult: Check = (note, memory) => {
   if (note.type === 'submitted') memory.clear()
-  return note.type === 'committed' && bump(memory, note.part) > 1 ? `Two attempts wrote the output of reducer ${note.part}` : null
+  return note.type === 'committed' && bump(memory, note.part) > 1
+    ? `Two attempts wrote the output of reducer ${note.part}`
+    : null
 }
 
 const jobsEnd: Check = (note, memory) => {
@@ -84,7 +88,9 @@ const countedOnce: Check = (note, furthest, world) => {
   const lines = Math.max(note.line + 1, furthest.get('line') ?? 0)
   furthest.set('line', lines)
   const truth = trueCount(corpusOf(world.config), note.word, lines)
-  return note.count > truth ? `“${note.word}” is counted ${note.count} times, but has occurred only ${truth} times` : null
+  return note.count > truth
+    ? `“${note.word}” is counted ${note.count} times, but has occurred only ${truth} times`
+    : null
 }
 
 const eachEventOnce: Check = (note, _memory, world) => {
@@ -99,6 +105,16 @@ export const monitors = [
   watch('Copies Apart', 'A new replica leaves its block on two racks, if both are alive.', hasJobs, copiesApart),
   watch('No Word Forgotten', 'When a line is reported done, all its words are counted.', hasStream, noWordForgotten),
   watch('One Place per Word', 'A word always goes to the same count task.', hasStream, onePlace),
-  watch('Counted Once', 'With transaction ids, no count is too high.', (config) => stateOf(config) === 'txid', countedOnce),
-  watch('Each Event Once', 'The batch view and the speed view do not overlap.', ({ system }) => system === 'lambda', eachEventOnce),
+  watch(
+    'Counted Once',
+    'With transaction ids, no count is too high.',
+    (config) => stateOf(config) === 'txid',
+    countedOnce,
+  ),
+  watch(
+    'Each Event Once',
+    'The batch view and the speed view do not overlap.',
+    ({ system }) => system === 'lambda',
+    eachEventOnce,
+  ),
 ]

@@ -32,7 +32,11 @@ function jobStory(id: string, note: Note, world: World<Flow>): Sentence | null {
     case 'read':
       return note.from === 'network' ? say(`${id} reads block ${note.part + 1} over the network`, [id]) : null
     case 'outputLost':
-      return say(`${note.worker}’s disk is out of reach, so its finished ${listOf(note.tasks.map(taskName), { max: 4 })} must run again`, [note.worker], 'bad')
+      return say(
+        `${note.worker}’s disk is out of reach, so its finished ${listOf(note.tasks.map(taskName), { max: 4 })} must run again`,
+        [note.worker],
+        'bad',
+      )
     case 'workerLost':
       return say(`${id} has no heartbeat from ${note.worker} and gives it up`, [id, note.worker])
     case 'nodeDead':
@@ -40,7 +44,11 @@ function jobStory(id: string, note: Note, world: World<Flow>): Sentence | null {
     case 'jobDone': {
       if (!isBatch(world.config)) return null
       const list = note.commonest.length > 0 ? `: ${ranking(note.commonest)}` : ''
-      return say(`Job ${note.job} counted ${plural(note.words, 'word')} in ${formatDuration(note.took)}${list}`, [id], 'good')
+      return say(
+        `Job ${note.job} counted ${plural(note.words, 'word')} in ${formatDuration(note.took)}${list}`,
+        [id],
+        'good',
+      )
     }
     default:
       return null

@@ -1,12 +1,8 @@
 import { seconds } from '../../../base/units.ts'
-import { requestClient, type RequestClientState } from '../../../kit/client.ts'
+import { requestClient } from '../../../kit/client.ts'
 import type { Flow } from '../types.ts'
 import { isBatch, MASTER, STORE } from './config.ts'
-
-export interface Client extends RequestClientState<{ readonly type: 'find'; readonly word: string }> {
-  readonly kind: 'client'
-  requests: number
-}
+import type { Client } from './state.ts'
 
 /** Asks how often a word occurs: the master, which asks all workers, or the store of a stream. */
 export const client = requestClient<Flow, Client>({

@@ -114,11 +114,20 @@ function forget(self: Master, worker: string, env: FlowEnv): void {
   loseOutput(self, worker, env)
 }
 
-function onHeartbeat(self: Master, from: string, { boot, blocks, cached, running }: Of<'Heartbeat'>, env: FlowEnv): void {
+function onHeartbeat(
+  self: Master,
+  from: string,
+  { boot, blocks, cached, running }: Of<'Heartbeat'>,
+  env: FlowEnv,
+): void {
   const known = self.peers.get(from)?.boot ?? 0
   if (known !== 0 && boot !== known) forget(self, from, env)
-  self.peers.set(from, { heardAt: env.elapsed(), boot, lost: false, dead: false, blocks, cached })
-  if (hasStream(env.config) && self.version > 0) env.send(from, { type: 'Assign', version: self.version, hosts: self.hosts })
+  // A cache only grows until a restart, so a shorter list is an older one.
+  const before = boot === known ? (self.peers.get(from)?.cached ?? []) : []
+  const newest = before.length > cached.length ? before : cached
+  self.peers.set(from, { heardAt: env.elapsed(), boot, lost: false, dead: false, blocks, cached: newest })
+  if (hasStream(env.config) && self.version > 0)
+    env.send(from, { type: 'Assign', version: self.version, hosts: self.hosts })
   const { job } = self
   const wanted = new Set<number>()
   for (const task of job?.tasks ?? []) {

@@ -42,10 +42,24 @@ export interface Answer {
 }
 
 export type Message = Readonly<
-  | { type: 'Heartbeat'; boot: number; blocks: readonly number[]; cached: readonly number[]; running: readonly number[] }
+  | {
+      type: 'Heartbeat'
+      boot: number
+      blocks: readonly number[]
+      cached: readonly number[]
+      running: readonly number[]
+    }
   | Run
   | { type: 'Kill'; attempt: number }
-  | { type: 'Done'; job: number; attempt: number; stage: Stage; part: number; rows: readonly Row[]; cached: readonly number[] }
+  | {
+      type: 'Done'
+      job: number
+      attempt: number
+      stage: Stage
+      part: number
+      rows: readonly Row[]
+      cached: readonly number[]
+    }
   | { type: 'Pull'; attempt: number; source: number; file: string | null; part: number }
   | { type: 'Part'; attempt: number; source: number; file: string | null; part: number; rows: readonly Row[] }
   | { type: 'PullFailed'; attempt: number; source: number; holder: string }

@@ -1,3 +1,4 @@
+import type { RequestClientState } from '../../../kit/client.ts'
 import type { Hosts, Id, Of, Program, Run, Stage, Word } from './messages.ts'
 import type { Row } from './text/words.ts'
 
@@ -36,7 +37,14 @@ export interface Job {
   done: boolean
 }
 
-export type Query = Readonly<{ client: string; request: number; since: number; count: number; lines: number; waits: readonly string[] }>
+export type Query = Readonly<{
+  client: string
+  request: number
+  since: number
+  count: number
+  lines: number
+  waits: readonly string[]
+}>
 
 export interface Master {
   readonly kind: 'master'
@@ -110,9 +118,21 @@ export interface Log {
   lines: number
 }
 
+export interface Client extends RequestClientState<{ readonly type: 'find'; readonly word: string }> {
+  readonly kind: 'client'
+  requests: number
+}
+
 export type Durable = Readonly<
   | { kind: 'master'; boot: number; jobs: number; hosts: Hosts; version: number }
   | { kind: 'worker'; boot: number; blocks: readonly number[]; hosts: Hosts; version: number }
-  | { kind: 'store'; counts: readonly Row[]; txids: readonly Row[]; saved: number; batch: BatchView; recent: readonly Increment[] }
+  | {
+      kind: 'store'
+      counts: readonly Row[]
+      txids: readonly Row[]
+      saved: number
+      batch: BatchView
+      recent: readonly Increment[]
+    }
   | { kind: 'log'; lines: number }
 >

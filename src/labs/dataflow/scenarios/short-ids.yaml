@@ -9,6 +9,7 @@ fixedSeed: true
 setup:
   config: { system: stream, state: memory }
   mistakes: [shortIds]
+  network: { latency: { uniform: [5ms, 200ms] } }
 script:
   - { at: 0ms, say: "A checksum reaches 0 by chance." }
 expect:

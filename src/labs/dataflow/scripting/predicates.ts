@@ -11,29 +11,82 @@ const tasks = (world: World<Flow>) => masterOf(world)?.job?.tasks ?? []
 const maps = (world: World<Flow>) => tasks(world).filter(({ stage }) => stage === 'map' || stage === 'count')
 
 export const wordInFlight = (world: World<Flow>, word: string, line?: number) =>
-  world.flights().find(({ message }) => message.type === 'Word' && message.word === word && (line ?? message.line + 1) === message.line + 1)
+  world
+    .flights()
+    .find(
+      ({ message }) =>
+        message.type === 'Word' && message.word === word && (line ?? message.line + 1) === message.line + 1,
+    )
 
 export const predicates: readonly Predicate<Flow>[] = [
-  sentence('the count is finished', 'The job is done, all lines are acked, or the batch view covers the text.', isFinished),
+  sentence(
+    'the count is finished',
+    'The job is done, all lines are acked, or the batch view covers the text.',
+    isFinished,
+  ),
   sentence('the result is exact', 'Every word of the whole text has its true count.', isExact),
-  sentence('the count of KEY is NUMBER', 'The result has this count for the word.', (world, [word, n]) => (resultIn(world).get(word ?? '') ?? 0) === Number(n)),
-  sentence('NUMBER words are counted', 'The counts add up to exactly this.', (world, [n]) => totalOf(resultIn(world)) === Number(n)),
+  sentence(
+    'the count of KEY is NUMBER',
+    'The result has this count for the word.',
+    (world, [word, n]) => (resultIn(world).get(word ?? '') ?? 0) === Number(n),
+  ),
+  sentence(
+    'NUMBER words are counted',
+    'The counts add up to exactly this.',
+    (world, [n]) => totalOf(resultIn(world)) === Number(n),
+  ),
   sentence('job NUMBER is done', 'This job, counted from 1, is the latest and has finished.', (world, [n]) => {
     const job = masterOf(world)?.job
     return job?.id === Number(n) && job.done
   }),
-  sentence('NUMBER maps are done', 'The master knows of at least this many finished maps.', (world, [n]) => maps(world).filter(({ doneOn }) => doneOn !== null).length >= Number(n)),
-  sentence('NUMBER maps have started', 'The latest job has started exactly this many attempts that read a block.', (world, [n]) => maps(world).reduce((sum, { runs }) => sum + runs, 0) === Number(n)),
-  sentence('a finished map runs again', 'A map whose output was lost is running.', (world) => maps(world).some(({ lostOn, running }) => lostOn !== null && running.length > 0)),
-  sentence('NUMBER reducers are done', 'At least this many reduce tasks have finished.', (world, [n]) => tasks(world).filter(({ stage, doneOn }) => stage === 'reduce' && doneOn !== null).length >= Number(n)),
-  sentence('no reducer ran twice', 'No reduce task of the latest job has a second attempt.', (world) => tasks(world).every(({ stage, runs }) => stage !== 'reduce' || runs < 2)),
-  sentence('NUMBER partitions are cached', 'Running workers have exactly this many partitions in memory.', (world, [n]) => new Set(workersOf(world).flatMap(({ cached }) => cached)).size === Number(n)),
-  sentence('every block has NUMBER replicas', 'Each block is on exactly this many running workers.', (world, [n]) =>
-    Array.from({ length: corpusOf(world.config).blocks }, (_, block) => workersOf(world).filter(({ blocks }) => blocks.includes(block)).length).every((copies) => copies === Number(n)),
+  sentence(
+    'NUMBER maps are done',
+    'The master knows of at least this many finished maps.',
+    (world, [n]) => maps(world).filter(({ doneOn }) => doneOn !== null).length >= Number(n),
   ),
-  sentence('KEY of line NUMBER is in flight', 'The word’s tuple is on its way to a count task.', (world, [word, n]) => wordInFlight(world, word ?? '', Number(n)) !== undefined),
-  sentence('NUMBER lines are done', 'The spout has saved that at least this many first lines are acked.', (world, [n]) => storeOf(world).saved >= Number(n)),
-  sentence('the batch view covers NUMBER lines', 'The serving layer has a batch view of at least this many lines.', (world, [n]) => storeOf(world).batch.lines >= Number(n)),
+  sentence(
+    'NUMBER maps have started',
+    'The latest job has started exactly this many attempts that read a block.',
+    (world, [n]) => maps(world).reduce((sum, { runs }) => sum + runs, 0) === Number(n),
+  ),
+  sentence('a finished map runs again', 'A map whose output was lost is running.', (world) =>
+    maps(world).some(({ lostOn, running }) => lostOn !== null && running.length > 0),
+  ),
+  sentence(
+    'NUMBER reducers are done',
+    'At least this many reduce tasks have finished.',
+    (world, [n]) =>
+      tasks(world).filter(({ stage, doneOn }) => stage === 'reduce' && doneOn !== null).length >= Number(n),
+  ),
+  sentence('no reducer ran twice', 'No reduce task of the latest job has a second attempt.', (world) =>
+    tasks(world).every(({ stage, runs }) => stage !== 'reduce' || runs < 2),
+  ),
+  sentence(
+    'NUMBER partitions are cached',
+    'Running workers have exactly this many partitions in memory.',
+    (world, [n]) => new Set(workersOf(world).flatMap(({ cached }) => cached)).size === Number(n),
+  ),
+  sentence('every block has NUMBER replicas', 'Each block is on exactly this many running workers.', (world, [n]) =>
+    Array.from(
+      { length: corpusOf(world.config).blocks },
+      (_, block) => workersOf(world).filter(({ blocks }) => blocks.includes(block)).length,
+    ).every((copies) => copies === Number(n)),
+  ),
+  sentence(
+    'KEY of line NUMBER is in flight',
+    'The word’s tuple is on its way to a count task.',
+    (world, [word, n]) => wordInFlight(world, word ?? '', Number(n)) !== undefined,
+  ),
+  sentence(
+    'NUMBER lines are done',
+    'The spout has saved that at least this many first lines are acked.',
+    (world, [n]) => storeOf(world).saved >= Number(n),
+  ),
+  sentence(
+    'the batch view covers NUMBER lines',
+    'The serving layer has a batch view of at least this many lines.',
+    (world, [n]) => storeOf(world).batch.lines >= Number(n),
+  ),
   sentence('OPERATION covers NUMBER lines', 'The answer is exact for this many lines.', (_world, [id, n], seen) => {
     const outcome = seen.outcome(id ?? '').outcome as Outcome | null
     return outcome?.type === 'answer' && outcome.exact === Number(n)

@@ -46,7 +46,9 @@ export const verbs: readonly Verb<Flow>[] = [
     read(word, _options, world) {
       // A scenario is validated at time 0, when nothing is in flight.
       const id = world.now === 0 ? 'w1>w2#1' : wordInFlight(world, word)?.id
-      return id === undefined ? { error: `no tuple “${word}” is in flight` } : { command: { type: 'message', id, do: 'drop' } }
+      return id === undefined
+        ? { error: `no tuple “${word}” is in flight` }
+        : { command: { type: 'message', id, do: 'drop' } }
     },
   },
 ]

@@ -15,12 +15,22 @@ it.each([
   ['rdd', [429, 359, 302]],
   ['stream', [302, 429, 359]],
 ] as const)('spreads the poem over three %s tasks', (system, sizes) => {
-  const tasks = corpusOf({ text: '' }).words.flat().map((word) => taskOfWord(word, 3, system))
+  const tasks = corpusOf({ text: '' })
+    .words.flat()
+    .map((word) => taskOfWord(word, 3, system))
   expect([0, 1, 2].map((task) => tasks.filter((one) => one === task).length)).toEqual(sizes)
 })
 
 it('finds words in any script', () => {
-  expect(wordsOf('‘Tis O’er, 42 ВОРОН-Cafe\u0301 烏鴉x')).toEqual(['tis', "o'er", 'ворон', 'cafe\u0301', '烏', '鴉', 'x'])
+  expect(wordsOf('‘Tis O’er, 42 ВОРОН-Cafe\u0301 烏鴉x')).toEqual([
+    'tis',
+    "o'er",
+    'ворон',
+    'cafe\u0301',
+    '烏',
+    '鴉',
+    'x',
+  ])
 })
 
 it('cuts a long text into at most 18 blocks without losing a word', () => {

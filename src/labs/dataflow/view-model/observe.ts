@@ -26,7 +26,9 @@ export function observe(world: World<Flow>): FlowView {
     word,
     count: counts.get(word) ?? 0,
     truth: trueCount(corpus, word, sent),
-    task: isBatch(world.config) ? partitionOf(word, reducers, system === 'rdd' ? 'rdd' : 'mapreduce') : partitionOf(word, 3, 'stream'),
+    task: isBatch(world.config)
+      ? partitionOf(word, reducers, system === 'rdd' ? 'rdd' : 'mapreduce')
+      : partitionOf(word, 3, 'stream'),
   })
   const words = new Set([
     ...(system === 'stream' && line?.isOpen ? line.tuples.slice(0, 12).map(({ word }) => word) : []),
@@ -94,9 +96,11 @@ function machineOf(world: World<Flow>, id: string): Machine {
 
 function taskOf(world: World<Flow>, job: Job, task: Task): TaskView {
   const { stage, part, runs, lostOn, doneOn, running } = task
-  const fileOf = (one: Task) => workerOf(world, one.doneOn ?? '')?.files.get(fileName(world.config, job.id, one.stage, one.part))
+  const fileOf = (one: Task) =>
+    workerOf(world, one.doneOn ?? '')?.files.get(fileName(world.config, job.id, one.stage, one.part))
   const isLost = (one: Task) =>
-    one.stage !== lastStage(job) && (one.doneOn === null ? one.lostOn !== null && one.running.length === 0 : fileOf(one) === undefined)
+    one.stage !== lastStage(job) &&
+    (one.doneOn === null ? one.lostOn !== null && one.running.length === 0 : fileOf(one) === undefined)
   const got = attemptOf(world, task)
   const worker = doneOn ?? running[0]?.worker ?? lostOn
   const isDown = doneOn === null && worker !== null && world.status(worker) === 'down'
@@ -123,17 +127,28 @@ function lineOf(world: World<Flow>, corpus: Corpus): LineView | null {
   const line = open?.line ?? (spout?.next ?? storeOf(world).saved) - 1
   if (line < 0) return null
   const emitted = workers.flatMap((worker) => worker.emitted)
-  const tuples = emitted.findLast(([first]) => (open === undefined ? first?.line === line : first?.root === open.root)) ?? []
+  const tuples =
+    emitted.findLast(([first]) => (open === undefined ? first?.line === line : first?.root === open.root)) ?? []
   const tree = workers.map(({ trees }) => trees.get(open?.root ?? -1)).find((one) => one !== undefined)
-  const isDone = open === undefined || world.flights().some(({ message }) => message.type === 'LineDone' && message.root === open.root)
-  const shown = tuples.map(({ word, id, task }) => ({ word, id, task, acked: isDone || (tree?.acked.includes(id[1]) ?? false) }))
+  const isDone =
+    open === undefined ||
+    world.flights().some(({ message }) => message.type === 'LineDone' && message.root === open.root)
+  const shown = tuples.map(({ word, id, task }) => ({
+    word,
+    id,
+    task,
+    acked: isDone || (tree?.acked.includes(id[1]) ?? false),
+  }))
   const missing = shown.filter(({ acked }) => !acked)
   return {
     number: line + 1,
     text: (corpus.lines[line] ?? '').slice(0, 160),
     isOpen: !isDone,
     isReplay: open?.again ?? false,
-    tuples: shown.length <= 5 ? shown : shown.filter((tuple, i) => missing.slice(0, 5).includes(tuple) || i < 5 - missing.length),
+    tuples:
+      shown.length <= 5
+        ? shown
+        : shown.filter((tuple, i) => missing.slice(0, 5).includes(tuple) || i < 5 - missing.length),
     checksum: tree?.xor ?? [0, 0],
   }
 }

@@ -17,7 +17,8 @@ export function workerOf(world: World<Flow>, id: string): Worker | null {
   return state?.kind === 'worker' ? state : null
 }
 
-export const workersOf = (world: World<Flow>): Worker[] => world.ids('server').flatMap((id) => workerOf(world, id) ?? [])
+export const workersOf = (world: World<Flow>): Worker[] =>
+  world.ids('server').flatMap((id) => workerOf(world, id) ?? [])
 
 /** The store's state, or what its disk has while it is down. */
 export function storeOf(world: World<Flow>): Store {

@@ -19,10 +19,17 @@ export function Bar(props: Props) {
   const { system, keepCapitals } = view
   return (
     <>
-      {(system === 'mapreduce' || system === 'rdd') && <RunJob {...props} program="collect" name={system === 'rdd' ? 'Collect' : 'Count again'} />}
+      {(system === 'mapreduce' || system === 'rdd') && (
+        <RunJob {...props} program="collect" name={system === 'rdd' ? 'Collect' : 'Count again'} />
+      )}
       {(system === 'stream' || system === 'lambda') && <DropTuple {...props} />}
       {system === 'stream' ? (
-        <Segments label="Promise" options={PROMISES} value={view.state} onChange={(state) => begin?.({ config: { state } })} />
+        <Segments
+          label="Promise"
+          options={PROMISES}
+          value={view.state}
+          onChange={(state) => begin?.({ config: { state } })}
+        />
       ) : (
         <Crash {...props} />
       )}
@@ -51,7 +58,11 @@ export function Bar(props: Props) {
 
 function RunJob({ view, dispatch, program, name }: Props & { program: Program; name: string }) {
   return (
-    <Tool uses="act" disabled={view.job?.done === false ? 'a job is running' : null} onClick={() => dispatch({ type: 'act', process: 'm1', action: { type: 'run', program } as { type: string } })}>
+    <Tool
+      uses="act"
+      disabled={view.job?.done === false ? 'a job is running' : null}
+      onClick={() => dispatch({ type: 'act', process: 'm1', action: { type: 'run', program } as { type: string } })}
+    >
       {name}
     </Tool>
   )
@@ -81,15 +92,22 @@ function Slow({ view, dispatch }: Props) {
 function DropTuple({ world, dispatch, view }: Props) {
   const [isArmed, setArmed] = useState(false)
   const id = world.flights.findLast(({ type }) => type === 'Word')?.id
-  const drop = useEffectEvent((tuple: string) => {
+  const [chosen, setChosen] = useState<{ id: string } | null>(null)
+  if (isArmed && id !== undefined) {
     setArmed(false)
-    dispatch({ type: 'message', id: tuple, do: 'drop' })
-  })
+    setChosen({ id })
+  }
+  const drop = useEffectEvent((tuple: string) => dispatch({ type: 'message', id: tuple, do: 'drop' }))
   useEffect(() => {
-    if (isArmed && id !== undefined) drop(id)
-  }, [isArmed, id])
+    if (chosen !== null) drop(chosen.id)
+  }, [chosen])
   return (
-    <Tool uses="message" pressed={isArmed} disabled={view.finished ? 'the text has ended' : null} onClick={() => setArmed(!isArmed)}>
+    <Tool
+      uses="message"
+      pressed={isArmed}
+      disabled={view.finished ? 'the text has ended' : null}
+      onClick={() => setArmed(!isArmed)}
+    >
       Drop a tuple
     </Tool>
   )

@@ -14,9 +14,18 @@ function plan(room: Room, processes: readonly Standing[]) {
   const log = { x: width * 0.02, y: 36, width: width * 0.96, height: narrow ? 22 : Math.min(48, room.height / 12) }
   const top = log.y + log.height + (narrow ? 30 : room.height / 7)
   const height = row.floor - top
-  const box = (from: number, to: number, y = top, tall = height): Box => ({ x: width * from, y, width: width * (to - from), height: tall })
+  const box = (from: number, to: number, y = top, tall = height): Box => ({
+    x: width * from,
+    y,
+    width: width * (to - from),
+    height: tall,
+  })
   const [batch, speed, answer] = narrow
-    ? [box(0.02, 0.47, top, height / 2 - 12), box(0.53, 0.98, top, height / 2 - 12), box(0.02, 0.98, top + height / 2 + 12, height / 2 - 12)]
+    ? [
+        box(0.02, 0.47, top, height / 2 - 12),
+        box(0.53, 0.98, top, height / 2 - 12),
+        box(0.02, 0.98, top + height / 2 + 12, height / 2 - 12),
+      ]
     : [box(0.02, 0.3), box(0.35, 0.63), box(0.68, 0.98)]
   return { ...row, narrow, log, batch, speed, answer, route: () => null }
 }
@@ -27,19 +36,45 @@ export function LambdaStage(props: LabProps<FlowView>) {
   const { view } = props
   const { batchLines, sent, rows } = view.lambda
   return (
-    <Scene {...props} label="The Lambda architecture" plan={plan} least={least} message={hidden} under={(layout) => <EventLog view={view} layout={layout} />}>
+    <Scene
+      {...props}
+      label="The Lambda architecture"
+      plan={plan}
+      least={least}
+      message={hidden}
+      under={(layout) => <EventLog view={view} layout={layout} />}
+    >
       {({ batch, speed, answer, narrow, r }) => (
         <>
-          <Panel box={batch} title="Batch view" color={BATCH} note={batchLines === 0 ? 'none yet' : `lines 1–${batchLines}, recounted`}>
+          <Panel
+            box={batch}
+            title="Batch view"
+            color={BATCH}
+            note={batchLines === 0 ? 'none yet' : `lines 1–${batchLines}, recounted`}
+          >
             <Tallies plain box={batch} color={BATCH} rows={rows.map((row) => ({ ...row, count: row.batch }))} />
           </Panel>
           <text className="name mid" x={(batch.x + batch.width + speed.x) / 2} y={batch.y + batch.height / 2}>
             +
           </text>
-          <Panel box={speed} title="Speed view" color={SPEED} note={sent > batchLines ? `lines ${batchLines + 1}–${sent}, streamed` : 'empty'}>
-            <Tallies plain box={speed} color={SPEED} rows={rows.map((row) => ({ ...row, count: row.count - row.batch }))} />
+          <Panel
+            box={speed}
+            title="Speed view"
+            color={SPEED}
+            note={sent > batchLines ? `lines ${batchLines + 1}–${sent}, streamed` : 'empty'}
+          >
+            <Tallies
+              plain
+              box={speed}
+              color={SPEED}
+              rows={rows.map((row) => ({ ...row, count: row.count - row.batch }))}
+            />
           </Panel>
-          <text className="name mid" x={narrow ? answer.x + answer.width / 2 : (speed.x + speed.width + answer.x) / 2} y={narrow ? answer.y - 5 : batch.y + batch.height / 2}>
+          <text
+            className="name mid"
+            x={narrow ? answer.x + answer.width / 2 : (speed.x + speed.width + answer.x) / 2}
+            y={narrow ? answer.y - 5 : batch.y + batch.height / 2}
+          >
             =
           </text>
           <Panel box={answer} title="Answer" note="of the true count">
@@ -60,7 +95,9 @@ function EventLog({ view, layout: { log, batch, speed, narrow } }: { view: FlowV
   const band = (from: number, to: number, box: Box) => {
     const [a, b, middle] = [log.x + from * step, log.x + to * step, (y + box.y) / 2]
     const [left, right] = [box.x + 12, box.x + box.width - 12]
-    return to <= from ? '' : `M${a} ${y}H${b}C${b} ${middle} ${right} ${middle} ${right} ${box.y}H${left}C${left} ${middle} ${a} ${middle} ${a} ${y}`
+    return to <= from
+      ? ''
+      : `M${a} ${y}H${b}C${b} ${middle} ${right} ${middle} ${right} ${box.y}H${left}C${left} ${middle} ${a} ${middle} ${a} ${y}`
   }
   const running = view.job?.done === false ? view.job.lines : 0
   return (
@@ -78,7 +115,15 @@ function EventLog({ view, layout: { log, batch, speed, narrow } }: { view: FlowV
       )}
       <rect className="df-shelf" {...log} rx={4} />
       {Array.from({ length: appended }, (_, line) => (
-        <rect key={line} x={log.x + line * step} y={log.y} width={step * 0.85} height={log.height} rx={Math.min(4, step / 4)} fill={line < batchLines ? BATCH : line < sent ? SPEED : 'var(--grey)'} />
+        <rect
+          key={line}
+          x={log.x + line * step}
+          y={log.y}
+          width={step * 0.85}
+          height={log.height}
+          rx={Math.min(4, step / 4)}
+          fill={line < batchLines ? BATCH : line < sent ? SPEED : 'var(--grey)'}
+        />
       ))}
       <path d={band(0, batchLines, batch)} fill={BATCH} opacity={0.16} />
       <path d={band(batchLines, sent, speed)} fill={SPEED} opacity={0.16} />

@@ -1,3 +1,4 @@
+// oxlint-disable react/no-array-index-key -- a partition or task is identified by its number
 import type { Flying } from '../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import type { Box } from '../../../ui/stage/geometry.ts'
@@ -12,13 +13,20 @@ function plan(room: Room, processes: readonly Standing[]) {
   const { width, height, narrow } = room
   const workers = processes.map(({ id }) => id).filter((id) => id.startsWith('w'))
   const top = topOf(room)
-  const column = (from: number, to: number): Box => ({ x: width * from, y: top, width: width * (to - from), height: height - top - 8 })
+  const column = (from: number, to: number): Box => ({
+    x: width * from,
+    y: top,
+    width: width * (to - from),
+    height: height - top - 8,
+  })
   const [input, shelves, reducers] = narrow
-    ? [null, column(0.015, 0.44), column(0.57, 0.985)]
+    ? [null, column(0.015, 0.44), column(0.55, 0.985)]
     : [column(0.02, 0.215), column(0.25, 0.51), column(0.76, 0.98)]
   const pitch = shelves.height / (workers.length + (narrow ? 1 : 0))
   const r = Math.min(narrow ? 18 : 32, pitch / 2 - 5)
-  const spots = new Map<string, Spot>(workers.map((id, i) => [id, { x: shelves.x + r + 5, y: top + (i + 0.5) * pitch, r }]))
+  const spots = new Map<string, Spot>(
+    workers.map((id, i) => [id, { x: shelves.x + r + 5, y: top + (i + 0.5) * pitch, r }]),
+  )
   spots.set('m1', { x: (input ?? shelves).x + r + 5, y: top + shelves.height - pitch / 2, r })
   return { spots, room, workers, input, shelves, reducers, pitch, r, route: () => null }
 }
@@ -31,8 +39,14 @@ function reducerBox({ reducers }: Layout, part: number, parts: number): Box {
 function band(layout: Layout, worker: string, part: number, parts: number) {
   const { shelves, spots, workers, pitch } = layout
   const box = reducerBox(layout, part, parts)
-  const from = { x: shelves.x + shelves.width, y: (spots.get(worker)?.y ?? 0) + ((part - (parts - 1) / 2) * pitch) / 5.5 }
-  return curved(from, { x: box.x, y: box.y + box.height / 2 + ((workers.indexOf(worker) - (workers.length - 1) / 2) * pitch) / 6 })
+  const from = {
+    x: shelves.x + shelves.width,
+    y: (spots.get(worker)?.y ?? 0) + ((part - (parts - 1) / 2) * pitch) / 5.5,
+  }
+  return curved(from, {
+    x: box.x,
+    y: box.y + box.height / 2 + ((workers.indexOf(worker) - (workers.length - 1) / 2) * pitch) / 6,
+  })
 }
 
 export function MapReduceStage(props: LabProps<FlowView>) {
@@ -40,14 +54,27 @@ export function MapReduceStage(props: LabProps<FlowView>) {
   const look = ({ label, from, payload }: Flying, laid: Plan) => {
     if (!label.startsWith('to reducer')) return null
     const [part, layout] = [Number(label.at(-1)), laid as Layout]
-    return { text: layout.room.narrow ? undefined : (payload ?? undefined), color: colorOf(part), route: band(layout, from, part, view.reducers) }
+    return {
+      text: layout.room.narrow ? undefined : (payload ?? undefined),
+      color: colorOf(part),
+      route: band(layout, from, part, view.reducers),
+    }
   }
   return (
-    <Scene {...props} label="A MapReduce job" plan={plan} least={least} message={look} under={(layout) => <Backdrop view={view} layout={layout} />}>
+    <Scene
+      {...props}
+      label="A MapReduce job"
+      plan={plan}
+      least={least}
+      message={look}
+      under={(layout) => <Backdrop view={view} layout={layout} />}
+    >
       {(layout) => (
         <>
           {layout.input && <Input view={view} box={{ ...layout.input, height: layout.input.height - layout.pitch }} />}
-          {layout.workers.map((id) => <Files key={id} id={id} view={view} layout={layout} />)}
+          {layout.workers.map((id) => (
+            <Files key={id} id={id} view={view} layout={layout} />
+          ))}
           <Machines view={view} r={layout.r} />
           {Array.from({ length: view.reducers }, (_, part) => (
             <Reducer key={part} view={view} part={part} box={reducerBox(layout, part, view.reducers)} />
@@ -73,10 +100,23 @@ function Backdrop({ view, layout }: { view: FlowView; layout: Layout }) {
       </text>
       {workers.map((id) => (
         <g key={id}>
-          <rect className="df-shelf" x={shelves.x} y={(spots.get(id)?.y ?? 0) - pitch / 2 + 3} width={shelves.width} height={pitch - 6} rx={16} />
+          <rect
+            className="df-shelf"
+            x={shelves.x}
+            y={(spots.get(id)?.y ?? 0) - pitch / 2 + 3}
+            width={shelves.width}
+            height={pitch - 6}
+            rx={16}
+          />
           {view.tasks.some(({ stage, worker, state }) => stage === 'map' && worker === id && state === 'done') &&
             Array.from({ length: view.reducers }, (_, part) => (
-              <path key={part} className="df-band" d={pathOf(band(layout, id, part, view.reducers))} strokeWidth={pitch / 7} style={{ color: colorOf(part) }} />
+              <path
+                key={part}
+                className="df-band"
+                d={pathOf(band(layout, id, part, view.reducers))}
+                strokeWidth={pitch / 7}
+                style={{ color: colorOf(part) }}
+              />
             ))}
         </g>
       ))}
@@ -93,9 +133,26 @@ function Input({ view, box }: { view: FlowView; box: Box }) {
         const y = 36 + part * pitch
         return (
           <g key={part}>
-            {(state === 'running' || state === 'lost') && <rect className="df-file" data-state={state} x={6} y={y + 1} width={box.width - 12} height={pitch - 2} rx={6} />}
+            {(state === 'running' || state === 'lost') && (
+              <rect
+                className="df-file"
+                data-state={state}
+                x={6}
+                y={y + 1}
+                width={box.width - 12}
+                height={pitch - 2}
+                rx={6}
+              />
+            )}
             {pitch < 19 ? (
-              <rect x={14} y={y + pitch / 2 - 2} width={((box.width - 28) * opening.length) / 80} height={4} rx={2} fill={state === 'done' ? 'var(--ink)' : 'var(--line)'} />
+              <rect
+                x={14}
+                y={y + pitch / 2 - 2}
+                width={((box.width - 28) * opening.length) / 80}
+                height={4}
+                rx={2}
+                fill={state === 'done' ? 'var(--ink)' : 'var(--line)'}
+              />
             ) : (
               <text className={state === 'waiting' ? 'note' : ''} x={12} y={y + pitch / 2 + 5} style={{ fontSize: 14 }}>
                 {clip(`${part + 1} · ${opening}`, box.width - 12, 14)}
@@ -121,18 +178,34 @@ function Files({ id, view, layout: { spots, shelves, r, pitch } }: { id: string;
   const [width, height] = [step - 4, Math.min(66, pitch - 16)]
   const bar = (height - 25) / 3
   return own.map(({ part, state, sizes }, i) => (
-    <g key={part} data-map={part + 1} data-state={state} transform={`translate(${left + i * step} ${(spots.get(id)?.y ?? 0) - height / 2})`}>
+    <g
+      key={part}
+      data-map={part + 1}
+      data-state={state}
+      transform={`translate(${left + i * step} ${(spots.get(id)?.y ?? 0) - height / 2})`}
+    >
       <path className="df-file" data-state={state} d={`M0 0H${width - 7}l7 7V${height}H0z`} />
       {width >= 20 && (
         <text className={state === 'lost' ? 'df-bad' : ''} x={width > 30 ? 6 : 2} y={16} style={{ fontSize: 14 }}>
           {part + 1}
         </text>
       )}
-      {state === 'lost' && height > 36 && <path className="df-cross" d={`M${width / 2 - 5} ${height / 2 + 4}l10 10m0 -10l-10 10`} />}
+      {state === 'lost' && height > 36 && (
+        <path className="df-cross" d={`M${width / 2 - 5} ${height / 2 + 4}l10 10m0 -10l-10 10`} />
+      )}
       {state === 'done' &&
         bar > 2 &&
         sizes.map((size, to) => (
-          <rect key={to} x={5} y={22 + to * bar} width={Math.max(0, ((width - 10) * size) / Math.max(1, ...sizes))} height={bar * 0.7} rx={2} fill={colorOf(to)} opacity={0.75} />
+          <rect
+            key={to}
+            x={5}
+            y={22 + to * bar}
+            width={Math.max(0, ((width - 10) * size) / Math.max(1, ...sizes))}
+            height={bar * 0.7}
+            rx={2}
+            fill={colorOf(to)}
+            opacity={0.75}
+          />
         ))}
     </g>
   ))
@@ -145,13 +218,23 @@ function Reducer({ view, part, box }: { view: FlowView; part: number; box: Box }
   const step = (box.width - 22) / Math.max(1, inputs.length)
   const fills = { in: colorOf(part), waiting: 'var(--line)', lost: 'var(--bad)' }
   return (
-    <Panel box={box} title={`Reducer ${part}`} note={task?.worker ? `on ${task.worker}` : ''} color={colorOf(part)} isLost={task?.state === 'lost'}>
+    <Panel
+      box={box}
+      title={`Reducer ${part}`}
+      note={task?.worker ? `on ${task.worker}` : ''}
+      color={colorOf(part)}
+      isLost={task?.state === 'lost'}
+    >
       <Tallies box={box} reserve={36} rows={view.tallies.filter((row) => row.task === part)} />
       {inputs.map((input, i) => (
         <rect key={i} x={12 + i * step} y={box.height - 36} width={step - 2} height={7} rx={2} fill={fills[input]} />
       ))}
       <text className={lost ? 'note df-bad' : 'note'} x={12} y={box.height - 10}>
-        {task?.state === 'done' ? 'committed' : lost ? `${arrived} in, ${lost} lost` : `${arrived} of ${view.openings.length} files in`}
+        {task?.state === 'done'
+          ? 'committed'
+          : lost
+            ? `${arrived} in, ${lost} lost`
+            : `${arrived} of ${view.openings.length} files in`}
       </text>
     </Panel>
   )

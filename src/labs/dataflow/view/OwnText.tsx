@@ -15,7 +15,8 @@ export function OwnText({ onText }: { onText(text: string): void }) {
   const open = async (file: File | undefined) => {
     if (file === undefined) return
     // UTF-32 takes up to four times the bytes of UTF-8.
-    if (file.size > 4 * MAX_TEXT_BYTES + 4) return setError(`${file.name}: expected at most 250 kB of text; use a part of it`)
+    if (file.size > 4 * MAX_TEXT_BYTES + 4)
+      return setError(`${file.name}: expected at most 250 kB of text; use a part of it`)
     const read = decodeText(new Uint8Array(await file.arrayBuffer()), file.name)
     if (read.ok) submit(read.value)
     else setError(read.error)
@@ -35,7 +36,12 @@ export function OwnText({ onText }: { onText(text: string): void }) {
           void open(event.dataTransfer.files[0])
         }}
       />
-      <input type="file" aria-label="Text file" accept=".txt,text/plain" onChange={(event) => void open(event.target.files?.[0])} />
+      <input
+        type="file"
+        aria-label="Text file"
+        accept=".txt,text/plain"
+        onChange={(event) => void open(event.target.files?.[0])}
+      />
       {error !== null && <p role="alert">{error}</p>}
       <Tool uses="setting" className="button primary" onClick={() => submit(text)}>
         Count this text

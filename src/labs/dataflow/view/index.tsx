@@ -60,7 +60,11 @@ function Counts({ view: { tallies, total } }: LabProps<FlowView>) {
   )
 }
 
-const numbered = (parts: readonly number[]) => parts.map((part) => part + 1).toSorted((a, b) => a - b).join(', ')
+const numbered = (parts: readonly number[]) =>
+  parts
+    .map((part) => part + 1)
+    .toSorted((a, b) => a - b)
+    .join(', ')
 
 const BLOCKS: readonly Column<Machine>[] = [
   { title: 'Worker', cell: ({ id }) => id },

@@ -7,7 +7,8 @@ import type { FlowView, Machine, Tally } from '../view-model/view-types.ts'
 
 const COLORS = ['blue', 'orange', 'green', 'violet', 'pink', 'teal', 'gold', 'grey']
 export const colorOf = (index: number): string => `var(--${COLORS[index % COLORS.length]})`
-export const workerColor = (id: string): string => (id.startsWith('w') ? colorOf(Number(id.slice(1)) - 1) : 'var(--ink)')
+export const workerColor = (id: string): string =>
+  id.startsWith('w') ? colorOf(Number(id.slice(1)) - 1) : 'var(--ink)'
 export const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 820, height: 340 })
 
 const ROLES: Record<string, string> = { m1: 'master', s1: 'store', l1: 'event log' }
@@ -15,17 +16,19 @@ const ROLES: Record<string, string> = { m1: 'master', s1: 'store', l1: 'event lo
 export function describe({ machines, hosts, system }: FlowView, id: string): string {
   const machine = machines.find((one) => one.id === id)
   if (machine === undefined) return `${id}, client`
-  const tasks = system === 'stream' || system === 'lambda' ? Object.keys(hosts).filter((task) => hosts[task] === id) : []
+  const tasks =
+    system === 'stream' || system === 'lambda' ? Object.keys(hosts).filter((task) => hosts[task] === id) : []
   return [id, ROLES[id] ?? `worker on rack ${(machine.rack ?? 0) + 1}`, ...tasks, machine.status].join(', ')
 }
 
-/** Shortens a text to a width. */
+/** Shortens a text to a width, at the end of a word if possible. */
 export function clip(text: string, width: number, size = 15): string {
   const widthOf = (part: string) => textWidth(part, size) + 0.45 * size * (part.match(/[\u2e80-\ud7ff]/g)?.length ?? 0)
   if (widthOf(text) <= width) return text
   const letters = Array.from(text)
   while (letters.length > 1 && widthOf(`${letters.join('')}…`) > width) letters.pop()
-  return `${letters.join('').trimEnd()}…`
+  const part = letters.join('')
+  return part.includes(' ') ? `${part.slice(0, part.lastIndexOf(' '))} …` : `${part}…`
 }
 
 /** A column's heading, with a second line if there is room. */
@@ -53,7 +56,9 @@ export function machineRow(room: Room, processes: readonly Standing[], width = r
   const step = Math.min(110, (width - 12) / ids.length)
   const r = Math.min(room.narrow || room.height < 440 ? 18 : 26, step / 2 - 1)
   const y = room.height - r - 10
-  const spots = new Map<string, Spot>(ids.map((id, i) => [id, { x: width / 2 + (i - (ids.length - 1) / 2) * step, y, r }]))
+  const spots = new Map<string, Spot>(
+    ids.map((id, i) => [id, { x: width / 2 + (i - (ids.length - 1) / 2) * step, y, r }]),
+  )
   return { spots, r, step, floor: y - r - 14 }
 }
 
@@ -67,7 +72,14 @@ export function Machines({ view, r, colored = false }: { view: FlowView; r: numb
 }
 
 /** A card with a title, and a note at its right. Its children are drawn from its corner. */
-export function Panel(props: { box: Box; title: string; note?: string; color?: string; isLost?: boolean; children?: ReactNode }) {
+export function Panel(props: {
+  box: Box
+  title: string
+  note?: string
+  color?: string
+  isLost?: boolean
+  children?: ReactNode
+}) {
   const { box, title, note = '', color = 'var(--ink)', isLost = false, children } = props
   return (
     <g transform={`translate(${box.x} ${box.y})`}>
@@ -87,7 +99,13 @@ export function Panel(props: { box: Box; title: string; note?: string; color?: s
 }
 
 /** Counts beside the true ones, below a card's title. An outline is the true count, and the bar is the result. */
-export function Tallies(props: { rows: readonly Tally[]; box: Box; color?: string; reserve?: number; plain?: boolean }) {
+export function Tallies(props: {
+  rows: readonly Tally[]
+  box: Box
+  color?: string
+  reserve?: number
+  plain?: boolean
+}) {
   const { rows, box, color, reserve = 0, plain = false } = props
   const pitch = box.height > 150 && box.width > 200 ? 28 : 20
   const shown = rows.slice(0, Math.max(0, Math.floor((box.height - 36 - reserve) / pitch)))

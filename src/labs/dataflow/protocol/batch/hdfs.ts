@@ -4,7 +4,8 @@ import { corpusOf } from '../text/corpus.ts'
 
 const REPLICAS = 3
 
-export const rackOf = (id: string, workers: readonly string[]): number => (workers.indexOf(id) < workers.length / 2 ? 0 : 1)
+export const rackOf = (id: string, workers: readonly string[]): number =>
+  workers.indexOf(id) < workers.length / 2 ? 0 : 1
 
 /** The blocks that a worker holds at the start. Each has one replica on one rack and two on the other. */
 export function initialBlocks(id: string, env: FlowEnv): number[] {

@@ -8,8 +8,22 @@ import { corpusOf } from '../text/corpus.ts'
 import { addUp, commonestFirst, pairsOf } from '../text/words.ts'
 
 export function storeFrom(durable: Durable | null): Store {
-  const { counts = [], txids = [], saved = 0, recent = [], batch = { job: 0, lines: 0, rows: [] } } = durable?.kind === 'store' ? durable : {}
-  return { kind: 'store', counts: new Map(counts), txids: new Map(txids), saved, batch, recent: [...recent], unflushed: [] }
+  const {
+    counts = [],
+    txids = [],
+    saved = 0,
+    recent = [],
+    batch = { job: 0, lines: 0, rows: [] },
+  } = durable?.kind === 'store' ? durable : {}
+  return {
+    kind: 'store',
+    counts: new Map(counts),
+    txids: new Map(txids),
+    saved,
+    batch,
+    recent: [...recent],
+    unflushed: [],
+  }
 }
 
 /** Keeps the counts and the spout's offset. In Lambda it is the serving layer, and `counts` is batch plus speed view. */
@@ -42,7 +56,14 @@ export const store: Process<Flow, Store> = {
 /** Writes everything at once, and then confirms the increments. */
 function flush(self: Store, env: FlowEnv): void {
   const { saved, batch } = self
-  env.persist({ kind: 'store', counts: [...self.counts], txids: [...self.txids], saved, batch, recent: [...self.recent] })
+  env.persist({
+    kind: 'store',
+    counts: [...self.counts],
+    txids: [...self.txids],
+    saved,
+    batch,
+    recent: [...self.recent],
+  })
   for (const { to, tuple } of self.unflushed.splice(0)) env.send(to, { ...tuple, type: 'Added' })
 }
 

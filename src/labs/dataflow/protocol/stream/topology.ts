@@ -12,7 +12,8 @@ const MAX_PENDING = 6
 const xor = (a: Id, b: Id): Id => [a[0] ^ b[0], a[1] ^ b[1]]
 const bits = (env: FlowEnv): number => Math.floor(env.random() * 4294967296) | 0
 const newId = (env: FlowEnv): Id => (env.config.mistakes.shortIds ? [0, bits(env) & 255] : [bits(env), bits(env)])
-const sendTo = (self: Worker, task: string, message: Message, env: FlowEnv): void => env.send(self.hosts[task] as string, message)
+const sendTo = (self: Worker, task: string, message: Message, env: FlowEnv): void =>
+  env.send(self.hosts[task] as string, message)
 const ack = (self: Worker, root: number, value: Id, by: string, env: FlowEnv): void =>
   sendTo(self, 'acker', { type: 'Ack', root, xor: value, by }, env)
 
@@ -21,7 +22,12 @@ export function adopt(self: Worker, env: FlowEnv): void {
   env.setTimer('rotate', env.config.tupleTimeout)
   if (self.hosts['spout'] !== env.self) self.spout = null
   else if (self.spout === null) {
-    self.spout = { next: null, end: env.config.system === 'lambda' ? 0 : corpusOf(env.config).lines.length, turn: 0, pending: [] }
+    self.spout = {
+      next: null,
+      end: env.config.system === 'lambda' ? 0 : corpusOf(env.config).lines.length,
+      turn: 0,
+      pending: [],
+    }
     emit(self, env)
   }
 }
@@ -81,7 +87,9 @@ export function onStreamMessage(self: Worker, from: string, message: Message, en
 
 function split(self: Worker, { line, root, id, task: own }: Of<'Line'>, env: FlowEnv): void {
   const { config } = env
-  const pairs = pairsOf(wordsBetween(corpusOf(config), line, line + 1, config.system === 'lambda' && config.keepCapitals))
+  const pairs = pairsOf(
+    wordsBetween(corpusOf(config), line, line + 1, config.system === 'lambda' && config.keepCapitals),
+  )
   const tuples = (stateOf(config) === 'txid' ? [...addUp(pairs)] : pairs).map(([word, times], i): Word => {
     const task = config.mistakes.shuffleWords ? i % PARALLELISM : partitionOf(word, PARALLELISM, 'stream')
     return { word, count: times, line, root, id: newId(env), task, source: own, place: i }
@@ -90,7 +98,13 @@ function split(self: Worker, { line, root, id, task: own }: Of<'Line'>, env: Flo
   env.note({ type: 'split', root, tuples: tuples.length })
   for (const tuple of tuples) sendTo(self, `count ${tuple.task}`, { ...tuple, type: 'Word' }, env)
   const anchored = config.mistakes.unanchored ? [] : tuples
-  ack(self, root, anchored.reduce((sum, tuple) => xor(sum, tuple.id), id), `split ${own}`, env)
+  ack(
+    self,
+    root,
+    anchored.reduce((sum, tuple) => xor(sum, tuple.id), id),
+    `split ${own}`,
+    env,
+  )
 }
 
 function count(self: Worker, tuple: Word, env: FlowEnv): void {

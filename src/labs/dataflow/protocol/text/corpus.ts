@@ -42,7 +42,12 @@ function linesOf(text: string): string[] {
   const found = scan(text)
   const each = Math.max(10, Math.ceil(found.length / MAX_LINES))
   const starts = found.filter((_, i) => i % each === 0).map(({ at }) => at)
-  return starts.map((at, i) => text.slice(at, starts[i + 1]).replaceAll(/[\r\n\t ]+/g, ' ').trim())
+  return starts.map((at, i) =>
+    text
+      .slice(at, starts[i + 1])
+      .replaceAll(/[\r\n\t ]+/g, ' ')
+      .trim(),
+  )
 }
 
 /** The words of the lines `from` up to, but not including, `to`. */
@@ -58,6 +63,7 @@ export const trueCount = (corpus: Corpus, word: string, lines: number): number =
 /** Why a user's text cannot be counted, or null. */
 export function textProblem(text: string): string | null {
   const bytes = utf8ToBytes(text).length
-  if (bytes > MAX_TEXT_BYTES) return `expected at most 250 kB of text, found ${Math.ceil(bytes / 1000)} kB; use a part of it`
+  if (bytes > MAX_TEXT_BYTES)
+    return `expected at most 250 kB of text, found ${Math.ceil(bytes / 1000)} kB; use a part of it`
   return scan(text).length === 0 ? 'expected a text with at least one word, found none' : null
 }

@@ -44,7 +44,8 @@ export function scan(text: string, keepCapitals = false): { word: string; at: nu
   return found
 }
 
-export const wordsOf = (text: string, keepCapitals = false): string[] => scan(text, keepCapitals).map(({ word }) => word)
+export const wordsOf = (text: string, keepCapitals = false): string[] =>
+  scan(text, keepCapitals).map(({ word }) => word)
 
 export type Row = readonly [word: string, count: number]
 
