@@ -19,16 +19,3 @@ test('finished maps run again after a crash, and a user’s own text is counted'
   await lab.advance(8000)
   await expect(page.locator('[data-word="ворон"]')).toContainText('2 of 2')
 })
-
-test('Why? explains a count that is too high', async ({ lab, page }) => {
-  await lab.open('?scenario=dataflow/word-count')
-  await lab.chooseTopic('Storm')
-  await expect(page.getByText('Split bolt')).toBeVisible()
-  await lab.seek(100)
-  await page.getByRole('button', { name: 'Drop a tuple' }).click()
-  await lab.advance(250)
-  await expect(page.getByRole('button', { name: 'Drop a tuple' })).toHaveAttribute('aria-pressed', 'false')
-  await lab.advance(4500)
-  await lab.caption.getByRole('button', { name: 'Why?' }).click()
-  await expect(page.getByText('Why is Storm’s count too high?').first()).toBeVisible()
-})

@@ -61,7 +61,7 @@ export function observe(world: World<Flow>): FlowView {
       appended: log?.kind === 'log' ? log.lines : 0,
       batchLines: store.batch.lines,
       sent,
-      rows: tallies.slice(0, 7).map((row) => ({ ...row, batch: batch.get(row.word) ?? 0 })),
+      rows: tallies.slice(0, 14).map((row) => ({ ...row, batch: batch.get(row.word) ?? 0 })),
     },
   }
 }
