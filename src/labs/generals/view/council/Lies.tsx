@@ -67,7 +67,7 @@ export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
 }
 
 function Switch({ width, height, said }: { width: number; height: number; said: Value | null }) {
-  const box = { x: -width / 2, y: -height / 2, width, height, rx: height / 2 }
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(width, height) / 2 }
   const fill = hueColor(hueOfOrder(said))
   if (width < 170)
     return (

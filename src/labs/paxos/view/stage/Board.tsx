@@ -105,7 +105,7 @@ function WideHeading({ frame, row, isTall }: { frame: Frame; row: Row; isTall: b
       <text className="name" x={x} y={note === '' ? 7 : -2} style={{ fontSize: isTall && isRoomy ? 22 : 17 }}>
         {title}
       </text>
-      <text className="note" x={x} y={isTall ? 20 : 14} style={{ fontSize: isTall && isRoomy ? 15 : 13.5 }}>
+      <text className="note" x={x} y={isTall ? 20 : 14} style={{ fontSize: isTall && isRoomy ? 15 : 14 }}>
         {note}
       </text>
       {tally !== null && (
@@ -142,8 +142,8 @@ function Dots({ tally: { count, needed, hue } }: { tally: Tally }) {
 export function CellMark({ cell, width, height }: { cell: Cell; width: number; height: number }) {
   const { look, hue, texts, notes = [], glows = false, tooltip } = cell
   const isValue = look === 'solid' || look === 'soft'
-  const fontSize = width < 100 ? (isValue ? 14 : 13) : height < 44 ? 15 : isValue ? 20 : 17
-  const noteSize = width < 100 || height < 56 ? 13 : 15
+  const fontSize = width < 100 ? (isValue || width > 72 ? 14 : 13) : height < 44 ? 15 : isValue ? 20 : 17
+  const noteSize = width < 72 ? 13 : width < 100 || height < 56 ? 14 : 15
   const fits = (size: number) => (text: string) => fit(text, width - 6, size) === text
   const text = texts.find(fits(fontSize)) ?? fit(texts.at(-1) ?? '', width - 6, fontSize)
   const note = height < 36 ? undefined : notes.find(fits(noteSize))

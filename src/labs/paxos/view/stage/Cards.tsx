@@ -32,7 +32,8 @@ export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box;
   const { box, row, needed } = props
   const { owner, reports, wanted, value, boundBy, isOpen } = row
   const { size, pad, line, y, isLarge } = metricsOf(box)
-  const title = `${owner} ${isOpen ? 'has' : 'had'} ${reports.length} of ${needed} promises`
+  const count = `${owner} ${isOpen ? 'has' : 'had'} ${reports.length} of ${needed} promises`
+  const title = isOpen || value !== null ? count : `${owner} gave up ballot ${row.ballot}`
   const isOverruled = value !== null && value.text !== wanted?.text
   const pill = { width: isLarge ? 112 : 92, height: isLarge ? 36 : 26 }
   const x = box.width - pad - pill.width / 2
@@ -117,7 +118,7 @@ function ValuePill({ value: { text, hue }, label, width, height, isSolid = false
       <text
         className={isSolid ? 'title mid' : 'note mid'}
         y={-height / 2 - 6}
-        style={{ fontSize: height > 30 ? 15 : 13 }}
+        style={{ fontSize: height > 30 ? 15 : 14 }}
       >
         {label}
       </text>
@@ -185,7 +186,7 @@ export const StepsCard = memoByValue(function StepsCard(props: {
           >
             {name}
           </text>
-          <text className="note mid" y={height / 2 + size + 5} style={{ fontSize: isLarge ? 15 : 13 }}>
+          <text className="note mid" y={height / 2 + size + 5} style={{ fontSize: isLarge ? 15 : 14 }}>
             {note}
           </text>
         </g>

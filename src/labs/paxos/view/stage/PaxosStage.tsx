@@ -70,7 +70,9 @@ function planOf(room: Room, processes: readonly Standing[], mode: Mode): PaxosPl
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const frame = frameOf(room, ids.length, mode)
   const { radius, proposerY, acceptorY } = frame
-  const area = { x: 0, y: proposerY + radius, width: room.width, height: acceptorY - proposerY - 2 * radius }
+  // A cut's line and label stay below the card.
+  const y = Math.max(proposerY + radius, frame.cardHeight + 22)
+  const area = { x: 0, y, width: room.width, height: Math.max(28, acceptorY - radius - y) }
   const size = { y: area.y + area.height / 2, width: 2 * radius, height: area.height }
   const top = (id: ProcessId) => ({ x: columnX(frame, ids.indexOf(id)), y: acceptorY - radius })
   return {

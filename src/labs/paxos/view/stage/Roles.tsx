@@ -125,7 +125,7 @@ export const Acceptor = memoByValue(function Acceptor(props: AcceptorProps) {
       <Disc r={r} name={id} sub={status === 'down' ? 'crashed' : undefined} color="var(--dim)" status={status} />
       <Presence>
         {learned !== null && (
-          <Appear x={0} y={r < 30 ? -r - 4 : r - 2}>
+          <Appear x={0} y={r < 30 ? -r - (r < 20 ? 10 : 4) : r - 2}>
             <rect
               x={-width / 2}
               y={-11}
