@@ -13,7 +13,7 @@ test('the board says when a value is chosen, and why a later proposer gives up i
   await lab.advance(200)
   await expect(page.locator('.paxos-card')).toContainText(/wanted\s*green.*must propose\s*orange/)
   await board.getByRole('button', { name: /^Ballot 1\.1/ }).press('Enter')
-  await expect(page.locator('.paxos-card')).toContainText(/^n1 /)
+  await expect(page.locator('.paxos-card')).toContainText('n1 gave up ballot 1.1')
   const disks = await lab.inspect('Disks')
   await expect(disks).toContainText('n3 never votes in ballot 1.1, because it has promised ballot 3.2')
 })

@@ -10,15 +10,6 @@ export interface Box {
   height: number
 }
 
-/** The way of a message from mark to mark: where it begins and ends, and which way it points, in degrees. */
-export interface Path {
-  from: Point
-  to: Point
-  angle: number
-  /** Unit vector to the right of the flight. */
-  side: Point
-}
-
 export const add = (a: Point, b: Point, times = 1): Point => ({ x: a.x + b.x * times, y: a.y + b.y * times })
 export const between = (a: Point, b: Point, share: number): Point => ({
   x: a.x + (b.x - a.x) * share,

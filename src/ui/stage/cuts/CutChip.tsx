@@ -2,10 +2,9 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, Link, ProcessId } from '../../../kernel/types.ts'
 import { Icon } from '../../icons.tsx'
-import { type Box, centroid, overlaps, type Point } from '../geometry.ts'
+import { type Box, centroid, overlaps } from '../geometry.ts'
 import { linkKey } from '../../../base/link-key.ts'
 
-import type { CutLine } from './hull.ts'
 import type { Layout } from '../layout.ts'
 import { type Crossing, oneWay } from './stroke.ts'
 import { useMark } from '../../use-mark.ts'
@@ -33,13 +32,11 @@ const LASTS_MS = 6000
 export function CutChip(props: {
   made: Made
   layout: Layout
-  /** The lines that the stage draws for the cuts. */
-  lines: readonly CutLine[]
   dispatch(command: Command<LabTypes>): void
   clientsOf(server: ProcessId): readonly ProcessId[]
   onClose(): void
 }) {
-  const { made, layout, lines, dispatch, clientsOf, onClose } = props
+  const { made, layout, dispatch, clientsOf, onClose } = props
   const [ways, setWays] = useState<Ways>('both')
   const chip = useRef<HTMLDivElement>(null)
   useMark(chip, '.stage-slot', 'data-chip')
@@ -60,7 +57,7 @@ export function CutChip(props: {
       className="cut-chip card"
       role="group"
       aria-label="The cut that you have drawn"
-      style={dock(layout, lines)}
+      style={dock(layout)}
       {...hold}
     >
       <span className="cut-word">cut</span>
@@ -127,8 +124,8 @@ function WayButtons(props: { made: Made; layout: Layout; ways: Ways; onChoose(wa
   ))
 }
 
-/** Places the chip at a stage edge, clear of servers and the cut line. Falls back to covering the tools below. */
-function dock({ taken, width, height }: Layout, lines: readonly CutLine[]): { left: number; top: number } {
+/** Places the chip at a stage edge, clear of the servers. Falls back to covering the tools below. */
+function dock({ taken, width, height }: Layout): { left: number; top: number } {
   const middle = Math.max(GAP, (width - WIDTH) / 2)
   const right = Math.max(GAP, width - WIDTH - GAP)
   const foot = height - HEIGHT - GAP
@@ -141,8 +138,7 @@ function dock({ taken, width, height }: Layout, lines: readonly CutLine[]): { le
   ]
   const isFree = ({ left, top }: { left: number; top: number }) => {
     const box: Box = { x: left, y: top, width: WIDTH, height: HEIGHT }
-    const covers = ({ x, y }: Point) => overlaps(box, { x: x - 40, y: y - 16, width: 80, height: 32 })
-    return !taken.some((other) => overlaps(box, other)) && !lines.some(({ points }) => points.some(covers))
+    return !taken.some((other) => overlaps(box, other))
   }
   return spots.find(isFree) ?? { left: right, top: height + GAP }
 }

@@ -11,7 +11,6 @@ import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, Link, ProcessId } from '../../../kernel/types.ts'
 import type { Point } from '../geometry.ts'
 import { linkKey } from '../../../base/link-key.ts'
-import type { CutLine } from './hull.ts'
 import type { Layout } from '../layout.ts'
 import { CutChip, type Made } from './CutChip.tsx'
 import { crossings, linksOfCut, steady } from './stroke.ts'
@@ -54,13 +53,12 @@ export function useCutGesture(options: CutGestureOptions) {
   return {
     handlers,
     line: isStroke(stroke) && <path className="stroke" d={`M${stroke.map(({ x, y }) => `${x} ${y}`).join('L')}`} />,
-    chip: (lines: readonly CutLine[]) =>
+    chip:
       made === null || layout === null ? null : (
         <CutChip
           key={made.links.map(({ from, to }) => linkKey(from, to)).join()}
           made={made}
           layout={layout}
-          lines={lines}
           dispatch={dispatch}
           clientsOf={(id) => clientsOf(layout, id)}
           onClose={close}

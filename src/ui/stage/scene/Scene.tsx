@@ -115,7 +115,7 @@ function Layers<P extends Plan>(props: {
         </svg>
         <div className="stage-over" style={{ width, height, transform: scale === 1 ? undefined : `scale(${scale})` }}>
           {of.over?.(plan, room)}
-          {gesture.chip([])}
+          {gesture.chip}
         </div>
       </SceneContext>
     </StageContext>
@@ -150,11 +150,7 @@ function layoutOf({ spots, area }: Plan, { width, height }: Room, processes: rea
     centre: middleOf(area ?? { x: 0, y: 0, width, height }),
     servers: processes.filter(({ id, beside }) => beside === null && spots.has(id)).map(({ id }) => id),
     places: spots,
-    clients: processes.flatMap(({ id, beside }) => (beside === null ? [] : [{ id, beside, side: 1 as const }])),
+    clients: processes.filter(({ beside }) => beside !== null),
     taken: [...spots.values()].map(boxOf),
-    radius: 0,
-    roomy: true,
-    angles: new Map(),
-    path: () => null,
   }
 }
