@@ -31,7 +31,7 @@ function Card({ box, title, children }: { box: Box; title: string; children: Rea
 export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box; row: BallotView; needed: number }) {
   const { box, row, needed } = props
   const { owner, reports, wanted, value, boundBy, isOpen } = row
-  const { size, pad, line, y, isLarge } = metricsOf(box)
+  const { pad, y, isLarge } = metricsOf(box)
   const count = `${owner} ${isOpen ? 'has' : 'had'} ${reports.length} of ${needed} promises`
   const title = isOpen || value !== null ? count : `${owner} gave up ballot ${row.ballot}`
   const isOverruled = value !== null && value.text !== wanted?.text
@@ -40,31 +40,11 @@ export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box;
   return (
     <Card box={box} title={title}>
       <Presence>
-        {linesOf(reports).map(({ who, vote }, i) => {
-          const says = vote === null ? 'no vote yet' : `voted ${fit(vote.value.text, 56, 13)} in ${vote.ballot}`
-          const text = isLarge && who.length < 4 ? `“I ${vote === null ? 'have not voted' : says}”` : says
-          const width = (who.length + text.length) * size * 0.53 + 24
-          return (
-            <Appear key={who} x={pad} y={y(i + 1)}>
-              {vote !== null && vote.ballot === boundBy && (
-                <rect
-                  x={-8}
-                  y={-line * 0.48 - size * 0.34}
-                  width={width}
-                  height={line * 0.96}
-                  rx={8}
-                  fill={hueSoft(vote.value.hue)}
-                />
-              )}
-              <text style={{ fontSize: size, fontWeight: 660 }}>
-                {who}
-                <tspan dx={8} style={vote === null ? { fill: 'var(--dim)', fontWeight: 400 } : undefined}>
-                  {text}
-                </tspan>
-              </text>
-            </Appear>
-          )
-        })}
+        {linesOf(reports).map(({ who, vote }, i) => (
+          <Appear key={who} x={pad} y={y(i + 1)}>
+            <Report box={box} who={who} vote={vote} isBinding={vote?.ballot === boundBy} />
+          </Appear>
+        ))}
         {isLarge && value !== null && boundBy !== null && (
           <Appear key="arrow" x={x - pill.width / 2 - 14} y={y(Math.min(3, linesOf(reports).length)) - 6}>
             <path className="paxos-arrow" d="M-52 0H0m-8 -7 8 7 -8 7" stroke={hueColor(value.hue)} />
@@ -89,6 +69,43 @@ export const PromisesCard = memoByValue(function PromisesCard(props: { box: Box;
     </Card>
   )
 })
+
+function Report({
+  box,
+  who,
+  vote,
+  isBinding,
+}: {
+  box: Box
+  who: string
+  vote: ReportView['vote']
+  isBinding: boolean
+}) {
+  const { size, line, isLarge } = metricsOf(box)
+  const says = vote === null ? 'no vote yet' : `voted ${fit(vote.value.text, 56, 13)} in ${vote.ballot}`
+  const text = isLarge && who.length < 4 ? `“I ${vote === null ? 'have not voted' : says}”` : says
+  const width = (who.length + text.length) * size * 0.53 + 24
+  return (
+    <>
+      {vote !== null && isBinding && (
+        <rect
+          x={-8}
+          y={-line * 0.48 - size * 0.34}
+          width={width}
+          height={line * 0.96}
+          rx={8}
+          fill={hueSoft(vote.value.hue)}
+        />
+      )}
+      <text style={{ fontSize: size, fontWeight: 660 }}>
+        {who}
+        <tspan dx={8} style={vote === null ? { fill: 'var(--dim)', fontWeight: 400 } : undefined}>
+          {text}
+        </tspan>
+      </text>
+    </>
+  )
+}
 
 /** At most three lines, the highest vote last. Equal reports share a line if there are more. */
 function linesOf(reports: readonly ReportView[]): { who: string; vote: ReportView['vote'] }[] {
