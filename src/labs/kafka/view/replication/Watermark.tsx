@@ -136,7 +136,7 @@ const Down = memoByValue(function Down(props: LineProps & { x: number; top: numb
         <path d={`M0 ${top}V${foot + 5}`} />
         <text className={isLeft ? 'end' : ''} x={isLeft ? -12 : 12} y={foot} style={{ fontSize: size }}>
           high watermark
-          {x - area.x > size * 30 && <tspan fontWeight={450}>: consumers read up to here</tspan>}
+          {x - area.x > size * 30 && <tspan fontWeight={450}>: consumers stop here</tspan>}
         </text>
       </Mark>
       {note !== null && room > note.length * 7.4 && (
