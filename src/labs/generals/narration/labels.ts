@@ -70,7 +70,8 @@ export function payload(message: Message): string | null {
 }
 
 /** The n-th message of the two generals. */
-export const letterText = (n: number): string => (n === 1 ? 'Attack at dawn' : n === 2 ? 'Agreed' : `Got no. ${n - 1}`)
+export const letterText = (n: number): string =>
+  n === 1 ? 'Attack at dawn' : n === 2 ? 'Agreed' : n === 3 ? 'Confirmed' : `Message ${n}`
 
 /** The colour of a request, from its client and timestamp. Null for the null request. */
 export function requestHue(digest: string): number | null {

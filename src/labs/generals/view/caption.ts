@@ -22,9 +22,9 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
     }
   const attackers = standings.filter(({ standing }) => standing === 'attacks').map(({ id }) => id)
   const hint =
-    words < 4
+    words < 3
       ? 'Try this: add one more message. Does it help?'
-      : 'No number of messages helps: the sender of the last one never knows if it arrived.'
+      : 'More messages do not help: the last sender never knows. Try this: change the enemy, beside Rerun.'
   if (attackers.length === 2)
     return {
       text: 'Both armies attack at dawn, and win.',

@@ -1,4 +1,4 @@
-import { plural } from '../../../kit/text.ts'
+import { capitalize, plural } from '../../../kit/text.ts'
 import type { WorldView } from '../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import type { PaxosConfig } from '../protocol/config.ts'
@@ -22,14 +22,17 @@ export function caption(view: PaxosView, world: WorldView): Caption {
         text: 'There is no leader: each key runs its own Paxos.',
         hint: 'Try this: insert a key, and follow its four round trips.',
       }
-    : { hint: 'Try this: insert the same key again. What is the client told?' }
+    : { hint: 'Only the first insert of a key is applied. Try this: crash a server, and insert another key.' }
 }
 
 function valueCaption(view: PaxosView, { retry }: PaxosConfig): Caption {
   const { chosen, spread, ballots } = view
   if (chosen !== null) {
     const other = chosen.text === 'green' ? 'pink' : 'green'
-    return { text: verdictOf(view), hint: `Try this: propose ${other}. Can it still win?`, tone: 'good' }
+    const hint = ballots.some(({ wanted }) => wanted?.text === other)
+      ? `${capitalize(other)} lost: later ballots must propose ${chosen.text}. Try this: crash a voter. Does that change it?`
+      : `Try this: propose ${other}. Can it still win?`
+    return { text: verdictOf(view), hint, tone: 'good' }
   }
   if (ballots.length === 0) return { text: verdictOf(view), hint: 'Try this: propose a value.' }
   if (retry === 'at once' && ballots.length > 2)
@@ -41,9 +44,14 @@ function valueCaption(view: PaxosView, { retry }: PaxosConfig): Caption {
   return { hint: 'Try this: click a proposer and crash it. What becomes of its value?' }
 }
 
-function logCaption({ leader, log }: PaxosView): Caption {
+function logCaption({ leader, log, servers }: PaxosView): Caption {
   if (leader === null)
     return { text: 'There is no leader, so writes wait.', hint: 'The first server to time out asks for promises.' }
+  const down = servers.find(({ status }) => status === 'down')
+  if (down !== undefined)
+    return {
+      hint: `Every chosen command survives: ${leader} learned the votes from its promises. Try this: restart ${down.id}.`,
+    }
   return (log?.lastSlot ?? 0) === 0
     ? {
         text: `${leader} leads. Its promises cover every slot of the log.`,

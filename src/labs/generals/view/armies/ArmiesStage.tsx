@@ -155,6 +155,7 @@ function thoughtsOf({ id, words, arrived, standing }: ArmyProps): [string, strin
   if (last <= 0)
     return isDawn && words > 1 ? ['No reply. Did my', 'order get through?'] : ['Will my order', 'get through?']
   if (last === words) return ['I have the last', 'message.']
+  if (last === 1 && isDawn && words > 2) return ['No confirmation. Did', 'my reply arrive?']
   if (last === 1) return ['I have the order,', 'and I have replied.']
   return [`I sent message ${last + 1}.`, 'Did it arrive?']
 }
