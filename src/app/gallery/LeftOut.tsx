@@ -17,7 +17,7 @@ const SUBJECTS: readonly Subject[] = [
     also: ['Chandy-Lamport', 'global snapshot', 'distributed snapshot', 'consistent cut'],
     closest: 'clocks/what-came-first',
   },
-  { name: 'mutual exclusion', also: ['mutex', 'Ricart-Agrawala', 'Maekawa', 'distributed lock'] },
+  { name: 'mutual exclusion', also: ['mutex', 'Ricart-Agrawala', 'Maekawa'], closest: 'zookeeper/locks' },
   {
     name: 'bully and ring elections',
     also: ['bully election', 'bully algorithm', 'ring election', 'Chang-Roberts'],
@@ -38,7 +38,6 @@ const SUBJECTS: readonly Subject[] = [
   { name: 'sequential consistency', also: [], closest: 'raft/reads' },
   { name: 'Cristian’s and the Berkeley algorithm', also: ['Cristian', 'Berkeley'], closest: 'clocks/what-came-first' },
   { name: 'remote procedure calls', also: ['RPC', 'gRPC'] },
-  { name: 'ZooKeeper', also: ['Zab'] },
 ]
 
 /** The subject without a lesson that the words name: exactly, or also in part if `loosely`. */
