@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { hashKey } from '../protocol/hash/hash-function.ts'
-import * as u64 from '../protocol/hash/u64.ts'
+import * as u64 from '../../../base/murmur/u64.ts'
 import { boundedLoad } from '../protocol/partition/bounded-load.ts'
 import { jumpHash, jumpPartitioner } from '../protocol/partition/jump.ts'
 import { ketama, ketamaPartitioner } from '../protocol/partition/ketama.ts'

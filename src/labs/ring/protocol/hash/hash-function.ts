@@ -1,4 +1,4 @@
-import * as u64 from './u64.ts'
+import * as u64 from '../../../../base/murmur/u64.ts'
 import * as utf8 from './utf8.ts'
 
 /** A hash function from bytes to a 64-bit word in the `u64` register. */

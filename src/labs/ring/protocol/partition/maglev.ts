@@ -1,6 +1,6 @@
 import { hashFunctions } from '../hash/functions.ts'
 import { hashKey } from '../hash/hash-function.ts'
-import * as u64 from '../hash/u64.ts'
+import * as u64 from '../../../../base/murmur/u64.ts'
 import * as utf8 from '../hash/utf8.ts'
 import { xxhash64 } from '../hash/xxh64.ts'
 import {

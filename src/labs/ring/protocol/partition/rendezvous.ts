@@ -1,8 +1,8 @@
 import { ln } from '../../../../base/math.ts'
 import { hashFunctions } from '../hash/functions.ts'
 import { hashKey } from '../hash/hash-function.ts'
-import { finish32 } from '../hash/murmur3.ts'
-import * as u64 from '../hash/u64.ts'
+import { finish32 } from '../../../../base/murmur/murmur3.ts'
+import * as u64 from '../../../../base/murmur/u64.ts'
 import {
   demandServers,
   type Partitioner,
