@@ -1,0 +1,1 @@
+export { consulSyncInterval, eurekaEvictionLimit } from './protocol/rules.ts'

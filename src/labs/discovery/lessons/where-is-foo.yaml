@@ -1,0 +1,96 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: discovery
+title: Service discovery
+about: An address is a copy of a fact that changes. Who corrects the copy, and what happens when nobody can?
+course:
+  chapter: Service discovery
+  order: 590
+  minutes: 8
+  question: Where is service foo?
+  keywords: [service discovery, registry, Consul, etcd, Eureka, DNS, load balancer, health check, TTL, DHCP]
+seed: 1
+fixedSeed: true
+setup: { preset: lecture }
+steps:
+  - at: 2s
+    title: Where is foo?
+    words: Three **instances** run the service foo. Each caller holds a copy of their addresses. The simplest place for that copy is the caller’s code.
+    notes: The topic Hard-coded shows this. Ask who has shipped an address in a constant.
+    questions:
+      - ask: With hard-coded addresses, one of three instances dies. What fails?
+        choices: [Nothing, A third of the requests until the next release, Every request]
+        answer: A third of the requests until the next release
+        why: Nothing corrects the copy. A config file only shortens the wait, often to 30 minutes.
+  - delay: 400ms
+    title: A load balancer, or DNS
+    words: A **load balancer** keeps the list for everybody, but must itself be found and can die. DNS lets each caller keep an answer until its **TTL** ends.
+    notes: Show the topics Load balancer and DNS, and the table behind Compare.
+    questions:
+      - ask: The DNS TTL is 0. Can a caller still get a dead address?
+        choices: [Yes, No]
+        answer: Yes
+        why: DNS learns of the death only from the next health check.
+  - delay: 400ms
+    title: A registry
+    words: Here a **registry** holds the list. An **agent** on each machine runs a **health check**, and each caller keeps a **blocking query** open.
+    notes: This is Consul’s design. etcd uses leases instead of agents.
+    questions:
+      - ask: f2 dies. Does any request fail?
+        when: 1 requests failed
+        answer: Yes
+        why: Until the next health check, everybody has a stale address.
+    offer: Kill f2
+    do: { stop: f2 }
+    speed: 1
+  - when: not c1 knows f2 and not c2 knows f2
+    delay: 300ms
+    title: Everybody is told at once
+    words: The check failed, the agent updated the **catalogue**, and both blocking queries returned. The **stale address** lasted only until that check.
+    notes: The agent is the authority. Anti-entropy undoes changes that bypass it.
+    questions:
+      - ask: Machine m3 loses power, with its agent. Is f3 ever marked critical?
+        when: f3 is listed as critical
+        answer: Yes
+        why: No check fails, but the registry notices that the whole machine is silent.
+    offer: Crash machine m3
+    do: [{ crash: m3 }, { crash: f3 }]
+    speed: 2
+  - when: f3 is listed as critical
+    delay: 1500ms
+    title: A silent machine
+    words: The **agent** died with its instance, so no **health check** failed. The registry waited a few seconds for a sign of life, then gave the machine up.
+    notes: Consul uses gossip for this; see the Gossip lab.
+    questions:
+      - ask: The whole registry stops. Can c1 still reach f1?
+        when: c1 knows f1
+        answer: Yes
+        why: Requests never pass through the registry.
+    offer: Stop the registry
+    do: [{ crash: r1 }, { crash: r2 }, { crash: r3 }]
+    speed: 2
+  - delay: 7s
+    title: Without the registry
+    words: The callers keep their last list, so requests go on. Until the **registry** returns, they only miss changes.
+    notes: The scenario *Callers that forget* shows the opposite choice.
+    questions:
+      - ask: How did the callers find the registry itself?
+        choices: [They asked the registry, It was known beforehand or came by broadcast]
+        answer: It was known beforehand or came by broadcast
+        why: Every chain of lookups ends at a name, a token, or a broadcast such as DHCP.
+  - delay: 400ms
+    title: What to read
+    words: |
+      - [Consul’s documentation](https://developer.hashicorp.com/consul/docs) on **anti-entropy** and blocking queries.
+      - [RFC 2131](https://www.rfc-editor.org/rfc/rfc2131), which defines **DHCP**.
+
+      **Try on your own:** *DHCP*, *The registry’s own beginning* and *Replace them all*.
+    notes: A registry is no database. Every write passes one leader, and every server holds everything.
+recap:
+  - An address is a copy. A **stale address** costs requests until something corrects it.
+  - With DNS, a dead instance is used for up to the **health check** interval plus the **TTL**.
+  - A **load balancer** moves the problem, because it must be found and can fail too.
+  - A **blocking query** brings a change to every caller as soon as the registry knows it.
+  - Callers that keep their last list survive an outage of the **registry**.
+expect: [always no violation]
+until: 40s

@@ -1,0 +1,62 @@
+import { formatDuration, SECOND } from '../../../base/units.ts'
+import type { ProcessId, World } from '../../../kernel/types.ts'
+import type { Explainer, WhyNot } from '../../../lab/narration/explain.ts'
+import { fooRows } from '../protocol/catalog.ts'
+import { processAt } from '../protocol/rules.ts'
+import type { Discovery } from '../types.ts'
+import { catalogOf, isStale, leaderOf, listOf, stateOf } from '../view-model/states.ts'
+
+type W = World<Discovery>
+
+const answer = (question: string, ...texts: string[]): WhyNot => ({ question, reasons: texts.map((text) => ({ text })) })
+
+export const explainer: Explainer<Discovery> = {
+  standing: (world, id) =>
+    (listOf(world, id)?.copiedAt ?? null) === null
+      ? null
+      : { question: `Why does ${id} have these addresses?`, turn: (event) => event.type === 'noted' && event.note.type === 'list' },
+  rule(event, world) {
+    if (event.type !== 'noted' || event.note.type !== 'list' || event.note.dropped.length === 0) return null
+    const copy = `${event.process} held a copy of the address. Every request that it sent there after the instance had gone failed.`
+    return answer('Why do requests fail after an instance is replaced?', copy, howItLearns(world, event.process))
+  },
+  whyNot(world, subject) {
+    const holders = [...world.ids('balancer'), ...world.ids('client')]
+    const asked = 'process' in subject && holders.includes(subject.process) ? [subject.process] : holders
+    return [...asked.flatMap((id) => keepsCalling(world, id)).slice(0, 1), ...withoutRegistry(world, holders)]
+  },
+}
+
+function howItLearns(world: W, id: ProcessId): string {
+  const { lookup, dnsTtl, fileEvery } = world.config
+  const left = Math.ceil(Math.max(0, (stateOf(world, id, 'caller')?.refreshAt ?? 0) - world.now) / SECOND)
+  if (lookup === 'hardcoded') return 'The addresses are in its code, and only a new release changes them.'
+  if (lookup === 'configured') return `Its file is rewritten every ${formatDuration(fileEvery)}, next in ${left} s.`
+  if (lookup === 'dns') return `It keeps each DNS answer for the TTL of ${formatDuration(dnsTtl)}, and asks again in ${left} s.`
+  if (lookup === 'watch') return 'Its blocking query returns as soon as the catalogue changes, but the catalogue must hear of the failure first.'
+  return world.ids('client').includes(id)
+    ? 'It was given the load balancers’ addresses at the start, and nothing updates them.'
+    : 'It checks each instance every 2 s, and drops it after three failures.'
+}
+
+function keepsCalling(world: W, id: ProcessId): WhyNot[] {
+  const address = listOf(world, id)?.list.find((one) => isStale(world, one.address))?.address
+  if (address === undefined) return []
+  const now = stateOf(world, processAt(address), 'instance')
+  const moved = now?.running === true && now.address !== address ? ` Its replacement is at ${now.address}.` : ''
+  const catalog = catalogOf(world)
+  const isListed = catalog !== null && fooRows(catalog).some((row) => row.address === address && row.status === 'passing')
+  const { lookup, registration, checkInterval } = world.config
+  const until = registration === 'agent' ? `a health check fails. One runs every ${formatDuration(checkInterval)}` : 'its lease expires'
+  const registry = isListed ? `The catalogue calls it passing until ${until}.` : 'The catalogue already knows.'
+  const reasons = [`${address} is a stale address: what ran there is gone.${moved}`, howItLearns(world, id)]
+  return [answer(`Why does ${id} still call ${address}?`, ...reasons, ...(lookup === 'hardcoded' || lookup === 'balancer' ? [] : [registry]))]
+}
+
+function withoutRegistry(world: W, holders: readonly ProcessId[]): WhyNot[] {
+  if (leaderOf(world) !== null && !holders.some((id) => listOf(world, id)?.silent)) return []
+  const reasons = world.config.mistakes.forgetOnSilence
+    ? ['Here they do: these callers forget their addresses when the registry is silent.']
+    : ['No. Requests do not pass through the registry, and each caller keeps its last list.', 'Only changes are missed: a new instance stays unknown, and a dead one is still called.']
+  return [answer('Do services stop when the registry is down?', ...reasons)]
+}

@@ -1,0 +1,179 @@
+import { type Micros, ms, seconds } from '../../../base/units.ts'
+import type { Env, OperationId, Process, ProcessId } from '../../../kernel/types.ts'
+import type { Discovery } from '../types.ts'
+import { type AddressList, choose, firstAddresses, lookUp, newList, onLookupResponse, onLookupTimer, record, REQUEST_TIMEOUT, setList, watchFrom } from './address-list.ts'
+import { type Change, isWarm, LEADER_KEY, type Row } from './catalog.ts'
+import type { Mode } from './config.ts'
+import type { Message, Result } from './messages.ts'
+import { hasFeature, processAt, uniform, without } from './rules.ts'
+
+type E = Env<Discovery>
+type Answer = Extract<Message, { type: 'Answer' }>
+
+export type Question = 'where' | 'health' | 'config' | 'leader'
+export type Operation =
+  | { readonly type: 'ask' }
+  | { readonly type: Question; readonly mode?: Mode; readonly via?: ProcessId }
+  | { readonly type: 'write'; readonly changes: readonly Change[]; readonly via?: ProcessId }
+
+export interface Outcome {
+  readonly verdict: 'ok' | 'failed' | 'open'
+  readonly text: string
+}
+
+export interface CallerState extends AddressList {
+  kind: 'caller'
+  nextId: number
+  /** When the DNS answer expires, or the file is next rewritten. */
+  refreshAt: Micros
+  /** Requests that wait for a DNS answer. */
+  queued: readonly number[]
+  operations: Readonly<Record<string, { id: OperationId; what: Operation }>>
+  succeeded: number
+  failed: number
+}
+
+const DNS_ADDRESSES = 3
+const REGISTRY_TIMEOUT = seconds(2)
+
+/** Calls foo at a steady rate, and finds it in the way that `lookup` says. */
+export const caller: Process<Discovery, CallerState> = {
+  start(_durable, env) {
+    const { lookup, requestEvery } = env.config
+    const isKnown = lookup === 'hardcoded' || (isWarm(env) && env.elapsed() === 0)
+    const known = lookup === 'balancer' ? env.founders('balancer') : isKnown ? firstAddresses(env) : []
+    const list = newList(lookup === 'dns' ? someOf(known, env) : known, env)
+    const refreshAt = isKnown && (lookup === 'dns' || lookup === 'configured') ? uniform(env, 0, periodOf(env)) : 0
+    const self: CallerState = { kind: 'caller', ...list, nextId: env.elapsed(), refreshAt, queued: [], operations: {}, succeeded: 0, failed: 0 }
+    env.setTimer('request', uniform(env, 1, requestEvery))
+    if (lookup === 'configured') env.setTimer('file', refreshAt + 1)
+    if (lookup === 'watch') lookUp(self, env)
+    return self
+  },
+
+  receive(self, from, message, env) {
+    if (message.type === 'Reply') {
+      if (message.result === 'ok' && message.service !== 'foo')
+        env.note({ type: 'wrongService', address: message.address, service: message.service })
+      close(self, message.id, message.result, message.address, env)
+    } else if (message.type === 'Written') complete(self, message.id, { verdict: 'ok', text: 'ok' }, env)
+    else if (onLookupResponse(self, from, message, env) && message.type === 'Answer') onAddresses(self, message, env)
+    else if (message.type === 'Answer') {
+      const type = self.operations[message.id]?.what.type
+      complete(self, message.id, { verdict: 'ok', text: answerText(type, message, env.self) }, env)
+    }
+  },
+
+  expire(self, timer, env) {
+    if (timer === 'request') {
+      env.setTimer('request', env.config.requestEvery)
+      request(self, ++self.nextId, env)
+    } else if (timer === 'file') lookUp(self, env)
+    else if (timer === 'lookup') {
+      onLookupTimer(self, env)
+      flush(self, env)
+    } else {
+      const id = Number(timer.slice('giveUp '.length))
+      const isWrite = self.operations[id]?.what.type === 'write'
+      close(self, id, 'timeout', null, env)
+      complete(self, id, isWrite ? { verdict: 'open', text: 'unknown' } : { verdict: 'failed', text: 'no answer' }, env)
+    }
+  },
+
+  invoke(self, operation, env) {
+    const [id, origin, { what }] = [++self.nextId, env.self, operation]
+    self.operations = { ...self.operations, [id]: operation }
+    if (what.type === 'ask') return request(self, id, env)
+    const to = what.via ?? self.server
+    if (what.type === 'write') env.send(to, { type: 'Write', origin, id, changes: what.changes })
+    else env.send(to, { type: 'Query', origin, id, index: 0, mode: what.mode ?? 'default' })
+    env.setTimer(`giveUp ${id}`, REGISTRY_TIMEOUT, { types: ['Answer', 'Written'], asked: ['Query', 'Write'] })
+  },
+  copy: (self) => ({ ...self }),
+}
+
+const periodOf = ({ config }: E): Micros => (config.lookup === 'dns' ? config.dnsTtl : config.fileEvery)
+
+/** A DNS answer holds at most three addresses, chosen at random. */
+function someOf(addresses: readonly string[], env: E): string[] {
+  const kept = [...addresses]
+  while (kept.length > DNS_ADDRESSES) kept.splice(Math.floor(env.random() * kept.length), 1)
+  return kept
+}
+
+/** DNS leaves out critical instances; `?passing` leaves out warnings too. */
+export const usable = (rows: readonly Row[], passingOnly: boolean): string[] =>
+  rows.filter(({ status }) => (passingOnly ? status === 'passing' : status !== 'critical')).map(({ address }) => address)
+
+function onAddresses(self: CallerState, { rows, index }: Answer, env: E): void {
+  const { lookup } = env.config
+  setList(self, lookup === 'dns' ? someOf(usable(rows, false), env) : usable(rows, true), true, env)
+  if (lookup === 'watch') return watchFrom(self, index, env)
+  // An empty DNS answer is not cached.
+  self.refreshAt = env.elapsed() + (lookup === 'dns' && self.list.length === 0 ? 0 : periodOf(env))
+  if (lookup === 'configured') env.setTimer('file', periodOf(env))
+  flush(self, env)
+}
+
+function request(self: CallerState, id: number, env: E): void {
+  const mustResolve = env.config.lookup === 'dns' && self.refreshAt <= env.elapsed() && !self.silent
+  if (!mustResolve) return send(self, id, env)
+  self.queued = [...self.queued, id]
+  if (self.query === null) lookUp(self, env)
+}
+
+function flush(self: CallerState, env: E): void {
+  for (const id of self.queued) send(self, id, env)
+  self.queued = []
+}
+
+function send(self: CallerState, id: number, env: E): void {
+  const address = choose(self, env)
+  if (address === null) return count(self, id, 'nobody', null, env)
+  const to = processAt(address)
+  self.open = [...self.open, { id, address, sentAt: env.elapsed() }]
+  env.send(to, { type: 'Request', origin: env.self, id, address, service: 'foo' })
+  env.setTimer(`giveUp ${id}`, REQUEST_TIMEOUT, { from: to, types: ['Reply'], asked: ['Request'] })
+}
+
+function close(self: CallerState, id: number, result: Result, answeredBy: string | null, env: E): void {
+  const open = self.open.find((one) => one.id === id)
+  if (open === undefined) return
+  self.open = self.open.filter((one) => one !== open)
+  env.cancelTimer(`giveUp ${id}`)
+  record(self, open.address, result, env)
+  count(self, id, result, answeredBy ?? open.address, env)
+}
+
+export const RESULT_TEXT: Record<Result, string> = { ok: 'ok', refused: 'refused', error: 'error', timeout: 'no answer', nobody: 'no address known' }
+
+function count(self: CallerState, id: number, result: Result, address: string | null, env: E): void {
+  self[result === 'ok' ? 'succeeded' : 'failed']++
+  if (result !== 'ok') env.note({ type: 'failed', address, result })
+  const verdict = result === 'ok' ? 'ok' : result === 'timeout' ? 'open' : 'failed'
+  complete(self, id, { verdict, text: result === 'ok' ? `ok from ${address}` : RESULT_TEXT[result] }, env)
+}
+
+function complete(self: CallerState, id: number, outcome: Outcome, env: E): void {
+  const operation = self.operations[id]
+  if (operation === undefined) return
+  self.operations = without(self.operations, id)
+  env.cancelTimer(`giveUp ${id}`)
+  env.complete(operation.id, outcome)
+}
+
+function answerText(question: Operation['type'] | undefined, { rows, keys, lastContact }: Answer, user: ProcessId): string {
+  const age = lastContact > seconds(1) ? ` (${Math.round(lastContact / ms(1000))} s old)` : ''
+  const list = (parts: string[]) => (parts.join(', ') || 'nothing') + age
+  if (question === 'where') return list(usable(rows, true))
+  if (question === 'health') return list(rows.map(({ id, status }) => `${id} ${status}`))
+  if (question === 'leader') return (keys[LEADER_KEY]?.value ?? 'nobody') + age
+  const settings = Object.entries(keys).filter(([key]) => key !== LEADER_KEY)
+  return list(
+    settings.map(([key, { value }]) => {
+      const feature = /^foo\/features\/(.+)$/.exec(key)?.[1]
+      if (feature === undefined) return `${key.replace(/^foo\//, '')} = ${value}`
+      return `${feature} ${hasFeature(feature, user, Number.parseFloat(value)) ? 'on' : 'off'}`
+    }),
+  )
+}

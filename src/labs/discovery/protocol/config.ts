@@ -1,0 +1,70 @@
+import { type Micros, ms, seconds } from '../../../base/units.ts'
+
+export const LOOKUPS = ['hardcoded', 'configured', 'balancer', 'dns', 'watch'] as const
+export const POLICIES = ['roundRobin', 'random', 'leastRequests', 'twoChoices', 'nearest'] as const
+export const MODES = ['default', 'stale', 'consistent'] as const
+export const REGISTRATIONS = ['agent', 'lease', 'eureka'] as const
+export const DEMOS = ['none', 'token', 'dhcp', 'publishers'] as const
+export type Lookup = (typeof LOOKUPS)[number]
+export type Mode = (typeof MODES)[number]
+
+export const TITLES: Record<Lookup, string> = {
+  hardcoded: 'Hard-coded',
+  configured: 'Config file',
+  balancer: 'Load balancer',
+  dns: 'DNS',
+  watch: 'Registry',
+}
+
+const MISTAKES = {
+  registerAtCatalog: false,
+  deregisterAtCatalog: false,
+  keepFallenIndex: false,
+  oneIndexForAll: false,
+  reloadForgets: false,
+  oldLeaderRevokes: false,
+  checkOnce: false,
+  forgetOnSilence: false,
+  trustAddress: false,
+  ejectAll: false,
+}
+
+export interface DiscoveryConfig {
+  lookup: Lookup
+  instances: number
+  callers: number
+  balancers: number
+  requestEvery: Micros
+  checkInterval: Micros
+  /** 0 is never. */
+  deregisterAfter: Micros
+  fileEvery: Micros
+  dnsTtl: Micros
+  registration: (typeof REGISTRATIONS)[number]
+  leaseTtl: Micros
+  policy: (typeof POLICIES)[number]
+  ejection: boolean
+  /** Begins with an empty catalogue and empty lists, instead of a system that has run for a while. */
+  coldStart: boolean
+  demo: (typeof DEMOS)[number]
+  mistakes: Readonly<typeof MISTAKES>
+}
+
+export const DEFAULT_CONFIG: DiscoveryConfig = {
+  lookup: 'watch',
+  instances: 3,
+  callers: 2,
+  balancers: 1,
+  requestEvery: ms(200),
+  checkInterval: seconds(10),
+  deregisterAfter: 0,
+  fileEvery: seconds(1800),
+  dnsTtl: seconds(30),
+  registration: 'agent',
+  leaseTtl: seconds(10),
+  policy: 'roundRobin',
+  ejection: false,
+  coldStart: false,
+  demo: 'none',
+  mistakes: MISTAKES,
+}

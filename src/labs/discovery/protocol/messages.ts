@@ -1,0 +1,49 @@
+import type { Micros } from '../../../base/units.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
+import type { Catalog, Change, Health, Row } from './catalog.ts'
+import type { Mode } from './config.ts'
+
+export interface LogEntry {
+  readonly term: number
+  readonly changes: readonly Change[]
+  /** The request to answer when the entry is committed. */
+  readonly request: Write | Query | null
+}
+
+export type Result = 'ok' | 'refused' | 'error' | 'timeout' | 'nobody'
+
+/** A follower passes these to its leader, which answers `origin`. */
+export type Write = Readonly<{ type: 'Write'; origin: ProcessId; id: number; changes: readonly Change[] }>
+/** With an index above 0, it blocks until foo's index is higher. */
+export type Query = Readonly<{ type: 'Query'; origin: ProcessId; id: number; index: number; mode: Mode }>
+export type KeepAlive = Readonly<{ type: 'KeepAlive'; origin: ProcessId; lease: string }>
+
+export type Message = Readonly<
+  | { type: 'RequestVote'; term: number; length: number; lastTerm: number }
+  | { type: 'Vote'; term: number }
+  | { type: 'Append'; term: number; after: number; afterTerm: number; entries: readonly LogEntry[]; commit: number; sentAt: Micros }
+  | { type: 'Appended'; term: number; ok: boolean; length: number; sentAt: Micros }
+  | Write
+  | Query
+  | KeepAlive
+  | { type: 'Written' | 'Waiting'; id: number }
+  | { type: 'Answer'; id: number; index: number; rows: readonly Row[]; keys: Catalog['keys']; lastContact: Micros }
+  | { type: 'Renewed'; lease: string; ok: boolean; hasLeader: boolean }
+  | { type: 'Probe' | 'Alive' }
+  | { type: 'Register'; id: number; row: Row | null }
+  | { type: 'Check'; id: number; address: string }
+  | { type: 'CheckReply'; id: number; address: string; status: Health }
+  | { type: 'Request'; origin: ProcessId; id: number; address: string; service: string }
+  | { type: 'Reply'; origin: ProcessId; id: number; address: string; service: string; result: Result }
+  | { type: 'Discover' | 'Enrol' | 'Full' | 'ReadPlan' }
+  | { type: 'Offer' | 'Accept' | 'Ack'; address: string; registry: ProcessId }
+  | { type: 'Members'; members: readonly ProcessId[] }
+  | { type: 'Plan' | 'CleanUp'; plan: number }
+  | { type: 'ApplyPlan'; plan: number; expected: number }
+>
+
+/** An estimate of the bytes on the wire. */
+export function size(message: Message): number {
+  if (message.type === 'Answer') return 64 + 200 * message.rows.length
+  return message.type === 'Append' ? 64 + 200 * message.entries.length : 64
+}

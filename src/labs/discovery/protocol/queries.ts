@@ -1,0 +1,45 @@
+import { seconds } from '../../../base/units.ts'
+import type { Env } from '../../../kernel/types.ts'
+import type { Discovery } from '../types.ts'
+import { type Catalog, fooRows } from './catalog.ts'
+import type { Query } from './messages.ts'
+import { uniform, without } from './rules.ts'
+import type { ServerState } from './server-state.ts'
+
+type E = Env<Discovery>
+const WAIT = seconds(300)
+
+const indexOf = (catalog: Catalog, env: E): number =>
+  env.config.mistakes.oneIndexForAll ? catalog.index : catalog.fooIndex
+
+export function answer(self: ServerState, { origin, id }: Query, env: E): void {
+  const { catalog } = self
+  if (self.waits[origin]?.query.id === id) self.waits = without(self.waits, origin)
+  const lastContact = self.role === 'leader' ? 0 : env.elapsed() - self.contactAt
+  env.send(origin, { type: 'Answer', id, index: indexOf(catalog, env), rows: fooRows(catalog), keys: catalog.keys, lastContact })
+}
+
+/** Answers at once, or blocks. A repeated query keeps its place, and only shows that the server is still there. */
+export function serve(self: ServerState, query: Query, env: E): void {
+  if (query.index < indexOf(self.catalog, env)) return answer(self, query, env)
+  if (self.waits[query.origin]?.query.id !== query.id)
+    self.waits = { ...self.waits, [query.origin]: { query, until: env.elapsed() + uniform(env, WAIT, WAIT + WAIT / 16) } }
+  env.send(query.origin, { type: 'Waiting', id: query.id })
+}
+
+export function wake(self: ServerState, before: Catalog, env: E): void {
+  const { catalog } = self
+  for (const { query } of Object.values(self.waits)) {
+    const about = { watcher: query.origin, asked: query.index }
+    if (catalog.restores > before.restores) answer(self, query, env)
+    else if (query.index < indexOf(catalog, env)) {
+      env.note({ type: 'woken', ...about, changedAt: catalog.fooIndex })
+      answer(self, query, env)
+    } else if (catalog.fooIndex !== before.fooIndex && catalog.restores > 0)
+      env.note({ type: 'unwoken', ...about, index: catalog.fooIndex })
+  }
+}
+
+export function endWaits(self: ServerState, env: E): void {
+  for (const { query, until } of Object.values(self.waits)) if (until <= env.elapsed()) answer(self, query, env)
+}

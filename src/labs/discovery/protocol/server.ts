@@ -1,0 +1,107 @@
+import { ms, seconds } from '../../../base/units.ts'
+import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
+import type { Discovery } from '../types.ts'
+import { apply, type Catalog, type Change, fooRows, initialCatalog } from './catalog.ts'
+import { extend, heardOf, probeMachines, renew, takeExpired } from './expiry.ts'
+import { awaitLeader, campaign, propose, receiveLog, replicate, stepDown } from './log.ts'
+import type { KeepAlive, LogEntry, Query, Write } from './messages.ts'
+import { answer, endWaits, serve, wake } from './queries.ts'
+import { uniform, without } from './rules.ts'
+import { holdsLease, LEADER_LEASE, type ServerState, TICK } from './server-state.ts'
+
+type E = Env<Discovery>
+
+/** A registry server. */
+export const server: Process<Discovery, ServerState> = {
+  start(durable, env) {
+    const { term, votedFor, log } = durable?.kind === 'server' ? durable : { term: 0, votedFor: null, log: [] }
+    // The first server stands for election at once, so that a run need not begin with a wait.
+    if (term === 0 && env.self === env.founders('server')[0]) env.setTimer('election', ms(1))
+    else awaitLeader(env)
+    env.setTimer('tick', uniform(env, 1, TICK))
+    const election = { role: 'follower', term, votedFor, votes: [], leader: null, contactAt: env.elapsed() } as const
+    const timed = { waits: {}, leaseEnds: {}, machineEnds: {}, renewals: 0, ticks: 0 }
+    return { kind: 'server', ...election, log, commit: 0, ready: false, peers: {}, catalog: initialCatalog(env), ...timed }
+  },
+
+  receive(self, from, message, env) {
+    if ('term' in message) commitUpTo(self, receiveLog(self, from, message, env), env)
+    else if (message.type === 'Write' || message.type === 'Query' || message.type === 'KeepAlive')
+      onRequest(self, from, message, env)
+    else if (message.type === 'Alive' && self.ready) {
+      heardOf(self, from, env)
+      if (self.catalog.lostMachines.includes(from)) propose(self, [{ type: 'machine', machine: from, alive: true }], null, env)
+    }
+  },
+
+  expire: (self, timer, env) => (timer === 'election' ? campaign(self, env) : tick(self, env)),
+  copy: (self) => ({ ...self }),
+}
+
+function tick(self: ServerState, env: E): void {
+  env.setTimer('tick', TICK)
+  self.ticks++
+  if (self.role === 'leader' && !holdsLease(self, env) && env.elapsed() - self.contactAt > LEADER_LEASE) stepDown(self, env)
+  // A watcher whose server no longer leads asks again.
+  if (!self.ready && Object.keys(self.waits).length > 0) self.waits = {}
+  endWaits(self, env)
+  replicate(self, env)
+  if (self.ready) probeMachines(self, env)
+  if (self.leader === null) return
+  for (const lease of takeExpired(self, env))
+    onRequest(self, env.self, { type: 'Write', origin: env.self, id: 0, changes: [{ type: 'revoke', lease }] }, env)
+}
+
+function onRequest(self: ServerState, from: ProcessId, request: Write | Query | KeepAlive, env: E): void {
+  if (request.type === 'Query' && request.mode === 'stale') return answer(self, request, env)
+  if (self.role !== 'leader') {
+    if (self.leader !== null && from === request.origin) env.send(self.leader, request)
+  } else if (request.type === 'Write') {
+    for (const change of request.changes)
+      if (change.type === 'revoke' && env.founders('server').includes(request.origin))
+        env.note({ type: 'revoking', lease: change.lease, term: self.term, clock: env.elapsed() })
+    propose(self, request.changes, request.origin === env.self ? null : request, env)
+  } else if (self.ready && holdsLease(self, env)) {
+    if (request.type === 'KeepAlive') renew(self, request, env)
+    else if (request.mode === 'consistent') propose(self, [], request, env)
+    else serve(self, request, env)
+  }
+}
+
+function commitUpTo(self: ServerState, commit: number, env: E): void {
+  for (const entry of self.log.slice(self.commit, commit)) {
+    const before = self.catalog
+    self.commit++
+    self.catalog = entry.changes.reduce(apply, before)
+    if (self.role === 'leader' && entry.term === self.term) onCommitted(self, entry, before, env)
+  }
+}
+
+function onCommitted(self: ServerState, { changes, request }: LogEntry, before: Catalog, env: E): void {
+  const isRestored = self.catalog.restores > before.restores
+  // A new leader cannot know when leases were last renewed, so each gets its whole TTL and a second more.
+  if (!self.ready || isRestored) for (const lease of Object.keys(self.catalog.leases)) extend(self, lease, seconds(1), env)
+  self.ready = true
+  for (const change of changes) timeChange(self, change, env)
+  if (isRestored) env.note({ type: 'restored', from: before.fooIndex, to: self.catalog.fooIndex })
+  else noteRows(self, before, env)
+  wake(self, before, env)
+  if (request?.type === 'Query') answer(self, request, env)
+  else if (request !== null) env.send(request.origin, { type: 'Written', id: request.id })
+}
+
+function timeChange(self: ServerState, change: Change, env: E): void {
+  if (change.type === 'grant') extend(self, change.lease, 0, env)
+  else if (change.type === 'revoke') self.leaseEnds = without(self.leaseEnds, change.lease)
+  else if (change.type === 'machine' && !change.alive) env.note({ type: 'machineLost', machine: change.machine })
+}
+
+function noteRows(self: ServerState, before: Catalog, env: E): void {
+  const [old, now, position] = [fooRows(before), fooRows(self.catalog), self.commit]
+  for (const row of old) if (!now.some(({ address }) => address === row.address)) env.note({ type: 'removed', row, position })
+  for (const row of now) {
+    const was = old.find(({ address }) => address === row.address)
+    if (was === undefined) env.note({ type: 'listed', row, position })
+    else if (was.status !== row.status) env.note({ type: 'status', row, status: row.status })
+  }
+}

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../../../public/scenario.schema.json
+format: 1
+lab: discovery
+title: Registered past the agent
+about: "A row written straight into the catalogue is deleted by anti-entropy within 120 s, because the agent does not know it."
+seed: 1
+speed: 10
+setup: { config: { coldStart: true, requestEvery: 2s }, mistakes: [registerAtCatalog] }
+expect:
+  - f1 is in the catalogue within 5s
+  - violation of "Registered Is Found"
+until: 121s

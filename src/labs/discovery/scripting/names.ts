@@ -1,0 +1,38 @@
+import type { World } from '../../../kernel/types.ts'
+import type { Requests, Topic } from '../../../lab/definition/definition.ts'
+import type { Operation } from '../protocol/caller.ts'
+import { LOOKUPS, TITLES } from '../protocol/config.ts'
+import type { Message } from '../protocol/messages.ts'
+import type { Action, Discovery } from '../types.ts'
+import { leaderOf } from '../view-model/states.ts'
+
+export const messageTypes = [
+  'RequestVote Vote Append Appended Write Written Query Waiting Answer KeepAlive Renewed Probe Alive Register',
+  'Check CheckReply Request Reply Discover Offer Accept Ack Enrol Members Full ReadPlan Plan ApplyPlan CleanUp',
+].flatMap((line) => line.split(' ')) as Message['type'][]
+
+export const timerNames = {
+  server: ['election', 'tick'],
+  agent: ['check', 'fullSync', 'retry', 'reap'],
+  instance: ['announce'],
+  client: ['request', 'lookup', 'file', 'giveUp NUMBER'],
+  balancer: ['check', 'lookup'],
+  host: ['begin', 'offer', 'cleanUp'],
+}
+
+export const requests: Requests<Action['type'], Operation['type']> = {
+  actions: { stop: [], replace: [], drain: [], reuse: [], reload: [], publish: [], behave: ['as'] },
+  operations: { ask: [], where: [], health: [], config: [], leader: [], write: ['changes'] },
+}
+
+export const aliases = {
+  leader: leaderOf,
+  paused: (world: World<Discovery>) => world.ids('server').find((id) => world.status(id) === 'paused') ?? null,
+}
+
+export const topics: readonly Topic<Discovery>[] = LOOKUPS.map((lookup) => ({
+  id: lookup,
+  title: TITLES[lookup],
+  opening: lookup === 'hardcoded' ? 'intro' : `intro-${lookup}`,
+  includes: ({ config }) => config.lookup === lookup,
+}))

@@ -1,0 +1,57 @@
+import type { Micros } from '../../base/units.ts'
+import type { ProcessId } from '../../kernel/types.ts'
+import type { AgentState, Entry } from './protocol/agent.ts'
+import type { BalancerState } from './protocol/balancer.ts'
+import type { CallerState, Operation, Outcome } from './protocol/caller.ts'
+import type { Health, Row } from './protocol/catalog.ts'
+import type { DiscoveryConfig } from './protocol/config.ts'
+import type { HostState } from './protocol/hosts.ts'
+import type { InstanceState } from './protocol/instance.ts'
+import type { LogEntry, Message, Result } from './protocol/messages.ts'
+import type { ServerState } from './protocol/server-state.ts'
+import type { DiscoveryView } from './view-model/view-types.ts'
+
+/** The types of this lab, under one name. */
+export type Discovery = {
+  config: DiscoveryConfig
+  state: ServerState | AgentState | InstanceState | CallerState | BalancerState | HostState
+  durable: Durable
+  message: Message
+  timer: string
+  operation: Operation
+  outcome: Outcome
+  action: Action
+  note: Note
+  view: DiscoveryView
+}
+
+export type Durable =
+  | { kind: 'server'; term: number; votedFor: ProcessId | null; log: readonly LogEntry[] }
+  | { kind: 'agent'; entry: Entry | null; seq: number }
+  | { kind: 'instance'; generation: number }
+
+export type Action =
+  | { readonly type: 'stop' | 'replace' | 'drain' | 'reuse' | 'reload' | 'publish' }
+  /** A `grey` instance passes its health check and fails every request. */
+  | { readonly type: 'behave'; readonly as: Health | 'grey' }
+
+export type Note =
+  | { type: 'elected'; term: number }
+  | { type: 'listed' | 'removed'; row: Row; position: number }
+  | { type: 'status'; row: Row; status: Health }
+  | { type: 'machineLost'; machine: ProcessId }
+  | { type: 'restored'; from: number; to: number }
+  | { type: 'woken'; watcher: ProcessId; asked: number; changedAt: number }
+  | { type: 'unwoken'; watcher: ProcessId; asked: number; index: number }
+  | { type: 'renewed'; lease: string; term: number; until: Micros }
+  | { type: 'revoking'; lease: string; term: number; clock: Micros }
+  | { type: 'preserving'; renewals: number; threshold: number }
+  | { type: 'health'; status: Health; checked: Health | null }
+  | { type: 'fullSync' }
+  | { type: 'stopped' | 'started'; address: string }
+  | { type: 'list'; added: readonly string[]; dropped: readonly string[]; answered: boolean }
+  | { type: 'failed'; address: string | null; result: Result }
+  | { type: 'wrongService'; address: string; service: string }
+  | { type: 'ejected'; address: string; ejected: number; of: number }
+  | { type: 'plan'; from: number; to: number }
+  | { type: 'host'; text: string; good: boolean }
