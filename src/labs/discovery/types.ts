@@ -1,12 +1,17 @@
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
-import type { AgentState, Entry } from './protocol/agent.ts'
-import type { BalancerState } from './protocol/balancer.ts'
-import type { CallerState, Operation, Outcome } from './protocol/caller.ts'
+import type {
+  AgentState,
+  Entry,
+  BalancerState,
+  CallerState,
+  Operation,
+  Outcome,
+  HostState,
+  InstanceState,
+} from './protocol/state.ts'
 import type { Health, Row } from './protocol/catalog.ts'
 import type { DiscoveryConfig } from './protocol/config.ts'
-import type { HostState } from './protocol/hosts.ts'
-import type { InstanceState } from './protocol/instance.ts'
 import type { LogEntry, Message, Result } from './protocol/messages.ts'
 import type { ServerState } from './protocol/server-state.ts'
 import type { DiscoveryView } from './view-model/view-types.ts'

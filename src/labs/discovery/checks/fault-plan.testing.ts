@@ -51,7 +51,11 @@ export const plan: FaultPlan<Discovery> = {
   },
 }
 
-function extraFault({ random, simulation }: FaultRun<Discovery>, _target: string, dice: number): Command<Discovery> | null {
+function extraFault(
+  { random, simulation }: FaultRun<Discovery>,
+  _target: string,
+  dice: number,
+): Command<Discovery> | null {
   if (dice > 0.92) return null
   const process = random.pick(simulation.ids(dice > 0.8 ? 'agent' : 'instance'))
   if (simulation.status(process) === 'down') return { type: 'restart', process }
@@ -62,14 +66,23 @@ function extraFault({ random, simulation }: FaultRun<Discovery>, _target: string
 function afterHealing({ simulation }: FaultRun<Discovery>): string | null {
   const problem = (): string | null => {
     const instances = simulation.ids('instance').flatMap((id) => stateOf(simulation, id, 'instance') ?? [])
-    const truth = instances.filter(({ running, wanted }) => running && wanted).map(({ address }) => address).join()
+    const truth = instances
+      .filter(({ running, wanted }) => running && wanted)
+      .map(({ address }) => address)
+      .join()
     for (const id of simulation.ids('server')) {
       const self = stateOf(simulation, id, 'server')
-      if (self === null || usable(fooRows(self.catalog), true).join() !== truth) return `${id}’s catalogue is wrong after healing`
+      if (self === null || usable(fooRows(self.catalog), true).join() !== truth)
+        return `${id}’s catalogue is wrong after healing`
     }
     const { lookup } = simulation.config
     const holders = lookup === 'hardcoded' ? [] : simulation.ids(lookup === 'balancer' ? 'balancer' : 'client')
-    const wrong = holders.find((id) => listOf(simulation, id)?.list.map(({ address }) => address).join() !== truth)
+    const wrong = holders.find(
+      (id) =>
+        listOf(simulation, id)
+          ?.list.map(({ address }) => address)
+          .join() !== truth,
+    )
     return wrong === undefined ? null : `${wrong}’s list is wrong after healing`
   }
   for (let at = FAULTS_END + seconds(1); at < seconds(240); at += seconds(1)) {

@@ -15,7 +15,12 @@ const withAgents = { lookup: 'watch', registration: 'agent' }
 const acting = { faults: ['act'], config: withAgents } as const
 
 export const hints: HuntHints<Discovery> = {
-  config: (random) => ({ lookup: random.pick(LOOKUPS), registration: random.pick(REGISTRATIONS), requestEvery: '1s', checkInterval: '2s' }),
+  config: (random) => ({
+    lookup: random.pick(LOOKUPS),
+    registration: random.pick(REGISTRATIONS),
+    requestEvery: '1s',
+    checkInterval: '2s',
+  }),
   act: order('instance', 'stop', 'replace', 'drain'),
   faultsFor: seconds(40),
   gap: seconds(3),
@@ -25,14 +30,32 @@ export const hints: HuntHints<Discovery> = {
     deregisterAtCatalog: { ...acting, act: order('instance', 'drain'), faultsFor: seconds(120), gap: seconds(20) },
     keepFallenIndex: {
       ...acting,
-      act: (random, world) => (random.chance(0.5) ? order('instance', 'replace')(random, world) : { snapshot: random.pick(['save', 'restore']) }),
+      act: (random, world) =>
+        random.chance(0.5)
+          ? order('instance', 'replace')(random, world)
+          : { snapshot: random.pick(['save', 'restore']) },
     },
     oneIndexForAll: { config: withAgents },
     reloadForgets: { ...acting, act: order('agent', 'reload') },
-    oldLeaderRevokes: { faults: ['pause'], config: { registration: 'lease' }, gap: seconds(10), faultsFor: seconds(90) },
-    checkOnce: { faults: ['act', 'messages'], config: { demo: 'publishers' }, act: (random) => ({ publish: random.pick(['p1', 'p2']) }), gap: seconds(1), network: { latency: { uniform: ['10ms', '900ms'] } } },
+    oldLeaderRevokes: {
+      faults: ['pause'],
+      config: { registration: 'lease' },
+      gap: seconds(10),
+      faultsFor: seconds(90),
+    },
+    checkOnce: {
+      faults: ['act', 'messages'],
+      config: { demo: 'publishers' },
+      act: (random) => ({ publish: random.pick(['p1', 'p2']) }),
+      gap: seconds(1),
+      network: { latency: { uniform: ['10ms', '900ms'] } },
+    },
     forgetOnSilence: { config: withAgents },
     trustAddress: { faults: ['act'], config: { lookup: 'hardcoded' }, act: order('instance', 'stop', 'reuse') },
-    ejectAll: { faults: ['act'], config: { lookup: 'hardcoded', requestEvery: '200ms' }, act: order('instance', 'stop') },
+    ejectAll: {
+      faults: ['act'],
+      config: { lookup: 'hardcoded', requestEvery: '200ms' },
+      act: order('instance', 'stop'),
+    },
   },
 }

@@ -26,7 +26,8 @@ function ofNotes(name: string, says: string, source: string, check: Check): Moni
 const registeredIsFound: Check = (note, { world }) => {
   if (note.type !== 'removed' || note.row.lease !== undefined || note.row.status !== 'passing') return false
   const self = stateOf(world, note.row.id, 'instance')
-  const isRegistered = self !== null && self.running && self.wanted && self.confirmed && self.address === note.row.address
+  const isRegistered =
+    self !== null && self.running && self.wanted && self.confirmed && self.address === note.row.address
   return isRegistered && `${note.row.id} runs and has registered, but its row is deleted`
 }
 
@@ -35,7 +36,8 @@ const goneIsGone: Check = (note, { world, memory }) => {
   if ((note.type !== 'removed' && note.type !== 'listed') || note.row.lease !== undefined) return false
   const { id, address } = note.row
   const self = stateOf(world, id, 'instance')
-  if (note.type === 'listed') return (memory.get(address) ?? Infinity) < note.position && `${id} has deregistered, but its row is back`
+  if (note.type === 'listed')
+    return (memory.get(address) ?? Infinity) < note.position && `${id} has deregistered, but its row is back`
   if (self?.wanted === false && self.address === address) memory.set(address, note.position)
   return false
 }
@@ -48,21 +50,82 @@ const keptLease: Check = (note, { memory }) => {
 }
 
 export const monitors = [
-  ofNotes('Registered Is Found', 'The row of a registered instance that runs and passes its check is not deleted.', 'Consul, Anti-entropy', registeredIsFound),
-  ofNotes('Gone Is Gone', 'A deregistered address does not return, unless a snapshot is restored.', 'Consul, Anti-entropy', goneIsGone),
-  ofNotes('Watchers Are Told', 'A change to foo ends the blocking queries for foo, also after a snapshot was restored.', 'Consul, Blocking queries', (note) =>
-    note.type === 'unwoken' && `foo has changed at index ${note.index}, but ${note.watcher} sleeps until ${note.asked}`),
-  ofNotes('Woken for a Reason', 'Only a change to foo, or the end of the wait, ends a blocking query for foo.', 'Consul, Blocking queries', (note) =>
-    note.type === 'woken' && note.changedAt <= note.asked && `${note.watcher} is woken, although foo has not changed`),
-  ofNotes('Health Needs a Reason', 'An agent calls a known instance critical only after a failed check.', 'Consul, Health checks', (note, { id }) =>
-    note.type === 'health' && note.status === 'critical' && note.checked !== 'critical' && `${id} reports critical without a failed check`),
-  ofNotes('Kept Lease', 'A lease that the present leader has renewed in time is not revoked.', 'etcd, lessor.go', keptLease),
-  ofNotes('No Older Plan', 'The DNS zone never goes back to an older plan, or to none.', 'AWS’s report on DynamoDB, October 2025', (note) =>
-    note.type === 'plan' && note.to < note.from && (note.to === 0 ? 'the zone is empty' : `the zone goes back from plan ${note.from} to plan ${note.to}`)),
-  ofNotes('Silence Is No Answer', 'No address list shrinks because the registry did not answer.', 'Envoy, Service discovery', (note, { id }) =>
-    note.type === 'list' && !note.answered && note.dropped.length > 0 && `${id} drops its addresses because the registry is silent`),
-  ofNotes('The Right Service', 'Another service never answers a request for foo.', 'Kubernetes issue 109414', (note, { id }) =>
-    note.type === 'wrongService' && `${id} asked for foo, and ${note.service} answered at ${note.address}`),
-  ofNotes('Some Stay In', 'At most one address, or a tenth of them, is ejected at a time.', 'Envoy, Outlier detection', (note, { id }) =>
-    note.type === 'ejected' && note.ejected > ejectionLimit(note.of) && `${id} has ejected ${note.ejected} of ${note.of} addresses`),
+  ofNotes(
+    'Registered Is Found',
+    'The row of a registered instance that runs and passes its check is not deleted.',
+    'Consul, Anti-entropy',
+    registeredIsFound,
+  ),
+  ofNotes(
+    'Gone Is Gone',
+    'A deregistered address does not return, unless a snapshot is restored.',
+    'Consul, Anti-entropy',
+    goneIsGone,
+  ),
+  ofNotes(
+    'Watchers Are Told',
+    'A change to foo ends the blocking queries for foo, also after a snapshot was restored.',
+    'Consul, Blocking queries',
+    (note) =>
+      note.type === 'unwoken' &&
+      `foo has changed at index ${note.index}, but ${note.watcher} sleeps until ${note.asked}`,
+  ),
+  ofNotes(
+    'Woken for a Reason',
+    'Only a change to foo, or the end of the wait, ends a blocking query for foo.',
+    'Consul, Blocking queries',
+    (note) =>
+      note.type === 'woken' && note.changedAt <= note.asked && `${note.watcher} is woken, although foo has not changed`,
+  ),
+  ofNotes(
+    'Health Needs a Reason',
+    'An agent calls a known instance critical only after a failed check.',
+    'Consul, Health checks',
+    (note, { id }) =>
+      note.type === 'health' &&
+      note.status === 'critical' &&
+      note.checked !== 'critical' &&
+      `${id} reports critical without a failed check`,
+  ),
+  ofNotes(
+    'Kept Lease',
+    'A lease that the present leader has renewed in time is not revoked.',
+    'etcd, lessor.go',
+    keptLease,
+  ),
+  ofNotes(
+    'No Older Plan',
+    'The DNS zone never goes back to an older plan, or to none.',
+    'AWS’s report on DynamoDB, October 2025',
+    (note) =>
+      note.type === 'plan' &&
+      note.to < note.from &&
+      (note.to === 0 ? 'the zone is empty' : `the zone goes back from plan ${note.from} to plan ${note.to}`),
+  ),
+  ofNotes(
+    'Silence Is No Answer',
+    'No address list shrinks because the registry did not answer.',
+    'Envoy, Service discovery',
+    (note, { id }) =>
+      note.type === 'list' &&
+      !note.answered &&
+      note.dropped.length > 0 &&
+      `${id} drops its addresses because the registry is silent`,
+  ),
+  ofNotes(
+    'The Right Service',
+    'Another service never answers a request for foo.',
+    'Kubernetes issue 109414',
+    (note, { id }) =>
+      note.type === 'wrongService' && `${id} asked for foo, and ${note.service} answered at ${note.address}`,
+  ),
+  ofNotes(
+    'Some Stay In',
+    'At most one address, or a tenth of them, is ejected at a time.',
+    'Envoy, Outlier detection',
+    (note, { id }) =>
+      note.type === 'ejected' &&
+      note.ejected > ejectionLimit(note.of) &&
+      `${id} has ejected ${note.ejected} of ${note.of} addresses`,
+  ),
 ]

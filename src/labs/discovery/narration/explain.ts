@@ -8,13 +8,19 @@ import { catalogOf, isStale, leaderOf, listOf, stateOf } from '../view-model/sta
 
 type W = World<Discovery>
 
-const answer = (question: string, ...texts: string[]): WhyNot => ({ question, reasons: texts.map((text) => ({ text })) })
+const answer = (question: string, ...texts: string[]): WhyNot => ({
+  question,
+  reasons: texts.map((text) => ({ text })),
+})
 
 export const explainer: Explainer<Discovery> = {
   standing: (world, id) =>
     (listOf(world, id)?.copiedAt ?? null) === null
       ? null
-      : { question: `Why does ${id} have these addresses?`, turn: (event) => event.type === 'noted' && event.note.type === 'list' },
+      : {
+          question: `Why does ${id} have these addresses?`,
+          turn: (event) => event.type === 'noted' && event.note.type === 'list',
+        },
   rule(event, world) {
     if (event.type !== 'noted' || event.note.type !== 'list' || event.note.dropped.length === 0) return null
     const copy = `${event.process} held a copy of the address. Every request that it sent there after the instance had gone failed.`
@@ -32,8 +38,10 @@ function howItLearns(world: W, id: ProcessId): string {
   const left = Math.ceil(Math.max(0, (stateOf(world, id, 'caller')?.refreshAt ?? 0) - world.now) / SECOND)
   if (lookup === 'hardcoded') return 'The addresses are in its code, and only a new release changes them.'
   if (lookup === 'configured') return `Its file is rewritten every ${formatDuration(fileEvery)}, next in ${left} s.`
-  if (lookup === 'dns') return `It keeps each DNS answer for the TTL of ${formatDuration(dnsTtl)}, and asks again in ${left} s.`
-  if (lookup === 'watch') return 'Its blocking query returns as soon as the catalogue changes, but the catalogue must hear of the failure first.'
+  if (lookup === 'dns')
+    return `It keeps each DNS answer for the TTL of ${formatDuration(dnsTtl)}, and asks again in ${left} s.`
+  if (lookup === 'watch')
+    return 'Its blocking query returns as soon as the catalogue changes, but the catalogue must hear of the failure first.'
   return world.ids('client').includes(id)
     ? 'It was given the load balancers’ addresses at the start, and nothing updates them.'
     : 'It checks each instance every 2 s, and drops it after three failures.'
@@ -45,18 +53,31 @@ function keepsCalling(world: W, id: ProcessId): WhyNot[] {
   const now = stateOf(world, processAt(address), 'instance')
   const moved = now?.running === true && now.address !== address ? ` Its replacement is at ${now.address}.` : ''
   const catalog = catalogOf(world)
-  const isListed = catalog !== null && fooRows(catalog).some((row) => row.address === address && row.status === 'passing')
+  const isListed =
+    catalog !== null && fooRows(catalog).some((row) => row.address === address && row.status === 'passing')
   const { lookup, registration, checkInterval } = world.config
-  const until = registration === 'agent' ? `a health check fails. One runs every ${formatDuration(checkInterval)}` : 'its lease expires'
+  const until =
+    registration === 'agent'
+      ? `a health check fails. One runs every ${formatDuration(checkInterval)}`
+      : 'its lease expires'
   const registry = isListed ? `The catalogue calls it passing until ${until}.` : 'The catalogue already knows.'
   const reasons = [`${address} is a stale address: what ran there is gone.${moved}`, howItLearns(world, id)]
-  return [answer(`Why does ${id} still call ${address}?`, ...reasons, ...(lookup === 'hardcoded' || lookup === 'balancer' ? [] : [registry]))]
+  return [
+    answer(
+      `Why does ${id} still call ${address}?`,
+      ...reasons,
+      ...(lookup === 'hardcoded' || lookup === 'balancer' ? [] : [registry]),
+    ),
+  ]
 }
 
 function withoutRegistry(world: W, holders: readonly ProcessId[]): WhyNot[] {
   if (leaderOf(world) !== null && !holders.some((id) => listOf(world, id)?.silent)) return []
   const reasons = world.config.mistakes.forgetOnSilence
     ? ['Here they do: these callers forget their addresses when the registry is silent.']
-    : ['No. Requests do not pass through the registry, and each caller keeps its last list.', 'Only changes are missed: a new instance stays unknown, and a dead one is still called.']
+    : [
+        'No. Requests do not pass through the registry, and each caller keeps its last list.',
+        'Only changes are missed: a new instance stays unknown, and a dead one is still called.',
+      ]
   return [answer('Do services stop when the registry is down?', ...reasons)]
 }

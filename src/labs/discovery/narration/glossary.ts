@@ -3,18 +3,68 @@ import type { Glossary } from '../../../lab/definition/glossary.ts'
 const CONSUL = 'Consul’s documentation'
 
 export const glossary: Glossary = [
-  { term: 'instance', forms: ['instances'], says: 'One running copy of a service, with an address of its own.', source: CONSUL },
+  {
+    term: 'instance',
+    forms: ['instances'],
+    says: 'One running copy of a service, with an address of its own.',
+    source: CONSUL,
+  },
   { term: 'stale address', says: 'A copy of an address at which the service no longer runs.', source: 'this lab' },
-  { term: 'health check', forms: ['health checks'], says: 'A regular test of whether an instance can serve. Its result is passing, warning or critical.', source: CONSUL },
-  { term: 'load balancer', says: 'A proxy that spreads requests over instances. Callers need only its address.', source: 'HAProxy’s documentation' },
-  { term: 'TTL', says: 'Time to live: how long a DNS answer may be reused, or how long a lease lasts without renewal.', source: 'RFC 1035' },
-  { term: 'registry', says: 'A small replicated store that says where each service runs and whether it is healthy.', source: CONSUL },
+  {
+    term: 'health check',
+    forms: ['health checks'],
+    says: 'A regular test of whether an instance can serve. Its result is passing, warning or critical.',
+    source: CONSUL,
+  },
+  {
+    term: 'load balancer',
+    says: 'A proxy that spreads requests over instances. Callers need only its address.',
+    source: 'HAProxy’s documentation',
+  },
+  {
+    term: 'TTL',
+    says: 'Time to live: how long a DNS answer may be reused, or how long a lease lasts without renewal.',
+    source: 'RFC 1035',
+  },
+  {
+    term: 'registry',
+    says: 'A small replicated store that says where each service runs and whether it is healthy.',
+    source: CONSUL,
+  },
   { term: 'catalogue', says: 'The registry’s table of instances.', source: CONSUL },
-  { term: 'agent', says: 'A process on each machine that checks the instances there and reports them to the registry.', source: CONSUL },
-  { term: 'anti-entropy', says: 'An agent’s regular full sync, which makes the catalogue agree with what the agent knows.', source: CONSUL },
-  { term: 'blocking query', says: 'A read that the server answers only when the result has changed, or after a long wait.', source: CONSUL },
-  { term: 'lease', says: 'A promise that ends unless it is renewed. The keys attached to it are then deleted.', source: 'etcd’s documentation' },
-  { term: 'self-preservation', says: 'Eureka evicts nobody while too few renewals arrive, because the network may be at fault.', source: 'Eureka’s documentation' },
-  { term: 'ejection', says: 'A caller stops using an address for a while after several errors in a row.', source: 'Envoy’s documentation' },
-  { term: 'DHCP', says: 'A machine without an address broadcasts on its own network, and a server offers it an address and settings.', source: 'RFC 2131' },
+  {
+    term: 'agent',
+    says: 'A process on each machine that checks the instances there and reports them to the registry.',
+    source: CONSUL,
+  },
+  {
+    term: 'anti-entropy',
+    says: 'An agent’s regular full sync, which makes the catalogue agree with what the agent knows.',
+    source: CONSUL,
+  },
+  {
+    term: 'blocking query',
+    says: 'A read that the server answers only when the result has changed, or after a long wait.',
+    source: CONSUL,
+  },
+  {
+    term: 'lease',
+    says: 'A promise that ends unless it is renewed. The keys attached to it are then deleted.',
+    source: 'etcd’s documentation',
+  },
+  {
+    term: 'self-preservation',
+    says: 'Eureka evicts nobody while too few renewals arrive, because the network may be at fault.',
+    source: 'Eureka’s documentation',
+  },
+  {
+    term: 'ejection',
+    says: 'A caller stops using an address for a while after several errors in a row.',
+    source: 'Envoy’s documentation',
+  },
+  {
+    term: 'DHCP',
+    says: 'A machine without an address broadcasts on its own network, and a server offers it an address and settings.',
+    source: 'RFC 2131',
+  },
 ]

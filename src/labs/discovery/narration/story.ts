@@ -3,7 +3,8 @@ import type { ProcessId, World } from '../../../kernel/types.ts'
 import { listOf, say } from '../../../kit/text.ts'
 import type { LaneStyle } from '../../../lab/definition/definition.ts'
 import type { Sentence } from '../../../lab/narration/sentence.ts'
-import { type Operation, RESULT_TEXT } from '../protocol/caller.ts'
+import type { Operation } from '../protocol/state.ts'
+import { RESULT_TEXT } from '../protocol/caller.ts'
 import type { Message } from '../protocol/messages.ts'
 import { numberOf } from '../protocol/rules.ts'
 import type { Action, Discovery, Note } from '../types.ts'
@@ -15,15 +16,28 @@ export function story(event: Event<Discovery>, world: World<Discovery>): Sentenc
   if (note.type === 'list') return listStory(note, id, world)
   if (note.type === 'host') return say(note.text, [id], note.good ? 'good' : 'bad')
   if (note.type === 'plan')
-    return note.to === 0 ? say('The clean-up deletes the zone’s plan: no address is left.', [id], 'bad') : say(`The zone now serves plan ${note.to}.`, [id])
+    return note.to === 0
+      ? say('The clean-up deletes the zone’s plan: no address is left.', [id], 'bad')
+      : say(`The zone now serves plan ${note.to}.`, [id])
   const text = plainText(note, id)
   return text === null ? null : say(text, [id])
 }
 
-function listStory({ added, dropped, answered }: Extract<Note, { type: 'list' }>, id: ProcessId, world: World<Discovery>): Sentence {
+function listStory(
+  { added, dropped, answered }: Extract<Note, { type: 'list' }>,
+  id: ProcessId,
+  world: World<Discovery>,
+): Sentence {
   if (!answered) return say(`${id} hears nothing from the registry, and forgets every address.`, [id], 'bad')
-  const parts = [...(dropped.length > 0 ? [`drops ${listOf(dropped)}`] : []), ...(added.length > 0 ? [`learns ${listOf(added)}`] : [])]
-  return say(`${id} ${parts.join(' and ')}.`, [id], dropped.some((address) => isStale(world, address)) ? 'good' : 'plain')
+  const parts = [
+    ...(dropped.length > 0 ? [`drops ${listOf(dropped)}`] : []),
+    ...(added.length > 0 ? [`learns ${listOf(added)}`] : []),
+  ]
+  return say(
+    `${id} ${parts.join(' and ')}.`,
+    [id],
+    dropped.some((address) => isStale(world, address)) ? 'good' : 'plain',
+  )
 }
 
 function plainText(note: Note, id: ProcessId): string | null {
@@ -63,13 +77,22 @@ function plainText(note: Note, id: ProcessId): string | null {
 
 export function actionText(action: Action, id: ProcessId): string {
   if (action.type === 'behave') return `made ${id} ${action.as}`
-  const did = { stop: 'killed', replace: 'replaced', drain: 'deregistered', reuse: 'gave another service the address of', reload: 'reloaded', publish: 'started the publisher' }
+  const did = {
+    stop: 'killed',
+    replace: 'replaced',
+    drain: 'deregistered',
+    reuse: 'gave another service the address of',
+    reload: 'reloaded',
+    publish: 'started the publisher',
+  }
   return `${did[action.type]} ${id}`
 }
 
 export function operationText(what: Operation): string {
   if (what.type !== 'write') return `${what.type} foo`
-  return what.changes.map((change) => (change.type === 'put' ? `${change.key} = ${change.value}` : change.type)).join(', ')
+  return what.changes
+    .map((change) => (change.type === 'put' ? `${change.key} = ${change.value}` : change.type))
+    .join(', ')
 }
 
 export function payload(message: Message): string | null {
@@ -79,12 +102,19 @@ export function payload(message: Message): string | null {
   if (message.type === 'Answer') return 'addresses'
   if (message.type === 'CheckReply') return message.status === 'critical' ? 'check failed' : null
   if (message.type === 'ApplyPlan') return `plan ${message.plan}`
-  return ['Discover', 'Offer', 'Accept', 'Ack', 'Enrol', 'Members', 'Full', 'CleanUp'].includes(message.type) ? message.type : null
+  return ['Discover', 'Offer', 'Accept', 'Ack', 'Enrol', 'Members', 'Full', 'CleanUp'].includes(message.type)
+    ? message.type
+    : null
 }
 
 export function lane(world: World<Discovery>, id: ProcessId): LaneStyle {
   const instance = stateOf(world, id, 'instance')
-  if (instance !== null) return { weight: instance.running ? 'bold' : 'dashed', hue: numberOf(id) - 1, label: instance.running ? 'running' : 'dead' }
+  if (instance !== null)
+    return {
+      weight: instance.running ? 'bold' : 'dashed',
+      hue: numberOf(id) - 1,
+      label: instance.running ? 'running' : 'dead',
+    }
   const role = stateOf(world, id, 'server')?.role ?? 'running'
   return { weight: role === 'leader' ? 'bold' : 'thin', hue: null, label: role }
 }

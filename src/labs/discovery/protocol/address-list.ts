@@ -1,35 +1,12 @@
 // What callers and load balancers share: a list of addresses, the lookup that refreshes it, and the choice from it.
-import { type Micros, seconds } from '../../../base/units.ts'
+import { seconds } from '../../../base/units.ts'
 import type { Env, ProcessId } from '../../../kernel/types.ts'
 import type { Discovery } from '../types.ts'
 import type { Message, Result } from './messages.ts'
 import { addressOf, ejectionLimit, nextAfter, processAt, zoneOf } from './rules.ts'
+import type { Listed, AddressList } from './state.ts'
 
 type E = Env<Discovery>
-
-export interface Listed {
-  readonly address: string
-  /** The last three results, oldest first. */
-  readonly results: readonly Result[]
-  readonly errorsInRow: number
-  readonly timesEjected: number
-  readonly ejectedUntil: Micros
-}
-
-export interface AddressList {
-  list: readonly Listed[]
-  /** When the list was last copied; null if it dates from before the run. */
-  copiedAt: Micros | null
-  turn: number
-  /** The requests that await a reply. */
-  open: readonly { id: number; address: string; sentAt: Micros }[]
-  server: ProcessId
-  index: number
-  /** The lookup under way, and whether the registry has shown a sign of life since it was last sent. */
-  query: { id: number; heard: boolean } | null
-  silent: boolean
-  lookups: number
-}
 
 const KEEPALIVE = seconds(2)
 export const REQUEST_TIMEOUT = seconds(1)
@@ -40,7 +17,17 @@ export const firstAddresses = (env: E): string[] => env.founders('instance').map
 export function newList(addresses: readonly string[], env: E): AddressList {
   const server = env.founders('server')[0] ?? env.self
   const turn = Math.floor(env.random() * 60)
-  return { list: addresses.map(listed), copiedAt: null, turn, open: [], server, index: 0, query: null, silent: false, lookups: 0 }
+  return {
+    list: addresses.map(listed),
+    copiedAt: null,
+    turn,
+    open: [],
+    server,
+    index: 0,
+    query: null,
+    silent: false,
+    lookups: 0,
+  }
 }
 
 export function setList(self: AddressList, addresses: readonly string[], answered: boolean, env: E): void {
@@ -113,7 +100,11 @@ export function record(self: AddressList, address: string, result: Result, env: 
   const now = env.elapsed()
   self.list = self.list.map((one) => {
     if (one.address !== address) return one
-    const next = { ...one, results: [...one.results.slice(-2), result], errorsInRow: result === 'ok' ? 0 : one.errorsInRow + 1 }
+    const next = {
+      ...one,
+      results: [...one.results.slice(-2), result],
+      errorsInRow: result === 'ok' ? 0 : one.errorsInRow + 1,
+    }
     if (next.errorsInRow < 5 || !env.config.ejection || one.ejectedUntil > now) return next
     const ejected = self.list.filter(({ ejectedUntil }) => ejectedUntil > now).length + 1
     if (ejected > ejectionLimit(self.list.length) && !env.config.mistakes.ejectAll) return next

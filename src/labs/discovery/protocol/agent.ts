@@ -1,24 +1,12 @@
 import { type Micros, seconds } from '../../../base/units.ts'
-import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
+import type { Env, Process } from '../../../kernel/types.ts'
 import type { Discovery } from '../types.ts'
-import { type Health, isWarm, type Row, rowOf } from './catalog.ts'
+import { type Health, rowOf } from './catalog.ts'
+import { isWarm } from './start.ts'
 import { addressOf, consulSyncInterval, nextAfter, numberOf, uniform } from './rules.ts'
+import type { AgentState } from './state.ts'
 
 type E = Env<Discovery>
-export type Entry = Row
-
-export interface AgentState {
-  kind: 'agent'
-  /** The instance on this machine, with the status of its last check. */
-  entry: Entry | null
-  seq: number
-  /** Whether the registry has yet to confirm the last sync. */
-  dirty: boolean
-  server: ProcessId
-  /** The number of the check under way, or null. */
-  check: number | null
-  criticalSince: Micros
-}
 
 const CHECK_TIMEOUT = seconds(10)
 const REAP_EVERY = seconds(30)
@@ -28,11 +16,14 @@ const MIN_DEREGISTER_AFTER = seconds(60)
 export const agent: Process<Discovery, AgentState> = {
   start(durable, env) {
     const id = `f${numberOf(env.self)}`
-    const first = isWarm(env) && env.founders('agent').includes(env.self) ? rowOf(id, addressOf(id, 0), 'passing') : null
+    const first =
+      isWarm(env) && env.founders('agent').includes(env.self) ? rowOf(id, addressOf(id, 0), 'passing') : null
     const { entry, seq } = durable?.kind === 'agent' ? durable : { entry: first, seq: 0 }
-    env.setTimer('check', uniform(env, 1, env.config.checkInterval))
-    env.setTimer('reap', uniform(env, 1, REAP_EVERY))
-    env.setTimer('fullSync', durable === null ? syncInterval(env) : uniform(env, 1, seconds(3)))
+    if (env.config.registration === 'agent') {
+      env.setTimer('check', uniform(env, 1, env.config.checkInterval))
+      env.setTimer('reap', uniform(env, 1, REAP_EVERY))
+      env.setTimer('fullSync', durable === null ? syncInterval(env) : uniform(env, 1, seconds(3)))
+    }
     const server = env.founders('server')[0] ?? env.self
     return { kind: 'agent', entry, seq, dirty: false, server, check: null, criticalSince: env.elapsed() }
   },
@@ -74,7 +65,10 @@ export const agent: Process<Discovery, AgentState> = {
     env.setTimer('check', uniform(env, 1, env.config.checkInterval))
     if (env.config.mistakes.reloadForgets) setStatus(self, 'critical', null, env)
   },
-  refusal: (_self, { type }) => (type === 'reload' ? null : 'an agent can only be reloaded'),
+  refusal(_self, { type }, { config }) {
+    if (config.registration !== 'agent') return 'these instances register without an agent'
+    return type === 'reload' ? null : 'an agent can only be reloaded'
+  },
   copy: (self) => ({ ...self }),
 }
 
@@ -117,6 +111,11 @@ function sync(self: AgentState, env: E): void {
   const [seq, row] = [++self.seq, self.entry]
   self.dirty = true
   env.persist({ kind: 'agent', entry: row, seq })
-  env.send(self.server, { type: 'Write', origin: env.self, id: seq, changes: [{ type: 'sync', machine: env.self, seq, row }] })
+  env.send(self.server, {
+    type: 'Write',
+    origin: env.self,
+    id: seq,
+    changes: [{ type: 'sync', machine: env.self, seq, row }],
+  })
   env.setTimer('retry', uniform(env, seconds(15), seconds(30)), { types: ['Written'], asked: ['Write'] })
 }

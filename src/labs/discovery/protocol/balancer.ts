@@ -1,18 +1,24 @@
 import { seconds } from '../../../base/units.ts'
 import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
 import type { Discovery } from '../types.ts'
-import { type AddressList, choose, firstAddresses, lookUp, newList, onLookupResponse, onLookupTimer, record, REQUEST_TIMEOUT, setList, watchFrom } from './address-list.ts'
-import { isWarm } from './catalog.ts'
+import {
+  choose,
+  firstAddresses,
+  lookUp,
+  newList,
+  onLookupResponse,
+  onLookupTimer,
+  record,
+  REQUEST_TIMEOUT,
+  setList,
+  watchFrom,
+} from './address-list.ts'
+import { isWarm } from './start.ts'
 import type { Message } from './messages.ts'
 import { processAt, uniform } from './rules.ts'
+import type { BalancerState } from './state.ts'
 
 type E = Env<Discovery>
-
-export interface BalancerState extends AddressList {
-  kind: 'balancer'
-  /** Every registered address. `streak` counts the checks in a row that contradict `up`. */
-  backends: readonly { address: string; up: boolean; streak: number; asked: boolean }[]
-}
 
 const CHECK_EVERY = seconds(2)
 const [FALL, RISE] = [3, 2]
@@ -37,9 +43,10 @@ export const balancer: Process<Discovery, BalancerState> = {
     } else if (message.type === 'CheckReply') judge(self, message.address, message.status !== 'critical', env)
     else if (onLookupResponse(self, from, message, env) && message.type === 'Answer') {
       self.backends = message.rows.map(
-        ({ address }) => self.backends.find((one) => one.address === address) ?? { address, up: false, streak: 0, asked: false },
+        ({ address }) =>
+          self.backends.find((one) => one.address === address) ?? { address, up: false, streak: 0, asked: false },
       )
-      useBackends(self, env)
+      listBackends(self, env)
       watchFrom(self, message.index, env)
     }
   },
@@ -70,11 +77,18 @@ function judge(self: BalancerState, address: string, passed: boolean, env: E): v
   self.backends = self.backends.map((one) => {
     if (one.address !== address) return one
     const streak = passed === one.up ? 0 : one.streak + 1
-    return streak >= (one.up ? FALL : RISE) ? { address, up: passed, streak: 0, asked: false } : { ...one, streak, asked: false }
+    return streak >= (one.up ? FALL : RISE)
+      ? { address, up: passed, streak: 0, asked: false }
+      : { ...one, streak, asked: false }
   })
-  if (!self.silent || !env.config.mistakes.forgetOnSilence) useBackends(self, env)
+  if (!self.silent || !env.config.mistakes.forgetOnSilence) listBackends(self, env)
 }
 
-function useBackends(self: BalancerState, env: E): void {
-  setList(self, self.backends.filter(({ up }) => up).map(({ address }) => address), true, env)
+function listBackends(self: BalancerState, env: E): void {
+  setList(
+    self,
+    self.backends.filter(({ up }) => up).map(({ address }) => address),
+    true,
+    env,
+  )
 }

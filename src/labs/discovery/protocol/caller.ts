@@ -1,37 +1,26 @@
 import { type Micros, ms, seconds } from '../../../base/units.ts'
-import type { Env, OperationId, Process, ProcessId } from '../../../kernel/types.ts'
+import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
 import type { Discovery } from '../types.ts'
-import { type AddressList, choose, firstAddresses, lookUp, newList, onLookupResponse, onLookupTimer, record, REQUEST_TIMEOUT, setList, watchFrom } from './address-list.ts'
-import { type Change, isWarm, LEADER_KEY, type Row } from './catalog.ts'
-import type { Mode } from './config.ts'
+import {
+  choose,
+  firstAddresses,
+  lookUp,
+  newList,
+  onLookupResponse,
+  onLookupTimer,
+  record,
+  REQUEST_TIMEOUT,
+  setList,
+  watchFrom,
+} from './address-list.ts'
+import { isWarm } from './start.ts'
+import { LEADER_KEY, type Row } from './catalog.ts'
 import type { Message, Result } from './messages.ts'
 import { hasFeature, processAt, uniform, without } from './rules.ts'
+import type { Operation, Outcome, CallerState } from './state.ts'
 
 type E = Env<Discovery>
 type Answer = Extract<Message, { type: 'Answer' }>
-
-export type Question = 'where' | 'health' | 'config' | 'leader'
-export type Operation =
-  | { readonly type: 'ask' }
-  | { readonly type: Question; readonly mode?: Mode; readonly via?: ProcessId }
-  | { readonly type: 'write'; readonly changes: readonly Change[]; readonly via?: ProcessId }
-
-export interface Outcome {
-  readonly verdict: 'ok' | 'failed' | 'open'
-  readonly text: string
-}
-
-export interface CallerState extends AddressList {
-  kind: 'caller'
-  nextId: number
-  /** When the DNS answer expires, or the file is next rewritten. */
-  refreshAt: Micros
-  /** Requests that wait for a DNS answer. */
-  queued: readonly number[]
-  operations: Readonly<Record<string, { id: OperationId; what: Operation }>>
-  succeeded: number
-  failed: number
-}
 
 const DNS_ADDRESSES = 3
 const REGISTRY_TIMEOUT = seconds(2)
@@ -44,7 +33,16 @@ export const caller: Process<Discovery, CallerState> = {
     const known = lookup === 'balancer' ? env.founders('balancer') : isKnown ? firstAddresses(env) : []
     const list = newList(lookup === 'dns' ? someOf(known, env) : known, env)
     const refreshAt = isKnown && (lookup === 'dns' || lookup === 'configured') ? uniform(env, 0, periodOf(env)) : 0
-    const self: CallerState = { kind: 'caller', ...list, nextId: env.elapsed(), refreshAt, queued: [], operations: {}, succeeded: 0, failed: 0 }
+    const self: CallerState = {
+      kind: 'caller',
+      ...list,
+      nextId: env.elapsed(),
+      refreshAt,
+      queued: [],
+      operations: {},
+      succeeded: 0,
+      failed: 0,
+    }
     env.setTimer('request', uniform(env, 1, requestEvery))
     if (lookup === 'configured') env.setTimer('file', refreshAt + 1)
     if (lookup === 'watch') lookUp(self, env)
@@ -103,7 +101,9 @@ function someOf(addresses: readonly string[], env: E): string[] {
 
 /** DNS leaves out critical instances; `?passing` leaves out warnings too. */
 export const usable = (rows: readonly Row[], passingOnly: boolean): string[] =>
-  rows.filter(({ status }) => (passingOnly ? status === 'passing' : status !== 'critical')).map(({ address }) => address)
+  rows
+    .filter(({ status }) => (passingOnly ? status === 'passing' : status !== 'critical'))
+    .map(({ address }) => address)
 
 function onAddresses(self: CallerState, { rows, index }: Answer, env: E): void {
   const { lookup } = env.config
@@ -145,7 +145,13 @@ function close(self: CallerState, id: number, result: Result, answeredBy: string
   count(self, id, result, answeredBy ?? open.address, env)
 }
 
-export const RESULT_TEXT: Record<Result, string> = { ok: 'ok', refused: 'refused', error: 'error', timeout: 'no answer', nobody: 'no address known' }
+export const RESULT_TEXT: Record<Result, string> = {
+  ok: 'ok',
+  refused: 'refused',
+  error: 'error',
+  timeout: 'no answer',
+  nobody: 'no address known',
+}
 
 function count(self: CallerState, id: number, result: Result, address: string | null, env: E): void {
   self[result === 'ok' ? 'succeeded' : 'failed']++
@@ -162,7 +168,11 @@ function complete(self: CallerState, id: number, outcome: Outcome, env: E): void
   env.complete(operation.id, outcome)
 }
 
-function answerText(question: Operation['type'] | undefined, { rows, keys, lastContact }: Answer, user: ProcessId): string {
+function answerText(
+  question: Operation['type'] | undefined,
+  { rows, keys, lastContact }: Answer,
+  user: ProcessId,
+): string {
   const age = lastContact > seconds(1) ? ` (${Math.round(lastContact / ms(1000))} s old)` : ''
   const list = (parts: string[]) => (parts.join(', ') || 'nothing') + age
   if (question === 'where') return list(usable(rows, true))

@@ -1,7 +1,6 @@
 import { type Micros, seconds } from '../../../base/units.ts'
-import type { Env, ProcessId } from '../../../kernel/types.ts'
-import type { Discovery } from '../types.ts'
-import { addressOf, numberOf, without } from './rules.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
+import { numberOf, without } from './rules.ts'
 
 export type Health = 'passing' | 'warning' | 'critical'
 
@@ -43,7 +42,13 @@ export type Change =
   | { readonly type: 'machine'; readonly machine: ProcessId; readonly alive: boolean }
   | { readonly type: 'grant'; readonly lease: string; readonly ttl: Micros }
   | { readonly type: 'revoke'; readonly lease: string }
-  | { readonly type: 'put'; readonly key: string; readonly value: string; readonly lease?: string; readonly ifAbsent?: true }
+  | {
+      readonly type: 'put'
+      readonly key: string
+      readonly value: string
+      readonly lease?: string
+      readonly ifAbsent?: true
+    }
   | { readonly type: 'save' | 'restore' }
 
 export const MIN_TTL = seconds(2)
@@ -56,14 +61,6 @@ export const rowOf = (id: ProcessId, address: string, status: Health, service = 
   address,
   status,
 })
-
-/** Whether the run begins with its first instances registered and passing. */
-export const isWarm = ({ config }: Env<Discovery>): boolean => !config.coldStart && config.registration === 'agent'
-
-export function initialCatalog(env: Env<Discovery>): Catalog {
-  const rows = isWarm(env) ? env.founders('instance').map((id) => rowOf(id, addressOf(id, 0), 'passing')) : []
-  return { index: 1, fooIndex: 1, rows, keys: {}, leases: {}, lostMachines: [], syncs: {}, snapshot: null, restores: 0 }
-}
 
 /** The instances of foo. Those on a lost machine are critical, whatever their last check said. */
 export const fooRows = ({ rows, lostMachines }: Catalog): Row[] =>
@@ -101,7 +98,12 @@ function changedBy({ rows, keys, leases, lostMachines, syncs }: Catalog, change:
     case 'deregister':
       return { rows: rows.filter(({ id }) => id !== change.id) }
     case 'machine':
-      return { lostMachines: [...lostMachines.filter((id) => id !== change.machine), ...(change.alive ? [] : [change.machine])] }
+      return {
+        lostMachines: [
+          ...lostMachines.filter((id) => id !== change.machine),
+          ...(change.alive ? [] : [change.machine]),
+        ],
+      }
     case 'grant':
       return { leases: { ...leases, [change.lease]: Math.max(MIN_TTL, change.ttl) } }
     case 'revoke':
@@ -112,7 +114,8 @@ function changedBy({ rows, keys, leases, lostMachines, syncs }: Catalog, change:
       }
     case 'put': {
       const { key, value, lease = null, ifAbsent } = change
-      const isRefused = (lease !== null && leases[lease] === undefined) || (ifAbsent === true && keys[key] !== undefined)
+      const isRefused =
+        (lease !== null && leases[lease] === undefined) || (ifAbsent === true && keys[key] !== undefined)
       return isRefused ? {} : { keys: { ...keys, [key]: { value, lease } } }
     }
     default:

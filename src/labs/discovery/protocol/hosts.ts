@@ -5,17 +5,9 @@ import type { Discovery } from '../types.ts'
 import type { DiscoveryConfig } from './config.ts'
 import type { Message } from './messages.ts'
 import { numberOf } from './rules.ts'
+import type { HostState } from './state.ts'
 
 type E = Env<Discovery>
-
-export interface HostState {
-  kind: 'host'
-  /** Where it stands, in a word or two. */
-  stage: string
-  members: readonly ProcessId[]
-  /** The zone's current plan (0 if it is empty), or the plan that a publisher applies. */
-  plan: number
-}
 
 export const HOSTS: Record<DiscoveryConfig['demo'], readonly ProcessId[]> = {
   none: [],
@@ -27,7 +19,14 @@ export const HOSTS: Record<DiscoveryConfig['demo'], readonly ProcessId[]> = {
 const CLUSTER_SIZE = 3
 /** h3 is alone in another zone, which no broadcast leaves. */
 export const isRemote = (id: ProcessId): boolean => id === 'h3'
-const FIRST_STAGE: Record<string, string> = { token: '0 of 3', dhcp: 'server', rogue: 'server', zone: 'plan 1', p1: 'idle', p2: 'idle' }
+const FIRST_STAGE: Record<string, string> = {
+  token: '0 of 3',
+  dhcp: 'server',
+  rogue: 'server',
+  zone: 'plan 1',
+  p1: 'idle',
+  p2: 'idle',
+}
 
 export const host: Process<Discovery, HostState> = {
   start(_durable, env) {
@@ -50,14 +49,16 @@ export const host: Process<Discovery, HostState> = {
     self.stage = 'asking'
     env.setTimer('begin', seconds(4))
     if (env.config.demo === 'token') return env.send('token', { type: 'Enrol' })
-    for (const to of HOSTS.dhcp) if (to !== env.self && isRemote(to) === isRemote(env.self)) env.send(to, { type: 'Discover' })
+    for (const to of HOSTS.dhcp)
+      if (to !== env.self && isRemote(to) === isRemote(env.self)) env.send(to, { type: 'Discover' })
   },
   act(self, _publish, env) {
     // Plans are numbered by the second in which they were made.
     Object.assign(self, { stage: 'checking', plan: 2 + Math.floor(env.now() / seconds(1)) })
     env.send('zone', { type: 'ReadPlan' })
   },
-  refusal: (_self, { type }, place) => (type === 'publish' && /^p\d/.test(place.self) ? null : 'only a publisher can publish'),
+  refusal: (_self, { type }, place) =>
+    type === 'publish' && /^p\d/.test(place.self) ? null : 'only a publisher can publish',
   copy: (self) => ({ ...self }),
 }
 
@@ -72,7 +73,8 @@ function onToken(self: HostState, from: ProcessId, message: Message, env: E): vo
     self.members = [...new Set([...self.members, from])]
     self.stage = `${self.members.length} of ${CLUSTER_SIZE}`
     for (const to of self.members) env.send(to, { type: 'Members', members: self.members })
-  } else if (message.type === 'Full') reach(self, 'refused', `${env.self} is told that the cluster is full.`, false, env)
+  } else if (message.type === 'Full')
+    reach(self, 'refused', `${env.self} is told that the cluster is full.`, false, env)
   else if (message.type === 'Members' && self.stage !== 'member') {
     if (message.members.length < CLUSTER_SIZE) self.stage = 'waiting'
     else reach(self, 'member', `${env.self} knows its cluster: ${message.members.join(', ')}.`, true, env)
@@ -115,7 +117,9 @@ function onPlan(self: HostState, from: ProcessId, message: Message, env: E): voi
   } else if (message.type === 'ApplyPlan') {
     if (message.expected === self.plan || env.config.mistakes.checkOnce) setPlan(message.plan)
     else reach(self, self.stage, `The zone has changed since ${from} checked, so its plan is refused.`, true, env)
-  } else if (message.type === 'CleanUp' && self.plan > 0 && self.plan < message.plan && self.members.includes(from)) setPlan(0)
+  } else if (message.type === 'CleanUp' && self.plan > 0 && self.plan < message.plan && self.members.includes(from))
+    setPlan(0)
   // Only a publisher whose plan was applied cleans up the older ones.
-  if (message.type === 'ApplyPlan') self.members = [...self.members.filter((id) => id !== from), ...(self.plan === message.plan ? [from] : [])]
+  if (message.type === 'ApplyPlan')
+    self.members = [...self.members.filter((id) => id !== from), ...(self.plan === message.plan ? [from] : [])]
 }

@@ -1,27 +1,13 @@
 import { type Micros, seconds } from '../../../base/units.ts'
-import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
+import type { Env, Process } from '../../../kernel/types.ts'
 import type { Action, Discovery } from '../types.ts'
-import { type Change, type Health, isWarm, LEADER_KEY, MIN_TTL, rowOf } from './catalog.ts'
+import { type Change, LEADER_KEY, MIN_TTL, rowOf } from './catalog.ts'
+import { isWarm } from './start.ts'
 import type { Message, Result } from './messages.ts'
 import { addressOf, nextAfter, uniform } from './rules.ts'
+import type { InstanceState } from './state.ts'
 
 type E = Env<Discovery>
-
-/** An instance with its port. After `stop`, the machine still runs and refuses connections; after a crash it is silent. */
-export interface InstanceState {
-  kind: 'instance'
-  generation: number
-  address: string
-  service: string
-  running: boolean
-  stoppedAt: Micros | null
-  behaviour: Health | 'grey'
-  /** Whether it wants to be registered, and whether that wish has been confirmed. */
-  wanted: boolean
-  confirmed: boolean
-  wish: number
-  server: ProcessId
-}
 
 const EUREKA = { ttl: seconds(90), renewEvery: seconds(30) }
 
@@ -68,8 +54,22 @@ export const instance: Process<Discovery, InstanceState> = {
 function launch(generation: number, env: E): InstanceState {
   env.persist({ kind: 'instance', generation })
   const address = addressOf(env.self, generation)
-  const registration = { wanted: true, confirmed: false, wish: env.elapsed(), server: env.founders('server')[0] ?? env.self }
-  return { kind: 'instance', generation, address, service: 'foo', running: true, stoppedAt: null, behaviour: 'passing', ...registration }
+  const registration = {
+    wanted: true,
+    confirmed: false,
+    wish: env.elapsed(),
+    server: env.founders('server')[0] ?? env.self,
+  }
+  return {
+    kind: 'instance',
+    generation,
+    address,
+    service: 'foo',
+    running: true,
+    stoppedAt: null,
+    behaviour: 'passing',
+    ...registration,
+  }
 }
 
 function act(self: InstanceState, action: Action, env: E): void {
@@ -99,7 +99,13 @@ const renewEvery = ({ config }: E): Micros =>
   config.registration === 'eureka' ? EUREKA.renewEvery : Math.floor(Math.max(MIN_TTL, config.leaseTtl) / 3)
 
 /** Whoever creates this key under its lease leads foo. */
-const claim = (self: InstanceState, env: E): Change => ({ type: 'put', key: LEADER_KEY, value: env.self, lease: self.address, ifAbsent: true })
+const claim = (self: InstanceState, env: E): Change => ({
+  type: 'put',
+  key: LEADER_KEY,
+  value: env.self,
+  lease: self.address,
+  ifAbsent: true,
+})
 
 function write(self: InstanceState, id: number, changes: readonly Change[], env: E): void {
   env.send(self.server, { type: 'Write', origin: env.self, id, changes })
@@ -118,6 +124,11 @@ function announce(self: InstanceState, env: E): void {
   else if (self.confirmed) env.send(self.server, { type: 'KeepAlive', origin: env.self, lease })
   else {
     const ttl = registration === 'eureka' ? EUREKA.ttl : leaseTtl
-    write(self, self.wish, [{ type: 'grant', lease, ttl }, { type: 'register', row: { ...row, lease } }, claim(self, env)], env)
+    write(
+      self,
+      self.wish,
+      [{ type: 'grant', lease, ttl }, { type: 'register', row: { ...row, lease } }, claim(self, env)],
+      env,
+    )
   }
 }

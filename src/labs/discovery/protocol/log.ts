@@ -5,7 +5,7 @@ import type { Discovery } from '../types.ts'
 import type { Change } from './catalog.ts'
 import type { LogEntry, Message } from './messages.ts'
 import { uniform } from './rules.ts'
-import { isMajority, LEADER_LEASE, type ServerState } from './server-state.ts'
+import { LEADER_LEASE, type ServerState } from './server-state.ts'
 
 type E = Env<Discovery>
 type LogMessage = Extract<Message, { term: number }>
@@ -14,6 +14,14 @@ const MAX_ENTRIES = 64
 const others = (env: E): ProcessId[] => env.founders('server').filter((id) => id !== env.self)
 const termAt = (self: ServerState, length: number): number => self.log[length - 1]?.term ?? 0
 const save = ({ term, votedFor, log }: ServerState, env: E) => env.persist({ kind: 'server', term, votedFor, log })
+
+const isMajority = (count: number, env: E): boolean => count * 2 > env.founders('server').length
+
+/** Whether a majority has followed this leader recently, so that no other can have been elected. */
+export function holdsLease(self: ServerState, env: E): boolean {
+  const recent = Object.values(self.peers).filter(({ heardAt }) => env.elapsed() - heardAt < LEADER_LEASE)
+  return self.role === 'leader' && isMajority(recent.length + 1, env)
+}
 
 export function awaitLeader(env: E): void {
   env.setTimer('election', uniform(env, seconds(5), seconds(10)), { types: ['Append'] })
@@ -30,7 +38,8 @@ export function campaign(self: ServerState, env: E): void {
   save(self, env)
   awaitLeader(env)
   const { length } = self.log
-  for (const to of others(env)) env.send(to, { type: 'RequestVote', term: self.term, length, lastTerm: termAt(self, length) })
+  for (const to of others(env))
+    env.send(to, { type: 'RequestVote', term: self.term, length, lastTerm: termAt(self, length) })
 }
 
 export function propose(self: ServerState, changes: readonly Change[], request: LogEntry['request'], env: E): void {
@@ -43,7 +52,15 @@ export function replicate(self: ServerState, env: E): void {
   for (const [to, { next }] of Object.entries(self.peers)) {
     const entries = self.log.slice(next, next + MAX_ENTRIES)
     const { term, commit } = self
-    env.send(to, { type: 'Append', term, after: next, afterTerm: termAt(self, next), entries, commit, sentAt: env.elapsed() })
+    env.send(to, {
+      type: 'Append',
+      term,
+      after: next,
+      afterTerm: termAt(self, next),
+      entries,
+      commit,
+      sentAt: env.elapsed(),
+    })
   }
 }
 
@@ -77,7 +94,9 @@ function onVote(self: ServerState, from: ProcessId, env: E): void {
   self.votes = [...self.votes, from]
   if (!isMajority(self.votes.length + 1, env)) return
   Object.assign(self, { role: 'leader', leader: env.self, contactAt: env.elapsed(), leaseEnds: {} })
-  self.peers = Object.fromEntries(others(env).map((id) => [id, { next: self.log.length, match: 0, heardAt: -LEADER_LEASE }]))
+  self.peers = Object.fromEntries(
+    others(env).map((id) => [id, { next: self.log.length, match: 0, heardAt: -LEADER_LEASE }]),
+  )
   env.cancelTimer('election')
   env.note({ type: 'elected', term: self.term })
   propose(self, [], null, env)
@@ -95,11 +114,22 @@ function onAppend(self: ServerState, from: ProcessId, message: Extract<Message, 
     save(self, env)
   }
   const length = ok ? after + entries.length : self.commit
-  env.send(from, { type: 'Appended', term: self.term, ok, length, sentAt: message.term === self.term ? sentAt : -LEADER_LEASE })
+  env.send(from, {
+    type: 'Appended',
+    term: self.term,
+    ok,
+    length,
+    sentAt: message.term === self.term ? sentAt : -LEADER_LEASE,
+  })
   return Math.min(message.commit, length)
 }
 
-function onAppended(self: ServerState, from: ProcessId, message: Extract<Message, { type: 'Appended' }>, env: E): number {
+function onAppended(
+  self: ServerState,
+  from: ProcessId,
+  message: Extract<Message, { type: 'Appended' }>,
+  env: E,
+): number {
   const peer = self.peers[from]
   if (peer === undefined) return self.commit
   const match = message.ok ? Math.max(peer.match, message.length) : peer.match

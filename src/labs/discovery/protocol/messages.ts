@@ -21,7 +21,15 @@ export type KeepAlive = Readonly<{ type: 'KeepAlive'; origin: ProcessId; lease: 
 export type Message = Readonly<
   | { type: 'RequestVote'; term: number; length: number; lastTerm: number }
   | { type: 'Vote'; term: number }
-  | { type: 'Append'; term: number; after: number; afterTerm: number; entries: readonly LogEntry[]; commit: number; sentAt: Micros }
+  | {
+      type: 'Append'
+      term: number
+      after: number
+      afterTerm: number
+      entries: readonly LogEntry[]
+      commit: number
+      sentAt: Micros
+    }
   | { type: 'Appended'; term: number; ok: boolean; length: number; sentAt: Micros }
   | Write
   | Query

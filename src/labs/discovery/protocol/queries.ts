@@ -16,14 +16,24 @@ export function answer(self: ServerState, { origin, id }: Query, env: E): void {
   const { catalog } = self
   if (self.waits[origin]?.query.id === id) self.waits = without(self.waits, origin)
   const lastContact = self.role === 'leader' ? 0 : env.elapsed() - self.contactAt
-  env.send(origin, { type: 'Answer', id, index: indexOf(catalog, env), rows: fooRows(catalog), keys: catalog.keys, lastContact })
+  env.send(origin, {
+    type: 'Answer',
+    id,
+    index: indexOf(catalog, env),
+    rows: fooRows(catalog),
+    keys: catalog.keys,
+    lastContact,
+  })
 }
 
 /** Answers at once, or blocks. A repeated query keeps its place, and only shows that the server is still there. */
 export function serve(self: ServerState, query: Query, env: E): void {
   if (query.index < indexOf(self.catalog, env)) return answer(self, query, env)
   if (self.waits[query.origin]?.query.id !== query.id)
-    self.waits = { ...self.waits, [query.origin]: { query, until: env.elapsed() + uniform(env, WAIT, WAIT + WAIT / 16) } }
+    self.waits = {
+      ...self.waits,
+      [query.origin]: { query, until: env.elapsed() + uniform(env, WAIT, WAIT + WAIT / 16) },
+    }
   env.send(query.origin, { type: 'Waiting', id: query.id })
 }
 

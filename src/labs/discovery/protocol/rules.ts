@@ -1,4 +1,5 @@
 import { murmur3x8632 } from '../../../base/murmur/murmur3.ts'
+import { utf8 } from '../../../base/murmur/utf8.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 
@@ -24,7 +25,7 @@ export function eurekaEvictionLimit(instances: number): number {
 
 /** Unleash's rule for a gradual rollout. Raising the percentage only adds users. */
 export function hasFeature(group: string, user: string, percentage: number): boolean {
-  return (murmur3x8632(new TextEncoder().encode(`${group}:${user}`)) % 100) + 1 <= percentage
+  return (murmur3x8632(utf8(`${group}:${user}`)) % 100) + 1 <= percentage
 }
 
 /** Envoy's `max_ejection_percent` of 10, but at least one address. */

@@ -1,8 +1,7 @@
 import { type Micros, ms } from '../../../base/units.ts'
-import type { Env, ProcessId } from '../../../kernel/types.ts'
-import type { Discovery } from '../types.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
 import type { Catalog } from './catalog.ts'
-import type { LogEntry, Query } from './messages.ts'
+import type { LogEntry, Query, Write } from './messages.ts'
 
 /** Fields are replaced, never changed in place. Times are on the server's own clock. */
 export interface ServerState {
@@ -22,6 +21,8 @@ export interface ServerState {
   catalog: Catalog
   /** The blocking query of each watcher. */
   waits: Readonly<Record<ProcessId, { query: Query; until: Micros }>>
+  /** Requests that came while no leader was ready. They are tried again for a short time. */
+  held: readonly { from: ProcessId; request: Query | Write; until: Micros }[]
   /** When each lease expires, and when each silent machine counts as lost. */
   leaseEnds: Readonly<Record<string, Micros>>
   machineEnds: Readonly<Record<ProcessId, Micros>>
@@ -32,11 +33,3 @@ export interface ServerState {
 
 export const TICK = ms(500)
 export const LEADER_LEASE = ms(2500)
-
-export const isMajority = (count: number, env: Env<Discovery>): boolean => count * 2 > env.founders('server').length
-
-/** Whether a majority has followed this leader recently, so that no other can have been elected. */
-export function holdsLease(self: ServerState, env: Env<Discovery>): boolean {
-  const recent = Object.values(self.peers).filter(({ heardAt }) => env.elapsed() - heardAt < LEADER_LEASE)
-  return self.role === 'leader' && isMajority(recent.length + 1, env)
-}

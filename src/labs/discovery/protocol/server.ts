@@ -1,15 +1,17 @@
 import { ms, seconds } from '../../../base/units.ts'
 import type { Env, Process, ProcessId } from '../../../kernel/types.ts'
 import type { Discovery } from '../types.ts'
-import { apply, type Catalog, type Change, fooRows, initialCatalog } from './catalog.ts'
+import { apply, type Catalog, type Change, fooRows } from './catalog.ts'
+import { initialCatalog } from './start.ts'
 import { extend, heardOf, probeMachines, renew, takeExpired } from './expiry.ts'
-import { awaitLeader, campaign, propose, receiveLog, replicate, stepDown } from './log.ts'
+import { awaitLeader, campaign, propose, receiveLog, replicate, stepDown, holdsLease } from './log.ts'
 import type { KeepAlive, LogEntry, Query, Write } from './messages.ts'
 import { answer, endWaits, serve, wake } from './queries.ts'
 import { uniform, without } from './rules.ts'
-import { holdsLease, LEADER_LEASE, type ServerState, TICK } from './server-state.ts'
+import { LEADER_LEASE, type ServerState, TICK } from './server-state.ts'
 
 type E = Env<Discovery>
+const HOLD = seconds(2)
 
 /** A registry server. */
 export const server: Process<Discovery, ServerState> = {
@@ -20,17 +22,34 @@ export const server: Process<Discovery, ServerState> = {
     else awaitLeader(env)
     env.setTimer('tick', uniform(env, 1, TICK))
     const election = { role: 'follower', term, votedFor, votes: [], leader: null, contactAt: env.elapsed() } as const
-    const timed = { waits: {}, leaseEnds: {}, machineEnds: {}, renewals: 0, ticks: 0 }
-    return { kind: 'server', ...election, log, commit: 0, ready: false, peers: {}, catalog: initialCatalog(env), ...timed }
+    const timed = { waits: {}, held: [], leaseEnds: {}, machineEnds: {}, renewals: 0, ticks: 0 }
+    return {
+      kind: 'server',
+      ...election,
+      log,
+      commit: 0,
+      ready: false,
+      peers: {},
+      catalog: initialCatalog(env),
+      ...timed,
+    }
   },
 
   receive(self, from, message, env) {
-    if ('term' in message) commitUpTo(self, receiveLog(self, from, message, env), env)
+    if ('term' in message) {
+      commitUpTo(self, receiveLog(self, from, message, env), env)
+      if (self.held.length > 0) retryHeld(self, env)
+    } else if (!hasLeader(self) && (message.type === 'Write' || (message.type === 'Query' && message.mode !== 'stale')))
+      self.held = [
+        ...self.held.filter(({ until }) => until > env.elapsed()),
+        { from, request: message, until: env.elapsed() + HOLD },
+      ]
     else if (message.type === 'Write' || message.type === 'Query' || message.type === 'KeepAlive')
       onRequest(self, from, message, env)
     else if (message.type === 'Alive' && self.ready) {
       heardOf(self, from, env)
-      if (self.catalog.lostMachines.includes(from)) propose(self, [{ type: 'machine', machine: from, alive: true }], null, env)
+      if (self.catalog.lostMachines.includes(from))
+        propose(self, [{ type: 'machine', machine: from, alive: true }], null, env)
     }
   },
 
@@ -38,15 +57,24 @@ export const server: Process<Discovery, ServerState> = {
   copy: (self) => ({ ...self }),
 }
 
+const hasLeader = ({ role, ready, leader }: ServerState): boolean => (role === 'leader' ? ready : leader !== null)
+
+function retryHeld(self: ServerState, env: E): void {
+  if (!hasLeader(self)) return
+  for (const { from, request, until } of self.held) if (until > env.elapsed()) onRequest(self, from, request, env)
+  self.held = []
+}
+
 function tick(self: ServerState, env: E): void {
   env.setTimer('tick', TICK)
   self.ticks++
-  if (self.role === 'leader' && !holdsLease(self, env) && env.elapsed() - self.contactAt > LEADER_LEASE) stepDown(self, env)
+  if (self.role === 'leader' && !holdsLease(self, env) && env.elapsed() - self.contactAt > LEADER_LEASE)
+    stepDown(self, env)
   // A watcher whose server no longer leads asks again.
   if (!self.ready && Object.keys(self.waits).length > 0) self.waits = {}
   endWaits(self, env)
   replicate(self, env)
-  if (self.ready) probeMachines(self, env)
+  if (self.ready && env.config.registration === 'agent') probeMachines(self, env)
   if (self.leader === null) return
   for (const lease of takeExpired(self, env))
     onRequest(self, env.self, { type: 'Write', origin: env.self, id: 0, changes: [{ type: 'revoke', lease }] }, env)
@@ -80,7 +108,8 @@ function commitUpTo(self: ServerState, commit: number, env: E): void {
 function onCommitted(self: ServerState, { changes, request }: LogEntry, before: Catalog, env: E): void {
   const isRestored = self.catalog.restores > before.restores
   // A new leader cannot know when leases were last renewed, so each gets its whole TTL and a second more.
-  if (!self.ready || isRestored) for (const lease of Object.keys(self.catalog.leases)) extend(self, lease, seconds(1), env)
+  if (!self.ready || isRestored)
+    for (const lease of Object.keys(self.catalog.leases)) extend(self, lease, seconds(1), env)
   self.ready = true
   for (const change of changes) timeChange(self, change, env)
   if (isRestored) env.note({ type: 'restored', from: before.fooIndex, to: self.catalog.fooIndex })
@@ -98,7 +127,8 @@ function timeChange(self: ServerState, change: Change, env: E): void {
 
 function noteRows(self: ServerState, before: Catalog, env: E): void {
   const [old, now, position] = [fooRows(before), fooRows(self.catalog), self.commit]
-  for (const row of old) if (!now.some(({ address }) => address === row.address)) env.note({ type: 'removed', row, position })
+  for (const row of old)
+    if (!now.some(({ address }) => address === row.address)) env.note({ type: 'removed', row, position })
   for (const row of now) {
     const was = old.find(({ address }) => address === row.address)
     if (was === undefined) env.note({ type: 'listed', row, position })

@@ -6,7 +6,7 @@ about: "A hash of the feature and the caller decides who has it. Raising the per
 seed: 1
 setup: { config: { callers: 3 } }
 script:
-  - { at: 1s, do: { set: features/search = 50% } }
+  - { at: 1s, do: { set: features/search = 60% } }
   - { at: 2s, do: [{ configOf: foo, client: c1, as: a }, { configOf: foo, client: c2, as: b }, { configOf: foo, client: c3, as: c }] }
   - { at: 3s, do: { set: features/search = 100% } }
   - { at: 4s, do: [{ configOf: foo, client: c1, as: d }, { configOf: foo, client: c2, as: e }, { configOf: foo, client: c3, as: f }] }

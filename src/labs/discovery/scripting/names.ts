@@ -1,6 +1,6 @@
 import type { World } from '../../../kernel/types.ts'
 import type { Requests, Topic } from '../../../lab/definition/definition.ts'
-import type { Operation } from '../protocol/caller.ts'
+import type { Operation } from '../protocol/state.ts'
 import { LOOKUPS, TITLES } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Action, Discovery } from '../types.ts'

@@ -1,6 +1,6 @@
 import type { World } from '../../../kernel/types.ts'
 import type { Predicate } from '../../../lab/definition/definition.ts'
-import type { Outcome } from '../protocol/caller.ts'
+import type { Outcome } from '../protocol/state.ts'
 import { fooRows } from '../protocol/catalog.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { Discovery } from '../types.ts'
@@ -8,7 +8,11 @@ import { catalogOf, isStale, leaderOf, listOf, stateOf } from '../view-model/sta
 
 type W = World<Discovery>
 
-const sentence = (pattern: string, says: string, test: (world: W, first: string, second: string) => boolean): Predicate<Discovery> => ({
+const sentence = (
+  pattern: string,
+  says: string,
+  test: (world: W, first: string, second: string) => boolean,
+): Predicate<Discovery> => ({
   pattern,
   says,
   holds: (world, [first = '', second = '']) => test(world, first, second),
@@ -24,30 +28,69 @@ const total = (world: W, field: 'failed' | 'succeeded'): number =>
 
 export const predicates: readonly Predicate<Discovery>[] = [
   sentence('there is a leader', 'A registry server leads.', (world) => leaderOf(world) !== null),
-  sentence('PROCESS is in the catalogue', 'The catalogue has a row for this instance.', (world, id) => rowOf(world, id) !== undefined),
+  sentence(
+    'PROCESS is in the catalogue',
+    'The catalogue has a row for this instance.',
+    (world, id) => rowOf(world, id) !== undefined,
+  ),
   {
-    ...sentence('PROCESS is listed as WORD', 'The catalogue gives the instance this status.', (world, id, status) => rowOf(world, id)?.status === status),
+    ...sentence(
+      'PROCESS is listed as WORD',
+      'The catalogue gives the instance this status.',
+      (world, id, status) => rowOf(world, id)?.status === status,
+    ),
     words: ['passing', 'warning', 'critical'],
   },
-  sentence('PROCESS knows PROCESS', 'The caller or load balancer has the instance’s present address in its list.', (world, id, other) =>
-    listOf(world, id)?.list.some(({ address }) => address === stateOf(world, other, 'instance')?.address) === true),
-  sentence('PROCESS has a stale address', 'Its list has an address at which foo no longer runs.', (world, id) =>
-    listOf(world, id)?.list.some(({ address }) => isStale(world, address)) === true),
-  sentence('PROCESS calls PROCESS', 'A request from the first to the second awaits its reply.', (world, id, other) =>
-    listOf(world, id)?.open.some(({ address }) => processAt(address) === other) === true),
-  sentence('PROCESS has ejected NUMBER addresses', 'Exactly this many are put aside now.', (world, id, count) =>
-    listOf(world, id)?.list.filter(({ ejectedUntil }) => ejectedUntil > world.now).length === Number(count)),
-  sentence('NUMBER requests failed', 'At least this many, over all callers.', (world, count) => total(world, 'failed') >= Number(count)),
-  sentence('NUMBER requests succeeded', 'At least this many, over all callers.', (world, count) => total(world, 'succeeded') >= Number(count)),
-  sentence('NUMBER instances were replaced', 'At least this many run at a later address than their first, and are passing.', (world, count) =>
-    world.ids('instance').filter((id) => {
-      const [self, row] = [stateOf(world, id, 'instance'), rowOf(world, id)]
-      return self !== null && self.generation > 0 && row?.address === self.address && row.status === 'passing'
-    }).length >= Number(count)),
-  sentence('PROCESS shows VALUE', 'A host of a demonstration is at this stage, such as member, ready or empty.', (world, id, stage) => stateOf(world, id, 'host')?.stage === stage),
+  sentence(
+    'PROCESS knows PROCESS',
+    'The caller or load balancer has the instance’s present address in its list.',
+    (world, id, other) =>
+      listOf(world, id)?.list.some(({ address }) => address === stateOf(world, other, 'instance')?.address) === true,
+  ),
+  sentence(
+    'PROCESS has a stale address',
+    'Its list has an address at which foo no longer runs.',
+    (world, id) => listOf(world, id)?.list.some(({ address }) => isStale(world, address)) === true,
+  ),
+  sentence(
+    'PROCESS calls PROCESS',
+    'A request from the first to the second awaits its reply.',
+    (world, id, other) => listOf(world, id)?.open.some(({ address }) => processAt(address) === other) === true,
+  ),
+  sentence(
+    'PROCESS has ejected NUMBER addresses',
+    'Exactly this many are put aside now.',
+    (world, id, count) =>
+      listOf(world, id)?.list.filter(({ ejectedUntil }) => ejectedUntil > world.now).length === Number(count),
+  ),
+  sentence(
+    'NUMBER requests failed',
+    'At least this many, over all callers.',
+    (world, count) => total(world, 'failed') >= Number(count),
+  ),
+  sentence(
+    'NUMBER requests succeeded',
+    'At least this many, over all callers.',
+    (world, count) => total(world, 'succeeded') >= Number(count),
+  ),
+  sentence(
+    'NUMBER instances were replaced',
+    'At least this many run at a later address than their first, and are passing.',
+    (world, count) =>
+      world.ids('instance').filter((id) => {
+        const [self, row] = [stateOf(world, id, 'instance'), rowOf(world, id)]
+        return self !== null && self.generation > 0 && row?.address === self.address && row.status === 'passing'
+      }).length >= Number(count),
+  ),
+  sentence(
+    'PROCESS shows VALUE',
+    'A host of a demonstration is at this stage, such as member, ready or empty.',
+    (world, id, stage) => stateOf(world, id, 'host')?.stage === stage,
+  ),
   {
     pattern: 'OPERATION says VALUE',
     says: 'The answer contains this text.',
-    holds: (_world, [id = '', text = ''], seen) => (seen.outcome(id).outcome as Outcome | null)?.text.includes(text) === true,
+    holds: (_world, [id = '', text = ''], seen) =>
+      (seen.outcome(id).outcome as Outcome | null)?.text.includes(text) === true,
   },
 ]

@@ -1,7 +1,7 @@
 import type { World } from '../../../kernel/types.ts'
 import { act, invoke, type VerbResult } from '../../../kit/verbs.ts'
 import type { Verb } from '../../../lab/definition/definition.ts'
-import type { Question } from '../protocol/caller.ts'
+import type { Question } from '../protocol/state.ts'
 import { MODES } from '../protocol/config.ts'
 import type { Action, Discovery } from '../types.ts'
 
@@ -11,7 +11,9 @@ const expected = (what: string, found: string) => ({ error: `expected ${what}, f
 
 function orderTo(role: string, id: string, action: Action, world: World<Discovery>): VerbResult<Discovery> {
   const ids = world.ids(role)
-  return ids.includes(id) ? act(id, action) : expected(ids.length === 0 ? `a run with a ${role}` : `one of ${ids.join(', ')}`, id)
+  return ids.includes(id)
+    ? act(id, action)
+    : expected(ids.length === 0 ? `a run with a ${role}` : `one of ${ids.join(', ')}`, id)
 }
 
 const order = (type: Exclude<Action['type'], 'behave'>, role: string, example: string, says: string): V => ({
@@ -30,7 +32,9 @@ const question = (name: string, type: Question, says: string): V => ({
   read(service, { mode: written = 'default', ...options }, world) {
     const mode = MODES.find((one) => one === written)
     if (service !== 'foo') return expected('foo', service)
-    return mode === undefined ? expected(`the mode ${MODES.join(', ')}`, written) : invoke({ type, mode }, options, world)
+    return mode === undefined
+      ? expected(`the mode ${MODES.join(', ')}`, written)
+      : invoke({ type, mode }, options, world)
   },
 })
 
@@ -49,7 +53,9 @@ export const verbs: readonly V[] = [
     read(value, _options, world) {
       const [id = '', ...rest] = value.trim().split(/\s+/)
       const as = BEHAVIOURS.find((one) => one === rest.join(' '))
-      return as === undefined ? expected(`an instance and one of ${BEHAVIOURS.join(', ')}`, value) : orderTo('instance', id, { type: 'behave', as }, world)
+      return as === undefined
+        ? expected(`an instance and one of ${BEHAVIOURS.join(', ')}`, value)
+        : orderTo('instance', id, { type: 'behave', as }, world)
     },
   },
   {
@@ -57,7 +63,8 @@ export const verbs: readonly V[] = [
     says: 'A caller sends foo one more request.',
     example: { ask: 'foo' },
     options: ['client'],
-    read: (service, options, world) => (service === 'foo' ? invoke({ type: 'ask' }, options, world) : expected('foo', service)),
+    read: (service, options, world) =>
+      service === 'foo' ? invoke({ type: 'ask' }, options, world) : expected('foo', service),
   },
   question('where', 'where', 'Asks for the passing addresses.'),
   question('health', 'health', 'Asks for the status of each instance.'),
@@ -71,7 +78,8 @@ export const verbs: readonly V[] = [
     read(text, options, world) {
       const [, key, value] = /^([\w/.-]{1,100}) *= *(\S.{0,99})$/.exec(text.trim()) ?? []
       if (key === undefined || value === undefined) return expected('KEY = VALUE, each of at most 100 characters', text)
-      if (key.startsWith('features/') && !/^(100|\d\d?) ?%$/.test(value)) return expected('a percentage from 0% to 100%', value)
+      if (key.startsWith('features/') && !/^(100|\d\d?) ?%$/.test(value))
+        return expected('a percentage from 0% to 100%', value)
       return invoke({ type: 'write', changes: [{ type: 'put', key: `foo/${key}`, value }] }, options, world)
     },
   },
@@ -81,6 +89,8 @@ export const verbs: readonly V[] = [
     example: { snapshot: 'save' },
     options: ['via', 'client'],
     read: (type, options, world) =>
-      type === 'save' || type === 'restore' ? invoke({ type: 'write', changes: [{ type }] }, options, world) : expected('save or restore', type),
+      type === 'save' || type === 'restore'
+        ? invoke({ type: 'write', changes: [{ type }] }, options, world)
+        : expected('save or restore', type),
   },
 ]

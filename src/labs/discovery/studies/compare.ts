@@ -21,19 +21,30 @@ const DEATH = seconds(20)
 const STEP = ms(100)
 
 /** A run on a network with a delay of 1 ms. */
-export function quickRun(lab: LabBase<Discovery>, seed: number, config: Partial<DiscoveryConfig>): Simulation<Discovery> {
+export function quickRun(
+  lab: LabBase<Discovery>,
+  seed: number,
+  config: Partial<DiscoveryConfig>,
+): Simulation<Discovery> {
   const usual = defaultSetup(lab, seed, 3, { ...lab.defaults.config, ...config })
   const network = { ...usual.network, latency: { type: 'constant', value: ms(1) } as const }
   return new Simulation<Discovery>(lab, { setup: { ...usual, network }, commands: [] })
 }
 
 /** f2 dies. If `replaced`, a new machine replaces it 5 s later. */
-export function measure(lab: LabBase<Discovery>, seed: number, config: Partial<DiscoveryConfig>, limit: Micros, replaced: boolean): Comparison {
+export function measure(
+  lab: LabBase<Discovery>,
+  seed: number,
+  config: Partial<DiscoveryConfig>,
+  limit: Micros,
+  replaced: boolean,
+): Comparison {
   const run = quickRun(lab, seed, config)
   const { lookup, instances } = run.config
   const [machine, fresh] = [`m${instances + 1}`, `f${instances + 1}`]
   const holders = run.ids(lookup === 'balancer' ? 'balancer' : 'client')
-  const holding = (id: string) => holders.filter((holder) => listOf(run, holder)?.list.some(({ address }) => address === addressOf(id, 0)))
+  const holding = (id: string) =>
+    holders.filter((holder) => listOf(run, holder)?.list.some(({ address }) => address === addressOf(id, 0)))
   const result: Comparison = { lookup, forgotten: null, failed: 0, known: null }
   const told = new Set<string>()
   run.advanceTo(DEATH)
@@ -48,7 +59,8 @@ export function measure(lab: LabBase<Discovery>, seed: number, config: Partial<D
     // With more than three instances, a DNS answer may omit the dead one by chance and name it again later.
     result.forgotten = holding('f2').length > 0 ? null : (result.forgotten ?? (after - STEP / 2) / SECOND)
     if (told.size === holders.length) result.known ??= (after - STEP / 2) / SECOND
-    if (result.forgotten !== null && (!replaced || result.known !== null) && after > run.config.checkInterval + SECOND) break
+    if (result.forgotten !== null && (!replaced || result.known !== null) && after > run.config.checkInterval + SECOND)
+      break
   }
   result.failed = run.ids('client').reduce((sum, id) => sum + (stateOf(run, id, 'caller')?.failed ?? 0), 0)
   return result

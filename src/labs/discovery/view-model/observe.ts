@@ -11,7 +11,10 @@ type W = World<Discovery>
 export function observe(world: W): DiscoveryView {
   const { lookup, demo, dnsTtl, instances } = world.config
   const [catalog, leader] = [catalogOf(world), leaderOf(world)]
-  const inCode = world.ids('instance').slice(0, instances).map((id) => ({ address: addressOf(id, 0), status: 'passing' as const }))
+  const inCode = world
+    .ids('instance')
+    .slice(0, instances)
+    .map((id) => ({ address: addressOf(id, 0), status: 'passing' as const }))
   const rows = lookup === 'hardcoded' ? inCode : catalog === null ? [] : fooRows(catalog)
   return {
     lookup,
@@ -24,7 +27,9 @@ export function observe(world: W): DiscoveryView {
     callers: world.ids('client').map((id) => viewList(world, id)),
     balancers: world.ids('balancer').map((id) => viewList(world, id)),
     instances: world.ids('instance').map((id) => viewInstance(world, id)),
-    hosts: world.ids('host').map((id) => ({ id, status: world.status(id), stage: stateOf(world, id, 'host')?.stage ?? 'down' })),
+    hosts: world
+      .ids('host')
+      .map((id) => ({ id, status: world.status(id), stage: stateOf(world, id, 'host')?.stage ?? 'down' })),
   }
 }
 
@@ -42,7 +47,10 @@ function viewList(world: W, id: ProcessId): ListView {
       stale: isStale(world, address),
       ejected: ejectedUntil > world.now,
     })),
-    refresh: period === null || caller === null ? null : { seconds: left, share: Math.min(1, (left * SECOND) / Math.max(1, period)) },
+    refresh:
+      period === null || caller === null
+        ? null
+        : { seconds: left, share: Math.min(1, (left * SECOND) / Math.max(1, period)) },
     silent: self?.silent ?? false,
     lookups: self?.lookups ?? 0,
     failed: caller?.failed ?? 0,
@@ -65,6 +73,13 @@ function viewInstance(world: W, id: ProcessId): InstanceView {
     address: self?.address ?? addressOf(id, durable?.kind === 'instance' ? durable.generation : 0),
     running: self?.running ?? false,
     says: says(),
-    agent: { id: machine, status: world.has(machine) ? world.status(machine) : 'down', check: stateOf(world, machine, 'agent')?.entry?.status ?? null },
+    agent:
+      world.config.registration !== 'agent' || !world.has(machine)
+        ? null
+        : {
+            id: machine,
+            status: world.status(machine),
+            check: stateOf(world, machine, 'agent')?.entry?.status ?? null,
+          },
   }
 }

@@ -8,8 +8,13 @@ export const sketch: Sketch<DiscoveryView> = ({ callers, balancers, instances, d
   const y = (i: number) => 24 + i * 30
   const rows = ((balancers[0] ?? callers[0])?.list ?? []).slice(0, 3).flatMap(({ address, stale }, i): Shape[] => {
     const hue = numberOf(processAt(address)) - 1
-    return [{ line: [90, y(i), 150, y(Math.min(2, hue))], hue }, { box: [34, y(i) - 9, 56, 18], hue, look: stale ? 'dashed' : 'filled' }]
+    return [
+      { line: [90, y(i), 150, y(Math.min(2, hue))], hue },
+      { box: [34, y(i) - 9, 56, 18], hue, look: stale ? 'dashed' : 'filled' },
+    ]
   })
-  const dots = instances.slice(0, 3).map(({ running }, hue): Shape => ({ dot: [160, y(hue), 12], hue, look: running ? 'filled' : 'down' }))
+  const dots = instances
+    .slice(0, 3)
+    .map(({ running }, hue): Shape => ({ dot: [160, y(hue), 12], hue, look: running ? 'filled' : 'down' }))
   return [{ box: [24, 6, 76, 96] }, ...rows, ...dots]
 }

@@ -1,5 +1,5 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
-import type { AddressList } from '../protocol/address-list.ts'
+import type { AddressList } from '../protocol/state.ts'
 import type { Catalog } from '../protocol/catalog.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { Discovery } from '../types.ts'
@@ -12,7 +12,8 @@ export function stateOf<K extends State['kind']>(world: W, id: ProcessId, kind: 
   return state?.kind === kind ? (state as Extract<State, { kind: K }>) : null
 }
 
-export const listOf = (world: W, id: ProcessId): AddressList | null => stateOf(world, id, 'caller') ?? stateOf(world, id, 'balancer')
+export const listOf = (world: W, id: ProcessId): AddressList | null =>
+  stateOf(world, id, 'caller') ?? stateOf(world, id, 'balancer')
 
 /** The running leader with the highest term. */
 export function leaderOf(world: W): ProcessId | null {

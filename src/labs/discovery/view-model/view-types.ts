@@ -38,5 +38,6 @@ export interface InstanceView {
   running: boolean
   /** In a few words: `running`, `died 9 s ago`. */
   says: string
-  agent: { id: ProcessId; status: Status; check: Health | null }
+  /** Null if the instance registers without one. */
+  agent: { id: ProcessId; status: Status; check: Health | null } | null
 }

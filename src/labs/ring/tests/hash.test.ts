@@ -7,7 +7,7 @@ import { md5 } from '../protocol/hash/md5.ts'
 import { cassandraToken, murmur3x64128, murmur3x8632 } from '../../../base/murmur/murmur3.ts'
 import { crc16, fnv1a32 } from '../protocol/hash/small.ts'
 import * as u64 from '../../../base/murmur/u64.ts'
-import { compare, utf8 } from '../protocol/hash/utf8.ts'
+import { compare, utf8 } from '../../../base/murmur/utf8.ts'
 import { xxh64 } from '../protocol/hash/xxh64.ts'
 
 const FOX = 'The quick brown fox jumps over the lazy dog'

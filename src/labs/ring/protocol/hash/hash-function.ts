@@ -1,5 +1,5 @@
 import * as u64 from '../../../../base/murmur/u64.ts'
-import * as utf8 from './utf8.ts'
+import * as utf8 from '../../../../base/murmur/utf8.ts'
 
 /** A hash function from bytes to a 64-bit word in the `u64` register. */
 export interface HashFunction {

@@ -1,6 +1,6 @@
 import type { Result } from '../../../../base/result.ts'
 import type { HashFunction } from '../hash/hash-function.ts'
-import * as utf8 from '../hash/utf8.ts'
+import * as utf8 from '../../../../base/murmur/utf8.ts'
 
 /** A server that keys are placed on. */
 export interface Server {

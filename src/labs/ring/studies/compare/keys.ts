@@ -2,7 +2,7 @@ import { exp, ln } from '../../../../base/math.ts'
 import { draw, stream } from '../../../../base/random.ts'
 import type { HashFunction } from '../../protocol/hash/hash-function.ts'
 import * as u64 from '../../../../base/murmur/u64.ts'
-import * as utf8 from '../../protocol/hash/utf8.ts'
+import * as utf8 from '../../../../base/murmur/utf8.ts'
 
 /** Keys to place, and how often each is asked for. */
 export type KeySource =

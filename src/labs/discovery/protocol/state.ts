@@ -1,0 +1,101 @@
+import type { Micros } from '../../../base/units.ts'
+import type { OperationId, ProcessId } from '../../../kernel/types.ts'
+import type { Change, Health, Row } from './catalog.ts'
+import type { Mode } from './config.ts'
+import type { Result } from './messages.ts'
+
+// Fields are replaced, never changed in place, so a shallow copy of a state is enough.
+
+export type Entry = Row
+
+export interface AgentState {
+  kind: 'agent'
+  /** The instance on this machine, with the status of its last check. */
+  entry: Entry | null
+  seq: number
+  /** Whether the registry has yet to confirm the last sync. */
+  dirty: boolean
+  server: ProcessId
+  /** The number of the check under way, or null. */
+  check: number | null
+  criticalSince: Micros
+}
+
+/** An instance with its port. After `stop`, the machine still runs and refuses connections; after a crash it is silent. */
+export interface InstanceState {
+  kind: 'instance'
+  generation: number
+  address: string
+  service: string
+  running: boolean
+  stoppedAt: Micros | null
+  behaviour: Health | 'grey'
+  /** Whether it wants to be registered, and whether that wish has been confirmed. */
+  wanted: boolean
+  confirmed: boolean
+  wish: number
+  server: ProcessId
+}
+
+export interface Listed {
+  readonly address: string
+  /** The last three results, oldest first. */
+  readonly results: readonly Result[]
+  readonly errorsInRow: number
+  readonly timesEjected: number
+  readonly ejectedUntil: Micros
+}
+
+export interface AddressList {
+  list: readonly Listed[]
+  /** When the list was last copied; null if it dates from before the run. */
+  copiedAt: Micros | null
+  turn: number
+  /** The requests that await a reply. */
+  open: readonly { id: number; address: string; sentAt: Micros }[]
+  server: ProcessId
+  index: number
+  /** The lookup under way, and whether the registry has shown a sign of life since it was last sent. */
+  query: { id: number; heard: boolean } | null
+  silent: boolean
+  lookups: number
+}
+
+export interface BalancerState extends AddressList {
+  kind: 'balancer'
+  /** Every registered address. `streak` counts the checks in a row that contradict `up`. */
+  backends: readonly { address: string; up: boolean; streak: number; asked: boolean }[]
+}
+
+export type Question = 'where' | 'health' | 'config' | 'leader'
+
+export type Operation =
+  | { readonly type: 'ask' }
+  | { readonly type: Question; readonly mode?: Mode; readonly via?: ProcessId }
+  | { readonly type: 'write'; readonly changes: readonly Change[]; readonly via?: ProcessId }
+
+export interface Outcome {
+  readonly verdict: 'ok' | 'failed' | 'open'
+  readonly text: string
+}
+
+export interface CallerState extends AddressList {
+  kind: 'caller'
+  nextId: number
+  /** When the DNS answer expires, or the file is next rewritten. */
+  refreshAt: Micros
+  /** Requests that wait for a DNS answer. */
+  queued: readonly number[]
+  operations: Readonly<Record<string, { id: OperationId; what: Operation }>>
+  succeeded: number
+  failed: number
+}
+
+export interface HostState {
+  kind: 'host'
+  /** Where it stands, in a word or two. */
+  stage: string
+  members: readonly ProcessId[]
+  /** The zone's current plan (0 if it is empty), or the plan that a publisher applies. */
+  plan: number
+}

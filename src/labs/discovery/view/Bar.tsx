@@ -1,0 +1,75 @@
+import { seconds } from '../../../base/units.ts'
+import { SplitButton } from '../../../ui/controls/SplitButton.tsx'
+import type { LabProps } from '../../../ui/lab-view.ts'
+import { onDemand } from '../../../ui/later.ts'
+import { Tool } from '../../../ui/Tool.tsx'
+import type { DiscoveryView } from '../view-model/view-types.ts'
+
+type Props = LabProps<DiscoveryView>
+
+const ComparePanel = onDemand(async () => (await import('./Panels.tsx')).ComparePanel)
+
+export function Bar(props: Props) {
+  if (props.view.demo !== 'none') return null
+  return (
+    <>
+      <KillOrReplace {...props} />
+      <TopicTool {...props} />
+      <SplitButton label="Compare" optionsLabel="The five topics compared">
+        {() => <ComparePanel {...props} />}
+      </SplitButton>
+    </>
+  )
+}
+
+function KillOrReplace({ view: { instances }, dispatch }: Props) {
+  const target = instances.find(({ running }) => !running) ?? instances[1] ?? instances[0]
+  if (target === undefined) return null
+  const { id: process, running, status } = target
+  const press = () =>
+    dispatch(
+      status === 'down'
+        ? { type: 'restart', process }
+        : { type: 'act', process, action: { type: running ? 'stop' : 'replace' } },
+    )
+  return (
+    <Tool className="button primary" uses={status === 'down' ? 'restart' : 'act'} onClick={press}>
+      {running ? 'Kill' : 'Replace'} {process}
+    </Tool>
+  )
+}
+
+function TopicTool({ view, dispatch }: Props) {
+  const { lookup, dnsTtl, callers } = view
+  const all = ([first, ...rest]: Parameters<Props['dispatch']>[0][]) => first && dispatch(first, rest)
+  if (lookup === 'hardcoded') return null
+  if (lookup === 'dns') {
+    const ttl = dnsTtl > seconds(5) ? 5 : 30
+    return (
+      <Tool uses="setting" onClick={() => dispatch({ type: 'configure', config: { dnsTtl: seconds(ttl) } })}>
+        TTL {ttl} s
+      </Tool>
+    )
+  }
+  if (lookup === 'configured')
+    return (
+      <Tool uses="timer" onClick={() => all(callers.map(({ id }) => ({ type: 'fire', process: id, timer: 'file' })))}>
+        Rewrite files
+      </Tool>
+    )
+  const group = lookup === 'balancer' ? view.balancers.slice(0, 1) : view.servers
+  const running = group.filter(({ status }) => status !== 'down')
+  const type = running.length > 0 ? 'crash' : 'restart'
+  const labels =
+    lookup === 'balancer'
+      ? { crash: 'Crash lb1', restart: 'Restart lb1' }
+      : { crash: 'Stop registry', restart: 'Start registry' }
+  return (
+    <Tool
+      uses={type}
+      onClick={() => all((running.length > 0 ? running : group).map(({ id }) => ({ type, process: id })))}
+    >
+      {labels[type]}
+    </Tool>
+  )
+}
