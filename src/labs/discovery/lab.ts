@@ -59,7 +59,9 @@ export const lab: Lab<Discovery> = {
   label: ({ type }) => type,
   payload,
   hue: (message) =>
-    message.type === 'Request' || message.type === 'Reply' ? numberOf(processAt(message.address)) - 1 : null,
+    (message.type === 'Request' || message.type === 'Reply') && !message.address.startsWith('lb')
+      ? numberOf(processAt(message.address))
+      : null,
   observe,
   topics,
   settings: SETTINGS,

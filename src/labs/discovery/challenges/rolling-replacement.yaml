@@ -11,7 +11,7 @@ challenge:
   goal:
     text: Four new instances, and no failed request
     expect: 4 instances were replaced and not 1 requests failed
-  tools: { act: any }
+  tools: { act: 10 }
   hints:
     - Click an instance to see what it can do.
     - Deregister it first, and replace it when no caller lists it.

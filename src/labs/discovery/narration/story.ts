@@ -112,7 +112,7 @@ export function lane(world: World<Discovery>, id: ProcessId): LaneStyle {
   if (instance !== null)
     return {
       weight: instance.running ? 'bold' : 'dashed',
-      hue: numberOf(id) - 1,
+      hue: numberOf(id),
       label: instance.running ? 'running' : 'dead',
     }
   const role = stateOf(world, id, 'server')?.role ?? 'running'

@@ -18,6 +18,7 @@ export const view: LabView<DiscoveryView> = {
   Stage,
   Bar,
   caption,
+  page: { without: ['cutButton'] },
   describe({ callers, balancers, instances }, _world, id) {
     const [book, instance] = [
       [...callers, ...balancers].find((one) => one.id === id),
@@ -52,8 +53,8 @@ function caption({ demo, lookup, callers, balancers, servers }: DiscoveryView): 
   if (empty !== undefined) return { text: `${empty.id} knows no address of foo, so its requests fail.`, tone: 'bad' }
   if (!servers.some(({ leads }) => leads) || books.some(({ silent }) => silent))
     return {
-      text: 'The registry does not answer, but requests go on: callers keep their lists.',
-      hint: 'Try this: kill an instance now. Who tells the callers?',
+      text: 'The registry does not answer.',
+      hint: 'Callers keep their lists, so requests go on without the registry. Now kill an instance.',
     }
   return { hint: 'Try this: kill an instance. How long do the callers keep calling it?' }
 }

@@ -57,29 +57,24 @@ function cell(band: Box, i: number, count: number, narrow: boolean): Box {
     : { ...band, y: band.y + i * (size + gap), height: size }
 }
 
-function bands({ width, height, narrow }: Room): [Box, Box, Box] {
-  const across = (from: number, to: number): Box => ({
-    x: 8,
-    y: from * height,
-    width: width - 16,
-    height: (to - from) * height,
-  })
+function bands({ width, height, narrow }: Room, instances: number): [Box, Box, Box] {
+  const across = (from: number, to: number): Box => ({ x: 8, y: from, width: width - 16, height: to - from })
   const down = (from: number, to: number): Box => ({
     x: from * width,
     y: 10,
     width: (to - from) * width,
     height: height - 24,
   })
-  return narrow
-    ? [across(0.01, 0.25), across(0.31, 0.65), across(0.77, 1)]
-    : [down(0.025, 0.25), down(0.335, 0.595), down(0.73, 0.99)]
+  if (!narrow) return [down(0.025, 0.25), down(0.335, 0.595), down(0.73, 0.99)]
+  const [top, bottom, gap] = [instances > 3 ? 164 : 130, height - 122, 12 + Math.max(0, height - 440) / 6]
+  return [across(4, top), across(top + gap, bottom - 2 * gap), across(bottom, height)]
 }
 
 export function layOut(lookup: Lookup, room: Room, processes: readonly Standing[]): DiscoveryPlan {
   const { narrow } = room
   const named = (pattern: RegExp) => processes.map(({ id }) => id).filter((id) => pattern.test(id))
   const [callers, balancers, instances, servers] = [named(/^c\d/), named(/^lb/), named(/^f\d/), named(/^r\d/)]
-  const [first, second, third] = bands(room)
+  const [first, second, third] = bands(room, instances.length)
   const [spots, books] = [new Map<ProcessId, Spot>(), new Map<ProcessId, Sheet>()]
   const place = (ids: ProcessId[], band: Box, slots: number) => {
     for (const [i, id] of ids.entries()) {
@@ -117,7 +112,7 @@ export function layOut(lookup: Lookup, room: Room, processes: readonly Standing[
         `m${numberOf(id)}`,
         narrow
           ? { x: rack.x + 52, y: rack.y, r: 16 }
-          : { x: rack.x + height / 2 + 124, y: rack.y - height / 2 + 8, r: 16 },
+          : { x: rack.x + height / 2 + (height > 100 ? 166 : 124), y: rack.y - height / 2 + 8, r: 16 },
       )
   }
   const route = routesOf({ spots, narrow, source, books }, servers, callers)

@@ -13,7 +13,7 @@ const isSame = (a: object, b: object): boolean => JSON.stringify(a) === JSON.str
 /** An address in its instance's colour, centred on `y`. A `gone` one is struck through. */
 export function Chip(props: { address: string; x: number; y: number; width: number; height: number; gone?: boolean }) {
   const { address, x, y, width, height, gone = false } = props
-  const hue = address.startsWith('lb') ? null : slotOf(address)
+  const hue = address.startsWith('lb') ? null : slotOf(address) + 1
   const size = Math.max(14, Math.min(20, Math.floor(width / 7.4), Math.floor(height * 0.55)))
   const half = address.length * size * 0.31
   return (
@@ -90,7 +90,7 @@ function Countdown({
 /** The address list of a caller or a load balancer. */
 export const Book = memo(function Book({ book, sheet }: { book: ListView; sheet: Sheet }) {
   const { width, height, head, pitch } = sheet
-  const [pad, isRoomy, isCaller] = [width > 240 ? 26 : 10, head > 42, book.id.startsWith('c')]
+  const [pad, isRoomy, isCaller] = [width > 280 ? 26 : width > 200 ? 16 : 10, head > 42, book.id.startsWith('c')]
   const { text, bad } = standing(book)
   const name = isCaller
     ? width > 240 || book.refresh === null
@@ -156,7 +156,7 @@ export const Rack = memo(function Rack({
   narrow: boolean
 }) {
   const { id, address, running, says, status } = instance
-  const [hue, unit, x] = [slotOf(address), size / 3, narrow ? -44 : size / 2 + 14]
+  const [hue, unit, x] = [slotOf(address) + 1, size / 3, narrow ? -44 : size / 2 + 14]
   const isLarge = size > 100
   return (
     <Server id={id} status={status} label={describeInstance(instance)} data={{ 'data-running': running }}>
@@ -181,7 +181,7 @@ export const Rack = memo(function Rack({
         </g>
       ))}
       <text className={isLarge ? 'name' : 'title'} x={narrow ? 0 : x} y={narrow ? 5 : isLarge ? -34 : -23}>
-        {isLarge ? `foo ${id}` : id}
+        {isLarge ? `Instance ${id}` : id}
       </text>
       <Chip
         address={address}
