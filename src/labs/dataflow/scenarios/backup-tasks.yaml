@@ -5,6 +5,7 @@ title: Backup tasks beat a straggler
 about: Copies of the last tasks finish the same job in under five seconds.
 topic: MapReduce
 seed: 1
+fixedSeed: true
 setup:
   config: { system: mapreduce, backup: paper }
 script:

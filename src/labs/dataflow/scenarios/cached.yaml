@@ -5,6 +5,7 @@ title: A cached RDD
 about: The second count reads memory and is much faster.
 topic: Spark
 seed: 1
+fixedSeed: true
 setup:
   config: { system: rdd, submitAt: 60s, cache: true }
 script:

@@ -5,6 +5,7 @@ title: Cutting the views by the clock
 about: A line that is replayed late lands in both views.
 topic: Lambda
 seed: 1
+fixedSeed: true
 setup:
   config: { system: lambda }
   mistakes: [cutByClock]

@@ -5,6 +5,7 @@ title: A finished map runs again
 about: A worker crashes after its maps are done. Their output was on its disk.
 topic: MapReduce
 seed: 1
+fixedSeed: true
 setup:
   config: { system: mapreduce }
 script:

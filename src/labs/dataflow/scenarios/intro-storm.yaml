@@ -5,6 +5,7 @@ title: A tuple goes missing
 about: Storm counts each line as it arrives, and replays a line if one of its words is lost.
 topic: Storm
 seed: 1
+fixedSeed: true
 speed: 0.6
 setup:
   config: { system: stream, lineEvery: 300ms, tupleTimeout: 2s }

@@ -5,6 +5,7 @@ title: Recovery from lineage
 about: After a crash, Spark recomputes only the lost partitions.
 topic: Spark
 seed: 1
+fixedSeed: true
 setup:
   config: { system: rdd, cache: true, lostAfter: 1s }
 script:
