@@ -11,6 +11,7 @@ import { size } from './protocol/messages.ts'
 import { log, store } from './protocol/stream/store.ts'
 import { corpusOf } from './protocol/text/corpus.ts'
 import { worker } from './protocol/worker.ts'
+import { messageTypes } from './scripting/names.ts'
 import { predicates } from './scripting/predicates.ts'
 import { SETTINGS } from './scripting/settings.ts'
 import { verbs } from './scripting/verbs.ts'
@@ -80,6 +81,7 @@ export const lab: Lab<Flow> = {
   ],
   mistakes,
   predicates,
+  messageTypes,
   requests: { actions: { run: ['program'], throttle: ['factor'] }, operations: { find: ['word'] } },
   verbs,
   aliases: {},

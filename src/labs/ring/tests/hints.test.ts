@@ -30,7 +30,7 @@ describe('A write for an owner that is down', () => {
     run.world.apply({ type: 'crash', process: down })
     expect(run.write('x', '1', coordinator)).toMatchObject({ type: 'written' })
     expect(next.map((id) => `${id} for ${down}`)).toContain(run.hints('x')[0])
-    expect(run.told.find((text) => text.includes('stored it'))).toContain(`(for ${down})`)
+    expect(run.told.find((text) => text.includes('confirmed'))).toContain(`(for ${down})`)
   })
 
   it('is kept by the coordinator and does not count, as in Cassandra, if so set', () => {
