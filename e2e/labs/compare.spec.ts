@@ -7,7 +7,7 @@ test('partitioners stand side by side, by keyboard, of keys from anywhere, and a
 }) => {
   test.setTimeout(120_000)
   await lab.open('?lab=ring')
-  await page.getByRole('tab', { name: 'Compare' }).click()
+  await lab.inspect('Compare')
   const panel = page.locator('.compare')
   const rows = panel.locator('tbody tr')
   // It opens with three rules, compared already.

@@ -54,6 +54,7 @@ test('refuses a bad scenario in a sentence, and the run on screen goes on', asyn
 
 test('is picked from the list by keyboard', async ({ lab, page }) => {
   await lab.open()
+  await lab.inspect()
   await page.getByRole('button', { name: /Scenario/ }).focus()
   await page.keyboard.press('Enter')
   await page
