@@ -48,8 +48,7 @@ function RunHistory() {
     [run],
   )
   if (lab === null || told === null || told.bars.length === 0) {
-    const how =
-      clients.length > 0 ? 'Write or read with the bar below the stage.' : 'The workload, below the stage, does.'
+    const how = clients.length > 0 ? 'Use the buttons below the stage.' : 'Switch on the workload under Settings.'
     return <p className="operations-none">Nobody has asked for anything yet. {how}</p>
   }
   return (

@@ -1,9 +1,13 @@
 import { MS, SECOND } from '../../../../base/units.ts'
 import type { Placed } from './Lanes.tsx'
 
+/** With less room above the first lane, the scale would touch that lane's timestamps. */
+const MIN_HEADROOM = 90
+
 /** Events are spaced by cause, not by duration, so the scale has a tick with the true time of each decision. */
 export function TimeScale({ placed: { sheet, events, along }, from }: { placed: Placed; from: number }) {
   const { frame, length } = sheet
+  if (sheet.at(0, 0).y - frame.y < MIN_HEADROOM) return null
   const ticks: { x: number; time: number }[] = []
   for (const event of events) {
     const x = along(event)
