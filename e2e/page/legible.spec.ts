@@ -9,7 +9,8 @@ import { lessonOf } from '../teaching/lesson-card.ts'
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
 
 for (const name of labsOnPage) {
-  test(`the opening scenes of ${name} are legible at their key moment @journey`, async ({ lab, page }) => {
+  test(`the opening scenes of ${name} are legible at each stop @journey`, async ({ lab, page }) => {
+    test.slow()
     const topics = (await labsOnDisk()[name]?.())?.topics ?? []
     expect(topics).not.toEqual([])
     await lab.open(`?lab=${name}`)
@@ -17,11 +18,9 @@ for (const name of labsOnPage) {
     for (const { opening } of topics) {
       const { id = '', path = '' } = builtIn(name, 'scenarios').find((one) => one.id === `${name}/${opening}`) ?? {}
       await page.evaluate(async (scene) => void (await window.netsplit.open(scene)), id)
-      if (/\bpause: true/.test(readFileSync(path, 'utf8'))) {
-        await page.evaluate(async () => void (await window.netsplit.play(100)))
-        await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
-      } else await lab.advance(500)
-      findings.push(...(await illegible(page, id)))
+      const check = async () => void findings.push(...(await illegible(page, id)))
+      if (/\bpause: true/.test(readFileSync(path, 'utf8'))) await lab.playScene({ atEachStop: check })
+      else await lab.advance(500).then(check)
     }
     expect(findings).toEqual([])
   })

@@ -1,17 +1,55 @@
-import { expect, test } from '../support/lab-page.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
 
-test('after the suggested action the page plays on, pauses at the result and answers the question', async ({
+const scene = {
+  format: 1,
+  lab: 'ping',
+  title: 'Two stops',
+  question: 'Who notices a crash?',
+  seed: 1,
+  script: [
+    { at: '100ms', title: 'All are up.', pause: true, next: 'Now crash a2' },
+    { at: '110ms', do: { crash: 'a2' } },
+    { at: '200ms', title: 'a2 is down.', do: { cut: 'a1 | others' }, pause: true, button: 'Heal' },
+  ],
+  answers: [{ after: { heal: 'all' }, when: 'a2 is down', delay: '50ms', title: 'a2 is still down.' }],
+  until: '1s',
+}
+
+async function toFirstStop(lab: LabPage): Promise<void> {
+  await lab.open('?lab=ping')
+  await lab.page.evaluate(async (file) => void (await window.netsplit.open(file)), scene)
+  await lab.page.evaluate(async () => void (await window.netsplit.play(1)))
+  await expect(lab.page.locator('[data-stop="next"]')).toBeVisible()
+}
+
+test('a scene leads from stop to stop, highlights one action, answers it and offers the way on', async ({
   lab,
   page,
 }) => {
-  await lab.open('?scenario=raft/intro')
-  await page.evaluate(() => window.netsplit.play())
-  await expect(lab.caption).toContainText('heal the network', { timeout: 30_000 })
-  const play = page.getByRole('button', { name: 'Play', exact: true })
-  await expect(play).toBeVisible()
-  await page.getByRole('button', { name: 'Heal', exact: true }).click()
-  await expect(lab.caption).toContainText('no promise is broken', { timeout: 20_000 })
-  await expect(play).toBeVisible()
-  await play.click()
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible()
+  await toFirstStop(lab)
+  await expect(page.getByRole('heading', { name: 'Who notices a crash?' })).toBeVisible()
+  await expect(lab.caption).toContainText('All are up.')
+  await page.getByRole('button', { name: 'Now crash a2' }).press('Enter')
+  const heal = page.getByRole('button', { name: 'Heal', exact: true })
+  await expect(heal).toHaveAttribute('data-suggested')
+  await expect(lab.caption.getByRole('img', { name: 'Part 2 of 2' })).toBeVisible()
+  await expect(heal).toBeFocused()
+  await heal.click()
+  await expect(lab.caption).toContainText('a2 is still down.')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  await page.getByRole('button', { name: 'Go on with the course' }).click()
+  await expect(page.getByRole('searchbox')).toBeVisible()
+})
+
+test('acting before the key moment drops the rest of the story, and leads back to it', async ({ lab, page }) => {
+  await toFirstStop(lab)
+  await lab.choose('a3', /^Crash$|^Crash C/)
+  const back = page.getByRole('button', { name: 'Back to the story' })
+  await expect(back).toBeVisible()
+  await lab.seek(500)
+  await expect(lab.server('a3')).toHaveAttribute('data-status', 'down')
+  await expect(lab.server('a2')).toHaveAttribute('data-status', 'up')
+  await back.click()
+  await expect(page.getByRole('button', { name: 'Now crash a2' })).toBeVisible()
+  await expect(lab.server('a3')).toHaveAttribute('data-status', 'up')
 })

@@ -54,6 +54,24 @@ export class LabPage {
     return this.page.getByRole('region', { name: 'Caption' })
   }
 
+  /** Plays an opening scene quickly through its stops, and ends paused at its key moment, at the speed given. */
+  async playScene({
+    speed = 100,
+    atEachStop,
+  }: {
+    speed?: number
+    atEachStop?: () => Promise<void>
+  } = {}): Promise<void> {
+    const guide = this.page.locator('.scene-progress')
+    for (let stop = null; stop !== 'key'; ) {
+      if ((await guide.getAttribute('data-stop')) !== 'key' || (await this.state()).playing)
+        await this.page.evaluate(async (fast) => void (await window.netsplit.play(fast)), speed)
+      await expect(this.page.getByRole('button', { name: 'Play', exact: true })).toBeVisible({ timeout: 30_000 })
+      stop = await guide.getAttribute('data-stop')
+      await atEachStop?.()
+    }
+  }
+
   /** Opens Inspect, at a tab or at one of the lab's further panels if a title is given. */
   async inspect(title?: string): Promise<Locator> {
     await expand(this.page.getByRole('banner').getByRole('button', { name: /^Inspect/ }))

@@ -10,6 +10,7 @@ import { ENGINE_VERSION } from '../../src/kernel/version.ts'
 import type { LabTypes } from '../../src/kernel/types.ts'
 import type { AnyLab } from '../../src/lab/definition/definition.ts'
 import { readScenarioFile, readSidesFile } from '../../src/lab/scenario/scenario-file.ts'
+import { keyPart } from '../../src/lab/script/script.ts'
 import type { Scenario } from '../../src/lab/scenario/scenario.ts'
 import { defaultSetup, freshRun } from '../../src/lab/definition/setup.ts'
 import { SKETCH, type Sketch } from '../../src/lab/definition/sketch.ts'
@@ -99,8 +100,10 @@ const wholePixels = (_key: string, value: unknown): unknown => (typeof value ===
 const lineOf = (lab: AnyLab, { run, script, expectations }: Scenario): Timeline =>
   new Timeline(lab, run, { script, expectations, recorders, spacing: 0 })
 
-/** The instant to draw: the first violation, or else shortly after the script part two thirds of the way in. */
-function momentOf(lab: AnyLab, line: Timeline, { until }: Scenario): number {
+/** The instant to draw: a scene's key moment, the first violation, or else shortly after the script part two thirds of the way in. */
+function momentOf(lab: AnyLab, line: Timeline, { script, until }: Scenario): number {
+  const key = line.fired[keyPart(script)]
+  if (key !== undefined) return key.at
   const [violation] = line.chronicle.violations
   if (violation !== undefined) return violation.at
   const part = line.fired[Math.floor(line.fired.length * 0.66)]

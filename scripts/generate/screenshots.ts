@@ -26,9 +26,17 @@ const PICTURES: readonly Picture[] = [
 
 const SETTLE_MS = 1_500
 
+async function toKeyMoment(page: Page): Promise<void> {
+  const play = page.getByRole('button', { name: 'Play', exact: true })
+  await play.waitFor({ timeout: 120_000 })
+  if ((await page.locator('[data-stop="next"]').count()) === 0) return
+  await play.click()
+  await toKeyMoment(page)
+}
+
 async function take(page: Page, { name, scenario, query = '', pauses, isSmall }: Picture): Promise<void> {
   await open(page, `?scenario=${scenario}${query}`)
-  if (pauses !== false) await page.getByRole('button', { name: 'Play', exact: true }).waitFor({ timeout: 120_000 })
+  if (pauses !== false) await toKeyMoment(page)
   await page.waitForTimeout(SETTLE_MS)
   // Playwright's own screenshots have no WebP, which is a fifth of the size.
   const session = await page.context().newCDPSession(page)

@@ -42,10 +42,12 @@ export interface PlannedScenario {
   /** What to remember after the last step, in Markdown. */
   recap?: readonly string[]
   answers?: readonly SceneAnswer[]
+  /** The problem, shown above the stage. */
+  question?: string | undefined
   challenge: Challenge | null
 }
 
-/** The lesson that the user left by acting on their own, as it was at that moment. */
+/** The lesson or scene that the user left by acting on their own, as it was at that moment. */
 export type Detour = Pick<PageState, 'step' | 'script' | 'fired'> & {
   scenario: PlannedScenario
   run: AnyRun

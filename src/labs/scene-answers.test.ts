@@ -7,6 +7,7 @@ import type { AnyLab } from '../lab/definition/definition.ts'
 import type { SceneAnswer } from '../lab/scenario/answers.ts'
 import type { Scenario } from '../lab/scenario/scenario.ts'
 import { gestureOf } from '../lab/script/gesture.ts'
+import { keyPart } from '../lab/script/script.ts'
 import { readScriptCommand } from '../lab/script/script-command.ts'
 import { scenariosOf } from './scenarios.testing.ts'
 
@@ -27,8 +28,7 @@ const scenes = await Promise.all(
 describe.each(scenes.flat())('$id', ({ lab, scene, answer }) => {
   it(`answers “${answer.title}” soon after the suggested action`, () => {
     const timeline = new Timeline(lab, scene.run, { script: scene.script, recorders, spacing: 0 })
-    const pause = scene.script.findIndex((part) => part.pause)
-    timeline.reach(pause, scene.until)
+    timeline.reach(keyPart(scene.script), scene.until)
     // As on the page, the user acts again at the pause of each earlier answer.
     for (const [i, said] of answer.after.entries()) {
       const read = readScriptCommand(lab, said, timeline.world)

@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import type { Script } from '../../lab/script/script.ts'
+import { onDemand } from '../../ui/later.ts'
 import { useSlowly, useThrottled } from '../controls/use-throttled.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -12,6 +13,9 @@ const CHOOSE_MS = 200
 /** The minimum interval between screen reader announcements. */
 const SPOKEN_MS = 2_500
 
+const SceneGuide = onDemand(async () => (await import('../scene/SceneGuide.tsx')).SceneGuide)
+const GUIDE = <SceneGuide />
+
 const SILENT: Told = { text: '', hint: '', tone: 'plain', seq: null }
 const wholeState = (state: PageState): PageState => state
 
@@ -19,7 +23,7 @@ const wholeState = (state: PageState): PageState => state
 export const Caption = memo(function Caption() {
   const playing = useStore((s) => s.playing)
   const state = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
-  const { lab, frame, run, script, generation, welcome, embedded } = state
+  const { lab, frame, run, scenario, script, generation, welcome, embedded } = state
   const [, refresh] = useReducer((count: number) => count + 1, 0)
   // A lab's caption may also depend on a store of its own.
   useEffect(() => lab?.view.subscribe?.(refresh), [lab])
@@ -35,6 +39,7 @@ export const Caption = memo(function Caption() {
     <div className="caption-place">
       <CaptionView
         {...{ tone, longest }}
+        guide={scenario !== null && script.some(({ pause }) => pause) && GUIDE}
         text={welcome && isReady ? (lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
         hint={welcome ? 'Five servers keep the same data with Raft. The leader coordinates.' : hint}
         onWhy={seq === null || welcome || embedded ? undefined : why}

@@ -1,4 +1,4 @@
-import { memo } from 'react'
+import { memo, type ReactNode } from 'react'
 import type { Caption } from '../../ui/lab-view.ts'
 import './caption.css'
 
@@ -9,12 +9,15 @@ interface CaptionViewProps {
   /** The longest words to come. Room is kept for them, so that the stage does not jump. */
   longest?: { text: string; hint: string } | undefined
   onWhy?: (() => void) | undefined
+  /** A scene's progress and its button. Room is kept for them on both sides of the words. */
+  guide?: ReactNode
 }
 
 /** The one narrator: what just happened, then one thing to try. */
-export const CaptionView = memo(function CaptionView({ text, hint = '', tone, longest, onWhy }: CaptionViewProps) {
+export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
+  const { text, hint = '', tone, longest, onWhy, guide } = props
   return (
-    <section className="caption" aria-label="Caption" data-tone={tone}>
+    <section className="caption" aria-label="Caption" data-tone={tone} data-guided={guide ? '' : undefined}>
       <div>
         <div className="caption-text" data-long={text.length > LONG || undefined}>
           {text !== '' && <h2 key={text}>{forPointer(text)}</h2>}
@@ -36,6 +39,7 @@ export const CaptionView = memo(function CaptionView({ text, hint = '', tone, lo
           <p className="caption-hint" data-words={longest.hint} />
         </div>
       )}
+      {guide}
     </section>
   )
 })

@@ -16,12 +16,12 @@ export function leaveLesson(before?: PageState): void {
   useStore.setState({ scenario: null, step: 0, detour, playing: before !== undefined })
 }
 
-/** Returns to the start of the step at which the reader left. */
+/** Returns to the start of the step at which the reader left. In a scene, `step` is the script part of its pause. */
 export function backToLesson(): void {
   const { lab, detour, making } = useStore.getState()
   if (lab === null || detour === null) return
   const { scenario, step, script, fired, run, expectations } = detour
-  const { at, steps } = fired[scenario.steps[step]?.part ?? 0] ?? { at: 0, steps: 0 }
+  const { at, steps } = fired[scenario.steps[step]?.part ?? step] ?? { at: 0, steps: 0 }
   enterLab(lab, { scenario, step, making, playing: false })
   client.open(run, script, expectations, at, { fired, steps })
 }

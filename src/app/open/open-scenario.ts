@@ -82,10 +82,10 @@ export async function showScenario(
 ): Promise<string | null> {
   const lab = await loadLab(engine.id, { version: engine.version })
   if (lab === null) return `no view for ${engine.id}`
-  const { title, about, run, script, steps, recap, answers, challenge, expectations, until } = scenario
+  const { title, about, question, run, script, steps, recap, answers, challenge, expectations, until } = scenario
   leaveLink()
   enterLab(lab, {
-    scenario: { id, title, about, until, steps, recap, answers, challenge },
+    scenario: { id, title, about, question, until, steps, recap, answers, challenge },
     ...withoutNotice(said),
     speed: scenario.speed ?? engine.defaults.speed,
     playing: steps.length === 0 && challenge === null,

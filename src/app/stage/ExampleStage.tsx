@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Frame } from '../../engine/messages.ts'
 import { readScenario, type Scenario } from '../../lab/scenario/scenario.ts'
+import { keyPart } from '../../lab/script/script.ts'
 import type { LabProps } from '../../ui/lab-view.ts'
 import { actions } from '../actions.ts'
 import { type Shown, useLabProps } from '../controls/use-shown.ts'
@@ -49,7 +50,7 @@ async function stillOf(id: string): Promise<Still> {
 }
 
 function frameOf({ run: value, script, until: at }: Scenario): Promise<Frame> {
-  const pause = script.findIndex((part) => part.pause)
+  const pause = keyPart(script)
   return new Promise((resolve, reject) => {
     const fail = (why: string) => {
       port.close()

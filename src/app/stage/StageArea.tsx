@@ -16,14 +16,15 @@ import './stage-area.css'
 const RACING = 10
 const INSTANT = { transition: { duration: 0 } }
 
-/** The lab's stage, and nothing else. */
+/** The lab's stage, under the scenario's question. */
 export const StageArea = memo(function StageArea() {
   const loading = useStore((s) => s.frame === null)
   const embedded = useStore((s) => s.embedded)
+  const question = useStore(({ scenario, detour }) => (scenario ?? detour?.scenario)?.question)
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
     <main className="stage-area" aria-label="Stage" aria-busy={loading}>
-      {embedded && <Name />}
+      {embedded ? <Name /> : question && <h2 className="stage-question">{question}</h2>}
       <div className="stage-slot" data-racing={racing || undefined}>
         <Part name="The stage">
           <MotionConfig {...(racing && INSTANT)}>

@@ -85,12 +85,12 @@ function timeOf(option: string, text: string | undefined): Micros | null {
   return time
 }
 
-/** The scenario's first pause after an instant, or else its end. */
+/** The scenario's first pause without `next` after an instant, or else its end. */
 function keyMoment(lab: AnyLab, { run, script, until }: Scenario, after: Micros): Micros {
   if (!script.some(({ pause }) => pause)) return until
   const timeline = new Timeline(lab, run, { script, spacing: 0 })
   timeline.seek(until)
-  return timeline.fired.find(({ index, at }) => at > after && script[index]?.pause)?.at ?? until
+  return timeline.fired.find(({ index, at }) => at > after && script[index]?.pause && !script[index].next)?.at ?? until
 }
 
 /** Tries each browser until one can encode the format. Null after Ctrl-C. */

@@ -190,6 +190,8 @@ const part = fields({
   do: list(v.custom<Record<string, unknown>>(isRecord, 'expected a command'), MOST_COMMANDS_OF_PART),
   unless: v.optional(text(MOST_CHARACTERS)),
   pause: v.optional(v.literal(true)),
+  next: v.optional(text(40)),
+  button: v.optional(text(40)),
 })
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)

@@ -23,16 +23,21 @@ export interface SceneAnswer {
   delay: Micros
   title: string
   say: string
+  /** The label of the dock control that `say` suggests. */
+  button?: string
 }
 
 export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>, known: Known): Read<SceneAnswer[]> {
   if (file.answers === undefined) return done([])
-  if (file.script?.some(({ pause }) => pause) !== true)
-    return refuse(['answers'], 'expected a part of the script with “pause: true” before answers, found none')
+  if (file.script?.some(({ pause, next }) => pause && next === undefined) !== true)
+    return refuse(
+      ['answers'],
+      'expected a part of the script with “pause: true” and no “next” before answers, found none',
+    )
   const world = new Simulation<LabTypes>(lab, { ...run, commands: [] })
   for (const process of known.processes.slice(world.processes.length)) world.apply({ type: 'join', process })
   const answers: SceneAnswer[] = []
-  for (const [i, { after: said, also = [], when, delay = '0ms', title, say = '' }] of file.answers.entries()) {
+  for (const [i, { after: said, also = [], when, delay = '0ms', title, say = '', button }] of file.answers.entries()) {
     const after = [said].flat()
     const commands: Command<LabTypes>[] = []
     for (const one of after) {
@@ -51,6 +56,7 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
       delay: micros(delay),
       title,
       say,
+      ...(button !== undefined && { button }),
     })
   }
   return done(answers)

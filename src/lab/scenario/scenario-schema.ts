@@ -131,6 +131,15 @@ export const speed = v.pipe(
   v.description('The playback speed, in simulated seconds per second.'),
 )
 
+const label = v.pipe(text, v.nonEmpty('expected a label'), v.maxLength(40, 'expected at most 40 characters'))
+export const next = v.pipe(label, v.description('At a pause, the label of a button that plays on to the next pause.'))
+export const button = v.pipe(label, v.description('The label of the dock control to highlight.'))
+export const heading = v.pipe(
+  text,
+  v.maxLength(120, 'expected at most 120 characters'),
+  v.description('The problem, shown above the stage.'),
+)
+
 export const part = fields({
   at: v.optional(duration),
   when: v.optional(v.pipe(text, v.description('A condition in the predicate language; the part waits for it.'))),
@@ -138,6 +147,8 @@ export const part = fields({
   title: v.optional(text),
   say: v.optional(text),
   pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses after this part, unless the user has acted.'))),
+  next: v.optional(next),
+  button: v.optional(button),
   do: v.optional(commands),
   unless: v.optional(unless),
   optional: v.optional(optional),
@@ -154,6 +165,7 @@ const answer = v.pipe(
     delay: v.optional(duration),
     title: text,
     say: v.optional(text),
+    button: v.optional(button),
   }),
   v.description(
     'If the user does this at the pause, the page pauses again when the condition holds, with these words.',
@@ -257,6 +269,7 @@ export const scenarioSchema = fields({
   ),
   title: v.pipe(text, v.nonEmpty('expected a title')),
   about: v.optional(text),
+  question: v.optional(heading),
   seed,
   fixedSeed: v.optional(
     v.pipe(

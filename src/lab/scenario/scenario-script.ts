@@ -40,6 +40,8 @@ export function readScript(
     if (part.at === undefined && part.when === undefined && path[0] === 'script') {
       return refuse(path, 'expected “at” or “when”, found neither')
     }
+    const needsPause = (['next', 'button'] as const).find((field) => part[field] !== undefined && part.pause !== true)
+    if (needsPause !== undefined) return refuse([...path, needsPause], 'expected “pause: true” beside it, found none')
     const at = part.at === undefined ? null : micros(part.at)
     const why = at === null ? null : timeProblem(at, last, end.until, end.text)
     if (why !== null) return refuse([...path, 'at'], `${part.at} ${why}`)
@@ -58,12 +60,18 @@ export function readScript(
       title: part.title ?? null,
       say: part.say ?? null,
       do: commands,
-      ...(part.pause === true && { pause: true }),
+      ...pauseOf(part),
       ...(part.unless !== undefined && { unless: part.unless }),
     })
   }
   return done({ script: parts, processes: world.processes })
 }
+
+const pauseOf = ({ pause, next, button }: Said['part']): Pick<ScriptPart, 'pause' | 'next' | 'button'> => ({
+  ...(pause === true && { pause }),
+  ...(next !== undefined && { next }),
+  ...(button !== undefined && { button }),
+})
 
 /** Later commands and conditions are checked against the processes and settings that these leave. */
 const changesSetup = ({ requests }: AnyLab, command: Command<LabTypes>): boolean =>

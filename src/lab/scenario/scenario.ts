@@ -27,6 +27,8 @@ export interface Scenario {
   fixedSeed: boolean
   /** The playback speed, if it differs from the lab's. */
   speed?: number
+  /** The problem, shown above the stage. */
+  question?: string
   script: Script
   orders: Orders
   /** What the page says when the user does what the script suggests at its pause. */
@@ -164,6 +166,7 @@ function interpret(lab: AnyLab, file: ScenarioFile): Read<Scenario> {
     run,
     fixedSeed,
     ...(file.speed !== undefined && { speed: file.speed }),
+    ...(file.question !== undefined && { question: file.question }),
     script,
     orders,
     answers: answers.value,

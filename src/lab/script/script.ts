@@ -21,7 +21,14 @@ export interface ScriptPart {
   unless?: string
   /** The page pauses after this part, unless the user has acted. */
   pause?: true
+  /** At a pause, the label of a button that plays on to the next pause. */
+  next?: string
+  /** At a pause, the label of the dock control that `say` suggests. */
+  button?: string
 }
+
+/** The index of the part at which a scene hands over to the user: its first pause without `next`. -1 if it has none. */
+export const keyPart = (script: Script): number => script.findIndex(({ pause, next }) => pause && next === undefined)
 
 /**
  * A command as written in a scenario: a verb with its value, and further options. It is parsed when its part fires.

@@ -1,0 +1,51 @@
+import { useLayoutEffect, useRef } from 'react'
+import type { Progress } from './progress.ts'
+import { useSuggested } from './use-suggested.ts'
+
+interface GuideViewProps extends Omit<Progress, 'part'> {
+  playing: boolean
+  onPlay(): void
+  /** Where the user can go when the scene is over. */
+  onward?: { label: string; open(): void } | undefined
+}
+
+/** A scene's progress and its one next step, on both sides of the caption. */
+export function GuideView({ phase, stops, reached, isAtStop, label, playing, onPlay, onward }: GuideViewProps) {
+  useSuggested(phase !== 'free', phase === 'turn' ? label : undefined)
+  const isStory = phase === 'story' && stops > 1
+  const wasPressed = useRef(false)
+  // The button vanishes at the key moment, so the focus moves to what the scene suggests.
+  useLayoutEffect(() => {
+    if (isStory || !wasPressed.current) return
+    wasPressed.current = false
+    if (document.activeElement === document.body)
+      document.querySelector<HTMLElement>('[data-suggested], .dock-play')?.focus()
+  }, [isStory])
+  const play = () => {
+    wasPressed.current = true
+    onPlay()
+  }
+  return (
+    <>
+      <span className="scene-progress" data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}>
+        {stops > 1 && phase !== 'free' && (
+          <span role="img" aria-label={`Part ${Math.max(1, reached)} of ${stops}`}>
+            {Array.from({ length: stops }, (_, stop) => (
+              <i key={stop} data-reached={stop < reached || undefined} />
+            ))}
+          </span>
+        )}
+      </span>
+      {isStory && (
+        <button type="button" className="button primary scene-next" data-playing={playing || undefined} onClick={play}>
+          {(isAtStop || playing ? label : undefined) ?? 'Continue'}
+        </button>
+      )}
+      {phase === 'end' && onward !== undefined && (
+        <button type="button" className="button primary scene-next" onClick={onward.open}>
+          {onward.label}
+        </button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,39 @@
+import { useEffect } from 'react'
+import { useShallow } from 'zustand/react/shallow'
+import { actions } from '../actions.ts'
+import { leaveLesson } from '../lesson/detour.ts'
+import { useTopics } from '../page/topics.ts'
+import { useStore } from '../store.ts'
+import { client } from '../time/playback.ts'
+import { nextFrame } from '../worker/wait-for-frame.ts'
+import { GuideView } from './GuideView.tsx'
+import { progressOf } from './progress.ts'
+
+/** Leads through the stops of the page's scene. */
+export function SceneGuide() {
+  const progress = useStore(useShallow(progressOf))
+  const playing = useStore((s) => s.playing)
+  const embedded = useStore((s) => s.embedded)
+  const { topics, current, choose } = useTopics()
+  const following = topics[topics.findIndex((topic) => topic === current) + 1]
+  const onward =
+    current !== undefined && following !== undefined
+      ? { label: `Next: ${following.title}`, open: () => choose(following.id) }
+      : { label: 'Go on with the course', open: () => actions.openDialog('course') }
+  const isStory = progress.phase === 'story' && progress.stops > 1
+  useEffect(() => {
+    if (!isStory) return
+    client.beforeCommand = leaveStory
+    return () => {
+      if (client.beforeCommand === leaveStory) client.beforeCommand = null
+    }
+  }, [isStory])
+  return <GuideView {...progress} playing={playing} onPlay={actions.play} onward={embedded ? undefined : onward} />
+}
+
+/** The rest of the story would surprise a user who has acted, so its script is dropped. */
+function leaveStory(): void {
+  const before = useStore.getState()
+  const step = progressOf(before).part
+  void nextFrame().then(() => useStore.getState().scenario === before.scenario && leaveLesson({ ...before, step }))
+}

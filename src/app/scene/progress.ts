@@ -1,0 +1,48 @@
+import { keyPart } from '../../lab/script/script.ts'
+import type { PageState } from '../state.ts'
+import { isByUser } from '../time/next-stop.ts'
+import { expectedAnswer, foundAnswer } from '../time/scene-answer.ts'
+
+/** How far a scene has come. */
+export interface Progress {
+  /** `story` until the key moment, `turn` while it suggests or awaits an action, `free` once the user has left it. */
+  phase: 'story' | 'turn' | 'end' | 'free'
+  /** The pauses up to the key moment, and how many of them are reached. */
+  stops: number
+  reached: number
+  /** The script part of the last stop reached, or 0. */
+  part: number
+  /** Whether the run stands at that stop. */
+  isAtStop: boolean
+  /** In the story, the label of the button that plays on; later, that of the suggested dock control. */
+  label: string | undefined
+}
+
+type Known = Pick<PageState, 'scenario' | 'script' | 'fired' | 'run' | 'frame' | 'answered' | 'generation'>
+
+export function progressOf(known: Known): Progress {
+  const { script, fired, run, frame } = known
+  const { at: now = 0, steps = 0 } = frame?.moment ?? {}
+  const key = keyPart(script)
+  const isStop = (index: number) => script[index]?.pause === true && (key < 0 || index <= key)
+  const past = fired.filter((one) => isStop(one.index) && one.at <= now && one.steps <= steps)
+  const last = past.at(-1)
+  const part = last && script[last.index]
+  const stops = script.filter((_, index) => isStop(index)).length
+  const common = { stops, reached: past.length, part: last?.index ?? 0, isAtStop: last?.at === now }
+  if (run?.commands.some((one) => isByUser(one) && one.at <= now)) return { ...common, ...afterAction(known, now) }
+  if (past.length < stops) return { ...common, phase: 'story', label: part?.next }
+  const isCurrent = !fired.some((one) => one.index > key && one.at <= now && script[one.index]?.title !== null)
+  return { ...common, phase: isCurrent && part?.button !== undefined ? 'turn' : 'free', label: part?.button }
+}
+
+function afterAction(known: Known, now: number): Pick<Progress, 'phase' | 'label' | 'isAtStop'> {
+  const answer = expectedAnswer(known)
+  const none = { label: undefined, isAtStop: false }
+  if (answer === undefined) return { ...none, phase: 'free' }
+  if (now < (foundAnswer(known)?.at ?? Infinity)) return { ...none, phase: 'turn' }
+  if (answer.button !== undefined) return { ...none, phase: 'turn', label: answer.button }
+  const sofar = `${answer.gestures.join()},`
+  const goesOn = known.scenario?.answers?.some(({ gestures }) => gestures.join().startsWith(sofar))
+  return { ...none, phase: goesOn ? 'free' : 'end' }
+}
