@@ -1,5 +1,6 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import { distance } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
@@ -8,7 +9,7 @@ import { nameOf } from '../../narration/shop/labels.ts'
 import type { Service } from '../../protocol/shop/config.ts'
 import type { CustomerView, MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { Label, Padlock, paint, Sign } from '../Label.tsx'
-import { Bean, Clipboard, Coins, Cup, Machine, Person, Sack, Shelf, Till, toneOf } from './art.tsx'
+import { Bean, Clipboard, Coins, Cup, Machine, Sack, Shelf, Till, toneOf } from './art.tsx'
 import { describeInShop } from './describe.ts'
 import type { FloorPlan } from './floor-plan.ts'
 import { holdingOf } from './words.ts'
@@ -227,7 +228,12 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
   return (
     <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
       <g transform={`translate(0 ${queue.ground - top}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
-        <Person tone={toneOf(id)} />
+        <Person
+          hue={Number(id[1])}
+          hair={Number(id[1])}
+          facing="right"
+          mood={isBlocked ? 'worried' : isRefunded ? 'happy' : 'calm'}
+        />
         {isBlocked && !narrow && <Sign name="hourglass" tone="warn" y={-162} />}
         {isRefunded && (
           <g transform="translate(64 0)">

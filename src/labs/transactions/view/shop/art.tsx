@@ -128,20 +128,6 @@ export function Shelf() {
   )
 }
 
-export function Person({ tone }: { tone: string }) {
-  return (
-    <g className="shop-art" style={{ stroke: paint(tone) }}>
-      <path
-        d="M-32,-8v-42a32,34 0 0 1 64,0v42q0,7 -7,7h-50q-7,0 -7,-7zM-17,-44v42m34,-42v42"
-        fill={paint(`${tone}-soft`)}
-      />
-      <circle cy={-110} r={26} />
-      <path d="M-26,-109a26,26 0 0 1 50,-11q-8,0 -14,-6q-8,7 -25,7q-2,9 -11,10z" fill={paint(tone)} />
-      <path d="M-2,-107h0m16,0h0" strokeWidth={5.5} />
-    </g>
-  )
-}
-
 /** The desk's sign, centred on the origin: a clipboard, or a bolt after a crash. */
 export function Clipboard({ isDown }: { isDown: boolean }) {
   if (isDown)

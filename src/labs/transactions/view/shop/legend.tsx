@@ -1,6 +1,7 @@
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Sign as LegendSign } from '../../../../ui/lab-view.ts'
 import { paint, Sign, type SignName } from '../Label.tsx'
-import { Coins, Person } from './art.tsx'
+import { Coins } from './art.tsx'
 import './shop.css'
 
 const stamp = (name: SignName) => (
@@ -14,7 +15,7 @@ export const shopLegend: readonly LegendSign[] = [
   {
     sign: (
       <g transform="translate(0 27) scale(0.4)">
-        <Person tone="blue" />
+        <Person hue={1} hair={1} />
       </g>
     ),
     says: 'A customer. Their order’s messages, locks and stamps have their colour. Click one to follow that order.',

@@ -1,0 +1,131 @@
+import { hueColor } from '../../hue.ts'
+import { type Box, clamp, type Point } from '../geometry.ts'
+import { memoByValue } from '../memo-by-value.ts'
+import { Card } from '../scene/shapes.tsx'
+
+export interface BubbleProps {
+  /** The tip of the tail. */
+  to: Point
+  /** Where the bubble lies, seen from that point. Above by default. */
+  side?: 'above' | 'below' | 'left' | 'right'
+  /** A bold first line, in the colour of the hue. */
+  title?: string | undefined
+  /** Breaks at `\n`, and at spaces if it is wider than `maxWidth` or `within`. */
+  text?: string | undefined
+  /** The font size of the text, in the stage's units. */
+  size?: number
+  maxWidth?: number
+  /** The length of the tail. */
+  tail?: number
+  /** Moves the bubble along its side, while the tail keeps pointing. */
+  shift?: number
+  within?: Box | undefined
+  hue?: number | null | undefined
+  /** For a loss or a violation. */
+  bad?: boolean | undefined
+}
+
+const TITLE = 1.17
+const LINE = 1.36
+
+/** The width of a text in the page's font, to within a few per cent. */
+export function wordsWidth(text: string, size: number, isBold = false): number {
+  let ems = 0
+  for (const letter of text) {
+    if (/[ .,:;'’!|ijlI]/.test(letter)) ems += 0.27
+    else if (/[ftr1()“”-]/.test(letter)) ems += 0.39
+    else if (/[mwMW←→…]/.test(letter)) ems += 0.88
+    else ems += /[A-Z]/.test(letter) ? 0.68 : 0.59
+  }
+  return ems * size * (isBold ? 1.05 : 1)
+}
+
+/** Breaks a text at spaces into lines of about equal length that fit the width. */
+export function linesOf(text: string, size: number, width: number): string[] {
+  const fill = (most: number) => {
+    const lines: string[] = []
+    for (const word of text.split(' ')) {
+      const longer = `${lines.at(-1)} ${word}`
+      if (lines.length > 0 && wordsWidth(longer, size) <= most) lines[lines.length - 1] = longer
+      else lines.push(word)
+    }
+    return lines
+  }
+  const greedy = fill(width)
+  const even = fill(Math.min(width, wordsWidth(text, size) / greedy.length + 2 * size))
+  return even.length === greedy.length ? even : greedy
+}
+
+/** The place that a bubble takes, without its tail, and its lines of text. */
+export function bubbleBox(props: BubbleProps): Box & { lines: string[] } {
+  const { to, side = 'above', title, text, size = 18, tail = size * 0.7, shift = 0, within } = props
+  const most = Math.min(props.maxWidth ?? Infinity, within?.width ?? Infinity) - 2 * size
+  const lines = text?.split('\n').flatMap((line) => linesOf(line, size, most)) ?? []
+  const widths = [wordsWidth(title ?? '', size * TITLE, true), ...lines.map((line) => wordsWidth(line, size))]
+  const width = Math.max(size, ...widths) + 2 * size
+  const height = size * (1.2 + LINE * (lines.length + (title === undefined ? 0 : TITLE)))
+  const x = side === 'left' ? to.x - tail - width : side === 'right' ? to.x + tail : to.x - width / 2 + shift
+  const y = side === 'above' ? to.y - tail - height : side === 'below' ? to.y + tail : to.y - height / 2 + shift
+  if (within === undefined) return { x, y, width, height, lines }
+  return {
+    x: clamp(x, within.x, within.x + within.width - width),
+    y: clamp(y, within.y, within.y + within.height - height),
+    width,
+    height,
+    lines,
+  }
+}
+
+/** One path for the box and its tail, so that no line runs between them. */
+function outline({ x, y, width, height }: Box, to: Point, r: number, half: number): string {
+  const [right, bottom] = [x + width, y + height]
+  const along = (at: number, from: number, length: number) =>
+    length < 2 * (r + half) ? from + length / 2 : clamp(at, from + r + half, from + length - r - half)
+  const [tx, ty] = [along(to.x, x, width), along(to.y, y, height)]
+  const side = to.y > bottom ? 'bottom' : to.y < y ? 'top' : to.x < x ? 'left' : to.x > right ? 'right' : null
+  const tail = (on: typeof side, from: string, until: string) =>
+    on === side ? `L${from} ${to.x},${to.y} ${until}` : ''
+  const turn = `A${r},${r} 0 0 1 `
+  return (
+    `M${x + r},${y}${tail('top', `${tx - half},${y}`, `${tx + half},${y}`)}H${right - r}${turn}${right},${y + r}` +
+    `${tail('right', `${right},${ty - half}`, `${right},${ty + half}`)}V${bottom - r}${turn}${right - r},${bottom}` +
+    `${tail('bottom', `${tx + half},${bottom}`, `${tx - half},${bottom}`)}H${x + r}${turn}${x},${bottom - r}` +
+    `${tail('left', `${x},${ty + half}`, `${x},${ty - half}`)}V${y + r}${turn}${x + r},${y}z`
+  )
+}
+
+/** A speech bubble or an annotation, as large as its words. */
+export const Bubble = memoByValue(function Bubble(props: BubbleProps) {
+  const { to, title, size = 18, hue, bad } = props
+  const { lines, ...box } = bubbleBox(props)
+  const color = bad ? 'var(--bad)' : hue === undefined ? undefined : hueColor(hue)
+  const x = box.x + box.width / 2
+  const top = box.y + size * (0.6 + (title === undefined ? 0 : LINE * TITLE))
+  const r = size * 0.75
+  return (
+    <g className="bubble" pointerEvents="none">
+      <Card {...box} rx={r} />
+      <path
+        d={outline(box, to, r, size * 0.48)}
+        strokeWidth={color === undefined ? 1.25 : 2}
+        strokeLinejoin="round"
+        style={{ fill: 'var(--panel)', stroke: color ?? 'var(--line-strong)' }}
+      />
+      {title !== undefined && (
+        <text
+          className="mid"
+          x={x}
+          y={top - size * 0.38}
+          style={{ fontSize: size * TITLE, fontWeight: 700, fill: color }}
+        >
+          {title}
+        </text>
+      )}
+      {lines.map((line, i) => (
+        <text key={line} className="mid" x={x} y={top + size * (1.04 + i * LINE)} style={{ fontSize: size }}>
+          {line}
+        </text>
+      ))}
+    </g>
+  )
+})
