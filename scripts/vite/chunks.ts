@@ -7,8 +7,8 @@ const NEEDS_DOCUMENT = /src\/(app|ui|embed|labs\/[^/]+\/view)\/|virtual:/
 const SCENARIO = /src\/(?:labs|comparisons)\/([^/]+)\/scenarios\//
 
 /**
- * Opening a lab loads `engine` and `page`, which all labs share, the lab's own two files, and the parts of `src/ui` that
- * it uses. The page and the worker both import `engine` and the lab's engine, which are fetched once. Rolldown splits
+ * Opening a lab loads `engine` and `page`, which all labs share, the lab's own two files, and the parts of the kit and of
+ * `src/ui` that it uses. The page and the worker both import `engine` and the lab's engine, which are fetched once. Rolldown splits
  * the rest.
  */
 export const chunks: Rolldown.CodeSplittingGroup[] = [
@@ -32,8 +32,8 @@ function startChunk(file: string, context: Rolldown.ChunkingContext): string | n
   const users = [...new Set(starts.map((start) => /^labs\/([^/]+)/.exec(start)?.[1] ?? 'all'))].toSorted()
   if (users.includes('all')) return isEngine ? 'engine' : 'page'
   if (users.length === 1) return isEngine ? `${users[0]}` : `${users[0]}-view`
-  // One file for each set of labs, so that no lab loads a stage that it does not draw.
-  return isEngine ? 'engine' : `ui-${createHash('sha256').update(users.join()).digest('hex').slice(0, 4)}`
+  // One file for each set of labs, so that no lab loads a stage or a checker that it does not use.
+  return `${isEngine ? 'kit' : 'ui'}-${createHash('sha256').update(users.join()).digest('hex').slice(0, 4)}`
 }
 
 /** The start modules that import a file statically, directly or not. */

@@ -9,9 +9,13 @@ import type { AnyLab } from '../../lab/definition/definition.ts'
 import type { Fired, Script, ScriptCommand, ScriptPart } from '../../lab/script/script.ts'
 import type { RunChronicle } from '../timeline/chronicle.ts'
 import type { Moment } from '../messages.ts'
-import { readScriptCommand } from '../../lab/script/script-command.ts'
+import type { readScriptCommand } from '../../lab/script/script-command.ts'
 
 type Sim = Simulation<LabTypes>
+
+export type ReadCommand = typeof readScriptCommand
+
+const NO_VERBS: ReadCommand = () => ({ ok: false, error: 'the verbs of scripts are not loaded' })
 
 interface Part {
   part: ScriptPart
@@ -34,13 +38,15 @@ export class ScriptRunner {
   notDone: NotDone[] = []
   readonly #lab: AnyLab
   readonly #chronicle: RunChronicle
+  readonly #readCommand: ReadCommand
   readonly #parts: readonly Part[]
   /** When the next part's condition became true, which starts its delay. */
   #conditionMetAt: Micros | null = null
   readonly #answers: Answers = new WeakMap()
 
-  constructor(lab: AnyLab, chronicle: RunChronicle, script: Script, fired: readonly Fired[]) {
+  constructor(lab: AnyLab, chronicle: RunChronicle, script: Script, fired: readonly Fired[], readCommand = NO_VERBS) {
     this.#lab = lab
+    this.#readCommand = readCommand
     this.#chronicle = chronicle
     this.#parts = script.map((part) => ({
       part,
@@ -79,7 +85,7 @@ export class ScriptRunner {
     const names: Record<string, OperationId> = {}
     const spared = unless !== null && this.holds(unless, sim)
     for (const said of spared ? [] : part.do) {
-      const read = readScriptCommand(this.#lab, said, sim)
+      const read = this.#readCommand(this.#lab, said, sim)
       if (!read.ok) problem = read.error
       const why = read.ok ? this.#refusal(read.value, sim) : read.error
       if (why !== null) this.notDone.push({ part: index, said, at, why })
@@ -114,7 +120,7 @@ export class ScriptRunner {
   /** The processes and operations that a condition may name, including those of future commands and script parts. */
   known(sim: Sim): Known {
     const said = this.#parts.flatMap(({ part }) => part.do)
-    const planned = said.map((one) => readScriptCommand(this.#lab, one, sim))
+    const planned = said.map((one) => this.#readCommand(this.#lab, one, sim))
     const commands = [
       ...sim.commands.slice().map(({ command }) => command),
       ...planned.flatMap((read) => (read.ok ? [read.value] : [])),

@@ -9,7 +9,8 @@ import { lab as raft } from '../../labs/raft/lab.ts'
 import type { AnyLab } from '../../lab/definition/definition.ts'
 import { recorders } from './recorders.ts'
 import type { AnyRun } from '../messages.ts'
-import { Timeline, type TimelineOptions } from './timeline.ts'
+import type { TimelineOptions } from './bare-timeline.ts'
+import { Timeline } from './timeline.ts'
 import { traceOf } from '../explain/trace.ts'
 
 const lab: AnyLab = raft

@@ -9,7 +9,8 @@ import { LaneReplay } from '../diagram/lane-replay.ts'
 import type { Answer, FromEngine, Question, ToEngine } from '../messages.ts'
 import { goOn, recallTask, type ShowTask, showTask, stopOf, type Task } from './task.ts'
 import { type Stop, FrameSender } from './frame-sender.ts'
-import { Timeline } from '../timeline/timeline.ts'
+import { BareTimeline } from '../timeline/bare-timeline.ts'
+import type { Timeline } from '../timeline/timeline.ts'
 import { parseCondition } from '../../lab/conditions/condition.ts'
 import { readCondition } from '../../lab/conditions/condition-names.ts'
 
@@ -153,9 +154,9 @@ export class Session {
       this.#post({ type: 'broken', run: this.#run, text: `there is no lab called ${value.lab}`, at: 0 })
       return
     }
-    this.#await(load(), (lab) => {
+    this.#await(Promise.all([load(), script.length === 0 ? BareTimeline : loadTimeline()]), ([lab, Line]) => {
       const rest = { recorders, metrics: true, overview: true, ...(tree && { tree }) }
-      this.#timeline = new Timeline(lab, value, { script, fired, expectations, ...rest })
+      this.#timeline = new Line(lab, value, { script, fired, expectations, ...rest })
       this.#sender.startAgain()
       this.#task = showTask(message)
     })
@@ -307,5 +308,6 @@ const JOBS: ReadonlySet<ToEngine['type']> = new Set<JobMessage['type']>([
 /** Messages about the displayed run. */
 type OfRun = Exclude<ToEngine, JobMessage | { type: 'open' | 'cancel' | 'stride' }>
 
+const loadTimeline = async () => (await import('../timeline/timeline.ts')).Timeline
 const loadJobs = async () => await import('./job.ts')
 const loadJump = async () => await import('../explain/jump.ts')
