@@ -1,6 +1,6 @@
 import type { AnyLab } from '../lab/definition/definition.ts'
-import type { Frame, FromEngine, ToEngine } from './messages.ts'
-import { omitRepeats } from './timeline/omit-repeats.ts'
+import type { FromEngine, ToEngine } from './messages.ts'
+import { patcher } from './worker/patch.ts'
 import { Session } from './worker/session.ts'
 
 /** The engine runs for at most this long before the worker checks for messages. */
@@ -13,7 +13,7 @@ const labs = Object.entries(modules).map(([path, load]) => [path.split('/')[2], 
 Object.assign(self, { window: self })
 
 const engine = new Session(Object.fromEntries(labs), post, () => performance.now() * 1000)
-let last: Frame | undefined
+const patchTo = patcher()
 const later = new MessageChannel()
 let scheduled = false
 
@@ -27,13 +27,7 @@ engine.ready = schedule
 post({ type: 'loading', loading: false })
 
 function post(message: FromEngine): void {
-  if (message.type !== 'frame') return self.postMessage(message)
-  self.postMessage({
-    ...message,
-    world: omitRepeats(last?.world, message.world),
-    view: omitRepeats(last?.view, message.view),
-  })
-  last = message
+  self.postMessage(message.type === 'frame' ? { type: 'patch', patch: patchTo(message) } : message)
 }
 
 /** A self-posted message runs after those already queued, and sooner than a timer. */

@@ -1,9 +1,9 @@
 import type { Frame, FromEngine, ToEngine } from '../../engine/messages.ts'
+import { applyPatch, type Patch } from '../../engine/worker/patch.ts'
 import workerAddress from 'virtual:engine-worker'
 import { reportMissing } from '../offline/missing.ts'
 import type { Listener, Port } from './port-types.ts'
 import { programsIn } from './programs-in.ts'
-import { restoreRepeats } from './restore-repeats.ts'
 import { engineLoaders } from '../open/engines.ts'
 
 export type { Port } from './port-types.ts'
@@ -63,15 +63,12 @@ function workerPort(listener: Listener): Port {
   }
   const start = (): Worker => {
     const started = new Worker(workerAddress, { type: 'module', name: 'netsplit engine' })
-    started.addEventListener('message', ({ data }: MessageEvent<FromEngine>) => {
+    started.addEventListener('message', ({ data }: MessageEvent<FromEngine | { type: 'patch'; patch: Patch }>) => {
       if (data.type === 'broken' && data.missingCode && told !== null) return startAgain()
       if (data.type !== 'loading') told = null
-      if (data.type === 'frame') {
-        restoreRepeats(last?.world, data.world)
-        restoreRepeats(last?.view, data.view)
-        last = data
-      }
-      listener.hear(data)
+      if (data.type !== 'patch') return listener.hear(data)
+      last = applyPatch(last, data.patch) as Frame
+      listener.hear(last)
     })
     started.addEventListener('error', (event) => {
       event.preventDefault()

@@ -9,7 +9,7 @@ export function viewWorld(lab: AnyLabBase, world: World<LabTypes>, lost: readonl
   const isCrowd = processes.length > MOST_WITH_TIMERS
   return {
     processes: processes.map(({ id, role, beside }) =>
-      Object.freeze({
+      ({
         id,
         role,
         beside: beside ?? null,

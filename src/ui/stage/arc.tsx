@@ -41,6 +41,9 @@ function Ring({ ref, radius, color }: ArcLook & { ref: Ref<SVGCircleElement> }) 
   )
 }
 
+/** A shorter arc, in per cent of the circle, would be only its round ends. */
+const SEEN = 0.4
+
 /** Lets the ring run out; `timers` say when another instant may be due. */
 function useRunning(
   circle: RefObject<SVGCircleElement | null>,
@@ -49,14 +52,14 @@ function useRunning(
   timers: Timers | null,
 ): void {
   const { cursor } = useStage()
-  const isSeen = useRef<boolean>(null)
+  const drawn = useRef(-1)
   const draw = useEffectEvent((now: Micros) => {
-    const share = clamp(((dueAt() ?? now) - now) / full, 0, 1)
-    circle.current?.setAttribute('stroke-dasharray', `${(share * 100).toFixed(2)} 100`)
-    const seen = share > 0.004
-    if (seen === isSeen.current) return
-    isSeen.current = seen
-    circle.current?.setAttribute('stroke-opacity', seen ? '1' : '0')
+    const before = drawn.current
+    const left = Math.round(1000 * clamp(((dueAt() ?? now) - now) / full, 0, 1)) / 10
+    if (left === before) return
+    drawn.current = left
+    circle.current?.setAttribute('stroke-dasharray', `${left} 100`)
+    if (before < 0 || left > SEEN !== before > SEEN) circle.current?.setAttribute('stroke-opacity', left > SEEN ? '1' : '0')
   })
   // It shrinks with every painted frame, which is the animation loop's business and not React's.
   useEffect(() => cursor.subscribe((now) => draw(now)), [cursor])

@@ -63,8 +63,7 @@ function viewServer({ world, focus, matrix, doubts, latest, half }: Seen, id: Pr
   const state = world.state(id)
   const { suspects, dead } = doubts.get(id) ?? NO_DOUBTS
   const most = matrix === null ? crowdBelief(suspects, dead, half) : majorityBelief(matrix, index)
-  // Frozen, so that it is not sent to the page again while it stays the same.
-  return Object.freeze({
+  return {
     id,
     status: world.status(id),
     phase: state?.phase ?? 'down',
@@ -76,7 +75,7 @@ function viewServer({ world, focus, matrix, doubts, latest, half }: Seen, id: Pr
     patience: focus === null && matrix !== null && suspects > 0 ? shortestPatience(world, id) : null,
     suspects: state?.suspicions.size ?? 0,
     score: state?.score ?? 0,
-  })
+  }
 }
 
 function shortestPatience(world: World<Gossip>, about: ProcessId): ServerView['patience'] {
