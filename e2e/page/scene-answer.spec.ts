@@ -7,7 +7,7 @@ const scene = {
   question: 'Who notices a crash?',
   seed: 1,
   script: [
-    { at: '100ms', title: 'All are up.', pause: true, next: 'Now crash a2' },
+    { at: '100ms', title: 'All are up.', pause: true, next: 'Now crash a2', why: 'Every ping is answered.' },
     { at: '110ms', do: { crash: 'a2' } },
     { at: '200ms', title: 'a2 is down.', do: { cut: 'a1 | others' }, pause: true, button: 'Heal' },
   ],
@@ -29,7 +29,11 @@ test('a scene leads from stop to stop, highlights one action, answers it and off
   await toFirstStop(lab)
   await expect(page.getByRole('heading', { name: 'Who notices a crash?' })).toBeVisible()
   await expect(lab.caption).toContainText('All are up.')
+  await lab.caption.getByRole('button', { name: 'Why?' }).click()
+  const why = page.getByRole('dialog', { name: 'Why?' })
+  await expect(why).toContainText('Every ping is answered.')
   await page.getByRole('button', { name: 'Now crash a2' }).press('Enter')
+  await expect(why).toBeHidden()
   const heal = page.getByRole('button', { name: 'Heal', exact: true })
   await expect(heal).toHaveAttribute('data-suggested')
   await expect(lab.caption.getByRole('img', { name: 'Part 2 of 2' })).toBeVisible()

@@ -28,13 +28,13 @@ export const Caption = memo(function Caption() {
   // A lab's caption may also depend on a store of its own.
   useEffect(() => lab?.view.subscribe?.(refresh), [lab])
   const isReady = lab !== null && frame !== null && run?.lab === lab.engine.id
-  const { text, hint, tone, seq } = useReadable(
+  const { text, hint, tone, seq, why } = useReadable(
     isReady ? captionOf({ ...state, lab, frame }) : SILENT,
     generation,
     playing,
   )
   const longest = useMemo(() => longestOf(script), [script])
-  const why = useCallback(() => seq !== null && askWhy({ type: 'event', seq }), [seq])
+  const explain = useCallback(() => askWhy({ type: 'event', seq: seq ?? 0 }, why), [seq, why])
   return (
     <div className="caption-place">
       <CaptionView
@@ -42,7 +42,7 @@ export const Caption = memo(function Caption() {
         guide={scenario !== null && script.some(({ pause }) => pause) && GUIDE}
         text={welcome && isReady ? (lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
         hint={welcome ? 'Five servers keep the same data with Raft. The leader coordinates.' : hint}
-        onWhy={seq === null || welcome || embedded ? undefined : why}
+        onWhy={(why ?? seq) === null || welcome || embedded ? undefined : explain}
       />
       <p className="visually-hidden" aria-live="polite">
         {useThrottled(text, SPOKEN_MS)}

@@ -13,6 +13,8 @@ export interface Told {
   tone: NonNullable<Caption['tone']>
   /** The event that *Why?* explains. */
   seq: number | null
+  /** The scenario's own reason, which *Why?* gives first. */
+  why?: string | undefined
 }
 
 /** During playback, a sentence stays at least this long. */
@@ -96,7 +98,7 @@ function narration(known: Known, since: readonly Story[], violatedAt: Micros | u
   }
   const { title, say } = part ?? { title: scenario.title, say: scenario.about }
   const seq = (important ?? since.at(-1))?.seq ?? null
-  return { text: title ?? say ?? '', hint: title === null ? '' : (say ?? ''), tone: 'plain', seq }
+  return { text: title ?? say ?? '', hint: title === null ? '' : (say ?? ''), tone: 'plain', seq, why: part?.why }
 }
 
 /** The scenario's answer to the user's action, until the next loss or outcome. */
@@ -107,6 +109,7 @@ function answerOf(known: Known, since: readonly Story[]): Told | null {
   return {
     text: found.answer.title,
     hint: found.answer.say,
+    why: found.answer.why,
     tone: 'plain',
     seq: (important ?? since.at(-1))?.seq ?? null,
   }

@@ -23,18 +23,34 @@ const ROOTS: Record<Root, string> = {
 
 /** Shows the causal chains that answer a question. Each cause links to its instant. */
 export function WhyPanel() {
-  const { subject, answer } = useWhy()
+  const { subject, answer, reason } = useWhy()
   const at = useAnswer()
   const now = useStore((s) => s.frame?.moment.at ?? 0)
   const moved = at !== null && at !== now && (subject?.type === 'process' || subject?.type === 'item')
+  const causes =
+    answer === null || typeof answer === 'string' ? (
+      <p className={answer === null ? 'dim' : undefined}>{answer ?? 'Looking for it in the run …'}</p>
+    ) : (
+      answer.sections.map((section) => <SectionOf key={section.question} section={spelled(section)} now={now} />)
+    )
   return (
     <Drawer title="Why?">
       <div className="why" aria-busy={answer === null} aria-live="polite">
-        {answer === null && <p className="dim">Looking for it in the run …</p>}
-        {typeof answer === 'string' && <p>{answer}</p>}
-        {answer !== null &&
-          typeof answer !== 'string' &&
-          answer.sections.map((section) => <SectionOf key={section.question} section={section} now={now} />)}
+        {reason === null ? (
+          causes
+        ) : (
+          <>
+            {reason.split('\n').map((paragraph) => (
+              <p key={paragraph} className="why-reason">
+                {paragraph}
+              </p>
+            ))}
+            <details>
+              <summary>The causes of the latest event, step by step</summary>
+              {causes}
+            </details>
+          </>
+        )}
         {answer !== null && subject?.type === 'process' && <NotNow process={subject.process} />}
       </div>
       {moved && subject !== null && (
@@ -47,6 +63,13 @@ export function WhyPanel() {
       )}
     </Drawer>
   )
+}
+
+/** With the names that the stage uses. */
+function spelled({ question, lines }: Section): Section {
+  const { lab, frame } = useStore.getState()
+  const spell = (text: string) => (frame && lab?.view.spell?.(text, frame.view)) ?? text
+  return { question: spell(question), lines: lines.map((line) => ({ ...line, text: spell(line.text) })) }
 }
 
 /** Lists the disabled commands of a process's menu, with their reasons. */

@@ -9,21 +9,23 @@ interface Asked {
   subject: Subject | null
   /** The answer, an error message, or null while pending. */
   answer: Explanation | string | null
+  /** A scenario's own explanation of its caption. */
+  reason: string | null
 }
 
 /** The latest question, shared by the panel and the diagram. */
-export const useWhy = create<Asked>()(() => ({ subject: null, answer: null }))
+export const useWhy = create<Asked>()(() => ({ subject: null, answer: null, reason: null }))
 
 /** The instant at which the first question paused playback. */
 let playedAt: { at: Micros; generation: number } | null = null
 
 /** Opens the panel with this question. Pauses, because the answer is about the current moment. */
-export function askWhy(subject: Subject): void {
+export function askWhy(subject: Subject, reason: string | null = null): void {
   const { playing, generation, dialog } = useStore.getState()
   if (dialog !== 'why') playedAt = playing ? { at: cursor.now(), generation } : null
   actions.pause()
   actions.closeMenu()
-  useWhy.setState({ subject, answer: null })
+  useWhy.setState({ subject, answer: null, reason })
   actions.openDialog('why')
 }
 
@@ -46,7 +48,9 @@ export function askWhyHere(): void {
   if (last !== undefined) askWhy({ type: 'event', seq: last.seq })
 }
 
-/** An answer belongs to one run, so opening another closes the panel. */
+/** An answer belongs to one run, and a scenario's reason to one caption. */
 useStore.subscribe((state, before) => {
-  if (state.frame === null && before.frame !== null && state.dialog === 'why') actions.openDialog(null)
+  if (state.dialog !== 'why') return
+  const movesOn = state.playing && !before.playing && useWhy.getState().reason !== null
+  if (movesOn || (state.frame === null && before.frame !== null)) actions.openDialog(null)
 })

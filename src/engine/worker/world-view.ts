@@ -8,16 +8,14 @@ export function viewWorld(lab: AnyLabBase, world: World<LabTypes>, lost: readonl
   const { processes } = world
   const isCrowd = processes.length > MOST_WITH_TIMERS
   return {
-    processes: processes.map(({ id, role, beside }) =>
-      ({
-        id,
-        role,
-        beside: beside ?? null,
-        status: world.status(id),
-        timers: isCrowd ? NO_TIMERS : world.timers(id),
-        unsynced: world.unsynced(id),
-      }),
-    ),
+    processes: processes.map(({ id, role, beside }) => ({
+      id,
+      role,
+      beside: beside ?? null,
+      status: world.status(id),
+      timers: isCrowd ? NO_TIMERS : world.timers(id),
+      unsynced: world.unsynced(id),
+    })),
     flights: world.flights().map((flight) => viewFlight(lab, flight)),
     lost,
     cuts: world.cuts(),

@@ -192,6 +192,7 @@ const part = fields({
   pause: v.optional(v.literal(true)),
   next: v.optional(text(40)),
   button: v.optional(text(40)),
+  why: v.optional(text(MOST_CHARACTERS)),
 })
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)

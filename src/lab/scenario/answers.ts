@@ -25,6 +25,8 @@ export interface SceneAnswer {
   say: string
   /** The label of the dock control that `say` suggests. */
   button?: string
+  /** The reason in plain words, for *Why?*. */
+  why?: string
 }
 
 export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>, known: Known): Read<SceneAnswer[]> {
@@ -37,7 +39,10 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
   const world = new Simulation<LabTypes>(lab, { ...run, commands: [] })
   for (const process of known.processes.slice(world.processes.length)) world.apply({ type: 'join', process })
   const answers: SceneAnswer[] = []
-  for (const [i, { after: said, also = [], when, delay = '0ms', title, say = '', button }] of file.answers.entries()) {
+  for (const [
+    i,
+    { after: said, also = [], when, delay = '0ms', title, say = '', button, why },
+  ] of file.answers.entries()) {
     const after = [said].flat()
     const commands: Command<LabTypes>[] = []
     for (const one of after) {
@@ -57,6 +62,7 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
       title,
       say,
       ...(button !== undefined && { button }),
+      ...(why !== undefined && { why }),
     })
   }
   return done(answers)

@@ -134,6 +134,7 @@ export const speed = v.pipe(
 const label = v.pipe(text, v.nonEmpty('expected a label'), v.maxLength(40, 'expected at most 40 characters'))
 export const next = v.pipe(label, v.description('At a pause, the label of a button that plays on to the next pause.'))
 export const button = v.pipe(label, v.description('The label of the dock control to highlight.'))
+export const reason = v.pipe(text, v.description('The reason in plain words, which “Why?” shows first.'))
 export const heading = v.pipe(
   text,
   v.maxLength(120, 'expected at most 120 characters'),
@@ -149,6 +150,7 @@ export const part = fields({
   pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses after this part, unless the user has acted.'))),
   next: v.optional(next),
   button: v.optional(button),
+  why: v.optional(reason),
   do: v.optional(commands),
   unless: v.optional(unless),
   optional: v.optional(optional),
@@ -166,6 +168,7 @@ const answer = v.pipe(
     title: text,
     say: v.optional(text),
     button: v.optional(button),
+    why: v.optional(reason),
   }),
   v.description(
     'If the user does this at the pause, the page pauses again when the condition holds, with these words.',

@@ -40,7 +40,9 @@ export function readScript(
     if (part.at === undefined && part.when === undefined && path[0] === 'script') {
       return refuse(path, 'expected “at” or “when”, found neither')
     }
-    const needsPause = (['next', 'button'] as const).find((field) => part[field] !== undefined && part.pause !== true)
+    const needsPause = (['next', 'button', 'why'] as const).find(
+      (field) => part[field] !== undefined && part.pause !== true,
+    )
     if (needsPause !== undefined) return refuse([...path, needsPause], 'expected “pause: true” beside it, found none')
     const at = part.at === undefined ? null : micros(part.at)
     const why = at === null ? null : timeProblem(at, last, end.until, end.text)
@@ -67,10 +69,11 @@ export function readScript(
   return done({ script: parts, processes: world.processes })
 }
 
-const pauseOf = ({ pause, next, button }: Said['part']): Pick<ScriptPart, 'pause' | 'next' | 'button'> => ({
+const pauseOf = ({ pause, next, button, why }: Said['part']): Partial<ScriptPart> => ({
   ...(pause === true && { pause }),
   ...(next !== undefined && { next }),
   ...(button !== undefined && { button }),
+  ...(why !== undefined && { why }),
 })
 
 /** Later commands and conditions are checked against the processes and settings that these leave. */

@@ -25,6 +25,8 @@ export interface ScriptPart {
   next?: string
   /** At a pause, the label of the dock control that `say` suggests. */
   button?: string
+  /** At a pause, the reason in plain words, for *Why?*. */
+  why?: string
 }
 
 /** The index of the part at which a scene hands over to the user: its first pause without `next`. -1 if it has none. */

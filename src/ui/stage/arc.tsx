@@ -59,7 +59,8 @@ function useRunning(
     if (left === before) return
     drawn.current = left
     circle.current?.setAttribute('stroke-dasharray', `${left} 100`)
-    if (before < 0 || left > SEEN !== before > SEEN) circle.current?.setAttribute('stroke-opacity', left > SEEN ? '1' : '0')
+    if (before < 0 || left > SEEN !== before > SEEN)
+      circle.current?.setAttribute('stroke-opacity', left > SEEN ? '1' : '0')
   })
   // It shrinks with every painted frame, which is the animation loop's business and not React's.
   useEffect(() => cursor.subscribe((now) => draw(now)), [cursor])
