@@ -1,5 +1,8 @@
 // Copying a whole frame out of the worker would be a third of the page's script time, so only its changes are sent.
 
+/** Every host has it, but the engine is compiled without any host’s types. */
+declare function structuredClone<T>(value: T): T
+
 type Fields = Record<string, unknown>
 
 /** A primitive is the new value, a list holds the new value, and a record holds a patch for each changed key. */
