@@ -1,6 +1,6 @@
 import type { AnyLab } from '../lab/definition/definition.ts'
 import type { FromEngine, ToEngine } from './messages.ts'
-import { patcher } from './worker/patch.ts'
+import { patcher } from '../base/patch.ts'
 import { Session } from './worker/session.ts'
 
 /** The engine runs for at most this long before the worker checks for messages. */

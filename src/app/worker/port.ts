@@ -1,5 +1,5 @@
 import type { Frame, FromEngine, ToEngine } from '../../engine/messages.ts'
-import { applyPatch, type Patch } from '../../engine/worker/patch.ts'
+import { applyPatch, type Patch } from '../../base/patch.ts'
 import workerAddress from 'virtual:engine-worker'
 import { reportMissing } from '../offline/missing.ts'
 import type { Listener, Port } from './port-types.ts'
