@@ -7,15 +7,13 @@ import type { Figure } from './figures.ts'
 import { framesPerSecond } from './page/frames.ts'
 
 const WARM_UP_MS = 1_500
-const WATCH_MS = 3_000
+const WATCH_MS = 2_000
 
-export const labFigures = (): Promise<Figure[]> =>
-  inBrowser(async (browser) => {
-    const figures: Figure[] = []
-    for (const lab of await Promise.all(Object.values(labsOnDisk()).map((load) => load())))
-      for (const topic of lab.topics ?? []) figures.push(...(await figuresOf(browser, lab, topic)))
-    return figures
-  })
+/** It takes minutes, so each topic's figures come as soon as they are known. */
+export async function* labFigures(): AsyncIterable<Figure> {
+  for (const lab of await Promise.all(Object.values(labsOnDisk()).map((load) => load())))
+    for (const topic of lab.topics ?? []) yield* await inBrowser((browser) => figuresOf(browser, lab, topic))
+}
 
 async function figuresOf(
   browser: Browser,
@@ -24,12 +22,17 @@ async function figuresOf(
 ): Promise<Figure[]> {
   const id = topic.id === lab ? lab : `${lab}.${topic.id}`
   const page = await labPage(browser, `?scenario=${lab}/${topic.opening}`)
-  const idle = await playedAt(page, defaults.speed)
+  // A scene waits at its stops, where nothing would be drawn.
+  await page.evaluate(
+    () => void setInterval(() => document.querySelector<HTMLElement>('[aria-label="Play"]')?.click(), 50),
+  )
+  const idle = await warmedUp(page)
   await page.evaluate(
     async (workload) => void (await window.netsplit.dispatch({ type: 'workload', workload })),
     defaults.workload,
   )
-  const busy = await playedAt(page, 1)
+  await page.evaluate(async () => void (await window.netsplit.play(1)))
+  const busy = await warmedUp(page)
   await page.close()
   return [
     { name: `labs.${id}.fps.idle`, value: idle, unit: 'frames/s' },
@@ -37,10 +40,7 @@ async function figuresOf(
   ]
 }
 
-async function playedAt(page: Page, speed: number): Promise<number> {
-  await page.evaluate(async (speed) => void (await window.netsplit.play(speed)), speed)
+async function warmedUp(page: Page): Promise<number> {
   await page.waitForTimeout(WARM_UP_MS)
-  // An opening scene may have paused at its key moment.
-  await page.evaluate(async (speed) => void (await window.netsplit.play(speed)), speed)
   return await framesPerSecond(page, WATCH_MS)
 }

@@ -2,7 +2,7 @@ import { type Figure } from './figures.ts'
 import { referenceFigures } from './reference.ts'
 
 /** A part of the measurements; it is run when it is asked for. */
-export type Part = () => readonly Figure[] | Promise<readonly Figure[]>
+export type Part = () => readonly Figure[] | Promise<readonly Figure[]> | AsyncIterable<Figure>
 
 /**
  * Measures what the command line asks for (`--json`, `--only=a,b`) and prints it, a line for each figure. The machine's own
@@ -23,7 +23,7 @@ export async function measure(parts: Readonly<Record<string, Part>>, args: reado
   for (const figure of referenceFigures()) print(figure)
   for (const [name, part] of Object.entries(parts)) {
     if (only !== undefined && !only.includes(name)) continue
-    for (const figure of await part()) print(figure)
+    for await (const figure of await part()) print(figure)
   }
 }
 

@@ -50,6 +50,7 @@ test('acting before the key moment drops the rest of the story, and leads back t
   await lab.choose('a3', /^Crash$|^Crash C/)
   const back = page.getByRole('button', { name: 'Back to the story' })
   await expect(back).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Who notices a crash?' })).toBeVisible()
   await lab.seek(500)
   await expect(lab.server('a3')).toHaveAttribute('data-status', 'down')
   await expect(lab.server('a2')).toHaveAttribute('data-status', 'up')

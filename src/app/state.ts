@@ -60,6 +60,8 @@ export interface PageState {
   lab: { engine: AnyLab; view: LabView<unknown> } | null
   /** Null for a run without a scenario. */
   scenario: PlannedScenario | null
+  /** The scenario's question. It stays while the user goes on in the same topic. */
+  question: string | undefined
   /** The current lesson step. */
   step: number
   detour: Detour | null

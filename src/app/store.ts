@@ -22,6 +22,7 @@ const initialState: PageState = {
   lab: null,
   scenario: null,
   step: 0,
+  question: undefined,
   detour: null,
   making: null,
   generation: 0,

@@ -23,7 +23,7 @@ const wholeState = (state: PageState): PageState => state
 export const Caption = memo(function Caption() {
   const playing = useStore((s) => s.playing)
   const state = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
-  const { lab, frame, run, scenario, script, generation, welcome, embedded } = state
+  const { lab, frame, run, scenario, question, script, generation, welcome, embedded } = state
   const [, refresh] = useReducer((count: number) => count + 1, 0)
   // A lab's caption may also depend on a store of its own.
   useEffect(() => lab?.view.subscribe?.(refresh), [lab])
@@ -39,7 +39,7 @@ export const Caption = memo(function Caption() {
     <div className="caption-place">
       <CaptionView
         {...{ tone, longest }}
-        guide={scenario !== null && script.some(({ pause }) => pause) && GUIDE}
+        guide={(question !== undefined || (scenario !== null && script.some(({ pause }) => pause))) && GUIDE}
         text={welcome && isReady ? (lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
         hint={welcome ? 'Five servers keep the same data with Raft. The leader coordinates.' : hint}
         onWhy={(why ?? seq) === null || welcome || embedded ? undefined : explain}

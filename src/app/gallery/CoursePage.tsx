@@ -107,9 +107,11 @@ function useListing() {
   return { search, setSearch, words, view, choose, showGlossary, results, sections }
 }
 
+/** A slash moves to the search, and a letter or digit begins one. */
 function focusSearch(event: KeyboardEvent<HTMLElement>): void {
-  if (event.key !== '/' || event.target instanceof HTMLInputElement) return
-  event.preventDefault()
+  const isShortcut = event.ctrlKey || event.metaKey || event.altKey
+  if (!/^[/\p{L}\d]$/u.test(event.key) || isShortcut || event.target instanceof HTMLInputElement) return
+  if (event.key === '/') event.preventDefault()
   const field = event.currentTarget.querySelector('input')
   field?.focus()
   field?.select()

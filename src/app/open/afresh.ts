@@ -20,7 +20,8 @@ export function startAfresh(
   const { lab, scenario, run } = get()
   if (lab === null) return
   const topic = lab.engine.topics?.find((one) => one.includes(setup))
-  if (topic?.speed !== undefined && run !== null && !topic.includes(run.setup)) set({ speed: topic.speed })
+  if (topic !== undefined && run !== null && !topic.includes(run.setup))
+    set({ question: undefined, speed: topic.speed ?? get().speed })
   const fresh = { ...freshRun<LabTypes>(lab.engine, setup), commands }
   const goesOn = scenario?.challenge?.tools.setting === null
   set({ scenario: goesOn ? scenario : null, selected: null, menu: null, playing: !goesOn })

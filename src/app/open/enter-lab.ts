@@ -17,6 +17,7 @@ export function enterLab(
     ...NO_RUN,
     lab,
     scenario: null,
+    question: change.scenario?.question,
     step: 0,
     detour: null,
     making: null,

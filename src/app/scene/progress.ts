@@ -32,6 +32,8 @@ export function progressOf(known: Known): Progress {
   const common = { stops, reached: past.length, part: last?.index ?? 0, isAtStop: last?.at === now }
   if (run?.commands.some((one) => isByUser(one) && one.at <= now)) return { ...common, ...afterAction(known, now) }
   if (past.length < stops) return { ...common, phase: 'story', label: part?.next }
+  // A button of the lab began the run again, up to its outcome.
+  if (known.scenario === null && stops > 0) return { ...common, phase: 'end', label: undefined }
   const isCurrent = !fired.some((one) => one.index > key && one.at <= now && script[one.index]?.title !== null)
   return { ...common, phase: isCurrent && part?.button !== undefined ? 'turn' : 'free', label: part?.button }
 }

@@ -20,7 +20,7 @@ const INSTANT = { transition: { duration: 0 } }
 export const StageArea = memo(function StageArea() {
   const loading = useStore((s) => s.frame === null)
   const embedded = useStore((s) => s.embedded)
-  const question = useStore(({ scenario, detour }) => (scenario ?? detour?.scenario)?.question)
+  const question = useStore((s) => s.question)
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
     <main className="stage-area" aria-label="Stage" aria-busy={loading}>
