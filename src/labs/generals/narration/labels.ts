@@ -75,7 +75,7 @@ export const letterText = (n: number): string => `${n}. ${['Attack at dawn', 'Ag
 /** The colour of a request, from its client and timestamp. Null for the null request. */
 export function requestHue(digest: string): number | null {
   const [, client, timestamp] = /^c(\d+):(\d+) /.exec(digest) ?? []
-  return client === undefined ? null : 1 + ((2 * (Number(timestamp) - 1) + Number(client) - 1) % 7)
+  return client === undefined ? null : 1 + ((Number(timestamp) - 1 + 3 * (Number(client) - 1)) % 7)
 }
 
 /** A request without its client and timestamp. */

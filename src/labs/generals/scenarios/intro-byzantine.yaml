@@ -2,22 +2,31 @@ format: 1
 lab: generals
 title: A two-faced commander
 about: The commander tells L2 to retreat and the others to attack. The lieutenants compare orders, and all attack.
+question: Can loyal generals act together, if their commander lies?
 topic: generals
 seed: 1
 servers: 4
-speed: 0.04
-setup: { network: { latency: 36ms }, config: { problem: oral, liars: C split } }
+speed: 0.055
+setup: { network: { latency: 70ms }, config: { problem: oral, liars: C split, bound: 80ms } }
 script:
   - at: 0ms
-    title: The commander is a traitor, and will give different orders.
-    say: The loyal lieutenants must still all do the same.
-  - at: 140ms
-    title: Each lieutenant tells the others what it heard.
-    say: Then each follows the majority of its three reports.
-  - when: the loyal lieutenants agree
-    title: C told L2 to retreat, but the lieutenants compared orders and all attack.
-    say: "You are the traitor. Try this: click an order to change it. Can you split them?"
+    title: Three lieutenants wait for orders. They must all do the same.
+    say: But their commander is a traitor.
+  - at: 175ms
+    title: The traitor tells L2 to retreat, and the other two to attack.
+    say: Each lieutenant sees only its own order. If they simply obey, the army is split.
     pause: true
+    next: Let them compare orders
+  - at: 255ms
+    title: Each lieutenant tells the other two what it heard.
+    say: The arrows show what reaches L2. All three now hold the same three letters.
+    pause: true
+    next: Follow the majority
+  - when: the loyal lieutenants agree
+    title: "All three count two to one for attack: the lie has failed."
+    say: "One traitor among four can never split them. Try this: let L3 lie too. Can two?"
+    pause: true
+    button: Add a second traitor
 expect:
   - the loyal lieutenants agree and L2 decides to attack
   - always no violation

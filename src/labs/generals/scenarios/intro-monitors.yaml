@@ -2,30 +2,37 @@ format: 1
 lab: generals
 title: Which monitor is right?
 about: The link between two datacentres breaks. Every server still runs, but each monitor reports the other side as down.
+question: A server goes silent. Did it crash, or is the cable cut?
 topic: monitors
 seed: 1
 servers: 6
-speed: 0.07
+speed: 0.06
 setup: { network: { latency: 45ms }, config: { problem: monitors } }
 script:
   - at: 0ms
-    title: Every server reports to both monitors.
-    say: A monitor that gets no report for 150 ms believes that the server is down.
-  - at: 120ms
-    title: The link between the datacentres breaks.
-    say: Nobody tells the monitors. They only notice that reports stop.
+    title: Every server keeps telling both monitors that it is up.
+    say: A monitor that hears nothing for 150 ms believes that the server is down.
+  - at: 140ms
+    title: Every server keeps telling both monitors that it is up.
+    say: These heartbeats are all that a monitor knows. After 150 ms of silence, it shows “down”.
+    pause: true
+    next: Cut the cable
+  - at: 141ms
+    title: The cable snaps, and heartbeats no longer get across.
+    say: Nobody tells the monitors. They only notice the silence.
     do: { cut: m1 s1 s2 | m2 s3 s4 }
   - when: m1 takes s3 to be down and m1 takes s4 to be down and m2 takes s1 to be down and m2 takes s2 to be down
-    title: All four servers run, but each monitor says that two are down.
-    say: "Try this: crash East instead. Can m1 tell the difference?"
+    title: All four servers still run, but each monitor says the far two are down.
+    say: "Try this: mend the cable and crash East instead. Does the West’s screen change?"
     pause: true
+    button: Crash East instead
 answers:
   - after: { crash: m2 }
     also: [{ crash: s3 }, { crash: s4 }, { heal: all }]
     when: s3 is down and s4 is down
     delay: 100ms
-    title: "No: East has really crashed, and the screen of m1 is exactly the same."
-    say: "A cut and a crash both look like silence. Next, try: restart East."
+    title: "No: East has really crashed, and the West’s screen is exactly the same."
+    say: A cut cable and a crash both sound like silence. A monitor can only suspect, never know.
 expect:
   - the monitors differ about s1 and the monitors differ about s4
   - always no violation

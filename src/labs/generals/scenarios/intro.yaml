@@ -2,6 +2,7 @@ format: 1
 lab: generals
 title: The captured reply
 about: A1 sends the order and A2 replies. The enemy captures the reply, so A2 attacks alone.
+question: Can two armies agree to attack, if messengers get captured?
 topic: messengers
 seed: 1
 servers: 2
@@ -11,14 +12,17 @@ script:
   - at: 0ms
     title: Two armies must attack together at dawn. Alone, either loses.
     say: They can only talk by messenger, and the road passes the enemy.
-  - at: 171ms
-    title: A2 has the order and sends a reply.
-    say: A1 will attack only if the reply arrives.
+  - at: 190ms
+    title: A1’s order got past the enemy, and A2 sends a reply.
+    say: Either army loses if it attacks alone, so A1 will go only if the reply arrives.
+    pause: true
+    next: Follow the reply
   - when: one army attacks alone
     delay: 1ms
     title: The enemy captured A2’s reply, so at dawn A2 attacks alone.
-    say: "They win only together. Try this: add a third message. Does it help?"
+    say: "A2 cannot know that its reply was lost. Try this: let A1 confirm it. Does that help?"
     pause: true
+    button: Add a third message
 expect:
   - one army attacks alone
   - always no violation

@@ -1,6 +1,7 @@
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import type { Window } from '../../../lab/definition/definition.ts'
 import { divergenceOf } from '../checks/divergence.ts'
+import { digestOf } from '../protocol/pbft/messages.ts'
 import { primaryOf, quorumOf } from '../protocol/pbft/quorum.ts'
 import { slotAt } from '../protocol/pbft/slots.ts'
 import type { ReplicaState } from '../protocol/pbft/state.ts'
@@ -48,6 +49,7 @@ function viewLog(world: World<Generals>, last: number | undefined): LogView {
     quorum: quorumOf(all.length, world.config),
     split: divergenceOf(world),
     asked: world.ids('client').reduce((sum, id) => sum + askedBy(world, id), 0),
+    clients: world.ids('client').flatMap((id) => (askedBy(world, id) > 0 ? [{ id, waitsFor: openOf(world, id) }] : [])),
     numbers: Array.from({ length: NUMBERS }, (_, i) => {
       const number = to - NUMBERS + 1 + i
       const cells = all.map((id) => viewCell(replicas.find((one) => one.id === id)?.state, number))
@@ -59,6 +61,12 @@ function viewLog(world: World<Generals>, last: number | undefined): LogView {
 function askedBy(world: World<Generals>, id: ProcessId): number {
   const state = world.state(id)
   return state?.kind === 'client' ? state.requests : 0
+}
+
+function openOf(world: World<Generals>, id: ProcessId): string | null {
+  const state = world.state(id)
+  const request = state?.kind === 'client' ? state.open[0]?.request : null
+  return request ? digestOf(request) : null
 }
 
 const highestOf = ({ stored }: ReplicaState): number => Math.max(stored.executed, stored.slots.at(-1)?.number ?? 0)

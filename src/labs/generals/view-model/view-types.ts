@@ -114,6 +114,8 @@ export interface LogView {
   split: { number: number; ids: readonly [ProcessId, ProcessId] } | null
   /** Requests that clients have made so far. */
   asked: number
+  /** The clients that have made a request, each with the one that it is waiting for. */
+  clients: readonly { id: ProcessId; waitsFor: string | null }[]
   numbers: readonly { number: number; cells: readonly CellView[] }[]
 }
 /** One number at one replica. */

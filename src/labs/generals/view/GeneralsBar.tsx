@@ -33,7 +33,12 @@ function ArmyTools(props: Props) {
   const { words, copies, spare, capture } = configOf(props)
   return (
     <>
-      <Count label="Messages" value={words} min={1} max={16} onChange={setter(props, 'words')} />
+      <Tool
+        disabled={begin === undefined ? FIXED : words >= 16 ? '16 is the most' : null}
+        onClick={() => begin?.({ config: { words: words + 1 } })}
+      >
+        {words === 2 ? 'Add a third message' : 'Add a message'}
+      </Tool>
       <SplitButton
         label={begin ? 'Rerun' : 'Plan'}
         optionsLabel="Plan and enemy"
@@ -41,6 +46,7 @@ function ArmyTools(props: Props) {
       >
         {(close) => (
           <>
+            <Count label="Messages" value={words} min={1} max={16} onChange={setter(props, 'words')} />
             <Count label="Messengers each" value={copies} min={1} max={16} onChange={setter(props, 'copies')} />
             <Count label="May be missing" value={spare} min={0} max={8} onChange={setter(props, 'spare')} />
             <Option label="Enemy">
@@ -110,7 +116,7 @@ function CrashEast({ view, world, dispatch }: Props) {
       dispatch(first, isCut && type === 'crash' ? [...also, { type: 'mend', links: world.cuts }] : also)
   }
   return (
-    <Tool uses={type} className={isCut || down.length > 0 ? 'button primary' : 'button'} onClick={press}>
+    <Tool uses={type} onClick={press}>
       {type === 'restart' ? 'Restart East' : isCut ? 'Crash East instead' : 'Crash East'}
     </Tool>
   )
@@ -122,14 +128,16 @@ function CouncilTools(props: Props) {
   const generals = world.processes.length
   const isSigned = view.problem === 'signed'
   const fixed = begin === undefined ? FIXED : null
-  const signatures = (className: string) => (
-    <Tool
-      className={className}
-      disabled={fixed}
-      onClick={() => begin?.({ config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals })}
-    >
-      Signatures: {isSigned ? 'on' : 'off'}
-    </Tool>
+  const size = (className: string) => (
+    <div className={className}>
+      <Count
+        label="Generals"
+        value={generals}
+        min={3}
+        max={!isSigned && traitors > 2 ? 10 : 13}
+        onChange={begin && ((servers) => begin({ servers }))}
+      />
+    </div>
   )
   return (
     <>
@@ -150,19 +158,33 @@ function CouncilTools(props: Props) {
             >
               Commander’s order: {order}
             </Tool>
-            {signatures('button generals-narrow')}
+            <Tool
+              disabled={fixed}
+              onClick={() => begin?.({ config: { problem: isSigned ? 'oral' : 'signed' }, servers: generals })}
+            >
+              Signatures: {isSigned ? 'on' : 'off'}
+            </Tool>
+            {size('generals-narrow')}
           </>
         )}
       </SplitButton>
-      {signatures('button generals-wide')}
-      <Count
-        label="Generals"
-        value={generals}
-        min={3}
-        max={!isSigned && traitors > 2 ? 10 : 13}
-        onChange={begin && ((servers) => begin({ servers }))}
-      />
+      {begin !== undefined && <Accomplice {...props} />}
+      {size('generals-wide')}
     </>
+  )
+}
+
+/** Makes the last loyal general a traitor. With two or more, only the first stays one. */
+function Accomplice(props: Props) {
+  const { view, begin } = props
+  const [first, second] = view.people.filter(({ traitor }) => traitor !== null)
+  const loyal = view.people.findLast(({ traitor }) => traitor === null)
+  if (second !== undefined || loyal === undefined)
+    return <Tool onClick={() => begin?.({ config: { liars: `${first?.id} split` } })}>Back to one traitor</Tool>
+  return (
+    <Tool onClick={() => lie(props, loyal.id, { plan: 'split', lines: {} })}>
+      {first === undefined ? 'Add a traitor' : 'Add a second traitor'}
+    </Tool>
   )
 }
 
@@ -202,23 +224,26 @@ function WhoLies(props: Props) {
 
 function ReplicaTools(props: Props) {
   const { begin, dispatch, view } = props
-  const { replicas = [], asked = 0 } = view.log ?? {}
+  const { replicas = [], asked = 0, numbers = [] } = view.log ?? {}
+  const proposed = numbers.flatMap(({ cells }) => cells.map(({ digest }) => digest)).filter(Boolean)
+  // The opening scene sets a price.
+  const key = proposed.some((digest) => digest.includes(' price = ')) ? 'price' : 'x'
   const ask = (client: string, operation: Operation) => ({ type: 'invoke', client, operation }) as const
   // Another value each time, so that two requests differ.
-  const write = (client: string, offset = 1) => ask(client, { type: 'write', key: 'x', value: String(asked + offset) })
+  const valueAfter = (offset: number) => (key === 'x' ? String(asked + offset) : `$${5 * (asked + offset)}`)
+  const write = (client: string, offset = 1) => ask(client, { type: 'write', key, value: valueAfter(offset) })
   const loyal = view.people.filter(
     ({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up',
   )
   const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
-  const suggestsLie = asked > 0 && next !== undefined
-  // A lying primary needs two requests that it can tell apart.
-  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [write('c1'), write('c2', 2)])
+  // A lying primary needs two requests that it can tell apart. One of them may be old.
+  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [write('c1'), ...(proposed.length > 0 ? [] : [write('c2', 2)])])
   return (
     <>
       <SplitButton
-        primary={!suggestsLie}
+        primary={asked === 0}
         uses="ask"
-        label={`Write x = ${asked + 1}`}
+        label={`Write ${key} = ${valueAfter(1)}`}
         optionsLabel="Requests and replicas"
         onPress={() => dispatch(write('c1'))}
       >
@@ -226,10 +251,10 @@ function ReplicaTools(props: Props) {
           <>
             <div className="split-row">
               <Tool uses="ask" onClick={() => dispatch(write('c2'))}>
-                c2: write x = {asked + 1}
+                Ben (c2): write {key} = {valueAfter(1)}
               </Tool>
-              <Tool uses="ask" onClick={() => dispatch(ask('c1', { type: 'read', key: 'x' }))}>
-                c1: read x
+              <Tool uses="ask" onClick={() => dispatch(ask('c1', { type: 'read', key }))}>
+                Ada (c1): read {key}
               </Tool>
             </div>
             <WhoLies {...props} />
@@ -246,8 +271,7 @@ function ReplicaTools(props: Props) {
       {next !== undefined && (
         <Tool
           uses="act"
-          className={suggestsLie ? 'button primary' : 'button'}
-          title={`${next.id} becomes a traitor, and both clients write`}
+          title={`${next.id} becomes a traitor, and a client writes`}
           onClick={() => betray(next.id)}
         >
           Let {next.id} lie

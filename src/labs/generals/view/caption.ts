@@ -24,13 +24,15 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
   const hint =
     words < 3
       ? 'Try this: add one more message. Does it help?'
-      : 'More messages do not help: the last sender never knows. Try this: change the enemy, beside Rerun.'
+      : 'No number of messages helps: whoever sends the last one never knows whether it arrived.'
   if (attackers.length === 2)
     return {
       text: 'Both armies attack at dawn, and win.',
       hint: 'The red column shows that one lost messenger could have ruined it.',
       tone: 'good',
     }
+  if (attackers.length === 1 && lost === words && words > 2)
+    return { text: `${words} messages fail too: the last is captured, and ${attackers[0]} attacks alone.`, hint, tone: 'bad' }
   const cause = lost === null ? 'At dawn' : `Message ${lost} of ${words} was captured, so at dawn`
   return attackers.length === 1
     ? { text: `${cause} ${attackers[0]} attacks alone.`, hint, tone: 'bad' }
@@ -84,9 +86,16 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
       hint: 'They tell each other what they heard, and then decide.',
     }
   const isTooFew = problem === 'oral' && people.length === 3
+  const doing = (order: string) => people.find(({ role, standing }) => role === 'lieutenant' && standing === order)?.id
+  if (!outcome.good && problem === 'oral' && liars.length > 1 && liars.length * 3 >= people.length && doing('attack') && doing('retreat'))
+    return {
+      text: `${liars.length} traitors split the army: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
+      hint: `Comparing works only if more than two thirds are loyal. ${liars.length} traitors would take ${3 * liars.length + 1} generals.`,
+      tone: 'bad',
+    }
   if (!outcome.good) {
     const hint = isTooFew
-      ? 'Three generals cannot survive a traitor. Try this: add a fourth, or switch on signatures.'
+      ? 'Three generals cannot survive a traitor. Try this: add a fourth, or switch on signatures under Traitor.'
       : (promise?.says ?? '')
     return { text: `${outcome.says}.`, hint, tone: 'bad' }
   }
@@ -97,7 +106,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
       ? 'Nobody can forge the commander’s signature, so even three generals are enough.'
       : promise?.holds === false
         ? `${promise.says} Try this: change a lie.`
-        : 'No lie can split them while more than two thirds are loyal. Try this: use only three generals.'
+        : 'No lie can split them while more than two thirds are loyal. Try this: add a second traitor.'
   return {
     text: `${outcome.says}, despite the ${liars.length === 1 ? 'traitor' : 'traitors'} ${listOf(liars)}.`,
     hint,

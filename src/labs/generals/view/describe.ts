@@ -34,3 +34,6 @@ export const PLANS = [
 
 export const canLie = ({ problem }: GeneralsView, { role }: PersonView): boolean =>
   problem !== 'messengers' && role !== 'client'
+
+/** The name of a PBFT client on the stage. */
+export const clientName = (id: ProcessId): string => (id === 'c1' ? 'Ada' : 'Ben')

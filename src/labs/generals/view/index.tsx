@@ -5,7 +5,7 @@ import type { GeneralsView } from '../view-model/view-types.ts'
 import { offers } from './actions.ts'
 import { ArmiesStage } from './armies/ArmiesStage.tsx'
 import { caption } from './caption.ts'
-import { describe } from './describe.ts'
+import { clientName, describe } from './describe.ts'
 import { GeneralsBar } from './GeneralsBar.tsx'
 import './generals.css'
 
@@ -19,6 +19,7 @@ export const view: LabView<GeneralsView> = {
   Stage: GeneralsStage,
   Bar: GeneralsBar,
   caption,
+  spell: (text, { log }) => (log === null ? text : text.replaceAll(/\bc[12]\b/g, clientName)),
   panels: [
     { id: 'knows', title: 'Who knows what', Component: WhoKnows },
     { id: 'liars', title: 'Liars', Component: Liars },

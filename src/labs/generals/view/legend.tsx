@@ -1,18 +1,24 @@
 import type { Sign } from '../../../ui/lab-view.ts'
 import { Pill } from '../../../ui/stage/scene/shapes.tsx'
-import { Portrait } from './council/Portrait.tsx'
-import { Chip } from './replicas/Round.tsx'
-import { Votes } from './replicas/Votes.tsx'
+import { Figure } from './council/Figure.tsx'
+import { Ballot, Chip, Tick } from './replicas/Phases.tsx'
 
-const CHIP = { width: 56, height: 26, hue: 1 }
+const REQUEST = 'c1:1 x = 1'
+
+const general = (isTraitor: boolean) => (
+  <g transform="translate(0 28)">
+    <Figure size={56} isTraitor={isTraitor} does={null} />
+  </g>
+)
 
 export const legend: readonly Sign[] = [
-  { sign: <Portrait r={24} isTraitor={false} />, says: 'A loyal general.' },
-  { sign: <Portrait r={24} isTraitor />, says: 'A mask marks a traitor, who may say anything to anybody.' },
+  { sign: general(false), says: 'A loyal general. It raises a sword to attack, and a shield to retreat.' },
+  { sign: general(true), says: 'A mask marks a traitor, who may say anything to anybody.' },
   { sign: <Pill text="job" color="var(--dim)" />, says: 'A message. Click it to drop or delay it.' },
+  { sign: <Chip width={56} height={26} digest={REQUEST} />, says: 'PBFT: a request. Its messages have the same colour.' },
   {
-    sign: <Votes {...CHIP} matching={2} others={[2]} replicas={4} quorum={3} />,
-    says: 'PBFT: a dot for each matching vote. They must reach the line. A ring is a vote for another request.',
+    sign: <Ballot width={50} height={46} digest={REQUEST} from="r1" isOther={false} />,
+    says: 'PBFT: a prepare, with its sender and the value that it was told. It is dashed if that is another request.',
   },
-  { sign: <Chip {...CHIP} text="x = 1" />, says: 'PBFT: a request. Its messages have the same colour.' },
+  { sign: <Tick x={0} r={16} hue={1} />, says: 'PBFT: a commit. Its sender has seen a quorum of matching prepares.' },
 ]

@@ -122,7 +122,9 @@ const Army = memoByValue(function Army(props: ArmyProps) {
     return { x: x - homeX, y: groundAt(terrain, x) + 6 * size - homeY }
   }
   const scale = (times: number) => `scale(${-side * size * times} ${size * times})`
-  const tent = at(peak * (narrow ? 1.07 : 1.2))
+  const pitched = peak * (narrow ? 1.07 : 1.17)
+  // On a slope, the tent's lower corner touches the ground.
+  const tent = { x: at(pitched).x, y: at(pitched + 42 * size).y }
   return (
     <>
       <Server id={id} label={label} status={status}>
@@ -201,28 +203,21 @@ function Speech(props: ArmyProps & { side: number }) {
 
 const letterOf = (n: number, narrow: boolean): string => (narrow && n === 1 ? '1. Attack' : letterText(n))
 
-/** The latest letter on an army's hill, or the place of the one that never came. */
-function Mail({ terrain, side, arrived, lost }: ArmyProps & { side: number }) {
+/** The latest letters that an army has sent and that have arrived. A lost one lies at the cage. */
+function Mail({ terrain, side, arrived }: ArmyProps & { side: number }) {
   const { width, peak, floor, narrow, isShort } = terrain
-  const isOwn = (n: number) => n > 0 && n % 2 === (side < 0 ? 0 : 1)
-  const n = [lost ?? 0, arrived, arrived - 1].find(isOwn)
+  const n = [arrived, arrived - 1].find((one) => one > 0 && one % 2 === (side < 0 ? 1 : 0))
   const earlier = Math.floor(((n ?? 1) - 1) / 2)
+  const color = hueColor(side < 0 ? 1 : 2)
+  const isTight = narrow || isShort
   return (
     <Presence>
       {n !== undefined && (
-        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 1)} y={floor + (narrow || isShort ? 26 : -36)}>
-          {earlier > 0 && !narrow && !isShort && (
-            <Pill y={-38} text={letterOf(n - 2, narrow)} color={hueColor(2 - (n % 2))} />
-          )}
-          <g className={n === lost ? 'generals-missing' : undefined}>
-            <Pill
-              text={letterOf(n, narrow)}
-              color={n === lost ? 'var(--ink)' : hueColor(2 - (n % 2))}
-              hollow={n === lost}
-            />
-          </g>
-          <text className="mid" y={34} style={{ fontSize: narrow ? 13 : 15 }}>
-            {n === lost ? 'never arrived' : earlier > 0 && (narrow || isShort) ? `and ${earlier} before` : 'arrived'}
+        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 0.95)} y={floor + (isTight ? 26 : -16)}>
+          {earlier > 0 && !isTight && <Pill y={-38} text={letterOf(n - 2, narrow)} color={color} />}
+          <Pill text={letterOf(n, narrow)} color={color} />
+          <text className="mid" y={36} style={{ fontSize: narrow ? 13 : 16 }}>
+            {earlier > 0 && isTight ? `and ${earlier} before` : `✓ reached ${side < 0 ? 'A2' : 'A1'}`}
           </text>
         </Appear>
       )}

@@ -6,10 +6,9 @@ import { hueColor } from '../../../../ui/hue.ts'
 import { clamp } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { useStage } from '../../../../ui/stage/stage-context.ts'
+import { Fade, tint } from '../Scenery.tsx'
 import { Messenger } from './figures.tsx'
 import { groundAt, roadBetween, type Terrain } from './terrain.ts'
-
-const tint = (color: string, share: number): string => `color-mix(in srgb, var(--${color}) ${share}%, var(--stage))`
 
 /** Sky, hills and road. The sun is the clock: it clears the ridge at dawn. */
 export const Landscape = memo(function Landscape({ terrain, dawn }: { terrain: Terrain; dawn: Micros }) {
@@ -51,16 +50,6 @@ export const Landscape = memo(function Landscape({ terrain, dawn }: { terrain: T
     </g>
   )
 })
-
-function Fade({ id, from, to, colors }: { id: string; from: number; to: number; colors: readonly string[] }) {
-  return (
-    <linearGradient id={id} gradientUnits="userSpaceOnUse" x2={0} y1={from} y2={to}>
-      {colors.map((color, i) => (
-        <stop key={color} offset={i / (colors.length - 1)} style={{ stopColor: color }} />
-      ))}
-    </linearGradient>
-  )
-}
 
 /** The figure that carries a message. The letter below it is the message's own mark. */
 export function Runner({ terrain, flight }: { terrain: Terrain; flight: Flying }) {

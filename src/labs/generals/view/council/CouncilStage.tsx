@@ -1,23 +1,23 @@
-import { hueColor, hueInk } from '../../../../ui/hue.ts'
+import { hueInk } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
-import { pathOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
-import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import type { CouncilView, GeneralsView, PersonView } from '../../view-model/view-types.ts'
+import type { CouncilView, GeneralsView, LieutenantView, PersonView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
+import { Field, Officer, Paths } from './Field.tsx'
 import { Lies, wordOf } from './Lies.tsx'
-import { columnX, type Grid, orderRoute, planCouncil, reportRoute } from './plan.ts'
-import { Portrait } from './Portrait.tsx'
-import { hueOfOrder, Reports, Word } from './Reports.tsx'
+import { columnX, type Grid, planCouncil } from './plan.ts'
+import { Reports, Word } from './Reports.tsx'
 
 const look: LookOf = ({ payload, hue }) => ({ text: payload ?? undefined, ink: hueInk(hue) })
-const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 760, height: 350 })
+const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 860, height: 370 })
 const noIsland = () => null
 
-/** Round 1 goes from the commander to the lieutenants, and round 2 from each lieutenant to the others' cards. */
+/** Round 1 goes from the commander to the lieutenants, and round 2 from each lieutenant to the others. */
 export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilView }) {
   const { view, council, selected } = props
   const [commander, ...lieutenants] = view.people as readonly [PersonView, ...PersonView[]]
@@ -28,22 +28,28 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
       : council.told.some(({ from, to }) => from === commander.id && to === id)
     return hasArrived ? wordOf(props, commander, id) : null
   })
-  const lines = reportLines(council, lieutenants, orders, selected)
+  const j = focusOf(lieutenants, orders, selected)
+  const focus = council.lieutenants[j]
+  const reports = lieutenants.flatMap(({ id }, i) => {
+    const value = council.told.find(({ from, to }) => from === id && to === focus?.id)?.value
+    return value === undefined ? [] : [{ i, j, value }]
+  })
+  const thought = focus === undefined || isSigned || lieutenants[j]?.status !== 'up' ? null : thoughtOf(focus)
   return (
     <Scene
       {...props}
       label="The commander and the lieutenants"
-      className="generals generals-council"
+      className="generals generals-amber generals-council"
       plan={planCouncil}
       least={least}
       message={look}
       island={noIsland}
-      under={({ grid }) => <Lines grid={grid} orders={orders} reports={lines} rounds={council.rounds} />}
+      under={({ grid }) => (<><Field grid={grid} /><Paths {...{ grid, orders, reports }} /></>)}
     >
       {({ grid }) => (
         <>
-          {view.people.map(({ id, role, status, traitor }) => (
-            <Officer key={id} {...{ grid, id, role, status, traitor }} label={describe(view, id)} />
+          {view.people.map(({ id, role, status, traitor }, i) => (
+            <Officer key={id} {...{ grid, id, role, status, traitor }} does={traitor === null ? (council.lieutenants[i - 1]?.decided ?? null) : null} label={describe(view, id)} />
           ))}
           {commander.traitor === null &&
             lieutenants.map(({ id }, i) => (
@@ -65,6 +71,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
           {view.people.map(
             (liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
           )}
+          <Speech grid={grid} column={j} thought={thought} isTraitor={commander.traitor !== null} />
           <Verdict grid={grid} outcome={council.outcome} />
         </>
       )}
@@ -72,104 +79,54 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   )
 }
 
-/** The lines into one card stand out: the selected lieutenant's, or that of one with an order of its own. With many lieutenants, only these are drawn. */
-function reportLines(
-  council: CouncilView,
-  lieutenants: readonly PersonView[],
-  orders: LinesProps['orders'],
-  selected: string | null,
-): LinesProps['reports'] {
+/** The column whose reports get arrows: the selected lieutenant's, or that of one with an order of its own. */
+function focusOf(lieutenants: readonly PersonView[], orders: readonly (string | null)[], selected: string | null): number {
   const loyal = lieutenants.flatMap(({ traitor }, i) => (traitor === null ? [i] : []))
   const isAlone = (i: number) => orders.filter((order) => order === orders[i]).length === 1
-  const focus = loyal.find((i) => lieutenants[i]?.id === selected) ?? loyal.find(isAlone) ?? loyal[0]
-  return lieutenants.flatMap(({ id: to, traitor }, j) => {
-    if (traitor !== null || (lieutenants.length > 3 && j !== focus)) return []
-    return lieutenants.flatMap(({ id: from }, i) => {
-      const value = i === j ? orders[i] : council.told.find((one) => one.from === from && one.to === to)?.value
-      return i === j || council.rounds > 1 ? [{ i, j, value: value ?? null, isFaint: j !== focus }] : []
-    })
-  })
+  return loyal.find((i) => lieutenants[i]?.id === selected) ?? loyal.find(isAlone) ?? loyal[0] ?? -1
 }
 
-interface LinesProps {
-  grid: Grid
-  orders: readonly (string | null)[]
-  reports: readonly { i: number; j: number; value: string | null; isFaint: boolean }[]
-  rounds: number
+function thoughtOf({ reports, decided }: LieutenantView): string | null {
+  const own = reports.find(({ from }) => from === 'C')?.value ?? null
+  const count = (order: string) => reports.filter(({ value }) => value === order).length
+  if (own === null) return null
+  if (count('attack') === count('retreat') && reports.every(({ value }) => value !== null))
+    return 'A tie. I cannot\ntell who lies.'
+  if (decided !== null) return decided === own ? `Most agree\nwith my order.` : `I am outvoted,\nso I ${decided}.`
+  if (count('attack') > 0 && count('retreat') > 0) return 'These differ.\nSomebody lies!'
+  return count(own) > 1 ? 'These match.' : `Were the others\ntold to ${own}?`
 }
 
-/** A line takes the colour of the order that has arrived on it. */
-const Lines = memoByValue(function Lines({ grid, orders, reports, rounds }: LinesProps) {
-  const line = (key: string, d: string, value: string | null, isFaint = false) => (
-    <path
-      key={key}
-      className="generals-line"
-      data-empty={value === null || undefined}
-      data-faint={isFaint || undefined}
-      d={d}
-      style={{ stroke: hueColor(hueOfOrder(value)) }}
-    />
-  )
-  const round = (y: number, name: string, what: string) => (
+/** The thought of the lieutenant in focus, and a lying commander's hint. Both need a wide stage. */
+const Speech = memoByValue(function Speech(props: { grid: Grid; column: number; thought: string | null; isTraitor: boolean }) {
+  const { grid, column, thought, isTraitor } = props
+  const { width, height, size, step, commanderY, commanderSize, lieutenantY, narrow } = grid
+  const common = { side: 'right', size: size > 125 ? 18 : 14, within: { x: 0, y: 4, width: width - 8, height } } as const
+  if (narrow) return null
+  return (
     <>
-      <text className="title" x={24} y={y}>
-        {name}
-      </text>
-      <text className="note" x={24} y={y + 20}>
-        {what}
-      </text>
+      {isTraitor && (
+        <Bubble
+          {...common}
+          to={{ x: width / 2 + commanderSize * 0.3, y: commanderY - commanderSize * 0.72 }}
+          shift={-commanderSize * 0.08}
+          title={commanderSize > 100 ? 'You are the traitor' : undefined}
+          text="Click an order below to change it."
+        />
+      )}
+      {thought !== null && step > 300 && (
+        <Bubble
+          {...common}
+          to={{ x: columnX(grid, column) + size * 0.46, y: lieutenantY - size * 0.76 }}
+          shift={-size * 0.04}
+          text={thought}
+        />
+      )}
     </>
   )
-  return (
-    <g aria-hidden="true">
-      {orders.map((value, i) => line(`${i}`, `${pathOf(orderRoute(grid, i))}V${grid.lieutenantY}`, value))}
-      {reports.map(({ i, j, value, isFaint }) => line(`${i} ${j}`, pathOf(reportRoute(grid, i, j)), value, isFaint))}
-      {grid.width >= 1000 && grid.count <= 3 && (
-        <>
-          {round(grid.orderY - 4, 'Round 1', 'C gives orders')}
-          {rounds > 1 &&
-            round(
-              (grid.lieutenantY + grid.cardY) / 2,
-              rounds > 2 ? `Rounds 2 to ${rounds}` : 'Round 2',
-              'they pass them on',
-            )}
-        </>
-      )}
-    </g>
-  )
 })
 
-const Officer = memoByValue(function Officer(
-  props: Pick<PersonView, 'id' | 'role' | 'status' | 'traitor'> & { grid: Grid; label: string },
-) {
-  const { grid, id, role, status, traitor, label } = props
-  const isCommander = role === 'commander'
-  const r = grid.r * (isCommander ? 1.15 : 1)
-  const room = isCommander ? 200 : grid.step - 2 * r
-  const hasNote = room > 140
-  const note = traitor === null ? `loyal ${role}` : isCommander ? 'lying commander' : 'traitor'
-  const fontSize = room < 40 ? 14 : r > 36 ? 26 : 20
-  return (
-    <Server id={id} label={label} status={status}>
-      <Portrait r={r} isTraitor={traitor !== null} status={status} />
-      <text
-        className={room < 40 ? 'name mid generals-halo' : 'name'}
-        x={room < 40 ? 0 : r + (hasNote ? 16 : 4)}
-        y={room < 40 ? -r - 6 : hasNote ? -2 : -6}
-        style={{ fontSize }}
-      >
-        {id}
-      </text>
-      {hasNote && (
-        <text className="note" x={r + 16} y={19} style={{ fontSize: r > 36 ? 15 : 14 }}>
-          {note}
-        </text>
-      )}
-    </Server>
-  )
-})
-
-/** A bracket under the cards. It is red only if a rule is broken. */
+/** A bracket under the decisions. It is red only if a rule is broken. */
 const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; outcome: CouncilView['outcome'] }) {
   const fontSize = grid.narrow || grid.isShort ? 15 : 18
   const text = outcome === null ? '' : outcome.good ? '✓ All loyal lieutenants agree' : `✕ ${outcome.says}`
@@ -178,12 +135,12 @@ const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; ou
   return (
     <Presence>
       {outcome !== null && (
-        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 17 : 25)}>
+        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 13 : 19)}>
           {reach > gap + 20 &&
             [-1, 1].map((side) => (
               <path
                 key={side}
-                d={`M${side * reach} -14v4q0 10 ${-side * 10} 10H${side * gap}`}
+                d={`M${side * reach} -10q0 10 ${-side * 10} 10H${side * gap}`}
                 fill="none"
                 stroke={color}
                 strokeWidth={2}

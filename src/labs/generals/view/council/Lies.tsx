@@ -7,8 +7,8 @@ import { orderFor } from '../../protocol/traitor.ts'
 import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
 import { listeners } from '../actions.ts'
 import { lie } from '../lie.ts'
+import { hueOfOrder } from './Figure.tsx'
 import { columnX, type Grid } from './plan.ts'
-import { hueOfOrder } from './Reports.tsx'
 
 type Props = LabProps<GeneralsView>
 
@@ -28,7 +28,7 @@ export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
   const { view, grid, liar } = props
   const column = view.people.indexOf(liar) - 1
   const all = listeners(view, liar.id)
-  const pitch = Math.min(52, (grid.cardHeight + 10) / all.length)
+  const pitch = Math.min(52, (grid.cardHeight - 2) / all.length)
   // Too many for the stage. The panel *Liars* has them all.
   if (column >= 0 && (pitch < 26 || grid.step < 100)) return null
   const size =
@@ -55,7 +55,7 @@ export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
           >
             <Switch {...size} said={said} />
             {column >= 0 && (
-              <text className="note end" x={-size.width / 2 - 6} y={5}>
+              <text className="title end" x={-size.width / 2 - 6} y={5} style={{ fontSize: grid.narrow ? 13 : 16 }}>
                 {grid.narrow ? id : `to ${id}`}
               </text>
             )}

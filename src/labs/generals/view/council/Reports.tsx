@@ -4,20 +4,20 @@ import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { Value } from '../../protocol/config.ts'
 import type { LieutenantView } from '../../view-model/view-types.ts'
+import { hueOfOrder } from './Figure.tsx'
 import { columnX, type Grid, slotX } from './plan.ts'
-
-export const hueOfOrder = (value: string | null): number | null =>
-  value === 'attack' ? 2 : value === 'retreat' ? 1 : null
 
 const VALUES = ['attack', 'retreat'] as const
 
-/** A loyal lieutenant's card: the reports that it counts, and its decision. */
-export const Reports = memoByValue(function Reports(props: {
+interface ReportsProps {
   grid: Grid
   column: number
   of: LieutenantView
   isSigned: boolean
-}) {
+}
+
+/** The reports that a loyal lieutenant counts, and its decision. Without room for letters, they are listed on a card. */
+export const Reports = memoByValue(function Reports(props: ReportsProps) {
   const { grid, column, of, isSigned } = props
   const { cardWidth: width, cardHeight: height, slots, isShort } = grid
   const { id, reports, decided } = of
@@ -29,26 +29,15 @@ export const Reports = memoByValue(function Reports(props: {
   const label = `${id} has heard: ${reports.map(({ from, value }) => `${value ?? 'nothing'} from ${from}`).join(', ') || 'nothing'}`
   return (
     <g transform={`translate(${columnX(grid, column)} ${grid.cardY})`} role="img" aria-label={label}>
-      <Card x={-width / 2} y={0} width={width} height={height} rx={Math.min(18, width / 5)} />
-      {slots === 'tally' ? <Tally width={width} reports={reports} /> : <Slots {...props} />}
-      {decided === null && width > 90 && (
-        <text className="note mid" y={height - (isRow && !isShort ? 26 : 16)}>
-          undecided
-        </text>
-      )}
+      {!isRow && <Card x={-width / 2} y={0} width={width} height={height} rx={Math.min(18, width / 5)} />}
+      {isRow ? <Letters {...props} /> : slots === 'tally' ? <Tally width={width} reports={reports} /> : <List {...props} />}
       <Presence>
         {decided !== null && (
-          <Appear x={0} y={height - (isRow ? (isShort ? 13 : 24) : 30)}>
-            {isRow && !isShort && width > 300 && !isSigned && <Emblem order={decided} x={-114} y={-9} />}
-            <text
-              className="name mid"
-              style={{
-                fontSize: isRow && !isShort && width > 300 ? 26 : width > 90 ? 20 : 16,
-              }}
-            >
+          <Appear x={0} y={height - (isRow ? (isShort ? 4 : 10) : 30)}>
+            <text className="name mid" style={{ fontSize: isRow && !isShort ? 24 : width > 90 ? 19 : 16 }}>
               {isRow ? `${id} ${decided}s` : width > 72 ? `${decided}s` : decided[0]?.toUpperCase()}
               {isRow && (
-                <tspan className="note" dx={10} style={{ fontSize: width > 300 ? 17 : 14, fontWeight: 480 }}>
+                <tspan dx={10} style={{ fontSize: isShort ? 14 : 18, fontWeight: 450 }}>
                   {score}
                 </tspan>
               )}
@@ -65,39 +54,46 @@ export const Reports = memoByValue(function Reports(props: {
   )
 })
 
-/** A sword or a shield. */
-function Emblem({ order, x, y }: { order: Value; x: number; y: number }) {
-  const sword = 'M13 -13 11.5 -6 -1 6 2 9 0 11 -4 7 -10 13 -13 10 -7 4 -11 0 -9 -2 -6 1 6 -11.5z'
-  const shield = 'M0 -13Q6 -9 11 -9Q12 7 0 14Q-12 7 -11 -9Q-6 -9 0 -13z'
+/** Each letter appears when it arrives. A single one lies in the middle. */
+function Letters({ grid, of: { reports, decided }, isSigned }: ReportsProps) {
+  const { cardWidth, isShort, count } = grid
+  const [width, height] = [Math.min(116, cardWidth / Math.max(2, count) - 8), isShort ? 46 : 64]
+  const shown = reports.filter(({ value }) => value !== null || decided !== null)
+  const [left, top, fold] = [-width / 2, -height / 2, height * 0.2]
   return (
-    <path
-      transform={`translate(${x} ${y})`}
-      d={order === 'attack' ? sword : shield}
-      fill={hueColor(hueOfOrder(order))}
-    />
+    <Presence>
+      {shown.map((report) => {
+        const { from, value } = report
+        const hue = hueOfOrder(value)
+        const x = shown.length === 1 ? 0 : slotX({ ...grid, count: reports.length }, reports.indexOf(report))
+        return (
+          <Appear key={isSigned ? value : from} x={x} y={height / 2}>
+            <path
+              d={`M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}zM${-left - fold} ${top}v${fold}h${fold}`}
+              strokeWidth={2}
+              strokeLinejoin="round"
+              style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
+            />
+            <text className="mid" y={-height * 0.11} style={{ fontSize: isShort || width < 100 ? 14 : 16 }}>
+              {isSigned ? `${from} signed` : from === 'C' ? 'from C' : `${from} heard`}
+            </text>
+            <text className="name mid" y={height * 0.3} style={{ fontSize: isShort || width < 100 ? 17 : 21 }}>
+              {value ?? 'nothing'}
+            </text>
+          </Appear>
+        )
+      })}
+    </Presence>
   )
 }
 
-function Slots({ grid, of: { reports, decided }, isSigned }: { grid: Grid; of: LieutenantView; isSigned: boolean }) {
-  const { cardWidth, slots, isShort, count } = grid
-  const isRow = slots === 'row'
-  const size = isRow
-    ? { width: Math.min(104, cardWidth / count - 10), height: isShort ? 28 : 38 }
-    : { width: Math.min(96, cardWidth - 46), height: 24 }
+function List({ grid, of: { reports, decided }, isSigned }: ReportsProps) {
+  const size = { width: Math.min(96, grid.cardWidth - 46), height: 24 }
   return reports.map(({ from, value }, i) => (
-    <g
-      key={isSigned ? value : from}
-      transform={
-        isRow ? `translate(${slotX({ ...grid, count: reports.length }, i)} 0)` : `translate(15 ${22 + i * 28})`
-      }
-    >
+    <g key={isSigned ? value : from} transform={`translate(15 ${22 + i * 28})`}>
       <Word {...size} value={value} text={value ?? (decided === null ? '' : 'none')} />
-      <text
-        className={isRow ? 'note mid' : 'note end'}
-        x={isRow ? 0 : -size.width / 2 - 6}
-        y={isRow ? size.height / 2 + (isShort ? 16 : 22) : 5}
-      >
-        {!isRow ? from : isSigned ? `signed by ${from}` : from === 'C' ? 'own order' : `${from} says`}
+      <text className="note end" x={-size.width / 2 - 6} y={5}>
+        {from}
       </text>
     </g>
   ))

@@ -3,12 +3,14 @@ import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import { curved, type Plan, type Room, type Route, type Spot } from '../../../../ui/stage/scene/plan.ts'
 
-/** The commander at the top, then a column per lieutenant: its order, itself, and a card with the reports that it counts. */
+/** The commander on a hill, then a column per lieutenant: its order, itself, and the reports that it counts. */
 export interface Grid extends Room {
   isShort: boolean
   count: number
   step: number
-  r: number
+  /** The heights of a lieutenant and of the commander. Each stands at its y. */
+  size: number
+  commanderSize: number
   commanderY: number
   orderY: number
   lieutenantY: number
@@ -28,33 +30,23 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   const [commander = 'C', ...ids] = processes.map(({ id }) => id)
   const count = ids.length
   const isShort = height < 500
-  const step = Math.min(380, (width - (narrow ? 8 : width >= 1000 && count <= 3 ? 250 : 24)) / count)
+  const step = Math.min(450, (width - (narrow ? 8 : 56)) / count)
   const stacked = count * 28 + 62
-  const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.42 ? 'stack' : 'tally'
-  const cardHeight = slots === 'row' ? (isShort ? 84 : 124) : slots === 'stack' ? stacked : 118
-  const cardY = height - cardHeight - (isShort ? 38 : 54)
-  const r = clamp(Math.min(cardY * 0.096, step * (narrow ? 0.23 : 0.3)), 12, 50)
-  const commanderY = r * 1.15 + (isShort ? 6 : 12)
-  const lieutenantY = commanderY + (cardY - commanderY) * (isShort ? 0.64 : 0.58)
-  const orderY = lieutenantY - r - clamp(cardY * 0.1, 26, 50)
-  const cardWidth = step - (step > 200 ? 22 : step > 60 ? 6 : 2)
-  const grid: Grid = {
-    ...room,
-    isShort,
-    count,
-    step,
-    r,
-    commanderY,
-    orderY,
-    lieutenantY,
-    cardY,
-    cardWidth,
-    cardHeight,
-    slots,
-  }
+  const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.36 ? 'stack' : 'tally'
+  const cardHeight = slots === 'row' ? (isShort ? 74 : 106) : slots === 'stack' ? stacked : 118
+  const cardY = height - cardHeight - (isShort ? 30 : 42)
+  const commanderSize = Math.min(narrow ? 90 : 170, cardY * 0.29)
+  const size = Math.min(commanderSize, step * (narrow ? 0.72 : 0.9))
+  const commanderY = commanderSize + (isShort ? 8 : 20)
+  const lieutenantY = cardY - clamp(cardY * 0.1, 24, 52)
+  const orderY = lieutenantY - size - clamp(cardY * 0.085, 24, 44)
+  const cardWidth = slots === 'row' ? Math.min(370, step - 36) : Math.min(200, step - (step > 60 ? 6 : 2))
+  const heights = { commanderY, orderY, lieutenantY, cardY }
+  const grid: Grid = { ...room, ...heights, isShort, count, step, size, commanderSize, cardWidth, cardHeight, slots }
+  const standing = (x: number, y: number, tall: number) => ({ x, y: y - tall / 2, width: tall * 0.6, height: tall })
   const spots = new Map<ProcessId, Spot>([
-    [commander, { x: width / 2, y: commanderY, r: r * 1.15 }],
-    ...ids.map((id, i): [ProcessId, Spot] => [id, { x: columnX(grid, i), y: lieutenantY, r }]),
+    [commander, standing(width / 2, commanderY, commanderSize)],
+    ...ids.map((id, i): [ProcessId, Spot] => [id, standing(columnX(grid, i), lieutenantY, size)]),
   ])
   const route = (from: ProcessId, to: ProcessId) => {
     const [i, j] = [ids.indexOf(from), ids.indexOf(to)]
@@ -70,18 +62,18 @@ export const columnX = ({ width, count, step }: Grid, column: number): number =>
 const spread = ({ count }: Grid, index: number): number => (index + 0.5) / count - 0.5
 
 /** The offset of a report from the middle of its card. */
-export const slotX = (grid: Grid, index: number): number => spread(grid, index) * (grid.cardWidth - 12)
+export const slotX = (grid: Grid, index: number): number => spread(grid, index) * grid.cardWidth
 
 export function orderRoute(grid: Grid, to: number): Route {
-  const start = { x: grid.width / 2 + spread(grid, to) * grid.r * 1.2, y: grid.commanderY + grid.r }
+  const start = { x: grid.width / 2 + spread(grid, to) * grid.commanderSize * 0.4, y: grid.commanderY + 8 }
   return curved(start, { x: columnX(grid, to), y: grid.orderY - 14 }, 'y')
 }
 
 export function reportRoute(grid: Grid, from: number, to: number): Route {
-  const start: Point = { x: columnX(grid, from) + spread(grid, to) * grid.r, y: grid.lieutenantY + grid.r * 0.9 }
+  const start: Point = { x: columnX(grid, from) + Math.sign(to - from) * grid.size * 0.2, y: grid.lieutenantY + 2 }
   return curved(
     start,
-    { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.slots === 'row' ? 14 : 0) },
+    { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - 4 },
     'y',
   )
 }

@@ -1,88 +1,91 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
+import { hueInk } from '../../../../ui/hue.ts'
 import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
-import { bent, curved, type Plan, type Room, type Route, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { bent, curved, type Plan, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
 
-export const PHASES = ['Request', 'Pre-prepare', 'Prepare', 'Commit', 'Reply'] as const
-
-/** The paper's diagram: a lane per process, crossed by the five phases. On a phone the lanes run downwards. */
-export interface Lanes extends Room {
+/** The replicas stand behind a counter, each with its log. Below the counter is a row for each phase. */
+export interface Office extends Room {
   ids: readonly ProcessId[]
-  /** The position of the first lane, and the distance between two. */
-  first: number
-  pitch: number
-  /** Along a lane: the process's mark, the start of each phase and the end of the last, and the log. */
-  head: number
-  bounds: readonly number[]
-  log: number
-  /** Along a lane, for each phase: the length of the mark that shows its result, at the phase's end. */
-  marks: readonly number[]
-  r: number
+  /** Where the first column begins, and the width of each. */
+  left: number
+  step: number
+  /** Without room for books on the counter, a fourth row shows the end of each log. */
+  hasBooks: boolean
+  /** The heights of a replica's figure and of a client's. */
+  size: number
+  clientSize: number
+  counterY: number
+  counterHeight: number
+  rows: readonly { top: number; height: number }[]
 }
 
 export interface ReplicasPlan extends Plan {
-  lanes: Lanes
+  office: Office
 }
+
+/** On a phone, a row's heading takes this much of its height. */
+export const HEADING = 20
 
 export function planReplicas(room: Room, processes: readonly Standing[]): ReplicasPlan {
   const { width, height, narrow } = room
-  const ids = ['c1', ...processes.filter(({ beside }) => beside === null).map(({ id }) => id), 'c2']
-  const [from, to] = narrow ? [4, width - 4] : [height < 500 ? 34 : 72, height - 10]
-  const pitch = (to - from) / ids.length
-  const r = clamp(pitch * 0.36, 12, 36)
-  const head = narrow ? r + 26 : width >= 1000 ? 150 : 100
-  const log = narrow ? height - (height < 500 ? 62 : 88) : width - clamp(width * 0.17, 120, 290)
-  const [start, end] = [head + r + 8, log - (narrow ? 24 : 30)]
-  const bounds = (
-    narrow ? [0, 0.1, 0.32, 0.6, 0.88, 1] : [0, width < 1000 ? 0.14 : 0.11, width < 1000 ? 0.35 : 0.32, 0.615, 0.89, 1]
-  ).map((share) => start + share * (end - start))
-  const votes = narrow ? 22 : clamp((end - start) * 0.13, 66, 132)
-  const marks = [0, narrow ? 22 : width >= 1000 ? 78 : 56, votes, votes, 0]
-  const lanes = { ...room, ids, first: from + pitch / 2, pitch, head, bounds, log, marks, r }
-  const spots = new Map(ids.map((id): [ProcessId, Spot] => [id, { ...pointOn(lanes, id, head), r }]))
-  return { lanes, spots }
+  const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
+  const left = narrow ? 6 : clamp(width * 0.185, 196, 270)
+  const step = (width - left - (narrow ? 6 : 32)) / ids.length
+  const hasBooks = step >= 160
+  const pitch = narrow ? clamp(height * 0.115, 52, 66) : clamp(height * (hasBooks ? 0.14 : 0.1), 42, 92)
+  const heights = hasBooks ? [Math.max(42, pitch * 0.74), pitch, pitch] : [pitch, pitch, pitch, pitch]
+  const topOf = (row: number) => height - 6 - heights.slice(row).reduce((sum, one) => sum + one, 0)
+  const rows = heights.map((tall, row) => ({ top: topOf(row), height: tall }))
+  const counterHeight = narrow || height < 480 ? 36 : 54
+  const counterY = topOf(0) - counterHeight - 8
+  const size = Math.min(190, counterY * (narrow ? 0.36 : 0.54), step * (hasBooks ? 0.68 : 1.7))
+  const clientSize = narrow ? counterY * 0.3 : Math.min(200, counterY * 0.6)
+  const office = { ...room, ids, left, step, hasBooks, size, clientSize, counterY, counterHeight, rows }
+  const clients = ['c1', 'c2'].map((id, i): [ProcessId, Spot] => {
+    const x = narrow ? 28 + i * (width - 56) : left * (0.62 - 0.36 * i)
+    const ground = narrow ? clientSize + 6 : counterY + counterHeight
+    return [id, { x, y: ground - clientSize / 2, width: clientSize / 2, height: clientSize }]
+  })
+  const replicas = ids.map((id): [ProcessId, Spot] => [
+    id,
+    { x: figureX(office, id), y: counterY - size / 2, width: size / 2, height: size },
+  ])
+  return { office, spots: new Map([...replicas, ...clients]), area: { x: 0, y: 0, width, height: counterY } }
 }
 
-export function pointOn({ ids, first, pitch, narrow }: Lanes, id: ProcessId, along: number): Point {
-  const across = first + ids.indexOf(id) * pitch
-  return narrow ? { x: across, y: along } : { x: along, y: across }
+export const columnX = ({ left, step, ids }: Office, id: ProcessId): number => left + (ids.indexOf(id) + 0.5) * step
+
+export const figureX = (office: Office, id: ProcessId): number =>
+  columnX(office, id) - (office.hasBooks ? office.step * 0.25 : 0)
+
+/** The middle of a replica's place in a row. */
+export function cellAt(office: Office, id: ProcessId, row: number): Point {
+  const { top = 0, height = 0 } = office.rows[row] ?? {}
+  return { x: columnX(office, id), y: top + (height + (office.narrow ? HEADING : 0)) / 2 }
 }
 
-/** Along a lane: where the mark of a phase ends. */
-export const markEnd = ({ bounds, marks, narrow }: Lanes, phase: number): number =>
-  (bounds[phase + 1] ?? 0) - ((marks[phase] ?? 0) === 0 ? 0 : narrow ? 5 : 10)
+/** The row in which a message lands. */
+export const ROW_OF: Readonly<Record<string, number>> = { PrePrepare: 0, Prepare: 1, Commit: 2 }
 
-/** The way across one phase: from the sender's mark of the phase before to the receiver's mark. */
-export const crossing = (lanes: Lanes, phase: number, from: ProcessId, to: ProcessId): Route =>
-  curved(
-    pointOn(lanes, from, markEnd(lanes, phase - 1)),
-    pointOn(lanes, to, markEnd(lanes, phase) - (lanes.marks[phase] ?? 0)),
-    lanes.narrow ? 'y' : 'x',
-  )
+/** A request without its key: `$5` for `price = $5`. */
+export const valueOf = (request: string): string => request.replace(/^.* = /, '').replace(/^read .*/, 'read')
 
-const PHASE_OF: Readonly<Record<string, number>> = {
-  Request: 0,
-  Read: 0,
-  PrePrepare: 1,
-  Prepare: 2,
-  Commit: 3,
-  Reply: 4,
+/** A vote goes from the sender's place in one row to the receiver's in the next. Other messages fly between the figures. */
+export function lookOf({ type, from, to, payload, hue }: Flying, plan: Plan): Look {
+  const { office, spots } = plan as ReplicasPlan
+  const [row, text, ink] = [ROW_OF[type], payload ?? undefined, hueInk(hue)]
+  const [a = { x: 0, y: 0 }, b = a] = [spots.get(from), spots.get(to)]
+  if (row === 0) return { text, ink, route: bent(a, cellAt(office, to, 0), a.x < b.x ? 0.1 : -0.1) }
+  if (row !== undefined) {
+    const route = curved(cellAt(office, from, row - 1), cellAt(office, to, row), 'y')
+    return { text: row === 1 ? valueOf(text ?? '') : 'ready', ink, route }
+  }
+  const route = bent(a, b, a.x < b.x ? 0.16 : -0.16)
+  if (type === 'Request') return { text, ink, route }
+  return { text: WORDS[type] ?? text, hollow: true, color: 'var(--dim)', route }
 }
 
-/** Votes are dots in the colour of their request. View changes and recovery fly between the replicas' marks. */
-export function lookOf({ type, from, to, payload }: Flying, plan: Plan): Look {
-  const { lanes } = plan as ReplicasPlan
-  const phase = PHASE_OF[type]
-  const text = type === 'Prepare' || type === 'Commit' || type === 'Reply' ? undefined : (payload ?? undefined)
-  if (phase !== undefined)
-    return {
-      text,
-      route: crossing(lanes, phase, from, to),
-      ...(type === 'Reply' && { hollow: true, color: 'var(--dim)' }),
-    }
-  const [a, b] = [pointOn(lanes, from, lanes.head + lanes.r), pointOn(lanes, to, lanes.head + lanes.r)]
-  const isForward = lanes.ids.indexOf(from) < lanes.ids.indexOf(to)
-  return { text, hollow: true, color: 'var(--ink)', route: bent(a, b, isForward === lanes.narrow ? -0.3 : 0.3) }
-}
+const WORDS: Readonly<Record<string, string>> = { Fetch: 'what did I miss?', CatchUp: 'a copy' }
