@@ -24,7 +24,7 @@ script:
     next: Follow the majority
   - when: the loyal lieutenants agree
     title: "All three count two to one for attack: the lie has failed."
-    say: "One traitor among four can never split them. Try this: let L3 lie too. Can two?"
+    say: "One traitor among four generals can never split them. Try this: add a second. Can two?"
     pause: true
     button: Add a second traitor
 expect:

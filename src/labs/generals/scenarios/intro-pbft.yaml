@@ -7,25 +7,25 @@ topic: replicas
 seed: 1
 servers: 4
 speed: 0.019
-setup: { network: { latency: 20ms }, config: { problem: replicas, patience: 70ms } }
+setup: { network: { latency: 20ms }, config: { problem: replicas, patience: 84ms } }
 script:
   - at: 0ms
     title: Four clerks, the replicas, each keep a copy of one book.
-    say: Ada gives a new price to their leader, r0.
+    say: Ada gives a new price to r0, the primary, who leads them.
     do: { write: price = $5, client: c1, as: first }
   - at: 42500us
-    title: The leader, r0, tells the other clerks what to write next.
-    say: "Nobody writes yet: a lying leader could tell each of them something different."
+    title: Ada asks the head clerk, r0. It tells the others what to write.
+    say: "Nobody writes yet: r0, called the primary, might have told each of them something different."
     pause: true
     next: Let them compare
   - at: 63500us
     title: Every clerk tells the others what it heard. All four heard $5.
-    say: Three that match are enough. But no clerk knows yet whether the others got that far.
+    say: Three matching reports make a clerk ready. But it must not write alone: are the others ready too?
     pause: true
     next: Let them confirm
   - when: first succeeded
-    title: Each says “I am ready”, hears the same from the others, and writes $5.
-    say: "That is PBFT with an honest leader. Try this: let r0 lie. Will the books differ?"
+    title: Every clerk hears that the others are ready, and writes $5 in its book.
+    say: "That is PBFT with an honest primary. Try this: let r0 lie. Will the books differ?"
     pause: true
     button: Let r0 lie
 answers:
@@ -33,8 +33,8 @@ answers:
     also: [{ write: price = $10, client: c1 }]
     when: r2 has executed 2 requests
     delay: 1ms
-    title: "No: Ada asked for $10 and r0 told r2 $5, but that lie never got 3 matches."
-    say: r2 refused to write it, and copied $10 from the others. Four replicas survive one liar.
+    title: "No: r0 lied to r2, but all four books still get Ada’s new price, $10."
+    say: The lie never got three matching reports, so r2 refused it and copied the agreed line.
 expect:
   - first succeeded
   - always no violation

@@ -237,7 +237,11 @@ function ReplicaTools(props: Props) {
   )
   const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
   // A lying primary needs two requests that it can tell apart. One of them may be old.
-  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [write('c1'), ...(proposed.length > 0 ? [] : [write('c2', 2)])])
+  const betray = (id: string) =>
+    dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [
+      write('c1'),
+      ...(proposed.length > 0 ? [] : [write('c2', 2)]),
+    ])
   return (
     <>
       <SplitButton
@@ -269,11 +273,7 @@ function ReplicaTools(props: Props) {
         )}
       </SplitButton>
       {next !== undefined && (
-        <Tool
-          uses="act"
-          title={`${next.id} becomes a traitor, and a client writes`}
-          onClick={() => betray(next.id)}
-        >
+        <Tool uses="act" title={`${next.id} becomes a traitor, and a client writes`} onClick={() => betray(next.id)}>
           Let {next.id} lie
         </Tool>
       )}

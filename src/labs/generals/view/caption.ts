@@ -32,7 +32,11 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
       tone: 'good',
     }
   if (attackers.length === 1 && lost === words && words > 2)
-    return { text: `${words} messages fail too: the last is captured, and ${attackers[0]} attacks alone.`, hint, tone: 'bad' }
+    return {
+      text: `${words} messages fail too: the last is captured, and ${attackers[0]} attacks alone.`,
+      hint,
+      tone: 'bad',
+    }
   const cause = lost === null ? 'At dawn' : `Message ${lost} of ${words} was captured, so at dawn`
   return attackers.length === 1
     ? { text: `${cause} ${attackers[0]} attacks alone.`, hint, tone: 'bad' }
@@ -87,7 +91,14 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
     }
   const isTooFew = problem === 'oral' && people.length === 3
   const doing = (order: string) => people.find(({ role, standing }) => role === 'lieutenant' && standing === order)?.id
-  if (!outcome.good && problem === 'oral' && liars.length > 1 && liars.length * 3 >= people.length && doing('attack') && doing('retreat'))
+  if (
+    !outcome.good &&
+    problem === 'oral' &&
+    liars.length > 1 &&
+    liars.length * 3 >= people.length &&
+    doing('attack') &&
+    doing('retreat')
+  )
     return {
       text: `${liars.length} traitors split the army: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
       hint: `Comparing works only if more than two thirds are loyal. ${liars.length} traitors would take ${3 * liars.length + 1} generals.`,

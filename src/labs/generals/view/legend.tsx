@@ -15,7 +15,10 @@ export const legend: readonly Sign[] = [
   { sign: general(false), says: 'A loyal general. It raises a sword to attack, and a shield to retreat.' },
   { sign: general(true), says: 'A mask marks a traitor, who may say anything to anybody.' },
   { sign: <Pill text="job" color="var(--dim)" />, says: 'A message. Click it to drop or delay it.' },
-  { sign: <Chip width={56} height={26} digest={REQUEST} />, says: 'PBFT: a request. Its messages have the same colour.' },
+  {
+    sign: <Chip width={56} height={26} digest={REQUEST} />,
+    says: 'PBFT: a request. Its messages have the same colour.',
+  },
   {
     sign: <Ballot width={50} height={46} digest={REQUEST} from="r1" isOther={false} />,
     says: 'PBFT: a prepare, with its sender and the value that it was told. It is dashed if that is another request.',

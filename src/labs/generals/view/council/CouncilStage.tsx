@@ -44,12 +44,22 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
       least={least}
       message={look}
       island={noIsland}
-      under={({ grid }) => (<><Field grid={grid} /><Paths {...{ grid, orders, reports }} /></>)}
+      under={({ grid }) => (
+        <>
+          <Field grid={grid} />
+          <Paths {...{ grid, orders, reports }} />
+        </>
+      )}
     >
       {({ grid }) => (
         <>
           {view.people.map(({ id, role, status, traitor }, i) => (
-            <Officer key={id} {...{ grid, id, role, status, traitor }} does={traitor === null ? (council.lieutenants[i - 1]?.decided ?? null) : null} label={describe(view, id)} />
+            <Officer
+              key={id}
+              {...{ grid, id, role, status, traitor }}
+              does={traitor === null ? (council.lieutenants[i - 1]?.decided ?? null) : null}
+              label={describe(view, id)}
+            />
           ))}
           {commander.traitor === null &&
             lieutenants.map(({ id }, i) => (
@@ -71,7 +81,12 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
           {view.people.map(
             (liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
           )}
-          <Speech grid={grid} column={j} thought={thought} isTraitor={commander.traitor !== null} />
+          <Speech
+            grid={grid}
+            column={j}
+            thought={thought}
+            hasHint={commander.traitor !== null && council.outcome !== null}
+          />
           <Verdict grid={grid} outcome={council.outcome} />
         </>
       )}
@@ -80,7 +95,11 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
 }
 
 /** The column whose reports get arrows: the selected lieutenant's, or that of one with an order of its own. */
-function focusOf(lieutenants: readonly PersonView[], orders: readonly (string | null)[], selected: string | null): number {
+function focusOf(
+  lieutenants: readonly PersonView[],
+  orders: readonly (string | null)[],
+  selected: string | null,
+): number {
   const loyal = lieutenants.flatMap(({ traitor }, i) => (traitor === null ? [i] : []))
   const isAlone = (i: number) => orders.filter((order) => order === orders[i]).length === 1
   return loyal.find((i) => lieutenants[i]?.id === selected) ?? loyal.find(isAlone) ?? loyal[0] ?? -1
@@ -98,19 +117,28 @@ function thoughtOf({ reports, decided }: LieutenantView): string | null {
 }
 
 /** The thought of the lieutenant in focus, and a lying commander's hint. Both need a wide stage. */
-const Speech = memoByValue(function Speech(props: { grid: Grid; column: number; thought: string | null; isTraitor: boolean }) {
-  const { grid, column, thought, isTraitor } = props
+const Speech = memoByValue(function Speech(props: {
+  grid: Grid
+  column: number
+  thought: string | null
+  hasHint: boolean
+}) {
+  const { grid, column, thought, hasHint } = props
   const { width, height, size, step, commanderY, commanderSize, lieutenantY, narrow } = grid
-  const common = { side: 'right', size: size > 125 ? 18 : 14, within: { x: 0, y: 4, width: width - 8, height } } as const
+  const common = {
+    side: 'right',
+    size: size > 125 ? 18 : 14,
+    within: { x: 0, y: 4, width: width - 8, height },
+  } as const
   if (narrow) return null
   return (
     <>
-      {isTraitor && (
+      {hasHint && (
         <Bubble
           {...common}
           to={{ x: width / 2 + commanderSize * 0.3, y: commanderY - commanderSize * 0.72 }}
           shift={-commanderSize * 0.08}
-          title={commanderSize > 100 ? 'You are the traitor' : undefined}
+          title={commanderSize > 100 ? 'Play the traitor' : undefined}
           text="Click an order below to change it."
         />
       )}
@@ -135,7 +163,7 @@ const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; ou
   return (
     <Presence>
       {outcome !== null && (
-        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 13 : 19)}>
+        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 13 : 26)}>
           {reach > gap + 20 &&
             [-1, 1].map((side) => (
               <path

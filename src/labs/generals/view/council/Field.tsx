@@ -52,7 +52,7 @@ export interface PathsProps {
 
 /** A path takes the colour of the order that has arrived on it. */
 export const Paths = memoByValue(function Paths({ grid, orders, reports }: PathsProps) {
-  const strokeWidth = grid.step > 200 ? 6 : 3
+  const strokeWidth = grid.step > 200 ? 5 : 3
   return (
     <g aria-hidden="true" strokeWidth={strokeWidth}>
       {range(grid.count).map((i) => (
@@ -65,10 +65,15 @@ export const Paths = memoByValue(function Paths({ grid, orders, reports }: Paths
       ))}
       {reports.map(({ i, j, value }) => {
         const route = reportRoute(grid, i, j)
-        const { x, y } = route(1)
-        const head = `M${x - strokeWidth * 1.5} ${y - strokeWidth * 1.5}L${x} ${y}l${strokeWidth * 1.5} ${-strokeWidth * 1.5}`
+        const [{ x }, y] = [route(1), grid.cardY - 5]
+        const head = `V${y}M${x - strokeWidth * 1.5} ${y - strokeWidth * 1.5}L${x} ${y}l${strokeWidth * 1.5} ${-strokeWidth * 1.5}`
         return (
-          <path key={i} className="generals-line" d={pathOf(route) + head} style={{ stroke: hueColor(hueOfOrder(value)) }} />
+          <path
+            key={i}
+            className="generals-line"
+            d={pathOf(route) + head}
+            style={{ stroke: hueColor(hueOfOrder(value)) }}
+          />
         )
       })}
     </g>
@@ -88,17 +93,17 @@ export const Officer = memoByValue(function Officer({ grid, id, role, status, tr
   const room = isCommander ? 300 : grid.step - size * 0.6
   const note = traitor === null ? `loyal ${role}` : isCommander ? 'lying commander' : 'traitor'
   const hasNote = room > 200
-  const [x, y] = [size * 0.36, size * (hasNote ? 0.2 : 0.4)]
+  const [x, y] = [size * 0.4, size * (hasNote ? 0.2 : 0.4)]
   const color = traitor === null ? hueColor(hueOfOrder(does)) : 'var(--ink)'
   return (
     <Server id={id} label={label} status={status}>
       <g transform={`translate(0 ${size / 2})`} opacity={status === 'down' ? 0.35 : 1}>
-        {range(isCommander || room < 200 ? 0 : 3).map((rank) => (
+        {range(isCommander || room < 200 ? 0 : room < 280 ? 2 : 3).map((rank) => (
           <g
             key={rank}
             className="figure"
             style={{ color }}
-            transform={`translate(${-size * (0.52 + rank * 0.27)} ${-size * 0.03}) scale(${((does === 'retreat' ? -1 : 1) * size) / 135} ${size / 135})`}
+            transform={`translate(${-size * (0.62 + rank * 0.27)} ${-size * 0.03}) scale(${((does === 'retreat' ? -1 : 1) * size) / 135} ${size / 135})`}
           >
             <Soldier marches={does === 'attack'} />
           </g>

@@ -17,7 +17,11 @@ export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boo
       <path className="line" strokeWidth={11} d="M-10 -28V-6h-6M10 -28V-6h6" />
       <path d="M-25 -25l4 -45q2 -9 12 -10h18q10 1 12 10l4 45z" />
       <path className="pale" d="M-23.5 -48h47v8h-47zM-6 -50h12v12h-12z" />
-      <path className="line" strokeWidth={9} d={`M-20 -70l-12 16 6 10${isAttack ? 'M20 -70l18 -2 7 -14' : 'M20 -70l12 16 -6 10'}`} />
+      <path
+        className="line"
+        strokeWidth={9}
+        d={`M-20 -70l-12 16 6 10${isAttack ? 'M20 -70l18 -2 7 -14' : 'M20 -70l12 16 -6 10'}`}
+      />
       {isAttack && (
         <g transform="translate(46 -90) rotate(18)">
           <path className="pale" d="M-4.5 -4v-42l4.5 -10 4.5 10v42z" />

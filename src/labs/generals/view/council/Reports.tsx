@@ -30,7 +30,13 @@ export const Reports = memoByValue(function Reports(props: ReportsProps) {
   return (
     <g transform={`translate(${columnX(grid, column)} ${grid.cardY})`} role="img" aria-label={label}>
       {!isRow && <Card x={-width / 2} y={0} width={width} height={height} rx={Math.min(18, width / 5)} />}
-      {isRow ? <Letters {...props} /> : slots === 'tally' ? <Tally width={width} reports={reports} /> : <List {...props} />}
+      {isRow ? (
+        <Letters {...props} />
+      ) : slots === 'tally' ? (
+        <Tally width={width} reports={reports} />
+      ) : (
+        <List {...props} />
+      )}
       <Presence>
         {decided !== null && (
           <Appear x={0} y={height - (isRow ? (isShort ? 4 : 10) : 30)}>

@@ -34,7 +34,7 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   const stacked = count * 28 + 62
   const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.36 ? 'stack' : 'tally'
   const cardHeight = slots === 'row' ? (isShort ? 74 : 106) : slots === 'stack' ? stacked : 118
-  const cardY = height - cardHeight - (isShort ? 30 : 42)
+  const cardY = height - cardHeight - (isShort ? 30 : 50)
   const commanderSize = Math.min(narrow ? 90 : 170, cardY * 0.29)
   const size = Math.min(commanderSize, step * (narrow ? 0.72 : 0.9))
   const commanderY = commanderSize + (isShort ? 8 : 20)
@@ -71,9 +71,5 @@ export function orderRoute(grid: Grid, to: number): Route {
 
 export function reportRoute(grid: Grid, from: number, to: number): Route {
   const start: Point = { x: columnX(grid, from) + Math.sign(to - from) * grid.size * 0.2, y: grid.lieutenantY + 2 }
-  return curved(
-    start,
-    { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - 4 },
-    'y',
-  )
+  return curved(start, { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.step > 200 ? 22 : 10) }, 'y')
 }

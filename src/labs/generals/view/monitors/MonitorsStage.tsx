@@ -30,7 +30,7 @@ export function MonitorsStage(props: LabProps<GeneralsView> & { wall: WallView }
     <Scene
       {...props}
       label="Two datacentres with their monitors and servers"
-      className="generals"
+      className="generals generals-sites"
       plan={planMonitors}
       least={least}
       message={look}
@@ -66,8 +66,14 @@ export function MonitorsStage(props: LabProps<GeneralsView> & { wall: WallView }
 }
 
 /** A report that crosses the cable says who sent it. One within a building is a dot. */
-function lookOf({ from, to, type, payload, arrivesAt, endsAt }: Parameters<LookOf>[0], plan: MonitorsPlan, isCut: boolean) {
-  const isLocal = plan.sites.some(({ monitors, machines }) => [from, to].every((id) => monitors.concat(machines).includes(id)))
+function lookOf(
+  { from, to, type, payload, arrivesAt, endsAt }: Parameters<LookOf>[0],
+  plan: MonitorsPlan,
+  isCut: boolean,
+) {
+  const isLocal = plan.sites.some(({ monitors, machines }) =>
+    [from, to].every((id) => monitors.concat(machines).includes(id)),
+  )
   return {
     text: payload ?? (isLocal || type === 'Heard' || plan.size < 0.5 ? undefined : `${from} is up`),
     hollow: type === 'Heard',
@@ -83,7 +89,15 @@ function isCableCut({ monitors, machines }: WallView, { cuts }: WorldView): bool
 }
 
 /** Reads out the first screen of a building. `tiles` is null if that monitor has crashed. */
-const Operator = memoByValue(function Operator({ site, roof, tiles }: { site: Site; roof: number; tiles: Tiles | null }) {
+const Operator = memoByValue(function Operator({
+  site,
+  roof,
+  tiles,
+}: {
+  site: Site
+  roof: number
+  tiles: Tiles | null
+}) {
   const { room } = useScene()
   const { operator, box, side } = site
   if (tiles === null) return null
@@ -100,15 +114,22 @@ const Operator = memoByValue(function Operator({ site, roof, tiles }: { site: Si
   return (
     <>
       {operator !== null && (
-        <Person {...operator} hue={7} hair={side + 2} facing={side < 0 ? 'left' : 'right'} mood={isWell ? 'happy' : 'worried'} />
+        <Person
+          {...operator}
+          hue={7}
+          hair={side + 2}
+          facing={side < 0 ? 'left' : 'right'}
+          mood={isWell ? 'happy' : 'worried'}
+        />
       )}
-      {box.y - roof > 50 && (
+      {room.narrow && <Bubble to={{ x: box.x + box.width / 2, y: box.y - roof - 4 }} text={text} size={14} />}
+      {operator !== null && (
         <Bubble
-          to={{ x: operator?.x ?? box.x + box.width / 2, y: box.y - roof - 4 }}
-          shift={operator === null ? 0 : side * box.width * 0.1}
-          text={text}
-          size={room.narrow ? 14 : box.y - roof > 70 ? 22 : 17}
-          within={{ x: box.x - 4, y: 2, width: box.width + 40 * Number(!room.narrow) + 8, height: room.height }}
+          to={{ x: operator.x - side * operator.size * 0.24, y: operator.y - operator.size * 0.8 }}
+          side={side < 0 ? 'right' : 'left'}
+          shift={-operator.size * 0.08}
+          text={text.replace(/ (are|is|up or)/, '\n$1')}
+          size={room.width > 1300 ? 20 : room.width > 1000 ? 15 : 14}
         />
       )}
     </>

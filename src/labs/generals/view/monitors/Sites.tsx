@@ -14,13 +14,18 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
   })
   return (
     <g aria-hidden="true">
-      <Country {...{ width, height, size }} horizon={ground - 130 * size} sky="var(--blue-soft)" ground={() => ground} />
+      <Country
+        {...{ width, height, size }}
+        horizon={ground - 130 * size}
+        sky="var(--blue-soft)"
+        ground={() => ground}
+      />
       {!narrow && (
         <>
-          <circle cx={width / 2 + 60 * size} cy={ground - 410 * size} r={54 * size} fill="#f5a23b" opacity={0.14} />
-          <circle cx={width / 2 + 60 * size} cy={ground - 410 * size} r={34 * size} fill="#f5a23b" opacity={0.8} />
-          <Cloud {...at(28, 372, 1.1)} />
-          <Cloud {...at(-76, 322, 0.8)} />
+          <circle cx={width / 2 + 60 * size} cy={ground - 492 * size} r={54 * size} fill="#f5a23b" opacity={0.14} />
+          <circle cx={width / 2 + 60 * size} cy={ground - 492 * size} r={34 * size} fill="#f5a23b" opacity={0.8} />
+          <Cloud {...at(28, 456, 1.1)} />
+          <Cloud {...at(-86, 490, 0.7)} />
           <Tree {...at(-62, -3, 0.8)} />
           <Tree {...at(-26, -8, 1.05)} />
           <Tree {...at(58, -4, 0.7)} />

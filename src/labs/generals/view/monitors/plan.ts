@@ -35,15 +35,15 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
   const half = Math.ceil(machines.length / 2)
   const size = clamp(Math.min(width / 1440, height / 640), 0.4, 1.15)
   const [roof, ground] = [height < 480 ? 28 : narrow ? 32 : 44, height - (narrow ? 44 : 62 * size)]
-  const top = roof + (height < 420 ? 8 : narrow ? 76 : height < 540 ? 62 : 84)
+  const top = roof + (narrow ? 56 : height < 420 ? 8 : 26)
   const wide = narrow ? width / 2 - 30 : Math.min(540, width * 0.345)
   const margin = narrow ? 8 : Math.max(36, (width - 1440) / 2 + 56 * size)
   const spots = new Map<ProcessId, Box>()
   const sites = [-1, 1].map((side): Site => {
     const box = { x: side < 0 ? margin : width - margin - wide, y: top, width: wide, height: ground - top }
-    const exit = { x: side < 0 ? box.x + wide : box.x, y: top + box.height * 0.53 }
+    const exit = { x: side < 0 ? box.x + wide : box.x, y: top + box.height * (narrow ? 0.53 : 0.5) }
     const own = side < 0 ? monitors.slice(0, 1) : monitors.slice(1)
-    const tall = Math.min(150, box.height * 0.36)
+    const tall = Math.min(170, box.height * 0.36, wide * 0.33)
     const hasOperator = !narrow && own.length === 1
     const site = {
       name: side < 0 ? 'West' : 'East',

@@ -131,10 +131,10 @@ function Page({ office, id, lines, split, label }: BookProps & { label: string }
           ({ number, digest }, i) =>
             digest !== null && (
               <Appear key={number} x={width / 2 + 10} y={head + (i + 0.5) * pitch}>
-                <text className="note end" x={17 - width / 2} y={5}>
+                <text className="note end" x={14 - width / 2} y={5}>
                   {number % 100}
                 </text>
-                <Line width={width - 40} height={pitch - 5} digest={digest} isSplit={number === split} />
+                <Line width={width - 38} height={pitch - 5} digest={digest} isSplit={number === split} />
               </Appear>
             ),
         )}

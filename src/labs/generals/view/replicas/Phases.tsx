@@ -3,9 +3,9 @@ import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
-import { textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { pathOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { requestHue, short } from '../../narration/labels.ts'
-import { cellAt, type Office, valueOf } from './plan.ts'
+import { cellAt, type Office, proposalRoute, valueOf } from './plan.ts'
 import type { Progress } from './progress.ts'
 
 /** The heading of each row that has been reached, and a band behind the last. */
@@ -16,7 +16,7 @@ export const Headings = memoByValue(function Headings(props: { office: Office; p
   const headings = [
     ['1. Propose', 'pre-prepare'],
     ['2. Compare', `prepare: ${quorum} must match`],
-    ['3. Confirm', `commit: needs ${quorum} ready`],
+    ['3. Confirm', `commit: ${quorum} must be ready`],
     ['Book', 'last line written'],
   ].slice(0, phase === 2 && !hasBooks ? 4 : phase + 1)
   const [band, margin] = [rows[phase], narrow ? 2 : 24]
@@ -48,6 +48,27 @@ export const Headings = memoByValue(function Headings(props: { office: Office; p
       })}
     </g>
   )
+})
+
+/** An arrow for each pre-prepare that has arrived. */
+export const Proposals = memoByValue(function Proposals(props: {
+  office: Office
+  from: string
+  to: readonly Pick<Progress, 'id' | 'told'>[]
+}) {
+  const { office, from, to } = props
+  return to.map(({ id, told }) => {
+    if (id === from || told === '') return null
+    const route = proposalRoute(office, from, id)
+    const [tip, before] = [route(1), route(0.95)]
+    const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
+    return (
+      <g key={id} className="generals-line" strokeWidth={3} style={{ stroke: hueColor(requestHue(told)) }}>
+        <path d={pathOf(route, 0, 1, 40)} />
+        <path d="M-9 -7 0 0 -9 7" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
+      </g>
+    )
+  })
 })
 
 interface CellProps {
@@ -85,7 +106,7 @@ export const Column = memoByValue(function Column(props: CellProps & { phase: nu
         {told !== '' && isStuck && (
           <Appear key="stuck" {...cellAt(office, id, 2)}>
             <text className="title mid" y={6} style={{ fill: 'var(--dim)', fontSize: office.step > 220 ? 17 : 14 }}>
-              {executed === null ? 'not ready: waits' : 'never ready: copied'}
+              {executed === null ? 'not ready: waits' : 'copied from the others'}
             </text>
           </Appear>
         )}
@@ -106,7 +127,12 @@ function Told({ office, of: { told, isFooled, isLoyal } }: CellProps) {
     <>
       <Chip {...size} digest={told} />
       {isFooled && isLoyal && office.step > 195 && (
-        <text className="title" x={size.width / 2 + 8} y={6} style={{ fill: 'var(--bad)' }}>
+        <text
+          className="title"
+          x={size.width / 2 + 8}
+          y={6}
+          style={{ fill: 'var(--bad)', fontSize: office.step > 240 ? 19 : 14 }}
+        >
           a lie
         </text>
       )}

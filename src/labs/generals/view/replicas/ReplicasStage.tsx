@@ -8,7 +8,7 @@ import { short } from '../../narration/labels.ts'
 import type { GeneralsView, LogView, PersonView } from '../../view-model/view-types.ts'
 import { clientName, describe, personOf } from '../describe.ts'
 import { Book, Clerk, Counter } from './Counter.tsx'
-import { Column, Headings } from './Phases.tsx'
+import { Column, Headings, Proposals } from './Phases.tsx'
 import { figureX, lookOf, type Office, planReplicas, ROW_OF } from './plan.ts'
 import { focusOf, phaseOf, type Progress, progressOf, type Remark, remarksOf } from './progress.ts'
 
@@ -23,6 +23,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const all = progressOf(view, log, focus?.cells ?? [])
   const landing = world.flights.filter(({ sentAt }) => sentAt <= at).map(({ type }) => ROW_OF[type] ?? -1)
   const phase = Math.max(phaseOf(all), ...landing)
+  const primary = log.replicas.find(({ leads }) => leads)
   const remarks = remarksOf(all, log, focus?.number ?? 1, phase).filter(({ id }) => personOf(view, id)?.status === 'up')
   return (
     <Scene
@@ -37,6 +38,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
         <>
           <Counter office={office} />
           <Headings office={office} phase={phase} quorum={quorum} />
+          {phase === 0 && primary !== undefined && <Proposals office={office} from={primary.id} to={all} />}
         </>
       )}
     >
@@ -73,9 +75,14 @@ function moodOf(progress: Progress | undefined, quorum: number): 'calm' | 'happy
 
 const linesOf = ({ numbers, split }: LogView, replica: number) =>
   numbers
-    .filter(({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= (split?.number ?? number))
+    .filter(
+      ({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= (split?.number ?? number),
+    )
     .slice(-3)
-    .map(({ number, cells }) => ({ number, digest: cells[replica]?.state === 'executed' ? cells[replica].digest : null }))
+    .map(({ number, cells }) => ({
+      number,
+      digest: cells[replica]?.state === 'executed' ? cells[replica].digest : null,
+    }))
 
 const fontOf = ({ narrow, counterY, step }: Office): number => (narrow || counterY < 240 ? 14 : step > 240 ? 18 : 16)
 
@@ -124,14 +131,16 @@ function wishOf(digest: string | null, space: string): string {
 const Remarks = memoByValue(function Remarks({ office, remarks }: { office: Office; remarks: readonly Remark[] }) {
   const { counterY, size, left, width, height, step, hasBooks, narrow } = office
   if (narrow && counterY < 240) return null
-  return remarks.slice(0, hasBooks ? 2 : 1).map(({ id, text, bad }) => (
-    <Bubble
-      key={id}
-      to={{ x: figureX(office, id), y: counterY - size * (narrow ? 1.02 : 1.16) }}
-      shift={hasBooks ? step * 0.25 : 0}
-      size={fontOf(office)}
-      within={{ x: left, y: 2, width: width - left - 8, height }}
-      {...{ text, bad }}
-    />
-  ))
+  return remarks
+    .slice(0, hasBooks ? 2 : 1)
+    .map(({ id, text, bad }) => (
+      <Bubble
+        key={id}
+        to={{ x: figureX(office, id), y: counterY - size * (narrow ? 1.02 : 1.16) }}
+        shift={hasBooks ? step * 0.25 : 0}
+        size={fontOf(office)}
+        within={{ x: left, y: 2, width: width - left - 8, height }}
+        {...{ text, bad }}
+      />
+    ))
 })

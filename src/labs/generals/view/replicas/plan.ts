@@ -4,7 +4,7 @@ import { hueInk } from '../../../../ui/hue.ts'
 import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
-import { bent, curved, type Plan, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { bent, curved, type Plan, type Room, type Route, type Spot } from '../../../../ui/stage/scene/plan.ts'
 
 /** The replicas stand behind a counter, each with its log. Below the counter is a row for each phase. */
 export interface Office extends Room {
@@ -37,7 +37,8 @@ export function planReplicas(room: Room, processes: readonly Standing[]): Replic
   const hasBooks = step >= 160
   const pitch = narrow ? clamp(height * 0.115, 52, 66) : clamp(height * (hasBooks ? 0.14 : 0.1), 42, 92)
   const heights = hasBooks ? [Math.max(42, pitch * 0.74), pitch, pitch] : [pitch, pitch, pitch, pitch]
-  const topOf = (row: number) => height - 6 - heights.slice(row).reduce((sum, one) => sum + one, 0)
+  const topOf = (row: number) =>
+    height - (height > 560 ? 18 : 6) - heights.slice(row).reduce((sum, one) => sum + one, 0)
   const rows = heights.map((tall, row) => ({ top: topOf(row), height: tall }))
   const counterHeight = narrow || height < 480 ? 36 : 54
   const counterY = topOf(0) - counterHeight - 8
@@ -67,6 +68,18 @@ export function cellAt(office: Office, id: ProcessId, row: number): Point {
   return { x: columnX(office, id), y: top + (height + (office.narrow ? HEADING : 0)) / 2 }
 }
 
+/** A pre-prepare swings below the first row, from the primary's place to a backup's. */
+export function proposalRoute(office: Office, from: ProcessId, to: ProcessId): Route {
+  const [a, b] = [cellAt(office, from, 0), cellAt(office, to, 0)]
+  const { top = 0, height = 0 } = office.rows[1] ?? {}
+  const far = Math.abs(b.x - a.x) / (office.step * (office.ids.length - 1))
+  const start = a.x + Math.sign(b.x - a.x) * office.step * 0.2 * (0.66 - far)
+  return (t) => ({
+    x: start + ((b.x - start) * (1 - Math.cos(Math.PI * t))) / 2,
+    y: top - 4 + height * (0.2 + 1.2 * far) * Math.sin(Math.PI * t),
+  })
+}
+
 /** The row in which a message lands. */
 export const ROW_OF: Readonly<Record<string, number>> = { PrePrepare: 0, Prepare: 1, Commit: 2 }
 
@@ -78,7 +91,7 @@ export function lookOf({ type, from, to, payload, hue }: Flying, plan: Plan): Lo
   const { office, spots } = plan as ReplicasPlan
   const [row, text, ink] = [ROW_OF[type], payload ?? undefined, hueInk(hue)]
   const [a = { x: 0, y: 0 }, b = a] = [spots.get(from), spots.get(to)]
-  if (row === 0) return { text, ink, route: bent(a, cellAt(office, to, 0), a.x < b.x ? 0.1 : -0.1) }
+  if (row === 0) return { text, ink, route: proposalRoute(office, from, to) }
   if (row !== undefined) {
     const route = curved(cellAt(office, from, row - 1), cellAt(office, to, row), 'y')
     return { text: row === 1 ? valueOf(text ?? '') : 'ready', ink, route }

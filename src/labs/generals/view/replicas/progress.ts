@@ -1,7 +1,8 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { short } from '../../narration/labels.ts'
 import type { CellView, GeneralsView, LogView } from '../../view-model/view-types.ts'
-import { personOf } from '../describe.ts'
+import { clientName, personOf } from '../describe.ts'
+import { valueOf } from './plan.ts'
 
 /** How far one replica has got with one sequence number. Requests are given by their digests. */
 export interface Progress {
@@ -90,7 +91,10 @@ export function remarksOf(all: readonly Progress[], log: LogView, number: number
   const remarks: Remark[] = []
   if (backup?.told) remarks.push({ id: backup.id, text: thoughtOf(backup, primary.id, quorum) })
   if (fooled !== undefined && !primary.isLoyal)
-    remarks.push({ id: primary.id, text: `I lied to ${fooled.id}:\nI said ${short(fooled.told)}.` })
+    remarks.push({
+      id: primary.id,
+      text: `I told ${fooled.id} “${valueOf(short(fooled.told))}”, but\n${clientName(primary.told.split(':')[0] ?? '')} asked for “${valueOf(short(primary.told))}”.`,
+    })
   else if (phase === 0) remarks.push({ id: primary.id, text: `Everyone: line ${number} is\n${short(primary.told)}.` })
   return remarks
 }
