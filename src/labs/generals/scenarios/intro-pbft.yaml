@@ -20,7 +20,7 @@ script:
     next: Let them compare
   - at: 63500us
     title: Every clerk tells the others what it heard. All four heard $5.
-    say: Three matching reports make a clerk ready. But it must not write alone: are the others ready too?
+    say: "Three matching reports make a clerk ready. But it must not write alone: are the others ready too?"
     pause: true
     next: Let them confirm
   - when: first succeeded

@@ -1,3 +1,4 @@
+import { range } from 'd3'
 import { hueInk } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
@@ -6,6 +7,7 @@ import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import type { Value } from '../../protocol/config.ts'
 import type { CouncilView, GeneralsView, LieutenantView, PersonView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import { Field, Officer, Paths } from './Field.tsx'
@@ -30,10 +32,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   })
   const j = focusOf(lieutenants, orders, selected)
   const focus = council.lieutenants[j]
-  const reports = lieutenants.flatMap(({ id }, i) => {
-    const value = council.told.find(({ from, to }) => from === id && to === focus?.id)?.value
-    return value === undefined ? [] : [{ i, j, value }]
-  })
+  const reports = reportsTo(council, j)
   const thought = focus === undefined || isSigned || lieutenants[j]?.status !== 'up' ? null : thoughtOf(focus)
   return (
     <Scene
@@ -61,17 +60,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
               label={describe(view, id)}
             />
           ))}
-          {commander.traitor === null &&
-            lieutenants.map(({ id }, i) => (
-              <g key={id} transform={`translate(${columnX(grid, i)} ${grid.orderY})`}>
-                <Word
-                  width={Math.min(104, grid.step - 6)}
-                  height={grid.isShort ? 28 : 38}
-                  value={orders[i] ?? null}
-                  text={orders[i]?.slice(0, grid.step > 70 ? 9 : 1) ?? ''}
-                />
-              </g>
-            ))}
+          {commander.traitor === null && <Orders grid={grid} orders={orders} />}
           {council.lieutenants.map(
             (of, i) =>
               lieutenants[i]?.traitor === null && (
@@ -94,6 +83,20 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   )
 }
 
+/** A loyal commander's orders, on their paths. */
+function Orders({ grid, orders }: { grid: Grid; orders: readonly (Value | null)[] }) {
+  return range(grid.count).map((i) => (
+    <g key={i} transform={`translate(${columnX(grid, i)} ${grid.orderY})`}>
+      <Word
+        width={Math.min(104, grid.step - 6)}
+        height={grid.isShort ? 28 : 38}
+        value={orders[i] ?? null}
+        text={orders[i]?.slice(0, grid.step > 70 ? 9 : 1) ?? ''}
+      />
+    </g>
+  ))
+}
+
 /** The column whose reports get arrows: the selected lieutenant's, or that of one with an order of its own. */
 function focusOf(
   lieutenants: readonly PersonView[],
@@ -104,6 +107,12 @@ function focusOf(
   const isAlone = (i: number) => orders.filter((order) => order === orders[i]).length === 1
   return loyal.find((i) => lieutenants[i]?.id === selected) ?? loyal.find(isAlone) ?? loyal[0] ?? -1
 }
+
+const reportsTo = ({ lieutenants, told }: CouncilView, j: number) =>
+  lieutenants.flatMap(({ id }, i) => {
+    const value = told.find(({ from, to }) => from === id && to === lieutenants[j]?.id)?.value
+    return value === undefined ? [] : [{ i, j, value }]
+  })
 
 function thoughtOf({ reports, decided }: LieutenantView): string | null {
   const own = reports.find(({ from }) => from === 'C')?.value ?? null
