@@ -14,11 +14,11 @@ test('one more acknowledgement leaves an army alone as well', async ({ lab, page
   await lab.open('?lab=generals')
   await lab.seek(400)
   expect([await standing(lab, 'A1'), await standing(lab, 'A2')]).toEqual(['stays', 'attacks'])
-  await page.getByRole('button', { name: 'Messages: one more' }).first().click()
+  await page.getByRole('button', { name: 'Add a third message' }).click()
   await expect.poll(async () => (await viewOf(lab)).armies?.words).toBe(3)
   await lab.seek(500)
   expect([await standing(lab, 'A1'), await standing(lab, 'A2')]).toEqual(['attacks', 'stays'])
-  await expect(lab.caption).toContainText('Message 3 of 3 was captured, so at dawn A1 attacks alone')
+  await expect(lab.caption).toContainText('3 messages fail too: the last is captured, and A1 attacks alone')
   await lab.inspect('Who knows what')
   await expect(page.locator('.strip-row[data-alone]')).toHaveText(/A1 attacks alone/)
   await expect(page.getByText(/up to 16 messengers.*8 patterns.*alone in 1 of them/)).toBeVisible()
@@ -35,10 +35,17 @@ test('a user plays the traitor by keyboard: what it says to whom, and a message 
   await page.keyboard.press('Enter')
   await page.getByRole('menuitem', { name: 'Say “retreat” instead' }).press('Enter')
   await expect.poll(async () => (await lab.state()).commands.length).toBe(1)
-  await lab.seek(139)
+  await lab.seek(179)
   expect((await viewOf(lab)).council?.told).toContainEqual({ from: 'C', to: 'L1', value: 'retreat' })
   await lab.inspect('Who knows what')
   await expect(page.getByRole('row', { name: 'C differs retreat attack attack' })).toBeVisible()
+})
+
+test('a second traitor splits four generals', async ({ lab, page }) => {
+  await lab.open('?scenario=generals/intro-byzantine')
+  await lab.playScene()
+  await page.getByRole('button', { name: 'Add a second traitor' }).click()
+  await expect(lab.caption).toContainText('2 traitors split the army: L1 attacks, while L2 retreats')
 })
 
 test('the words of a loyal general cannot be changed, and the menu says why', async ({ lab, page }) => {
@@ -68,14 +75,14 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
   await expect(task.getByText('Not solved yet')).toBeVisible()
 
   await lab.open('?scenario=generals/together-for-certain')
-  await page.getByRole('button', { name: 'Messages: one more' }).first().click()
+  await page.getByRole('button', { name: 'Add a third message' }).click()
   await expect.poll(async () => (await viewOf(lab)).armies?.words).toBe(3)
   await expect(task.getByText('Both armies attack, and the enemy knows the plan')).toBeVisible()
 })
 
 test('the monitors disagree across a cut, and agree again when it is healed', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
-  await lab.seek(300)
+  await lab.playScene()
   await expect(page.locator('.generals-tile[data-verdict="down"]')).toHaveCount(4)
   await page.getByRole('button', { name: /^Heal the cut/ }).press('Enter')
   await lab.advance(500)
@@ -84,7 +91,7 @@ test('the monitors disagree across a cut, and agree again when it is healed', as
 
 test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
-  await lab.seek(300)
+  await lab.playScene()
   const screen = page.locator('[data-server="m1"]')
   const before = await screen.textContent()
   await page.getByRole('button', { name: 'Crash East instead' }).click()
@@ -95,9 +102,13 @@ test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page 
 
 test('PBFT survives one lying replica, and a second one splits the loyal ones', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-pbft')
-  await lab.seek(120)
+  await lab.playScene()
   await page.getByRole('button', { name: 'Let r0 lie' }).click()
-  await lab.until('r1 has executed 3 requests and r2 has executed 3 requests and r3 has executed 3 requests')
+  await lab.until('r1 has executed 2 requests and r2 has executed 2 requests and r3 has executed 2 requests')
+  await expect(page.getByRole('img', { name: /^r2 was told price = \$5, and has 2 matching/ })).toContainText(
+    'only 2 match',
+  )
+  await expect(page.getByRole('img', { name: 'r2 has executed price = $5, price = $10' })).toBeVisible()
   await lab.advance(50)
   expect((await viewOf(lab)).log?.split).toBeNull()
   await page.getByRole('button', { name: 'Let r1 lie' }).click()

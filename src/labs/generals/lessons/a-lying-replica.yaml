@@ -20,20 +20,20 @@ setup:
 steps:
   - title: Four replicas
     words: |
-      In Practical Byzantine Fault Tolerance (PBFT), four **replicas** must execute the same requests in the same order. The **primary**, r0, gives each request a number. Unlike in Raft, any replica may be a **traitor**, even the primary.
+      In Practical Byzantine Fault Tolerance (PBFT), four **replicas** must write the same requests in their books, in the same order. The **primary**, r0, gives each request a line number. Unlike in Raft, any replica may be a **traitor**, even the primary.
     notes: |
       Ask how many replicas Raft needs to survive one crash: three. Here it will be four for one liar.
     highlight: [r0]
     speed: 0.03
-    offer: Let c1 write x = 1
+    offer: Let Ada write x = 1
     do: { write: x = 1, client: c1, as: first }
 
   - delay: 50ms
     title: They tell each other
     words: |
-      Pre-prepare: r0 said that number 1 is `x = 1`. Prepare: now the other replicas tell everybody what they heard. Each report is a dot. With three that match, a **quorum**, the request is **prepared**.
+      Pre-prepare: r0 said that number 1 is `x = 1`. Prepare: now the other replicas tell everybody what they heard. With three reports that match, a **quorum**, the request is **prepared**.
     notes: |
-      Point at the marks between the backups. Ask what r2 would see if r0 had told it something else: no quorum.
+      Point at the messages between the first two rows. Ask what r2 would see if r0 had told it something else: no quorum.
     highlight: [message Prepare]
     speed: 0.03
     questions:
@@ -44,7 +44,7 @@ steps:
   - delay: 15ms
     title: And once more
     words: |
-      Commit: each replica announces that it has seen a **quorum**. With three such messages the request is **committed** and executed. Even a new primary will then hear of it.
+      Commit: each replica that has seen a **quorum** says “ready”. With three such messages the request is **committed** and executed. Even a new primary will then hear of it.
     notes: |
       This is the third phase, and the question everybody asks. The scenario *Why PBFT needs a third phase* leaves it out.
     highlight: [message Commit]
@@ -53,7 +53,7 @@ steps:
   - when: first succeeded
     title: Now the primary lies
     words: |
-      c1 trusts two matching replies, because one must be from a loyal replica. Next, r0 turns **traitor**: it will give number 2 to two different requests.
+      Ada trusts two matching replies, because one must be from a loyal replica. Next, r0 turns **traitor**: it will give number 2 to two different requests.
     notes: |
       Let somebody say what could go wrong: r1 and r2 could end up with different stores for ever.
     highlight: [r0]
@@ -69,9 +69,9 @@ steps:
     delay: 5ms
     title: It does not matter
     words: |
-      The lie failed. Under *Executed*, r1, r2 and r3 have the same requests in the same order. r2 was told otherwise, found no **quorum**, and fetched the agreed requests.
+      The lie failed. The books of r1, r2 and r3 have the same requests in the same order. r2 was told otherwise, found no **quorum**, and fetched the agreed requests.
     notes: |
-      Point at the log: r2 was told another story and has caught up. Ask for the rule: 3f + 1 replicas for f liars.
+      Point at the books: r2 was told another story and has caught up. Ask for the rule: 3f + 1 replicas for f liars.
     highlight: [r2]
     speed: 0.05
     offer: Make r1 a traitor, too
@@ -85,7 +85,7 @@ steps:
     delay: 22ms
     title: One traitor too many
     words: |
-      r2 and r3 are loyal, but executed different requests at one number: see the two colours. Four **replicas** withstand one **traitor**. Two traitors would take seven.
+      r2 and r3 are loyal, but executed different requests at one number: see the red crosses in their books. Four **replicas** withstand one **traitor**. Two traitors would take seven.
     notes: |
       Point at the number with the red cross. Ask how many replicas would withstand two: seven.
     highlight: [r2, r3]

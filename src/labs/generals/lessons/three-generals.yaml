@@ -44,7 +44,7 @@ steps:
   - delay: 40ms
     title: Two reports
     words: |
-      L1’s card has two reports: *attack* from C, and *retreat* from L2. One of them is a **traitor**. L1 follows the majority, and a tie means retreat.
+      L1 holds two letters: *attack* from C, and *retreat* from L2. One of them is a **traitor**. L1 follows the majority, and a tie means retreat.
     notes: |
       Let the room be L1: whom do they believe, and what if they are wrong?
     highlight: [L1]
@@ -65,7 +65,7 @@ steps:
   - when: L1 decides to retreat
     title: A loyal commander is not obeyed
     words: |
-      Should L1 always trust C? Then a **traitor** C could tell L1 *attack* and L2 *retreat*. L1’s card would look exactly the same. With three generals, every rule fails in one case.
+      Should L1 always trust C? Then a **traitor** C could tell L1 *attack* and L2 *retreat*. L1’s letters would look exactly the same. With three generals, every rule fails in one case.
     notes: |
       Under Inspect, “Who knows what” lets each of the two lie in turn, and adds the fourth general.
     highlight: [L1]
@@ -73,7 +73,7 @@ steps:
   - delay: 1ms
     title: A fourth general
     words: |
-      A fourth general adds a third report to each card, so two true reports outvote one lie. In general, m **traitors** take 3m + 1 generals. See *Four generals and one liar*.
+      A fourth general gives each lieutenant a third letter, so two true reports outvote one lie. In general, m **traitors** take 3m + 1 generals. See *Four generals and one liar*.
     notes: |
       Ask how many generals two traitors take: seven.
   - delay: 1ms

@@ -24,12 +24,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   const { view, council, selected } = props
   const [commander, ...lieutenants] = view.people as readonly [PersonView, ...PersonView[]]
   const isSigned = view.problem === 'signed'
-  const orders = lieutenants.map(({ id }, i) => {
-    const hasArrived = isSigned
-      ? council.lieutenants[i]?.reports.length !== 0
-      : council.told.some(({ from, to }) => from === commander.id && to === id)
-    return hasArrived ? wordOf(props, commander, id) : null
-  })
+  const orders = ordersOf(props, council, commander)
   const j = focusOf(lieutenants, orders, selected)
   const focus = council.lieutenants[j]
   const reports = reportsTo(council, j)
@@ -82,6 +77,16 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
     </Scene>
   )
 }
+
+/** The commander's order to each lieutenant, once it has arrived. */
+const ordersOf = (props: LabProps<GeneralsView>, { lieutenants, told }: CouncilView, commander: PersonView) =>
+  lieutenants.map(({ id, reports }) => {
+    const hasArrived =
+      props.view.problem === 'signed'
+        ? reports.length > 0
+        : told.some(({ from, to }) => from === commander.id && to === id)
+    return hasArrived ? wordOf(props, commander, id) : null
+  })
 
 /** A loyal commander's orders, on their paths. */
 function Orders({ grid, orders }: { grid: Grid; orders: readonly (Value | null)[] }) {

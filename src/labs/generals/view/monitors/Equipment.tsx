@@ -58,7 +58,7 @@ function Tile({ id, verdict, width, height }: Tiles[number] & Size) {
         {isLow ? id + SIGNS[verdict] : id}
       </text>
       {!isLow && (
-        <text className="title mid" y={isLarge ? 23 : 15} style={{ fontSize: isLarge ? 17 : 14 }}>
+        <text className="title mid" y={isLarge ? 23 : 15} style={{ fontSize: isLarge ? 16 : 14 }}>
           {SIGNS[verdict]} {width > 54 ? verdict : ''}
         </text>
       )}
