@@ -17,6 +17,7 @@ script:
     say: These heartbeats are all that a monitor knows. After 150 ms of silence, it shows “down”.
     pause: true
     next: Cut the cable
+    why: "A monitor cannot look inside a server. Each server sends it a short message every 50 ms, called a heartbeat. If none comes for 150 ms, the timeout, the monitor marks the server as down.\nHeartbeats from the other building must cross the cable."
   - at: 141ms
     title: The cable snaps, and heartbeats no longer get across.
     say: Nobody tells the monitors. They only notice the silence.
@@ -26,6 +27,7 @@ script:
     say: "Try this: mend the cable and crash East instead. Does the West’s screen change?"
     pause: true
     button: Crash East instead
+    why: "Heartbeats still arrive within each building, but none crosses the cable. So each monitor times out on the two far servers. Nobody lies and nothing has crashed, yet the monitors contradict each other.\nA cut like this is called a network partition."
 answers:
   - after: { crash: m2 }
     also: [{ crash: s3 }, { crash: s4 }, { heal: all }]
@@ -33,6 +35,7 @@ answers:
     delay: 100ms
     title: "No: East has really crashed, and the West’s screen is exactly the same."
     say: A cut cable and a crash both sound like silence. A monitor can only suspect, never know.
+    why: "In both cases, the same thing reaches the West: nothing. Waiting longer does not help, because a cut can last as long as a crash.\nSo a failure detector can be wrong. Real systems must stay safe even if a server that they believe to be down is still running."
 expect:
   - the monitors differ about s1 and the monitors differ about s4
   - always no violation
