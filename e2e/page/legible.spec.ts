@@ -26,6 +26,25 @@ for (const name of labsOnPage) {
   })
 }
 
+for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios'))) {
+  if (!/\bbutton: /.test(readFileSync(path, 'utf8'))) continue
+  test(`each control that ${id} suggests is there, and its result is legible`, async ({ lab, page }) => {
+    test.slow()
+    await lab.open(`?scenario=${id}`)
+    await lab.playScene({ speed: 1 })
+    const findings: string[] = []
+    const progress = page.locator('.scene-progress')
+    for (let turn = 1; turn <= 5 && (await progress.getAttribute('data-suggests')) !== null; turn++) {
+      const before = await lab.caption.innerText()
+      await page.locator('[data-suggested]').click()
+      await expect(lab.caption).not.toHaveText(before, { useInnerText: true })
+      await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible({ timeout: 30_000 })
+      findings.push(...(await illegible(page, `action ${turn}`)))
+    }
+    expect(findings).toEqual([])
+  })
+}
+
 const COMPARISONS = join(import.meta.dirname, '../../src/comparisons')
 const lessons = [
   ...labsOnPage.flatMap((name) => builtIn(name, 'lessons').map(({ id }) => id)),

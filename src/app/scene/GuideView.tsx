@@ -27,7 +27,11 @@ export function GuideView({ phase, stops, reached, isAtStop, label, playing, onP
   }
   return (
     <>
-      <span className="scene-progress" data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}>
+      <span
+        className="scene-progress"
+        data-suggests={phase === 'turn' ? label : undefined}
+        data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}
+      >
         {stops > 1 && phase !== 'free' && (
           <span role="img" aria-label={`Part ${Math.max(1, reached)} of ${stops}`}>
             {Array.from({ length: stops }, (_, stop) => (

@@ -3,6 +3,7 @@ format: 1
 lab: chain
 title: A double spend
 about: n6 pays the merchant, and secretly mines a branch in which it pays itself.
+question: How many confirmations make a payment safe?
 topic: attacks
 seed: 6
 fixedSeed: true
@@ -22,5 +23,6 @@ answers:
     when: n6 is up
     title: "Not against 30 %: six confirmations still leave the attacker a chance of 9 %."
     say: Against 10 % of the power they leave 0.01 %. Against half, no number is enough. Press Double spend to try its luck.
+    button: Double spend
 expect: [the merchant lost a payment and payment n6p1 lost 3 confirmations and not n1 has 5 blocks within 60s]
 until: 70s

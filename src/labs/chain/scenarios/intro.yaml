@@ -3,6 +3,7 @@ format: 1
 lab: chain
 title: A chain of hashes
 about: Miners search nonces with real SHA-256. Then a payment in an old block is changed, and every later block breaks.
+question: Why is an old payment so hard to change?
 topic: proof of work
 seed: 12
 fixedSeed: true

@@ -3,6 +3,7 @@ format: 1
 lab: dataflow
 title: Fast and right
 about: A stream gives a fresh answer, and a batch job over the whole log replaces it with an exact one.
+question: Can a count be both fresh and exact?
 topic: Lambda
 seed: 1
 fixedSeed: true

@@ -3,6 +3,7 @@ format: 1
 lab: dataflow
 title: Spark remembers the recipe
 about: Spark computes nothing before an action, and keeps the lineage of each partition.
+question: How does Spark recover lost data without copies?
 topic: Spark
 seed: 1
 speed: 0.8

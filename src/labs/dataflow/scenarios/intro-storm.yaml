@@ -3,6 +3,7 @@ format: 1
 lab: dataflow
 title: A tuple goes missing
 about: Storm counts each line as it arrives, and replays a line if one of its words is lost.
+question: What happens when a stream loses one word?
 topic: Storm
 seed: 1
 fixedSeed: true
@@ -20,6 +21,7 @@ answers:
     when: 48 lines are done
     title: "“nevermore” is counted twice, so Storm’s count is too high."
     say: "The acker cannot tell which word was lost, so the whole line is replayed. Try this: choose Exactly once."
+    button: Exactly once
 expect:
   - 48 lines are done and the count of nevermore is 2
   - always no violation

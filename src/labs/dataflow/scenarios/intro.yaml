@@ -3,6 +3,7 @@ format: 1
 lab: dataflow
 title: Counting a poem with MapReduce
 about: Six workers count the words of Poe’s “The Raven”.
+question: How do six machines count the words of one poem?
 topic: MapReduce
 seed: 1
 speed: 0.8

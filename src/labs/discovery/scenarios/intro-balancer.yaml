@@ -3,6 +3,7 @@ format: 1
 lab: discovery
 title: A load balancer
 about: "Callers know only a load balancer, which checks the instances itself."
+question: Can one fixed address hide every change?
 seed: 14
 speed: 1.2
 fixedSeed: true

@@ -3,6 +3,7 @@ format: 1
 lab: discovery
 title: Addresses in a file
 about: "A file is rewritten every 30 minutes, so a dead address stays in it for up to that long."
+question: Is a file of addresses fresh enough?
 seed: 35
 speed: 0.8
 fixedSeed: true

@@ -3,6 +3,7 @@ format: 1
 lab: discovery
 title: A cached DNS answer
 about: "DNS drops a dead instance quickly, but callers keep their cached answer until its TTL ends."
+question: How long does a caller remember a dead address?
 seed: 1400
 speed: 0.9
 fixedSeed: true

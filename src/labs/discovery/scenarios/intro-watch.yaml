@@ -3,6 +3,7 @@ format: 1
 lab: discovery
 title: A registry tells its watchers
 about: "A health check fails, the catalogue changes, and blocking queries bring the news to every caller at once."
+question: What if a registry tells callers of every change?
 seed: 25
 speed: 0.8
 fixedSeed: true

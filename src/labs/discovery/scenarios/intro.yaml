@@ -3,6 +3,7 @@ format: 1
 lab: discovery
 title: Addresses in the code
 about: "An instance dies, and callers with hard-coded addresses call it forever."
+question: How does a caller know where a service runs?
 seed: 1
 speed: 0.7
 fixedSeed: true

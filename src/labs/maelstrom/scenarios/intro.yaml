@@ -3,6 +3,7 @@ format: 1
 lab: maelstrom
 title: A stale read from seq-kv
 about: Two nodes keep a counter in seq-kv. Their lines are written out here; a recording holds those of real programs.
+question: Can a key-value service answer from the past?
 topic: basics
 seed: 1
 fixedSeed: true

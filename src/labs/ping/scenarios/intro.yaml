@@ -3,6 +3,7 @@ format: 1
 lab: ping
 title: Are you there?
 about: Each server pings the next one and counts the answers.
+question: How does one server know that another is alive?
 topic: basics
 seed: 1
 servers: 3

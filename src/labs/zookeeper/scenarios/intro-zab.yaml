@@ -5,6 +5,7 @@ title: A leader orders the writes
 topic: Zab
 seed: 1
 about: Three servers elect a leader, agree on an epoch, and commit a write once two of them have it on disk.
+question: Does a write survive the loss of its leader?
 speed: 0.15
 setup: { config: { topic: zab, clients: 1 } }
 script:

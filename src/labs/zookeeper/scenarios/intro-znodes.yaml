@@ -5,6 +5,7 @@ title: A tree on three servers
 topic: znodes
 seed: 1
 about: Every server holds the whole tree. A write reaches them at different times, and a read asks only one.
+question: Can a read from ZooKeeper return old data?
 speed: 0.25
 setup: { config: { topic: znodes } }
 script:

@@ -5,6 +5,7 @@ title: A lock passes on
 topic: locks
 seed: 1
 about: Three workers queue for a lock. The holder crashes, its session expires, and a watch wakes the next worker.
+question: How does a lock pass on when its holder dies?
 speed: 2
 script:
   - { at: 0s, title: Three workers ask ZooKeeper for the same lock., say: "Each creates a numbered znode, a tiny file. The lowest number holds the lock." }
