@@ -142,7 +142,7 @@ export interface LeaderClientOptions<T extends LabTypes, State> extends Exchange
   redirected?(attempt: Attempt<T['operation']>, leader: ProcessId | null): T['outcome'] | null
   onAnswer?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome']): void
   /** Called for every outcome, timeouts included. */
-  onEnd?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome']): void
+  onEnd?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome'], env: Env<T>): void
   onRedirect?(attempt: Attempt<T['operation']>, leader: ProcessId | null, env: Env<T>): void
   onRetry?(attempt: Attempt<T['operation']>, to: ProcessId, env: Env<T>): void
 }
@@ -232,7 +232,7 @@ function complete<T extends LabTypes, State extends LeaderClientState<T['operati
   env: Env<T>,
 ): void {
   self.current = null
-  options.onEnd?.(self, attempt, outcome)
+  options.onEnd?.(self, attempt, outcome, env)
   env.cancelTimer(options.timers.retry)
   env.cancelTimer(options.timers.deadline)
   env.complete(attempt.id, outcome)

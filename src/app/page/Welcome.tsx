@@ -8,7 +8,7 @@ import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import './welcome.css'
 
-/** A first visit: what the site is, and one action on the Raft cluster beside it. */
+/** A first visit: what the site is, and one action on the Raft cluster below it. */
 export function Welcome() {
   const leader = useStore((s) => (s.frame?.view as { leader?: ProcessId | null } | undefined)?.leader ?? null)
   const course = useCourse(true)
@@ -24,11 +24,11 @@ export function Welcome() {
     <section className="welcome" aria-label="Welcome">
       <h2>
         Distributed systems <br />
-        you can break
+        you can <em>break</em>
       </h2>
       <p className="welcome-lead">
-        Real algorithms, running in your browser. <br />
-        Crash a server and see what happens.
+        These five servers run Raft, a real algorithm, in your browser. <br />
+        Crash one and see what happens.
       </p>
       <div className="welcome-actions">
         <Tool

@@ -2,12 +2,15 @@ import * as v from 'valibot'
 import { TOOLS, type Tool } from '../scenario/challenge.ts'
 import { MOST_EXPECTATIONS, MOST_PARTS } from '../scenario/limits.ts'
 import {
+  button,
   commands,
   course,
   difficulty,
   duration,
   fields,
+  heading,
   list,
+  next,
   recap,
   seed,
   setup,
@@ -34,6 +37,8 @@ const part = fields({
   title: v.optional(text),
   say: v.optional(text),
   pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses here, unless the user has acted.'))),
+  next: v.optional(next),
+  button: v.optional(button),
   do: v.optional(commands),
 })
 
@@ -82,6 +87,7 @@ export const sidesSchema = fields({
   $schema: v.optional(v.string()),
   format: v.literal(1, 'expected 1'),
   title: v.pipe(text, v.nonEmpty('expected a title')),
+  question: v.optional(heading),
   about: v.optional(text),
   topic: v.optional(text),
   course: v.optional(course),

@@ -27,6 +27,7 @@ import { workload } from './scripting/workload.ts'
 import type { Raft } from './types.ts'
 import { lane } from './view-model/lane.ts'
 import { observe } from './view-model/observe.ts'
+import { termHue } from './view-model/term-hue.ts'
 import { upgradePredicates, upgradeSettings, upgradeVerbs } from './wire/scripting.ts'
 import { read, restartText, transit } from './wire/versions.ts'
 
@@ -65,7 +66,7 @@ export const lab: Lab<Raft> = {
   outcomeText,
   label,
   payload,
-  hue: (message: Message) => ('term' in message ? message.term : null),
+  hue: (message: Message) => ('term' in message ? termHue(message.term) : null),
   observe,
   topics: [{ id: 'consensus', title: 'Consensus', opening: 'intro', includes: () => true }],
   settings: [...SETTINGS, ...upgradeSettings],

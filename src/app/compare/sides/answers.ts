@@ -40,10 +40,10 @@ export function keyOf({ lab: { engine }, operations: [first] }: SideShown): stri
   return input !== null && 'key' in input && input.key != null ? valueText(input.key) : 'x'
 }
 
-/** The latest request up to an instant. */
-export function latestExchange(sides: Pair<SideShown>, at: Micros): Exchange | undefined {
+/** The latest request up to an instant, or the latest one of those that `accepts` the server asked. */
+export function latestExchange(sides: Pair<SideShown>, at: Micros, accepts: (via: string | null) => boolean = () => true): Exchange | undefined {
   const answering = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
-  const latest = compareAnswers([answering(sides[0]), answering(sides[1])], at).at(-1)
+  const latest = compareAnswers([answering(sides[0]), answering(sides[1])], at).findLast(({ via }) => accepts(via))
   if (latest === undefined) return undefined
   const { id, text, via, call } = latest
   return {
@@ -100,11 +100,12 @@ function judged(side: SideShown, id: string, at: Micros): Said {
   return { ...answer, broken: 'not consistent', why: answer.values.length > 1 ? 'a conflict to merge' : stale }
 }
 
-const COLOURS = ['blue', 'orange', 'green', 'pink', 'violet', 'teal', 'gold']
+/** Blue, green, violet and gold. Red and its neighbours would read as a failure. */
+const HUES = [1, 3, 7, 5]
 
-/** A value has the same colour on both sides. Returns the name of a theme colour. */
-export function toneOf(value: string | undefined): string {
-  if (value === undefined) return 'grey'
+/** A value has the same hue on both sides. */
+export function hueOf(value: string | undefined): number | null {
+  if (value === undefined) return null
   const number = /^\d{1,9}$/.test(value) ? Number(value) : value.length + value.charCodeAt(0)
-  return COLOURS[number % COLOURS.length] ?? 'grey'
+  return HUES[number % HUES.length] ?? null
 }

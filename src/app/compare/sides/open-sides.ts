@@ -12,13 +12,13 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   const [a, b] = sides
   if (!a || !b) return `the page has no view for ${sided.sides[sides.indexOf(null)]?.lab.id}`
   const { title, about, steps, recap, challenge, together, until } = sided
-  const { script, speed } = sided.sides[0].scenario
+  const { script, speed, question } = sided.sides[0].scenario
   const playing = steps.length === 0 && challenge === null
   const [first] = steps
   // An opening scene skips the wait for its first part.
   const start = first?.at ?? (id.endsWith('/intro') ? script[0]?.at : 0) ?? 0
   const at = { at: standOf({ at: start }) }
-  startSides({ id, title, about, script, steps, recap, challenge, together }, [a, b] as Pair<SideShown>, until, {
+  startSides({ id, title, about, question, script, steps, recap, challenge, together }, [a, b] as Pair<SideShown>, until, {
     playing,
     moments: [at, at],
   })

@@ -6,9 +6,12 @@ import type { Moment, Place } from '../../../lab/run/moment.ts'
 import type { Cursor } from '../../../ui/lab-view.ts'
 import { useStore } from '../../store.ts'
 import { SIDES } from '../compare-state.ts'
+import { latestExchange } from './answers.ts'
 import { showsResult } from './outcome.ts'
+import { freeClient, requestOf } from './requests.ts'
 import { SideEngine } from './side-engine.ts'
 import { isWaiting, NOTHING_OPEN, type SideShown, type SidesPlan, useSides } from './sides-state.ts'
+import { isInStory } from './story.ts'
 
 /** Simulated seconds per second while a client waits, and how many times as fast quiet times pass. */
 export const WATCHING = 0.2
@@ -111,8 +114,9 @@ export function playSides(playing: boolean): void {
 }
 
 /** Applies a command to both clusters at the same instant. `commandOf` returns each side's command or an error. */
-export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | string): void {
+export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | string): Promise<void> {
   acting = acting.then(async () => {
+    if (isInStory(useSides.getState(), now)) leaveStory()
     const sides = await standing()
     if (sides === null || engines === null) return
     const commands = [commandOf(sides[0]), commandOf(sides[1])] as const
@@ -127,6 +131,45 @@ export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | st
     awaited = awaitedAfter(commands[0] as Command<LabTypes>)
     if (!useSides.getState().playing) playSides(true)
   })
+  return acting
+}
+
+/** The rest of a story would surprise a user who has acted, so both sides start again without it. */
+function leaveStory(): void {
+  const { plan, sides, until, via, apart, ownStages } = useSides.getState()
+  if (plan === null || sides === null) return
+  const at = Math.floor(now)
+  const stop = plan.script.findLast((part) => part.pause === true && (part.at ?? 0) <= at) ?? plan.script[0]
+  const sofar = (script: SidesPlan['script']) => script.filter((part) => (part.at ?? 0) <= at)
+  const rewound = (side: SideShown): SideShown => ({ ...side, run: { ...side.run, commands: [] }, fired: [] })
+  const [a, b] = [rewound(sides[0]), rewound(sides[1])]
+  const shortened = (side: SideShown) => ({ ...side, script: sofar(side.script), expected: [] })
+  startSides({ ...plan, script: sofar(plan.script), together: [] }, [shortened(a), shortened(b)], until, {
+    moments: [{ at }, { at }],
+    playing: false,
+  })
+  useSides.setState({ via, apart, ownStages, left: { plan, sides: [a, b], until, at: stop?.at ?? 0 } })
+}
+
+/** Returns to the stop at which the user left a story. */
+export function backToStory(): void {
+  const { left } = useSides.getState()
+  if (left === null) return
+  const place = { at: left.at }
+  startSides(left.plan, left.sides, left.until, { moments: [place, place], playing: false })
+}
+
+/** After healing, a scene repeats the read that failed behind the cut. */
+function readAgain(sides: Pair<SideShown>, script: SidesPlan['script']): void {
+  const { text = '', via = null, said = [] } = latestExchange(sides, now) ?? {}
+  const key = /^read (.*)/.exec(text)?.[1]
+  const client = via === null ? null : freeClient(sides, via, now)
+  const isScene = script.some(({ button }) => button !== undefined)
+  if (!isScene || key === undefined || via === null || client === null || said.every(({ broken }) => broken === null))
+    return
+  void actOnBoth((side) => requestOf(side, { read: key }, via, client)).then(() =>
+    useSides.setState(({ done }) => ({ reread: done })),
+  )
 }
 
 /** A script that still has parts to come, and a challenge, play on. */
@@ -142,7 +185,7 @@ export function undoBoth(): void {
     if ((await standing()) === null || engines === null || useSides.getState().done === 0) return
     awaited = null
     for (const engine of engines) engine.change({ type: 'undo' }, useSides.getState().until)
-    useSides.setState(({ done }) => ({ done: done - 1, problem: null }))
+    useSides.setState(({ done }) => ({ done: done - 1, reread: null, problem: null }))
   })
 }
 
@@ -184,8 +227,11 @@ function paint(time: number): void {
   // Neither runs ahead of the other: both wait for the slower one.
   if (waiters === 0 && !(engines?.some(({ lags }) => lags) ?? true)) {
     if (awaited !== null && now >= awaited.from && showsResult(awaited.action, sides)) {
+      const isHealed = awaited.action === 'mend'
       awaited = null
-      return playSides(false)
+      playSides(false)
+      if (isHealed) readAgain(sides, plan?.script ?? [])
+      return
     }
     const pace = awaited !== null || sides.some(({ operations }) => isWaiting(operations, now)) ? 1 : QUIET
     now = Math.min(limit, now + Math.ceil(elapsedMs * MS * Math.min(FASTEST, useStore.getState().speed * pace)))

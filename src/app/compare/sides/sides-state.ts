@@ -16,6 +16,8 @@ export interface SidesPlan {
   id: string
   title: string
   about: string
+  /** The problem, shown above the stage. */
+  question?: string | undefined
   script: Script
   steps: readonly SidedStep[]
   recap: readonly string[]
@@ -55,6 +57,10 @@ export interface SidesState {
   ownStages: boolean
   /** The number of user actions that can be undone. */
   done: number
+  /** The value of `done` when a failed read was repeated after healing; null if none was. */
+  reread: number | null
+  /** The scene that the user left by acting before its last stop, and where. */
+  left: { plan: SidesPlan; sides: Pair<SideShown>; until: Micros; at: Micros } | null
   /** The last refused action or engine failure. */
   problem: string | null
   /** Whether a shared comparison reproduced its fingerprints; null if it was not shared. */
@@ -72,6 +78,8 @@ export const NOTHING_OPEN: SidesState = {
   apart: null,
   ownStages: false,
   done: 0,
+  reread: null,
+  left: null,
   problem: null,
   arrival: null,
 }

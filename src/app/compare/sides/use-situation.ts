@@ -18,6 +18,8 @@ export interface Situation {
   via: ProcessId
   /** The latest request. */
   latest: Exchange | undefined
+  /** The latest request on the other side of `apart`, unless the network has changed since. */
+  opposite: Exchange | undefined
   /** Whether the network was healed after it. */
   isJustHealed: boolean
 }
@@ -35,19 +37,30 @@ export function useSituation(sides: Pair<SideShown>): Situation {
   const chosen = useSides((s) => s.via)
   const key = keyOf(a)
   const healedAt = a.run.commands.findLast((one) => one.at <= at && one.command.type === 'mend')?.at ?? -1
-  return useMemo(() => {
+  const network = useMemo(() => {
     const servers = names.split(' ')
     const { groups, pairs, within, between } = divide(servers, cuts ?? [])
     const isSplit = groups.length === 2 && within.length === 0 && between.every(({ ab, ba }) => ab && ba)
     const smaller = isSplit ? groups.toSorted((x, y) => x.length - y.length)[0] : undefined
-    return {
+    const apart = smaller ?? planned ?? servers.slice(0, Math.floor(servers.length / 2))
+    return { servers, apart, network: pairs.length === 0 ? 'whole' : isSplit ? 'split' : 'tangled' } as const
+  }, [names, cuts, planned])
+  const changedAt = Math.max(healedAt, a.run.commands.findLast((one) => one.at <= at && one.command.type === 'cut')?.at ?? -1)
+  const isApart = (via: string | null = null) => network.apart.includes(via ?? '')
+  const opposite = useMemo(
+    () => latestExchange(sides, at, (via) => isApart(via) !== isApart(latest?.via)),
+    // oxlint-disable-next-line react/exhaustive-deps
+    [latest, network],
+  )
+  return useMemo(
+    () => ({
+      ...network,
       key,
-      servers,
-      apart: smaller ?? planned ?? servers.slice(0, Math.floor(servers.length / 2)),
-      network: pairs.length === 0 ? 'whole' : isSplit ? 'split' : 'tangled',
-      via: chosen ?? latest?.via ?? servers[0] ?? '',
+      via: chosen ?? latest?.via ?? network.servers[0] ?? '',
       latest,
-      isJustHealed: pairs.length === 0 && healedAt > (latest?.call ?? 0),
-    }
-  }, [key, names, cuts, planned, chosen, latest, healedAt])
+      opposite: (opposite?.call ?? 0) >= changedAt ? opposite : undefined,
+      isJustHealed: network.network === 'whole' && healedAt > (latest?.call ?? 0),
+    }),
+    [key, network, chosen, latest, opposite, healedAt, changedAt],
+  )
 }

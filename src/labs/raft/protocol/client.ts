@@ -44,6 +44,9 @@ export const client = leaderClient<Raft, ClientState>({
   onAnswer(self, { what }, outcome) {
     if (outcome.type === 'ok') self.last = { what, outcome }
   },
+  onEnd(self, { what }, outcome, env) {
+    self.ended = { what, answered: outcome.type === 'ok', at: env.now() }
+  },
   onRedirect: ({ id, asked }, to, env) => env.note({ type: 'redirected', operation: id, from: asked, to }),
   onRetry: ({ id, what, asked }, to, env) =>
     env.note({ type: 'askedAgain', operation: id, text: commandText(what.command), from: asked, to }),

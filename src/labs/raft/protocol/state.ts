@@ -235,6 +235,8 @@ export interface ClientState extends LeaderClientState<Operation> {
   kind: 'client'
   /** The last answer received. Immutable. */
   last: Answered | null
+  /** The last operation that is over, for the stage. Immutable. */
+  ended?: { readonly what: Operation; readonly answered: boolean; readonly at: Micros }
 }
 
 /** A read that the leader has accepted but cannot answer yet (thesis §6.4). Immutable. */

@@ -2,10 +2,11 @@
 format: 1
 lab: raft
 title: Two leaders, two logs
+question: How can five servers keep the same data when the network breaks?
 about: A leader commits a write, is cut off, and accepts another that it cannot commit. The majority goes on without it.
 topic: replication
 # The words name the winner of this seed.
-seed: 4
+seed: 11
 fixedSeed: true
 servers: 5
 speed: 0.06
@@ -15,50 +16,71 @@ setup:
 
 script:
   - at: 0ms
-    title: Five servers need a leader. n1’s timer runs out first.
-    say: It asks for votes. Three out of five are a majority.
+    title: Five servers elect a leader. It will take Ada’s write.
+    say: The leader copies each write to the other four, its followers.
     do: { timeout: n1 }
 
   - when: n1 is leader
     delay: 30ms
-    title: n1 leads. It copies each write to the other servers’ logs.
-    say: An entry is committed, and turns solid, once a majority has stored it.
     do: { write: x = 3, via: n1, as: first }
 
   - when: entry 2 is committed everywhere
-    delay: 10ms
-    title: The network splits. n1 can copy x = 5 only to n2.
-    say: Two of five are no majority. The other three hear no heartbeats, and their timers run out.
+    delay: 2ms
+    pause: true
+    title: The leader, n1, has copied Ada’s write into every server’s log.
+    say: Once a majority (3 of 5) has a write, it is safe, or “committed”. Only then does Ada hear “ok”.
+    next: Now cut the network
+
+  - when: first succeeded
+    delay: 1ms
+    title: The network is cut in two, and Ada writes x = 5.
+    say: Messages across the cut are lost.
     do:
       - cut: n1 n2 | others
       - { write: x = 5, via: n1, as: second }
 
-  - when: there is a stale leader
-    title: The other three have elected a leader for term 2.
-    say: They are a majority, so they can go on without n1 and n2.
+  - when: n1 holds 3 entries
+    delay: 85ms
+    pause: true
+    title: n1 can reach only n2. Two of five are no majority, so Ada waits.
+    say: The other three no longer hear the leader’s regular “I am still here”, its heartbeat.
+    next: Let a timer run out
 
-  # Timed so that, after healing, the loss of x = 5 is the last thing that the caption tells.
-  - when: entry 3 is committed
-    delay: 50ms
-    do: { write: x = 7, via: leader, as: third }
+  - when: there is a candidate
+    title: n4’s timer runs out first. It asks for votes.
+    say: It needs three, including its own.
 
-  - when: key x is 7 on n4 and key x is 7 on n5
+  - when: n3 has committed 3 entries and n5 has committed 3 entries
     delay: 2ms
     pause: true
-    title: Three servers can commit x = 7. Two cannot commit x = 5.
-    say: "n1 is cut off and still thinks it leads. Try this: heal the network. What happens to x = 5?"
+    title: The other three are a majority. They have elected n4 as leader.
+    say: Each election starts a new “term”. n4 leads term 2, in green. n1 has not heard of it.
+    next: Let Ben write x = 7
+
+  - when: n4 is leader
+    delay: 1ms
+    title: Ben sends x = 7 to the new leader.
+    say: n4 can reach two other servers.
+    do: { write: x = 7, via: n4, as: third }
+
+  - when: key x is 7 on n3 and key x is 7 on n5
+    delay: 2ms
+    pause: true
+    title: Ben’s write is committed, Ada’s is not. Only one side has a majority.
+    say: "The logs now differ. Try this: heal the network. What happens to x = 5?"
+    button: Heal
 
 answers:
   - after: { heal: all }
     when: entry 4 is committed everywhere
-    delay: 45ms
-    title: x = 5 is lost. Only two of five servers ever stored it.
-    say: Its client was never told “ok”, so no promise is broken.
-  - after: { crash: n3 }
+    delay: 20ms
+    title: All five logs match again. The newer term wins, and x = 5 is overwritten.
+    say: Ada never heard “ok” for x = 5, so no promise is broken. Every committed write survived.
+  - after: { crash: n4 }
     when: there is a candidate
     delay: 70ms
     title: No side has three running servers, so nothing commits.
-    say: "Raft stops rather than let the sides disagree. Try this: heal the network."
+    say: Raft stops rather than let the sides disagree.
 
 expect:
   - { text: The majority commits its write, expect: third succeeded }

@@ -4,13 +4,14 @@ import { ROLE_NAMES } from '../narration/labels.ts'
 import type { Role } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from './observe.ts'
+import { termHue } from './term-hue.ts'
 
 /** A leader's lane is bold, a candidate's dashed; the colour is the term. */
 export function lane(world: World<Raft>, process: ProcessId): LaneStyle {
   const state = serverState(world, process)
   if (state === null) return { weight: 'thin', hue: null, label: '' }
   const { role, currentTerm } = state
-  return { weight: WEIGHTS[role], hue: currentTerm, label: `${ROLE_NAMES[role]} in term ${currentTerm}` }
+  return { weight: WEIGHTS[role], hue: termHue(currentTerm), label: `${ROLE_NAMES[role]} in term ${currentTerm}` }
 }
 
 const WEIGHTS: Record<Role, LaneStyle['weight']> = {

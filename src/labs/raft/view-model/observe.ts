@@ -155,14 +155,15 @@ const sessionsOf = ({ store }: ServerState): SessionView[] =>
 
 function viewClient(world: World<Raft>, id: ProcessId): ClientView {
   const state = world.state(id)
-  if (state === null || state.kind !== 'client') return { id, asking: null, text: null, waiting: 0, last: null }
-  const { current, waiting, last } = state
+  if (state === null || state.kind !== 'client') return { id, asking: null, text: null, waiting: 0, last: null, ended: null }
+  const { current, waiting, last, ended } = state
   return {
     id,
     asking: current?.asked ?? null,
     text: current === null ? null : operationText(current.what),
     waiting: waiting.length,
     last: last === null ? null : answerOf(last),
+    ended: ended === undefined ? null : { text: operationText(ended.what), answered: ended.answered, at: ended.at },
   }
 }
 

@@ -123,6 +123,8 @@ export interface ClientView {
   waiting: number
   /** The client's last answer. */
   last: AnswerView | null
+  /** Its last request that is over, whether it was answered, and when it ended. */
+  ended: { text: string; answered: boolean; at: number } | null
 }
 export interface AnswerView {
   text: string

@@ -36,6 +36,15 @@ function partIn(configuration: ClusterConfig | null, id: ProcessId): Part {
 export const campaigns = ({ role, status }: Pick<ServerView, 'role' | 'status'>): boolean =>
   (role === 'candidate' || role === 'preCandidate') && status !== 'down'
 
+export const isCut = ({ cuts }: WorldView, from: ProcessId, to: ProcessId): boolean =>
+  cuts.some((link) => link.from === from && link.to === to)
+
+/** Whether a running server that is no leader is out of reach of every leader of its term or a later one. */
+export const isLonely = ({ id, role, status, term }: ServerView, { servers }: RaftView, world: WorldView): boolean =>
+  status === 'up' &&
+  role !== 'leader' &&
+  !servers.some((one) => one.role === 'leader' && one.status === 'up' && one.term >= term && !isCut(world, one.id, id))
+
 /** `2 of 3`: the votes that a candidate has and needs, for each set of voters. */
 export function tallyOf({ configuration, votesGranted }: Pick<ServerView, 'configuration' | 'votesGranted'>): string {
   const sets = [configuration?.voters ?? [], configuration?.outgoing ?? []].filter((set) => set.length > 0)

@@ -16,6 +16,7 @@ export function separate(
   these: readonly Spot[],
   those: readonly Spot[],
   area: Box,
+  across = false,
 ): { line: Line; gap: number } | null {
   let best = { gap: 0, way: ORIGIN, offset: 0 }
   for (let i = 0; i < DIRECTIONS; i++) {
@@ -29,7 +30,7 @@ export function separate(
   const base = add(ORIGIN, best.way, best.offset)
   const all = [...these, ...those]
   // A ring's line ends before the labels around it.
-  const overhang = (spot: Spot) => ('r' in spot && all.length > 3 ? 0 : reachOf(spot, along) + 12)
+  const overhang = (spot: Spot) => (across ? Infinity : 'r' in spot && all.length > 3 ? 0 : reachOf(spot, along) + 12)
   let from = Math.min(...all.map((spot) => dot(spot, along) - overhang(spot)))
   let to = Math.max(...all.map((spot) => dot(spot, along) + overhang(spot)))
   for (const [axis, size] of [['x', area.width] as const, ['y', area.height] as const]) {

@@ -10,6 +10,8 @@ import { pillWidth } from './shapes.tsx'
 export interface Look {
   /** The data on its pill, in a few letters. Without it, the message is a small dot. */
   text?: string | undefined
+  /** Path data around the origin, drawn in place of the dot. */
+  icon?: string | undefined
   /** Any CSS colour. Defaults to the colour of the message's hue. */
   color?: string | undefined
   /** The colour of the text on a filled pill. Defaults to `--on-strong`. */
@@ -237,7 +239,7 @@ function makeParts() {
   all.setAttribute('class', 'message')
   all.innerHTML =
     '<path class="wire"/><path class="message-trail"/><g class="flight" role="button" aria-haspopup="menu">' +
-    '<circle class="flight-hit" r="16"/><circle class="message-dot" r="5.5"/>' +
+    '<circle class="flight-hit" r="16"/><circle class="message-dot" r="5.5"/><path class="message-dot message-icon"/>' +
     '<path class="message-cross" d="M-6 -6 6 6M6 -6 -6 6"/><g class="pill"><rect/><text y="5"></text></g></g>'
   const part = (selector: string) => all.querySelector(selector) as SVGElement
   const wire = part('.wire')
@@ -247,6 +249,7 @@ function makeParts() {
     wire,
     trail: part('.message-trail'),
     body: part('.flight'),
+    icon: part('.message-icon'),
     pill: part('.pill'),
     rect: part('rect'),
     text: part('text'),
@@ -258,6 +261,7 @@ function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width:
   all.style.color = wire.style.color = look.color ?? hueColor(hue)
   all.toggleAttribute('data-hollow', look.hollow === true)
   all.toggleAttribute('data-small', width === 0)
+  parts.icon.setAttribute('d', look.icon ?? '')
   body.setAttribute('aria-label', `${type} from ${from} to ${to}`)
   body.setAttribute('data-type', type)
   body.setAttribute('data-from', from)

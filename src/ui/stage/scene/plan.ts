@@ -23,6 +23,8 @@ export interface Plan {
   route?(from: ProcessId, to: ProcessId): Route | null | undefined
   /** The part of the room that a cut's line and label stay in. Defaults to the whole room. */
   area?: Box
+  /** Whether a cut's line crosses the whole area. By default it ends beside the marks. */
+  cutsAcross?: boolean
   /** The lab's own labels, which a cut's label keeps clear of. */
   labels?: readonly Spot[]
   /** Overrides the scene's `mostPills` for this layout. */

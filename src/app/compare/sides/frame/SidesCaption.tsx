@@ -7,6 +7,7 @@ import type { Said } from '../answers.ts'
 import { agreedValues } from '../outcome.ts'
 import { type SideShown, type SidesPlan, useSides } from '../sides-state.ts'
 import type { Situation } from '../use-situation.ts'
+import { SidesGuide } from './SidesGuide.tsx'
 
 interface Props {
   plan: SidesPlan
@@ -14,20 +15,25 @@ interface Props {
   situation: Situation
 }
 
+const GUIDE = <SidesGuide />
+
 /** The script's words until the user acts; then the latest answers, cut or healing. */
 export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
   const hasActed = useSides((s) => s.done > 0)
   const problem = useSides((s) => s.problem)
+  const hasLeft = useSides((s) => s.left !== null)
+  const isReread = useSides((s) => s.reread === s.done)
   const {
     text = '',
     hint,
     tone,
   }: Caption = problem === null
-    ? ((hasActed && !hasHealedAtPause(props) ? null : scripted(props)) ?? standing(props))
+    ? ((hasActed && !hasHealedAtPause(props) ? null : scripted(props)) ?? (isReread ? afterHealing(props) : null) ?? standing(props))
     : { text: problem, tone: 'bad' }
   const isBroken =
     !props.situation.isJustHealed && props.situation.latest?.said.some(({ broken }) => broken !== null) === true
-  return <CaptionView text={text} hint={hint} tone={tone} onWhy={isBroken ? onWhy : undefined} />
+  const guide = hasLeft || props.plan.script.some(({ next, button }) => (next ?? button) !== undefined) ? GUIDE : undefined
+  return <CaptionView guide={guide} text={text} hint={hint} tone={tone} onWhy={isBroken ? onWhy : undefined} />
 }
 
 /** Whether the user has only done what the script does next: heal the cut at its pause. Its words then stay true. */
@@ -47,6 +53,16 @@ function scripted({ plan, sides }: Props): Caption | null {
   if (part !== undefined)
     return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
   return plan.script.length === 0 || plan.challenge !== null ? null : { text: plan.title, hint: plainText(plan.about) }
+}
+
+/** The outcome of the read that was repeated after healing, if both stores now give the same good answer. */
+function afterHealing({ situation: { latest, network } }: Props): Caption | null {
+  const [a, b] = latest?.said ?? []
+  if (a === undefined || b === undefined || network !== 'whole') return null
+  if (a.kind === 'waiting' || b.kind === 'waiting') return { text: 'The servers have caught up, and the read is repeated.' }
+  if (a.text !== b.text || (a.broken ?? b.broken) !== null) return null
+  const hint = 'Only during a cut (a partition) must a store choose: be consistent, or be available. That is CAP.'
+  return { text: `The cut is healed, and both stores now answer ${a.text}.`, hint }
 }
 
 function standing({ sides, situation }: Props): Caption {

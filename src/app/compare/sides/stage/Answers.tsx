@@ -1,6 +1,7 @@
 import { type CSSProperties, memo } from 'react'
+import { hueColor } from '../../../../ui/hue.ts'
 import { Person } from '../../../../ui/stage/scene/shapes.tsx'
-import { type Exchange, type Said, toneOf } from '../answers.ts'
+import { type Exchange, hueOf, type Said } from '../answers.ts'
 
 interface AnswersProps {
   /** The names of the two sides. */
@@ -16,7 +17,7 @@ interface AnswersProps {
 const askedOf = ({ text, otherText, via }: Exchange): string =>
   otherText === null ? (via === null ? text : `${text} at ${via}`) : `${text} | ${otherText}`
 
-/** The newest pair of answers in large cards. */
+/** The newest pair of answers in large cards, where the picture has no clients. */
 export const Answers = memo(function Answers({ first, second, latest, isPast, tail }: AnswersProps) {
   return (
     <div className="sides-latest" role="group" aria-label="The latest request" data-past={isPast || undefined}>
@@ -38,7 +39,7 @@ export const Answers = memo(function Answers({ first, second, latest, isPast, ta
 
 function Answer(props: Pick<AnswersProps, 'tail' | 'isPast'> & { name: string; said: Said | undefined }) {
   const { name, said, tail, isPast } = props
-  const tone = isPast ? 'var(--dim)' : said?.values.length === 1 ? `var(--${toneOf(said.values[0])})` : undefined
+  const tone = isPast ? 'var(--dim)' : said?.values.length === 1 ? hueColor(hueOf(said.values[0])) : undefined
   const style = { '--tone': tone, '--tail': `${(tail ?? 0) * 100}%` } as CSSProperties
   return (
     <div

@@ -1,4 +1,4 @@
-import { type CSSProperties, memo, useRef } from 'react'
+import { memo, useRef } from 'react'
 import type { Frame } from '../../../../engine/messages.ts'
 import type { Pair } from '../../../../lab/comparison/comparison.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
@@ -13,21 +13,21 @@ import { type SideShown, useSides } from '../sides-state.ts'
 import type { Situation } from '../use-situation.ts'
 import { Answers } from './Answers.tsx'
 import { Cluster } from './Cluster.tsx'
-import { acrossOf, CUT_AT } from './seating.ts'
+import { rowOf } from './seating.ts'
 import './sides-stage.css'
 
 export const canSharePicture = (sides: Pair<SideShown>): boolean =>
   sides.every(({ lab }) => lab.view.replicas !== undefined)
 
-/** Both clusters, and below them the latest request with its two answers. */
+/** Both clusters, with their answers to the latest request. */
 export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situation: Situation }) {
   const root = useRef<HTMLElement>(null)
   const scale = useScale()
   const isSlim = (useSize(root)?.width ?? innerWidth) / scale < 700
   const isShared = useSides((s) => !s.ownStages) && canSharePicture(sides)
-  const { network, servers, apart, latest, isJustHealed } = situation
-  const via = latest?.via ?? ''
-  const isEven = apart.length * 2 === servers.length
+  const { servers, apart, latest, isJustHealed } = situation
+  const place = rowOf(servers, apart).indexOf(latest?.via ?? '')
+  const question = useSides((s) => s.plan?.question)
   return (
     <main
       ref={root}
@@ -36,7 +36,8 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
       data-slim={isSlim || undefined}
       data-own={!isShared || undefined}
     >
-      <div className="sides-clusters" style={{ '--cut-at': `${CUT_AT * 100}%` } as CSSProperties}>
+      {question !== undefined && <h2 className="stage-question">{question}</h2>}
+      <div className="sides-clusters">
         {SIDES.map((i) => (
           <section key={i} className="sides-side" data-side={i} aria-label={sides[i].name}>
             {!isShared && <h2>{sides[i].name}</h2>}
@@ -53,21 +54,16 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
             )}
           </section>
         ))}
-        {isShared && network === 'split' && (
-          <p className="sides-cut-line">
-            {!isEven && <span>majority</span>}
-            <strong>{isSlim ? 'cut' : 'network cut'}</strong>
-            {!isEven && <span>minority</span>}
-          </p>
-        )}
       </div>
-      <Answers
-        first={sides[0].name}
-        second={sides[1].name}
-        latest={latest}
-        isPast={isJustHealed}
-        tail={isShared && apart.includes(via) ? acrossOf(via, servers, apart, isSlim) : null}
-      />
+      {(isSlim || !isShared) && (
+        <Answers
+          first={sides[0].name}
+          second={sides[1].name}
+          latest={latest}
+          isPast={isJustHealed}
+          tail={isShared && place >= 0 ? (place + 0.5) / servers.length : null}
+        />
+      )}
     </main>
   )
 }

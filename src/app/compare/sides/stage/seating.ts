@@ -1,61 +1,68 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
-import { bent, edgeOf, type Plan, type Room, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
+import { arcOver } from '../../../../ui/stage/figures/Machine.tsx'
+import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import type { Plan, Room, Spot } from '../../../../ui/stage/scene/plan.ts'
 
-/** The height of the cut, as a share of the cluster's height. The style sheet draws its line there. */
-export const CUT_AT = 0.645
+/** The measures of one store's picture. */
+export interface Sizes {
+  width: number
+  /** The height of a server. */
+  size: number
+  /** The top of the shelf, and its height. */
+  floor: number
+  shelf: number
+  /** Where a cut breaks the shelf. */
+  gap: number
+  /** The room for a client and its words at each end of the shelf; 0 if clients are left out. */
+  side: number
+  font: number
+}
 
 export interface Seating extends Plan {
-  r: number
-  /** Whether the store's name is above the servers rather than beside them. */
-  isSlim: boolean
-  /** The backgrounds above and below the cut. */
-  slabs: readonly [Box, Box]
-  /** The servers, clockwise. */
-  around: readonly (Point & { id: ProcessId })[]
+  sizes: Sizes
+  /** The servers, from left to right. */
+  row: readonly (Point & { id: ProcessId })[]
 }
 
-/** A server's place across the cluster, from 0 to 1. The lower row runs from right to left, so the order is clockwise. */
-export function acrossOf(id: ProcessId, servers: readonly ProcessId[], apart: readonly ProcessId[], isSlim: boolean) {
-  const row = apart.includes(id) ? apart.toReversed() : servers.filter((other) => !apart.includes(other))
-  const step = Math.min(isSlim ? 0.36 : apart.includes(id) ? 0.33 : 0.27, 0.98 / row.length)
-  return 0.5 + (row.indexOf(id) - (row.length - 1) / 2) * step
-}
+/** The servers from left to right: the smaller side of the cut comes first. */
+export const rowOf = (servers: readonly ProcessId[], apart: readonly ProcessId[]): ProcessId[] => [
+  ...apart,
+  ...servers.filter((id) => !apart.includes(id)),
+]
 
-/** Seats the larger group in an arch above the cut and the smaller one in a row below it. */
+/** The ground under the client on the left (0) or right (1). */
+export const clientPlace = ({ width, side, size, floor }: Sizes, end: 0 | 1): Point => ({
+  x: end === 0 ? side - size * 0.4 : width - side + size * 0.4,
+  y: floor,
+})
+
+/** Stands the servers in a row on a shelf, with a client at each end. */
 export function seat(
   { width, height }: Room,
-  {
-    servers,
-    apart,
-    isSlim,
-    side,
-  }: { servers: readonly ProcessId[]; apart: readonly ProcessId[]; isSlim: boolean; side: 0 | 1 },
+  { servers, apart, isSlim }: { servers: readonly ProcessId[]; apart: readonly ProcessId[]; isSlim: boolean },
 ): Seating {
-  const upper = servers.filter((id) => !apart.includes(id))
-  const cut = height * CUT_AT
-  const gap = isSlim ? 8 : 14
-  const most = Math.max(upper.length, apart.length)
-  const r = clamp(Math.min((height - cut - gap) / 2 - (isSlim ? 6 : 12), (width * 0.47) / most), 9, 54)
-  const low = cut - gap - r - (isSlim ? 8 : 14)
-  const high = Math.min(low, (isSlim ? 72 : r > 40 ? 36 : 24) + r)
-  const around = [...upper, ...apart].map((id) => {
-    const across = acrossOf(id, servers, apart, isSlim)
-    const out = upper.length < 3 ? 0.6 : Math.abs(upper.indexOf(id) / ((upper.length - 1) / 2) - 1)
-    return { id, x: across * width, y: apart.includes(id) ? (cut + gap + height) / 2 : high + (low - high) * out ** 2 }
-  })
-  const spots = new Map<ProcessId, Spot>(around.map(({ id, x, y }) => [id, { x, y, r }]))
-  /** Clients are between the two clusters, on their server's side of the cut. */
-  const door = ({ y }: Point): Point => ({ x: side === 0 ? width : 0, y: y > cut ? height - 8 : cut - gap - 8 })
-  const route = (from: ProcessId, to: ProcessId) => {
-    const [a, b] = [spots.get(from), spots.get(to)]
-    if (a !== undefined && b !== undefined) return undefined
-    const server = a ?? b
-    if (server === undefined) return null
-    const client = door(spots.get((a === undefined ? from : to).replace('c', 'n')) ?? server)
-    const edge = edgeOf(server, client)
-    return a === undefined ? straight(client, edge) : bent(edge, client, 0.06)
+  const font = isSlim ? 14 : width > 1200 && height > 230 ? 19 : 15
+  const side = isSlim ? 0 : Math.min(420, width * 0.28)
+  const step = (width - 2 * side) / servers.length
+  const shelf = Math.round(font * 2.1)
+  const size = Math.round(Math.min(step * (isSlim ? 0.86 : 0.68), (height - shelf) * 0.52, 170))
+  const floor = height - shelf - 2
+  const row = rowOf(servers, apart).map((id, i) => ({ id, x: side + (i + 0.5) * step, y: floor - size / 2 }))
+  const sizes = { width, size, floor, shelf, side, font, gap: side + apart.length * step }
+  const spots = new Map<ProcessId, Spot>(row.map(({ id, x, y }) => [id, { x, y, width: size, height: size }]))
+  const top = isSlim ? 52 : 0
+  const sky = clamp(floor - size * 1.15 - top - 40, 14, 90)
+  const endOf = (id: ProcessId): Point => {
+    const spot = spots.get(id)
+    if (spot !== undefined) return { x: spot.x, y: floor - size * 1.15 }
+    const { x } = clientPlace(sizes, apart.includes(id.replace('c', 'n')) ? 0 : 1)
+    return isSlim ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x, y: floor - size * 1.05 }
   }
-  const slab = (y: number, tall: number): Box => ({ x: 0, y, width, height: tall })
-  return { spots, route, r, isSlim, around, slabs: [slab(0, cut - gap), slab(cut + gap, height - cut - gap)] }
+  const route = (from: ProcessId, to: ProcessId) => {
+    const [a, b] = [endOf(from), endOf(to)]
+    return arcOver(a, b, sky * Math.min(1, Math.abs(a.x - b.x) / (step * Math.max(1, servers.length - 1))) ** 0.75)
+  }
+  const area = { x: 0, y: top, width, height: height - top }
+  const labels = [{ x: width / 2, y: height, width, height: 2 * (size + shelf) }]
+  return { spots, route, sizes, row, area, labels, cutsAcross: true }
 }

@@ -2,6 +2,7 @@ import { type KeyboardEvent, memo, useContext } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { AskWhy } from '../../../../ui/ask-why.ts'
 import { hueColor, hueInk } from '../../../../ui/hue.ts'
+import { termHue } from '../../view-model/term-hue.ts'
 import type { EntryView } from '../../view-model/view-types.ts'
 
 interface LogRowProps {
@@ -96,7 +97,7 @@ function Cell(props: Omit<PlaceProps, 'compactedTo' | 'mark'>) {
   const { server, index, kept, first, term, text, committed, synced } = props
   const ask = useContext(AskWhy)
   if (term === undefined || text === undefined) return <div className="raft-entry-space" />
-  const color = hueColor(term)
+  const color = hueColor(termHue(term))
   const state = committed ? 'committed' : kept ? 'committed elsewhere' : 'not committed'
   return (
     <button
@@ -111,7 +112,7 @@ function Cell(props: Omit<PlaceProps, 'compactedTo' | 'mark'>) {
       data-kept={kept || undefined}
       data-synced={synced}
       title={`${text}. Entry ${index} of term ${term}, ${state}, ${synced ? '' : 'not yet '}on disk. Click: why?`}
-      style={{ borderColor: color, color: committed || kept ? hueInk(term) : color, ['--fill' as string]: color }}
+      style={{ borderColor: color, color: committed || kept ? hueInk(termHue(term)) : color, ['--fill' as string]: color }}
     >
       <span>{entryText(text)}</span>
     </button>

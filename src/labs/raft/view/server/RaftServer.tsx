@@ -2,6 +2,7 @@ import { formatDuration, type Micros } from '../../../../base/units.ts'
 import type { TimerView } from '../../../../kernel/types.ts'
 import { ServerSelect } from '../../../../ui/controls/ServerSelect.tsx'
 import { hueColor } from '../../../../ui/hue.ts'
+import { termHue } from '../../view-model/term-hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { conditionOf, tallyOf } from '../describe.ts'
@@ -24,7 +25,7 @@ export function RaftServer(props: LabProps<RaftView>) {
     <div className="raft-server" data-server-panel={server.id}>
       <section className="section">
         <div className="raft-server-head">
-          <i className="raft-dot" style={{ background: hueColor(server.term) }} />
+          <i className="raft-dot" style={{ background: hueColor(termHue(server.term)) }} />
           <h3>{server.id}</h3>
           <span className="dim">{conditionOf(server)}</span>
           <ServerSelect className="small" servers={view.servers} value={server.id} onChange={onSelect} />

@@ -1,51 +1,88 @@
-import { memo } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
-import { clamp } from '../../../../ui/stage/geometry.ts'
-import { textWidth } from '../../../../ui/stage/scene/plan.ts'
-import { Person } from '../../../../ui/stage/scene/shapes.tsx'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { plainText } from '../../narration/labels.ts'
-import type { ClientView } from '../../view-model/view-types.ts'
-import type { RaftPlan } from './plan.ts'
+import type { ClientView, RaftView } from '../../view-model/view-types.ts'
+import { hasMajority } from '../caption.ts'
+import { isCut } from '../describe.ts'
+import { clientPlace, type Sizes } from './plan.ts'
+import { Plate } from './Shelf.tsx'
 
-const MOST_LETTERS = 12
+const NAMES = ['Ada', 'Dev', 'Cleo', 'Ben', 'Eve', 'Finn', 'Gia', 'Hugo', 'Iris']
+const MOST_LETTERS = 11
 
-/** A client is drawn while it waits for an answer, and afterwards if it has read a value. */
-export function Clients({
-  clients,
-  world,
-  plan,
-}: {
-  clients: readonly ClientView[]
-  world: WorldView
-  plan: RaftPlan
-}) {
-  return clients.map(({ id, text, last }) => {
-    const hasRead = world.workload === null && last?.text.startsWith('read ') === true
-    const says = text === null ? (hasRead ? `got ${last.result}` : null) : plainText(text)
-    return says === null ? null : <Client key={id} id={id} says={says} waits={text !== null} plan={plan} />
+/** The end of the shelf that a client stands at: the one on its server's side of a cut, or else the nearer one. */
+export function sideOf(client: ProcessId, { servers }: RaftView, world: WorldView): 0 | 1 {
+  const home = world.processes.find(({ id }) => id === client)?.beside ?? ''
+  const [fromLeft, fromRight] = [servers[0], servers.at(-1)].map((end) => isCut(world, home, end?.id ?? ''))
+  if (fromLeft !== fromRight) return fromLeft ? 1 : 0
+  return servers.findIndex(({ id }) => id === home) < Math.max(1, (servers.length - 1) / 2) ? 0 : 1
+}
+
+/** At each end of the shelf, the client that waits for an answer, or else the one that was active last. */
+export function Clients({ view, world, sizes }: { view: RaftView; world: WorldView; sizes: Sizes }) {
+  const rank = ({ id, text, ended }: ClientView) =>
+    text === null ? (ended?.at ?? (id === 'c4' ? -1 : -2)) : Number.MAX_SAFE_INTEGER
+  const ranked = view.clients.toSorted((a, b) => rank(b) - rank(a))
+  return ([0, 1] as const).map((side) => {
+    const [client, ...others] = ranked.filter(({ id }) => sideOf(id, view, world) === side)
+    if (client === undefined) return null
+    const asked = view.servers.find(({ id }) => id === client.asking)
+    const isStuck = asked !== undefined && world.cuts.length > 0 && !hasMajority(asked, view.servers, world)
+    const words = wordsOf(client, isStuck, others.filter(({ text }) => text !== null).length)
+    return (words !== null || sizes.side > 0) && <Client key={side} id={client.id} {...{ side, words, sizes }} />
   })
 }
 
-const Client = memo(function Client(props: { id: ProcessId; says: string; waits: boolean; plan: RaftPlan }) {
-  const { id, says, waits, plan } = props
-  const spot = plan.spots.get(id)
-  if (spot === undefined || !('r' in spot)) return null
-  const text = says.length > MOST_LETTERS ? `${says.slice(0, MOST_LETTERS - 1)}…` : says
-  const size = (spot.r - 8) / 20
+interface Words {
+  title: string
+  text: string
+  mood: Mood
+  waits?: true
+}
+
+const shorten = (text: string): string => (text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text)
+
+function wordsOf({ text: request, ended, last }: ClientView, isStuck: boolean, others: number): Words | null {
+  const whole = request ?? ended?.text
+  if (whole === undefined) return null
+  const key = /^read (.*)/.exec(whole)?.[1]
+  const what = shorten(key ?? plainText(whole))
+  if (request !== null) {
+    const text = others > 0 ? `${others + 1} clients wait` : isStuck ? 'I am still waiting.' : 'I am waiting.'
+    const title = key === undefined ? `Save ${what}` : `What is ${what}?`
+    return { title, text, mood: isStuck ? 'worried' : 'calm', waits: true }
+  }
+  if (ended?.answered !== true || last === null)
+    return { title: 'No answer', text: `I gave up on ${what}.`, mood: 'worried' }
+  if (key !== undefined) return { title: `${what} is ${shorten(last.result)}`, text: `says ${last.from}`, mood: 'calm' }
+  return { title: last.result === 'ok' ? `Saved: ${what}` : what, text: `${last.from} said “${last.result}”.`, mood: 'happy' }
+}
+
+const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; words: Words | null; sizes: Sizes }) {
+  const { id, side, words, sizes } = props
+  const { x, y } = clientPlace(sizes, side)
+  const { person, font, width } = sizes
+  const number = Number(id.slice(1)) || 1
+  const name = NAMES[number - 1] ?? id
+  const facing = side === 0 ? 'right' : 'left'
+  const place =
+    sizes.side === 0
+      ? ({ to: { x: x + (side === 0 ? 14 : -14), y: y - person * 0.62 }, side: facing } as const)
+      : { to: { x, y: y - person - 8 } }
   return (
-    <g
-      className="raft-client"
-      data-client={id}
-      data-active={waits || undefined}
-      transform={`translate(${spot.x} ${spot.y})`}
-    >
-      <title>{`client ${id}: ${says}`}</title>
-      <Person y={-6} size={size} color="currentColor" />
-      {!plan.crowded && (
-        <text className="mid" x={clamp(textWidth(text, 14) / 2 + 2 - spot.x, 0, 60)} y={size * 18 + 10}>
-          {text}
-        </text>
+    <g className="raft-client" data-client={id} data-active={words?.waits}>
+      <title>{`${name}, client ${id}`}</title>
+      <Person {...{ x, y, facing }} size={person} hue={side === 0 ? 4 : 2} hair={number} mood={words?.mood ?? 'calm'} />
+      {sizes.side > 0 && (
+        <g transform={`translate(${x} 0)`}>
+          <Plate top={y} sizes={sizes} text={name} sub={`client ${id}`} strong />
+        </g>
+      )}
+      {words !== null && (
+        <Bubble {...place} title={words.title} text={words.text} size={font} within={{ x: 8, y: 2, width: width - 16, height: y }} />
       )}
     </g>
   )

@@ -1,38 +1,43 @@
-import { AnimatePresence, m } from 'framer-motion'
 import { memo } from 'react'
 import type { Micros } from '../../../../base/units.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { hueColor } from '../../../../ui/hue.ts'
-import { TimerArc } from '../../../../ui/stage/arc.tsx'
+import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import { Crown, Disc } from '../../../../ui/stage/scene/shapes.tsx'
+import { termHue } from '../../view-model/term-hue.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns, conditionOf } from '../describe.ts'
-import { crownHeight, type RaftPlan } from './plan.ts'
+import type { Sizes } from './plan.ts'
+import { Plate } from './Shelf.tsx'
+import { Stopwatch } from './Timers.tsx'
 
-/** Primitive props only, so that an unchanged mark skips rendering. */
+/** Primitive or stable props only, so that an unchanged mark skips rendering. */
 interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'stale' | 'term'> {
-  r: number
+  sizes: Sizes
   /** The accessible name. */
   label: string
-  /** The role or status written beside the mark; may be empty. */
+  /** The role or status written below the mark; may be empty. */
   word: string
-  above: boolean
+  showsTerm: boolean
   /** Whether it is the leader of the highest term. */
   leads: boolean
+  /** Whether no leader's heartbeats can reach it. */
+  lonely: boolean
   votes: string
   /** Whether it is a learner or not a member. */
   voteless: boolean
-  /** The longest election timeout. */
-  timeout: Micros
+  /** The longest election timeout; null if the timers are drawn elsewhere. */
+  timeout: Micros | null
 }
 
-export function markOf(server: ServerView, { r, crowded }: RaftPlan) {
+export function markOf(server: ServerView, sizes: Sizes) {
   const { id, role, status, stale, term } = server
   const condition = conditionOf(server)
-  const word = WORDS[condition] ?? (crowded && condition === 'follower' ? '' : condition)
+  const full = WORDS[condition] ?? condition
+  const fits = full.length * sizes.font * 0.52 < sizes.step
+  const word = fits ? full : condition === 'follower' ? '' : `${full.slice(0, 4).trim()}.`
   const voteless = condition === 'learner' || condition === 'not a member'
-  return { id, role, status, stale, term, r, word, votes: votesOf(server), voteless }
+  return { id, role, status, stale, term, sizes, word, votes: votesOf(server), voteless }
 }
 
 const WORDS: Readonly<Record<string, string>> = {
@@ -41,49 +46,31 @@ const WORDS: Readonly<Record<string, string>> = {
   'not a member': 'non-member',
 }
 
-/** A server. A leader is filled and crowned; the ring around any other is its election timer. */
+/** A server. A leader is filled and crowned. One that hears no leader holds up its election timer. */
 export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
-  const { id, r, label, word, above, leads, role, status, stale, term, votes, voteless, timeout } = props
-  const color = hueColor(term)
+  const { id, sizes, label, word, showsTerm, leads, lonely, role, status, stale, term, votes, timeout } = props
+  const { size, step } = sizes
+  const color = hueColor(termHue(term))
   const isLeader = role === 'leader'
-  const hat = isLeader || votes !== '' ? crownHeight(r) + 8 : r * 0.15 + 11
   const data = {
     'data-role': role ?? 'none',
     'data-term': term,
     'data-leader': leads || undefined,
     'data-stale': stale || undefined,
   }
+  const face = isLeader ? 'happy' : votes !== '' ? 'calling' : lonely ? 'worried' : 'calm'
+  const sub = showsTerm ? `${step < 52 ? 't' : 'term '}${term}` : ''
   return (
     <Server id={id} label={label} status={status} data={data}>
-      <g className="raft-mark" data-voteless={voteless || undefined} data-small={r < 40 || undefined}>
-        <AnimatePresence initial={false}>
-          {isLeader && (
-            <m.g key={term}>
-              <circle className="raft-ripple" r={r} fill={color} />
-              <m.g
-                initial={{ y: -26, opacity: 0 }}
-                animate={{ y: 0, opacity: 1 }}
-                exit={{ y: 10, rotate: 35, opacity: 0 }}
-              >
-                <Crown y={-r - 5} size={r / 48} color={color} />
-              </m.g>
-            </m.g>
-          )}
-        </AnimatePresence>
-        {!isLeader && status !== 'down' && (
-          <TimerArc radius={r + 3 + r * 0.1} process={id} timer="election" full={timeout} color={color} />
+      <g className="raft-mark" data-voteless={props.voteless || undefined}>
+        <Machine {...{ size, color, face, status }} text={id} crowned={isLeader} filled={isLeader} />
+        {lonely && timeout !== null && (
+          <g transform={`translate(${size * 0.42} ${size * -0.5})`}>
+            <Stopwatch id={id} r={size * 0.17} full={timeout} color={color} />
+          </g>
         )}
-        <Disc r={r} name={id} sub={`term ${term}`} color={color} filled={isLeader} status={status} />
-        {votes !== '' && (
-          <Votes votes={votes} y={-r - crownHeight(r) * 0.5 - 6} size={r < 40 ? 4.5 : 7} color={color} />
-        )}
-        <text
-          className="raft-role mid"
-          data-strong={isLeader || votes !== '' || undefined}
-          y={above ? -r - hat : r + r * 0.15 + 22}
-        >
-          {word}
-        </text>
+        {votes !== '' && <Votes votes={votes} y={size * -0.72 - 9} size={Math.max(4, size * 0.06)} color={color} />}
+        <Plate top={size / 2} sizes={sizes} text={word} sub={sub} strong={isLeader || votes !== ''} />
       </g>
     </Server>
   )

@@ -1,114 +1,97 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import {
-  between,
-  type Box,
-  centroid,
-  clamp,
-  distance,
-  type Point,
-  polar,
-  steps,
-} from '../../../../ui/stage/geometry.ts'
-import {
-  inset,
-  type Plan,
-  ringIn,
-  type Room,
-  split,
-  type Spot,
-  type Standing,
-} from '../../../../ui/stage/scene/plan.ts'
+import { AERIAL, arcOver } from '../../../../ui/stage/figures/Machine.tsx'
+import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import type { Plan, Room, Route, Spot, Standing } from '../../../../ui/stage/scene/plan.ts'
+
+/** The measures of the stage. Plain data, so that marks can be memoised by value. */
+export interface Sizes {
+  width: number
+  margin: number
+  /** The height of a server, and the distance between two. */
+  size: number
+  step: number
+  /** The first server's centre. */
+  first: number
+  /** The top of the shelf that everybody stands on, and its height. */
+  floor: number
+  shelf: number
+  /** The height below the shelf, for logs or timers. */
+  below: number
+  /** The room for a client at each end of the shelf. With 0, clients are in the upper corners. */
+  side: number
+  /** The height of a client. */
+  person: number
+  /** The size of labels. */
+  font: number
+}
 
 export interface RaftPlan extends Plan {
-  /** The radius of a server. */
-  r: number
-  centre: Point
-  /** The ellipse through the servers; null for fewer than three. */
-  ring: { rx: number; ry: number } | null
-  /** Whether neighbours are too close for every follower to be labelled. */
-  crowded: boolean
-  /** The room for the logs; null if they are left out. */
-  logs: Box | null
+  sizes: Sizes
+  area: Box
+  /** The path between a server and the client on the left (0) or right (1). */
+  clientRoute(side: 0 | 1, server: ProcessId, isRequest: boolean): Route | undefined
 }
 
-/** The servers on a ring, each with its client, and the logs beside or below it. */
-export const planWithLogs = (room: Room, processes: readonly Standing[]): RaftPlan => {
-  const rows = processes.filter(({ beside }) => beside === null).length
-  const { main, aside } = split(room, 0.42, Math.min(0.46, (38 + rows * clamp(room.height / 18, 24, 33)) / room.height))
-  return { ...planRing(main, processes, room.narrow), logs: aside }
-}
+/** The servers stand in a row on a shelf. Messages fly over them, and their logs hang below. */
+export const planFull = (room: Room, processes: readonly Standing[]): RaftPlan => planRow(room, processes, false)
 
-export const planBare = (room: Room, processes: readonly Standing[]): RaftPlan => ({
-  ...planRing(inset({ x: 0, y: 0, ...room }, 8), processes, room.narrow),
-  logs: null,
-})
+/** The same without room for clients. */
+export const planBare = (room: Room, processes: readonly Standing[]): RaftPlan => planRow(room, processes, true)
 
-function planRing(area: Box, processes: readonly Standing[], narrow: boolean): Omit<RaftPlan, 'logs'> {
+function planRow(room: Room, processes: readonly Standing[], bare: boolean): RaftPlan {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const side = Math.min(area.width, area.height)
-  const sine = Math.sin(Math.PI / Math.max(3, ids.length))
-  const r = Math.round(clamp(Math.min(side * 0.098, (sine * (side - 70) - 40) / (2 + 2 * sine)), 16, 54))
-  // The margins hold the crown, the labels and the area behind a side of a cut.
-  const [top, bottom] = [crownHeight(r) + (narrow ? 26 : 34), Math.max(narrow ? 32 : 38, r * 0.8 + 4)]
-  const box = { ...inset(area, narrow ? 16 : r * 0.8, 0), y: area.y + top, height: area.height - top - bottom }
-  // A triangle leaves room for the disc behind it.
-  if (ids.length === 3) box.height = Math.min(box.height, 2 * r + 0.75 * (area.height - top - r))
-  const spots = ringIn(box, ids, r, narrow ? 1.4 : 1.45)
-  const servers = [...spots.values()]
-  const centre = centroid(servers)
-  const [first = centre, second = centre] = servers
-  const rx = (second.x - centre.x) / Math.sin((2 * Math.PI) / ids.length)
-  const bulges = new Map(
-    [...spots].map(([id, { x, y }]) => [
-      id,
-      { x, y: y + (y >= centre.y - 1 ? bottom - r * 0.8 : y === first.y ? r * 0.8 - top : -6) },
-    ]),
+  const { sizes, sky, corners } = measure(room, ids.length, bare)
+  const { size, step, first, floor, person } = sizes
+  const spots = new Map<ProcessId, Spot>(
+    ids.map((id, i) => [id, { x: first + i * step, y: floor - size / 2, width: size, height: size }]),
   )
-  for (const { id, beside } of processes) {
-    const home = beside === null ? undefined : spots.get(beside)
-    if (home !== undefined) spots.set(id, clientSpot(home, r, { servers, centre, area }))
+  const aerialOf = (id: ProcessId): Point | undefined => {
+    const spot = spots.get(id)
+    return spot && { x: spot.x, y: floor - size * 1.15 }
+  }
+  const arc = (a?: Point, b?: Point) =>
+    a && b && arcOver(a, b, sky * Math.min(1, Math.abs(a.x - b.x) / (step * Math.max(2, ids.length - 1))) ** 0.75)
+  const handOf = (side: 0 | 1): Point => {
+    const { x, y } = clientPlace(sizes, side)
+    return sizes.side === 0 ? { x, y } : { x: x + (side === 0 ? 0.26 : -0.26) * person, y: y - person * 0.55 }
   }
   return {
+    sizes,
     spots,
-    bulges,
-    labels: servers.map((server) => labelSpot(server, r, server.y < centre.y - 1)),
-    area,
-    r,
-    centre,
-    ring: ids.length < 3 ? null : { rx, ry: centre.y - first.y },
-    crowded: ids.length > 5 && distance(first, second) < 2 * r + 76,
+    area: { x: 0, y: corners + 4, width: room.width, height: room.height - corners - 24 },
+    cutsAcross: true,
+    labels: [{ x: room.width / 2, y: room.height, width: room.width, height: 2 * (room.height - floor + size) }],
+    route: (from, to) => arc(aerialOf(from), aerialOf(to)),
+    clientRoute(side, server, isRequest) {
+      const [hand, aerial] = [handOf(side), aerialOf(server)]
+      if (aerial === undefined) return undefined
+      const rise = sizes.side === 0 ? 0 : Math.min(sky + size * 0.2, Math.abs(hand.x - aerial.x) * 0.32)
+      return isRequest ? arcOver(hand, aerial, rise) : arcOver(aerial, hand, rise)
+    },
   }
 }
 
-/** The room that a server's role may take, with its crown or votes. */
-function labelSpot({ x, y }: Point, r: number, above: boolean): Spot {
-  const height = above ? crownHeight(r) + 22 : r * 0.15 + 26
-  return { x, y: y + (above ? -1 : 1) * (r + height / 2), width: 72, height }
+/** `sky` is the height of the longest message's arc, and `corners` that of the clients above it. */
+function measure({ width, height, narrow }: Room, count: number, bare: boolean): { sizes: Sizes; sky: number; corners: number } {
+  const margin = narrow ? 8 : 28
+  const side = bare || width < 880 ? 0 : Math.round(clamp(width * 0.14, 150, 220))
+  const step = Math.min(bare ? 250 : 230, (width - 2 * (margin + side)) / count)
+  const isLow = bare && height < 330
+  const size = Math.round(Math.min(step * (narrow ? 0.84 : 0.64), height * (bare ? 0.3 : 0.19), 150))
+  const font = narrow ? 13 : step >= 180 && height >= 420 ? 17 : 14
+  const shelf = Math.round(font * (bare && !narrow ? 2.5 : 3.2))
+  const corners = side === 0 && !bare && height > 440 ? 54 : 0
+  const sky = Math.round(clamp((height - (bare ? 0 : 170)) * 0.21, 30, Math.min(150, width * 0.16)))
+  const top = corners + (side === 0 || height < 420 ? 18 : 40) + sky + Math.round(size * (1 + AERIAL - 0.09))
+  const floor = isLow ? Math.round((height + top - shelf) / 2) : top
+  const person = side === 0 ? 54 : Math.min(size * 1.15, floor - font * 5)
+  const first = width / 2 - ((count - 1) * step) / 2
+  const below = isLow ? 0 : height - floor - shelf
+  return { sky, corners, sizes: { width, margin, size, step, first, floor, shelf, below, side, person, font } }
 }
 
-export const crownHeight = (r: number): number => 8 + r * 0.46
-
-/** Labels are outside the ring: above the servers of its upper half, and below the others. */
-export const isUpper = (plan: Pick<RaftPlan, 'spots' | 'centre'>, id: ProcessId): boolean =>
-  (plan.spots.get(id)?.y ?? 0) < plan.centre.y - 1
-
-/** Near its server, as far as possible from the servers, their labels and their links. */
-function clientSpot(home: Point, r: number, ring: { servers: readonly Point[]; centre: Point; area: Box }): Spot {
-  const { servers, centre, area } = ring
-  const size = clamp(r * 0.32, 11, 17)
-  const labels = servers.flatMap(({ x, y }) =>
-    [-24, 24].map((dx) => ({ x: x + dx, y: y + (y < centre.y - 1 ? -r - 24 : r + 22) })),
-  )
-  const links = servers.flatMap((other) => steps(0.2, 0.6, 0.1).map((share) => between(home, other, share)))
-  const roomAt = (at: Point) =>
-    Math.min(
-      ...servers.map((server) => distance(at, server) - r),
-      ...labels.map((label) => distance(at, label) - 14),
-      ...links.map((link) => distance(at, link) + 4),
-      1.2 * Math.min(at.x - area.x, area.x + area.width - at.x, at.y - area.y, area.y + area.height - at.y),
-    )
-  const places = steps(0, 2 * Math.PI, Math.PI / 18).map((angle) => polar(home, angle, r + 14 + size * 3))
-  const score = (at: Point) => Math.min(size * 3, roomAt(at)) + distance(at, centre) / 50
-  const { x, y } = places.reduce((a, b) => (score(b) > score(a) ? b : a))
-  return { x, y, r: size + 8 }
+/** The ground under the client on the left (0) or right (1). */
+export function clientPlace({ width, margin, side: room, floor, person }: Sizes, side: 0 | 1): Point {
+  const x = margin + (room === 0 ? 18 : room * 0.47)
+  return { x: side === 0 ? x : width - x, y: room === 0 ? person + 6 : floor }
 }

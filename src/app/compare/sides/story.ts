@@ -1,0 +1,25 @@
+import type { Micros } from '../../../base/units.ts'
+import { keyPart } from '../../../lab/script/script.ts'
+import type { Progress } from '../../scene/progress.ts'
+import type { SidesState } from './sides-state.ts'
+
+/** Whether the script leads through several stops and has not reached the last of them. */
+export function isInStory({ plan, done }: Pick<SidesState, 'plan' | 'done'>, now: Micros): boolean {
+  const script = plan?.script ?? []
+  const key = script[keyPart(script)] ?? script.findLast(({ pause }) => pause)
+  return done === 0 && script.some(({ next }) => next !== undefined) && now < (key?.at ?? 0)
+}
+
+/** How far a scene has come. It is over once the user has healed the cut and the read has been repeated. */
+export function progressOf(state: SidesState): Omit<Progress, 'part'> {
+  const { plan, sides, done, left, reread, playing } = state
+  const now = sides?.[0].frame?.moment.at ?? 0
+  const stops = (plan?.script ?? []).filter(({ pause }) => pause)
+  const past = stops.filter(({ at }) => (at ?? 0) <= now)
+  const last = past.at(-1)
+  const common = { stops: left === null ? stops.length : 0, reached: past.length, isAtStop: done === 0 && last?.at === now }
+  if (isInStory(state, now)) return { ...common, phase: 'story', label: last?.next }
+  if (done === 0 && last?.button !== undefined) return { ...common, phase: 'turn', label: last.button }
+  if (left !== null) return { ...common, phase: 'end', label: undefined }
+  return { ...common, phase: reread !== done ? 'free' : playing ? 'turn' : 'end', label: undefined }
+}

@@ -1,0 +1,106 @@
+import { useState } from 'react'
+import type { WorldView } from '../../../../lab/narration/world-view.ts'
+import { hueColor } from '../../../../ui/hue.ts'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { plainText } from '../../narration/labels.ts'
+import { termHue } from '../../view-model/term-hue.ts'
+import type { EntryView, ServerView } from '../../view-model/view-types.ts'
+import { hasMajority } from '../caption.ts'
+import type { Grid } from './LogCell.tsx'
+
+type Written = Pick<EntryView, 'index' | 'term' | 'text'>
+
+/** Two lines of words below a log, each as a long and a short version. */
+type Note = readonly [head: readonly [string, string], line: readonly [string, string]]
+
+export function tapeOf(server: ServerView, servers: readonly ServerView[], world: WorldView, first: number) {
+  const { id, recent, lastIndex, lastTerm, term, snapshot } = server
+  return {
+    id,
+    lastIndex,
+    lastTerm,
+    hue: server.role === 'leader' ? termHue(term) : null,
+    compacted: snapshot?.compactedTo ?? 0,
+    writes: recent.flatMap((entry): Written[] =>
+      entry.text === 'no-op' ? [] : [{ index: entry.index, term: entry.term, text: entry.text }],
+    ),
+    note: noteOf(server, servers, world, first),
+  }
+}
+
+/** A leader counts the copies of its newest write. Any other server says only why its log is out of date. */
+function noteOf(server: ServerView, servers: readonly ServerView[], world: WorldView, first: number): Note | null {
+  const { role, status, recent, lastIndex, configuration } = server
+  if (first > 1 && lastIndex < first) return [['far behind', 'behind'], [`ends at entry ${lastIndex}`, `at ${lastIndex}`]]
+  if (status === 'down' && lastIndex > 0) return [['kept on disk', 'on disk'], ['', '']]
+  const last = recent.at(-1)
+  if (role !== 'leader' || last === undefined || configuration === null) return null
+  if (last.text === 'no-op') return last.term > 1 ? [['New leader', 'new'], ['elected by a majority', 'leader']] : null
+  const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
+  const holders = voters.filter((other) => other.recent.some((one) => one.index === last.index && one.term === last.term))
+  const count = `${holders.length} of ${voters.length}`
+  const head = [`${count} copies`, count] as const
+  if (last.committed) return [head, ['a majority: committed', 'saved']]
+  return [head, hasMajority(server, servers, world) ? ['not committed yet', 'not yet'] : ['no majority: stuck', 'stuck']]
+}
+
+type TapeProps = ReturnType<typeof tapeOf> & { column: number; first: number; grid: Grid }
+
+/** The writes that a later leader has replaced, for as long as their place is in view. */
+function useDropped({ writes, lastTerm, first, compacted }: TapeProps): readonly Written[] {
+  const [known, setKnown] = useState({ writes, dropped: [] as readonly Written[] })
+  const isDropped = ({ index, term }: Written) =>
+    index >= first && index > compacted && lastTerm > term && !writes.some((one) => one.index === index && one.term === term)
+  if (known.writes !== writes) setKnown({ writes, dropped: [...known.dropped, ...known.writes].filter(isDropped) })
+  return known.dropped
+}
+
+/** The paper of one log, as long as its entries, with its snapshot and a note below it. */
+export const Tape = memoByValue(function Tape(props: TapeProps) {
+  const { id, lastIndex, compacted, hue, column, first, grid } = props
+  const { step, rowStep, paper, width, height, font } = grid
+  const dropped = useDropped(props)
+  const end = Math.max(0.3, lastIndex - first + 1) * rowStep + 4
+  const teeth = Math.round(paper / 13)
+  const tooth = `l${paper / teeth / 2} 5l${paper / teeth / 2} -5`
+  const span = (compacted - first) * rowStep + height
+  const lost = dropped.length === 1 ? plainText(dropped[0]?.text ?? '') : `${dropped.length} writes`
+  const note: Note | null = dropped.length > 0 ? [[lost, 'write'], ['overwritten', 'lost']] : props.note
+  return (
+    <g transform={`translate(${column * step} 0)`}>
+      <path className="raft-paper" d={`M${-paper / 2} -8V${end}${tooth.repeat(teeth)}V-8`} />
+      {compacted >= first && (
+        <g className="raft-snapshot">
+          <title>{`${id} holds entries 1 to ${compacted} as a snapshot`}</title>
+          <rect x={-width / 2} y={(rowStep - height) / 2} width={width} height={span} rx={Math.min(11, height / 4)} />
+          <text className="mid" y={(rowStep - height + span) / 2 + 5} style={{ fontSize: font }}>
+            {width > 148 ? `snapshot 1–${compacted}` : width > 68 ? 'snapshot' : 'snap'}
+          </text>
+        </g>
+      )}
+      {note !== null && (
+        <Words note={note} y={end + (grid.foot > 4 * font ? 9 : 5)} grid={grid} color={dropped.length > 0 ? null : hueColor(hue)} />
+      )}
+    </g>
+  )
+})
+
+/** Without a colour, the words report a loss. */
+function Words({ note, y, grid: { step, font, foot }, color }: { note: Note; y: number; grid: Grid; color: string | null }) {
+  const size = font > 14 ? font + 4 : font
+  const fitting = ([long, short]: Note[0], fontSize: number) => (textWidth(long, fontSize) * 0.92 < step ? long : short)
+  const isLow = foot < 2 * font
+  return (
+    <g className={color === null ? 'raft-dropped' : 'raft-note'} style={{ color: color ?? 'var(--bad)' }}>
+      <text className="name mid" y={y + size * 1.2} style={{ fontSize: size }}>
+        {isLow ? fitting([`${note[0][1]} ${note[1][1]}`, note[1][1]], size) : fitting(note[0], size)}
+      </text>
+      {!isLow && (
+        <text className="mid" y={y + size * 1.2 + font * 1.3} style={{ fontSize: font }}>
+          {fitting(note[1], font)}
+        </text>
+      )}
+    </g>
+  )
+}

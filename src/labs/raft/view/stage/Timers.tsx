@@ -1,0 +1,119 @@
+import { memo } from 'react'
+import { MS, type Micros } from '../../../../base/units.ts'
+import type { WorldView } from '../../../../lab/narration/world-view.ts'
+import { hueColor } from '../../../../ui/hue.ts'
+import { TimerArc } from '../../../../ui/stage/arc.tsx'
+import { Bubble, linesOf } from '../../../../ui/stage/figures/Bubble.tsx'
+import { termHue } from '../../view-model/term-hue.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import { campaigns, isCut, isLonely } from '../describe.ts'
+import type { Sizes } from './plan.ts'
+
+interface Props {
+  view: RaftView
+  world: WorldView
+  sizes: Sizes
+}
+
+const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its server calls an election.'
+
+/** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
+export function Timers({ view, world, sizes, at, playing, bare }: Props & { at: Micros; playing: boolean; bare: boolean }) {
+  const leftOf = (server: string) => {
+    const timers = world.processes.find(({ id }) => id === server)?.timers
+    const due = timers?.find(({ timer }) => timer === 'election')?.dueAt
+    return due === undefined ? '' : `${Math.max(0, Math.round((due - at) / MS))} ms`
+  }
+  return (
+    <g aria-hidden="true">
+      {view.servers.map(({ id, role, status, term }, place) => (
+        <Timer
+          key={id}
+          {...{ id, role, status, term, place, sizes }}
+          full={view.settings.electionTimeoutMax}
+          left={playing ? '' : leftOf(id)}
+        />
+      ))}
+      {!bare && <Explanation sizes={sizes} />}
+    </g>
+  )
+}
+
+/** A stopwatch's radius, and the height of its centre. */
+function dialOf({ step, below, floor, shelf }: Sizes): { r: number; y: number } {
+  const r = Math.min(58, step * 0.32, Math.max(below * 0.2, Math.min(step * 0.17, below * 0.27)))
+  return { r, y: floor + shelf + r * 1.3 + Math.min(56, Math.max(8, (below - 110) * 0.2)) }
+}
+
+const Explanation = memo(function Explanation({ sizes }: { sizes: Sizes }) {
+  const { r, y } = dialOf(sizes)
+  const size = sizes.font + (sizes.font > 14 ? 2 : 1)
+  const top = Math.min(y + r + size * 3.8, sizes.floor + sizes.shelf + sizes.below - size * 0.6)
+  return linesOf(EXPLANATION, size, sizes.width - 40).map((line, i) => (
+    <text key={line} className="note mid" x={sizes.width / 2} y={top + i * size * 1.35} style={{ fontSize: size }}>
+      {line}
+    </text>
+  ))
+})
+
+const Timer = memo(function Timer(
+  props: Pick<ServerView, 'id' | 'role' | 'status' | 'term'> & { place: number; sizes: Sizes; full: Micros; left: string },
+) {
+  const { id, role, status, term, place, sizes, full, left } = props
+  const { first, step, floor, shelf, font } = sizes
+  const { r, y } = dialOf(sizes)
+  const x = first + place * step
+  if (role === 'leader') {
+    const words = step < 150 ? { text: 'I’m here!' } : { title: 'I am still here!', text: 'I send heartbeats.' }
+    const to = { x, y: Math.max(floor + shelf + 4, y - font * 3.6) }
+    const isShown = status === 'up' && step > 60
+    return isShown && <Bubble to={to} side="below" hue={termHue(term)} size={font} maxWidth={step + 8} {...words} />
+  }
+  return (
+    <g className="raft-timer" data-down={status === 'down' || undefined} transform={`translate(${x} ${y})`}>
+      <Stopwatch {...{ id, r, full }} color={status === 'down' ? 'var(--dim)' : hueColor(termHue(term))} />
+      {left !== '' && step > 50 && (
+        <text className="title mid" data-timer={id} y={r + font * 1.35} style={{ fontSize: font }}>
+          {left}
+        </text>
+      )}
+    </g>
+  )
+})
+
+/** A server's election timer. The coloured slice is the time that is left. */
+export function Stopwatch({ id, r, full, color }: { id: string; r: number; full: Micros; color: string }) {
+  return (
+    <g className="raft-stopwatch" style={{ color, strokeWidth: r * 0.8 }}>
+      <Case r={r} />
+      <TimerArc radius={r * 0.4} process={id} timer="election" full={full} color={color} />
+    </g>
+  )
+}
+
+export const Case = ({ r }: { r: number }) => (
+  <path
+    d={`M0 ${-r}a${r} ${r} 0 1 0 .1 0v${r * -0.24}m${r * -0.2} 0h${r * 0.4}`}
+    style={{ strokeWidth: Math.max(2, r * 0.075) }}
+  />
+)
+
+/** One of the followers that hear no leader says what its timer is for, as long as no election can reach it. */
+export function Complaint({ view, world, sizes }: Props) {
+  const { first, step, floor, size, font } = sizes
+  const places = view.servers.flatMap((server, place) => {
+    const isAsked = view.servers.some((other) => campaigns(other) && !isCut(world, other.id, server.id))
+    return isLonely(server, view, world) && !isAsked && server.term > 0 ? [place] : []
+  })
+  const place = places[Math.floor(places.length / 2)]
+  if (place === undefined || sizes.side === 0 || floor - size * 1.3 < font * 4.8) return null
+  return (
+    <Bubble
+      to={{ x: first + place * step, y: floor - size * 1.25 }}
+      title="No heartbeat from the leader"
+      text="If my timer runs out, I call an election."
+      size={font}
+      within={{ x: first - step / 2, y: 0, width: step * view.servers.length, height: floor }}
+    />
+  )
+}
