@@ -18,7 +18,7 @@ export interface Situation {
   via: ProcessId
   /** The latest request. */
   latest: Exchange | undefined
-  /** The latest request on the other side of `apart`, unless the network has changed since. */
+  /** The latest request on the other side of `apart`, unless the network has changed since. A write stays beside a read. */
   opposite: Exchange | undefined
   /** Whether the network was healed after it. */
   isJustHealed: boolean
@@ -52,15 +52,16 @@ export function useSituation(sides: Pair<SideShown>): Situation {
     // oxlint-disable-next-line react/exhaustive-deps
     [latest, network],
   )
+  const isReadAfterWrite = latest?.text.startsWith('read') === true && opposite?.text.startsWith('write') === true
   return useMemo(
     () => ({
       ...network,
       key,
       via: chosen ?? latest?.via ?? network.servers[0] ?? '',
       latest,
-      opposite: (opposite?.call ?? 0) >= changedAt ? opposite : undefined,
+      opposite: (opposite?.call ?? 0) >= changedAt || isReadAfterWrite ? opposite : undefined,
       isJustHealed: network.network === 'whole' && healedAt > (latest?.call ?? 0),
     }),
-    [key, network, chosen, latest, opposite, healedAt, changedAt],
+    [key, network, chosen, latest, opposite, healedAt, changedAt, isReadAfterWrite],
   )
 }

@@ -8,7 +8,7 @@ seed: 1
 # The story needs Raft’s leader on the larger side.
 fixedSeed: true
 servers: 3
-speed: 0.2
+speed: 0.15
 sides:
   - name: Raft
     lab: raft

@@ -17,26 +17,26 @@ interface Words {
 /** A client at each end of the shelf, with this store's answer to the latest request on that side. */
 export function Clients(props: { name: string; side: 0 | 1; situation: Situation; sizes: Sizes }) {
   const { name, side, situation, sizes } = props
-  const { latest, opposite, apart, isJustHealed } = situation
+  const { latest, opposite, apart, network, isJustHealed } = situation
   return ([0, 1] as const).map((end) => {
     const exchange = [latest, opposite].find((one) => one && apart.includes(one.via ?? '') === (end === 0))
-    const words = exchange && wordsOf(exchange, exchange.said[side])
+    const words = exchange && wordsOf(exchange, exchange.said[side], end === 0 && network === 'split')
     const label = exchange !== undefined && exchange === latest ? `${name} answers` : undefined
     const past = words && isJustHealed ? { ...words, text: 'That was before healing.', broken: null } : words
     return <Client key={end} {...{ end, sizes, label }} words={past} />
   })
 }
 
-function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said): Words {
+function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said, isCutOff: boolean): Words {
   const server = via ?? 'the store'
   const key = /^read (.*)/.exec(request)?.[1]
   const what = key === undefined ? request.replace(/^write /, '') : key.length > 2 ? `the ${key}` : key
   const asked = key === undefined ? `I asked ${server} to save ${what}.` : `I asked ${server} for ${what}.`
   if (kind === 'waiting')
     return { title: key === undefined ? `Save ${what}` : `What is ${what}?`, text: `I am waiting for ${server}.`, mood: 'calm' }
-  if (kind === 'none') return { title: text === 'no answer' ? 'No answer' : text, text: asked, mood: 'worried', broken }
+  if (kind === 'none') return { title: text === 'no answer' ? 'No answer' : text, text: isCutOff ? `${server} cannot reach enough servers to be sure.` : asked, mood: 'worried', broken }
   if (kind === 'ok') return { title: `Saved: ${what}`, text: `${server} said “${text}”.`, mood: 'happy' }
-  const doubt = broken === null ? '' : values.length > 1 ? ' It is a conflict.' : ' It is out of date.'
+  const doubt = broken === null ? '' : values.length > 1 ? '\nIt is a conflict.' : '\nIt is out of date!'
   const hue = values.length === 1 ? hueOf(values[0]) : null
   return { title: text, text: `That is ${server}’s answer.${doubt}`, mood: broken === null ? 'happy' : 'calm', hue, broken }
 }
@@ -77,12 +77,13 @@ const Client = memoByValue(function Client(props: {
       {words?.broken && (
         <text
           className="sides-broken name"
-          x={end === 0 ? 20 : width - 20}
+          x={end === 0 ? 18 : width - 18}
           y={baseline}
           textAnchor={end === 0 ? 'start' : 'end'}
-          style={{ fontSize: font + 2 }}
+          style={{ fontSize: font }}
         >
-          ✕ {words.broken}
+          {side > 380 && <tspan>{words.broken === 'not available' ? 'Consistent' : 'Available'}, but </tspan>}
+          {words.broken}
         </text>
       )}
       <text className="sides-name mid" x={x} y={baseline} style={{ fontSize: Math.min(18, font) }}>

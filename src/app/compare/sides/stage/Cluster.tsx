@@ -5,6 +5,7 @@ import type { LabProps, Replicas } from '../../../../ui/lab-view.ts'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import type { Point } from '../../../../ui/stage/geometry.ts'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
@@ -46,9 +47,14 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     (room: Room) => seat(room, { servers: servers.split(' '), apart: apart.split(' ').filter(Boolean), isSlim }),
     [servers, apart, isSlim],
   )
+  const groups = network === 'split' ? [situation.apart, situation.servers.filter((id) => !situation.apart.includes(id))] : [situation.servers]
+  const hueOfGroup = (ids: readonly string[]) => {
+    const held = new Set(ids.flatMap((id) => replicas.values[id] ?? []))
+    return held.size === 1 ? hueOf([...held][0]) : null
+  }
   const under = (seating: Seating) => (
     <>
-      <Shelf sizes={seating.sizes} isSplit={network === 'split'} />
+      <Shelf sizes={seating.sizes} hues={groups.map(hueOfGroup)} />
       {linksOf(seating, replicas).map(
         ([a, b]) =>
           !props.world.cuts.some(({ from, to }) => from === a && to === b) && <Link key={a + b} from={a} to={b} />,
@@ -93,7 +99,7 @@ function linksOf({ row }: Seating, { leaders }: Replicas): (readonly [string, st
 /** The two stores of the CAP theorem, by name and rule: what each does during a cut. */
 const CHOICES: Readonly<Record<string, readonly [string, string]>> = {
   'Raft: a majority must agree': ['The careful store', 'answers only if a majority agrees (Raft)'],
-  'Ring: any server may answer': ['The eager store', 'any server answers at once (Ring)'],
+  'Ring: any server may answer': ['The eager store', 'any server answers at once (Dynamo-style ring)'],
 }
 
 const Title = memo(function Title({ name, rule, sizes }: { name: string; rule: string; sizes: Sizes }) {
@@ -112,31 +118,27 @@ const Title = memo(function Title({ name, rule, sizes }: { name: string; rule: s
   )
 })
 
-/** The shelf with a glow above it. A cut breaks it in two. */
-const Shelf = memo(function Shelf({ sizes, isSplit }: { sizes: Sizes; isSplit: boolean }) {
+/** The shelf with a glow, in the colour of the value that its servers agree on. A cut breaks it in two. */
+const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: readonly (number | null)[] }) {
   const { width, floor, shelf, gap, side } = sizes
   const glow = useId()
   const half = side === 0 ? 4 : 14
-  const parts = isSplit
+  const parts = hues.length > 1
     ? [
         { x: 0, width: gap - half },
         { x: gap + half, width: width - gap - half },
       ]
     : [{ x: 0, width }]
-  return (
-    <g className="sides-shelf">
-      <linearGradient id={glow} x2={0} y2={1}>
+  return parts.map((part, i) => (
+    <g key={part.x} className="sides-shelf" style={{ color: hueColor(hues[i] ?? null) }}>
+      <linearGradient id={glow + i} x2={0} y2={1}>
         <stop stopOpacity={0} />
-        <stop offset={1} stopOpacity={0.4} />
+        <stop offset={1} stopOpacity={0.55} />
       </linearGradient>
-      {parts.map((part) => (
-        <g key={part.x}>
-          <rect x={part.x + 6} width={Math.max(0, part.width - 12)} height={floor} fill={`url(#${glow})`} />
-          <rect className="sides-plank" {...part} y={floor} height={shelf} rx={shelf / 4} />
-        </g>
-      ))}
+      <rect x={part.x + 6} width={Math.max(0, part.width - 12)} height={floor} fill={`url(#${glow}${i})`} />
+      <rect className="sides-plank" {...part} y={floor} height={shelf} rx={shelf / 4} />
     </g>
-  )
+  ))
 })
 
 interface ReplicaProps extends Point {
@@ -172,7 +174,6 @@ const Replica = memo(function Replica(props: ReplicaProps) {
         />
         <text
           className="sides-name mid"
-          data-asked={isAsked || undefined}
           y={(size + shelf) / 2 + font * 0.33}
           style={{ fontSize: Math.min(18, font) }}
         >

@@ -71,10 +71,9 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
 const nothing = (): void => undefined
 const shared: Pick<
   LabProps<unknown>,
-  'cursor' | 'selected' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'
+  'cursor' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'
 > = {
   cursor: sidesCursor,
-  selected: null,
   onSelect: nothing,
   // A press on a server chooses it for the next request.
   onOpenMenu: (via) => useSides.setState({ via }),
@@ -94,8 +93,9 @@ interface SideProps extends Pick<SideShown, 'lab' | 'name'> {
 
 const Side = memo(function Side({ frame: { view, world, moment }, lab, scale, isShared, ...rest }: SideProps) {
   const playing = useSides((s) => s.playing)
+  const selected = useSides((s) => (isShared ? s.via : null))
   const speed = useStore((s) => s.speed)
-  const props = { ...shared, view, world, at: moment.at, playing, speed, scale }
+  const props = { ...shared, view, world, at: moment.at, playing, speed, scale, selected }
   const replicas = isShared ? lab.view.replicas?.(view, world, rest.situation.key) : undefined
   return (
     <div className="sides-picture">

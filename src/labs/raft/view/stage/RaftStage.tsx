@@ -39,7 +39,7 @@ export function RaftStage(props: LabProps<RaftView>) {
       island={noIsland}
       under={({ sizes }) => (
         <g aria-hidden="true">
-          <Shelf parts={partsOf(view, world)} sizes={sizes} />
+          <Shelf parts={partsOf(view, world)} sizes={sizes} hasClients={showsLogs} />
           <Followings view={view} world={world} />
         </g>
       )}
@@ -60,7 +60,7 @@ export function RaftStage(props: LabProps<RaftView>) {
             />
           ))}
           {showsLogs && <Complaint {...{ view, world, sizes }} />}
-          <Clients {...{ view, world, sizes }} />
+          {showsLogs && <Clients {...{ view, world, sizes }} />}
           {view.versions.length > 0 && (
             <VersionMarks
               spots={spots}
@@ -100,7 +100,8 @@ const LONGEST_PILL = 14
 function lookOf({ type, from, to, payload = null }: Flying, view: RaftView, world: WorldView, plan: RaftPlan): Look {
   const text = payload !== null && payload.length > LONGEST_PILL ? `${payload.slice(0, LONGEST_PILL - 1)}…` : payload
   if (type === 'AppendEntries' && payload === null) return { icon: HEART }
-  if (type === 'AppendEntries' && payload === 'no-op') return { text: 'I lead' }
+  if (type === 'AppendEntries' && payload === 'no-op')
+    return view.servers.some(({ id, status }) => id === to && status === 'down') ? { icon: HEART } : { text: 'I lead' }
   const hollow = type.endsWith('Reply') || type === 'NotLeader'
   if (!plan.spots.has(from) || !plan.spots.has(to)) {
     const isRequest = plan.spots.has(to)

@@ -26,10 +26,11 @@ export function partsOf({ servers }: RaftView, world: WorldView): Part[] {
 }
 
 /** The shelf under the servers, with a glow in the colour of their term. A cut breaks it. */
-export const Shelf = memoByValue(function Shelf({ parts, sizes }: { parts: readonly Part[]; sizes: Sizes }) {
+export const Shelf = memoByValue(function Shelf(props: { parts: readonly Part[]; sizes: Sizes; hasClients: boolean }) {
+  const { parts, sizes, hasClients } = props
   const { width, margin, first, step, floor, shelf, side } = sizes
   const name = useId()
-  const end = side === 0 ? Math.max(margin, first - step * 0.6) : margin
+  const end = side === 0 || !hasClients ? Math.max(margin, first - step * 0.6) : margin
   const reach = step / 2 - Math.min(14, step * 0.06)
   return parts.map(({ from, to, term }, i) => {
     const x = i === 0 ? end : first + from * step - reach

@@ -66,7 +66,7 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
   const tooth = `l${paper / teeth / 2} 5l${paper / teeth / 2} -5`
   const span = (compacted - first) * rowStep + height
   const lost = dropped.length === 1 ? plainText(dropped[0]?.text ?? '') : `${dropped.length} writes`
-  const note: Note | null = dropped.length > 0 ? [[lost, 'write'], ['overwritten', 'lost']] : props.note
+  const note: Note | null = dropped.length > 0 ? [[lost, 'write'], [`erased from entry ${dropped[0]?.index}`, 'lost']] : props.note
   return (
     <g transform={`translate(${column * step} 0)`}>
       <path className="raft-paper" d={`M${-paper / 2} -8V${end}${tooth.repeat(teeth)}V-8`} />

@@ -16,6 +16,7 @@ interface Props {
 }
 
 const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its server calls an election.'
+const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
 export function Timers({ view, world, sizes, at, playing, bare }: Props & { at: Micros; playing: boolean; bare: boolean }) {
@@ -34,7 +35,7 @@ export function Timers({ view, world, sizes, at, playing, bare }: Props & { at: 
           left={playing ? '' : leftOf(id)}
         />
       ))}
-      {!bare && <Explanation sizes={sizes} />}
+      {!bare && <Explanation sizes={sizes} isLater={view.servers.some(({ term }) => term > 1)} />}
     </g>
   )
 }
@@ -45,11 +46,12 @@ function dialOf({ step, below, floor, shelf }: Sizes): { r: number; y: number } 
   return { r, y: floor + shelf + r * 1.3 + Math.min(56, Math.max(8, (below - 110) * 0.2)) }
 }
 
-const Explanation = memo(function Explanation({ sizes }: { sizes: Sizes }) {
+const Explanation = memo(function Explanation({ sizes, isLater }: { sizes: Sizes; isLater: boolean }) {
   const { r, y } = dialOf(sizes)
   const size = sizes.font + (sizes.font > 14 ? 2 : 1)
   const top = Math.min(y + r + size * 3.8, sizes.floor + sizes.shelf + sizes.below - size * 0.6)
-  return linesOf(EXPLANATION, size, sizes.width - 40).map((line, i) => (
+  const sentences = isLater && sizes.below > 280 ? [EXPLANATION, TERMS] : [EXPLANATION]
+  return sentences.flatMap((text) => linesOf(text, size, sizes.width - 40)).map((line, i) => (
     <text key={line} className="note mid" x={sizes.width / 2} y={top + i * size * 1.35} style={{ fontSize: size }}>
       {line}
     </text>
@@ -64,14 +66,15 @@ const Timer = memo(function Timer(
   const { r, y } = dialOf(sizes)
   const x = first + place * step
   if (role === 'leader') {
-    const words = step < 150 ? { text: 'I’m here!' } : { title: 'I am still here!', text: 'I send heartbeats.' }
+    const words = step < 150 ? { text: 'I’m here!' } : { title: term > 1 ? 'I lead now!' : 'I am still here!', text: 'I send heartbeats.' }
     const to = { x, y: Math.max(floor + shelf + 4, y - font * 3.6) }
     const isShown = status === 'up' && step > 60
     return isShown && <Bubble to={to} side="below" hue={termHue(term)} size={font} maxWidth={step + 8} {...words} />
   }
+  if (status === 'down') return null
   return (
-    <g className="raft-timer" data-down={status === 'down' || undefined} transform={`translate(${x} ${y})`}>
-      <Stopwatch {...{ id, r, full }} color={status === 'down' ? 'var(--dim)' : hueColor(termHue(term))} />
+    <g transform={`translate(${x} ${y})`}>
+      <Stopwatch {...{ id, r, full }} color={hueColor(termHue(term))} />
       {left !== '' && step > 50 && (
         <text className="title mid" data-timer={id} y={r + font * 1.35} style={{ fontSize: font }}>
           {left}
