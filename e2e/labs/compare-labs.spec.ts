@@ -16,28 +16,29 @@ test('two labs answer the same requests under the same cut, live, and the compar
     view.getByRole('group', { name: 'Ring answers' }),
   ]
   const caption = view.getByRole('region', { name: 'Caption' })
-  // The opening scene plays by itself and waits at its key moment.
-  await expect(caption).toContainText('Behind the cut', { timeout: 40_000 })
+  await view.getByRole('button', { name: 'Now cut off n1' }).click({ timeout: 30_000 })
+  await view.getByRole('button', { name: 'Let Ada ask again' }).click({ timeout: 30_000 })
+  await expect(caption).toContainText('no answer, or an old one', { timeout: 30_000 })
   await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(raft).toHaveText(/no answer.*not available/)
-  await expect(ring).toHaveText(/x = 0.*not consistent/)
-  await expect(view.getByRole('button', { name: /^n4, x = 1/ })).toHaveCount(2)
+  await expect(raft).toHaveText(/No answer.*not available/)
+  await expect(ring).toHaveText(/price = 4.*not consistent/)
+  await expect(view.getByRole('button', { name: /^n3, price = 9/ })).toHaveCount(2)
 
   // An action goes to both at the same instant, runs at once, and is undone on both.
   await view.getByRole('button', { name: /^n1, / }).first().click()
-  await view.getByRole('button', { name: 'Write x = 2' }).click()
+  await view.getByRole('button', { name: 'Write price = 10' }).click()
   await expect(caption).toContainText('Raft gives no answer. Ring answers ok.', { timeout: 20_000 })
   await view.getByRole('slider', { name: 'Moment' }).press('End')
   await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
   await view.getByRole('button', { name: 'Inspect' }).click()
   const rows = view.locator('.sides-answers tr[data-verdict]')
-  await expect(rows).toHaveCount(4)
-  await expect(rows.first()).toContainText(/no answer.*write x = 2.*answers differ.*2\.850 s · c1 → n1.*ok/s)
+  await expect(rows).toHaveCount(5)
+  await expect(rows.first()).toContainText(/no answer.*write price = 10.*answers differ.*2\.650 s · c1 → n1.*ok/s)
   await expect(view.locator('.sides-levels tbody tr').first()).toHaveText(/kept\s*Linearizable\s*broken/)
   await view.getByRole('button', { name: 'Undo' }).click()
-  await expect(rows).toHaveCount(3)
+  await expect(rows).toHaveCount(4)
   await rows.first().getByRole('button').click()
-  await expect(raft).toHaveText('waiting…')
+  await expect(raft).toContainText('I am waiting for n1')
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const found = await axeOf(page).include('.sides-view').analyze()
@@ -50,7 +51,7 @@ test('two labs answer the same requests under the same cut, live, and the compar
   await other.goto(new URL(address).hash.replace('#', '/#'))
   const there = other.getByRole('dialog', { name: 'CAP theorem' })
   await expect(there).toContainText('This is the moment that was shared: the fingerprints of both are the same.')
-  await expect(there.getByRole('slider', { name: 'Moment' })).toHaveAttribute('aria-valuetext', /^2\.200 s/)
+  await expect(there.getByRole('slider', { name: 'Moment' })).toHaveAttribute('aria-valuetext', /^2\.010 s/)
 
   // One of the two goes on alone, with all tools of its lab.
   await there.getByRole('button', { name: 'Inspect' }).click()
@@ -59,8 +60,11 @@ test('two labs answer the same requests under the same cut, live, and the compar
   expect(await other.evaluate(async () => (await window.netsplit.state()).lab)).toBe('ring')
 })
 
-test('two labs are presented, and pause at the result of healing and of a read', async ({ lab, page }) => {
-  test.setTimeout(60_000)
+test('two labs are presented, leave their story at an early action, and repeat the read after healing', async ({
+  lab,
+  page,
+}) => {
+  test.setTimeout(120_000)
   await lab.open('?scenario=cap/intro')
   const view = page.getByRole('dialog', { name: 'CAP theorem' })
   const caption = view.getByRole('region', { name: 'Caption' })
@@ -70,13 +74,23 @@ test('two labs are presented, and pause at the result of healing and of a read',
   await expect(view.getByRole('button', { name: 'Notes' })).toBeAttached()
   await expect(play).toBeVisible()
   await page.keyboard.press('PageDown')
-  await expect(caption).toContainText('Behind the cut', { timeout: 30_000 })
+  await expect(caption).toContainText('both stores get it right', { ignoreCase: true, timeout: 30_000 })
   await expect(play).toBeVisible()
-  await view.getByRole('button', { name: 'Heal' }).click()
-  await expect(caption).toContainText('in both stores, all hold x = 1', { timeout: 15_000 })
-  await expect(play).toBeVisible()
-  await view.getByRole('button', { name: 'Read x at n2' }).click()
-  await expect(caption).toContainText('Each store answers x = 1.')
+
+  // The script would cut the network next.
+  await view.getByRole('button', { name: 'Write price = 5' }).click()
+  await expect(caption).toContainText('Each store answers ok.', { timeout: 15_000 })
+  await view.getByRole('slider', { name: 'Moment' }).press('End')
+  await expect(view.getByRole('button', { name: /^n\d.*, price = 5/ })).toHaveCount(6)
+  await view.getByRole('button', { name: 'Back to the story' }).click()
+
+  await view.getByRole('button', { name: 'Now cut off n1' }).click()
+  await view.getByRole('button', { name: 'Let Ada ask again' }).click({ timeout: 30_000 })
+  await expect(caption).toContainText('no answer, or an old one', { timeout: 30_000 })
+  await caption.getByRole('button', { name: 'Why?' }).click()
+  await expect(view.getByRole('complementary', { name: 'Why?' })).toContainText('no third choice')
+  await view.getByRole('button', { name: 'Heal', exact: true }).click()
+  await expect(caption).toContainText('both stores now answer price = 9', { timeout: 20_000 })
   await expect(play).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(view.getByRole('button', { name: 'Inspect' })).toBeVisible()
@@ -93,7 +107,7 @@ test('a lesson about two labs asks, and the runs answer; a challenge is judged a
   await lesson.getByRole('button', { name: 'Next: read x' }).click()
   await lesson.getByRole('button', { name: 'Next: cut the network' }).click({ timeout: 40_000 })
   await expect(lesson).toContainText('4 of 9', { timeout: 40_000 })
-  await expect(page.getByRole('group', { name: 'Raft answers' })).toContainText('no answer')
+  await expect(page.getByRole('group', { name: 'Raft answers' })).toContainText('No answer')
   await lesson.getByRole('button', { name: 'Back' }).click()
   await expect(lesson).toContainText('3 of 9')
 

@@ -1,23 +1,22 @@
 import { expect, test } from '../support/lab-page.ts'
 
-/** The opening scene's key moment: the majority has committed its write. */
-const KEY_MOMENT = 642
-
 test('the opening scene shows two leaders and their logs, and healing overwrites the minority’s write', async ({
   lab,
   page,
 }) => {
   await lab.open('?scenario=raft/intro')
-  await lab.seek(KEY_MOMENT)
+  await lab.playScene()
   const entry = page.locator('[data-entry="n1:3"]')
   await expect(entry).toHaveAccessibleName(/x ← 5, term 1, not committed/)
   await expect(lab.server('n1').getByText('old leader', { exact: true })).toBeVisible()
-  await expect(page.getByText('stuck: no majority')).toBeVisible()
+  await expect(page.getByText('no majority: stuck')).toBeVisible()
+  await expect(page.locator('[data-client="c1"]')).toContainText('I gave up on x = 5')
+  await expect(page.locator('[data-client="c4"]')).toContainText('Saved: x = 7')
   await page.getByRole('button', { name: /^Heal the cut between n1, n2 and/ }).press('Enter')
   await lab.until('key x is 7 everywhere')
   await expect(entry).toHaveAccessibleName(/no-op, term 2, committed/)
-  await expect(lab.caption).toContainText('drops entry 3 (x = 5)')
-  await expect(page.locator('.raft-dropped')).toHaveText(['x = 5 lost', 'x = 5 lost'])
+  expect((await lab.state()).stories.map(({ text }) => text).join()).toContain('drops entry 3 (x = 5)')
+  await expect(page.locator('.raft-dropped')).toHaveText([/^x = 5.*entry 3$/, /^x = 5.*entry 3$/])
   await expect(page.getByRole('button', { name: 'Write x = 8' })).toBeVisible()
 })
 

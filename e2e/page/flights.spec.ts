@@ -39,7 +39,7 @@ test('a stroke that begins on a server cuts, and a press that stays opens its me
   const [a, b] = [await lab.place('n2'), await lab.place('n5')]
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
-  await page.mouse.move((from.x + over.x) / 2, (from.y + over.y) / 2, { steps: 5 })
+  await page.mouse.move((from.x + over.x) / 2, (from.y + over.y) / 2 - 90, { steps: 5 })
   await page.mouse.move((a.x + b.x) / 2 + 4, (a.y + b.y) / 2 + 90, { steps: 5 })
   await page.mouse.up()
   await expect(page.getByRole('menu')).toHaveCount(0)

@@ -42,7 +42,11 @@ export const Caption = memo(function Caption() {
         guide={(question !== undefined || (scenario !== null && script.some(({ pause }) => pause))) && GUIDE}
         text={welcome && isReady ? (lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
         onWhy={(why ?? seq) === null || welcome || embedded ? undefined : explain}
-        hint={welcome ? 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.' : hint}
+        hint={
+          welcome
+            ? 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.'
+            : hint
+        }
       />
       <p className="visually-hidden" aria-live="polite">
         {useThrottled(text, SPOKEN_MS)}

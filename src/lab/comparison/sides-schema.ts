@@ -11,6 +11,7 @@ import {
   heading,
   list,
   next,
+  reason,
   recap,
   seed,
   setup,
@@ -39,6 +40,7 @@ const part = fields({
   pause: v.optional(v.pipe(v.boolean(), v.description('The page pauses here, unless the user has acted.'))),
   next: v.optional(next),
   button: v.optional(button),
+  why: v.optional(reason),
   do: v.optional(commands),
 })
 

@@ -11,6 +11,7 @@ import { Arrived } from '../Arrived.tsx'
 import { SidesCaption } from './frame/SidesCaption.tsx'
 import { SidesDock } from './frame/SidesDock.tsx'
 import { SidesHeader } from './frame/SidesHeader.tsx'
+import { SidesWhy } from './frame/SidesWhy.tsx'
 import { stopSides } from './sides-controller.ts'
 import { type SideShown, type SidesPlan, useSides } from './sides-state.ts'
 import { SidesStage } from './stage/SidesStage.tsx'
@@ -64,9 +65,15 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
   const embedded = useStore((s) => s.embedded)
   const presenting = useStore((s) => s.presenting !== null)
   const [inspecting, setInspecting] = useState(false)
+  const [reason, setReason] = useState<string | null>(null)
+  if (reason !== null && (pace > 0 || inspecting)) setReason(null)
   // Stages update every frame; text updates ten times a second.
   const read = useThrottled(sides, pace) ?? sides
   const situation = useSituation(sides)
+  const explain = (why?: string) => {
+    setInspecting(why === undefined)
+    setReason(why ?? null)
+  }
   const isLesson = plan.steps.length > 0
   return (
     <>
@@ -84,13 +91,16 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
           <SidesInspect sides={read} />
         </Part>
       )}
+      {reason !== null && (
+        <SidesWhy reason={reason} onInspect={() => setInspecting(true)} onClose={() => setReason(null)} />
+      )}
       <div className="sides-below">
         {arrival !== null && <Arrived arrival={arrival} names={[sides[0].name, sides[1].name]} />}
         {isLesson && <SidesLesson key={plan.id} plan={plan} />}
         {plan.challenge !== null && <SidesTask key={plan.id} plan={plan} task={plan.challenge} />}
         {!isLesson && plan.challenge === null && (
           <div role="status">
-            <SidesCaption plan={plan} sides={read} situation={situation} onWhy={() => setInspecting(true)} />
+            <SidesCaption plan={plan} sides={read} situation={situation} onWhy={explain} />
           </div>
         )}
         {!isLesson && <SidesDock sides={read} situation={situation} />}

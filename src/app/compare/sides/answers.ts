@@ -41,7 +41,11 @@ export function keyOf({ lab: { engine }, operations: [first] }: SideShown): stri
 }
 
 /** The latest request up to an instant, or the latest one of those that `accepts` the server asked. */
-export function latestExchange(sides: Pair<SideShown>, at: Micros, accepts: (via: string | null) => boolean = () => true): Exchange | undefined {
+export function latestExchange(
+  sides: Pair<SideShown>,
+  at: Micros,
+  accepts: (via: string | null) => boolean = () => true,
+): Exchange | undefined {
   const answering = ({ lab, operations }: SideShown) => ({ lab: lab.engine, operations })
   const latest = compareAnswers([answering(sides[0]), answering(sides[1])], at).findLast(({ via }) => accepts(via))
   if (latest === undefined) return undefined

@@ -18,10 +18,15 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   // An opening scene skips the wait for its first part.
   const start = first?.at ?? (id.endsWith('/intro') ? script[0]?.at : 0) ?? 0
   const at = { at: standOf({ at: start }) }
-  startSides({ id, title, about, question, script, steps, recap, challenge, together }, [a, b] as Pair<SideShown>, until, {
-    playing,
-    moments: [at, at],
-  })
+  startSides(
+    { id, title, about, question, script, steps, recap, challenge, together },
+    [a, b] as Pair<SideShown>,
+    until,
+    {
+      playing,
+      moments: [at, at],
+    },
+  )
   await coverPage(a.lab.engine.id, speed ?? WATCHING)
   return null
 }

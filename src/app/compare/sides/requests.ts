@@ -12,7 +12,12 @@ export type Request = { read: string } | { write: string }
 export const processesOf = ({ frame }: SideShown): readonly ProcessView[] => frame?.world.processes ?? []
 
 /** One side's command for a request to this server, or why its lab has none. */
-export function requestOf({ lab: { engine }, run }: SideShown, what: Request, via: ProcessId, client: ProcessId): Command<LabTypes> | string {
+export function requestOf(
+  { lab: { engine }, run }: SideShown,
+  what: Request,
+  via: ProcessId,
+  client: ProcessId,
+): Command<LabTypes> | string {
   const world = new Simulation<LabTypes>(engine, { setup: run.setup, commands: [] })
   const read = readScriptCommand(engine, { ...what, via, client }, world)
   return read.ok ? read.value : read.error
@@ -33,4 +38,3 @@ export function freeClient(sides: Pair<SideShown>, via: ProcessId, at: number): 
   )
   return (free.find(({ beside }) => beside === via) ?? free[0])?.id ?? null
 }
-

@@ -17,7 +17,11 @@ export function progressOf(state: SidesState): Omit<Progress, 'part'> {
   const stops = (plan?.script ?? []).filter(({ pause }) => pause)
   const past = stops.filter(({ at }) => (at ?? 0) <= now)
   const last = past.at(-1)
-  const common = { stops: left === null ? stops.length : 0, reached: past.length, isAtStop: done === 0 && last?.at === now }
+  const common = {
+    stops: left === null ? stops.length : 0,
+    reached: past.length,
+    isAtStop: done === 0 && last?.at === now,
+  }
   if (isInStory(state, now)) return { ...common, phase: 'story', label: last?.next }
   if (done === 0 && last?.button !== undefined) return { ...common, phase: 'turn', label: last.button }
   if (left !== null) return { ...common, phase: 'end', label: undefined }

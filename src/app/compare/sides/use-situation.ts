@@ -45,7 +45,10 @@ export function useSituation(sides: Pair<SideShown>): Situation {
     const apart = smaller ?? planned ?? servers.slice(0, Math.floor(servers.length / 2))
     return { servers, apart, network: pairs.length === 0 ? 'whole' : isSplit ? 'split' : 'tangled' } as const
   }, [names, cuts, planned])
-  const changedAt = Math.max(healedAt, a.run.commands.findLast((one) => one.at <= at && one.command.type === 'cut')?.at ?? -1)
+  const changedAt = Math.max(
+    healedAt,
+    a.run.commands.findLast((one) => one.at <= at && one.command.type === 'cut')?.at ?? -1,
+  )
   const isApart = (via: string | null = null) => network.apart.includes(via ?? '')
   const opposite = useMemo(
     () => latestExchange(sides, at, (via) => isApart(via) !== isApart(latest?.via)),

@@ -27,6 +27,11 @@ script:
     title: Ben saves a price, and Ada reads it. Both stores get it right.
     say: The same story plays in two kinds of store. As long as the network works, they agree.
     next: Now cut off n1
+    why: >-
+      Both stores keep a copy of the price on each of three servers. The careful store, Raft, answers only after
+      a majority (2 of 3) has agreed. The eager store answers from one copy and tells the others afterwards.
+
+      While messages get through, the only difference that Ada notices is speed.
   - at: 1510ms
     title: n1 is cut off, and Ben raises the price to 9.
     say: n2 and n3 can still reach each other.
@@ -37,6 +42,11 @@ script:
     title: Ben has raised the price to 9. The news cannot reach n1.
     say: In both stores n1 still holds 4, and it is the only server that Ada can reach.
     next: Let Ada ask again
+    why: >-
+      A cut, or partition, loses every message between its two sides. n2 and n3 are a majority, so both stores
+      accept Ben’s new price.
+
+      n1 hears nothing. It cannot tell whether the price has changed or nothing has happened.
   - at: 2010ms
     title: Ada asks n1 for the price.
     say: n1 can give an answer that may be old, or none.
@@ -46,6 +56,11 @@ script:
     title: Ada gets no answer, or an old one. No store can avoid both.
     say: "Consistent means never out of date; available means always answering. Try this: heal the network."
     button: Heal
+    why: >-
+      n1 cannot know whether its 4 is still the price. If it stays silent, it is never wrong, but it is not
+      available. If it answers, it may be wrong, so it is not consistent. There is no third choice.
+
+      That is the CAP theorem: during a Partition, a store cannot be both Consistent and Available.
 expect:
   - whole returned 4
   - larger returned ok

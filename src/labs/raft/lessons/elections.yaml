@@ -19,9 +19,9 @@ steps:
   - title: Nobody leads
     words: |
       Raft makes servers agree (**consensus**) through a leader. Five **followers** wait for one. Each counts down its **election timeout**, a random 150 to 300 ms, shown
-      as a ring and a bar. The first to run out starts an election.
+      as a stopwatch. The first to run out starts an election.
     notes: |
-      Let the room look at the bars before you go on, and ask for a show of hands for each server. Each server picks its
+      Let the room look at the stopwatches before you go on, and ask for a show of hands for each server. Each server picks its
       own timeout, again each time; many mistake it for a shared clock.
     speed: 0.05
     questions:
@@ -66,7 +66,7 @@ steps:
       The moving dots are **heartbeats**. Each refills a follower’s timer before it runs out, so nobody starts an
       election.
     notes: |
-      Point at the rings: each heartbeat refills them before they run out. Ask how long it will take until somebody
+      Point at the stopwatches: each heartbeat refills them before they run out. Ask how long it will take until somebody
       notices the crash; an election timeout, and in this run 153 ms.
     highlight: [leader]
     speed: 0.1

@@ -59,7 +59,7 @@ steps:
       n1 has logged n4 as a **learner**, which receives the log but has no vote. A configuration takes effect as soon
       as it is **in a server’s log**, even before it is committed.
     notes: |
-      Point at the entry *+n4 (learner)* in the row of n1 alone: it is not committed, and it counts already. Other
+      Point at the entry *+n4 (learner)* in the log of n1 alone: it is not committed, and it counts already. Other
       entries take effect when they are committed, this kind when it is in the log; that is the question which comes
       most often.
     highlight: [n4]
@@ -92,7 +92,7 @@ steps:
       `x = 5` stays dashed: two of four are no majority. Three servers survive one crash, four also one, and five two.
       That is why clusters have odd sizes.
     notes: |
-      Point at the last entry, dashed, in the rows of n1 and n4: two of four. Let the room fill in the table: 3 servers
+      Point at the last entry, dashed, in the logs of n1 and n4: two of four. Let the room fill in the table: 3 servers
       survive 1 crash, 4 survive 1, 5 survive 2.
     highlight: [n2, n3]
     speed: 0.1

@@ -18,10 +18,10 @@ setup:
 steps:
   - title: A log on every server
     words: |
-      A **log** is a list of commands. Servers that run, or **apply**, the same commands in the same order hold the same data. Each
-      row of the card is one server’s log, still empty.
+      A **log** is a list of commands. Servers that run, or **apply**, the same commands in the same order hold the same data. From
+      the first write on, each server’s log hangs below it.
     notes: |
-      Point at the five empty rows: the whole lesson takes place there. Ask what could differ between the copies if
+      Point below the shelf: the whole lesson takes place there. Ask what could differ between the copies if
       every server accepted writes by itself. Nobody campaigns by itself here, so there is time.
     speed: 0.1
     offer: Let n1 campaign
@@ -50,9 +50,9 @@ steps:
     title: The client hears before all followers do
     words: |
       Once two followers had stored `x = 5`, n1 committed it and answered. Dashed copies belong to followers that
-      do not know that yet. The crown is a new leader’s first entry, a **no-op** that changes nothing.
+      do not know that yet. “Leader elected” is a new leader’s first entry, a **no-op** that changes nothing.
     notes: |
-      Point at entry 2: solid in the row of n1, dashed in the others. Ask when the followers will learn of the commit:
+      Point at entry 2: solid in the log of n1, dashed in the others. Ask when the followers will learn of the commit:
       with the next `AppendEntries`, a heartbeat at the latest.
     highlight: [entry 2]
     speed: 0.05
@@ -72,7 +72,7 @@ steps:
       `x = 6` is on n1, n2 and n3, a majority, so it is committed. Nobody waits for n4 and n5. That is why a slow
       server does not slow the cluster.
     notes: |
-      Point at the rows of n4 and n5, which end with entry 2, and at the crosses on the stage where messages die. Ask
+      Point at the logs of n4 and n5, which end with entry 2, and at the crosses on the stage where messages die. Ask
       whether these two logs are wrong: no, only short. The usual slip is to count three of those who are reachable; it
       is three of five.
     highlight: [entry 3]
@@ -92,7 +92,7 @@ steps:
       Only n1 and n2 have `x = 7`, so it stays dashed. The client has given up after 600 ms without a yes or a no: the
       outcome is **unknown**.
     notes: |
-      Point at entry 4, dashed, in two rows. Ask what the client’s program should do now. Two wrong answers come up: to
+      Point at entry 4, dashed, in two logs. Ask what the client’s program should do now. Two wrong answers come up: to
       report a failure, and to send the write again without a serial number (thesis §6.3).
     highlight: [entry 4]
     speed: 0.05
@@ -112,8 +112,8 @@ steps:
       n1 kept sending, and `x = 7` is committed. Each `AppendEntries` names the entry before the new ones. A follower
       that lacks it refuses, and the leader goes back: the **consistency check**.
     notes: |
-      Point at the rows of n4 and n5, which caught up without being asked. Then click entry 4 in the row of n1:
-      *Why?* leads back to a client that has long given up. In the row of n5 it leads to a heartbeat that came through
+      Point at the logs of n4 and n5, which caught up without being asked. Then click entry 4 in the log of n1:
+      *Why?* leads back to a client that has long given up. In the log of n5 it leads to a heartbeat that came through
       once the cut was healed.
     highlight: [entry 4]
 

@@ -40,7 +40,7 @@ steps:
       `x = 1` is committed on n1 to n4, but n5 was cut off and missed it. Now the worst case: the leader crashes, and
       n5 campaigns first.
     notes: |
-      Point at the row of n5, one entry short, and ask for hands and for a reason. The usual wrong one is that its term
+      Point at the log of n5, one entry short, and ask for hands and for a reason. The usual wrong one is that its term
       is old; as soon as it campaigns, its term is the newest of all.
     highlight: [n5]
     speed: 0.05
@@ -77,7 +77,7 @@ steps:
       n2 has `x = 1`, wins, and brings n5 up to date. But an entry can be on a majority and still not be safe. We now
       play that case, **Figure 8** of the Raft paper.
     notes: |
-      Here the lesson turns: all so far was one rule, and Figure 8 is the case that it leaves open. Point at the row of
+      Here the lesson turns: all so far was one rule, and Figure 8 is the case that it leaves open. Point at the log of
       n1, which has two entries on its disk where the others have three. From here on it is five moves.
     speed: 0.2
     offer: Restart n1, cut n1 and n2 off, write x = 2
@@ -96,7 +96,7 @@ steps:
       n2 copied `x = 2`, entry 4 of term 3, only to n1. It is not committed. Next n2 crashes, and n5 asks n3 and n4
       for their votes.
     notes: |
-      Point at entry 4, dashed, in the rows of n1 and n2. To compare with the paper: n2 plays its S1, n1 its S2,
+      Point at entry 4, dashed, in the logs of n1 and n2. To compare with the paper: n2 plays its S1, n1 its S2,
       the others have their own numbers. Ask whether n5 may win although it lacks the entry; the voters lack it, too.
     highlight: [entry 4]
     speed: 0.1
@@ -115,7 +115,7 @@ steps:
       n5 wins term 4 and logs its own entry 4. Before anyone receives it, n5 crashes too. Then n2 returns and
       campaigns until it wins.
     notes: |
-      Point at the row of n5: another entry 4, of another colour, on one disk. Ask which of the two is of the later
+      Point at the log of n5: another entry 4, of another colour, on one disk. Ask which of the two is of the later
       term. Do not hurry the next move: n2 needs two attempts, because n3 has given its vote of term 4 to n5.
     highlight: [n5]
     speed: 0.1
@@ -137,7 +137,7 @@ steps:
     title: Figure 8 (c)
     words: |
       n2 leads term 5 and has copied `x = 2` to n3. **Three of five** hold it now. But look at the colours: the entry
-      is from term 3. (n2’s row is dashed because it forgot in the crash what was committed.)
+      is from term 3. (n2’s log is dashed because it forgot in the crash what was committed.)
     notes: |
       Count aloud: n1, n2 and n3 hold x = 2, three of five. This is the question of the whole lesson, so let everybody
       answer before you go on. Point at the colours: the entry is of term 3, the leader of term 5.
@@ -164,7 +164,7 @@ steps:
       n2 did **not** commit entry 4: it is still dashed. A leader counts copies only for entries of its **own term**.
       Why so careful? n5 has another entry 4, from term 4.
     notes: |
-      Point at entry 4, which is dashed in every row. Ask what n2 would have told its client if it had counted copies
+      Point at entry 4, which is dashed in every log. Ask what n2 would have told its client if it had counted copies
       alone, and keep the answer for the next step.
     highlight: [entry 4]
     speed: 0.1
@@ -188,7 +188,7 @@ steps:
       n5 won, because its last term is the later one, and overwrote `x = 2` on every running server. Had n2 committed
       that entry, an acknowledged write would now be lost.
     notes: |
-      Point at entry 4: x = 2 is gone from every row but that of n2, which is down. Ask how n2 could have made it safe:
+      Point at entry 4: x = 2 is gone from every log but that of n2, which is down. Ask how n2 could have made it safe:
       by bringing one entry of term 5 to a majority, which then has the later last term.
     highlight: [entry 4]
 

@@ -30,6 +30,12 @@ script:
     title: The leader, n1, has copied Ada’s write into every server’s log.
     say: Once a majority (3 of 5) has a write, it is safe, or “committed”. Only then does Ada hear “ok”.
     next: Now cut the network
+    why: >-
+      Only the leader accepts writes, so they have one order. It adds each to its log and sends it to the
+      followers.
+
+      Any two majorities share a server. So once three of five have a write, every later election involves a
+      server that has it, and that server votes only for a candidate whose log is at least as up to date.
 
   - when: first succeeded
     delay: 1ms
@@ -45,6 +51,12 @@ script:
     title: n1 can reach only n2. Two of five are no majority, so Ada waits.
     say: The other three no longer hear the leader’s regular “I am still here”, its heartbeat.
     next: Let a timer run out
+    why: >-
+      n1 has x = 5 in its log, but only n2 can confirm it. If n1 said “ok” now, the other three could go on
+      without x = 5, and the promise would be broken.
+
+      Each heartbeat resets a follower’s election timer. The timers have random lengths, so that usually one
+      runs out well before the others.
 
   - when: there is a candidate
     title: n4’s timer runs out first. It asks for votes.
@@ -56,6 +68,12 @@ script:
     title: The other three are a majority. They have elected n4 as leader.
     say: Each election starts a new “term”. n4 leads term 2, in green. n1 has not heard of it.
     next: Let Ben write x = 7
+    why: >-
+      A candidate needs votes from a majority, and each server votes once per term. So a term has at most one
+      leader.
+
+      n1 still thinks that it leads, but it is harmless: with two servers it can commit nothing. n4 begins its
+      term with an empty entry, called a no-op.
 
   - when: n4 is leader
     delay: 1ms
@@ -69,6 +87,11 @@ script:
     title: Ben’s write is committed, Ada’s is not. Only one side has a majority.
     say: "The logs now differ. Try this: heal the network. What happens to x = 5?"
     button: Heal
+    why: >-
+      However the network is cut, at most one side has three of the five servers. Only that side can commit, so
+      the two sides never confirm conflicting writes.
+
+      The price is paid on the smaller side: Ada gets no answer, and cannot tell whether her write will count.
 
 answers:
   - after: { heal: all }
@@ -76,11 +99,20 @@ answers:
     delay: 35ms
     title: All five logs match again. The newer term wins, and x = 5 is erased.
     say: Ada never heard “ok” for x = 5, so no promise is broken. Every committed write survived.
+    why: >-
+      As soon as n1 hears of term 2, it steps down. n4 then finds the last entry on which their logs agree,
+      entry 2, and replaces everything after it with its own entries.
+
+      Only uncommitted entries can be replaced like this, because a server without every committed entry cannot
+      win an election.
   - after: { crash: n4 }
     when: there is a candidate
     delay: 70ms
     title: No side has three running servers, so nothing commits.
     say: Raft stops rather than let the sides disagree.
+    why: >-
+      n3 and n5 are two of five, and so are n1 and n2. Neither pair can elect a leader or commit a write. If
+      pairs were enough, both sides could confirm different values for x.
 
 expect:
   - { text: The majority commits its write, expect: third succeeded }

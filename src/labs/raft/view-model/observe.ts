@@ -155,7 +155,8 @@ const sessionsOf = ({ store }: ServerState): SessionView[] =>
 
 function viewClient(world: World<Raft>, id: ProcessId): ClientView {
   const state = world.state(id)
-  if (state === null || state.kind !== 'client') return { id, asking: null, text: null, waiting: 0, last: null, ended: null }
+  if (state === null || state.kind !== 'client')
+    return { id, asking: null, text: null, waiting: 0, last: null, ended: null }
   const { current, waiting, last, ended } = state
   return {
     id,

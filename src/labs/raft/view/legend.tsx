@@ -23,20 +23,33 @@ export const legend: readonly Sign[] = [
     sign: (
       <g className="raft-stopwatch" style={{ color }}>
         <Case r={18} />
-        <circle className="arc" r={7} strokeDasharray="33 44" transform="rotate(-90)" stroke={color} style={{ strokeWidth: 14 }} />
+        <circle
+          className="arc"
+          r={7}
+          strokeDasharray="33 44"
+          transform="rotate(-90)"
+          stroke={color}
+          style={{ strokeWidth: 14 }}
+        />
       </g>
     ),
     says: 'An election timer, which every heartbeat resets. Beside logs, it shows once a server hears no leader.',
   },
   { sign: <Votes votes="ggpr" y={0} size={5} color={color} />, says: 'A candidate’s votes: granted, open or refused.' },
-  { sign: <Machine size={42} text="n3" color={color} face="calm" status="down" />, says: 'A crashed server. Its log stays on its disk.' },
+  {
+    sign: <Machine size={42} text="n3" color={color} face="calm" status="down" />,
+    says: 'A crashed server. Its log stays on its disk.',
+  },
   {
     sign: <Pill text="x = 5" color={color} />,
     says: 'AppendEntries with an entry. “Term 2 begins” in a log is a new leader’s no-op.',
   },
   { sign: <Pill text="yes" color={color} hollow />, says: 'A reply: a vote, or “stored” for an entry.' },
   { sign: <path d={HEART} fill={color} />, says: 'A heartbeat. Its reply is a hollow heart.' },
-  { sign: <Person y={24} size={48} hue={4} />, says: 'A client, with its request or the answer. Each end of the shelf shows the one that was active last.' },
+  {
+    sign: <Person y={24} size={48} hue={4} />,
+    says: 'A client, with its request or the answer. Each end of the shelf shows the one that was active last.',
+  },
   {
     sign: <VersionBadge number={2} />,
     says: 'In a rolling upgrade: the version of the message schema that a server runs.',

@@ -54,7 +54,11 @@ export function Machine({ size, color: own, text, fontSize, face, status, crowne
         <path d={eyes} strokeWidth={7} />
         <path d={mouth} fill="none" />
         {text.length < 3 && size > 64 && (
-          <path d="M-35,17h8m-8,6h8m-8,6h8M27,17h8m-8,6h8m-8,6h8" opacity={0.45} style={{ stroke: filled ? 'var(--panel)' : color }} />
+          <path
+            d="M-35,17h8m-8,6h8m-8,6h8M27,17h8m-8,6h8m-8,6h8"
+            opacity={0.45}
+            style={{ stroke: filled ? 'var(--panel)' : color }}
+          />
         )}
       </g>
       <text

@@ -42,7 +42,9 @@ function partitionOf(division: Division, plan: Plan, area: Box): Partition {
   if (division.groups.length < 2) return { ...division, lines: [], fenced: [], islands: [], label: area }
   const groups = division.groups.map((group) => group.flatMap((id) => plan.spots.get(id) ?? []))
   const largest = groups.reduce((a, b) => (b.length > a.length ? b : a))
-  const parted = groups.map((group) => separate(group, groups.filter((other) => other !== group).flat(), area, plan.cutsAcross))
+  const parted = groups.map((group) =>
+    separate(group, groups.filter((other) => other !== group).flat(), area, plan.cutsAcross),
+  )
   const lines = groups.flatMap((group, i) => (group === largest || !parted[i] ? [] : [parted[i].line]))
   const fenced = groups.flatMap((group, i) => (group === largest || parted[i] ? [] : group))
   const bulge = (id: ProcessId): Spot[] => {

@@ -15,10 +15,12 @@ interface Props {
   situation: Situation
 }
 
+type Told = Caption & { why?: string | undefined }
+
 const GUIDE = <SidesGuide />
 
 /** The script's words until the user acts; then the latest answers, cut or healing. */
-export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
+export function SidesCaption({ onWhy, ...props }: Props & { onWhy(reason?: string): void }) {
   const hasActed = useSides((s) => s.done > 0)
   const problem = useSides((s) => s.problem)
   const hasLeft = useSides((s) => s.left !== null)
@@ -27,13 +29,25 @@ export function SidesCaption({ onWhy, ...props }: Props & { onWhy(): void }) {
     text = '',
     hint,
     tone,
-  }: Caption = problem === null
-    ? ((hasActed && !hasHealedAtPause(props) ? null : scripted(props)) ?? (isReread ? afterHealing(props) : null) ?? standing(props))
+    why,
+  }: Told = problem === null
+    ? ((hasActed && !hasHealedAtPause(props) ? null : scripted(props)) ??
+      (isReread ? afterHealing(props) : null) ??
+      standing(props))
     : { text: problem, tone: 'bad' }
   const isBroken =
     !props.situation.isJustHealed && props.situation.latest?.said.some(({ broken }) => broken !== null) === true
-  const guide = hasLeft || props.plan.script.some(({ next, button }) => (next ?? button) !== undefined) ? GUIDE : undefined
-  return <CaptionView guide={guide} text={text} hint={hint} tone={tone} onWhy={isBroken ? onWhy : undefined} />
+  const guide =
+    hasLeft || props.plan.script.some(({ next, button }) => (next ?? button) !== undefined) ? GUIDE : undefined
+  return (
+    <CaptionView
+      guide={guide}
+      text={text}
+      hint={hint}
+      tone={tone}
+      onWhy={isBroken || why !== undefined ? () => onWhy(why) : undefined}
+    />
+  )
 }
 
 /** Whether the user has only done what the script does next: heal the cut at its pause. Its words then stay true. */
@@ -47,11 +61,11 @@ function hasHealedAtPause({ plan: { script }, sides: [{ run }] }: Props): boolea
   )
 }
 
-function scripted({ plan, sides }: Props): Caption | null {
+function scripted({ plan, sides }: Props): Told | null {
   const at = sides[0].frame?.moment.at ?? 0
   const part = plan.script.findLast((one) => (one.at ?? 0) <= at + 1 && (one.title ?? one.say) !== null)
   if (part !== undefined)
-    return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? '') }
+    return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? ''), why: part.why }
   return plan.script.length === 0 || plan.challenge !== null ? null : { text: plan.title, hint: plainText(plan.about) }
 }
 
@@ -59,7 +73,8 @@ function scripted({ plan, sides }: Props): Caption | null {
 function afterHealing({ situation: { latest, network } }: Props): Caption | null {
   const [a, b] = latest?.said ?? []
   if (a === undefined || b === undefined || network !== 'whole') return null
-  if (a.kind === 'waiting' || b.kind === 'waiting') return { text: 'The servers have caught up, and the read is repeated.' }
+  if (a.kind === 'waiting' || b.kind === 'waiting')
+    return { text: 'The servers have caught up, and the read is repeated.' }
   if (a.text !== b.text || (a.broken ?? b.broken) !== null) return null
   const hint = 'Only during a cut (a partition) must a store choose: be consistent, or be available. That is CAP.'
   return { text: `The cut is healed, and both stores now answer ${a.text}.`, hint }

@@ -33,12 +33,28 @@ function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken 
   const what = key === undefined ? request.replace(/^write /, '') : key.length > 2 ? `the ${key}` : key
   const asked = key === undefined ? `I asked ${server} to save ${what}.` : `I asked ${server} for ${what}.`
   if (kind === 'waiting')
-    return { title: key === undefined ? `Save ${what}` : `What is ${what}?`, text: `I am waiting for ${server}.`, mood: 'calm' }
-  if (kind === 'none') return { title: text === 'no answer' ? 'No answer' : text, text: isCutOff ? `${server} cannot reach enough servers to be sure.` : asked, mood: 'worried', broken }
+    return {
+      title: key === undefined ? `Save ${what}` : `What is ${what}?`,
+      text: `I am waiting for ${server}.`,
+      mood: 'calm',
+    }
+  if (kind === 'none')
+    return {
+      title: text === 'no answer' ? 'No answer' : text,
+      text: isCutOff ? `${server} cannot reach enough servers to be sure.` : asked,
+      mood: 'worried',
+      broken,
+    }
   if (kind === 'ok') return { title: `Saved: ${what}`, text: `${server} said “${text}”.`, mood: 'happy' }
   const doubt = broken === null ? '' : values.length > 1 ? '\nIt is a conflict.' : '\nIt is out of date!'
   const hue = values.length === 1 ? hueOf(values[0]) : null
-  return { title: text, text: `That is ${server}’s answer.${doubt}`, mood: broken === null ? 'happy' : 'calm', hue, broken }
+  return {
+    title: text,
+    text: `That is ${server}’s answer.${doubt}`,
+    mood: broken === null ? 'happy' : 'calm',
+    hue,
+    broken,
+  }
 }
 
 const Client = memoByValue(function Client(props: {

@@ -47,7 +47,10 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     (room: Room) => seat(room, { servers: servers.split(' '), apart: apart.split(' ').filter(Boolean), isSlim }),
     [servers, apart, isSlim],
   )
-  const groups = network === 'split' ? [situation.apart, situation.servers.filter((id) => !situation.apart.includes(id))] : [situation.servers]
+  const groups =
+    network === 'split'
+      ? [situation.apart, situation.servers.filter((id) => !situation.apart.includes(id))]
+      : [situation.servers]
   const hueOfGroup = (ids: readonly string[]) => {
     const held = new Set(ids.flatMap((id) => replicas.values[id] ?? []))
     return held.size === 1 ? hueOf([...held][0]) : null
@@ -123,12 +126,13 @@ const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: 
   const { width, floor, shelf, gap, side } = sizes
   const glow = useId()
   const half = side === 0 ? 4 : 14
-  const parts = hues.length > 1
-    ? [
-        { x: 0, width: gap - half },
-        { x: gap + half, width: width - gap - half },
-      ]
-    : [{ x: 0, width }]
+  const parts =
+    hues.length > 1
+      ? [
+          { x: 0, width: gap - half },
+          { x: gap + half, width: width - gap - half },
+        ]
+      : [{ x: 0, width }]
   return parts.map((part, i) => (
     <g key={part.x} className="sides-shelf" style={{ color: hueColor(hues[i] ?? null) }}>
       <linearGradient id={glow + i} x2={0} y2={1}>
@@ -157,7 +161,8 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const { id, x, y, sizes, name, values, status, isAsked, isApart, leads } = props
   const { size, shelf, font } = sizes
   const all = values === '' ? [] : values.split(' ')
-  const texts = all.length === 0 ? ['empty', '–'] : all.length === 1 ? [`${name} = ${values}`, values] : [all.join(' & ')]
+  const texts =
+    all.length === 0 ? ['empty', '–'] : all.length === 1 ? [`${name} = ${values}`, values] : [all.join(' & ')]
   const room = (text: string) => Math.min(size * 0.24, (size * 0.8) / textWidth(text, 1))
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
@@ -172,11 +177,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
           crowned={leads}
           filled={all.length === 1}
         />
-        <text
-          className="sides-name mid"
-          y={(size + shelf) / 2 + font * 0.33}
-          style={{ fontSize: Math.min(18, font) }}
-        >
+        <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.33} style={{ fontSize: Math.min(18, font) }}>
           {leads && size > 76 ? `${id}, leader` : id}
         </text>
       </Server>

@@ -69,10 +69,7 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
 }
 
 const nothing = (): void => undefined
-const shared: Pick<
-  LabProps<unknown>,
-  'cursor' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'
-> = {
+const shared: Pick<LabProps<unknown>, 'cursor' | 'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study'> = {
   cursor: sidesCursor,
   onSelect: nothing,
   // A press on a server chooses it for the next request.

@@ -112,7 +112,11 @@ function Cell(props: Omit<PlaceProps, 'compactedTo' | 'mark'>) {
       data-kept={kept || undefined}
       data-synced={synced}
       title={`${text}. Entry ${index} of term ${term}, ${state}, ${synced ? '' : 'not yet '}on disk. Click: why?`}
-      style={{ borderColor: color, color: committed || kept ? hueInk(termHue(term)) : color, ['--fill' as string]: color }}
+      style={{
+        borderColor: color,
+        color: committed || kept ? hueInk(termHue(term)) : color,
+        ['--fill' as string]: color,
+      }}
     >
       <span>{entryText(text)}</span>
     </button>

@@ -22,16 +22,23 @@ export function sideOf(client: ProcessId, { servers }: RaftView, world: WorldVie
 }
 
 /** At each end of the shelf, the client that waits for an answer, or else the one that was active last. */
-export function Clients({ view, world, sizes }: { view: RaftView; world: WorldView; sizes: Sizes }) {
+export function Clients(props: { view: RaftView; world: WorldView; sizes: Sizes; isFast: boolean }) {
+  const { view, world, sizes } = props
+  // Under a fast workload, who is active changes with every frame.
+  const isBlur = props.isFast && world.workload !== null
   const rank = ({ id, text, ended }: ClientView) =>
-    text === null ? (ended?.at ?? (id === 'c4' ? -1 : -2)) : Number.MAX_SAFE_INTEGER
+    isBlur || (text ?? ended) === null
+      ? -Number(id !== 'c4')
+      : text === null
+        ? (ended?.at ?? 0) + 1
+        : Number.MAX_SAFE_INTEGER
   const ranked = view.clients.toSorted((a, b) => rank(b) - rank(a))
   return ([0, 1] as const).map((side) => {
     const [client, ...others] = ranked.filter(({ id }) => sideOf(id, view, world) === side)
     if (client === undefined) return null
     const asked = view.servers.find(({ id }) => id === client.asking)
     const isStuck = asked !== undefined && world.cuts.length > 0 && !hasMajority(asked, view.servers, world)
-    const words = wordsOf(client, isStuck, others.filter(({ text }) => text !== null).length)
+    const words = isBlur ? null : wordsOf(client, isStuck, others.filter(({ text }) => text !== null).length)
     return (words !== null || sizes.side > 0) && <Client key={side} id={client.id} {...{ side, words, sizes }} />
   })
 }
@@ -58,7 +65,11 @@ function wordsOf({ text: request, ended, last }: ClientView, isStuck: boolean, o
   if (ended?.answered !== true || last === null)
     return { title: 'No answer', text: `I gave up on ${what}.`, mood: 'worried' }
   if (key !== undefined) return { title: `${what} is ${shorten(last.result)}`, text: `says ${last.from}`, mood: 'calm' }
-  return { title: last.result === 'ok' ? `Saved: ${what}` : what, text: `${last.from} said “${last.result}”.`, mood: 'happy' }
+  return {
+    title: last.result === 'ok' ? `Saved: ${what}` : what,
+    text: `${last.from} said “${last.result}”.`,
+    mood: 'happy',
+  }
 }
 
 const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; words: Words | null; sizes: Sizes }) {
@@ -82,7 +93,13 @@ const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; 
         </g>
       )}
       {words !== null && (
-        <Bubble {...place} title={words.title} text={words.text} size={font} within={{ x: 8, y: 2, width: width - 16, height: y }} />
+        <Bubble
+          {...place}
+          title={words.title}
+          text={words.text}
+          size={font}
+          within={{ x: 8, y: 2, width: width - 16, height: y }}
+        />
       )}
     </g>
   )

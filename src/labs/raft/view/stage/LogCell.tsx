@@ -50,7 +50,9 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
     'data-no-op': isNoOp || undefined,
     'data-down': down || undefined,
   }
-  const { lines, size } = isNoOp ? { lines: [noOpText(term, grid)], size: Math.min(16, grid.font) } : fitted(plainText(text), grid)
+  const { lines, size } = isNoOp
+    ? { lines: [noOpText(term, grid)], size: Math.min(16, grid.font) }
+    : fitted(plainText(text), grid)
   return (
     <g
       transform={`translate(${column * grid.step} ${(index - 0.5) * grid.rowStep})`}
@@ -64,9 +66,20 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
         onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
       >
         <title>{label}</title>
-        <rect x={1 - width / 2} y={1 - height / 2} width={width - 2} height={height - 2} rx={Math.min(11, height / 4)} />
+        <rect
+          x={1 - width / 2}
+          y={1 - height / 2}
+          width={width - 2}
+          height={height - 2}
+          rx={Math.min(11, height / 4)}
+        />
         {lines.map((line, i) => (
-          <text key={line} className="mid" y={size * (0.35 + 1.15 * (i - (lines.length - 1) / 2))} style={{ fontSize: size }}>
+          <text
+            key={line}
+            className="mid"
+            y={size * (0.35 + 1.15 * (i - (lines.length - 1) / 2))}
+            style={{ fontSize: size }}
+          >
             {line}
           </text>
         ))}

@@ -7,7 +7,7 @@ import { Marks } from '../../../../ui/stage/Mark.tsx'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { type Grid, LogCell } from './LogCell.tsx'
 import type { Sizes } from './plan.ts'
-import { Tape, tapeOf } from './Tape.tsx'
+import { noteOf, Tape, tapeOf } from './Tape.tsx'
 
 export const HEART = 'M0 10C-19 -3 -7 -16 0 -6C7 -16 19 -3 0 10z'
 
@@ -24,7 +24,8 @@ function gridOf({ first, step, floor, shelf, below, font }: Sizes, rows: number)
 const footOf = (below: number, font: number): number => font * (below > 260 ? 4.2 : below > 200 ? 3.5 : 1.6)
 
 /** The end of every server's log, as a paper tape that hangs below it. Entries of one index are level. */
-export function Logs({ view, world, sizes }: { view: RaftView; world: WorldView; sizes: Sizes }) {
+export function Logs(props: { view: RaftView; world: WorldView; sizes: Sizes; isFast: boolean }) {
+  const { view, world, sizes, isFast } = props
   const { servers, lastIndex } = view
   const most = clamp(Math.floor((sizes.below - footOf(sizes.below, sizes.font) - 16) / 26), 2, 7)
   const rows = Math.min(most, Math.max(4, lastIndex))
@@ -38,7 +39,12 @@ export function Logs({ view, world, sizes }: { view: RaftView; world: WorldView;
     <g className="raft-logs" transform={`translate(${grid.left} ${grid.top})`}>
       {sizes.side > 0 && <Key sizes={sizes} />}
       {servers.map((server, column) => (
-        <Tape key={server.id} {...tapeOf(server, servers, world, first)} {...{ column, first, grid }} />
+        <Tape
+          key={server.id}
+          {...tapeOf(server)}
+          note={isFast ? null : noteOf(server, servers, world, first)}
+          {...{ column, first, grid }}
+        />
       ))}
       <clipPath id={clip}>
         <rect x={-grid.left} y={-6} width={sizes.width} height={rows * grid.rowStep + 8} />
@@ -55,14 +61,21 @@ export function Logs({ view, world, sizes }: { view: RaftView; world: WorldView;
   )
 }
 
-function cellsOf({ id, recent, status }: ServerView, column: number, first: number, grid: Grid, all: readonly ServerView[]) {
+function cellsOf(
+  { id, recent, status }: ServerView,
+  column: number,
+  first: number,
+  grid: Grid,
+  all: readonly ServerView[],
+) {
   const down = status === 'down'
   return recent.map(({ index, term, text, committed: isKnown }) => {
     if (index < first) return null
     // A crashed server has no commit index, so its entries are judged by the running servers.
     const committed =
       isKnown ||
-      (down && all.some((other) => other.recent.some((one) => one.committed && one.index === index && one.term === term)))
+      (down &&
+        all.some((other) => other.recent.some((one) => one.committed && one.index === index && one.term === term)))
     return <LogCell key={`${id}:${index}`} server={id} {...{ index, column, grid, term, text, committed, down }} />
   })
 }

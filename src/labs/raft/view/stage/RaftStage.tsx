@@ -23,11 +23,14 @@ const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks
 const least = (narrow: boolean) => (narrow ? { width: 320, height: 400 } : { width: 720, height: 320 })
 const leastBare = () => ({ width: 300, height: 200 })
 const noIsland = () => null
+/** From this speed on, bubbles and notes would change too quickly to be read, so they are left out. */
+const READABLE_SPEED = 0.3
 
 /** The servers, their clients and their logs. Colour stands for the term everywhere. */
 export function RaftStage(props: LabProps<RaftView>) {
   const { view, world, at, playing, bare = false } = props
   const showsLogs = hasData(view)
+  const isFast = playing && (props.speed ?? 0) >= READABLE_SPEED
   const showsTerms = !bare && (!showsLogs || view.servers.some(({ term }) => term > 1))
   return (
     <Scene
@@ -47,7 +50,11 @@ export function RaftStage(props: LabProps<RaftView>) {
       {({ sizes, spots }) => (
         <>
           {sizes.below > 0 &&
-            (showsLogs ? <Logs {...{ view, world, sizes }} /> : <Timers {...{ view, world, sizes, at, playing, bare }} />)}
+            (showsLogs ? (
+              <Logs {...{ view, world, sizes, isFast }} />
+            ) : (
+              <Timers {...{ view, world, sizes, at, playing, bare }} />
+            ))}
           {view.servers.map((server) => (
             <RaftMark
               key={server.id}
@@ -59,8 +66,8 @@ export function RaftStage(props: LabProps<RaftView>) {
               timeout={showsLogs || sizes.below === 0 ? view.settings.electionTimeoutMax : null}
             />
           ))}
-          {showsLogs && <Complaint {...{ view, world, sizes }} />}
-          {showsLogs && <Clients {...{ view, world, sizes }} />}
+          {showsLogs && !isFast && <Complaint {...{ view, world, sizes }} />}
+          {showsLogs && <Clients {...{ view, world, sizes, isFast }} />}
           {view.versions.length > 0 && (
             <VersionMarks
               spots={spots}

@@ -55,7 +55,12 @@ export function Plate(props: { top: number; sizes: Sizes; text: string; sub: str
   const y = top + shelf / 2 + font * 0.35
   return (
     <>
-      <text className="raft-role mid" data-strong={strong || undefined} y={sub === '' ? y : y - font * 0.6} style={{ fontSize: font > 14 ? font + 1 : font }}>
+      <text
+        className="raft-role mid"
+        data-strong={strong || undefined}
+        y={sub === '' ? y : y - font * 0.6}
+        style={{ fontSize: font > 14 ? font + 1 : font }}
+      >
         {text}
       </text>
       {sub !== '' && (

@@ -14,7 +14,7 @@ type Written = Pick<EntryView, 'index' | 'term' | 'text'>
 /** Two lines of words below a log, each as a long and a short version. */
 type Note = readonly [head: readonly [string, string], line: readonly [string, string]]
 
-export function tapeOf(server: ServerView, servers: readonly ServerView[], world: WorldView, first: number) {
+export function tapeOf(server: ServerView) {
   const { id, recent, lastIndex, lastTerm, term, snapshot } = server
   return {
     id,
@@ -25,33 +25,59 @@ export function tapeOf(server: ServerView, servers: readonly ServerView[], world
     writes: recent.flatMap((entry): Written[] =>
       entry.text === 'no-op' ? [] : [{ index: entry.index, term: entry.term, text: entry.text }],
     ),
-    note: noteOf(server, servers, world, first),
   }
 }
 
 /** A leader counts the copies of its newest write. Any other server says only why its log is out of date. */
-function noteOf(server: ServerView, servers: readonly ServerView[], world: WorldView, first: number): Note | null {
+export function noteOf(
+  server: ServerView,
+  servers: readonly ServerView[],
+  world: WorldView,
+  first: number,
+): Note | null {
   const { role, status, recent, lastIndex, configuration } = server
-  if (first > 1 && lastIndex < first) return [['far behind', 'behind'], [`ends at entry ${lastIndex}`, `at ${lastIndex}`]]
-  if (status === 'down' && lastIndex > 0) return [['kept on disk', 'on disk'], ['', '']]
+  if (first > 1 && lastIndex < first)
+    return [
+      ['far behind', 'behind'],
+      [`ends at entry ${lastIndex}`, `at ${lastIndex}`],
+    ]
+  if (status === 'down' && lastIndex > 0)
+    return [
+      ['kept on disk', 'on disk'],
+      ['', ''],
+    ]
   const last = recent.at(-1)
   if (role !== 'leader' || last === undefined || configuration === null) return null
-  if (last.text === 'no-op') return last.term > 1 ? [['New leader', 'new'], ['elected by a majority', 'leader']] : null
+  if (last.text === 'no-op')
+    return last.term > 1
+      ? [
+          ['New leader', 'new'],
+          ['elected by a majority', 'leader'],
+        ]
+      : null
   const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
-  const holders = voters.filter((other) => other.recent.some((one) => one.index === last.index && one.term === last.term))
+  const holders = voters.filter((other) =>
+    other.recent.some((one) => one.index === last.index && one.term === last.term),
+  )
   const count = `${holders.length} of ${voters.length}`
   const head = [`${count} copies`, count] as const
   if (last.committed) return [head, ['a majority: committed', 'saved']]
-  return [head, hasMajority(server, servers, world) ? ['not committed yet', 'not yet'] : ['no majority: stuck', 'stuck']]
+  return [
+    head,
+    hasMajority(server, servers, world) ? ['not committed yet', 'not yet'] : ['no majority: stuck', 'stuck'],
+  ]
 }
 
-type TapeProps = ReturnType<typeof tapeOf> & { column: number; first: number; grid: Grid }
+type TapeProps = ReturnType<typeof tapeOf> & { note: Note | null; column: number; first: number; grid: Grid }
 
 /** The writes that a later leader has replaced, for as long as their place is in view. */
 function useDropped({ writes, lastTerm, first, compacted }: TapeProps): readonly Written[] {
   const [known, setKnown] = useState({ writes, dropped: [] as readonly Written[] })
   const isDropped = ({ index, term }: Written) =>
-    index >= first && index > compacted && lastTerm > term && !writes.some((one) => one.index === index && one.term === term)
+    index >= first &&
+    index > compacted &&
+    lastTerm > term &&
+    !writes.some((one) => one.index === index && one.term === term)
   if (known.writes !== writes) setKnown({ writes, dropped: [...known.dropped, ...known.writes].filter(isDropped) })
   return known.dropped
 }
@@ -66,7 +92,13 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
   const tooth = `l${paper / teeth / 2} 5l${paper / teeth / 2} -5`
   const span = (compacted - first) * rowStep + height
   const lost = dropped.length === 1 ? plainText(dropped[0]?.text ?? '') : `${dropped.length} writes`
-  const note: Note | null = dropped.length > 0 ? [[lost, 'write'], [`erased from entry ${dropped[0]?.index}`, 'lost']] : props.note
+  const note: Note | null =
+    dropped.length > 0
+      ? [
+          [lost, 'write'],
+          [`erased from entry ${dropped[0]?.index}`, 'lost'],
+        ]
+      : props.note
   return (
     <g transform={`translate(${column * step} 0)`}>
       <path className="raft-paper" d={`M${-paper / 2} -8V${end}${tooth.repeat(teeth)}V-8`} />
@@ -80,14 +112,29 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
         </g>
       )}
       {note !== null && (
-        <Words note={note} y={end + (grid.foot > 4 * font ? 9 : 5)} grid={grid} color={dropped.length > 0 ? null : hueColor(hue)} />
+        <Words
+          note={note}
+          y={end + (grid.foot > 4 * font ? 9 : 5)}
+          grid={grid}
+          color={dropped.length > 0 ? null : hueColor(hue)}
+        />
       )}
     </g>
   )
 })
 
 /** Without a colour, the words report a loss. */
-function Words({ note, y, grid: { step, font, foot }, color }: { note: Note; y: number; grid: Grid; color: string | null }) {
+function Words({
+  note,
+  y,
+  grid: { step, font, foot },
+  color,
+}: {
+  note: Note
+  y: number
+  grid: Grid
+  color: string | null
+}) {
   const size = font > 14 ? font + 4 : font
   const fitting = ([long, short]: Note[0], fontSize: number) => (textWidth(long, fontSize) * 0.92 < step ? long : short)
   const isLow = foot < 2 * font

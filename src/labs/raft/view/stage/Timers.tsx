@@ -19,7 +19,14 @@ const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its s
 const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
-export function Timers({ view, world, sizes, at, playing, bare }: Props & { at: Micros; playing: boolean; bare: boolean }) {
+export function Timers({
+  view,
+  world,
+  sizes,
+  at,
+  playing,
+  bare,
+}: Props & { at: Micros; playing: boolean; bare: boolean }) {
   const leftOf = (server: string) => {
     const timers = world.processes.find(({ id }) => id === server)?.timers
     const due = timers?.find(({ timer }) => timer === 'election')?.dueAt
@@ -51,22 +58,32 @@ const Explanation = memo(function Explanation({ sizes, isLater }: { sizes: Sizes
   const size = sizes.font + (sizes.font > 14 ? 2 : 1)
   const top = Math.min(y + r + size * 3.8, sizes.floor + sizes.shelf + sizes.below - size * 0.6)
   const sentences = isLater && sizes.below > 280 ? [EXPLANATION, TERMS] : [EXPLANATION]
-  return sentences.flatMap((text) => linesOf(text, size, sizes.width - 40)).map((line, i) => (
-    <text key={line} className="note mid" x={sizes.width / 2} y={top + i * size * 1.35} style={{ fontSize: size }}>
-      {line}
-    </text>
-  ))
+  return sentences
+    .flatMap((text) => linesOf(text, size, sizes.width - 40))
+    .map((line, i) => (
+      <text key={line} className="note mid" x={sizes.width / 2} y={top + i * size * 1.35} style={{ fontSize: size }}>
+        {line}
+      </text>
+    ))
 })
 
 const Timer = memo(function Timer(
-  props: Pick<ServerView, 'id' | 'role' | 'status' | 'term'> & { place: number; sizes: Sizes; full: Micros; left: string },
+  props: Pick<ServerView, 'id' | 'role' | 'status' | 'term'> & {
+    place: number
+    sizes: Sizes
+    full: Micros
+    left: string
+  },
 ) {
   const { id, role, status, term, place, sizes, full, left } = props
   const { first, step, floor, shelf, font } = sizes
   const { r, y } = dialOf(sizes)
   const x = first + place * step
   if (role === 'leader') {
-    const words = step < 150 ? { text: 'I’m here!' } : { title: term > 1 ? 'I lead now!' : 'I am still here!', text: 'I send heartbeats.' }
+    const words =
+      step < 150
+        ? { text: 'I’m here!' }
+        : { title: term > 1 ? 'I lead now!' : 'I am still here!', text: 'I send heartbeats.' }
     const to = { x, y: Math.max(floor + shelf + 4, y - font * 3.6) }
     const isShown = status === 'up' && step > 60
     return isShown && <Bubble to={to} side="below" hue={termHue(term)} size={font} maxWidth={step + 8} {...words} />

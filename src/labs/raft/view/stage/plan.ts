@@ -72,7 +72,11 @@ function planRow(room: Room, processes: readonly Standing[], bare: boolean): Raf
 }
 
 /** `sky` is the height of the longest message's arc, and `corners` that of the clients above it. */
-function measure({ width, height, narrow }: Room, count: number, bare: boolean): { sizes: Sizes; sky: number; corners: number } {
+function measure(
+  { width, height, narrow }: Room,
+  count: number,
+  bare: boolean,
+): { sizes: Sizes; sky: number; corners: number } {
   const margin = narrow ? 8 : 28
   const side = bare || width < 880 ? 0 : Math.round(clamp(width * 0.14, 150, 220))
   const step = Math.min(bare ? 250 : 230, (width - 2 * (margin + side)) / count)
