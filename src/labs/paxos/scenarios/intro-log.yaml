@@ -2,34 +2,48 @@ format: 1
 lab: paxos
 title: A log of commands
 about: A leader asks for promises once. After that, each command needs one round trip to be chosen in its slot.
+question: How can three servers agree on a whole list of commands?
 topic: log
 seed: 1
-servers: 5
-speed: 0.03
-setup: { config: { mode: log, electionTimeoutMin: 150ms, electionTimeoutMax: 300ms }, network: { latency: 15ms }, disk: { sync: 1ms } }
+fixedSeed: true
+servers: 3
+speed: 0.025
+setup:
+  config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 1s }
+  network: { latency: 15ms }
+  disk: { sync: 1ms }
 script:
   - at: 0ms
-    title: Five servers must agree on a list of commands, the log.
-    say: n3 asks for promises once, for all slots. With three it is the leader.
-    do: { fire: n3 election }
-  - { at: 20ms, do: { write: x = 1, via: n3, client: c1, as: first } }
-  - when: n3 is leader
-    title: n3 leads. Each command now takes one round trip.
-    say: Every slot runs its own Paxos, and three votes choose its command.
-  - { at: 55ms, do: { write: y = 2, via: n3, client: c2, as: second } }
-  - { at: 104ms, do: { write: x = 3, via: n3, client: c3, as: third } }
-  - at: 130ms
-    title: Five servers agree on a list of commands. So far, only the leader has voted for x = 3.
-    say: "Each place in the list, a slot, needs three votes. Try this: crash the leader. Does x = 3 survive?"
+    title: Three servers run a smart home. n2 offers to lead them.
+    do: { fire: n2 election }
+  - at: 35ms
+    title: The list is called the log. The servers promise to let n2 fill its slots.
+    say: One promise covers every slot, so n2 need not ask again. That makes it the leader.
     pause: true
-  - when: third succeeded
-    title: All three commands are chosen, in the same order on every server.
-    say: "Try this: crash the leader, then write again."
+    next: Send two commands
+  - at: 36ms
+    title: For each command, the leader only asks for votes.
+    do: { write: lamp = on, via: n2, client: c1, as: first }
+  - { at: 85ms, do: { write: door = open, via: n2, client: c2, as: second } }
+  - at: 149ms
+    title: Each command got the next slot, and two of three votes chose it.
+    say: That takes one message out and one back. All three copies of the log are the same.
+    pause: true
+    next: Send a third command
+  - at: 150ms
+    title: The leader asks for votes on lamp = off.
+    do: { write: lamp = off, via: n2, client: c3, as: third }
+  - { at: 175ms, do: { drop: Accept n2 > n3 } }
+  - at: 189ms
+    title: n1 has voted for lamp = off, but the request to n3 was lost.
+    say: "Try this: crash the leader before it counts the vote. Is lamp = off lost?"
+    pause: true
+    button: Crash the leader
 answers:
-  - after: { crash: n3 }
+  - after: { crash: n2 }
     when: 3 slots are executed everywhere
-    title: "Yes: the new leader found the votes for x = 3, and finished slot 3."
-    say: "The last messages of n3 still arrived, and promises report such votes. Next, try: write x = 4."
+    title: "No: n3 became the leader, heard of n1’s vote, and finished slot 3."
+    say: A new leader collects promises first, and each promise reports that server’s votes.
 expect:
   - 3 slots are executed everywhere and all stores agree
   - always no violation

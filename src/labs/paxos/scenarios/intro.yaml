@@ -1,45 +1,53 @@
 format: 1
 lab: paxos
 title: Choosing one value
-about: n1 proposes blue and crashes with two votes. n3 wants orange, but a promise reports a vote for blue, so it must propose blue.
+about: n1 gets blue chosen, and crashes before anybody knows it. n3 wants orange, but a promise reports a vote for blue, so it must propose blue.
+question: How can three servers pick one flag colour, if any may crash?
 topic: one value
 seed: 1
-servers: 5
-speed: 0.033
+servers: 3
+speed: 0.02
 setup: { config: { ownValues: 0, clientRetry: 1s }, network: { latency: 20ms }, disk: { sync: 1ms } }
 script:
   - at: 0ms
-    title: Five servers must agree on one colour. n1 proposes blue.
-    say: It first asks for promises to ignore older rounds, then for votes. Three votes in one round decide.
+    title: Three servers must pick the flag’s colour. n1 wants blue.
     do: { begin: n1, value: blue }
-  - when: n1 votes for blue
-    delay: 10ms
-    do: [{ drop: Accept n1 > n3 }, { drop: Accept n1 > n4 }, { drop: Accept n1 > n5 }]
-  - when: n2 votes for blue
-    title: n1 crashes with two of the three votes that it needs.
-    say: The other servers have not heard of blue.
-    do: { crash: n1 }
-  - at: 125ms
-    title: Now n3 wants orange, and begins round 2.
-    say: Each promise tells n3 how that server last voted.
-    do: { begin: n3, value: orange }
-  - at: 156ms
-    title: Five servers must agree on one colour. n3 wants orange, but n2 reports a vote for blue.
-    say: "A promise says: “I will ignore older rounds, and this was my last vote.” Try this: propose purple. Can it win?"
+  - at: 33ms
+    title: n1 wants blue. It starts round 1, and first collects promises.
+    say: A round is one attempt to decide. The promises keep older attempts from interfering.
     pause: true
-  - when: n3 votes for blue
-    title: n2 reported a vote for blue, so n3 must propose blue instead of orange.
-    say: n3 cannot rule out that blue is already chosen.
-  - when: blue is chosen
-    delay: 31ms
-    title: n3 wanted orange, but n2 reported a vote for blue. So blue is chosen.
-    say: "A proposer must adopt the latest reported vote. The choice is final."
+    next: Now ask for votes
+  - at: 43ms
+    title: n1 asks for votes. Two of the three are enough.
+  - { at: 56ms, do: { drop: Accept n1 > n3 } }
+  - { at: 72ms, do: { crash: n1 } }
+  - at: 90ms
+    title: Two of three voted blue, so blue is chosen. But n1 crashed before counting.
+    say: Its request to n3 was lost, too. Nobody knows the result, so what stops another colour?
+    pause: true
+    next: Let n3 try orange
+  - at: 100ms
+    title: n3 wants orange. It starts round 2, and collects promises.
+    do: { begin: n3, value: orange }
+  - at: 153ms
+    title: n2’s promise mentions its vote for blue, so n3 drops orange.
+    say: "This is the rule of Paxos: if you hear of earlier votes, propose the latest one’s colour."
+    pause: true
+    next: Finish round 2
+  - at: 164ms
+    title: n2 and n3 vote for blue.
+  - { at: 206ms, do: { restart: n1 } }
+  - at: 210ms
+    title: Round 2 chose blue again, and this time n2 and n3 know it.
+    say: "n1 is back and has missed the news. Try this: have it propose purple. Can purple win?"
+    pause: true
+    button: Propose purple
 answers:
-  - after: { propose: purple, via: n5, client: c5 }
-    when: round 3 was begun
-    delay: 66ms
-    title: "No: n5 heard of the votes for blue, and had to propose blue too."
-    say: "Every majority includes a server that voted for blue, so the choice is final."
+  - after: { propose: purple, via: n1, client: c1 }
+    when: n1 knows blue
+    delay: 45ms
+    title: "No: n1 heard of the votes for blue, and had to drop purple."
+    say: Any two servers include one that voted blue. So every later round must choose blue again.
 expect:
   - blue is chosen
   - always not orange is chosen

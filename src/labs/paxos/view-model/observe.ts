@@ -87,7 +87,7 @@ function viewRounds(world: World<Paxos>, id: ProcessId): ServerView['rounds'] {
   const state = world.state(id)
   if (state?.kind !== 'replica') return []
   const timers = world.timers(id)
-  return [...state.rounds.values()].map(({ id: round, client, what, ballot, phase, isForeign, answers, needed }) => ({
+  return [...state.rounds.values()].map(({ id: round, client, what, ballot, phase, isForeign, answers, needed, proposes }) => ({
     client,
     text: operationText(what),
     key: what.key,
@@ -98,13 +98,17 @@ function viewRounds(world: World<Paxos>, id: ProcessId): ServerView['rounds'] {
     needed,
     isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
     isForeign,
+    changesNothing: phase === 'propose' && proposes === null,
   }))
 }
 
 function viewAttempt(world: World<Paxos>, { ballot, phase, promises, open }: Attempt) {
   const count = phase === 1 ? promises.length : (open.get(1)?.accepted.length ?? 0)
   const needed = (phase === 1 ? prepareQuorum : acceptQuorum)(world, world.ids('server').length)
-  return { ballot: ballotText(ballot), phase, count, needed }
+  const reports = promises.flatMap(({ from, votes }) =>
+    votes.slice(-1).map(({ slot, vote }) => ({ from, slot, text: valueText(vote.value) })),
+  )
+  return { ballot: ballotText(ballot), phase, count, needed, reports }
 }
 
 function viewClient(world: World<Paxos>, id: ProcessId): ClientView {

@@ -40,7 +40,15 @@ export interface ServerView {
   /** One value: the last vote on its disk, such as `blue (1.1)`. */
   vote: string | null
   /** Its current ballot, with the promises or votes that it has and needs. */
-  attempt: { ballot: string; phase: 1 | 2; value: ValueView | null; count: number; needed: number } | null
+  attempt: {
+    ballot: string
+    phase: 1 | 2
+    value: ValueView | null
+    count: number
+    needed: number
+    /** Log: the last vote that each promise reported. */
+    reports: readonly { from: ProcessId; slot: number; text: string }[]
+  } | null
   /** One value: the value that it has learned, and its preferred value. */
   learned: ValueView | null
   wants: ValueView | null
@@ -67,6 +75,8 @@ export interface RoundView {
   isWaiting: boolean
   /** It is finishing another coordinator's write first. */
   isForeign: boolean
+  /** It asks for votes on an empty update, after a read or a false condition. */
+  changesNothing: boolean
 }
 
 export interface ClientView {

@@ -43,15 +43,13 @@ function useClient({ view, dispatch }: Props, usual: ServerView | undefined) {
 const optionText = ({ id, status }: ServerView): string => (status === 'down' ? `${id} (down)` : id)
 const isUp = ({ status }: ServerView): boolean => status === 'up'
 
-/** While a command waits for its votes, a crash of the leader is the thing to try. */
-const isLeaderBusy = ({ leader, servers, log }: PaxosView): boolean =>
-  servers.every(isUp) && servers.some(({ id, executed }) => id === leader && executed < (log?.lastSlot ?? 0))
-
 function Propose(props: Props) {
   const { view } = props
   const [typed, setTyped] = useState<string | null>(null)
-  // The last server is the default, so that it must learn the value from the others.
-  const { ask, select } = useClient(props, view.servers.findLast(isUp) ?? view.servers.at(-1))
+  // By default it asks a server that must learn the value from the others.
+  const up = view.servers.filter(isUp)
+  const unaware = up.findLast(({ learned }) => learned === null)
+  const { ask, select } = useClient(props, unaware ?? up.at(-1) ?? view.servers.at(-1))
   const draft = typed ?? (view.chosen?.text === 'purple' ? 'pink' : 'purple')
   const value = draft.trim()
   const propose = (then?: () => void) => {
@@ -106,8 +104,8 @@ function Write(props: Props) {
   const [draft, setDraft] = useState<{ key?: string; value?: string }>({})
   const leader = view.servers.find(({ id }) => id === view.leader)
   const { via, ask, select } = useClient(props, leader ?? view.servers.findLast(isUp))
-  const usual = isLog ? String((view.log?.lastSlot ?? 0) + 1) : 'eve'
-  const { key = isLog ? 'x' : (view.latestKey ?? 'name'), value = usual } = draft
+  const usual = isLog ? nextCommand(view) : { key: view.latestKey ?? 'name', value: 'eve' }
+  const { key = usual.key, value = usual.value } = draft
   const keyProblem = /^\w+$/.test(key) ? null : 'A key has letters, digits and _ only, such as x.'
   const valueProblem = /^\S+$/.test(value) ? null : 'A value is one word, such as 5.'
   const problem = keyProblem ?? valueProblem
@@ -116,7 +114,7 @@ function Write(props: Props) {
   const [[, first]] = requests
   return (
     <SplitButton
-      primary={!isLeaderBusy(view)}
+      primary
       uses="ask"
       label={labelOf(first, key, value)}
       optionsLabel="Key, value and server"
@@ -159,6 +157,14 @@ function Write(props: Props) {
       }}
     </SplitButton>
   )
+}
+
+/** Flips the switch that the last command set, or else counts up. */
+function nextCommand({ log }: PaxosView): { key: string; value: string } {
+  const last = log?.rows.map(({ slots }) => slots.at(-1)?.text).find(Boolean)
+  const [, key, value] = /^(\w+) = (on|off)$/.exec(last ?? '') ?? []
+  if (key === undefined) return { key: 'x', value: String((log?.lastSlot ?? 0) + 1) }
+  return { key, value: value === 'on' ? 'off' : 'on' }
 }
 
 function labelOf(what: Request, key: string, value: string): string {
@@ -222,7 +228,6 @@ function CrashOrRestart({ view, dispatch }: Props) {
   return (
     <Tool
       uses="crash"
-      className={isLeaderBusy(view) ? 'button primary' : 'button'}
       onClick={() => dispatch({ type: 'crash', process: id })}
     >
       Crash {id === view.leader ? 'the leader' : id}

@@ -1,23 +1,31 @@
 import type { Sign } from '../../../ui/lab-view.ts'
-import { Disc, Pill } from '../../../ui/stage/scene/shapes.tsx'
-import { CellMark } from './stage/Board.tsx'
-import type { Cell } from './stage/rows.ts'
+import { Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Figure } from './stage/Legislator.tsx'
+import type { Token } from './stage/value/rounds.ts'
+import { TokenMark } from './stage/value/Stairs.tsx'
 
-const cell = (look: Cell['look'], text: string) => (
-  <CellMark cell={{ look, hue: 1, texts: [text], tooltip: text }} width={60} height={32} />
+const BLUE = { text: 'blue', hue: 1 }
+
+const token = (kind: Token['kind']) => (
+  <g className="paxos">
+    <TokenMark token={{ kind, reportedTo: null, tooltip: kind }} value={BLUE} width={60} height={32} fontSize={14} />
+  </g>
 )
 
 export const legend: readonly Sign[] = [
   {
-    sign: <Disc r={22} name="n1" color="var(--blue)" filled />,
-    says: 'A proposer, in the colour of the value that it wants.',
+    sign: (
+      <g className="paxos" transform="translate(-8 0)">
+        <Figure id="n1" status="up" size={48} flag={BLUE} />
+      </g>
+    ),
+    says: 'A server. As a proposer it holds a flag with its value, and as the leader of a log it wears a crown.',
   },
-  { sign: <Disc r={22} name="n2" color="var(--dim)" />, says: 'An acceptor. Its column shows what is on its disk.' },
-  { sign: cell('outline', 'P'), says: 'Promised: it will vote in no lower ballot.' },
-  { sign: cell('solid', 'blue'), says: 'A vote. In a log: a chosen command, with a tick once it is executed.' },
-  { sign: cell('closed', 'no vote'), says: 'It has promised a higher ballot, so it can never vote here.' },
+  { sign: token('promised'), says: 'A promise: the server will vote in no older round.' },
+  { sign: token('voted'), says: 'A vote, kept on disk. A ribbon ties together the votes that choose a value.' },
+  { sign: token('shut'), says: 'The server has promised a newer round, so it can never vote in this one.' },
   {
-    sign: <Pill text="blue" color="var(--blue)" />,
-    says: 'A message that carries a value. Click it to drop or delay it.',
+    sign: <Pill text="Vote?" color="var(--blue)" />,
+    says: 'A message. “Promise?” is Prepare, and “Vote?” is Accept. Click one to drop or delay it.',
   },
 ]

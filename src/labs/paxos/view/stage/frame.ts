@@ -1,94 +1,80 @@
-import type { Box, Point } from '../../../../ui/stage/geometry.ts'
 import { clamp } from '../../../../ui/stage/geometry.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 import type { Mode } from '../../protocol/config.ts'
 
-/** The stage's grid: a column per server, with its proposer at the top, its acceptor below, and then the board. */
+/** The stage from top to bottom: speech bubbles, a row of servers, the floor that messages cross, and the topic's own part. */
 export interface Frame extends Size {
   isNarrow: boolean
-  isShort: boolean
+  /** Short or narrow: type is smaller. */
+  isTight: boolean
   columns: number
-  /** The distance between two columns. */
+  /** The distance between two servers. */
   step: number
-  radius: number
-  proposerY: number
-  acceptorY: number
-  /** The board's distance from the left and right edge. */
+  /** The space to the left and right of the servers. */
+  side: number
+  /** A server's height. */
+  size: number
+  /** The tips of the speech bubbles. */
+  speechY: number
+  headY: number
+  footY: number
+  /** Where messages start and end: under the servers' feet, or under their plinths. */
+  wireY: number
+  /** The top and bottom of the topic's own part. */
+  groundY: number
+  bottomY: number
   margin: number
-  /** The height of the proposer's card; 0 if there is no room for it. */
-  cardHeight: number
-  /** Keys: the height of the clients' cards above the coordinators; otherwise 0. */
-  requestHeight: number
-  client: Point
+  font: { large: number; normal: number; small: number }
 }
 
+const SERVER_SHARE = { value: 0.28, log: 0.235, keys: 0.2 }
+
 export function frameOf({ width, height, narrow: isNarrow }: Room, columns: number, mode: Mode): Frame {
-  const isShort = height < 500
-  const side = isNarrow ? 14 : width >= 1250 ? 270 : width >= 900 ? 196 : 150
-  const step = Math.min(columns > 3 ? 176 : mode === 'keys' ? 300 : 230, (width - 2 * side) / columns)
-  const isKeys = mode === 'keys'
-  const radius = Math.round(clamp(Math.min(height * (isKeys ? 0.05 : 0.062), step * 0.36), 14, isNarrow ? 24 : 44))
-  const requestHeight = !isKeys ? 0 : height >= 540 && step >= 256 ? 118 : 80
-  const cardHeight = isKeys ? 0 : isNarrow ? (height < 440 ? 0 : 112) : isShort ? 108 : 156
-  const above = isKeys ? requestHeight + (isShort ? 14 : 30) : isNarrow ? cardHeight + 32 : isShort ? 30 : 56
-  const proposerY = radius + above
-  const share =
-    { value: 0.54, log: 0.48, keys: isNarrow ? 0.5 : 0.57 }[mode] + (isNarrow ? 0.04 : 0) - (isShort ? 0.03 : 0)
-  const acceptorY = Math.round(Math.max(height * share, proposerY + 2 * radius + (isKeys ? 44 : 56)))
-  const margin = isNarrow ? 6 : Math.max(12, (width - columns * step) / 2 - side + (width >= 1250 ? 50 : 12))
-  const client = { x: isNarrow ? 24 : margin + 62, y: (proposerY + acceptorY) / 2 - (isNarrow ? 0 : 8) }
+  const isTight = isNarrow || height < 490 || width < 900
+  const least = isNarrow ? 8 : width >= 1250 ? 240 : width >= 900 ? 160 : 130
+  const step = Math.min(330, (width - 2 * least) / columns)
+  const size = Math.round(Math.min(height * SERVER_SHARE[mode], 200, step * (columns > 3 && isNarrow ? 1.1 : 0.72)))
+  const speechY = (isTight ? 6 : 16) + (mode === 'keys' ? 0 : isTight ? 68 : 88)
+  const headY = Math.round(speechY + 6 + (mode === 'log' ? size * 0.16 : 0))
+  const footY = headY + size
+  const wireY = footY + (mode === 'value' ? 4 : isTight ? 32 : 44)
   return {
     width,
     height,
     isNarrow,
-    isShort,
+    isTight,
     columns,
     step,
-    radius,
-    proposerY,
-    acceptorY,
-    margin,
-    cardHeight,
-    requestHeight,
-    client,
+    side: (width - columns * step) / 2,
+    size,
+    speechY,
+    headY,
+    footY,
+    wireY,
+    groundY: wireY + Math.round(clamp(height * 0.125, 44, 84)),
+    bottomY: height - (isTight ? 4 : 12),
+    margin: isNarrow ? 8 : isTight ? 16 : 32,
+    font: isTight ? { large: 17, normal: isNarrow ? 14 : 15, small: 14 } : { large: 22, normal: 18, small: 16 },
   }
 }
 
 export const columnX = ({ width, columns, step }: Frame, column: number): number =>
   width / 2 + (column - (columns - 1) / 2) * step
 
-/** The vertical space for the board's rows. */
-export function rowsArea({ acceptorY, radius, height, isShort, isNarrow }: Frame) {
-  const top = acceptorY + radius + (isShort || isNarrow ? 14 : 22)
-  return { top, height: height - top - (isShort || isNarrow ? 10 : 22) }
-}
+export const fits = (text: string, width: number, fontSize: number): boolean =>
+  textWidth(text, fontSize) * 0.94 <= width
 
-const CARD = { least: 300, most: 500 }
-
-/** The card goes into a free stretch of the proposers' row, beside its owner if it fits. On a phone it is above them. */
-export function cardBox(frame: Frame, occupied: readonly number[], owner: number): Box | null {
-  const { width, isNarrow, isShort, radius, cardHeight: height } = frame
-  if (height === 0) return null
-  if (isNarrow) return { x: 6, y: 4, width: width - 12, height }
-  const clear = radius + (isShort ? 44 : 76)
-  const xs = occupied.toSorted((a, b) => a - b).map((column) => columnX(frame, column))
-  const own = columnX(frame, owner)
-  const gaps = [...xs, null].map((x, i) => {
-    const before = xs[i - 1]
-    const [from, to] = [before === undefined ? 12 : before + clear, x === null ? width - 12 : x - clear]
-    const isOuter = before === undefined || x === null
-    return { from, to, score: (isOuter ? 4 : 0) + (before === own || x === own ? 2 : 0) + (from > own ? 1 : 0) }
-  })
-  const [best] = gaps.filter(({ from, to }) => to - from >= CARD.least).toSorted((a, b) => b.score - a.score)
-  if (best === undefined) return null
-  const size = Math.min(CARD.most, best.to - best.from)
-  return { x: best.from > own ? best.from : best.to - size, y: isShort ? 4 : 12, width: size, height }
-}
-
-/** Shortens a text to about this width. The mark's tooltip has all of it. */
-export function fit(text: string, width: number, fontSize: number): string {
+/** The first text that fits. If none does, the last one is shortened; the mark's tooltip has all of it. */
+export function fit(texts: string | readonly string[], width: number, fontSize: number): string {
+  const all = typeof texts === 'string' ? [texts] : texts
+  const text = all.find((one) => fits(one, width, fontSize)) ?? all.at(-1) ?? ''
   const share = width / (textWidth(text, fontSize) * 0.94)
   const most = Math.floor(text.length * share)
   return share >= 1 ? text : most < 4 ? text.slice(0, Math.max(1, most)) : `${text.slice(0, most - 1)}…`
 }
+
+/** The round of a ballot such as `2.3`, and the column of the server that began it. */
+export const roundIn = (ballot: string): number => Number.parseInt(ballot, 10)
+export const ownerIn = (ballot: string): number => Number(ballot.split('.')[1]) - 1
+export const compareBallots = (a: string, b: string): number => roundIn(a) - roundIn(b) || ownerIn(a) - ownerIn(b)

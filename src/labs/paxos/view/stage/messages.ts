@@ -2,58 +2,73 @@ import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
 import { hueColor, hueInk } from '../../../../ui/hue.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
-import { edgeOf, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
+import type { Route } from '../../../../ui/stage/scene/plan.ts'
 import { columnX, fit, type Frame } from './frame.ts'
 
-const TO_PROPOSER = new Set(
-  'Request Promise Accepted Reject LastVote Learn KeyPromise KeyRow KeyAccepted KeyCommitted KeyReject'.split(' '),
-)
+/** Where a client stands, beside the servers. */
+export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 110))
 
-/** The server that takes part in a message as proposer. The other end is an acceptor or a client. */
-export const proposerEnd = ({ type, from, to }: Flying): ProcessId => (TO_PROPOSER.has(type) ? to : from)
-
-/** Pills that differ from the message's type. An empty name leaves only the payload. */
-const NAMES: Readonly<Record<string, string>> = {
-  Reject: 'Refused',
-  KeyReject: 'Refused',
-  NotLeader: 'not leader',
-  Look: 'Your vote?',
-  Request: '',
-  Answer: '',
-  LastVote: '',
-  KeyRow: '',
+/** An arc across the floor. The further it goes, the deeper it swings, so that two arcs from one server stay apart. */
+export function floorRoute(frame: Frame, ids: readonly ProcessId[], from: ProcessId, to: ProcessId): Route {
+  const xOf = (id: ProcessId) => (ids.includes(id) ? columnX(frame, ids.indexOf(id)) : clientX(frame))
+  const yOf = (id: ProcessId) => (ids.includes(id) ? frame.wireY : frame.footY + 4)
+  const [a, b] = [xOf(from), xOf(to)]
+  const reach = Math.min(1, Math.abs(a - b) / (frame.step * (frame.columns - 1)))
+  const depth = (frame.groundY - frame.wireY - 22) * (0.1 + 0.9 * reach)
+  return (share) => {
+    const along = (1 - Math.cos(Math.PI * share)) / 4 + share / 2
+    const y = yOf(from) + (yOf(to) - yOf(from)) * share
+    return { x: a + (b - a) * along, y: y + depth * Math.sin(Math.PI * share) }
+  }
 }
 
-/** Requests fly down from a proposer and answers up to it. `risen` are the servers that are drawn as proposers. */
-export function lookOf(
-  flight: Flying,
-  frame: Frame,
-  ids: readonly ProcessId[],
-  risen: readonly ProcessId[],
-): Look | null {
-  const { type, from, to, hue, payload = null } = flight
-  const upper = proposerEnd(flight)
-  const lower = upper === from ? to : from
-  const spot = (id: ProcessId, isUpper: boolean): Spot =>
-    ids.includes(id)
-      ? { x: columnX(frame, ids.indexOf(id)), y: isUpper ? frame.proposerY : frame.acceptorY, r: frame.radius }
-      : frame.requestHeight > 0
-        ? { x: columnX(frame, ids.indexOf(upper)), y: frame.requestHeight, r: 0 }
-        : { ...frame.client, r: 22 }
-  const [top, bottom] = [spot(upper, risen.includes(upper)), spot(lower, false)]
-  const [a, b] = upper === from ? [top, bottom] : [bottom, top]
-  const line = straight(edgeOf(a, b, 4), edgeOf(b, a, 4))
-  // Neighbours on a fan lead and trail in turns, so that their pills do not touch.
-  const lead = ids.indexOf(lower) % 2 === 0 ? -0.62 : 0.62
-  const route = (share: number) => line(share + lead * share * (1 - share))
-  // A client's card has the words of its request and reply.
-  const isOnCard = frame.requestHeight > 0 && !ids.includes(lower)
-  if (type === 'Heartbeat' || type === 'Learn' || isOnCard) return { route }
-  const name = NAMES[type] ?? type.replace(/^Key/, '')
-  const isPrepare = name === 'Prepare'
-  const data = payload === null ? null : fit(payload, frame.isNarrow ? 110 : 190, 15)
-  const full = data === null ? name : `${name}${name === 'Promise' ? ':' : ''} ${data}`.trim()
-  const text = frame.isNarrow || frame.isShort ? (isPrepare ? name : (data ?? name)) : full
-  const hollow = hue === null || name === 'Accepted' || (name === 'Promise' && data === null)
-  return { route, text, hollow, color: hueColor(hue), ink: hollow ? 'var(--ink)' : hueInk(hue) }
+/** Each message in plain words. Its menu and the timeline have its textbook name. */
+function wordsOf({ type, payload = null }: Flying): string {
+  switch (type) {
+    case 'Prepare':
+    case 'KeyPrepare':
+      return 'Promise?'
+    case 'Promise':
+    case 'KeyPromise':
+      return payload === null ? 'I promise' : /^\d+ votes$/.test(payload) ? `I promise; ${payload}` : `I voted ${payload}`
+    case 'Accept':
+      return `Vote ${payload}?`
+    case 'KeyPropose':
+      return payload === 'no change' ? 'No change?' : 'Vote?'
+    case 'Accepted':
+    case 'KeyAccepted':
+      return 'Voted'
+    case 'Reject':
+    case 'KeyReject':
+      return 'Refused'
+    case 'Chosen':
+      return `Chosen: ${payload}`
+    case 'KeyRow':
+      return payload === 'no value' ? 'Free' : 'Taken'
+    default:
+      return WORDS[type] ?? payload ?? type
+  }
+}
+
+const WORDS: Readonly<Record<string, string>> = {
+  NotLeader: 'Not the leader',
+  Look: 'Your vote?',
+  Learn: 'What did I miss?',
+  KeyRead: 'Is it free?',
+  KeyCommit: 'Save it',
+  KeyCommitted: 'Saved',
+}
+
+const REPLIES = new Set(
+  'Promise Accepted Reject LastVote KeyPromise KeyRow KeyAccepted KeyCommitted KeyReject Answer NotLeader'.split(' '),
+)
+
+/** The server that asks in this exchange. */
+export const askerOf = ({ type, from, to }: Flying): ProcessId => (REPLIES.has(type) ? to : from)
+
+/** Requests are filled and replies are outlined. */
+export function lookOf(flight: Flying, frame: Frame, hue: number | null): Look {
+  const hollow = REPLIES.has(flight.type)
+  const text = fit(wordsOf(flight), frame.isNarrow ? 130 : 220, 15)
+  return { text, hollow, color: hueColor(hue), ink: hollow ? 'var(--ink)' : hueInk(hue) }
 }

@@ -1,0 +1,71 @@
+import type { ReactNode } from 'react'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
+import type { PaxosView } from '../../view-model/view-types.ts'
+import { describeServer } from '../describe.ts'
+import { columnX, fit, type Frame } from './frame.ts'
+import { Legislator, type Pose } from './Legislator.tsx'
+import { clientX } from './messages.ts'
+import { type Speech, Speeches } from './Speeches.tsx'
+
+export interface SceneProps extends Pick<LabProps<PaxosView>, 'view' | 'world'> {
+  frame: Frame
+  /** The ballot or key that the user has clicked. */
+  picked: string | null
+  onPick(id: string): void
+}
+
+interface AssemblyProps extends Pick<SceneProps, 'view' | 'world' | 'frame'> {
+  poses: readonly Pose[]
+  speeches?: readonly (Speech | null)[]
+}
+
+/** The row of servers, and what they say. */
+export function Assembly({ view, world, frame, poses, speeches = [] }: AssemblyProps) {
+  return (
+    <>
+      {view.servers.map(({ id, status }, i) => (
+        <Legislator key={id} {...poses[i]} id={id} status={status} size={frame.size} label={describeServer(view, world, id)} isLeader={id === view.leader} />
+      ))}
+      <Speeches frame={frame} all={speeches} />
+    </>
+  )
+}
+
+/** The block under a server's feet. Its children are drawn around its centre. */
+export function Plinth(props: { frame: Frame; column: number; width: number; children: ReactNode }) {
+  const { frame, column, width, children } = props
+  const height = frame.wireY - frame.footY - 4
+  return (
+    <g transform={`translate(${columnX(frame, column)} ${frame.footY + height / 2})`}>
+      <rect className="card paxos-plinth" x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
+      {children}
+    </g>
+  )
+}
+
+/** One person stands for all clients, from the first request on. */
+export function Petitioner({ view, frame }: Pick<SceneProps, 'view' | 'frame'>) {
+  const { isNarrow, footY, size, font, side } = frame
+  const waiting = view.clients.filter(({ text }) => text !== null)
+  const isThere = !isNarrow && view.clients.some(({ request }) => request !== null)
+  const wish = waiting.length > 1 ? `${waiting.length} requests` : (waiting[0]?.text ?? '')
+  return (
+    <Presence>
+      {isThere && (
+        <Appear x={clientX(frame)} y={footY}>
+          <g role="img" aria-label={`Clients: ${wish || 'no open request'}`}>
+            <Person size={size * 0.76} hue={null} hair={1} facing="right" mood={wish === '' ? 'happy' : 'calm'} />
+            <text className="title mid" y={font.normal + 8} style={{ fontSize: font.normal }}>
+              A client
+            </text>
+            <text className="note mid" y={font.normal + font.small + 12} style={{ fontSize: font.small }}>
+              {fit(wish, Math.min(side, 2 * clientX(frame)) - 16, font.small)}
+            </text>
+          </g>
+        </Appear>
+      )}
+    </Presence>
+  )
+}

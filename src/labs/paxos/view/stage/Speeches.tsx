@@ -1,0 +1,50 @@
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Bubble, bubbleBox, type BubbleProps } from '../../../../ui/stage/figures/Bubble.tsx'
+import { type Box, overlaps } from '../../../../ui/stage/geometry.ts'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import { columnX, fit, type Frame } from './frame.ts'
+
+/** A server's state in its own words. */
+export interface Speech {
+  title: string
+  text?: string | undefined
+  hue?: number | null | undefined
+  /** It gets room before the others. */
+  isMain?: boolean
+}
+
+/** A bubble above each server. Where they would touch, the lesser ones lose their second line, or are left out. */
+export const Speeches = memoByValue(function Speeches(props: { frame: Frame; all: readonly (Speech | null)[] }) {
+  const { frame, all } = props
+  const size = frame.isTight ? 14 : frame.step >= 290 ? 18 : 16
+  const y = frame.speechY
+  const taken: Box[] = []
+  const bubbles = all
+    .flatMap((speech, column) => (speech === null ? [] : { ...speech, column, x: columnX(frame, column) }))
+    .toSorted((a, b) => Number(b.isMain ?? false) - Number(a.isMain ?? false))
+    .flatMap(({ title, text, hue, column, x }) => {
+      const within = { x: 6 - x, y: -y, width: frame.width - 12, height: y }
+      const base = { to: { x: 0, y: 0 }, title: fit(title, 300, size * 1.17), size, within, hue }
+      const boxOf = (bubble: BubbleProps) => {
+        const box = bubbleBox(bubble)
+        return { ...box, x: box.x + x - 3, width: box.width + 6 }
+      }
+      const bubble = [text && fit(text, 340, size), undefined]
+        .flatMap((line) => [0, -size, size, -2 * size, 2 * size].map((shift) => ({ ...base, text: line, shift })))
+        .find((one) => !taken.some((box) => overlaps(box, boxOf(one))))
+      if (bubble === undefined) return []
+      taken.push(boxOf(bubble))
+      return { column, x, bubble }
+    })
+  return (
+    <g className="paxos-speeches">
+      <Presence>
+        {bubbles.map(({ column, x, bubble }) => (
+          <Appear key={column} x={x} y={y}>
+            <Bubble {...bubble} />
+          </Appear>
+        ))}
+      </Presence>
+    </g>
+  )
+})

@@ -1,0 +1,132 @@
+import type { Flying } from '../../../../../lab/narration/world-view.ts'
+import { claimantOf, operationText, outcomeText } from '../../../narration/labels.ts'
+import type { Operation, Outcome } from '../../../protocol/operations.ts'
+import { hueOf } from '../../../protocol/value.ts'
+import type { ClientView, KeyView, PaxosView, RoundView, ValueView } from '../../../view-model/view-types.ts'
+import { compareBallots, ownerIn, roundIn } from '../frame.ts'
+
+/** A client's request as a run over four hurdles, Cassandra's round trips. */
+export interface Runner {
+  id: string
+  name: string
+  hue: number | null
+  server: string
+  round: number | null
+  /** The hurdles that it has passed; −1 before its server has the request. */
+  passed: number
+  state: 'running' | 'refused' | 'declined' | 'unknown' | 'done'
+  says: string
+}
+
+const PASSED: Readonly<Record<RoundView['phase'], number>> = { prepare: 0, repair: 0, finish: 0, read: 1, propose: 2, commit: 3 }
+
+/** A value that is a word stands for the person who claims the key. */
+export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
+  const name = claimantOf({ type: 'cas', key: '', expected: null, value })
+  return { text: name ?? value, hue: hueOf(value), isPerson: name !== null }
+}
+
+const isAbout = (key: string | null, { request }: ClientView) => request !== null && 'key' in request.what && request.what.key === key
+
+export function runnersOf(view: PaxosView, key: string | null, flights: readonly Flying[]): Runner[] {
+  return view.clients.flatMap((client): Runner | [] => {
+    const { id, request } = client
+    if (request === null || !isAbout(key, client)) return []
+    const { what, server, outcome } = request
+    const round = view.servers.find((one) => one.id === server)?.rounds.find((one) => one.client === id)
+    const hue = 'value' in what ? hueOf(what.value) : null
+    const who = { id, name: claimantOf(what) ?? id, hue, server, round: round ? roundIn(round.ballot) : null }
+    if (outcome !== null) return { ...who, ...resultOf(what, outcome) }
+    if (round !== undefined) return { ...who, ...progressOf(view, what, round) }
+    const reply = flights.find(({ type, to }) => type === 'Answer' && to === id)?.payload
+    if (!reply) return { ...who, passed: -1, state: 'running', says: wishOf(what) }
+    const passed = reply.startsWith('not applied') ? 1 : reply === 'unknown' ? 0 : 'value' in what ? 4 : 3
+    return { ...who, passed, state: 'running', says: 'Here comes the answer…' }
+  })
+}
+
+const wishOf = (what: Operation): string =>
+  what.type === 'cas' && claimantOf(what) !== null ? `I want “${what.key}”!` : operationText(what)
+
+function progressOf(view: PaxosView, what: Operation, round: RoundView): Pick<Runner, 'passed' | 'state' | 'says'> {
+  const { phase, isWaiting, isForeign, changesNothing, key } = round
+  const passed = isForeign ? 0 : PASSED[phase]
+  if (isWaiting) {
+    const promises = view.keys.find((one) => one.key === key)?.replicas.flatMap(({ promised }) => promised ?? []) ?? []
+    const rival = nameOfBallot(view, promises.toSorted(compareBallots).at(-1) ?? round.ballot).text
+    return { passed, state: 'refused', says: `Refused! ${rival} has a newer round.` }
+  }
+  if (isForeign) return { passed, state: 'running', says: 'An earlier write goes first.' }
+  // A failed check still takes a vote, on an update that changes nothing.
+  if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken. Confirming…' }
+  const claims = ['', 'Is it still free?', 'It’s free. Vote for me!', 'I have the votes!']
+  return { passed, state: 'running', says: (claimantOf(what) !== null && claims[passed]) || wishOf(what) }
+}
+
+function resultOf(what: Operation, outcome: Outcome): Pick<Runner, 'passed' | 'state' | 'says'> {
+  const { text, verdict } = outcomeText(outcome)
+  const isClaim = claimantOf(what) !== null
+  if (verdict !== 'ok') return { passed: -1, state: 'unknown', says: `${operationText(what)}: ${text}` }
+  if (outcome.type === 'notApplied')
+    return { passed: 1, state: 'declined', says: isClaim ? `Already taken by ${ownerOf(outcome.value ?? '').text}.` : text }
+  if (outcome.type === 'read') return { passed: 3, state: 'done', says: `I read ${text}.` }
+  return { passed: 4, state: 'done', says: isClaim ? 'It’s mine!' : `${operationText(what)}: ${text}` }
+}
+
+/** The person for whom a ballot was begun, or else its coordinator. */
+function nameOfBallot({ servers, clients }: PaxosView, ballot: string): { text: string; hue: number | null } {
+  const owner = servers[ownerIn(ballot)]
+  const client = owner?.rounds.find((one) => one.ballot === ballot)?.client
+  const what = clients.find(({ id }) => id === client)?.request?.what
+  if (what === undefined) return { text: owner?.id ?? '', hue: null }
+  return { text: claimantOf(what) ?? client ?? '', hue: 'value' in what ? hueOf(what.value) : null }
+}
+
+/** What a replica holds for the key: the longer text, then shorter ones. */
+export interface Plaque {
+  texts: readonly string[]
+  hue: number | null
+  isSolid: boolean
+}
+
+export function plaqueOf(view: PaxosView, replica: KeyView['replicas'][number] | undefined): Plaque {
+  const { promised = null, accepted = null, committed = null } = replica ?? {}
+  if (accepted?.value != null && (committed === null || compareBallots(accepted.ballot, committed.ballot) > 0)) {
+    const { text, hue } = ownerOf(accepted.value)
+    return { texts: [`voted for ${text}`, text], hue, isSolid: false }
+  }
+  if (committed?.value != null) {
+    const { text, hue } = ownerOf(committed.value)
+    return { texts: [`saved: ${text}`, text], hue, isSolid: true }
+  }
+  if (promised === null) return { texts: ['nothing yet', '–'], hue: null, isSolid: false }
+  if (accepted?.ballot === promised) return { texts: ['voted for no change', 'no change', '–'], hue: null, isSolid: false }
+  const { text, hue } = nameOfBallot(view, promised)
+  return { texts: [`promised to ${text}`, `for ${text}`, promised], hue, isSolid: false }
+}
+
+/** The key as a name tag. */
+export interface Tag {
+  key: string
+  kind: 'username' | 'key'
+  state: 'free' | 'reserved' | 'taken'
+  says: string
+  hue: number | null
+}
+
+export function tagOf(view: PaxosView, key: string): Tag {
+  const replicas = view.keys.find((one) => one.key === key)?.replicas ?? []
+  const newest = (rows: readonly ({ ballot: string; value: string | null } | null)[]) =>
+    rows.flatMap((row) => row ?? []).toSorted((a, b) => compareBallots(b.ballot, a.ballot))[0]
+  const saved = newest(replicas.map(({ committed }) => committed))?.value ?? null
+  const vote = newest(replicas.map(({ accepted }) => accepted))
+  const votes = replicas.filter(({ accepted }) => accepted?.ballot === vote?.ballot).length
+  const value = saved ?? (votes >= view.acceptQuorum ? (vote?.value ?? null) : null)
+  if (value === null) {
+    const isClaimed = view.clients.some((one) => isAbout(key, one) && one.request !== null && claimantOf(one.request.what) !== null)
+    return { key, kind: isClaimed ? 'username' : 'key', state: 'free', says: isClaimed ? 'free' : 'empty', hue: null }
+  }
+  const { text, hue, isPerson } = ownerOf(value)
+  const says = saved === null ? `reserved for ${text}` : isPerson ? `taken by ${text}` : `holds ${text}`
+  return { key, kind: isPerson ? 'username' : 'key', state: saved === null ? 'reserved' : 'taken', says, hue }
+}

@@ -1,0 +1,83 @@
+import type { PaxosView, ServerView, SlotView } from '../../../view-model/view-types.ts'
+import { ownerIn, roundIn } from '../frame.ts'
+import type { Speech } from '../Speeches.tsx'
+
+/** In a log, orange is a command that is still open, and green one that is chosen. */
+export const OPEN_HUE = 2
+export const CHOSEN_HUE = 3
+
+/** A slot of the log, from what all servers hold. */
+export interface Slot {
+  slot: number
+  /** `chosen` once a running server knows it. */
+  state: 'empty' | 'open' | 'chosen'
+  text: string
+  /** The servers whose vote is from the newest round. */
+  voters: readonly string[]
+  /** Whether the leader took the command from a vote that a promise reported. */
+  isRecovered: boolean
+  /** What each server holds. */
+  copies: readonly SlotView['kind'][]
+}
+
+/** The newest slots and an empty one. If the log is stuck at a gap, they start there. */
+export function slotsOf({ log, servers, leader }: PaxosView, least: number, most: number): Slot[] {
+  const rows = log?.rows ?? []
+  const reports = servers.find(({ id }) => id === leader)?.attempt?.reports ?? []
+  const used = (rows[0]?.slots ?? []).map(({ slot }, i): Slot => {
+    const cells = rows.flatMap(({ slots }) => slots[i] ?? [])
+    const known = cells.find(({ kind }) => kind === 'chosen' || kind === 'executed')
+    const round = Math.max(0, ...cells.map((cell) => cell.round ?? 0))
+    const newest = cells.find((cell) => cell.round === round)
+    return {
+      slot,
+      state: known ? 'chosen' : newest ? 'open' : 'empty',
+      text: (known ?? newest)?.text ?? '',
+      voters: rows.filter((_, k) => cells[k]?.round === round && cells[k].by === newest?.by).map(({ id }) => id),
+      isRecovered: reports.some((report) => report.slot === slot),
+      copies: cells.map(({ kind }) => kind),
+    }
+  })
+  const next = (used.at(-1)?.slot ?? 0) + 1
+  const blanks = Array.from({ length: Math.max(used.length < most ? 1 : 0, least - used.length) }, (_, i): Slot => {
+    return { slot: next + i, state: 'empty', text: '', voters: [], isRecovered: false, copies: [] }
+  })
+  const gap = used.findIndex(({ copies }) => !copies.includes('executed'))
+  const first = Math.max(0, Math.min(used.length - most, gap < 0 ? used.length : gap))
+  return [...used, ...blanks].slice(first, first + most)
+}
+
+export function speechOf(view: PaxosView, server: ServerView, column: number, slots: readonly Slot[]): Speech | null {
+  const { status, attempt, role, promised } = server
+  if (status === 'down') return null
+  if (role === 'leader' && server.id !== view.leader) return { title: 'Am I still the leader?' }
+  if (role === 'leader') return { ...leaderSpeech(server, slots), isMain: true }
+  if (attempt !== null)
+    return { title: `Let me lead round ${roundIn(attempt.ballot)}!`, text: 'Promise once, for all slots?', isMain: true }
+  const owner = promised === null ? undefined : view.servers[ownerIn(promised)]
+  if (owner === undefined || owner === server) return null
+  if (owner.status === 'down') return { title: `${owner.id} has gone quiet…` }
+  const told = owner.attempt?.reports.findLast(({ from }) => from === server.id)
+  const open = slots.find(({ state }) => state === 'open')
+  const last = slots.findLast(({ state }) => state !== 'empty')
+  const vote = owner.role === 'candidate' && open?.copies[column] === 'voted' ? open : told
+  if (vote !== undefined && vote.slot === last?.slot)
+    return { title: `I told ${owner.id} of my vote:`, text: `${vote.text} in slot ${vote.slot}.` }
+  if (owner.role === 'candidate' || last === undefined)
+    return { title: 'I promise.', text: `I follow ${owner.id} in every slot.` }
+  if (open === undefined) return null
+  return open.voters.includes(server.id)
+    ? { title: `I vote for ${open.text}.`, hue: OPEN_HUE }
+    : { title: `Nothing for slot ${open.slot} yet.` }
+}
+
+function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Speech {
+  const slot = slots.find(({ state }) => state === 'open') ?? slots.findLast(({ state }) => state === 'chosen')
+  if (slot === undefined) return { title: 'I am the leader.', text: 'Send me your commands!' }
+  const witness = attempt?.reports.find((report) => report.slot === slot.slot)?.from
+  const reason = witness && `${witness === id ? 'I' : witness} had voted for it.`
+  if (slot.state === 'open')
+    return { title: `Vote for ${slot.text}!`, text: reason ?? `It goes into slot ${slot.slot}.`, hue: OPEN_HUE }
+  if (reason !== undefined) return { title: `I kept ${slot.text}.`, text: reason, hue: CHOSEN_HUE }
+  return { title: `Slot ${slot.slot} is chosen.`, text: 'I only had to ask for votes.', hue: CHOSEN_HUE }
+}
