@@ -20,7 +20,7 @@ steps:
     words: |
       Consensus means that every server decides (**termination**), on a proposed value (**validity**), the same one (**agreement**), and only once (**integrity**). We will break all four.
     notes: |
-      A server decides when it learns the chosen value. On the stage it then gets a tag, such as “knows blue”.
+      A server decides when it learns the chosen value. On the stage it then smiles and says “Blue is chosen”.
     speed: 0.03
     offer: Let two proposers retry without waiting
     do: { begin: n1, value: blue }
@@ -62,7 +62,7 @@ steps:
     delay: 12ms
     title: Agreement is broken
     words: |
-      Two rows are **chosen**. Four servers have decided null, and n5 has decided green: **agreement** fails. This is the property that the reported votes protect.
+      Two rounds have **chosen** different values. Four servers have decided null, and n5 has decided green: **agreement** fails. This is the property that the reported votes protect.
     notes: |
       The others hear that green is chosen, and ignore it: a running learner never changes its mind.
 

@@ -40,9 +40,9 @@ steps:
   - when: (ann succeeded and bob was declined) or (ann was declined and bob succeeded)
     title: One has it
     words: |
-      Bob has the name. Each replica keeps three things per key: its highest **promise**, its last **vote**, and the committed value. Next, a write of x reaches only n1.
+      Bob has the name, after four round trips: prepare for **promises**, read, propose for **votes**, and commit. Next, a write of x reaches only n1.
     notes: |
-      Point at Bob’s card: four round trips for one write. That is why nobody uses lightweight transactions for everything.
+      Point at Bob’s lane: four round trips for one write. That is why nobody uses lightweight transactions for everything.
     speed: 0.03
     offer: Cut n1 off while it writes x = 1
     do: { cas: "x: nothing -> 1", via: n1, as: write }

@@ -38,7 +38,7 @@ steps:
     delay: 15ms
     title: A leader
     words: |
-      n1 has promises from a **majority**, so it is the **leader**. For each command it now sends only `Accept`: one round trip, and the command is **chosen**.
+      n1 has promises from a **majority**, so it is the **leader**. For each command it now only asks for votes (`Accept`): one round trip, and the command is **chosen**.
     notes: |
       After the first fan of messages there are no more Prepares. It is the same as
       AppendEntries in Raft.
@@ -73,7 +73,7 @@ steps:
     words: |
       **Slot** 4 is **chosen**, but only n1 has voted in slots 2 and 3. Commands are executed in order, so c = 1 must wait behind the gap.
     notes: |
-      Let the room look at the board: which cells would a new leader hear of, if it asks n2 and n3?
+      Let the room look at the servers’ copies: which votes would a new leader hear of, if it asks n2 and n3?
     highlight: [n1]
     speed: 0.05
     offer: Crash n1

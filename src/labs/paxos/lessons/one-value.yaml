@@ -19,7 +19,7 @@ setup: { config: { ownValues: 0, clientRetry: 1s }, network: { latency: 20ms }, 
 steps:
   - title: Nobody agrees
     words: |
-      Five servers must agree on one value. A **proposer** starts a numbered attempt, a **ballot**. It first asks the **acceptors** for a **promise**: to ignore all lower ballots.
+      Five servers must agree on one value. A **proposer** starts a numbered attempt, a round or **ballot**. It first asks the others, the **acceptors**, for a **promise**: to ignore all lower ballots.
     notes: |
       Ask the room for a rule of its own first: “the first value wins” is the usual proposal. With two proposers and five
       servers it can end two to two with one server down.
@@ -39,7 +39,7 @@ steps:
     delay: 5ms
     title: A promise says two things
     words: |
-      Phase 1: n1 sent `Prepare` for **ballot** 1.1 (round 1, by n1). Each `Promise` also reports the acceptor’s last **vote**. All five have promised, but n1 has received only its own.
+      Phase 1: n1 asked “Promise?”, the message `Prepare`, for **ballot** 1.1 (round 1, by n1). Each `Promise` also reports the acceptor’s last **vote**. All five have promised; four replies are still travelling.
     notes: |
       The second half is what most descriptions leave out. Without it Paxos is broken; the scenario *Mistake: promise without
       the last vote* shows how.
@@ -53,9 +53,9 @@ steps:
     delay: 10ms
     title: One vote is not a choice
     words: |
-      Phase 2: n1 sent `Accept blue`, but the messages are lost. Only n1 has voted. A value is **chosen** when a **majority** votes for it in one ballot: three cells in one row.
+      Phase 2: n1 asked for votes with `Accept`, but the messages are lost. Only n1 has voted. A value is **chosen** when a **majority** votes for it in one ballot: three cards on one step.
     notes: |
-      Let the room count what row 1.1 can still become. Four servers may still vote there, so blue is possible, until they
+      Let the room count what round 1 can still become. Four servers may still vote there, so blue is possible, until they
       promise a higher ballot.
     highlight: [n1]
     speed: 0.03
@@ -74,7 +74,7 @@ steps:
     delay: 5ms
     title: Chosen, and nobody knows yet
     words: |
-      Four servers voted orange in **ballot** 2.5, and three were enough: orange is **chosen**. Their promises also ended ballot 1.1: *no vote* means that they can never vote there.
+      Four servers voted orange in round 2, and three were enough: orange is **chosen**. Their promises also ended round 1: *no vote* means that they can never vote there.
     notes: |
       The choice is a fact of the disks, not of what anybody knows. Ask who in the room would have said “chosen” only when n5 knows.
     highlight: [message Accepted]
@@ -103,16 +103,16 @@ steps:
   - when: green succeeded
     title: A proposer gives up its own value
     words: |
-      n1 wanted green but proposed orange. The rule: use the value from the highest **ballot** that any **promise** reports, because it may be chosen already. Orange’s 2.5 beats blue’s 1.1.
+      n1 wanted green but proposed orange. The rule: use the value from the highest **ballot** that any **promise** reports, because it may be chosen already. Orange’s round 2 beats blue’s round 1.
     notes: |
-      This one rule makes the value safe: every later ballot repeats it. The card shows the reports of this run.
+      This one rule makes the value safe: every later ballot repeats it. Click a round to hear its proposer’s reason.
       Ask why the *highest* vote and not the most frequent one; the scenario *Two of three say x* is the answer.
     speed: 0.05
 
   - delay: 1ms
     title: Equal votes are not enough
     words: |
-      This is another run, with three servers. Two of them have voted for x, yet x is not **chosen**: **votes** count together only within one row. A later **ballot** can still choose y.
+      This is another run, with three servers. Two of them have voted for x, yet x is not **chosen**: **votes** count together only within one round. A later **ballot** can still choose y.
     highlight: [scenario two-of-three-say-x]
     notes: |
       Ask before you show the answer. “Most copies agree, so take that value” is the usual mistake.

@@ -2,7 +2,7 @@ import type { Event } from '../../../kernel/event.ts'
 import type { ProcessId, World } from '../../../kernel/types.ts'
 import { plural, say } from '../../../kit/text.ts'
 import type { Sentence } from '../../../lab/narration/sentence.ts'
-import { ballotText } from '../protocol/ballot.ts'
+import { ballotText, roundOf } from '../protocol/ballot.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Action, Outcome } from '../protocol/operations.ts'
 import { acceptQuorum } from '../protocol/quorum.ts'
@@ -22,7 +22,9 @@ const storyOf =
     if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
     if (event.type !== 'invoked') return null
     const { process: id, what } = event
-    return say(`Client ${id} asks ${what.via ?? 'its server'}: ${operationText(what)}`, [id])
+    const [name, server] = [claimantOf(what), what.via ?? 'its server']
+    if (name !== null && 'key' in what) return say(`${name} asks ${server} for “${what.key}”`, [id])
+    return say(`Client ${id} asks ${server}: ${operationText(what)}`, [id])
   }
 
 export const valueStory = storyOf((id, note, world) => {
@@ -30,7 +32,7 @@ export const valueStory = storyOf((id, note, world) => {
     case 'began': {
       const known = valueState(world, id)?.chosen.at(0)
       const though = known ? `, although it knows that ${known.id} is chosen` : ''
-      return say(`${id} begins ballot ${ballotText(note.ballot)} for ${note.value}${though}`, [id])
+      return say(`${id} starts round ${roundOf(note.ballot)} for ${note.value}${though}`, [id])
     }
     case 'asks':
       return tellAsked(id, note, world)
@@ -39,7 +41,7 @@ export const valueStory = storyOf((id, note, world) => {
     case 'learned':
       return note.votes === null
         ? say(`${id} hears that ${note.value.id} is chosen`, [id])
-        : say(`${id} counts ${note.votes} votes in one ballot and learns that ${note.value.id} is chosen`, [id])
+        : say(`${id} counts ${note.votes} votes in one round and learns that ${note.value.id} is chosen`, [id])
     default:
       return null
   }
@@ -48,9 +50,9 @@ export const valueStory = storyOf((id, note, world) => {
 export const logStory = storyOf((id, note) => {
   switch (note.type) {
     case 'began':
-      return say(`${id} hears no leader and begins ballot ${ballotText(note.ballot)}`, [id])
+      return say(`${id} hears no leader and starts round ${roundOf(note.ballot)}`, [id])
     case 'leads':
-      return say(`${id} leads in ballot ${ballotText(note.ballot)}${takenText(note)}`, [id], 'good')
+      return say(`${id} leads round ${roundOf(note.ballot)}${takenText(note)}`, [id], 'good')
     case 'stepsDown':
       return say(`${id} no longer leads: ${note.to ?? 'another'} has a higher ballot`, [id])
     case 'learned':
@@ -62,7 +64,7 @@ export const logStory = storyOf((id, note) => {
 })
 
 export const keysStory = storyOf((id, note) => {
-  if (note.type === 'began') return say(`${id} begins ballot ${ballotText(note.ballot)}`, [id])
+  if (note.type === 'began') return say(`${id} starts round ${roundOf(note.ballot)}`, [id])
   if (note.type !== 'finishes') return null
   return say(`${id} first finishes a write that somebody else began: ${note.key} = ${note.value}`, [id])
 })
@@ -80,17 +82,13 @@ function tellCommon(id: ProcessId, note: Note): Sentence | null {
 
 /** The vote that completes a quorum chooses the value, before any server knows it. */
 function tellVote(id: ProcessId, { ballot, value }: Extract<Note, { type: 'voted' }>, world: World<Paxos>): Sentence {
-  const text = `${id} votes for ${value.id} in ballot ${ballotText(ballot)}`
+  const text = `${id} votes for ${value.id} in round ${roundOf(ballot)}`
   const servers = world.ids('server')
   const votes = servers.filter((one) =>
     diskOf(world, one)?.record.some((mark) => mark.ballot === ballot && mark.value === value.id),
   ).length
   return votes === acceptQuorum(world, servers.length)
-    ? say(
-        `With ${votes} of ${servers.length} votes in ballot ${ballotText(ballot)}, ${value.id} is chosen`,
-        [id],
-        'good',
-      )
+    ? say(`With ${votes} of ${servers.length} votes in round ${roundOf(ballot)}, ${value.id} is chosen`, [id], 'good')
     : say(text, [id])
 }
 
@@ -98,7 +96,7 @@ function tellAsked(id: ProcessId, note: Extract<Note, { type: 'asks' }>, world: 
   const { ballot, value, bound } = note
   const text = valueText(value)
   if (bound === null)
-    return say(`No promise for ballot ${ballotText(ballot)} reports a vote, so ${id} proposes ${text}`, [id])
+    return say(`No promise for round ${roundOf(ballot)} reports a vote, so ${id} proposes ${text}`, [id])
   const { wanted = text, promises = [] } = valueState(world, id)?.proposals.find((one) => one.ballot === ballot) ?? {}
   const witness = promises.find(({ votes }) => votes[0]?.vote.ballot === bound)?.from ?? 'An acceptor'
   const reason = `${witness} reported a vote for ${text}, so ${id} must propose ${text}`

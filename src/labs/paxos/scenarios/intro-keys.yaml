@@ -7,7 +7,7 @@ topic: keys
 seed: 1
 fixedSeed: true
 servers: 3
-speed: 0.02
+speed: 0.024
 setup: { config: { mode: keys }, network: { latency: 12ms }, disk: { sync: 1ms } }
 script:
   - at: 0ms
@@ -25,12 +25,20 @@ script:
     title: The servers now promise to follow Bob, so they refuse to vote for Ann.
     say: Each attempt is a numbered round, and a newer round cancels older ones. Ann must start again.
     pause: true
-    next: Finish the race
+    next: Let Bob finish
   - at: 97ms
-    title: Bob gets the votes, while Ann starts again.
+    title: The servers vote for Bob, and then save his name.
+  - when: bob succeeded
+    delay: 2ms
+    title: Bob passed all four steps, so “neo” is his.
+    say: Ann does not know that yet. Her server is about to try again, in a newer round than Bob’s.
+    pause: true
+    next: Let Ann try again
+  - at: 176ms
+    title: Ann starts round 3, and gets the promises.
   - when: bob succeeded and ann was declined
     delay: 2ms
-    title: Bob gets “neo”. On her second try, Ann finds it taken.
+    title: "Ann’s second try stops at step 2: the name is taken."
     say: "Try this: let Eve claim it, in the newest round of all. Can she take it from Bob?"
     pause: true
     button: Let Eve claim “neo”
@@ -38,7 +46,7 @@ answers:
   - after: { insertIfAbsent: neo = eve, via: n3, client: c3 }
     when: c3#1 was declined
     title: "No: Eve gets the promises, but step 2 finds that “neo” is Bob’s."
-    say: A newer round only decides who goes next. It cannot undo a name that is saved.
+    say: A newer round cannot undo a saved name. The database Cassandra runs such a Paxos for each key.
 expect:
   - bob succeeded and ann was declined
   - always no violation

@@ -4,10 +4,10 @@ title: A log of commands
 about: A leader asks for promises once. After that, each command needs one round trip to be chosen in its slot.
 question: How can three servers agree on a whole list of commands?
 topic: log
-seed: 1
+seed: 6
 fixedSeed: true
 servers: 3
-speed: 0.025
+speed: 0.028
 setup:
   config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 1s }
   network: { latency: 15ms }
@@ -17,8 +17,8 @@ script:
     title: Three servers run a smart home. n2 offers to lead them.
     do: { fire: n2 election }
   - at: 35ms
-    title: The list is called the log. The servers promise to let n2 fill its slots.
-    say: One promise covers every slot, so n2 need not ask again. That makes it the leader.
+    title: The servers promise all slots of the list to n2. That makes it the leader.
+    say: Each slot will hold one command for a smart home. One promise covers them all, so n2 asks only once.
     pause: true
     next: Send two commands
   - at: 36ms
@@ -26,8 +26,8 @@ script:
     do: { write: lamp = on, via: n2, client: c1, as: first }
   - { at: 85ms, do: { write: door = open, via: n2, client: c2, as: second } }
   - at: 149ms
-    title: Each command got the next slot, and two of three votes chose it.
-    say: That takes one message out and one back. All three copies of the log are the same.
+    title: Each command took the next slot, and a majority voted for it.
+    say: No new promises were needed, just one request and one reply. All three copies are the same.
     pause: true
     next: Send a third command
   - at: 150ms

@@ -6,7 +6,7 @@ question: How can three servers pick one flag colour, if any may crash?
 topic: one value
 seed: 1
 servers: 3
-speed: 0.02
+speed: 0.024
 setup: { config: { ownValues: 0, clientRetry: 1s }, network: { latency: 20ms }, disk: { sync: 1ms } }
 script:
   - at: 0ms
@@ -14,7 +14,7 @@ script:
     do: { begin: n1, value: blue }
   - at: 33ms
     title: n1 wants blue. It starts round 1, and first collects promises.
-    say: A round is one attempt to decide. The promises keep older attempts from interfering.
+    say: "A round is one attempt. A promise says: “I will ignore older rounds, and here is my last vote.”"
     pause: true
     next: Now ask for votes
   - at: 43ms
@@ -22,8 +22,8 @@ script:
   - { at: 56ms, do: { drop: Accept n1 > n3 } }
   - { at: 72ms, do: { crash: n1 } }
   - at: 90ms
-    title: Two of three voted blue, so blue is chosen. But n1 crashed before counting.
-    say: Its request to n3 was lost, too. Nobody knows the result, so what stops another colour?
+    title: Two of three voted blue, so it is chosen. But n1 crashed before counting.
+    say: We can see the result, but no server can. What stops n3 from getting another colour chosen?
     pause: true
     next: Let n3 try orange
   - at: 100ms
@@ -34,20 +34,20 @@ script:
     say: "This is the rule of Paxos: if you hear of earlier votes, propose the latest one’s colour."
     pause: true
     next: Finish round 2
-  - at: 164ms
-    title: n2 and n3 vote for blue.
-  - { at: 206ms, do: { restart: n1 } }
+  - at: 155ms
+    title: n1 restarts, and everybody votes for blue.
+    do: { restart: n1 }
   - at: 210ms
-    title: Round 2 chose blue again, and this time n2 and n3 know it.
-    say: "n1 is back and has missed the news. Try this: have it propose purple. Can purple win?"
+    title: Round 2 chose blue again, and this time all three servers know it.
+    say: "Try this: have a client propose purple in a new round. Can the colour still change?"
     pause: true
     button: Propose purple
 answers:
   - after: { propose: purple, via: n1, client: c1 }
-    when: n1 knows blue
-    delay: 45ms
-    title: "No: n1 heard of the votes for blue, and had to drop purple."
-    say: Any two servers include one that voted blue. So every later round must choose blue again.
+    when: c1#1 succeeded
+    delay: 2ms
+    title: "No: the promises reported votes for blue, so n1 had to drop purple."
+    say: Every majority includes a server that voted blue. So every later round chooses blue again.
 expect:
   - blue is chosen
   - always not orange is chosen

@@ -87,19 +87,21 @@ function viewRounds(world: World<Paxos>, id: ProcessId): ServerView['rounds'] {
   const state = world.state(id)
   if (state?.kind !== 'replica') return []
   const timers = world.timers(id)
-  return [...state.rounds.values()].map(({ id: round, client, what, ballot, phase, isForeign, answers, needed, proposes }) => ({
-    client,
-    text: operationText(what),
-    key: what.key,
-    hue: 'value' in what ? hueOf(what.value) : null,
-    ballot: ballotText(ballot),
-    phase,
-    count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
-    needed,
-    isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
-    isForeign,
-    changesNothing: phase === 'propose' && proposes === null,
-  }))
+  return [...state.rounds.values()].map(
+    ({ id: round, client, what, ballot, phase, isForeign, answers, needed, proposes }) => ({
+      client,
+      text: operationText(what),
+      key: what.key,
+      hue: 'value' in what ? hueOf(what.value) : null,
+      ballot: ballotText(ballot),
+      phase,
+      count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
+      needed,
+      isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
+      isForeign,
+      changesNothing: phase === 'propose' && proposes === null,
+    }),
+  )
 }
 
 function viewAttempt(world: World<Paxos>, { ballot, phase, promises, open }: Attempt) {

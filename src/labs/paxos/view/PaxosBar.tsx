@@ -49,7 +49,7 @@ function Propose(props: Props) {
   // By default it asks a server that must learn the value from the others.
   const up = view.servers.filter(isUp)
   const unaware = up.findLast(({ learned }) => learned === null)
-  const { ask, select } = useClient(props, unaware ?? up.at(-1) ?? view.servers.at(-1))
+  const { ask, select } = useClient(props, unaware ?? up[0] ?? view.servers.at(-1))
   const draft = typed ?? (view.chosen?.text === 'purple' ? 'pink' : 'purple')
   const value = draft.trim()
   const propose = (then?: () => void) => {
@@ -159,12 +159,10 @@ function Write(props: Props) {
   )
 }
 
-/** Flips the switch that the last command set, or else counts up. */
-function nextCommand({ log }: PaxosView): { key: string; value: string } {
-  const last = log?.rows.map(({ slots }) => slots.at(-1)?.text).find(Boolean)
-  const [, key, value] = /^(\w+) = (on|off)$/.exec(last ?? '') ?? []
-  if (key === undefined) return { key: 'x', value: String((log?.lastSlot ?? 0) + 1) }
-  return { key, value: value === 'on' ? 'off' : 'on' }
+/** Switches the lamp of the opening scene. */
+function nextCommand({ servers, leader }: PaxosView): { key: string; value: string } {
+  const lamp = servers.find(({ id }) => id === leader)?.data.find(({ key }) => key === 'lamp')
+  return { key: 'lamp', value: lamp?.value === 'on' ? 'off' : 'on' }
 }
 
 function labelOf(what: Request, key: string, value: string): string {
@@ -226,10 +224,7 @@ function CrashOrRestart({ view, dispatch }: Props) {
   const busy = view.servers.find(({ rounds }) => rounds.length > 0) ?? view.servers[0]
   const id = view.leader ?? view.ballots[0]?.owner ?? busy?.id ?? ''
   return (
-    <Tool
-      uses="crash"
-      onClick={() => dispatch({ type: 'crash', process: id })}
-    >
+    <Tool uses="crash" onClick={() => dispatch({ type: 'crash', process: id })}>
       Crash {id === view.leader ? 'the leader' : id}
     </Tool>
   )

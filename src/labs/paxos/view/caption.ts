@@ -30,17 +30,17 @@ function valueCaption(view: PaxosView, { retry }: PaxosConfig): Caption {
   if (chosen !== null) {
     const other = chosen.text === 'purple' ? 'pink' : 'purple'
     const hint = ballots.some(({ wanted }) => wanted?.text === other)
-      ? `${capitalize(other)} lost: later ballots must propose ${chosen.text}. Try this: crash a voter. Does that change it?`
+      ? `${capitalize(other)} lost: later rounds must propose ${chosen.text}. Try this: crash a voter. Does that change it?`
       : `Try this: propose ${other}. Can it still win?`
     return { text: verdictOf(view), hint, tone: 'good' }
   }
   if (ballots.length === 0) return { text: verdictOf(view), hint: 'Try this: propose a value.' }
   if (retry === 'at once' && ballots.length > 2)
     return {
-      text: `A duel: each ballot blocks the one before. Round ${Number.parseInt(ballots[0]?.ballot ?? '', 10)}, and nothing is chosen.`,
+      text: `A duel: each round blocks the one before. Round ${Number.parseInt(ballots[0]?.ballot ?? '', 10)}, and nothing is chosen.`,
       hint: 'Try this: add a random wait. Does one proposer get through?',
     }
-  if (spread !== null) return { text: verdictOf(view), hint: 'Only votes in one row count together.' }
+  if (spread !== null) return { text: verdictOf(view), hint: 'Only votes in one round count together.' }
   return { hint: 'Try this: click a proposer and crash it. What becomes of its value?' }
 }
 

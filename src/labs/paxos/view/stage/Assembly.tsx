@@ -26,7 +26,15 @@ export function Assembly({ view, world, frame, poses, speeches = [] }: AssemblyP
   return (
     <>
       {view.servers.map(({ id, status }, i) => (
-        <Legislator key={id} {...poses[i]} id={id} status={status} size={frame.size} label={describeServer(view, world, id)} isLeader={id === view.leader} />
+        <Legislator
+          key={id}
+          {...poses[i]}
+          id={id}
+          status={status}
+          size={frame.size}
+          label={describeServer(view, world, id)}
+          isLeader={id === view.leader}
+        />
       ))}
       <Speeches frame={frame} all={speeches} />
     </>
@@ -61,7 +69,7 @@ export function Petitioner({ view, frame }: Pick<SceneProps, 'view' | 'frame'>) 
               A client
             </text>
             <text className="note mid" y={font.normal + font.small + 12} style={{ fontSize: font.small }}>
-              {fit(wish, Math.min(side, 2 * clientX(frame)) - 16, font.small)}
+              {wish !== '' && fit([`asks: ${wish}`, wish], Math.min(side, 2 * clientX(frame)) - 16, font.small)}
             </text>
           </g>
         </Appear>

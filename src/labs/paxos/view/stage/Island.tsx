@@ -49,13 +49,13 @@ function Headland({ x, y, scale }: { x: number; y: number; scale: number }) {
   return (
     <g transform={`translate(${x} ${y}) scale(${scale})`}>
       <path className="paxos-far" d="M0 0V-30C50 -46 130 -46 180 -30S260 -8 320 0z" />
-      <g className="paxos-temple" transform="translate(104 -40)">
+      <g className="paxos-temple" transform="translate(72 -39) scale(0.9)">
         <path d="M-46 0v-6h92v6zM-42 -44v-6l42 -18 42 18v6z" />
         {range(5).map((i) => (
           <rect key={i} x={-37 + i * 16.5} y={-44} width={8} height={38} />
         ))}
       </g>
-      <path className="paxos-cypress" d="M30 -35c-12 -14 -6 -40 2 -58c8 18 14 44 2 58zM176 -29c-9 -10 -5 -30 2 -43c6 13 10 33 1 44z" />
+      <path className="paxos-cypress" d="M14 -32c-10 -12 -5 -34 2 -50c7 16 12 38 2 50z" />
     </g>
   )
 }

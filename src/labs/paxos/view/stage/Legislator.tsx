@@ -47,7 +47,10 @@ export function Figure({ id, status, size, flag = null, dropped = null, isCrowne
     <g className="paxos-figure" data-is={status}>
       <g transform={`scale(${scale})`}>
         <ellipse className="paxos-shade" cy={88} rx={66} ry={8} />
-        <path className="paxos-limb" d={`M-20 76v11h-10M20 76v11h10M-48 4q-18 18 -14 44${held ? '' : 'M48 4q18 18 14 44'}`} />
+        <path
+          className="paxos-limb"
+          d={`M-20 76v11h-10M20 76v11h10M-48 4q-18 18 -14 44${held ? '' : 'M48 4q18 18 14 44'}`}
+        />
         <rect className="paxos-metal" x={-12} y={-22} width={24} height={14} />
         <rect className="paxos-metal" x={-48} y={-12} width={96} height={90} rx={16} />
         <path className="paxos-vent" d="M-28 3h22M-28 13h12" />
@@ -57,11 +60,19 @@ export function Figure({ id, status, size, flag = null, dropped = null, isCrowne
         <g transform={isDown ? 'rotate(-11 0 -16) translate(0 5)' : undefined}>
           <rect className="paxos-metal" x={-52} y={-90} width={104} height={70} rx={20} />
           <rect className="paxos-screen" x={-41} y={-80} width={82} height={50} rx={13} />
-          <path className="paxos-face" transform={`translate(${isDown ? 0 : gaze * 7} -56)`} d={faceOf(isDown, isGlad)} />
+          <path
+            className="paxos-face"
+            transform={`translate(${isDown ? 0 : gaze * 7} -56)`}
+            d={faceOf(isDown, isGlad)}
+          />
           {isCrowned && <Crown y={-91} size={1.35} color="var(--term-5)" />}
         </g>
       </g>
-      <text className="name mid" y={size * (size < 70 ? 0.36 : 0.33)} style={{ fontSize: Math.max(14, Math.round(size * 0.155)) }}>
+      <text
+        className="name mid"
+        y={size * (size < 70 ? 0.36 : 0.33)}
+        style={{ fontSize: Math.max(14, Math.round(size * 0.155)) }}
+      >
         {id}
       </text>
       <StatusBadge status={status} x={size * 0.27} y={-size * 0.46} r={Math.max(8, size * 0.085)} />
@@ -106,7 +117,12 @@ function HeldFlag({ value: { text, hue }, scale }: { value: ValueView; scale: nu
         <path transform="translate(78 -80)" d={clothPath(width, 56)} fill={hueColor(hue)} />
       </g>
       {fits(text, width * scale - 4, fontSize) && (
-        <text className="name mid" x={(78 + width / 2) * scale} y={-52 * scale + fontSize * 0.33} style={{ fontSize, fill: hueInk(hue) }}>
+        <text
+          className="name mid"
+          x={(78 + width / 2) * scale}
+          y={-52 * scale + fontSize * 0.33}
+          style={{ fontSize, fill: hueInk(hue) }}
+        >
           {text}
         </text>
       )}
@@ -119,7 +135,13 @@ function DroppedFlag({ value: { text, hue }, scale }: { value: ValueView; scale:
   return (
     <g className="paxos-dropped" transform="rotate(5)">
       <g transform={`scale(${scale})`}>
-        <path transform="translate(-104 -42)" d={clothPath(92, 40)} fill={hueSoft(hue)} stroke={hueColor(hue)} strokeWidth={2.5} />
+        <path
+          transform="translate(-104 -42)"
+          d={clothPath(92, 40)}
+          fill={hueSoft(hue)}
+          stroke={hueColor(hue)}
+          strokeWidth={2.5}
+        />
         <path className="paxos-pole" d="M-110 2H4" />
       </g>
       {fits(text, 90 * scale, fontSize) && (

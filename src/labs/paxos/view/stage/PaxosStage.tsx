@@ -13,6 +13,7 @@ import { Island } from './Island.tsx'
 import { KeysScene } from './keys/KeysScene.tsx'
 import { LogScene } from './log/LogScene.tsx'
 import { CHOSEN_HUE, OPEN_HUE } from './log/slots.ts'
+import { Losses } from './Losses.tsx'
 import { askerOf, floorRoute, lookOf } from './messages.ts'
 import { ValueScene } from './value/ValueScene.tsx'
 
@@ -44,7 +45,12 @@ export function PaxosStage(props: LabProps<PaxosView>) {
       message={(flight, laid) => messageOf(view, flight, (laid as PaxosPlan).frame)}
       under={({ frame }) => <Island frame={frame} />}
     >
-      {({ frame }) => <Figures view={view} world={world} frame={frame} picked={pick.id} onPick={onPick} />}
+      {(laid) => (
+        <>
+          <Figures view={view} world={world} frame={laid.frame} picked={pick.id} onPick={onPick} />
+          <Losses lost={world.lost} now={props.cursor.now()} plan={laid} />
+        </>
+      )}
     </Scene>
   )
 }
@@ -67,10 +73,13 @@ function planOf(room: Room, processes: readonly Standing[], mode: Mode): PaxosPl
 
 const LOG_HUES: Readonly<Record<string, number>> = { Accept: OPEN_HUE, Accepted: OPEN_HUE, Chosen: CHOSEN_HUE }
 
-/** Heartbeats are left to the timeline. With keys, a client's lane shows its request and the answer. */
+/**
+ * Heartbeats and messages to a crashed server are left to the timeline.
+ * With keys, a client's lane shows its request and the answer.
+ */
 function messageOf({ mode, servers }: PaxosView, flight: Flying, frame: Frame): Look | null {
   const { type } = flight
-  if (type === 'Heartbeat') return null
+  if (type === 'Heartbeat' || servers.some(({ id, status }) => id === flight.to && status === 'down')) return null
   if (mode === 'value') return lookOf(flight, frame, flight.hue)
   if (mode === 'log') return lookOf(flight, frame, LOG_HUES[type] ?? null)
   if (type === 'Request' || type === 'Answer') return null

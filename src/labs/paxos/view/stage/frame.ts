@@ -52,7 +52,7 @@ export function frameOf({ width, height, narrow: isNarrow }: Room, columns: numb
     headY,
     footY,
     wireY,
-    groundY: wireY + Math.round(clamp(height * 0.125, 44, 84)),
+    groundY: wireY + Math.round(clamp(height * (mode === 'value' ? 0.125 : 0.108), 44, 84)),
     bottomY: height - (isTight ? 4 : 12),
     margin: isNarrow ? 8 : isTight ? 16 : 32,
     font: isTight ? { large: 17, normal: isNarrow ? 14 : 15, small: 14 } : { large: 22, normal: 18, small: 16 },

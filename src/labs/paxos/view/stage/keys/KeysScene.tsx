@@ -30,7 +30,9 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
       />
       <Lanes frame={frame} box={lanes} runners={runners} />
       {key !== null && <NameTag frame={frame} box={tag} tag={tagOf(view, key)} />}
-      {keys.length > 1 && !frame.isNarrow && <KeyTabs box={tag} keys={keys.map((one) => one.key)} current={key} onPick={onPick} />}
+      {keys.length > 1 && !frame.isNarrow && (
+        <KeyTabs box={tag} keys={keys.map((one) => one.key)} current={key} onPick={onPick} />
+      )}
     </>
   )
 }
@@ -39,10 +41,13 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
 function boxesOf({ width, margin, groundY, bottomY, isNarrow, isTight }: Frame): { lanes: Box; tag: Box } {
   const all = { x: margin, y: groundY, width: width - 2 * margin, height: bottomY - groundY }
   if (isNarrow) return { tag: { ...all, height: 46 }, lanes: { ...all, y: groundY + 54, height: all.height - 54 } }
-  const [tagWidth, heading] = [Math.min(260, width * 0.2), isTight ? 22 : 54]
+  const [tagWidth, heading] = [Math.min(260, width * 0.2), isTight ? 26 : 40]
   const height = Math.min(tagWidth * 0.76, all.height - heading - 8)
-  const y = groundY + heading + (Math.min(300, all.height - heading) - 8 - height) / 2
-  return { lanes: { ...all, width: all.width - tagWidth - 20 }, tag: { x: width - margin - tagWidth, y, width: tagWidth, height } }
+  const y = groundY + heading + (Math.min(340, all.height - heading) - 8 - height) / 2
+  return {
+    lanes: { ...all, width: all.width - tagWidth - 20 },
+    tag: { x: width - margin - tagWidth, y, width: tagWidth, height },
+  }
 }
 
 const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column: number; plaque: Plaque }) {
@@ -53,7 +58,16 @@ const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column
   return (
     <Plinth frame={frame} column={column} width={width}>
       {hue !== null && (
-        <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={8} fill={isSolid ? hueColor(hue) : hueSoft(hue)} stroke={hueColor(hue)} strokeWidth={2} />
+        <rect
+          x={-width / 2}
+          y={-height / 2}
+          width={width}
+          height={height}
+          rx={8}
+          fill={isSolid ? hueColor(hue) : hueSoft(hue)}
+          stroke={hueColor(hue)}
+          strokeWidth={2}
+        />
       )}
       <text className="title mid" y={fontSize * 0.34} style={{ fontSize, fill: isSolid ? hueInk(hue) : undefined }}>
         {fit(texts, width - 4, fontSize)}
@@ -97,13 +111,31 @@ const NameTag = memoByValue(function NameTag({ frame, box, tag }: { frame: Frame
 })
 
 /** Chooses the key that the stage shows. The panel has all keys. */
-function KeyTabs({ box, keys, current, onPick }: { box: Box; keys: readonly string[]; current: string | null; onPick(key: string): void }) {
+function KeyTabs({
+  box,
+  keys,
+  current,
+  onPick,
+}: {
+  box: Box
+  keys: readonly string[]
+  current: string | null
+  onPick(key: string): void
+}) {
   const shown = keys.slice(0, Math.floor(box.width / 44))
   const pitch = Math.min(90, box.width / shown.length)
   return (
     <Marks label="Keys" ids={shown}>
       {shown.map((key, i) => (
-        <Mark key={key} id={key} className="paxos-key-tab" label={`Show the key ${key}`} selected={key === current} at={{ x: box.x + i * pitch, y: box.y - 40 }} onPress={() => onPick(key)}>
+        <Mark
+          key={key}
+          id={key}
+          className="paxos-key-tab"
+          label={`Show the key ${key}`}
+          selected={key === current}
+          at={{ x: box.x + i * pitch, y: box.y - 40 }}
+          onPress={() => onPick(key)}
+        >
           <rect width={pitch - 4} height={32} rx={16} />
           <text className="mid" x={pitch / 2 - 2} y={21}>
             {fit(key, pitch - 10, 15)}

@@ -5,6 +5,7 @@ import { Bubble, bubbleBox } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
+import { Card } from '../../../../../ui/stage/scene/shapes.tsx'
 import { fit, type Frame } from '../frame.ts'
 import type { Runner } from './race.ts'
 
@@ -24,47 +25,52 @@ interface LanesProps {
 
 /** The x of the start (−1), of each hurdle (0 to 3) and of the finish (4). */
 function hurdleX({ frame, box }: Omit<LanesProps, 'runners'>, index: number): number {
-  const [from, to] = [box.x + (frame.isNarrow ? 56 : frame.isTight ? 92 : 150), box.x + box.width - (frame.isTight ? 22 : 48)]
+  const [from, to] = [
+    box.x + (frame.isNarrow ? 56 : frame.isTight ? 92 : 150),
+    box.x + box.width - (frame.isTight ? 22 : 48),
+  ]
   return from + (to - from) * (index < 0 ? 0 : index > 3 ? 1 : 0.16 + index * 0.235)
 }
 
 /** A lane for each request. Open requests come first if there are too many. */
 export const Lanes = memoByValue(function Lanes({ frame, box, runners }: LanesProps) {
   const { font, isTight, isNarrow } = frame
-  const heading = isTight ? 22 : 54
+  const heading = isTight ? 26 : 40
   const most = Math.max(2, Math.floor((box.height - heading) / (isTight ? 52 : 66)))
   const kept = runners.toSorted((a, b) => Number(b.state === 'running') - Number(a.state === 'running')).slice(0, most)
   const shown = runners.filter((runner) => kept.includes(runner))
-  const pitch = Math.min(150, (box.height - heading) / Math.max(2, shown.length))
+  const pitch = Math.min(170, (box.height - heading) / Math.max(2, shown.length))
   const room = hurdleX({ frame, box }, 1) - hurdleX({ frame, box }, 0)
   return (
     <g role="group" aria-label="Requests">
+      <Card {...box} />
       {STEPS.map(([words, term], i) => (
-        <g key={term} transform={`translate(${hurdleX({ frame, box }, i)} ${box.y + font.normal})`}>
+        <g key={term} transform={`translate(${hurdleX({ frame, box }, i)} ${box.y + font.normal + (isTight ? 2 : 9)})`}>
+          <title>{`Cassandra calls this step “${term}”`}</title>
           <text className="title mid" style={{ fontSize: font.normal }}>
             {fit([`${i + 1}. ${words}`, words, term], room - 4, font.normal)}
           </text>
-          {!isTight && (
-            <text className="note mid" y={22} style={{ fontSize: font.small }}>
-              {term}
-            </text>
-          )}
         </g>
       ))}
       {shown.length < runners.length && !isNarrow && (
-        <text className="note" x={box.x} y={box.y + font.normal} style={{ fontSize: font.small }}>
+        <text className="note" x={box.x + 12} y={box.y + font.normal + 4} style={{ fontSize: font.small }}>
           {runners.length - shown.length} more
         </text>
       )}
       {shown.length === 0 && (
-        <text className="note mid" x={box.x + box.width / 2} y={box.y + box.height / 2} style={{ fontSize: font.normal }}>
+        <text
+          className="note mid"
+          x={box.x + box.width / 2}
+          y={box.y + box.height / 2}
+          style={{ fontSize: font.normal }}
+        >
           Each request gets a lane here.
         </text>
       )}
       <Presence>
         {shown.map((runner, i) => (
           <Appear key={runner.id} x={0} y={box.y + heading + i * pitch}>
-            <Lane frame={frame} box={box} runner={runner} height={pitch - (isTight ? 4 : 8)} />
+            <Lane frame={frame} box={box} runner={runner} height={pitch - 6} />
           </Appear>
         ))}
       </Presence>
@@ -75,25 +81,43 @@ export const Lanes = memoByValue(function Lanes({ frame, box, runners }: LanesPr
 function Lane({ frame, box, runner, height }: Omit<LanesProps, 'runners'> & { runner: Runner; height: number }) {
   const { font, isTight, isNarrow } = frame
   const { name, hue, server, round, passed, state, says } = runner
-  const r = height > 80 ? 15 : 10
-  const ground = height - r - (isTight ? 3 : 7)
-  const size = Math.min(isNarrow ? 64 : 104, ground - 6)
+  const r = height > 110 ? 16 : height > 80 ? 12 : 10
+  const ground = height - r - (height > 110 ? 7 : 3)
+  const size = Math.min(isNarrow ? 64 : 116, ground - 6)
   const at = (index: number) => hurdleX({ frame, box }, index)
   const x = passed < 0 || passed > 3 ? at(passed) : at(passed) - r - size * 0.25 - 6
-  const speech = { text: fit(says, isNarrow ? 250 : 340, font.normal), size: height > 80 && !isTight ? font.normal : 14, hue, bad: state === 'refused' }
-  const side = bubbleBox({ ...speech, to: { x: x + size * 0.3, y: 0 }, side: 'right' }).width + x + 50 > box.x + box.width && x > box.x + box.width / 2 ? 'left' : 'right'
+  const speech = {
+    text: fit(says, isNarrow ? 250 : 340, font.normal),
+    size: isTight || height < 80 ? 14 : height > 110 ? font.normal : font.small,
+    hue,
+    bad: state === 'refused',
+  }
+  const side =
+    bubbleBox({ ...speech, to: { x: x + size * 0.3, y: 0 }, side: 'right' }).width + x + 50 > box.x + box.width &&
+    x > box.x + box.width / 2
+      ? 'left'
+      : 'right'
   const maxWidth = (side === 'left' ? x - box.x - 50 : box.x + box.width - x) - size * 0.3 - 14
   const mood = state === 'done' ? 'happy' : state === 'running' ? 'calm' : 'worried'
-  const notes = isNarrow ? [] : [`asks ${server}`, ...(round !== null && height > 80 && !isTight ? [`round ${round}`] : [])]
+  const notes = isNarrow
+    ? []
+    : [`asks ${server}`, ...(round !== null && height > 84 && !isTight ? [`round ${round}`] : [])]
   return (
     <g role="img" aria-label={`${name}: ${says}`} data-state={state}>
-      <rect className="paxos-lane" x={box.x} width={box.width} height={height} rx={14} />
-      <g transform={`translate(${box.x + (isTight ? 8 : 20)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}>
+      <rect className="paxos-lane" x={box.x + 6} width={box.width - 12} height={height} rx={13} fill={hueColor(hue)} />
+      <g
+        transform={`translate(${box.x + (isTight ? 12 : 24)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}
+      >
         <text className="name" style={{ fontSize: font.large }}>
           {fit(name, isNarrow ? 40 : 80, font.large)}
         </text>
         {notes.map((note, i) => (
-          <text key={note} className="note" y={(i + 1) * (font.small + (isTight ? 2 : 6))} style={{ fontSize: font.small }}>
+          <text
+            key={note}
+            className="note"
+            y={(i + 1) * (font.small + (isTight ? 2 : 6))}
+            style={{ fontSize: font.small }}
+          >
             {note}
           </text>
         ))}
@@ -101,11 +125,29 @@ function Lane({ frame, box, runner, height }: Omit<LanesProps, 'runners'> & { ru
       <path className="paxos-track" d={`M${at(-1)} ${ground}H${at(4)}`} />
       <path className="paxos-track" d={`M${at(-1)} ${ground}H${x}`} style={{ stroke: hueColor(hue) }} />
       {STEPS.map(([, term], i) => (
-        <Hurdle key={term} x={at(i)} y={ground} r={r} hue={hue} state={i < passed ? 'passed' : i === passed ? state : 'ahead'} />
+        <Hurdle
+          key={term}
+          x={at(i)}
+          y={ground}
+          r={r}
+          hue={hue}
+          state={i < passed ? 'passed' : i === passed ? state : 'ahead'}
+        />
       ))}
       <Move x={x} y={ground - 3}>
-        <Person size={size} hue={hue} mood={mood} hair={HAIR[name] ?? name.length} facing={state === 'done' ? 'front' : 'right'} />
-        <Bubble {...speech} side={side} maxWidth={maxWidth} to={{ x: size * (side === 'left' ? -0.3 : 0.3), y: -Math.min(size * 0.74, ground - speech.size * 1.3 - 7) }} />
+        <Person
+          size={size}
+          hue={hue}
+          mood={mood}
+          hair={HAIR[name] ?? name.length}
+          facing={state === 'done' ? 'front' : 'right'}
+        />
+        <Bubble
+          {...speech}
+          side={side}
+          maxWidth={maxWidth}
+          to={{ x: size * (side === 'left' ? -0.3 : 0.3), y: -Math.min(size * 0.74, ground - speech.size * 1.3 - 7) }}
+        />
       </Move>
     </g>
   )
@@ -113,7 +155,13 @@ function Lane({ frame, box, runner, height }: Omit<LanesProps, 'runners'> & { ru
 
 const HAIR: Readonly<Record<string, number>> = { Ann: 1, Bob: 0, Eve: 5 }
 
-function Hurdle(props: { x: number; y: number; r: number; hue: number | null; state: Runner['state'] | 'passed' | 'ahead' }) {
+function Hurdle(props: {
+  x: number
+  y: number
+  r: number
+  hue: number | null
+  state: Runner['state'] | 'passed' | 'ahead'
+}) {
   const { x, y, r, hue, state } = props
   const isStopped = state === 'refused' || state === 'declined'
   const fill = isStopped ? 'var(--bad)' : state === 'passed' ? hueColor(hue) : undefined

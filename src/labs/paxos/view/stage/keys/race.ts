@@ -18,7 +18,14 @@ export interface Runner {
   says: string
 }
 
-const PASSED: Readonly<Record<RoundView['phase'], number>> = { prepare: 0, repair: 0, finish: 0, read: 1, propose: 2, commit: 3 }
+const PASSED: Readonly<Record<RoundView['phase'], number>> = {
+  prepare: 0,
+  repair: 0,
+  finish: 0,
+  read: 1,
+  propose: 2,
+  commit: 3,
+}
 
 /** A value that is a word stands for the person who claims the key. */
 export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
@@ -26,7 +33,8 @@ export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
   return { text: name ?? value, hue: hueOf(value), isPerson: name !== null }
 }
 
-const isAbout = (key: string | null, { request }: ClientView) => request !== null && 'key' in request.what && request.what.key === key
+const isAbout = (key: string | null, { request }: ClientView) =>
+  request !== null && 'key' in request.what && request.what.key === key
 
 export function runnersOf(view: PaxosView, key: string | null, flights: readonly Flying[]): Runner[] {
   return view.clients.flatMap((client): Runner | [] => {
@@ -53,8 +61,12 @@ function progressOf(view: PaxosView, what: Operation, round: RoundView): Pick<Ru
   const passed = isForeign ? 0 : PASSED[phase]
   if (isWaiting) {
     const promises = view.keys.find((one) => one.key === key)?.replicas.flatMap(({ promised }) => promised ?? []) ?? []
-    const rival = nameOfBallot(view, promises.toSorted(compareBallots).at(-1) ?? round.ballot).text
-    return { passed, state: 'refused', says: `Refused! ${rival} has a newer round.` }
+    const rival = nameOfBallot(view, promises.toSorted(compareBallots).at(-1) ?? round.ballot)
+    return {
+      passed,
+      state: 'refused',
+      says: rival.hue === null ? 'Refused. I must start again.' : `Refused! ${rival.text} has a newer round.`,
+    }
   }
   if (isForeign) return { passed, state: 'running', says: 'An earlier write goes first.' }
   // A failed check still takes a vote, on an update that changes nothing.
@@ -68,7 +80,11 @@ function resultOf(what: Operation, outcome: Outcome): Pick<Runner, 'passed' | 's
   const isClaim = claimantOf(what) !== null
   if (verdict !== 'ok') return { passed: -1, state: 'unknown', says: `${operationText(what)}: ${text}` }
   if (outcome.type === 'notApplied')
-    return { passed: 1, state: 'declined', says: isClaim ? `Already taken by ${ownerOf(outcome.value ?? '').text}.` : text }
+    return {
+      passed: 1,
+      state: 'declined',
+      says: isClaim ? `Already taken by ${ownerOf(outcome.value ?? '').text}.` : text,
+    }
   if (outcome.type === 'read') return { passed: 3, state: 'done', says: `I read ${text}.` }
   return { passed: 4, state: 'done', says: isClaim ? 'It’s mine!' : `${operationText(what)}: ${text}` }
 }
@@ -100,7 +116,8 @@ export function plaqueOf(view: PaxosView, replica: KeyView['replicas'][number] |
     return { texts: [`saved: ${text}`, text], hue, isSolid: true }
   }
   if (promised === null) return { texts: ['nothing yet', '–'], hue: null, isSolid: false }
-  if (accepted?.ballot === promised) return { texts: ['voted for no change', 'no change', '–'], hue: null, isSolid: false }
+  if (accepted?.ballot === promised)
+    return { texts: ['voted for no change', 'no change', '–'], hue: null, isSolid: false }
   const { text, hue } = nameOfBallot(view, promised)
   return { texts: [`promised to ${text}`, `for ${text}`, promised], hue, isSolid: false }
 }
@@ -123,7 +140,9 @@ export function tagOf(view: PaxosView, key: string): Tag {
   const votes = replicas.filter(({ accepted }) => accepted?.ballot === vote?.ballot).length
   const value = saved ?? (votes >= view.acceptQuorum ? (vote?.value ?? null) : null)
   if (value === null) {
-    const isClaimed = view.clients.some((one) => isAbout(key, one) && one.request !== null && claimantOf(one.request.what) !== null)
+    const isClaimed = view.clients.some(
+      (one) => isAbout(key, one) && one.request !== null && claimantOf(one.request.what) !== null,
+    )
     return { key, kind: isClaimed ? 'username' : 'key', state: 'free', says: isClaimed ? 'free' : 'empty', hue: null }
   }
   const { text, hue, isPerson } = ownerOf(value)

@@ -53,7 +53,11 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
   if (role === 'leader' && server.id !== view.leader) return { title: 'Am I still the leader?' }
   if (role === 'leader') return { ...leaderSpeech(server, slots), isMain: true }
   if (attempt !== null)
-    return { title: `Let me lead round ${roundIn(attempt.ballot)}!`, text: 'Promise once, for all slots?', isMain: true }
+    return {
+      title: `Let me lead round ${roundIn(attempt.ballot)}!`,
+      text: 'Promise once, for all slots?',
+      isMain: true,
+    }
   const owner = promised === null ? undefined : view.servers[ownerIn(promised)]
   if (owner === undefined || owner === server) return null
   if (owner.status === 'down') return { title: `${owner.id} has gone quiet…` }
@@ -65,7 +69,7 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
     return { title: `I told ${owner.id} of my vote:`, text: `${vote.text} in slot ${vote.slot}.` }
   if (owner.role === 'candidate' || last === undefined)
     return { title: 'I promise.', text: `I follow ${owner.id} in every slot.` }
-  if (open === undefined) return null
+  if (open === undefined) return server.executed === last.slot ? { title: 'Done.', text: `I ran ${last.text}.` } : null
   return open.voters.includes(server.id)
     ? { title: `I vote for ${open.text}.`, hue: OPEN_HUE }
     : { title: `Nothing for slot ${open.slot} yet.` }

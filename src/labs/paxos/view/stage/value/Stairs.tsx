@@ -20,12 +20,21 @@ export const Stairs = memoByValue(function Stairs({ frame, rounds, onPick }: Sta
   const count = Math.max(2, rounds.length)
   const pitch = Math.min(132, (bottomY - groundY) / count)
   const insetOf = (i: number) => margin + (isTight ? 0 : ((count - 1 - i) * 24) / (count - 1))
+  // Shallow steps fill the room that no round needs yet.
+  const steps = range(count).flatMap((i) => {
+    const parts = i < rounds.length ? 1 : 3
+    return range(parts).map((k) => ({
+      y: (i + k / parts) * pitch,
+      height: pitch / parts,
+      inset: insetOf(i - (parts - 1 - k) / parts),
+    }))
+  })
   return (
     <Marks label="Ballots" ids={rounds.map(({ id }) => id)}>
-      {range(count).map((i) => (
-        <g key={i} className="paxos-stair" data-blank={i >= rounds.length || undefined} transform={`translate(${insetOf(i)} ${groundY + i * pitch})`}>
-          <rect width={width - 2 * insetOf(i)} height={pitch - 2} rx={10} />
-          <rect width={width - 2 * insetOf(i)} height={pitch - (isTight ? 6 : 12)} rx={10} />
+      {steps.map(({ y, height, inset }) => (
+        <g key={y} className="paxos-stair" transform={`translate(${inset} ${groundY + y})`}>
+          <rect width={width - 2 * inset} height={height - 2} rx={10} />
+          <rect width={width - 2 * inset} height={height - (isTight ? 6 : 11)} rx={10} />
         </g>
       ))}
       <Presence>
@@ -33,7 +42,14 @@ export const Stairs = memoByValue(function Stairs({ frame, rounds, onPick }: Sta
           <Appear key={round.id} x={width / 2} y={groundY + (i + 0.5) * pitch - (isTight ? 3 : 6)}>
             <g transform={`translate(${-width / 2} 0)`} data-row={round.id} data-state={round.state}>
               <Mark id={round.id} label={round.label} onPress={() => onPick(round.id)}>
-                <rect className="paxos-row" x={insetOf(i)} y={6 - pitch / 2} width={width - 2 * insetOf(i)} height={pitch - 12} rx={10} />
+                <rect
+                  className="paxos-row"
+                  x={insetOf(i)}
+                  y={6 - pitch / 2}
+                  width={width - 2 * insetOf(i)}
+                  height={pitch - 12}
+                  rx={10}
+                />
                 <Headings frame={frame} round={round} pitch={pitch} />
                 <Tokens frame={frame} round={round} pitch={pitch} />
               </Mark>
@@ -87,7 +103,12 @@ function Tokens({ frame, round: { tokens, value, state }, pitch }: RowProps) {
   return (
     <g transform={`translate(0 ${isNarrow ? 11 : 0})`}>
       {(state === 'chosen' || state === 'conflict') && (
-        <path className="paxos-ribbon" d={`M${voters[0]} 0H${voters.at(-1)}`} stroke={hueColor(value?.hue ?? null)} strokeWidth={height * 0.3} />
+        <path
+          className="paxos-ribbon"
+          d={`M${voters[0]} 0H${voters.at(-1)}`}
+          stroke={hueColor(value?.hue ?? null)}
+          strokeWidth={height * 0.3}
+        />
       )}
       <Presence>
         {tokens.map((token, i) => (
@@ -125,7 +146,16 @@ export function TokenMark({ token: { kind, reportedTo, tooltip }, value, width, 
     <g className="paxos-token" data-kind={kind}>
       <title>{tooltip}</title>
       {reportedTo !== null && (
-        <rect x={-width / 2 - 6} y={-height / 2 - 6} width={width + 12} height={height + 12} rx={9} fill={hueSoft(hue)} stroke={hueColor(hue)} strokeWidth={2} />
+        <rect
+          x={-width / 2 - 6}
+          y={-height / 2 - 6}
+          width={width + 12}
+          height={height + 12}
+          rx={9}
+          fill={hueSoft(hue)}
+          stroke={hueColor(hue)}
+          strokeWidth={2}
+        />
       )}
       {kind !== 'shut' && (
         <path
@@ -139,16 +169,24 @@ export function TokenMark({ token: { kind, reportedTo, tooltip }, value, width, 
           {isVote ? (
             <path className="paxos-tick" d="M-11 -11h22v22h-22zM-6 0l5 5 8 -10" stroke={hueInk(hue)} />
           ) : (
-            <path className="paxos-seal" d="M-7 4l-3 13 6 -3 4 4 4 -4 6 3 -3 -13a11 11 0 1 0 -14 0zM0 -9a5 5 0 1 1 -.1 0" />
+            <path
+              className="paxos-seal"
+              d="M-7 4l-3 13 6 -3 4 4 4 -4 6 3 -3 -13a11 11 0 1 0 -14 0zM0 -9a5 5 0 1 1 -.1 0"
+            />
           )}
         </g>
       )}
-      <text className={kind === 'shut' ? 'note mid' : 'title mid'} x={x} y={hasNote ? -3 : fontSize * 0.34} style={{ fontSize, ...ink }}>
+      <text
+        className={kind === 'shut' ? 'note mid' : 'title mid'}
+        x={x}
+        y={hasNote ? -3 : fontSize * 0.34}
+        style={{ fontSize, ...ink }}
+      >
         {fit(texts, width - 2 * x - 6, fontSize)}
       </text>
       {hasNote && (
         <text className="mid" x={x} y={18} style={{ fontSize: 16, ...ink }}>
-          {reportedTo} knows this
+          told to {reportedTo}
         </text>
       )}
     </g>

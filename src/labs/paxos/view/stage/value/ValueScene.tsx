@@ -13,7 +13,7 @@ import { Stairs } from './Stairs.tsx'
 export function ValueScene({ view, world, frame, picked, onPick }: SceneProps) {
   const { servers, ballots, chosen } = view
   const pick = ballots.find(({ ballot }) => ballot === picked)
-  const pitch = frame.isNarrow ? 66 : frame.isTight ? 44 : 62
+  const pitch = frame.isNarrow ? 66 : frame.isTight ? 44 : 72
   const most = Math.max(2, Math.min(4, Math.floor((frame.bottomY - frame.groundY) / pitch)))
   const isKnown = servers.some(({ learned }) => learned !== null)
   return (
@@ -38,19 +38,32 @@ const Flagpole = memoByValue(function Flagpole(props: { frame: Frame; chosen: Va
   const height = width * 0.6
   const top = isTight ? 14 : 30
   const x = frame.width - margin - width - 6
-  const note = chosen === null ? 'no colour yet' : isKnown ? 'chosen for good' : 'nobody knows yet'
+  const note = chosen === null ? 'not chosen yet' : isKnown ? 'chosen for good' : 'no server knows yet'
   return (
-    <g role="img" aria-label={chosen === null ? 'No value is chosen' : `${chosen.text} is chosen`} transform={`translate(${x} 0)`}>
+    <g
+      role="img"
+      aria-label={chosen === null ? 'No value is chosen' : `${chosen.text} is chosen`}
+      transform={`translate(${x} 0)`}
+    >
       <path className="paxos-pole" d={`M0 ${footY}V${top - 6}m-14 ${footY - top + 6}h28`} />
       <circle cy={top - 8} r={6} fill="var(--term-5)" />
       <Move x={3} y={chosen === null ? top + 26 : top + 4}>
-        <path className="paxos-flag" d={clothPath(width, height)} style={chosen ? { fill: hueColor(chosen.hue), stroke: 'none' } : undefined} />
-        <text className="name mid" x={width / 2} y={height / 2 + font.large * 0.4} style={{ fontSize: font.large + 4, fill: chosen ? hueInk(chosen.hue) : 'var(--dim)' }}>
+        <path
+          className="paxos-flag"
+          d={clothPath(width, height)}
+          style={chosen ? { fill: hueColor(chosen.hue), stroke: 'none' } : undefined}
+        />
+        <text
+          className="name mid"
+          x={width / 2}
+          y={height / 2 + font.large * 0.4}
+          style={{ fontSize: font.large + 4, fill: chosen ? hueInk(chosen.hue) : 'var(--dim)' }}
+        >
           {fit(chosen?.text ?? '?', width - 8, font.large + 4)}
         </text>
       </Move>
       <text className="title mid" x={width / 2 - 8} y={footY + 28} style={{ fontSize: font.normal }}>
-        The flag
+        The result
       </text>
       <text className="note mid" x={width / 2 - 8} y={footY + 31 + font.small} style={{ fontSize: font.small }}>
         {!isTight && note}

@@ -30,7 +30,8 @@ export function roundsOf(view: PaxosView, focus: BallotView | undefined, most: n
   const firstWinners = winners.filter((row) => row === winners.findLast(({ value }) => value?.text === row.value?.text))
   const reported = ballots.find(({ ballot }) => ballot === focus?.boundBy)
   const kept = [...new Set([ballots[0], focus, ...firstWinners, reported, ...ballots])].filter(Boolean).slice(0, most)
-  const isShared = ({ ballot }: BallotView) => ballots.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1
+  const isShared = ({ ballot }: BallotView) =>
+    ballots.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1
   return ballots
     .filter((row) => kept.includes(row))
     .toReversed()
@@ -55,7 +56,9 @@ function tallyOf(row: BallotView, view: PaxosView, isConflict: boolean): Pick<Ro
   const { cells, fate, value, isOpen } = row
   const count = `${cells.filter(({ kind }) => kind === 'voted').length} of ${cells.length} voted`
   if (fate === 'chosen')
-    return isConflict ? { state: 'conflict', verdict: 'Conflict', count } : { state: 'chosen', verdict: '✓ Chosen', count }
+    return isConflict
+      ? { state: 'conflict', verdict: 'Conflict', count }
+      : { state: 'chosen', verdict: '✓ Chosen', count }
   if (fate === 'never') return { state: 'over', verdict: 'Overtaken', count }
   if (value !== null) return { state: 'open', verdict: `Needs ${view.acceptQuorum} votes`, count }
   if (!isOpen) return { state: 'over', verdict: 'Given up', count }

@@ -7,7 +7,9 @@ import type { Speech } from '../Speeches.tsx'
 /** The ballot that a server speaks about: the one that the user picked, its own open one, or the one that it promised. */
 function ballotOf({ ballots }: PaxosView, { id, promised }: ServerView, picked: BallotView | undefined) {
   if (picked?.owner === id) return picked
-  return ballots.find(({ owner, isOpen }) => owner === id && isOpen) ?? ballots.find(({ ballot }) => ballot === promised)
+  return (
+    ballots.find(({ owner, isOpen }) => owner === id && isOpen) ?? ballots.find(({ ballot }) => ballot === promised)
+  )
 }
 
 export function poseOf(view: PaxosView, server: ServerView, column: number, picked: BallotView | undefined): Pose {
@@ -17,7 +19,12 @@ export function poseOf(view: PaxosView, server: ServerView, column: number, pick
   if (row.owner !== server.id)
     return { isGlad, gaze: Math.sign(view.servers.findIndex(({ id }) => id === row.owner) - column) }
   const { wanted, value } = row
-  return { isGlad, flag: value ?? wanted, dropped: value !== null && value.text !== wanted?.text ? wanted : null }
+  const isOver = row !== picked && (wanted === null || (isGlad && !row.isOpen))
+  return {
+    isGlad,
+    flag: isOver ? null : (value ?? wanted),
+    dropped: value !== null && value.text !== wanted?.text ? wanted : null,
+  }
 }
 
 export function speechOf(view: PaxosView, server: ServerView, column: number, picked?: BallotView): Speech | null {
@@ -51,8 +58,9 @@ function acceptorSpeech({ ballots, servers }: PaxosView, row: BallotView, column
   const isOrphaned = !row.isOpen && servers.find(({ id }) => id === row.owner)?.status === 'down'
   const last = ballots.find(({ cells }) => cells[column]?.kind === 'voted')
   const { text = '', hue = null } = last?.value ?? {}
-  if (last === row) return { title: `I voted ${text}.`, text: row.isOpen ? undefined : 'Did it win? I don’t know.', hue }
+  if (last === row)
+    return { title: `I voted ${text}.`, text: row.isOpen ? undefined : 'Did it win? I don’t know.', hue }
   if (last !== undefined) return { title: 'I promise.', text: `But I already voted ${text}.`, hue }
   if (isOrphaned) return { title: 'Hello?', text: 'Nobody asked for my vote.' }
-  return { title: 'I promise.', text: 'I will ignore older rounds.' }
+  return { title: 'I promise.', text: 'And I have not voted yet.' }
 }
