@@ -36,13 +36,13 @@ script:
   - { at: 175ms, do: { drop: Accept n2 > n3 } }
   - at: 189ms
     title: n1 has voted for lamp = off, but the request to n3 was lost.
-    say: "Try this: crash the leader before it counts the vote. Is lamp = off lost?"
+    say: "Try this: crash the leader before it counts the vote. Does the command survive?"
     pause: true
     button: Crash the leader
 answers:
   - after: { crash: n2 }
     when: 3 slots are executed everywhere
-    title: "No: n3 became the leader, heard of n1’s vote, and finished slot 3."
+    title: "Yes: n3 became the leader, heard of n1’s vote, and finished slot 3."
     say: A new leader collects promises first, and each promise reports that server’s votes.
 expect:
   - 3 slots are executed everywhere and all stores agree

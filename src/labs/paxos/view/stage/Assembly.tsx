@@ -22,7 +22,7 @@ interface AssemblyProps extends Pick<SceneProps, 'view' | 'world' | 'frame'> {
 }
 
 /** The row of servers, and what they say. */
-export function Assembly({ view, world, frame, poses, speeches = [] }: AssemblyProps) {
+export function Assembly({ view, world, frame, poses, speeches }: AssemblyProps) {
   return (
     <>
       {view.servers.map(({ id, status }, i) => (
@@ -36,7 +36,7 @@ export function Assembly({ view, world, frame, poses, speeches = [] }: AssemblyP
           isLeader={id === view.leader}
         />
       ))}
-      <Speeches frame={frame} all={speeches} />
+      {speeches && <Speeches frame={frame} all={speeches} />}
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { hueColor, hueInk } from '../../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../../ui/motion/Move.tsx'
-import { Bubble, bubbleBox } from '../../../../../ui/stage/figures/Bubble.tsx'
+import { Bubble, type BubbleProps, wordsWidth } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
@@ -78,50 +78,24 @@ export const Lanes = memoByValue(function Lanes({ frame, box, runners }: LanesPr
   )
 })
 
-function Lane({ frame, box, runner, height }: Omit<LanesProps, 'runners'> & { runner: Runner; height: number }) {
-  const { font, isTight, isNarrow } = frame
-  const { name, hue, server, round, passed, state, says } = runner
+interface LaneProps extends Omit<LanesProps, 'runners'> {
+  runner: Runner
+  height: number
+}
+
+function Lane(props: LaneProps) {
+  const { frame, box, runner, height } = props
+  const { name, hue, passed, state, says } = runner
   const r = height > 110 ? 16 : height > 80 ? 12 : 10
   const ground = height - r - (height > 110 ? 7 : 3)
-  const size = Math.min(isNarrow ? 64 : 116, ground - 6)
+  const size = Math.min(frame.isNarrow ? 64 : 116, ground - 6)
   const at = (index: number) => hurdleX({ frame, box }, index)
   const x = passed < 0 || passed > 3 ? at(passed) : at(passed) - r - size * 0.25 - 6
-  const speech = {
-    text: fit(says, isNarrow ? 250 : 340, font.normal),
-    size: isTight || height < 80 ? 14 : height > 110 ? font.normal : font.small,
-    hue,
-    bad: state === 'refused',
-  }
-  const side =
-    bubbleBox({ ...speech, to: { x: x + size * 0.3, y: 0 }, side: 'right' }).width + x + 50 > box.x + box.width &&
-    x > box.x + box.width / 2
-      ? 'left'
-      : 'right'
-  const maxWidth = (side === 'left' ? x - box.x - 50 : box.x + box.width - x) - size * 0.3 - 14
   const mood = state === 'done' ? 'happy' : state === 'running' ? 'calm' : 'worried'
-  const notes = isNarrow
-    ? []
-    : [`asks ${server}`, ...(round !== null && height > 84 && !isTight ? [`round ${round}`] : [])]
   return (
     <g role="img" aria-label={`${name}: ${says}`} data-state={state}>
       <rect className="paxos-lane" x={box.x + 6} width={box.width - 12} height={height} rx={13} fill={hueColor(hue)} />
-      <g
-        transform={`translate(${box.x + (isTight ? 12 : 24)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}
-      >
-        <text className="name" style={{ fontSize: font.large }}>
-          {fit(name, isNarrow ? 40 : 80, font.large)}
-        </text>
-        {notes.map((note, i) => (
-          <text
-            key={note}
-            className="note"
-            y={(i + 1) * (font.small + (isTight ? 2 : 6))}
-            style={{ fontSize: font.small }}
-          >
-            {note}
-          </text>
-        ))}
-      </g>
+      <Name {...props} />
       <path className="paxos-track" d={`M${at(-1)} ${ground}H${at(4)}`} />
       <path className="paxos-track" d={`M${at(-1)} ${ground}H${x}`} style={{ stroke: hueColor(hue) }} />
       {STEPS.map(([, term], i) => (
@@ -142,13 +116,52 @@ function Lane({ frame, box, runner, height }: Omit<LanesProps, 'runners'> & { ru
           hair={HAIR[name] ?? name.length}
           facing={state === 'done' ? 'front' : 'right'}
         />
-        <Bubble
-          {...speech}
-          side={side}
-          maxWidth={maxWidth}
-          to={{ x: size * (side === 'left' ? -0.3 : 0.3), y: -Math.min(size * 0.74, ground - speech.size * 1.3 - 7) }}
-        />
+        <Bubble {...bubbleOf(props, x, ground, size)} />
       </Move>
+    </g>
+  )
+}
+
+/** A runner speaks ahead, or backwards when there is more room there and it needs it. */
+function bubbleOf({ frame, box, runner, height }: LaneProps, x: number, ground: number, tall: number): BubbleProps {
+  const { font, isTight, isNarrow } = frame
+  const size = isTight || height < 80 ? 14 : height > 110 ? font.normal : font.small
+  const text = fit(runner.says, isNarrow ? 250 : 340, size)
+  const gap = tall * 0.3 + size + 8
+  const [behind, ahead] = [x - hurdleX({ frame, box }, -1) - gap, box.x + box.width - x - gap]
+  const isBehind = behind > ahead && wordsWidth(text, size) + 2 * size > ahead
+  const to = { x: tall * (isBehind ? -0.3 : 0.3), y: -Math.min(tall * 0.74, ground - size * 1.3 - 7) }
+  const maxWidth = isBehind ? behind : ahead
+  return {
+    text,
+    size,
+    to,
+    maxWidth,
+    side: isBehind ? 'left' : 'right',
+    hue: runner.hue,
+    bad: runner.state === 'refused',
+  }
+}
+
+function Name({ frame: { font, isTight, isNarrow }, box, runner: { name, server, round }, height }: LaneProps) {
+  const notes = isNarrow
+    ? []
+    : [`asks ${server}`, ...(round !== null && height > 84 && !isTight ? [`round ${round}`] : [])]
+  return (
+    <g transform={`translate(${box.x + (isTight ? 12 : 24)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}>
+      <text className="name" style={{ fontSize: font.large }}>
+        {fit(name, isNarrow ? 40 : 80, font.large)}
+      </text>
+      {notes.map((note, i) => (
+        <text
+          key={note}
+          className="note"
+          y={(i + 1) * (font.small + (isTight ? 2 : 6))}
+          style={{ fontSize: font.small }}
+        >
+          {note}
+        </text>
+      ))}
     </g>
   )
 }

@@ -195,7 +195,7 @@ function SlotMark({ slot, needed, leader, width, height, font }: SlotProps) {
       </text>
       <Presence>
         <Appear key={text} x={0} y={0}>
-          {icon > 0 && <Pictogram command={text} x={-wordsWidth(text, size, true) / 2 - 4} size={icon} />}
+          {icon > 0 && <Pictogram command={text} x={-wordsWidth(text, size, true) / 2 - 8} size={icon} />}
           <text className="name mid" x={icon * 0.55} y={size * 0.33} style={{ fontSize: size }}>
             {fit(text, width - 12, size)}
           </text>
