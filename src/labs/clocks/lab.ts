@@ -34,7 +34,7 @@ export const lab: Lab<Clocks> = {
   protocol: { roles: { server: friend, time: timeServer, client }, size, digest },
   defaults: {
     servers: 4,
-    minServers: 2,
+    minServers: 1,
     maxServers: FRIENDS.length,
     config: DEFAULT_CONFIG,
     network: {

@@ -8,7 +8,7 @@ export const effects: SettingEffect<Clocks>[] = [
   // In each topic: the polling interval applies only after the first 8 requests, which take 14 s.
   ...[{}, { keep: 'lastWrite' }, NTP].map((config) => ({
     run: { servers: 2, setup: { config }, until: '20s' },
-    change: { poll: seconds(2) },
+    change: { poll: seconds(2), burst: false },
   })),
   // The NTP scenarios have no clients at work, so this run adds some.
   {

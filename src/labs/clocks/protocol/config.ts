@@ -10,7 +10,9 @@ export interface ClocksConfig {
   readonly timeServers: number
   /** Each time server gets its time from the one before it, and friends ask only the last. */
   readonly chained: boolean
-  /** The interval between time requests after the first 8. */
+  /** The first 8 time requests are 2 s apart. */
+  readonly burst: boolean
+  /** The interval between time requests after the burst. */
   readonly poll: Micros
   /** The assumed error of an unsynchronised clock, and the most that an accepted hybrid stamp may be ahead. */
   readonly maxOffset: Micros
@@ -58,6 +60,7 @@ export const DEFAULT_CONFIG: ClocksConfig = {
   sync: 'ntp',
   timeServers: 3,
   chained: false,
+  burst: true,
   poll: seconds(64),
   maxOffset: ms(500),
   commitWait: false,

@@ -2,29 +2,52 @@
 format: 1
 lab: clocks
 title: A fast clock wins
-about: The plan with the highest timestamp wins. Ben’s clock is 400 ms ahead, so his plan beats a later one.
+about: The plan with the highest timestamp wins. When Ben’s clock is 20 s fast, his plan beats a later one.
+question: Two friends change the same plan. Can a clock pick the newer one?
 topic: order
 seed: 1
 servers: 2
-speed: 0.06
+speed: 2.2
 setup:
-  config: { plan: none, keep: lastWrite, stamp: wall, sync: none }
+  config: { plan: none, keep: lastWrite, stamp: wall, sync: none, maxOffset: 60s, patience: 20s }
   clocks: { offset: 0ms }
-  network: { latency: 20ms }
+  network: { latency: 2s }
 script:
-  - at: 0ms
-    title: "Alice and Ben pick a day for dinner. The plan with the highest timestamp wins."
-    say: This rule is called last write wins. But Ben’s clock is 400 ms ahead, and nobody knows.
-    do: { clock: ben +400ms }
-  - { at: 40ms, do: { decide: Tuesday, by: ben } }
-  - { at: 120ms, title: Ben tells Alice of Tuesday. Its timestamp is 400 ms too high., do: { tell: alice, by: ben } }
-  - { at: 220ms, title: Alice has seen Tuesday and replaces it with Thursday., do: { decide: Thursday, by: alice, as: last } }
-  - at: 300ms
-    title: "Alice’s newer dinner plan is lost: Ben’s fast clock gave his older one a higher timestamp."
-    say: "Nobody gets an error. Try this: switch to Lamport, which counts events instead. Which day wins now?"
+  - at: 0s
+    title: Alice and Ben pick a day for dinner, by letter.
+    say: Each stamps a plan with the time on their own clock.
+    do: { decide: Monday, by: ben }
+  - { at: 500ms, do: { tell: alice, by: ben } }
+  - { at: 4s, do: { decide: Tuesday, by: alice } }
+  - { at: 4500ms, do: { tell: ben, by: alice } }
+  - at: 9s
+    title: Each plan is stamped with the time, and both keep the later stamp.
+    say: This rule is called last write wins. It works here because the two clocks agree.
     pause: true
+    next: Make Ben’s clock fast
+  - { at: 9200ms, title: Ben’s clock jumps 20 seconds ahead. He proposes Friday., do: { clock: ben +20s } }
+  - { at: 10s, do: { decide: Friday, by: ben } }
+  - { at: 10500ms, do: { tell: alice, by: ben } }
+  - at: 15s
+    title: Ben’s clock is 20 seconds fast, so his Friday gets a stamp from the future.
+    say: Friday really is the newest plan, so nothing looks wrong yet.
+    pause: true
+    next: Alice proposes Sunday
+  - { at: 15200ms, title: "Alice has seen Friday, and proposes Sunday instead.", do: { decide: Sunday, by: alice, as: last } }
+  - at: 19500ms
+    title: Alice’s Sunday is newer, but its stamp is lower. It is silently lost.
+    say: "Try this: switch to Lamport, which stamps plans with a counter. Alice then tries Sunday again."
+    pause: true
+    button: Lamport
+answers:
+  - after: { configure: { stamp: lamport } }
+    also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
+    when: ben holds only Sunday
+    delay: 500ms
+    title: Now Sunday wins. Alice counts on from the number in Ben’s letter.
+    say: So a plan always beats every plan that its writer has seen, however wrong the clocks are.
 expect:
   - { text: Alice’s decision is acknowledged, expect: last succeeded }
-  - { text: Alice still holds Tuesday, expect: alice holds only Tuesday, after: 300ms }
+  - { text: Alice still holds Friday, expect: alice holds only Friday, after: 19s }
   - always no violation
-until: 500ms
+until: 30s

@@ -2,27 +2,40 @@
 format: 1
 lab: clocks
 title: Alice sets her clock
-about: Alice’s clock is 250 ms ahead. From the four timestamps of one exchange, NTP computes the offset and corrects it.
+about: Alice’s clock is 20 s fast. She asks a time server over a very slow network, and adds half the round trip to its answer.
+question: How do you set a clock, when the answer is old by the time it comes?
 topic: time
 seed: 1
-servers: 2
-speed: 0.045
+servers: 1
+speed: 1.3
 setup:
-  config: { plan: none, poll: 16s, timeServers: 1 }
+  config: { plan: none, sync: single, timeServers: 1, burst: false }
   clocks: { offset: 0ms }
-  network: { latency: 40ms }
+  network: { latency: 2s }
 script:
   - at: 0ms
-    title: Alice’s clock is 250 ms ahead, and she cannot see that.
-    say: She will ask the time server ntp1. Its reply takes time to travel.
-    do: { clock: alice +250ms }
-  - { at: 100ms, title: "Alice notes when she asks: t0.", say: "The server notes when the request arrives, t1, and when it replies, t2." }
-  - at: 190ms
-    title: Alice asked the time server ntp1, found her clock 250 ms ahead, and corrected it.
-    say: "She assumed that both trips took equally long. Try this: send a slow request. Is she still right?"
+    title: Alice’s clock is 20 seconds fast. She asks a time server.
+    say: Here a message takes 2 seconds. On a real network it takes milliseconds.
+    do: { clock: alice +20s }
+  - at: 4090ms
+    title: The answer says 12:00:02, but by now it is 12:00:04.
+    say: Alice cannot just copy it to fix her clock. She must work out how long it has travelled.
     pause: true
+    next: Let Alice work it out
+  - at: 4400ms
+    title: Alice waited 4 seconds, so she adds half of that. Her clock is now right.
+    say: "That is the Network Time Protocol, NTP. Try this: send a slow request. Is half still a good guess?"
+    pause: true
+    button: Slow request
+answers:
+  - after: { latency: alice > ntp1 8s }
+    also: { askTime: alice }
+    when: alice measured a round trip of 10000 ms
+    delay: 100ms
+    title: No. Alice adds 5 seconds, but the way back took only 2. She is 3 s fast.
+    say: She cannot see which way was slow. So real NTP asks several times and trusts the quickest answer.
 expect:
-  - { text: The round trip takes 80 ms, expect: alice measured a round trip of 80 ms }
-  - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 190ms }
+  - { text: The round trip takes 4 s, expect: alice measured a round trip of 4000 ms }
+  - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 4200ms }
   - always no violation
-until: 500ms
+until: 16s

@@ -2,7 +2,7 @@ import type { Topic } from '../../../lab/definition/definition.ts'
 import { type ClocksConfig, DEFAULT_CONFIG, isLastWrite } from '../protocol/config.ts'
 import type { Clocks } from '../types.ts'
 
-const TIME_SETTINGS = ['sync', 'timeServers', 'chained', 'poll', 'begins'] as const
+const TIME_SETTINGS = ['sync', 'timeServers', 'chained', 'burst', 'poll', 'begins'] as const
 
 /** NTP runs in most setups. It is the topic only without the opening dinner, and with one of its settings or mistakes. */
 export function topicOf(config: ClocksConfig): string {

@@ -1,8 +1,8 @@
-import type { Micros } from '../../../base/units.ts'
+import { type Micros, SECOND } from '../../../base/units.ts'
 import { elapsed, instantAt } from '../../../kernel/clock.ts'
 import type { Event } from '../../../kernel/event.ts'
 import type { ProcessId, World } from '../../../kernel/types.ts'
-import { isChained } from '../protocol/config.ts'
+import { isChained, UNIX } from '../protocol/config.ts'
 import {
   correctionAt,
   difference,
@@ -17,6 +17,7 @@ import type { ClocksView, ExchangeView, FriendView, Readings } from './view-type
 
 export function observe(world: World<Clocks>): ClocksView {
   const friends = world.ids('server').map((id) => viewFriend(world, id))
+  const { latency } = world.network
   return {
     friends,
     timeServers: world.ids('time').map((id) => ({
@@ -27,6 +28,7 @@ export function observe(world: World<Clocks>): ClocksView {
       bound: boundOf(world, id),
     })),
     keys: [...new Set(friends.flatMap(({ notes }) => Object.keys(notes)))].toSorted(),
+    dial: { isSlow: latency.type === 'constant' && latency.value >= SECOND, begins: UNIX[world.config.begins] % 86_400 },
   }
 }
 

@@ -10,6 +10,15 @@ export interface ClocksView {
   timeServers: readonly TimeServerView[]
   /** The names of all notes. */
   keys: readonly string[]
+  dial: Dial
+}
+
+/** How the stage shows times. */
+export interface Dial {
+  /** Whether messages take so long that whole seconds are exact enough. */
+  isSlow: boolean
+  /** The time of day at which the run began, in seconds since midnight. */
+  begins: number
 }
 
 export interface FriendView {

@@ -10,6 +10,7 @@ import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import type { Request } from '../protocol/operations.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
 import { clockSettings } from './actions.ts'
+import { plansOf } from './conflict/plans.ts'
 import { chosenFriend } from './FriendChoice.tsx'
 import { eventsOf } from './order.ts'
 import { CLOCK_NAMES, CLOCKS, select, useSelection } from './selection.ts'
@@ -28,7 +29,7 @@ export function ClocksBar(props: Props) {
       </>
     )
   return (
-    <div className="clocks-controls" data-suggests={suggestsLamport(props) || undefined}>
+    <div className="clocks-controls">
       <ClockSwitch {...props} />
       <Requests {...props} />
       {isLastWrite(world.config as ClocksConfig) && (
@@ -40,15 +41,12 @@ export function ClocksBar(props: Props) {
   )
 }
 
-/** With two friends and two plans, the thing to try is the Lamport clock. */
-function suggestsLamport({ view, world }: Props): boolean {
-  const config = world.config as ClocksConfig
-  const decisions = eventsOf(view).filter(({ kind }) => kind === 'decided')
-  return view.friends.length === 2 && decisions.length > 1 && (!isLastWrite(config) || config.stamp === 'wall')
-}
-
-/** Chooses the clock that labels the events. Under last write wins it also picks the winner, so the run is repeated. */
-function ClockSwitch({ view, world, begin, playing }: Props) {
+/**
+ * Chooses the clock that labels the events. Under last write wins it also picks the winner: two friends try a lost plan
+ * again, and with more friends the whole run is repeated.
+ */
+function ClockSwitch(props: Props) {
+  const { view, world, begin, playing, dispatch } = props
   const config = world.config as ClocksConfig
   const chosen = useSelection(({ clock }) => clock)
   const options = CLOCKS.map((value) => ({ value, label: CLOCK_NAMES[value] }))
@@ -70,11 +68,26 @@ function ClockSwitch({ view, world, begin, playing }: Props) {
       options={options.filter(({ value }) => value !== 'vector')}
       value={config.stamp}
       onChange={(stamp) => {
+        if (view.friends.length === 2) return dispatch({ type: 'configure', config: { stamp } }, retryOf(props))
         select({ askedIn: situationOf(view, world) })
         begin({ config: { stamp }, replay: true, paused: !playing })
       }}
     />
   )
+}
+
+/** If the latest plan was lost, its writer proposes it again and tells the other friend. */
+function retryOf({ view, world }: Props) {
+  const plans = plansOf(view)
+  const last = plans.at(-1)
+  const client = clientOf(world, last?.event.friend ?? '')
+  if (last?.fate !== 'lost' || client === null) return []
+  const { friend: via, key, values } = last.event
+  const requests: Request[] = [
+    { type: 'decide', key, value: values.join() },
+    { type: 'tell', key },
+  ]
+  return requests.map((request) => ({ type: 'invoke', client, operation: { ...request, via } }) as const)
 }
 
 function Requests(props: Props) {
@@ -172,7 +185,7 @@ function SetClock({ view, world, dispatch }: Props) {
               onChange={setChosen}
             />
           </Option>
-          {clockSettings(owner).map(({ label, command }) => (
+          {clockSettings(owner, view.dial).map(({ label, command }) => (
             <Tool
               key={label}
               uses="clock"
@@ -190,17 +203,16 @@ function SetClock({ view, world, dispatch }: Props) {
   )
 }
 
-/** How much longer a slow request takes. */
-const DETOUR = ms(40)
+/** How many times longer a slow request takes. */
+const DETOUR = 4
 
 function AskTime(props: Props) {
   const { view, world, dispatch } = props
-  const { id, status, exchanges } = chosenFriend(props)
-  const suggestsSlow = useSelection(({ slowAt }) => slowAt === null) && exchanges.length > 0
+  const { id, status } = chosenFriend(props)
   const disabled =
     view.timeServers.length === 0 ? 'there are no time servers' : status === 'up' ? null : `${id} is ${status}`
   const { latency } = world.network
-  const slow = { type: 'constant', value: DETOUR + (latency.type === 'constant' ? latency.value : ms(25)) } as const
+  const slow = { type: 'constant', value: DETOUR * (latency.type === 'constant' ? latency.value : ms(25)) } as const
   const links = (to: typeof latency) =>
     view.timeServers.map(
       (server) => ({ type: 'link', link: { from: id, to: server.id }, settings: { latency: to } }) as const,
@@ -208,24 +220,14 @@ function AskTime(props: Props) {
   const ask = { type: 'act', process: id, action: { type: 'askTime' } } as const
   const askSlowly = () => {
     const [first, ...rest] = links(slow)
-    select({ askedIn: situationOf(view, world), slowAt: props.at })
     if (first !== undefined) dispatch(first, [...rest, ask, ...links(latency)])
   }
   return (
     <>
-      <Tool
-        className={suggestsSlow ? 'button' : 'button primary'}
-        uses="act"
-        disabled={disabled}
-        onClick={() => {
-          select({ slowAt: null })
-          dispatch(ask)
-        }}
-      >
+      <Tool className="button primary" uses="act" disabled={disabled} onClick={() => dispatch(ask)}>
         <Words verb="Ask" rest="for the time" />
       </Tool>
       <Tool
-        className={suggestsSlow ? 'button primary' : 'button'}
         uses="network"
         disabled={disabled}
         title="The request takes longer than its reply"

@@ -1,10 +1,12 @@
 import { useEffect } from 'react'
 import type { LabProps } from '../../../ui/lab-view.ts'
-import { type ClocksConfig, isChained } from '../protocol/config.ts'
+import { type ClocksConfig, isChained, isLastWrite } from '../protocol/config.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
+import { ConflictStage } from './conflict/ConflictStage.tsx'
 import { Diagram } from './diagram/Diagram.tsx'
 import { NtpStage } from './ntp/NtpStage.tsx'
 import { StrataStage } from './ntp/StrataStage.tsx'
+import { PairStage } from './pair/PairStage.tsx'
 import { select } from './selection.ts'
 import { showsNtp } from './subject.ts'
 import './stage.css'
@@ -15,7 +17,9 @@ export function ClocksStage(props: LabProps<ClocksView>) {
   useEffect(() => {
     if (isEmpty) select({ events: [] })
   }, [isEmpty])
-  useEffect(() => () => select({ events: [], clock: null, askedIn: null, slowAt: null }), [])
-  if (!showsNtp(props.view, props.world)) return <Diagram {...props} />
-  return isChained(props.world.config as ClocksConfig) ? <StrataStage {...props} /> : <NtpStage {...props} />
+  useEffect(() => () => select({ events: [], clock: null, askedIn: null }), [])
+  const config = props.world.config as ClocksConfig
+  if (showsNtp(props.view, props.world)) return isChained(config) ? <StrataStage {...props} /> : <NtpStage {...props} />
+  if (props.view.friends.length !== 2) return <Diagram {...props} />
+  return isLastWrite(config) ? <ConflictStage {...props} /> : <PairStage {...props} />
 }

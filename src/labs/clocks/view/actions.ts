@@ -1,16 +1,13 @@
-import { type Micros, ms } from '../../../base/units.ts'
+import { type Micros, ms, seconds } from '../../../base/units.ts'
 import type { Action } from '../../../ui/lab-view.ts'
-import type { ClocksView, TimeServerView } from '../view-model/view-types.ts'
-
-const SETTINGS = [
-  { ahead: ms(400), label: '400 ms ahead' },
-  { ahead: ms(-400), label: '400 ms behind' },
-  { ahead: 0, label: 'on time' },
-]
+import { aheadText } from '../narration/labels.ts'
+import type { ClocksView, Dial, TimeServerView } from '../view-model/view-types.ts'
 
 /** The ways to set a clock. A friend's watch adds its NTP correction, so the offset makes up for that. */
-export const clockSettings = ({ id, offset, ahead }: Pick<TimeServerView, 'id' | 'offset' | 'ahead'>) =>
-  SETTINGS.map(({ ahead: wanted, label }) => ({ label, command: setClock(id, offset + wanted - ahead) }))
+export function clockSettings({ id, offset, ahead }: Pick<TimeServerView, 'id' | 'offset' | 'ahead'>, { isSlow }: Dial) {
+  const by = isSlow ? seconds(20) : ms(400)
+  return [by, -by, 0].map((wanted) => ({ label: aheadText(wanted), command: setClock(id, offset + wanted - ahead) }))
+}
 
 const setClock = (process: string, offset: Micros) => ({ type: 'clock', process, offset }) as const
 
@@ -19,7 +16,7 @@ export function clocksActions(view: ClocksView, id: string): readonly Action[] {
   const friend = view.friends.find((one) => one.id === id)
   const owner = friend ?? view.timeServers.find((server) => server.id === id)
   if (owner === undefined) return []
-  const set = clockSettings(owner).map(
+  const set = clockSettings(owner, view.dial).map(
     ({ label, command }): Action => ({ id: label, label: `Set the clock ${label}`, disabled: null, command }),
   )
   if (friend === undefined) return set

@@ -4,16 +4,22 @@ import type { WorldView } from '../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { aheadText, roughly } from '../narration/labels.ts'
 import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
-import type { ClocksView, EventView, Readings } from '../view-model/view-types.ts'
+import type { ClocksView, EventView } from '../view-model/view-types.ts'
 import { eventsOf, eventText, idOf, orderBy, readingOf } from './order.ts'
 import { CLOCK_NAMES, useSelection } from './selection.ts'
 import { showsNtp, situationOf, type Subject, subjectOf } from './subject.ts'
 import { winnerOf } from './diagram/verdict.ts'
+import { plansOf, verdictOn } from './conflict/plans.ts'
 import { tripsOf } from './ntp/trips.ts'
 
 export function caption(view: ClocksView, world: WorldView): Caption {
-  if (showsNtp(view, world)) return slowCaption(view, world) ?? ntpCaption(view)
+  if (showsNtp(view, world)) return ntpCaption(view)
   const config = world.config as ClocksConfig
+  if (view.friends.length === 2 && isLastWrite(config)) {
+    const verdict = verdictOn(plansOf(view), config.stamp, view.dial)
+    if (verdict !== null)
+      return { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
+  }
   const selection = useSelection.getState()
   const subject = subjectOf(eventsOf(view), config, selection, view.friends.length)
   const { first, second } = subject
@@ -26,7 +32,7 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   if (second === undefined)
     return selection.events.length === 0
       ? { hint: 'Try this: let another friend propose a day.' }
-      : { text: `${eventText(first)}.`, hint: 'Click a second event to compare the two.', overrides: true }
+      : { text: `${eventText(first)}.`, hint: 'Violet is its past and gold its future. Click a second event to compare the two.', overrides: true }
   const isAnswer = selection.events.length > 0 || selection.askedIn === situationOf(view, world)
   const words = contestOf(first, second, subject, friends) ?? orderOf(first, second, subject, friends, isAnswer)
   return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
@@ -56,6 +62,12 @@ function orderOf(first: EventView, second: EventView, subject: Subject, friends:
   if (order !== 'neither') return { text: `${nameOf(a)} happened before ${nameOf(b)}.` }
   const concurrent = `${nameOf(a)} and ${nameOf(b)} are concurrent`
   const [low, high] = (orderBy(clock, a, b) === 'after' ? [b, a] : [a, b]).map((one) => readingOf(clock, one, friends))
+  if (clock === 'vector' && isAnswer)
+    return {
+      text: 'One count for each friend shows the truth: neither knew of the other.',
+      hint: `That is a vector clock. Each is ahead in one count, so ${concurrent}.`,
+      concludes: true,
+    }
   if (clock === 'vector' || !isAnswer || low === high) return { text: `${concurrent}: neither knew of the other.` }
   return {
     text: `${CLOCK_NAMES[clock]} clocks cannot tell: ${low} < ${high} looks ordered, yet neither knew of the other.`,
@@ -69,31 +81,18 @@ export const nounOf = ({ kind, values }: EventView): string =>
 
 export const nameOf = (event: EventView): string => `${capitalize(event.friend)}’s ${nounOf(event)}`
 
-/** Follows the user's slow request, until the next exchange or fault. */
-function slowCaption(view: ClocksView, world: WorldView): Caption | null {
-  const { slowAt, askedIn } = useSelection.getState()
-  if (slowAt === null || askedIn !== situationOf(view, world)) return null
-  const isSlow = ({ trueAt: [sent = 0] }: Readings) => Math.abs(sent - slowAt) < MS
-  const friend = view.friends.find(({ asking, exchanges }) => [...asking, ...exchanges].some(isSlow))
-  if (friend === undefined) return null
-  const name = capitalize(friend.id)
-  const done = friend.exchanges.find(isSlow)
-  if (done === undefined)
-    return { text: `This request takes longer than its reply, and ${name} cannot see that.`, overrides: true }
-  const { there, back, error } = tripsOf(done)
-  const [a, b, c] = [there, back, Math.abs(error)].map((time) => formatDuration(roughly(time)))
-  return {
-    text: `The offset is wrong: unequal trips fool NTP by ${c}, half of their difference.`,
-    hint: `${a} there, ${b} back. That is why NTP trusts the fastest of its recent exchanges.`,
-    overrides: true,
-  }
-}
-
 function ntpCaption({ friends: [friend] }: ClocksView): Caption {
   const hint = 'Try this: set a time server’s clock wrong, then ask for the time. Is it believed?'
   if (friend === undefined || friend.error === null) return { hint }
   const name = capitalize(friend.id)
   if (friend.asking.length > 0) return { text: `${name} has asked for the time and waits for the reply.`, hint }
+  const [exchange] = friend.exchanges
+  const error = exchange === undefined ? 0 : Math.abs(tripsOf(exchange).error)
+  if (error >= 10 * MS)
+    return {
+      text: `Unequal trips fool NTP by ${formatDuration(roughly(error))}, half of their difference.`,
+      hint: 'That is why NTP trusts the fastest of its recent exchanges.',
+    }
   const bound = formatDuration(roughly(friend.error))
   return { text: `${name}’s clock is ${aheadText(friend.ahead)}. She only knows that it is within ${bound}.`, hint }
 }

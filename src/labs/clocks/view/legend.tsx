@@ -1,6 +1,6 @@
 import type { Sign } from '../../../ui/lab-view.ts'
 import { Pill, StatusBadge } from '../../../ui/stage/scene/shapes.tsx'
-import { Watch } from './ntp/Watch.tsx'
+import { Watch } from './figures/Watch.tsx'
 import { planColor } from './words.ts'
 
 const [TUESDAY, THURSDAY] = [planColor('Tuesday'), planColor('Thursday')]
@@ -33,9 +33,13 @@ export const legend: readonly Sign[] = [
     ),
     says: 'The past (violet) and future (gold) of the circled event. Everything else is concurrent with it.',
   },
+  {
+    sign: <circle r={18} fill="var(--blue)" />,
+    says: 'With two friends, each step is a disc with its timestamp, in the colour of the friend who counts.',
+  },
   { sign: <StatusBadge status="down" x={0} y={0} />, says: 'Last write wins has dropped this decision.' },
   {
     sign: <Watch r={22} now={0} ahead={200_000} color="var(--blue)" />,
-    says: 'A clock; one turn is one second. The thin hand is the true time, and the red wedge is the error.',
+    says: 'A clock. The yellow wedge is its error. One turn is a minute on a dial with numerals, and otherwise a second.',
   },
 ]

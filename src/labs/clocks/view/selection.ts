@@ -16,13 +16,11 @@ export interface ClockSelection {
   readonly events: readonly string[]
   /** The clock that labels the events; null until the user chooses one. */
   readonly clock: ClockName | null
-  /** The `situationOf` the run when the user last switched the clock or sent a slow request. */
+  /** The `situationOf` the run when the user last switched the clock. */
   readonly askedIn: string | null
-  /** When the user last sent a slow request. */
-  readonly slowAt: number | null
 }
 
-export const useSelection = create<ClockSelection>(() => ({ events: [], clock: null, askedIn: null, slowAt: null }))
+export const useSelection = create<ClockSelection>(() => ({ events: [], clock: null, askedIn: null }))
 export const select = useSelection.setState
 
 /** The first click shows an event's past and future, the second compares two events, and the third starts over. */

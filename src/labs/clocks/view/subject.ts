@@ -3,7 +3,7 @@ import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import { versionId } from '../protocol/conflicts.ts'
 import { topicOf } from '../scripting/topics.ts'
 import type { ClocksView, EventView } from '../view-model/view-types.ts'
-import { idOf, type Order, relationsTo } from './order.ts'
+import { eventText, idOf, type Order, readingOf, relationsTo } from './order.ts'
 import type { ClockName, ClockSelection } from './selection.ts'
 
 /** The NTP topic shows watches and one exchange, until somebody decides something. */
@@ -55,7 +55,8 @@ export function subjectOf(
 
 export function usualClock(events: readonly EventView[], config: ClocksConfig, friends?: number): ClockName {
   if (config.commitWait) return 'wall'
-  return friends === 2 || config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1)
+  if (friends === 2 && config.plan === 'none') return 'lamport'
+  return config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1)
     ? 'vector'
     : 'lamport'
 }
@@ -77,4 +78,17 @@ function latestPair(events: readonly EventView[]): EventView[] {
             event === decisions.find(({ values }) => values[0] === event.values[0]),
         )
   return (pair.length < 2 ? decisions : pair).slice(0, 2)
+}
+
+const ORDER_WORDS: Record<Order, string> = {
+  before: ', happened before the picked one',
+  after: ', happened after the picked one',
+  neither: ', concurrent with the picked one',
+}
+
+/** An event in words, for its accessible name. */
+export function describeEvent(event: EventView, { clock, lost, relations }: Subject, friends: readonly string[]): string {
+  const order = relations.get(idOf(event))
+  const fate = `${lost.has(idOf(event)) ? ', lost' : ''}${order === undefined ? '' : ORDER_WORDS[order]}`
+  return `${eventText(event)}, ${clock} ${readingOf(clock, event, friends)}${fate}`
 }

@@ -46,3 +46,14 @@ export function planColor(value: string | undefined): string {
 
 /** A plan in the few letters that fit into a mark. */
 export const shortPlan = (value: string): string => value.slice(0, value.length === 4 ? 4 : 3)
+
+/** Why a process cannot be reached, or null. */
+export const troubleOf = ({ id, status }: Pick<FriendView, 'id' | 'status'>, world: WorldView): string | null =>
+  status === 'up' ? (isCutOff(id, world) ? 'cut off' : null) : status
+
+/** Where there are only two friends, colours stand for them and not for plans. Alice is blue and Ben green. */
+export const hueOf = (friend: string): number => (friend === 'alice' ? 1 : 3)
+export const hairOf = (friend: string): number => (['alice', 'cathy', 'emma', 'grace'].includes(friend) ? 1 : 0)
+
+/** The stages draw their messages themselves. */
+export const hidden = () => null

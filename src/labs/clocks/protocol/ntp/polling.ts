@@ -50,8 +50,8 @@ export function whyNoTimeService({ sync, timeServers }: ClocksConfig): string | 
   return timeServers === 0 ? 'there are no time servers' : null
 }
 
-const interval = ({ rounds }: TimeKeeping, { sync, poll }: ClocksConfig): Micros => {
-  if (rounds < QUICK_POLLS) return QUICK_INTERVAL
+const interval = ({ rounds }: TimeKeeping, { sync, burst, poll }: ClocksConfig): Micros => {
+  if (burst && rounds < QUICK_POLLS) return QUICK_INTERVAL
   return sync === 'trueTime' ? TRUE_TIME_INTERVAL : poll
 }
 

@@ -155,13 +155,6 @@ function Signs({
           </text>
         )
       })}
-      {clock === 'vector' &&
-        sheet.isPair &&
-        sheet.friends.map((id, lane) => (
-          <text key={id} className="note mid" x={top.x} y={cellOf(sheet, 0.5, lane).y - 34}>
-            known events of {capitalize(id)}
-          </text>
-        ))}
       {clock !== 'vector' && (
         <text className="note mid" x={top.x} y={top.y - 108}>
           {CLOCK_NAMES[clock]} timestamps{clock !== 'lamport' && ', ms'}

@@ -4,24 +4,17 @@ import { MS } from '../../../../base/units.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { EventView } from '../../view-model/view-types.ts'
-import { eventText, idOf, type Order, readingOf } from '../order.ts'
+import { idOf, readingOf } from '../order.ts'
 import { selectEvent } from '../selection.ts'
-import type { Subject } from '../subject.ts'
+import { describeEvent, type Subject } from '../subject.ts'
 import { planColor, shortPlan } from '../words.ts'
 import { type Placed, pointOf } from './Lanes.tsx'
 import type { Sheet } from './sheet.ts'
-import { VectorBoxes, WallStamp } from './Stamps.tsx'
-
-const ORDER_WORDS: Record<Order, string> = {
-  before: 'happened before the picked one',
-  after: 'happened after the picked one',
-  neither: 'concurrent with the picked one',
-}
 
 /** Decisions are large discs; sending and receiving are small rings. */
 export const Events = memo(function Events({ placed, subject }: { placed: Placed; subject: Subject }) {
   const { sheet, events, along } = placed
-  const { first, second, relations, lost, clock } = subject
+  const { first, second, relations, lost } = subject
   const [pointed, setPointed] = useState<string | null>(null)
   const shown = events.filter((event) => along(event) >= sheet.radius)
   return (
@@ -29,15 +22,12 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
       {shown.map((event) => {
         const id = idOf(event)
         const order = relations.get(id)
-        const reading = readingOf(clock, event, sheet.friends)
         const isCompared = event === first || event === second
-        const isSpelled =
-          sheet.isPair && (clock === 'vector' || (clock === 'wall' && isCompared && first?.friend !== second?.friend))
         return (
           <Mark
             key={id}
             id={id}
-            label={`${eventText(event)}, ${clock} ${reading}${lost.has(id) ? ', lost' : ''}${order === undefined ? '' : `, ${ORDER_WORDS[order]}`}`}
+            label={describeEvent(event, subject, sheet.friends)}
             at={pointOf(placed, event)}
             selected={isCompared}
             className="clocks-event"
@@ -54,15 +44,9 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
             <Labels
               event={event}
               sheet={sheet}
-              reading={isSpelled ? null : stampOf(event, sheet, subject, id === pointed)}
+              reading={stampOf(event, sheet, subject, id === pointed)}
               isLost={lost.has(id)}
             />
-            {isSpelled &&
-              (clock === 'vector' ? (
-                <VectorBoxes event={event} sheet={sheet} />
-              ) : (
-                <WallStamp event={event} sheet={sheet} />
-              ))}
           </Mark>
         )
       })}
@@ -156,7 +140,7 @@ function Labels(props: { event: EventView; sheet: Sheet; reading: ReactNode; isL
       {outcome !== null && (
         <text
           className="title mid"
-          y={sheet.isPair && friend !== friends[0] ? -reach - 32 : reach + (isBelow && reading !== null ? 40 : 22)}
+          y={reach + (isBelow && reading !== null ? 40 : 22)}
           style={{ fill: isLost ? 'var(--bad)' : 'var(--ink)' }}
         >
           {outcome}

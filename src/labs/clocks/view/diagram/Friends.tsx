@@ -7,7 +7,7 @@ import { aheadText } from '../../narration/labels.ts'
 import { versionsOf } from '../../protocol/conflicts.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
 import type { ClockName } from '../selection.ts'
-import { describeFriend, isCutOff, keyOf, planColor, shortPlan } from '../words.ts'
+import { describeFriend, keyOf, planColor, shortPlan, troubleOf } from '../words.ts'
 import type { Sheet } from './sheet.ts'
 
 /** A clock that is closer than this to the true time gets no label. */
@@ -20,7 +20,7 @@ export function Friends(props: { view: ClocksView; world: WorldView; sheet: Shee
   return view.friends.map((friend) => {
     const { id, status, ahead, notes } = friend
     const isOff = (clock === 'wall' || clock === 'hybrid') && Math.abs(ahead) >= NOTICEABLE
-    const trouble = status === 'up' ? (isCutOff(id, world) ? 'cut off' : null) : status
+    const trouble = troubleOf(friend, world)
     const plans = versionsOf(notes, key).map(({ value }) => value)
     return (
       <Friend

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { Micros } from '../../../../base/units.ts'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import { add, between, type Point, unit } from '../../../../ui/stage/geometry.ts'
@@ -13,6 +14,7 @@ export interface Placed {
   events: readonly EventView[]
   along(event: Pick<EventView, 'friend' | 'number'>): number
   now: number
+  zoom: number
 }
 
 export const pointOf = ({ sheet, along }: Placed, event: Pick<EventView, 'friend' | 'number'>): Point =>
@@ -59,13 +61,14 @@ export function Arrows({ placed }: { placed: Placed }) {
 }
 
 /** It ends `gap` before its target. */
-export function Arrow({ from, to, color, gap }: { from: Point; to: Point; color: string; gap: number }) {
+export function Arrow(props: { from: Point; to: Point; color: string; gap: number; width?: number }) {
+  const { from, to, color, gap, width = 2.2 } = props
   const way = unit(from, to)
   const tip = add(to, way, -gap)
   const angle = (Math.atan2(way.y, way.x) * 180) / Math.PI
   return (
     <g fill={color}>
-      <path d={segment(from, add(tip, way, -6))} stroke={color} strokeWidth={2.2} />
+      <path d={segment(from, add(tip, way, -gap / 2))} stroke={color} strokeWidth={width} />
       <path transform={`translate(${tip.x} ${tip.y}) rotate(${angle}) scale(${gap / 12})`} d="M0 0l-13-6.5v13z" />
     </g>
   )
@@ -75,13 +78,20 @@ export function Arrow({ from, to, color, gap }: { from: Point; to: Point; color:
 const LOST_AFTER: Micros = 60_000
 
 /** Messages that have not arrived: pills in flight, and crosses for the lost ones. */
-export function UnderWay({ placed, world, at }: { placed: Placed; world: WorldView; at: Micros }) {
+export function UnderWay(props: {
+  placed: Placed
+  world: WorldView
+  at: Micros
+  /** Draws a message in flight, in place of a pill. */
+  draw?(sent: EventView, start: Point, head: Point): ReactNode
+}) {
+  const { placed, world, at, draw } = props
   const { events, sheet, along } = placed
   const heard = new Set(events.flatMap(({ kind, other }) => (kind === 'heard' && other !== null ? [idOf(other)] : [])))
   const open = events.filter((event) => event.kind === 'told' && !heard.has(idOf(event)))
   const targetOf = (event: EventView): Point => {
     const last = events.findLast(({ friend }) => friend === event.other?.friend)
-    const reach = Math.max(along(event), last === undefined ? 0 : along(last) - 20) + 66 * sheet.zooms[0]
+    const reach = Math.max(along(event), last === undefined ? 0 : along(last) - 20) + 66 * placed.zoom
     return sheet.at(reach, sheet.friends.indexOf(event.other?.friend ?? ''))
   }
   const flying = world.flights.filter(isNote).map(({ id, from, to, sentAt, arrivesAt }) => {
@@ -92,6 +102,7 @@ export function UnderWay({ placed, world, at }: { placed: Placed; world: WorldVi
     if (event === undefined) return null
     const start = pointOf(placed, event)
     const head = between(start, targetOf(event), Math.min(1, (at - sentAt) / Math.max(1, arrivesAt - sentAt)))
+    if (draw !== undefined) return <g key={id}>{draw(event, start, head)}</g>
     const color = planColor(event.values[0])
     return (
       <g key={id}>

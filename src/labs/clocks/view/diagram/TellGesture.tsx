@@ -1,9 +1,19 @@
 import { pointer } from 'd3'
 import { type PointerEvent, useState } from 'react'
+import type { LabProps } from '../../../../ui/lab-view.ts'
 import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import type { ClocksView } from '../../view-model/view-types.ts'
 import { select } from '../selection.ts'
+import { clientOf, keyOf } from '../words.ts'
 import { Arrow } from './Lanes.tsx'
 import type { Sheet } from './sheet.ts'
+
+export const teller =
+  ({ view, world, dispatch }: LabProps<ClocksView>) =>
+  (via: string, to: string) => {
+    const client = clientOf(world, via)
+    if (client !== null) dispatch({ type: 'invoke', client, operation: { type: 'tell', key: keyOf(view), to, via } })
+  }
 
 /** A drag from one lane to another sends a message, as the dock does. A click on the background clears the selection. */
 export function TellGesture({ sheet, onTell }: { sheet: Sheet; onTell(from: string, to: string): void }) {

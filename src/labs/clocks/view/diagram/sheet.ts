@@ -5,8 +5,6 @@ import type { Plan, Room, Spot } from '../../../../ui/stage/scene/plan.ts'
 /** The diagram's layout. Time runs to the right, or downwards on a narrow stage. */
 export interface Sheet extends Plan {
   narrow: boolean
-  /** Whether there are two friends, and room to spell out their timestamps. */
-  isPair: boolean
   frame: Box
   card: Box
   friends: readonly string[]
@@ -23,8 +21,12 @@ export interface Sheet extends Plan {
   at(along: number, lane: number): Point
 }
 
+/** Friends are the processes with a client beside them. */
+export const friendsAmong = (processes: readonly Standing[]): string[] =>
+  processes.filter(({ id }) => processes.some(({ beside }) => beside === id)).map(({ id }) => id)
+
 export function sheetOf(room: Room, processes: readonly Standing[]): Sheet {
-  const friends = processes.filter(({ id }) => processes.some(({ beside }) => beside === id)).map(({ id }) => id)
+  const friends = friendsAmong(processes)
   return room.narrow ? upright(room, friends) : level(room, friends)
 }
 
@@ -33,8 +35,7 @@ function level({ width, height }: Room, friends: readonly string[]): Sheet {
   const frame = { x: names, y: 10, width: width - names - aside - 36, height: height - 22 }
   const [head, foot] = height > 500 ? [clamp(height * 0.16, 92, 116), 128] : [74, 86]
   const across = frame.height - head - foot
-  const isPair = friends.length === 2 && frame.height >= 384
-  const pitch = isPair ? Math.min(250, frame.height - 284) : Math.min(170, across / Math.max(1, friends.length - 1))
+  const pitch = Math.min(170, across / Math.max(1, friends.length - 1))
   const top = frame.y + head + (frame.height - head - foot - pitch * (friends.length - 1)) / 2
   const at = (along: number, lane: number) => ({ x: frame.x + along, y: top + lane * pitch })
   const spot = (lane: number): Spot => ({
@@ -45,14 +46,13 @@ function level({ width, height }: Room, friends: readonly string[]): Sheet {
   })
   return {
     narrow: false,
-    isPair,
     frame,
     card: { ...frame, x: width - aside - 20, width: aside },
     friends,
     length: frame.width,
     pitch,
     radius: pitch >= 96 ? 26 : 19,
-    zooms: isPair ? [1.1, 2.6] : pitch >= 96 ? [0.8, 1.25] : [0.7, 1.2],
+    zooms: pitch >= 96 ? [0.8, 1.25] : [0.7, 1.2],
     edges: [(frame.y - top) / pitch, (frame.y + frame.height - top) / pitch],
     at,
     spots: new Map(friends.map((id, i) => [id, spot(i)])),
@@ -65,14 +65,13 @@ function upright({ width, height }: Room, friends: readonly string[]): Sheet {
   const at = (along: number, lane: number) => ({ x: 118 + lane * pitch, y: frame.y + along })
   return {
     narrow: true,
-    isPair: false,
     frame,
     card: { x: 6, y: height - 102, width: width - 12, height: 98 },
     friends,
     length: frame.height,
     pitch,
     radius: 16,
-    zooms: [0.4, friends.length === 2 ? 1.2 : 0.8],
+    zooms: [0.4, 0.8],
     edges: [(frame.x - 118) / pitch, (frame.x + frame.width - 118) / pitch],
     at,
     spots: new Map(friends.map((id, i) => [id, { x: at(0, i).x, y: 23, width: Math.min(pitch, 80) - 12, height: 34 }])),

@@ -1,176 +1,200 @@
-import { useCallback } from 'react'
-import { MS } from '../../../../base/units.ts'
+import { memo, useCallback } from 'react'
 import { capitalize } from '../../../../kit/text.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import type { Box } from '../../../../ui/stage/geometry.ts'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Standing } from '../../../../ui/stage/layout.ts'
-import type { Plan, Room, Spot } from '../../../../ui/stage/scene/plan.ts'
+import { inset, type Plan, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { aheadText } from '../../narration/labels.ts'
 import type { ClocksView, FriendView, TimeServerView } from '../../view-model/view-types.ts'
+import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
+import { Labels, useLabelSize } from '../figures/Labels.tsx'
+import { leastStreet, type Street, streetIn } from '../figures/street.ts'
+import { errorText, isOff, spanText } from '../figures/times.ts'
+import { Watch } from '../figures/Watch.tsx'
 import { chosenFriend } from '../FriendChoice.tsx'
-import { describeFriend, isCutOff } from '../words.ts'
-import { Exchange, FRIEND, millis, SERVER } from './Exchange.tsx'
-import { Result } from './Result.tsx'
-import { Watch } from './Watch.tsx'
+import { describeFriend, hairOf, hidden, troubleOf } from '../words.ts'
+import { Letters, RoundTrip } from './Exchange.tsx'
+import { disagree, Intervals } from './Intervals.tsx'
+import { readingsText, Sum } from './Sum.tsx'
+import { FRIEND, SERVER } from './trips.ts'
 
-interface NtpPlan extends Plan {
-  /** The radius of a watch, and whether its words are below it rather than beside it. */
-  r: number
-  stacked: boolean
-  /** Where the key to the watches goes; null without room for it. */
-  keyAt: number | null
-  frame: Box
-  card: Box
-}
+type Owner = FriendView | TimeServerView
+type Props = LabProps<ClocksView> & { street: Street; friend: FriendView; server: TimeServerView | undefined; size: number }
 
-const hidden = () => null
+/** The height of the rows of small clocks for everybody who is not in a house. */
+const rowsOf = (others: number, narrow: boolean) => Math.ceil(others / (narrow ? 4 : 7)) * (narrow ? 44 : 64)
 
-/** Everybody's watch, one friend's latest exchange with a time server, and what the friend concludes. */
+/** One friend's latest exchange with one time server, and what the friend concludes. A click on a small clock shows its owner. */
 export function NtpStage(props: LabProps<ClocksView>) {
-  const { view, world, selected, at } = props
+  const { view, selected } = props
   const friend = chosenFriend(props)
   const server = view.timeServers.find(({ id }) => id === selected) ?? view.timeServers[0]
-  const done = friend.exchanges.find((one) => one.server === server?.id)
-  const asking = friend.asking.find((one) => one.server === server?.id)
-  const count = view.friends.length + view.timeServers.length
+  const [left, right] = [friend.id, server?.id]
+  const others = view.friends.length - 1 + Math.max(0, view.timeServers.length - 1)
+  const plan = useCallback((room: Room, all: readonly Standing[]) => planOf(room, all, [left, right]), [left, right])
   const least = useCallback(
-    (narrow: boolean) =>
-      narrow ? { width: 360, height: count > 7 ? 540 : 440 } : { width: Math.max(820, 70 * count), height: 360 },
-    [count],
+    (narrow: boolean) => ({ ...leastStreet(narrow), height: leastStreet(narrow).height + rowsOf(others, narrow) }),
+    [others],
   )
   return (
-    <Scene
-      {...props}
-      label="Watches and time servers"
-      className="clocks-stage"
-      plan={planOf}
-      message={hidden}
-      cuts="none"
-      least={least}
-    >
-      {(plan, room) => (
-        <>
-          {[...view.friends, ...view.timeServers].map((owner: FriendView | TimeServerView) => (
-            <Clock
-              key={owner.id}
-              {...{ owner, plan, at }}
-              name={'notes' in owner ? capitalize(owner.id) : owner.id}
-              label={
-                'notes' in owner ? describeFriend(owner, world) : `${owner.id}, time server, ${aheadText(owner.ahead)}`
-              }
-              color={owner === friend ? FRIEND : owner === server ? SERVER : 'var(--dim)'}
-              isCut={isCutOff(owner.id, world)}
-            />
-          ))}
-          {plan.keyAt !== null && (
-            <text className="note mid" x={room.width / 2} y={plan.keyAt}>
-              One turn is one second. A red wedge is a clock’s error, dashed once NTP has corrected it.
-            </text>
-          )}
-          <Exchange
-            box={plan.frame}
-            friend={friend.id}
-            server={server?.id}
-            readings={asking ?? done}
-            flights={world.flights}
-            at={at}
-          />
-          <Result
-            box={plan.card}
-            friend={friend}
-            exchange={asking === undefined ? done : undefined}
-            narrow={room.narrow}
-          />
-        </>
-      )}
+    <Scene {...props} label="Clocks and time servers" className="clocks-stage" message={hidden} cuts="none" {...{ plan, least }}>
+      {(street) => <Picture {...props} {...{ street, friend, server }} />}
     </Scene>
   )
 }
 
-function planOf({ width, height, narrow }: Room, processes: readonly Standing[]): NtpPlan {
-  const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const margin = narrow ? 6 : 20
-  const rows = Math.ceil(ids.length / Math.floor((width - 2 * margin) / (narrow ? 49 : 62)))
-  const columns = Math.ceil(ids.length / rows)
-  const cell = Math.min(210, (width - 2 * margin) / columns)
-  const isTall = !narrow && height > 500
-  const stacked = cell < 185
-  const r = stacked ? Math.min(isTall ? 30 : 19, cell * 0.38) : isTall ? 36 : 28
-  const row = 2 * r + (stacked ? 46 : 16)
-  const left = (width - cell * columns) / 2
-  const spot = (i: number): Spot => ({
-    x: left + ((i % columns) + 0.5) * cell,
-    y: 6 + (Math.floor(i / columns) + 0.5) * row,
-    width: cell - 12,
-    height: row - 12,
-  })
-  const top = 12 + rows * row + (isTall ? 30 : 0)
-  const all = { x: margin, y: top, width: width - 2 * margin, height: height - top - 10 }
-  const aside = narrow ? Math.min(190, all.height * 0.42) : width > 1150 ? 380 : 300
-  return {
-    spots: new Map(ids.map((id, i) => [id, spot(i)])),
-    r,
-    stacked,
-    keyAt: isTall ? top - 16 : null,
-    frame: narrow ? { ...all, height: all.height - aside - 6 } : { ...all, width: all.width - aside - 16 },
-    card: narrow
-      ? { ...all, y: top + all.height - aside, height: aside }
-      : { ...all, x: width - margin - aside, width: aside },
+function planOf(room: Room, processes: readonly Standing[], housed: readonly (string | undefined)[]): Street & Plan {
+  const { narrow, width } = room
+  const others = processes.filter(({ id, beside }) => beside === null && !housed.includes(id))
+  const street = streetIn(room, rowsOf(others.length, narrow))
+  const [row, columns] = [rowsOf(1, narrow), Math.min(others.length, narrow ? 4 : 7)]
+  const cell = Math.min(220, (width - 8) / columns)
+  const top = (room.height - leastStreet(narrow).height - rowsOf(others.length, narrow)) / 2
+  const spots = new Map<string, Spot>()
+  for (const [i, id] of housed.entries()) if (id !== undefined) spots.set(id, street.houses[i] as Spot)
+  for (const [i, { id }] of others.entries()) {
+    const [x, y] = [width / 2 + ((i % columns) - (columns - 1) / 2) * cell, top + (Math.floor(i / columns) + 0.5) * row]
+    spots.set(id, { x, y, width: cell - 12, height: row - 14 })
   }
+  return { ...street, spots }
 }
 
-interface ClockProps {
-  owner: FriendView | TimeServerView
-  plan: NtpPlan
-  at: number
-  name: string
-  label: string
-  color: string
-  isCut: boolean
-}
-
-function Clock({ owner, plan: { r, stacked }, at, name, label, color, isCut }: ClockProps) {
-  const { id, status, ahead } = owner
-  const was =
-    'correction' in owner && Math.abs(ahead) < MS && Math.abs(owner.correction) > 10 * MS ? -owner.correction : 0
-  const error = aheadText(ahead)
-  const brief = error.replace(/(.*) ahead/, '+$1').replace(/(.*) behind/, '−$1')
-  const says =
-    status === 'up' ? (isCut ? 'cut off' : stacked ? (r < 20 ? brief.replace(' ms', 'ms') : brief) : error) : status
-  const dial = stacked ? { x: 0, y: -19 } : { x: r - 88, y: 0 }
+function Picture(given: Omit<Props, 'size'>) {
+  const { view, world, at, street, friend, server } = given
+  const { narrow } = street
+  const props = { ...given, size: useLabelSize(narrow, given.scale) }
   return (
-    <Server id={id} label={label} status={status}>
-      <g transform={`translate(${dial.x} ${dial.y})`}>
-        <Watch r={r} now={at} ahead={ahead} was={was} color={color} />
-        <StatusBadge status={status} x={r * 0.8} y={-r * 0.8} r={9} />
-      </g>
-      <g
-        transform={stacked ? `translate(0 ${r})` : `translate(${dial.x + r + 10} -3)`}
-        textAnchor={stacked ? 'middle' : 'start'}
-      >
-        <text
-          className="name"
-          style={{ fontSize: stacked ? 15 : 21, fill: color === 'var(--dim)' ? 'var(--ink)' : color }}
-        >
-          {name}
+    <Labels size={props.size}>
+      <Ground street={street} />
+      {[...view.friends, ...view.timeServers].map((owner: Owner) => {
+        const { id, status, ahead } = owner
+        const isFriend = 'notes' in owner
+        const [hue, trouble] = [isFriend ? 1 : 3, troubleOf(owner, world)]
+        const name = isFriend ? capitalize(id) : view.timeServers.length === 1 ? 'Time server' : id
+        return (
+          <Server key={id} {...{ id, status }} label={isFriend ? describeFriend(owner, world) : `${id}, time server, ${aheadText(ahead)}`}>
+            {owner === friend || owner === server ? (
+              <>
+                <House {...{ name, trouble, hue, narrow }} isStation={!isFriend} />
+                <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
+                {isFriend ? <Asker {...props} /> : <Racks narrow={narrow} />}
+              </>
+            ) : (
+              <SmallClock {...props} {...{ owner, name, trouble }} />
+            )}
+          </Server>
+        )
+      })}
+      <Middle {...props} />
+    </Labels>
+  )
+}
+
+function exchangeOf({ friend, server }: Props) {
+  const asking = friend.asking.find((one) => one.server === server?.id)
+  return { asking, done: asking === undefined ? friend.exchanges.find((one) => one.server === server?.id) : undefined }
+}
+
+/** The friend, and what it can know. */
+function Asker(props: Props) {
+  const { friend, street, view, size } = props
+  const { ground, half } = partsOf(street.narrow)
+  const { asking, done } = exchangeOf(props)
+  const text =
+    done !== undefined
+      ? `I waited ${spanText(done.sample.delay, view.dial)}. Half of that was the way back.`
+      : asking?.trueAt.length === 3
+        ? 'How old will the answer be?'
+        : 'Is my clock right?'
+  return (
+    <>
+      <Person
+        x={street.narrow ? 0 : -half * 0.66}
+        y={ground}
+        size={street.narrow ? 68 : 176}
+        hue={friend.status === 'up' ? 1 : null}
+        hair={hairOf(friend.id)}
+        facing="right"
+        mood={done === undefined ? 'calm' : isOff(friend.ahead, view.dial) ? 'calm' : 'happy'}
+      />
+      {!street.narrow && friend.status === 'up' && (
+        <Bubble to={{ x: -58, y: 150 }} side="right" text={text} size={size} maxWidth={size > 19 ? 214 : 200} shift={size > 19 ? 24 : 8} />
+      )}
+    </>
+  )
+}
+
+const Racks = memo(function Racks({ narrow }: { narrow: boolean }) {
+  return (
+    <g transform={`translate(0 ${partsOf(narrow).ground}) scale(${narrow ? 0.4 : 1})`} stroke={SERVER} strokeWidth={3} strokeLinecap="round">
+      {[-128, 8].flatMap((x) =>
+        [1, 2, 3].map((row) => (
+          <g key={`${x} ${row}`} transform={`translate(${x} ${-row * 52 + 2})`}>
+            <rect width={120} height={46} rx={9} fill="var(--panel)" />
+            <path d="M18 17h46M18 29h46" stroke="var(--line-strong)" />
+            <circle cx={96} cy={23} r={4.5} fill={SERVER} />
+          </g>
+        )),
+      )}
+    </g>
+  )
+})
+
+function SmallClock(props: Props & { owner: Owner; name: string; trouble: string | null }) {
+  const { owner, name, trouble, at, view, street, size } = props
+  const [x, r] = street.narrow ? [-33, 11] : [-58, 23]
+  const error = errorText(owner.ahead, view.dial)
+  return (
+    <g transform={`translate(${x} 0)`}>
+      <Watch r={r} now={at} ahead={owner.ahead} color={'notes' in owner ? FRIEND : SERVER} isSlow={view.dial.isSlow} />
+      <StatusBadge status={owner.status} x={r * 0.8} y={-r * 0.8} r={9} />
+      <text className="clocks-label clocks-strong" x={r * 1.4} y={-size * 0.2}>
+        {name}
+      </text>
+      <text className="clocks-label" x={r * 1.4} y={size * 0.95}>
+        {trouble ?? (street.narrow ? error.replace(/(.*) fast/, '+$1').replace(/(.*) slow/, '−$1') : error)}
+      </text>
+    </g>
+  )
+}
+
+function Middle(props: Props) {
+  const { view, world, at, street, friend, server, size } = props
+  const { middle: box, narrow, ground } = street
+  const { asking, done } = exchangeOf(props)
+  const readings = asking ?? done
+  if (readings === undefined) return null
+  const flight = world.flights.findLast(({ type, from, to }) =>
+    readings.trueAt.length === 1
+      ? type === 'TimeRequest' && from === friend.id && to === server?.id
+      : type === 'TimeReply' && from === server?.id && to === friend.id,
+  )
+  const name = capitalize(friend.id)
+  const shared = { narrow, name, readings, dial: view.dial }
+  const width = Math.min(box.width - (narrow ? 8 : 24), 540)
+  const card = { x: box.x + (box.width - width) / 2, width, ...(narrow ? { y: box.y + 162, height: 100 } : { y: box.y + 362, height: 174 }) }
+  const { estimate } = friend
+  return (
+    <>
+      <Letters {...shared} {...{ box, size, flight, at }} />
+      <RoundTrip {...shared} {...{ box, size, flight, at }} />
+      {estimate !== null && disagree(estimate) ? (
+        <>
+          <Card {...card} rx={20} />
+          <Intervals estimate={estimate} name={name} box={inset(card, 24, 10)} />
+        </>
+      ) : (
+        readings.trueAt.length > 2 && <Sum {...shared} box={card} />
+      )}
+      {done !== undefined && !view.dial.isSlow && !narrow && (
+        <text className="clocks-label mid" x={box.x + box.width / 2} y={ground + 36}>
+          {readingsText(done)}
         </text>
-        <text
-          className="note"
-          y={stacked ? 17 : 20}
-          style={stacked && r < 20 ? { letterSpacing: '-0.05em' } : undefined}
-        >
-          {says}
-        </text>
-        {was !== 0 && !stacked && r > 30 && (
-          <text className="note" y={38} style={{ fill: 'var(--bad)' }}>
-            was {was > 0 && '+'}
-            {millis(was)} ms
-          </text>
-        )}
-      </g>
-    </Server>
+      )}
+    </>
   )
 }

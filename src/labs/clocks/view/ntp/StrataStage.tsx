@@ -10,8 +10,9 @@ import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, StatusBadge, Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import { aheadText } from '../../narration/labels.ts'
 import type { ClocksView, FriendView, TimeServerView } from '../../view-model/view-types.ts'
-import { FRIEND, millis, SERVER } from './Exchange.tsx'
-import { Watch } from './Watch.tsx'
+import { millis } from '../figures/times.ts'
+import { Watch } from '../figures/Watch.tsx'
+import { FRIEND, SERVER } from './trips.ts'
 
 const message: LookOf = ({ type }) => ({ color: type === 'TimeRequest' ? FRIEND : SERVER })
 

@@ -8,3 +8,6 @@ export function tripsOf({
   const [there, back] = [t1 - t0, t3 - t2]
   return { there, back, error: (there - back) / 2 }
 }
+
+export const FRIEND = 'var(--blue)'
+export const SERVER = 'var(--green)'

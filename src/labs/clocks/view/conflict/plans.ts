@@ -1,0 +1,40 @@
+import type { ClocksConfig } from '../../protocol/config.ts'
+import { versionId, versionsOf } from '../../protocol/conflicts.ts'
+import type { ClocksView, Dial, EventView } from '../../view-model/view-types.ts'
+import { stampOf } from '../figures/times.ts'
+import { eventsOf, idOf, orderBy } from '../order.ts'
+import { keyOf } from '../words.ts'
+
+export interface ShownPlan {
+  event: EventView
+  /** `lost` was dropped for a plan that did not know of it. `kept` is held by somebody. */
+  fate: 'kept' | 'replaced' | 'lost'
+}
+
+/** The latest decision and its rival, in their true order. */
+export function plansOf(view: ClocksView): ShownPlan[] {
+  const key = keyOf(view)
+  const events = eventsOf(view).filter((event) => event.key === key)
+  const decisions = events.filter(({ kind }) => kind === 'decided')
+  const lost = new Set(events.flatMap((event) => event.lost.map(versionId)))
+  const held = new Set(view.friends.flatMap(({ notes }) => versionsOf(notes, key).map(versionId)))
+  const last = decisions.at(-1)
+  const rival = last?.winner
+    ? decisions.find((event) => event !== last && last.winner !== null && idOf(event) === versionId(last.winner))
+    : undefined
+  return [rival ?? decisions.findLast(({ values }) => values[0] !== last?.values[0]), last]
+    .filter((event) => event !== undefined)
+    .map((event) => ({ event, fate: lost.has(idOf(event)) ? 'lost' : held.has(idOf(event)) ? 'kept' : 'replaced' }))
+}
+
+/** Which of the two plans wins, and why. Null without two plans, or if another clock has judged them. */
+export function verdictOn([older, newer]: readonly ShownPlan[], clock: ClocksConfig['stamp'], dial: Dial) {
+  if (older === undefined || newer === undefined) return null
+  const [winner, loser] = orderBy(clock, older.event, newer.event) === 'after' ? [older, newer] : [newer, older]
+  if (winner.fate !== 'kept') return null
+  const [high, low] = [winner, loser].map(({ event }) => stampOf(event, clock, dial))
+  const [won, lost] = [winner, loser].map(({ event }) => event.values.join().slice(0, 10))
+  const isBad = loser.fate === 'lost'
+  const why = isBad ? `${loser === newer ? 'The newer ' : ''}${lost} is lost.` : `${won} is kept.`
+  return { title: high === low ? 'A tie' : `${high} beats ${low}`, why: high === low && !isBad ? '' : why, isBad }
+}

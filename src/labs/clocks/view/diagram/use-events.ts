@@ -1,0 +1,37 @@
+import { useMemo } from 'react'
+import type { Micros } from '../../../../base/units.ts'
+import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { ClocksConfig } from '../../protocol/config.ts'
+import type { ClocksView, EventView } from '../../view-model/view-types.ts'
+import { eventsOf, idOf } from '../order.ts'
+import { useSelection } from '../selection.ts'
+import { subjectOf } from '../subject.ts'
+import { fitAxis, placeEvents, placeOfNow } from './axis.ts'
+import type { Placed } from './Lanes.tsx'
+import type { Sheet } from './sheet.ts'
+
+/** The same array as long as no event is added, although clocks drift in every frame. */
+export function useEvents(view: ClocksView): readonly EventView[] {
+  const latest = view.friends.map(({ events }) => JSON.stringify([events.length, events.at(-1)])).join()
+  // oxlint-disable-next-line react/exhaustive-deps
+  return useMemo(() => eventsOf(view), [latest])
+}
+
+export function useSubject({ view, world }: LabProps<ClocksView>) {
+  const events = useEvents(view)
+  const selection = useSelection()
+  const config = world.config as ClocksConfig
+  const count = view.friends.length
+  const subject = useMemo(() => subjectOf(events, config, selection, count), [events, config, selection, count])
+  return { events, subject }
+}
+
+export function usePlaced(sheet: Sheet, events: readonly EventView[], at: Micros): Placed {
+  const places = useMemo(() => placeEvents(events), [events])
+  const now = placeOfNow(events, places, at)
+  return useMemo(() => {
+    const { zoom, shift } = fitAxis(now, sheet.length, sheet.zooms)
+    const along = (event: Pick<EventView, 'friend' | 'number'>) => (places.get(idOf(event)) ?? -1000) * zoom - shift
+    return { sheet, events, along, zoom, now: now * zoom - shift }
+  }, [sheet, events, places, now])
+}

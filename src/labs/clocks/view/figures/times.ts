@@ -1,0 +1,33 @@
+import { formatDuration, type Micros, MS, SECOND } from '../../../../base/units.ts'
+import { roughly } from '../../narration/labels.ts'
+import type { Dial, EventView } from '../../view-model/view-types.ts'
+import { readingOf } from '../order.ts'
+import type { ClockName } from '../selection.ts'
+
+const DAY = 86_400 * SECOND
+
+/** Whole milliseconds, with a true minus sign. */
+export const millis = (t: Micros): string => String(Math.round(t / MS) || 0).replace('-', '−')
+
+/** `12:00:04`, or `12:00:04.120` unless the run is slow. */
+export function timeOfDay(t: Micros, { isSlow, begins }: Dial): string {
+  const sinceMidnight = (((begins * SECOND + t) % DAY) + DAY) % DAY
+  return new Date(Math.round(sinceMidnight / MS)).toISOString().slice(11, isSlow ? 19 : 23)
+}
+
+/** The length of a duration, as exact as the clocks show it. */
+export const spanText = (t: Micros, { isSlow }: Dial): string =>
+  isSlow ? `${Math.round(Math.abs(t) / 100_000) / 10} s` : formatDuration(roughly(Math.abs(t)))
+
+export const isOff = (ahead: Micros, { isSlow }: Dial): boolean => Math.abs(ahead) >= (isSlow ? 50 * MS : MS)
+
+/** `20 s fast`, `3 ms slow`, `on time`. */
+export const errorText = (ahead: Micros, dial: Dial): string =>
+  isOff(ahead, dial) ? `${spanText(ahead, dial)} ${ahead > 0 ? 'fast' : 'slow'}` : 'on time'
+
+/** An event's timestamp as a person would read it. */
+export function stampOf(event: EventView, clock: Exclude<ClockName, 'vector'>, dial: Dial): string {
+  if (clock === 'lamport') return readingOf(clock, event, [])
+  const { l, c } = clock === 'wall' ? { l: event.wall, c: 0 } : event.hybrid
+  return `${timeOfDay(l, dial)}${c === 0 ? '' : `+${c}`}`
+}
