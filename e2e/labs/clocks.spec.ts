@@ -1,15 +1,24 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
+test('one counter hides a clash between two plans, and vectors show it', async ({ lab, page }) => {
+  await lab.open('?scenario=clocks/intro')
+  await lab.playScene()
+  await expect(page.getByRole('img', { name: /Friday 3, Tuesday 4.*Ben never heard of Friday/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Vector', exact: true }).click()
+  await expect(page.getByRole('img', { name: /\[3,0\].*\[2,2\].*Neither replaces the other/ })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Next: Conflicts' })).toBeVisible()
+})
+
 test('a fast wall clock loses a later plan, and Lamport clocks keep it', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-conflicts')
-  await lab.seek(300)
-  await expect(page.getByRole('img', { name: /Thursday is lost/ })).toBeVisible()
-  await expect(lab.server('ben')).toHaveAccessibleName(/400 ms ahead/)
+  await lab.playScene()
+  await expect(page.getByRole('img', { name: '12:00:32 beats 12:00:17. The newer Sunday is lost.' })).toBeVisible()
+  await expect(lab.server('ben')).toHaveAccessibleName(/20 s ahead/)
   await page.getByRole('button', { name: 'Lamport', exact: true }).click()
-  await expect(page.getByRole('button', { name: 'Lamport', exact: true })).toHaveAttribute('aria-pressed', 'true')
-  await expect(lab.caption).toContainText('Alice’s Thursday wins: 4 beats 1')
-  await expect(lab.server('alice')).toHaveAccessibleName(/holds Thursday/)
+  await expect(lab.caption).toContainText('Now Sunday wins')
+  await expect(page.getByRole('img', { name: '11 beats 7. Sunday replaces Friday.' })).toBeVisible()
+  await expect(lab.server('ben')).toHaveAccessibleName(/holds Sunday/)
 })
 
 test('two events are compared with the keyboard alone, and only vectors call them concurrent', async ({
@@ -29,12 +38,13 @@ test('two events are compared with the keyboard alone, and only vectors call the
 
 test('a slow request makes the measured offset wrong by half of the detour', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-ntp')
-  await lab.seek(190)
-  await expect(page.locator('.clocks-result')).toContainText('−250 ms')
+  await lab.playScene()
+  await expect(page.locator('.clocks-result')).toContainText(/12:00:02.*\+ 2 s.*12:00:04/)
+  await expect(lab.server('alice')).toHaveAccessibleName(/on time/)
   await page.getByRole('button', { name: 'Slow request' }).click()
-  await lab.advance(140)
-  await expect(page.locator('.clocks-result')).toContainText(/\+20 ms.*120 ms/)
-  await expect(lab.caption).toContainText('unequal trips fool NTP by 20 ms')
+  await expect(lab.caption).toContainText('She is 3 s fast')
+  await expect(page.locator('.clocks-result')).toContainText(/12:00:12.*\+ 5 s.*12:00:17/)
+  await expect(lab.server('alice')).toHaveAccessibleName(/3 s ahead/)
 })
 
 for (const [width, height] of [

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useEffect, useSyncExternalStore } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { actions } from '../actions.ts'
 import { leaveLesson } from '../lesson/detour.ts'
@@ -11,7 +11,8 @@ import { progressOf } from './progress.ts'
 
 /** Leads through the stops of the page's scene. */
 export function SceneGuide() {
-  const progress = useStore(useShallow(progressOf))
+  const played = useStore(useShallow(progressOf))
+  const progress = useConcluded(played.phase === 'turn') ? { ...played, phase: 'end' as const } : played
   const playing = useStore((s) => s.playing)
   const embedded = useStore((s) => s.embedded)
   const { topics, current, choose } = useTopics()
@@ -29,6 +30,18 @@ export function SceneGuide() {
     }
   }, [isStory])
   return <GuideView {...progress} playing={playing} onPlay={actions.play} onward={embedded ? undefined : onward} />
+}
+
+const never = () => () => undefined
+
+/** Whether the lab's own caption has answered what the scene suggests. */
+function useConcluded(isTurn: boolean): boolean {
+  const view = useStore((s) => s.lab?.view)
+  const frame = useStore((s) => (isTurn && s.run?.lab === s.lab?.engine.id ? s.frame : null))
+  return useSyncExternalStore(
+    view?.subscribe ?? never,
+    () => frame !== null && view?.caption?.(frame.view, frame.world)?.concludes === true,
+  )
 }
 
 /** The rest of the story would surprise a user who has acted, so its script is dropped. */

@@ -27,11 +27,11 @@ recap:
 steps:
   - title: Four watches, four times
     words: |
-      Four friends have four watches, each up to 90 ms wrong. The red wedge shows the error, which they cannot see.
+      Four friends have four watches, each up to 90 ms wrong. The yellow wedge shows the error, which they cannot see.
 
       They ask three **time servers**. A message takes 20 ms each way.
     notes: |
-      Ask who has two clocks in the room, and whether they agree. Point at the red wedges: only we see them. They shrink
+      Ask who has two clocks in the room, and whether they agree. Point at the yellow wedges: only we see them. They shrink
       when the answers come.
     highlight: [alice, ben, cathy, dave]
     speed: 0.3
@@ -42,14 +42,14 @@ steps:
         why: She measures the round trip, 40 ms, and takes half of it for the way back.
 
   - delay: 1600ms
-    title: Four numbers
+    title: Half the round trip
     words: |
-      Alice notes when she asks (t0) and when the reply arrives (t3). The server adds t1 and t2. These give the time spent travelling (**round trip**) and her watch’s error (**offset**).
+      Alice times the **round trip** and adds half of it to the answer. The difference from her own watch is its **offset**.
 
       Next, her request takes 40 ms and the reply 20 ms.
     notes: |
-      Many course notes give the first formula for the offset. It is the round trip. Do the sum with the
-      four numbers on the stage.
+      Alice reads her watch at t0 and t3, and the server at t1 and t2. The round trip is (t3 − t0) − (t2 − t1), and the offset
+      ((t1 − t0) + (t2 − t3)) / 2. Do the sum with the four numbers at the foot of the stage.
     highlight: [alice]
     speed: 0.2
     offer: Delay the request by 20 ms

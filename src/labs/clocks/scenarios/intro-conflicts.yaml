@@ -44,8 +44,8 @@ answers:
     also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
     when: ben holds only Sunday
     delay: 500ms
-    title: Now Sunday wins. Alice counts on from the number in Ben’s letter.
-    say: So a plan always beats every plan that its writer has seen, however wrong the clocks are.
+    title: Now Sunday wins. Alice had seen Ben’s 7, so her counter was already higher.
+    say: With a Lamport clock, a plan beats every plan that its writer has seen, however wrong the wall clocks are.
 expect:
   - { text: Alice’s decision is acknowledged, expect: last succeeded }
   - { text: Alice still holds Friday, expect: alice holds only Friday, after: 19s }

@@ -3,11 +3,11 @@ format: 1
 lab: clocks
 title: Alice sets her clock
 about: Alice’s clock is 20 s fast. She asks a time server over a very slow network, and adds half the round trip to its answer.
-question: How do you set a clock, when the answer is old by the time it comes?
+question: How can you set a clock, if the answer is old when it arrives?
 topic: time
 seed: 1
 servers: 1
-speed: 1.3
+speed: 1.5
 setup:
   config: { plan: none, sync: single, timeServers: 1, burst: false }
   clocks: { offset: 0ms }

@@ -3,11 +3,11 @@ format: 1
 lab: clocks
 title: Two plans for one dinner
 about: Two friends pick a day by letter. One counter orders plans that a letter links. A vector also shows when no letter does.
-question: With no clock to trust, how can friends tell which plan is newer?
+question: With no clock to trust, which dinner plan replaces which?
 topic: order
 seed: 1
 servers: 2
-speed: 0.042
+speed: 0.045
 setup:
   config: { plan: none, sync: none }
   clocks: { offset: 0ms }
@@ -20,14 +20,14 @@ script:
   - { at: 30ms, do: { tell: ben, by: alice } }
   - { at: 95ms, do: { decide: Tuesday, by: ben } }
   - at: 155ms
-    title: They number their steps. Alice’s letter says 2, so Ben goes on with 3.
-    say: A plan always gets a higher number than any plan it knew of. This counter is a Lamport clock.
+    title: Both number their steps. Alice’s letter carries 2, so Ben goes on from 3.
+    say: So a plan made after reading another always has the higher number. This counter is a Lamport clock.
     pause: true
     next: Alice changes her mind
   - { at: 170ms, title: Ben has not written back. Alice picks another day., do: { decide: Friday, by: alice } }
   - at: 240ms
-    title: Friday is 3 and Tuesday is 4, yet neither knew of the other.
-    say: "One number cannot show that. Try this: switch to Vector, which counts each friend’s steps separately."
+    title: Alice counts on to 3. Ben’s 4 is higher, yet he has never seen her Friday.
+    say: "One number hides the clash. Try this: switch to Vector, which counts each friend’s steps separately."
     pause: true
     button: Vector
   - { at: 260ms, do: { tell: alice, by: ben } }

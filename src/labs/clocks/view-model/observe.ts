@@ -28,7 +28,10 @@ export function observe(world: World<Clocks>): ClocksView {
       bound: boundOf(world, id),
     })),
     keys: [...new Set(friends.flatMap(({ notes }) => Object.keys(notes)))].toSorted(),
-    dial: { isSlow: latency.type === 'constant' && latency.value >= SECOND, begins: UNIX[world.config.begins] % 86_400 },
+    dial: {
+      isSlow: latency.type === 'constant' && latency.value >= SECOND,
+      begins: UNIX[world.config.begins] % 86_400,
+    },
   }
 }
 

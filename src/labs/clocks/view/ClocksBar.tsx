@@ -227,12 +227,7 @@ function AskTime(props: Props) {
       <Tool className="button primary" uses="act" disabled={disabled} onClick={() => dispatch(ask)}>
         <Words verb="Ask" rest="for the time" />
       </Tool>
-      <Tool
-        uses="network"
-        disabled={disabled}
-        title="The request takes longer than its reply"
-        onClick={askSlowly}
-      >
+      <Tool uses="network" disabled={disabled} title="The request takes longer than its reply" onClick={askSlowly}>
         Slow request
       </Tool>
     </>

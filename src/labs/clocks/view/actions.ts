@@ -4,7 +4,10 @@ import { aheadText } from '../narration/labels.ts'
 import type { ClocksView, Dial, TimeServerView } from '../view-model/view-types.ts'
 
 /** The ways to set a clock. A friend's watch adds its NTP correction, so the offset makes up for that. */
-export function clockSettings({ id, offset, ahead }: Pick<TimeServerView, 'id' | 'offset' | 'ahead'>, { isSlow }: Dial) {
+export function clockSettings(
+  { id, offset, ahead }: Pick<TimeServerView, 'id' | 'offset' | 'ahead'>,
+  { isSlow }: Dial,
+) {
   const by = isSlow ? seconds(20) : ms(400)
   return [by, -by, 0].map((wanted) => ({ label: aheadText(wanted), command: setClock(id, offset + wanted - ahead) }))
 }

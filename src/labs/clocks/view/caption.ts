@@ -18,7 +18,10 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   if (view.friends.length === 2 && isLastWrite(config)) {
     const verdict = verdictOn(plansOf(view), config.stamp, view.dial)
     if (verdict !== null)
-      return { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
+      return {
+        text: `${verdict.title}. ${verdict.why}`,
+        hint: 'Try this: set a clock wrong, then propose another day.',
+      }
   }
   const selection = useSelection.getState()
   const subject = subjectOf(eventsOf(view), config, selection, view.friends.length)
@@ -32,7 +35,11 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   if (second === undefined)
     return selection.events.length === 0
       ? { hint: 'Try this: let another friend propose a day.' }
-      : { text: `${eventText(first)}.`, hint: 'Violet is its past and gold its future. Click a second event to compare the two.', overrides: true }
+      : {
+          text: `${eventText(first)}.`,
+          hint: 'Violet is its past and gold its future. Click a second event to compare the two.',
+          overrides: true,
+        }
   const isAnswer = selection.events.length > 0 || selection.askedIn === situationOf(view, world)
   const words = contestOf(first, second, subject, friends) ?? orderOf(first, second, subject, friends, isAnswer)
   return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
@@ -64,8 +71,8 @@ function orderOf(first: EventView, second: EventView, subject: Subject, friends:
   const [low, high] = (orderBy(clock, a, b) === 'after' ? [b, a] : [a, b]).map((one) => readingOf(clock, one, friends))
   if (clock === 'vector' && isAnswer)
     return {
-      text: 'One count for each friend shows the truth: neither knew of the other.',
-      hint: `That is a vector clock. Each is ahead in one count, so ${concurrent}.`,
+      text: 'With one count for each friend, the clash shows: each is ahead in one.',
+      hint: `That is a vector clock. ${concurrent}: neither knew of the other.`,
       concludes: true,
     }
   if (clock === 'vector' || !isAnswer || low === high) return { text: `${concurrent}: neither knew of the other.` }

@@ -56,9 +56,7 @@ export function subjectOf(
 export function usualClock(events: readonly EventView[], config: ClocksConfig, friends?: number): ClockName {
   if (config.commitWait) return 'wall'
   if (friends === 2 && config.plan === 'none') return 'lamport'
-  return config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1)
-    ? 'vector'
-    : 'lamport'
+  return config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1) ? 'vector' : 'lamport'
 }
 
 /** The two decisions of the latest conflict; without one since the last decision, the last two decisions. */
@@ -87,7 +85,11 @@ const ORDER_WORDS: Record<Order, string> = {
 }
 
 /** An event in words, for its accessible name. */
-export function describeEvent(event: EventView, { clock, lost, relations }: Subject, friends: readonly string[]): string {
+export function describeEvent(
+  event: EventView,
+  { clock, lost, relations }: Subject,
+  friends: readonly string[],
+): string {
   const order = relations.get(idOf(event))
   const fate = `${lost.has(idOf(event)) ? ', lost' : ''}${order === undefined ? '' : ORDER_WORDS[order]}`
   return `${eventText(event)}, ${clock} ${readingOf(clock, event, friends)}${fate}`

@@ -66,7 +66,14 @@ function Neighbours(props: Props) {
   )
 }
 
-function Home({ view, world, at, street: { narrow }, friend, hasLost }: Props & { friend: FriendView; hasLost: boolean }) {
+function Home({
+  view,
+  world,
+  at,
+  street: { narrow },
+  friend,
+  hasLost,
+}: Props & { friend: FriendView; hasLost: boolean }) {
   const { id, status, ahead, notes, events } = friend
   const [plan] = versionsOf(notes, keyOf(view))
   const { ground, half } = partsOf(narrow)
@@ -75,11 +82,11 @@ function Home({ view, world, at, street: { narrow }, friend, hasLost }: Props & 
   return (
     <Server id={id} label={describeFriend(friend, world)} status={status}>
       <House name={capitalize(id)} trouble={troubleOf(friend, world)} hue={hue} narrow={narrow} />
-      {(world.config as ClocksConfig).stamp === 'lamport' ? (
-        <Counter count={events.at(-1)?.lamport ?? 0} hue={hue} narrow={narrow} />
-      ) : (
-        <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
-      )}
+      <WallClock
+        {...{ at, ahead, hue, narrow }}
+        dial={view.dial}
+        isUnused={(world.config as ClocksConfig).stamp === 'lamport'}
+      />
       <Person
         x={way * half * (narrow ? 0.72 : 0.62)}
         y={ground}
@@ -94,27 +101,13 @@ function Home({ view, world, at, street: { narrow }, friend, hasLost }: Props & 
   )
 }
 
-/** A Lamport clock, in the place of the wall clock. */
-const Counter = memo(function Counter({ count, hue, narrow }: { count: number; hue: number; narrow: boolean }) {
-  const { clock, r, reading, status, figure } = partsOf(narrow)
-  return (
-    <>
-      <rect className="clocks-dial" x={-r} y={clock - r * 0.7} width={2 * r} height={r * 1.6} rx={r * 0.26} stroke={hueColor(hue)} strokeWidth={r * 0.08} />
-      <text className="clocks-figure mid" y={clock + r * 0.1} dy="0.36em" style={{ fontSize: r * (count < 100 ? 0.95 : 0.6), fill: hueColor(hue) }}>
-        {count}
-      </text>
-      <text className="name mid" y={reading - (narrow ? 0 : 4)} style={{ fontSize: figure * 0.8 }}>
-        Lamport clock
-      </text>
-      <text className="clocks-label mid" y={status}>
-        counts steps
-      </text>
-    </>
-  )
-})
-
 /** The plan that a friend holds, in the colour of its writer. */
-const Calendar = memo(function Calendar(props: { x: number; day: string | undefined; writer: string | undefined; narrow: boolean }) {
+const Calendar = memo(function Calendar(props: {
+  x: number
+  day: string | undefined
+  writer: string | undefined
+  narrow: boolean
+}) {
   const { x, day, writer, narrow } = props
   const [width, height, head, y] = narrow ? [100, 56, 22, 44] : [176, 124, 42, 112]
   const color = hueColor(writer === undefined ? null : hueOf(writer))
@@ -122,12 +115,20 @@ const Calendar = memo(function Calendar(props: { x: number; day: string | undefi
   return (
     <g transform={`translate(${x} ${y})`}>
       <Card x={-width / 2} y={0} width={width} height={height} rx={r} />
-      <path d={`M${-width / 2} ${head}V${r}q0 ${-r} ${r} ${-r}H${width / 2 - r}q${r} 0 ${r} ${r}V${head}z`} fill={color} />
+      <path
+        d={`M${-width / 2} ${head}V${r}q0 ${-r} ${r} ${-r}H${width / 2 - r}q${r} 0 ${r} ${r}V${head}z`}
+        fill={color}
+      />
       {!narrow && <path className="clocks-line" d="M-58-8v16M58-8v16" stroke="var(--line-strong)" strokeWidth={7} />}
       <text className="clocks-label clocks-strong mid" y={head / 2} dy="0.38em" style={{ fill: 'var(--on-strong)' }}>
         Dinner
       </text>
-      <text className="name mid" y={(head + height) / 2} dy="0.34em" style={{ fontSize: narrow ? 16 : 27, fill: color }}>
+      <text
+        className="name mid"
+        y={(head + height) / 2}
+        dy="0.34em"
+        style={{ fontSize: narrow ? 16 : 27, fill: color }}
+      >
         {day?.slice(0, 10) ?? '?'}
       </text>
     </g>
@@ -142,9 +143,20 @@ function routeOf({ middle: { x, y, width }, ground, narrow }: Street) {
 
 const Postboxes = memo(function Postboxes({ street }: { street: Street }) {
   const { middle, ground } = street
+  const hill = (middle.width + 40) / 3
   return (
     <>
-      <path className="clocks-line" d={pathOf(routeOf(street))} stroke="var(--line-strong)" strokeWidth={4} strokeDasharray="1 12" />
+      <path
+        d={`M${middle.x - 20} ${ground}v-34q${hill / 2} -56 ${hill} -8t${hill} -6t${hill} 8V${ground}z`}
+        fill="var(--grey-soft)"
+      />
+      <path
+        className="clocks-line"
+        d={pathOf(routeOf(street))}
+        stroke="var(--line-strong)"
+        strokeWidth={4}
+        strokeDasharray="1 12"
+      />
       {['alice', 'ben'].map((id, i) => (
         <g
           key={id}

@@ -1,7 +1,7 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { hueColor, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-import { wordsWidth } from '../../../../ui/stage/figures/Bubble.tsx'
+
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { ClocksConfig } from '../../protocol/config.ts'
@@ -24,7 +24,7 @@ export function Plans({ plans, view: { dial, friends }, clock, street: { middle,
   const verdict = verdictOn(plans, clock, dial)
   const [width, height, step] = narrow ? [middle.width - 30, 76, 86] : [Math.min(480, middle.width - 40), 116, 138]
   const centre = middle.x + middle.width / 2
-  const top = middle.y + (narrow ? 44 : 20)
+  const top = middle.y + (narrow ? 44 : 28)
   const label = verdict === null ? 'The latest plans' : `${verdict.title}. ${verdict.why}`
   return (
     <g role="img" aria-label={label}>
@@ -32,7 +32,7 @@ export function Plans({ plans, view: { dial, friends }, clock, street: { middle,
         {plans.map(({ event, fate }, i) => {
           const way = event.friend === friends[0]?.id ? -1 : 1
           const error = event.wall - event.trueAt
-          const shift = Math.min(44, (middle.width - width) / 2 - 12)
+          const shift = Math.min(32, (middle.width - width) / 2 - 12)
           return (
             <Appear key={idOf(event)} x={centre + way * shift} y={top + height / 2 + i * step}>
               <Proposal
@@ -40,8 +40,13 @@ export function Plans({ plans, view: { dial, friends }, clock, street: { middle,
                 friend={event.friend}
                 when={plans.length < 2 ? '' : i === 0 ? ', earlier' : ', later'}
                 day={event.values.join().slice(0, 10)}
+                kind={clock === 'lamport' ? 'counter' : 'timestamp'}
                 stamp={stampOf(event, clock, dial)}
-                error={clock === 'wall' && isOff(error, dial) ? `${spanText(error, dial)} too ${error > 0 ? 'high' : 'low'}` : null}
+                error={
+                  clock === 'wall' && isOff(error, dial)
+                    ? `stamped ${spanText(error, dial)} ${error > 0 ? 'ahead' : 'behind'}`
+                    : null
+                }
               />
             </Appear>
           )
@@ -52,7 +57,10 @@ export function Plans({ plans, view: { dial, friends }, clock, street: { middle,
           <text className="clocks-figure" style={{ fontSize: narrow ? 17 : 28 }}>
             {verdict.title}
           </text>
-          <text y={narrow ? 22 : 36} style={{ fontSize: narrow ? 16 : 24, fontWeight: 600, fill: verdict.isBad ? 'var(--bad)' : 'var(--dim)' }}>
+          <text
+            y={narrow ? 22 : 36}
+            style={{ fontSize: narrow ? 16 : 24, fontWeight: 600, fill: verdict.isBad ? 'var(--bad)' : 'var(--dim)' }}
+          >
             {verdict.why}
           </text>
         </g>
@@ -70,14 +78,15 @@ interface ProposalProps {
   friend: string
   when: string
   day: string
+  kind: string
   stamp: string
   error: string | null
   fate: ShownPlan['fate']
 }
 
 const Proposal = memoByValue(function Proposal(props: ProposalProps) {
-  const { width, height, way, narrow, friend, when, day, stamp, error, fate } = props
-  const color = fate === 'lost' ? 'var(--bad)' : hueColor(hueOf(friend))
+  const { width, height, way, narrow, friend, when, day, kind, stamp, error, fate } = props
+  const color = fate === 'lost' ? 'var(--bad)' : hueColor(fate === 'kept' ? hueOf(friend) : null)
   const [pad, size, figure] = narrow ? [14, 21, 17] : [24, 34, stamp.length > 9 ? 23 : 28]
   const box = { x: -width / 2, y: -height / 2, width, height, rx: narrow ? 14 : 22 }
   const tile = Math.max(figure * 3, stamp.length * figure * 0.56 + pad)
@@ -87,20 +96,36 @@ const Proposal = memoByValue(function Proposal(props: ProposalProps) {
     <>
       <Card {...box} />
       <rect {...box} fill="none" stroke={color} strokeWidth={2.5} />
-      <path d={`M${way * (width / 2 - 2)} -11h${way * 2}l${way * pad * 0.7} 11l${-way * pad * 0.7} 11h${-way * 2}`} fill="var(--panel)" />
-      <path className="clocks-line" d={`M${(way * width) / 2} -11l${way * pad * 0.7} 11l${-way * pad * 0.7} 11`} stroke={color} strokeWidth={2.5} />
+      <path
+        d={`M${way * (width / 2 - 2)} -11h${way * 2}l${way * pad * 0.7} 11l${-way * pad * 0.7} 11h${-way * 2}`}
+        fill="var(--panel)"
+      />
+      <path
+        className="clocks-line"
+        d={`M${(way * width) / 2} -11l${way * pad * 0.7} 11l${-way * pad * 0.7} 11`}
+        stroke={color}
+        strokeWidth={2.5}
+      />
       <text className="clocks-label" x={-right} y={upper}>
         {capitalize(friend)}
         {when}
       </text>
-      <text className="name" x={-right} y={lower} dy="0.36em" style={{ fontSize: size, fill: color }}>
+      <text
+        className="name"
+        x={-right}
+        y={lower}
+        dy="0.36em"
+        style={{ fontSize: size, fill: color, textDecoration: fate === 'lost' ? 'line-through' : undefined }}
+      >
         {day}?
       </text>
-      {fate !== 'kept' && (
-        <path className="clocks-line" d={`M${-right - 4} ${lower + 2}h${wordsWidth(`${day}?`, size, true) + 4}`} stroke={color} strokeWidth={narrow ? 2 : 3} />
-      )}
-      <text className="clocks-label end" x={right} y={upper} style={error === null ? {} : { fill: 'var(--warn)', fontWeight: 700 }}>
-        {error ?? 'timestamp'}
+      <text
+        className="clocks-label end"
+        x={right}
+        y={upper}
+        style={error === null ? {} : { fill: 'var(--warn)', fontWeight: 700 }}
+      >
+        {error ?? kind}
       </text>
       <rect
         x={right - tile}

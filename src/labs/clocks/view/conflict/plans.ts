@@ -35,6 +35,10 @@ export function verdictOn([older, newer]: readonly ShownPlan[], clock: ClocksCon
   const [high, low] = [winner, loser].map(({ event }) => stampOf(event, clock, dial))
   const [won, lost] = [winner, loser].map(({ event }) => event.values.join().slice(0, 10))
   const isBad = loser.fate === 'lost'
-  const why = isBad ? `${loser === newer ? 'The newer ' : ''}${lost} is lost.` : `${won} is kept.`
+  const why = isBad
+    ? `${loser === newer ? 'The newer ' : ''}${lost} is lost.`
+    : loser.fate === 'kept'
+      ? `${won} will win.`
+      : `${won} replaces ${lost}.`
   return { title: high === low ? 'A tie' : `${high} beats ${low}`, why: high === low && !isBad ? '' : why, isBad }
 }

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Micros } from '../../../../base/units.ts'
-import { hueColor, hueSoft } from '../../../../ui/hue.ts'
+import { hueColor } from '../../../../ui/hue.ts'
 import type { Dial } from '../../view-model/view-types.ts'
 import type { Street } from './street.ts'
 import { errorText, isOff, timeOfDay } from './times.ts'
@@ -45,7 +45,13 @@ export const House = memo(function House({ name, trouble, hue, narrow, isStation
       ) : (
         <rect x={half * 0.56} y={-ground + 22 * unit} width={32 * unit} height={70 * unit} rx={4} fill={color} />
       )}
-      <path d={`M${-half} ${ground}${top}V${ground}z`} style={{ fill: hueSoft(hue) }} />
+      <path
+        d={`M${-half} ${ground}${top}V${ground}z`}
+        style={{ fill: `color-mix(in srgb, ${color} 9%, var(--panel))` }}
+        stroke={color}
+        strokeOpacity={0.25}
+        strokeWidth={2}
+      />
       <path className="clocks-line" d={roof} stroke={color} strokeWidth={13 * unit} />
       <text className="name mid" y={ground + (narrow ? 25 : 38)} style={{ fontSize: narrow ? 17 : 26, fill: color }}>
         {name}
@@ -56,20 +62,32 @@ export const House = memo(function House({ name, trouble, hue, narrow, isStation
 })
 
 /** The clock on a house's wall, its reading and its error. */
-export function WallClock(props: { at: Micros; ahead: Micros; dial: Dial; hue: number; narrow: boolean }) {
-  const { at, ahead, dial, hue, narrow } = props
+export function WallClock(props: {
+  at: Micros
+  ahead: Micros
+  dial: Dial
+  hue: number
+  narrow: boolean
+  isUnused?: boolean
+}) {
+  const { at, ahead, dial, hue, narrow, isUnused } = props
   const { clock, r, reading, status, figure } = partsOf(narrow)
   const isWrong = isOff(ahead, dial)
   return (
     <>
-      <g transform={`translate(0 ${clock})`}>
+      <g transform={`translate(0 ${clock})`} opacity={isUnused ? 0.4 : 1}>
         <Watch r={r} now={at} ahead={ahead} color={hueColor(hue)} isSlow={dial.isSlow} />
       </g>
-      <text className="clocks-figure mid" y={reading} style={{ fontSize: figure }}>
+      <text
+        className="clocks-figure mid"
+        y={reading}
+        style={{ fontSize: figure, fill: isUnused ? 'var(--dim)' : undefined }}
+      >
         {timeOfDay(at + ahead, dial)}
       </text>
       <text className="clocks-label mid" y={status} style={isWrong ? { fill: 'var(--warn)', fontWeight: 700 } : {}}>
         {errorText(ahead, dial)}
+        {isUnused && ', not used'}
       </text>
     </>
   )

@@ -4,7 +4,7 @@ import { useStage } from '../../../../ui/stage/stage-context.ts'
 /** The size of labels: larger in the stage's units when the picture is scaled down, so that they stay readable. */
 export function useLabelSize(narrow: boolean, wanted = 1): number {
   const { scale } = useStage()
-  return Math.max(narrow ? 14 : 18, Math.ceil((14.3 * wanted) / scale))
+  return Math.max(narrow ? 14 : 18, Math.ceil(((narrow ? 13.5 : 14.3) * wanted) / scale))
 }
 
 /** Gives its size to the texts of the class `clocks-label` inside. */

@@ -10,7 +10,8 @@ export interface Street {
   middle: Box
 }
 
-export const leastStreet = (narrow: boolean): Size => (narrow ? { width: 380, height: 530 } : { width: 1240, height: 620 })
+export const leastStreet = (narrow: boolean): Size =>
+  narrow ? { width: 380, height: 530 } : { width: 1240, height: 620 }
 
 /** `top` is the height of whatever lies above the street. */
 export function streetIn({ width, height, narrow }: Room, top = 0): Street {

@@ -28,7 +28,11 @@ export function Letters({ box, narrow, size, readings: { trueAt, shown }, flight
   const share = flight && Math.min(1, (at - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt))
   const legs = [
     { route: bent({ x: left, y: upper }, { x: right, y: upper }, bend), color: FRIEND, text: 'What time is it?' },
-    { route: bent({ x: right, y: lower }, { x: left, y: lower }, bend), color: SERVER, text: `It is ${timeOfDay(shown[2] ?? 0, dial)}` },
+    {
+      route: bent({ x: right, y: lower }, { x: left, y: lower }, bend),
+      color: SERVER,
+      text: `It is ${timeOfDay(shown[2] ?? 0, dial)}`,
+    },
   ]
   const margin = (size * 7.4) / box.width
   return legs.slice(0, trueAt.length > 2 ? 2 : 1).map(({ route, color, text }, i) => {
@@ -38,7 +42,11 @@ export function Letters({ box, narrow, size, readings: { trueAt, shown }, flight
       <g key={color}>
         <Path route={route} color={color} done={done} narrow={narrow} />
         {(isHere || share !== undefined) && (
-          <Letter {...route(isHere ? 0.5 : margin + done * (1 - 2 * margin))} {...{ text, color }} size={narrow ? size : size + 2} />
+          <Letter
+            {...route(isHere ? 0.5 : margin + done * (1 - 2 * margin))}
+            {...{ text, color }}
+            size={narrow ? 14 : size + 2}
+          />
         )}
       </g>
     )
@@ -47,59 +55,92 @@ export function Letters({ box, narrow, size, readings: { trueAt, shown }, flight
 
 function Path({ route, color, done, narrow }: { route: Route; color: string; done: number; narrow: boolean }) {
   const width = narrow ? 2.5 : 4
-  if (done < 1) return <path className="clocks-line" d={pathOf(route)} stroke={color} strokeWidth={width} strokeDasharray="1 11" />
+  if (done < 1)
+    return <path className="clocks-line" d={pathOf(route)} stroke={color} strokeWidth={width} strokeDasharray="1 11" />
   return (
     <>
       <path className="clocks-line" d={pathOf(route, 0, 0.95)} stroke={color} strokeWidth={width} />
-      <Arrow from={route(0.94)} to={route(1 + (narrow ? 11 : 18) / 600)} color={color} gap={narrow ? 11 : 18} width={width} />
+      <Arrow
+        from={route(0.94)}
+        to={route(1 + (narrow ? 11 : 18) / 600)}
+        color={color}
+        gap={narrow ? 11 : 18}
+        width={width}
+      />
     </>
   )
 }
 
-/** The round trip as a bar of its two parts. The friend knows only the whole, and takes the last half for the way back. */
-export function RoundTrip({ box, narrow, name, readings, at, dial }: ExchangeProps) {
-  const [start = 0, turn = at, , end] = readings.trueAt
+/**
+ * The friend's wait as a bar. Once the answer is back, it shows the two true delays, and the half that the friend takes
+ * for the way back.
+ */
+export function RoundTrip({ box, narrow, name, readings, flight, at, dial }: ExchangeProps) {
+  const [start = 0, turn = flight?.arrivesAt ?? at, , end] = readings.trueAt
   const [width, height] = narrow ? [box.width - 8, 22] : [Math.min(box.width - 24, 540), 40]
-  // Until the answer is back, leave it as much room as the question took.
-  const whole = Math.max(1, (end ?? Math.max(at, 2 * turn - start)) - start)
-  const x = (time: Micros) => (Math.max(0, time - start) / whole) * width
-  const parts = [
-    { from: start, to: turn, color: FRIEND, word: 'there' },
-    { from: turn, to: end ?? at, color: SERVER, word: 'back' },
-  ]
   const { there, back, error } = tripsOf(readings)
-  if (readings.trueAt.length < 2) return null
-  return (
-    <g transform={`translate(${box.x + (box.width - width) / 2} ${box.y + (narrow ? 104 : 256)})`}>
-      {end !== undefined && (
-        <text className="clocks-label clocks-strong mid" x={width / 2} y={narrow ? -6 : -14}>
-          {name} times the round trip: {spanText(there + back, dial)}
+  // Until the answer is sent, leave it as much room as the question takes.
+  const expected = readings.trueAt.length > 2 && flight ? flight.arrivesAt : Math.max(at, 2 * turn - start)
+  const x = (time: Micros) => (Math.max(0, time - start) / Math.max(1, (end ?? expected) - start)) * width
+  const part = (from: number, to: number, color: string, text: string) => (
+    <>
+      <rect x={from + 1} width={Math.max(0, to - from - 2)} height={height} rx={10} fill={color} />
+      {to - from > text.length * (narrow ? 7.5 : 10.5) && (
+        <text
+          className="clocks-label clocks-strong mid"
+          x={(from + to) / 2}
+          y={height / 2}
+          dy="0.36em"
+          style={{ fill: 'var(--on-strong)' }}
+        >
+          {text}
         </text>
       )}
+    </>
+  )
+  const word = (time: Micros, way: string) =>
+    `${spanText(time, dial)}${dial.isSlow || time > (there + back) / 4 ? ` ${way}` : ''}`
+  return (
+    <g transform={`translate(${box.x + (box.width - width) / 2} ${box.y + (narrow ? 104 : 250)})`}>
+      <text className="clocks-label clocks-strong mid" x={width / 2} y={narrow ? -6 : -14}>
+        {end === undefined
+          ? `${name} has waited ${spanText(at - start, dial)}`
+          : `Round trip: ${spanText(there + back, dial)}`}
+      </text>
       <rect width={width} height={height} rx={10} fill="var(--grey-soft)" />
-      {parts.map(({ from, to, color, word }) => {
-        const length = x(to) - x(from)
-        return (
-          <g key={word}>
-            <rect x={x(from) + 1} width={Math.max(0, length - 2)} height={height} rx={10} fill={color} />
-            {length > (narrow ? 62 : 86) && (
-              <text className="clocks-label clocks-strong mid" x={x(from) + length / 2} y={height / 2} dy="0.36em" style={{ fill: 'var(--on-strong)' }}>
-                {spanText(to - from, dial)} {length > (narrow ? 90 : 130) || dial.isSlow ? word : ''}
-              </text>
+      {end === undefined ? (
+        part(0, Math.min(width, x(at)), 'var(--line-strong)', '')
+      ) : (
+        <>
+          {part(0, x(turn), FRIEND, word(there, 'there'))}
+          {part(x(turn), width, SERVER, word(back, 'back'))}
+          <g transform={`translate(${width / 2} ${height + 6})`}>
+            {isOff(error, dial) && (
+              <rect
+                x={Math.min(0, x(turn) - width / 2)}
+                width={Math.abs(x(turn) - width / 2)}
+                height={narrow ? 5 : 10}
+                fill="#f5b921"
+              />
             )}
+            <path
+              className="clocks-line"
+              d={`M0 0v${narrow ? 5 : 10}H${width / 2}V0`}
+              stroke="var(--ink)"
+              strokeWidth={2}
+            />
+            <text
+              className="clocks-label clocks-strong end"
+              x={isOff(error, dial) ? width / 2 : width / 4 + 36}
+              y={narrow ? 20 : 34}
+            >
+              half: {spanText((there + back) / 2, dial)}
+              {isOff(error, dial) && (
+                <tspan fill="var(--warn)">{`, ${spanText(error, dial)} too ${error > 0 ? 'much' : 'little'}`}</tspan>
+              )}
+            </text>
           </g>
-        )
-      })}
-      {end !== undefined && (
-        <g transform={`translate(${width / 2} ${height + 6})`}>
-          {isOff(error, dial) && (
-            <rect x={Math.min(0, x(turn) - width / 2)} y={-2} width={Math.abs(x(turn) - width / 2)} height={narrow ? 7 : 12} fill="#f5b921" />
-          )}
-          <path className="clocks-line" d={`M0 0v${narrow ? 5 : 10}H${width / 2}V0`} stroke="var(--ink)" strokeWidth={2} />
-          <text className="clocks-label clocks-strong mid" x={width / 4} y={narrow ? 20 : 34}>
-            half: {spanText((there + back) / 2, dial)}
-          </text>
-        </g>
+        </>
       )}
     </g>
   )

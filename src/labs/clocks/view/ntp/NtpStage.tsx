@@ -23,7 +23,12 @@ import { readingsText, Sum } from './Sum.tsx'
 import { FRIEND, SERVER } from './trips.ts'
 
 type Owner = FriendView | TimeServerView
-type Props = LabProps<ClocksView> & { street: Street; friend: FriendView; server: TimeServerView | undefined; size: number }
+type Props = LabProps<ClocksView> & {
+  street: Street
+  friend: FriendView
+  server: TimeServerView | undefined
+  size: number
+}
 
 /** The height of the rows of small clocks for everybody who is not in a house. */
 const rowsOf = (others: number, narrow: boolean) => Math.ceil(others / (narrow ? 4 : 7)) * (narrow ? 44 : 64)
@@ -41,7 +46,14 @@ export function NtpStage(props: LabProps<ClocksView>) {
     [others],
   )
   return (
-    <Scene {...props} label="Clocks and time servers" className="clocks-stage" message={hidden} cuts="none" {...{ plan, least }}>
+    <Scene
+      {...props}
+      label="Clocks and time servers"
+      className="clocks-stage"
+      message={hidden}
+      cuts="none"
+      {...{ plan, least }}
+    >
       {(street) => <Picture {...props} {...{ street, friend, server }} />}
     </Scene>
   )
@@ -76,7 +88,11 @@ function Picture(given: Omit<Props, 'size'>) {
         const [hue, trouble] = [isFriend ? 1 : 3, troubleOf(owner, world)]
         const name = isFriend ? capitalize(id) : view.timeServers.length === 1 ? 'Time server' : id
         return (
-          <Server key={id} {...{ id, status }} label={isFriend ? describeFriend(owner, world) : `${id}, time server, ${aheadText(ahead)}`}>
+          <Server
+            key={id}
+            {...{ id, status }}
+            label={isFriend ? describeFriend(owner, world) : `${id}, time server, ${aheadText(ahead)}`}
+          >
             {owner === friend || owner === server ? (
               <>
                 <House {...{ name, trouble, hue, narrow }} isStation={!isFriend} />
@@ -106,9 +122,9 @@ function Asker(props: Props) {
   const { asking, done } = exchangeOf(props)
   const text =
     done !== undefined
-      ? `I waited ${spanText(done.sample.delay, view.dial)}. Half of that was the way back.`
+      ? `I waited ${spanText(done.sample.delay, view.dial)}.\nI guess each way took half.`
       : asking?.trueAt.length === 3
-        ? 'How old will the answer be?'
+        ? 'How old is this answer?'
         : 'Is my clock right?'
   return (
     <>
@@ -122,7 +138,14 @@ function Asker(props: Props) {
         mood={done === undefined ? 'calm' : isOff(friend.ahead, view.dial) ? 'calm' : 'happy'}
       />
       {!street.narrow && friend.status === 'up' && (
-        <Bubble to={{ x: -58, y: 150 }} side="right" text={text} size={size} maxWidth={size > 19 ? 214 : 200} shift={size > 19 ? 24 : 8} />
+        <Bubble
+          to={{ x: -58, y: 150 }}
+          side="right"
+          text={text}
+          size={size}
+          maxWidth={size > 19 ? 214 : 200}
+          shift={size > 19 ? 24 : 8}
+        />
       )}
     </>
   )
@@ -130,7 +153,12 @@ function Asker(props: Props) {
 
 const Racks = memo(function Racks({ narrow }: { narrow: boolean }) {
   return (
-    <g transform={`translate(0 ${partsOf(narrow).ground}) scale(${narrow ? 0.4 : 1})`} stroke={SERVER} strokeWidth={3} strokeLinecap="round">
+    <g
+      transform={`translate(0 ${partsOf(narrow).ground}) scale(${narrow ? 0.4 : 1})`}
+      stroke={SERVER}
+      strokeWidth={3}
+      strokeLinecap="round"
+    >
       {[-128, 8].flatMap((x) =>
         [1, 2, 3].map((row) => (
           <g key={`${x} ${row}`} transform={`translate(${x} ${-row * 52 + 2})`}>
@@ -176,7 +204,11 @@ function Middle(props: Props) {
   const name = capitalize(friend.id)
   const shared = { narrow, name, readings, dial: view.dial }
   const width = Math.min(box.width - (narrow ? 8 : 24), 540)
-  const card = { x: box.x + (box.width - width) / 2, width, ...(narrow ? { y: box.y + 162, height: 100 } : { y: box.y + 362, height: 174 }) }
+  const card = {
+    x: box.x + (box.width - width) / 2,
+    width,
+    ...(narrow ? { y: box.y + 162, height: 100 } : { y: box.y + 360, height: 168 }),
+  }
   const { estimate } = friend
   return (
     <>

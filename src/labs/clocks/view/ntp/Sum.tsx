@@ -37,7 +37,12 @@ export const Sum = memoByValue(function Sum({ box, narrow, name, readings, dial 
           <text x={pad} dy="0.34em" style={{ fontSize: narrow ? 15 : 23, fontWeight: i === 2 ? 650 : 450 }}>
             {words}
           </text>
-          <text className="clocks-figure end" x={box.width - pad} dy="0.36em" style={{ fontSize: narrow ? 17 : dial.isSlow ? 30 : 24, fill: color }}>
+          <text
+            className="clocks-figure end"
+            x={box.width - pad}
+            dy="0.36em"
+            style={{ fontSize: narrow ? 17 : dial.isSlow ? 30 : 24, fill: color }}
+          >
             {value}
           </text>
         </g>

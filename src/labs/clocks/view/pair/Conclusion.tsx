@@ -16,11 +16,26 @@ import { Count } from './Count.tsx'
 export function conclusionOf(low: EventView, high: EventView, { clock, first, relations }: Subject) {
   const order = relations.get(idOf(low === first ? high : low))
   const isCause = order === (low === first ? 'after' : 'before')
-  const [a, b] = [low, high].map((event) => (event.kind === 'decided' ? nounOf(event).slice(0, 10) : `the ${nounOf(event)}`))
+  const [a, b] = [low, high].map((event) =>
+    event.kind === 'decided' ? nounOf(event).slice(0, 10) : `the ${nounOf(event)}`,
+  )
   const name = capitalize(high.friend)
-  if (isCause) return { title: `${capitalize(b ?? '')} is newer`, why: `${name} knew of ${a}, and counted on.` }
-  if (clock === 'vector') return { title: 'Concurrent: neither is newer', why: 'Each knows of a step that the other missed.' }
-  if (order === 'neither') return { title: `${capitalize(b ?? '')} only looks newer`, why: `${name} never heard of ${a}.` }
+  const areDays = low.kind === 'decided' && high.kind === 'decided' && low.key === high.key && a !== b
+  if (isCause)
+    return {
+      title: `${capitalize(b ?? '')} ${areDays ? 'replaces' : 'follows'} ${a}`,
+      why: `${name} knew of ${a}, so the number is higher.`,
+    }
+  if (clock === 'vector')
+    return {
+      title: areDays ? 'Neither replaces the other' : 'Concurrent',
+      why: 'Each knows of a step that the other missed.',
+    }
+  if (order === 'neither')
+    return {
+      title: `Does ${b} ${areDays ? 'replace' : 'follow'} ${a}?`,
+      why: `It looks so, but ${name} never heard of ${a}.`,
+    }
   return { title: 'The wrong order', why: `${capitalize(a ?? '')} followed from ${b}.` }
 }
 
@@ -34,7 +49,7 @@ export const Conclusion = memo(function Conclusion(props: { sheet: Sheet; subjec
   const { title, why } = conclusionOf(low, high, subject)
   const readings = [low, high].map((event) => `${nounOf(event)} ${readingOf(clock, event, friends)}`).join(', ')
   const [x, y] = narrow ? [card.width / 2, 36] : [250, card.height / 2]
-  const lines = linesOf(why, size, narrow ? card.width : card.width - 540)
+  const lines = linesOf(why, size, narrow ? card.width : card.width - 550)
   return (
     <g role="img" aria-label={`${readings}. ${title}. ${why}`} transform={`translate(${card.x} ${card.y})`}>
       <Card x={0} y={0} width={card.width} height={card.height} rx={20} />
@@ -42,7 +57,10 @@ export const Conclusion = memo(function Conclusion(props: { sheet: Sheet; subjec
         {clock === 'vector' ? <Table {...{ low, high, sheet }} /> : <Inequality {...{ low, high, sheet, clock }} />}
       </g>
       {!narrow && <path d={`M500 18V${card.height - 18}`} stroke="var(--line)" strokeWidth={2} />}
-      <g transform={narrow ? `translate(${x} 87)` : `translate(530 ${y - 4 - (lines.length - 1) * 11})`} textAnchor={narrow ? 'middle' : 'start'}>
+      <g
+        transform={narrow ? `translate(${x} 87)` : `translate(530 ${y - 4 - (lines.length - 1) * 11})`}
+        textAnchor={narrow ? 'middle' : 'start'}
+      >
         <text className="name" style={{ fontSize: narrow ? 16 : 26 }}>
           {title}
         </text>
@@ -84,11 +102,16 @@ function Inequality({ low, high, sheet: { friends, narrow }, clock }: SidesProps
 
 /** One row for each friend's count. The higher number of a row is filled. */
 function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
-  const [left, right, row] = narrow ? [10, 116, 19] : [10, 170, 31]
+  const [left, right, row] = narrow ? [10, 116, 19] : [10, 170, 34]
   return (
     <>
       {[low, high].map((event, i) => (
-        <text key={idOf(event)} className="clocks-label clocks-strong mid" x={i === 0 ? left : right} y={narrow ? -16 : -25}>
+        <text
+          key={idOf(event)}
+          className="clocks-label clocks-strong mid"
+          x={i === 0 ? left : right}
+          y={narrow ? -16 : -29}
+        >
           {nounOf(event).slice(0, 10)}
         </text>
       ))}
@@ -107,8 +130,14 @@ function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
               const isAhead = count > (i === 0 ? b : a)
               return (
                 <g key={i === 0 ? 'low' : 'high'} transform={`translate(${i === 0 ? left : right} 0)`}>
-                  {isAhead && <rect x={-row} y={1 - row / 2} width={2 * row} height={row - 2} rx={row / 2} fill={color} />}
-                  <text className="clocks-figure mid" dy="0.36em" style={{ fontSize: narrow ? 15 : 23, fill: isAhead ? 'var(--on-strong)' : color }}>
+                  {isAhead && (
+                    <rect x={-row * 0.8} y={2 - row / 2} width={1.6 * row} height={row - 4} rx={row / 2} fill={color} />
+                  )}
+                  <text
+                    className="clocks-figure mid"
+                    dy="0.36em"
+                    style={{ fontSize: narrow ? 15 : 23, fill: isAhead ? 'var(--on-strong)' : color }}
+                  >
                     {count}
                   </text>
                 </g>

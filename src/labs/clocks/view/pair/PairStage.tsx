@@ -15,7 +15,7 @@ import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { describeFriend, hairOf, hidden, hueOf, troubleOf } from '../words.ts'
 import { Conclusion } from './Conclusion.tsx'
 import { leastPair, pairSheetOf } from './pair-sheet.ts'
-import { Bands, Delivered, Gap, Post, Steps } from './Steps.tsx'
+import { Bands, Delivered, Gap, Post, Steps, Threads } from './Steps.tsx'
 
 /** The space-time diagram of two friends, drawn large: their steps, their letters, and one comparison. */
 export function PairStage(props: LabProps<ClocksView>) {
@@ -49,6 +49,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
       <g clipPath={`url(#${clip})`} aria-hidden="true">
         {subject.second === undefined && <Cones placed={placed} subject={subject} isBare />}
         <Bands sheet={sheet} />
+        <Threads placed={placed} />
         <Gap {...parts} />
         <Delivered {...parts} />
       </g>
@@ -86,7 +87,11 @@ function Friends({ view, world, sheet: { narrow } }: LabProps<ClocksView> & { sh
           facing={narrow ? 'front' : 'right'}
           mood={isTorn || trouble !== null ? 'worried' : 'happy'}
         />
-        <text className="name mid" y={narrow ? 35 : 78} style={{ fontSize: narrow ? 16 : 26, fill: hueColor(hueOf(id)) }}>
+        <text
+          className="name mid"
+          y={narrow ? 35 : 78}
+          style={{ fontSize: narrow ? 16 : 26, fill: hueColor(hueOf(id)) }}
+        >
           {capitalize(id)}
         </text>
         {trouble !== null && (

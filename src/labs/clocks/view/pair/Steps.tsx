@@ -48,11 +48,37 @@ export const Bands = memo(function Bands({ sheet }: { sheet: Sheet }) {
   })
 })
 
+/** A thread through each friend's steps. */
+export function Threads({ placed: { sheet, events, along } }: { placed: Placed }) {
+  return sheet.friends.map((id, lane) => {
+    const last = events.findLast(({ friend }) => friend === id)
+    const d = segment(sheet.at(20, lane), sheet.at(Math.max(20, last === undefined ? 0 : along(last)), lane))
+    return (
+      <path
+        key={id}
+        className="clocks-line"
+        d={d}
+        stroke={hueColor(hueOf(id))}
+        strokeWidth={sheet.narrow ? 3 : 5}
+        opacity={0.4}
+      />
+    )
+  })
+}
+
 /** A letter with the plan and the timestamp that it carries. */
-export function Post(props: { sent: EventView; at: Point; sheet: Sheet; subject: Subject; size: number; isBrief?: boolean }) {
+export function Post(props: {
+  sent: EventView
+  at: Point
+  sheet: Sheet
+  subject: Subject
+  size: number
+  isBrief?: boolean
+}) {
   const { sent, at, sheet, subject, size, isBrief = sheet.narrow } = props
   const count = { event: sent, clock: subject.clock, friends: sheet.friends, r: size * 0.92 }
-  const plans = sent.values.length > 1 ? sent.values.map(shortPlan).join(' ') : (sent.values[0]?.slice(0, 10) ?? 'no plan')
+  const plans =
+    sent.values.length > 1 ? sent.values.map(shortPlan).join(' ') : (sent.values[0]?.slice(0, 10) ?? 'no plan')
   return (
     <Letter
       {...at}
@@ -75,7 +101,13 @@ export const Delivered = memo(function Delivered({ placed, subject, size }: Prop
     const end = add(to, unit(to, from), sheet.radius - (sheet.narrow ? 8 : 11))
     return (
       <g key={idOf(event)}>
-        <Arrow from={from} to={end} color={hueColor(hueOf(sent.friend))} gap={sheet.narrow ? 11 : 20} width={sheet.narrow ? 2.5 : 4} />
+        <Arrow
+          from={add(from, unit(from, to), sheet.radius / 2)}
+          to={end}
+          color={hueColor(hueOf(sent.friend))}
+          gap={sheet.narrow ? 11 : 20}
+          width={sheet.narrow ? 2.5 : 4}
+        />
         {event === heard.at(-1) && <Post {...{ sent, sheet, subject, size }} at={between(from, to, 0.48)} />}
       </g>
     )
@@ -95,7 +127,12 @@ export function Gap({ placed, subject: { first, second, relations }, size }: Pro
       <path className="clocks-line" d={segment(a, b)} stroke="var(--dim)" strokeWidth={3} strokeDasharray="1 9" />
       <g transform={`translate(${x} ${y})`}>
         <circle r={r} fill="var(--bg)" stroke="var(--dim)" strokeWidth={2.5} />
-        <path className="clocks-line" d={`M${-r * 0.7} ${-r * 0.7}L${r * 0.7} ${r * 0.7}`} stroke="var(--dim)" strokeWidth={2.5} />
+        <path
+          className="clocks-line"
+          d={`M${-r * 0.7} ${-r * 0.7}L${r * 0.7} ${r * 0.7}`}
+          stroke="var(--dim)"
+          strokeWidth={2.5}
+        />
         {!sheet.narrow &&
           ['no letter', 'between them'].map((line, i) => (
             <text key={line} className="clocks-label clocks-strong" x={r + 18} y={size * (i * 1.25 - 0.25)}>
@@ -117,10 +154,17 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
       <Presence>
         {shown.map((event) => {
           const id = idOf(event)
-          const isCompared = subject.second !== undefined && (event === subject.first || event === subject.second)
+          const isCompared =
+            (subject.second !== undefined || subject.isShaded) && (event === subject.first || event === subject.second)
           const count = { event, clock: subject.clock, friends, r }
           const half = countWidth(count) / 2
-          const ring = (by: number) => ({ x: -half - by, y: -r - by, width: 2 * (half + by), height: 2 * (r + by), rx: r + by })
+          const ring = (by: number) => ({
+            x: -half - by,
+            y: -r - by,
+            width: 2 * (half + by),
+            height: 2 * (r + by),
+            rx: r + by,
+          })
           return (
             <Appear key={id} {...pointOf(placed, event)}>
               <Mark
@@ -132,10 +176,23 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
                 onPress={() => selectEvent(id)}
               >
                 <rect className="clocks-hit" {...ring(r * 0.4)} />
-                {isCompared && <rect className="clocks-picked" {...ring(r * 0.22)} />}
+                {isCompared && (
+                  <rect
+                    {...ring(r * 0.24)}
+                    fill="var(--panel)"
+                    stroke={hueColor(hueOf(event.friend))}
+                    strokeWidth={2}
+                  />
+                )}
                 <Count {...count} />
               </Mark>
-              <Deed event={event} sheet={sheet} size={size} half={half} isFaint={!isCompared && subject.second !== undefined} />
+              <Deed
+                event={event}
+                sheet={sheet}
+                size={size}
+                half={half}
+                isFaint={!isCompared && subject.second !== undefined}
+              />
             </Appear>
           )
         })}
@@ -154,9 +211,20 @@ function Deed(props: { event: EventView; sheet: Sheet; size: number; half: numbe
     const side = narrow ? (way < 0 ? 'left' : 'right') : way < 0 ? 'above' : 'below'
     const plan = event.values.join()
     const title = `${narrow ? shortPlan(plan) : plan.slice(0, 10)}?`
-    return <Bubble {...{ to, title }} side={side} size={narrow ? size : 22} hue={isFaint ? null : hueOf(event.friend)} />
+    return (
+      <Bubble {...{ to, title }} side={side} size={narrow ? size : 22} hue={isFaint ? null : hueOf(event.friend)} />
+    )
   }
-  const text = event.kind === 'told' ? 'sends' : event.holds.length > 1 ? `keeps ${event.holds.length} plans` : 'receives'
+  const text =
+    event.kind === 'told'
+      ? narrow
+        ? 'sends'
+        : 'sends it'
+      : event.holds.length > 1
+        ? `keeps ${event.holds.length} plans`
+        : narrow
+          ? 'reads'
+          : 'reads it'
   return (
     <text
       className="clocks-label"
