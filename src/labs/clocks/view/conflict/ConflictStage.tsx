@@ -74,7 +74,7 @@ function Home({
   friend,
   hasLost,
 }: Props & { friend: FriendView; hasLost: boolean }) {
-  const { id, status, ahead, notes, events } = friend
+  const { id, status, ahead, notes } = friend
   const [plan] = versionsOf(notes, keyOf(view))
   const { ground, half } = partsOf(narrow)
   const way = id === view.friends[0]?.id ? -1 : 1
