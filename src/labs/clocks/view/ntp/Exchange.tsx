@@ -1,6 +1,6 @@
 import type { Micros } from '../../../../base/units.ts'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
-import type { Box } from '../../../../ui/stage/geometry.ts'
+import type { Box, Point } from '../../../../ui/stage/geometry.ts'
 import { bent, pathOf, type Route } from '../../../../ui/stage/scene/plan.ts'
 import type { Dial, Readings } from '../../view-model/view-types.ts'
 import { Arrow } from '../diagram/Lanes.tsx'
@@ -78,7 +78,7 @@ function Path({ route, color, done, narrow }: { route: Route; color: string; don
 export function RoundTrip({ box, narrow, name, readings, flight, at, dial }: ExchangeProps) {
   const [start = 0, turn = flight?.arrivesAt ?? at, , end] = readings.trueAt
   const [width, height] = narrow ? [box.width - 8, 22] : [Math.min(box.width - 24, 540), 40]
-  const { there, back, error } = tripsOf(readings)
+  const { there, back } = tripsOf(readings)
   // Until the answer is sent, leave it as much room as the question takes.
   const expected = readings.trueAt.length > 2 && flight ? flight.arrivesAt : Math.max(at, 2 * turn - start)
   const x = (time: Micros) => (Math.max(0, time - start) / Math.max(1, (end ?? expected) - start)) * width
@@ -114,34 +114,32 @@ export function RoundTrip({ box, narrow, name, readings, flight, at, dial }: Exc
         <>
           {part(0, x(turn), FRIEND, word(there, 'there'))}
           {part(x(turn), width, SERVER, word(back, 'back'))}
-          <g transform={`translate(${width / 2} ${height + 6})`}>
-            {isOff(error, dial) && (
-              <rect
-                x={Math.min(0, x(turn) - width / 2)}
-                width={Math.abs(x(turn) - width / 2)}
-                height={narrow ? 5 : 10}
-                fill="#f5b921"
-              />
-            )}
-            <path
-              className="clocks-line"
-              d={`M0 0v${narrow ? 5 : 10}H${width / 2}V0`}
-              stroke="var(--ink)"
-              strokeWidth={2}
-            />
-            <text
-              className="clocks-label clocks-strong end"
-              x={isOff(error, dial) ? width / 2 : width / 4 + 36}
-              y={narrow ? 20 : 34}
-            >
-              half: {spanText((there + back) / 2, dial)}
-              {isOff(error, dial) && (
-                <tspan fill="var(--warn)">{`, ${spanText(error, dial)} too ${error > 0 ? 'much' : 'little'}`}</tspan>
-              )}
-            </text>
-          </g>
+          <Half x={width / 2} y={height + 6} turn={x(turn) - width / 2} {...{ readings, narrow, dial }} />
         </>
       )}
+    </g>
+  )
+}
+
+/** A bracket under the second half of the bar. `turn` is how far from the middle the server really answered. */
+function Half(props: Point & { turn: number } & Pick<ExchangeProps, 'readings' | 'narrow' | 'dial'>) {
+  const { x, y, turn, readings, narrow, dial } = props
+  const { there, back, error } = tripsOf(readings)
+  const [isWrong, depth] = [isOff(error, dial), narrow ? 5 : 10]
+  return (
+    <g transform={`translate(${x} ${y})`}>
+      {isWrong && <rect className="clocks-excess" x={Math.min(0, turn)} width={Math.abs(turn)} height={depth} />}
+      <path className="clocks-line" d={`M0 0v${depth}H${x}V0`} stroke="var(--ink)" strokeWidth={2} />
+      <text
+        className={`clocks-label clocks-strong ${isWrong && !dial.isSlow ? 'end' : 'mid'}`}
+        x={isWrong && !dial.isSlow ? x : x / 2}
+        y={narrow ? 20 : 34}
+      >
+        half: {spanText((there + back) / 2, dial)}
+        {isWrong && (
+          <tspan fill="var(--warn)">{` (${spanText(error, dial)} too ${error > 0 ? 'much' : 'little'})`}</tspan>
+        )}
+      </text>
     </g>
   )
 }
