@@ -25,6 +25,7 @@ script:
     say: This rule is called last write wins. It works here because the two clocks agree.
     pause: true
     next: Make Ben’s clock fast
+    why: "Alice and Ben each keep their own copy of the plan, like two servers of a database. When two plans meet, each friend keeps the one with the higher timestamp. Both apply the same rule, so both end up with the same day. Cassandra settles conflicts in this way."
   - { at: 9200ms, title: Ben’s clock jumps 20 seconds ahead. He proposes Friday., do: { clock: ben +20s } }
   - { at: 10s, do: { decide: Friday, by: ben } }
   - { at: 10500ms, do: { tell: alice, by: ben } }
@@ -33,12 +34,14 @@ script:
     say: Friday really is the newest plan, so nothing looks wrong yet.
     pause: true
     next: Alice proposes Sunday
+    why: "Ben proposed Friday at 12:00:12, but his clock showed 12:00:32. Nobody can tell from the stamp that it is wrong. Until Alice’s clock reaches 12:00:32, every plan that she makes will look older than Friday. Such a difference between clocks is called clock skew."
   - { at: 15200ms, title: "Alice has seen Friday, and proposes Sunday instead.", do: { decide: Sunday, by: alice, as: last } }
   - at: 19500ms
     title: Alice’s Sunday is newer, but its stamp is lower. It is silently lost.
     say: "Try this: switch to Lamport, which stamps plans with a counter. Alice then tries Sunday again."
     pause: true
     button: Lamport
+    why: "Alice proposed Sunday five seconds after Ben proposed Friday. But her correct clock stamped it 12:00:17, and Friday carries 12:00:32. The rule compares only the stamps, so even her own calendar keeps Friday. She gets no error message."
 answers:
   - after: { configure: { stamp: lamport } }
     also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
@@ -46,6 +49,7 @@ answers:
     delay: 500ms
     title: Now Sunday wins. Alice had seen Ben’s 7, so her counter was already higher.
     say: With a Lamport clock, a plan beats every plan that its writer has seen, however wrong the wall clocks are.
+    why: "Both friends have counted their steps all along. Friday was step 7, and Ben’s letter about it was 8. Alice read it at 9, made the lost attempt at 10, and tried again at 11.\nLast write wins can still drop one of two plans whose writers had not heard of each other."
 expect:
   - { text: Alice’s decision is acknowledged, expect: last succeeded }
   - { text: Alice still holds Friday, expect: alice holds only Friday, after: 19s }

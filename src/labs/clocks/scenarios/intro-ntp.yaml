@@ -22,11 +22,13 @@ script:
     say: Alice cannot just copy it to fix her clock. She must work out how long it has travelled.
     pause: true
     next: Let Alice work it out
+    why: "The time server has a very exact clock, set by GPS. It read 12:00:02 when it answered, and has gone on ticking while the answer travelled. Alice cannot measure that trip alone: it starts on the server’s clock and ends on hers, and the two disagree."
   - at: 4400ms
     title: Alice waited 4 seconds, so she adds half of that. Her clock is now right.
     say: "That is the Network Time Protocol, NTP. Try this: send a slow request. Is half still a good guess?"
     pause: true
     button: Slow request
+    why: "Even a wrong clock can time a wait. Alice asked at 12:00:20 by her clock and had the answer at 12:00:24, so the round trip took 4 seconds. She assumes that both ways took equally long, and adds 2 seconds to the answer. The 20 seconds by which she then corrects her clock are called its offset."
 answers:
   - after: { latency: alice > ntp1 8s }
     also: { askTime: alice }
@@ -34,6 +36,7 @@ answers:
     delay: 100ms
     title: No. Alice adds 5 seconds, but the way back took only 2. She is 3 s fast.
     say: She cannot see which way was slow. So real NTP asks several times and trusts the quickest answer.
+    why: "Alice measures only the whole round trip. To her, 8 seconds there and 2 back look the same as 5 and 5. Her error is half the difference between the two ways, so it is never more than half the round trip. A quick answer leaves little room for error."
 expect:
   - { text: The round trip takes 4 s, expect: alice measured a round trip of 4000 ms }
   - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 4200ms }

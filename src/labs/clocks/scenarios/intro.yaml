@@ -24,12 +24,14 @@ script:
     say: So a plan made after reading another always has the higher number. This counter is a Lamport clock.
     pause: true
     next: Alice changes her mind
+    why: "Each friend keeps a counter and adds one for every step: making a plan, sending a letter or reading one. A letter carries the sender’s number, and the reader jumps past it. So if one step could have influenced another, it has the lower number. Textbooks say that it happened before the other."
   - { at: 170ms, title: Ben has not written back. Alice picks another day., do: { decide: Friday, by: alice } }
   - at: 240ms
     title: Alice counts on to 3. Ben’s 4 is higher, yet he has never seen her Friday.
     say: "One number hides the clash. Try this: switch to Vector, which counts each friend’s steps separately."
     pause: true
     button: Vector
+    why: "Alice has had no letter, so she goes from 2 to 3. Ben’s 4 is higher, just as it was against Monday, but this time he knew nothing of the other plan. The numbers look alike in both cases.\nA vector clock keeps one count for each friend. A plan replaces another only if none of its counts is lower."
   - { at: 260ms, do: { tell: alice, by: ben } }
   - { at: 330ms, title: "Ben’s letter arrives. Neither plan replaces the other, so Alice keeps both." }
 expect:
