@@ -22,7 +22,7 @@ import type { Challenge } from '../lab/scenario/challenge.ts'
 import type { ConfigFile } from '../lab/definition/config-file.ts'
 import type { AnyLab } from '../lab/definition/definition.ts'
 import type { Step } from '../lab/scenario/steps.ts'
-import type { LabView, OpenedProgram } from '../ui/lab-view.ts'
+import type { LabProps, LabView, OpenedProgram } from '../ui/lab-view.ts'
 
 export type Theme = 'paper' | 'night'
 /** A notice's severity, which determines how long it stays. */
@@ -178,7 +178,7 @@ export interface PageActions {
   /** Restarts the current lab with this setup. */
   startAfresh(setup: Setup<LabTypes>): void
   /** Restarts with the current settings and this change. */
-  beginWith(change: { config?: object; servers?: number; replay?: boolean; paused?: boolean; until?: string }): void
+  beginWith: NonNullable<LabProps<unknown>['begin']>
   /** Shows one of the runs of a survey on the stage, from its start. */
   openSeed(job: SurveyJob, seed: number): void
   select(id: ProcessId | null): void

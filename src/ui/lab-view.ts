@@ -109,8 +109,8 @@ export interface LabProps<V> {
   onOpenMenu(id: ProcessId, anchor: { x: number; y: number }): void
   /** Applies a command at the current instant. `also` is applied right after it, in the same undo step. */
   dispatch(command: Command<LabTypes>, also?: readonly Command<LabTypes>[]): void
-  /** Starts a new run with these settings and this many servers. Omitted values are unchanged. `replay` repeats the commands so far, and `paused` waits there. Playback pauses when the condition `until` holds. */
-  begin?(change: { config?: object; servers?: number; replay?: boolean; paused?: boolean; until?: string }): void
+  /** Starts a new run with these settings and this many servers. Omitted values are unchanged. `replay` repeats the commands so far, and `paused` waits there, or `rewind` plays them from the start. Playback pauses when the condition `until` holds. */
+  begin?(change: { config?: object; servers?: number; replay?: boolean; paused?: boolean; rewind?: boolean; until?: string }): void
   /** Starts a study in a separate engine. Returns a function that cancels it and silences the listener. */
   study(name: string, request: unknown, listener: StudyListener): () => void
   /** Sets the visible part of long content, starting with the next frame. */

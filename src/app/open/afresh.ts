@@ -33,7 +33,8 @@ export function startAfresh(
 }
 
 /** Starts a fresh run with the current settings and these overrides. */
-export const beginWith: PageActions['beginWith'] = ({ config, servers, replay = false, paused = false, until }) => {
+export const beginWith: PageActions['beginWith'] = (change) => {
+  const { config, servers, replay = false, paused = false, rewind = false, until } = change
   const { lab, run, frame } = get()
   if (lab === null || run === null || frame === null) return
   const now = setupNow(lab.engine, run.setup, frame.world)
@@ -43,7 +44,7 @@ export const beginWith: PageActions['beginWith'] = ({ config, servers, replay = 
   const done = run.commands
     .filter(({ at }) => replay && at <= frame.moment.at)
     .map(({ at, command }) => ({ at, command }))
-  startAfresh(setup, done, done.length === 0 ? 0 : frame.moment.at, until)
+  startAfresh(setup, done, done.length === 0 || rewind ? 0 : frame.moment.at, until)
   if (paused) set({ playing: false })
 }
 

@@ -3,6 +3,7 @@ lab: transactions
 title: A latte that cannot be made
 topic: sagas
 about: The payment and the beans are committed before the machines fail. The saga undoes both, last one first.
+question: How do you cancel an order when its first steps are already final?
 seed: 1
 speed: 0.13
 setup:
@@ -19,19 +20,21 @@ script:
   - when: the stock has 10 beans
     delay: 66ms
     pause: true
+    button: Crash the desk
     title: The latte failed, so the saga undoes its steps, last one first.
-    say: The beans are back and the refund is on its way. Crash the desk. Is Ada still refunded?
+    say: "The beans are back and the refund is on its way. Try this: crash the desk. Is Ada still refunded?"
 answers:
   - after: { crash: desk }
     when: c1 has 40 coins
     delay: 60ms
+    button: Restart the desk
     title: Yes, the till refunds Ada. But the desk crashed before it heard that.
     say: "Try this: restart the desk. It will send the refund again. Is Ada paid twice?"
   - after: [{ crash: desk }, { restart: desk }]
     when: latte was refused
     delay: 10ms
     title: No. The till recognises the repeated refund, and Ada keeps her 40 coins.
-    say: "Every step of a saga must be idempotent: safe to repeat. Try this: repair the machines and order."
+    say: "Every step of a saga must be idempotent: safe to repeat."
 expect:
   - latte was refused and c1 has 40 coins and the stock has 10 beans
   - always no violation

@@ -3,6 +3,7 @@ lab: transactions
 title: One latte, four databases
 topic: two-phase commit
 about: Each service does its part under a lock and votes. The coordinator commits only if all four say yes.
+question: How can four databases all commit one order, or all drop it?
 seed: 1
 speed: 0.12
 setup:
@@ -21,14 +22,16 @@ script:
   - when: everything is locked
     delay: 18ms
     pause: true
+    button: Crash after votes
     title: All four vote yes. Now only the coordinator may decide.
-    say: Click “Crash after votes”. Can they finish alone? Or press Play to see the commit.
+    say: "Try this: crash the desk before it announces its decision. Can the four finish alone?"
 answers:
   - after: { crashAfterVotes: desk }
     when: desk is down
     delay: 300ms
-    title: No. All four voted yes, so none may commit or abort alone. They are blocked.
-    say: "They keep their locks. Try this: restart the desk. Does Ada get her latte?"
+    button: Restart the desk
+    title: No. The desk may have decided either way, so all four are blocked.
+    say: "A guess could be wrong, so they keep their locks. Try this: restart the desk. Does Ada get her latte?"
   - after: [{ crashAfterVotes: desk }, { restart: desk }]
     when: till has aborted and stock has aborted and bar has aborted and shelf has aborted
     delay: 10ms

@@ -2,10 +2,12 @@ format: 1
 lab: transactions
 title: Two doctors go home
 topic: isolation
-about: One doctor must stay on call. Two sessions check that, and each takes one doctor off. You choose the order of their statements.
+about: One doctor must stay on call. Two sessions check that, and each takes one doctor off. Each sees only its own snapshot.
+question: Two doctors sign off at the same time. Is anybody left on call?
 seed: 1
-speed: 0.05
+speed: 0.045
 setup:
+  network: { latency: 20ms }
   config:
     level: repeatable read
     schema: CREATE TABLE doctors (name text PRIMARY KEY, on_call boolean); INSERT INTO doctors VALUES ('Alice', true), ('Bob', true)
@@ -17,10 +19,33 @@ setup:
       | T2: UPDATE doctors SET on_call = false WHERE name = 'Bob'
       | T1: sql COMMIT | T2: sql COMMIT
 script:
-  - at: 1ms
+  - at: 6ms
+    title: One doctor must stay on call. Alice and Bob both want to go home.
+    say: So each first asks the hospital’s database how many are on call.
+    do: { T1: sql BEGIN }
+  - { at: 12ms, do: { T2: sql BEGIN } }
+  - { at: 50ms, do: { T1: SELECT count(*) FROM doctors WHERE on_call = true } }
+  - { at: 60ms, do: { T2: SELECT count(*) FROM doctors WHERE on_call = true } }
+  - at: 105ms
     pause: true
-    title: One doctor must stay on call. Alice (T1) and Bob (T2) both want to go home.
-    say: Each checks first that two are on call. Click “Run next” until both commit. Does anybody stay?
+    next: Both sign off
+    title: One doctor must stay on call. Alice and Bob both check, and both count two.
+    say: "Each works in a transaction, which sees a snapshot: the data as it was when it first looked."
+  - { at: 110ms, do: { T1: "UPDATE doctors SET on_call = false WHERE name = 'Alice'" } }
+  - { at: 140ms, do: { T2: "UPDATE doctors SET on_call = false WHERE name = 'Bob'" } }
+  - at: 185ms
+    pause: true
+    next: Both commit
+    title: Both sign off, but each still sees the other on call.
+    say: A change is private until its transaction commits. They changed different rows, so nothing clashes.
+  - { at: 190ms, do: { T1: sql COMMIT } }
+  - { at: 230ms, do: { T2: sql COMMIT } }
+  - at: 276ms
+    pause: true
+    button: Replay as serializable
+    title: Both checked, both left, and nobody is on call. This is write skew.
+    say: "Snapshots do not prevent it. Try this: replay at serializable, the strictest isolation level. Who goes home?"
 expect:
+  - the plan has run and the history shows "write skew"
   - always no violation
-until: 10ms
+until: 300ms

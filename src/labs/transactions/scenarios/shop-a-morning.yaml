@@ -4,6 +4,7 @@ title: A morning in the coffee shop
 topic: sagas
 about: Each order is a saga over till, stock, bar and shelf. Orders overlap. When the milk frothers break, lattes are refunded.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, guests: 4 }
 script:

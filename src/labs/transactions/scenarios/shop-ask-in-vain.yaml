@@ -4,6 +4,7 @@ title: Asking the others does not help
 topic: two-phase commit
 about: All four participants voted yes and none has the decision. They ask each other and stay blocked.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: twoPhase, guests: 0, askOthers: true }
 script:

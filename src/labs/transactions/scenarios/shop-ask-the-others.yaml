@@ -4,6 +4,7 @@ title: Ask the others
 topic: two-phase commit
 about: Only the shelf receives “commit” before the desk crashes. The others learn the decision from it.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: twoPhase, guests: 0, askOthers: true }
 script:

@@ -4,6 +4,7 @@ title: The barista faints
 topic: idempotency keys
 about: Another barista makes the drink. Then the first one wakes up and finishes it, too. One of the two is recognised by its key and poured away.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, guests: 0 }
 script:

@@ -4,6 +4,7 @@ title: Card declined
 topic: sagas
 about: The cup is queued before the customer pays. When the card is declined, the drink is half made, and is poured away.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, payFirst: false, guests: 0, beans: 10 }
 script:

@@ -4,6 +4,7 @@ title: The customer leaves
 topic: sagas
 about: Nobody fetches the drink. Nothing can be undone any more, so it is written off, and the drawer keeps the money.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, guests: 0 }
 script:

@@ -4,6 +4,7 @@ title: 'Mistake: abort after voting yes'
 topic: two-phase commit
 about: The till has voted yes, hears nothing, and aborts by itself. The others have committed.
 seed: 1
+speed: 0.2
 setup:
   mistakes: [giveUpWaiting]
   config: { layout: shop, commit: twoPhase, guests: 0, voteTimeout: 300ms }

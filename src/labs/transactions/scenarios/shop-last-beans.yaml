@@ -4,6 +4,7 @@ title: The last beans
 topic: sagas
 about: Ada takes the last beans, and Ben is told that there are none. Then Ada’s order fails. There are beans, and nobody has coffee.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, guests: 0, beans: 1 }
 script:

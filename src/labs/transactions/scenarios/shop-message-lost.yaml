@@ -4,6 +4,7 @@ title: Commit, crash, no message
 topic: outbox
 about: The stock commits and crashes before it notifies the bar. Ada has paid and the beans are taken, but no coffee is made.
 seed: 1
+speed: 0.2
 setup:
   mistakes: [sendAfterCommit]
   config: { layout: shop, commit: saga, guests: 0, beans: 10, customerPatience: 2s }

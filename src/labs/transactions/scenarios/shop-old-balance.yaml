@@ -4,6 +4,7 @@ title: A refund that restores the old balance
 topic: sagas
 about: The frothers are broken, and Ada gets the money back. The drawer is set to what it held before, and Ben’s coins vanish.
 seed: 1
+speed: 0.2
 setup:
   mistakes: [restoreBalance]
   config: { layout: shop, commit: saga, guests: 0 }

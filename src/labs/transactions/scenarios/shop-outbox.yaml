@@ -4,6 +4,7 @@ title: The outbox remembers
 topic: outbox
 about: The stock crashes right after its commit. Its message to the bar was saved in the same transaction, so it is sent after the restart.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, guests: 0, beans: 10 }
 script:

@@ -4,6 +4,7 @@ title: A saga retries, then refunds
 topic: sagas
 about: Both milk frothers break. A latte is tried three times, then the customer gets the money back. Others are served meanwhile.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: saga, guests: 0, beans: 10 }
 script:

@@ -4,6 +4,7 @@ title: 'Mistake: a second coordinator'
 topic: two-phase commit
 about: The till assumes that the silent desk has crashed and decides for it. The desk was only cut off.
 seed: 1
+speed: 0.2
 setup:
   mistakes: [secondCoordinator]
   config: { layout: shop, commit: twoPhase, guests: 0, voteTimeout: 300ms }

@@ -4,6 +4,7 @@ title: Two-phase commit blocks
 topic: two-phase commit
 about: The desk crashes after all participants vote yes. They can neither commit nor abort until it returns.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: twoPhase, guests: 0 }
 script:

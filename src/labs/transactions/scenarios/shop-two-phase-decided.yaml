@@ -4,6 +4,7 @@ title: The desk had decided
 topic: two-phase commit
 about: The desk logs “commit” and crashes before any participant receives it. After the restart, all four commit.
 seed: 1
+speed: 0.2
 setup:
   config: { layout: shop, commit: twoPhase, guests: 0 }
 script:

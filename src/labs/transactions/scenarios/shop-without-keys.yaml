@@ -4,6 +4,7 @@ title: The barista faints, without keys
 topic: idempotency keys
 about: Nobody recognises that both drinks are for the same order, and the customer gets two.
 seed: 1
+speed: 0.2
 setup:
   mistakes: [noKeys]
   config: { layout: shop, commit: saga, guests: 0 }

@@ -20,6 +20,8 @@ export interface DatabaseView {
   method: Method
   /** Some statements name isolation levels, so that choosing another must override them. */
   planNamesLevels: boolean
+  /** In the example of the two doctors, the names of the first sessions. */
+  doctors: readonly string[] | null
   sessions: readonly SessionView[]
   /** The session with the next statement of the plan; null if no session can send one. */
   turn: ProcessId | null
@@ -65,6 +67,8 @@ export interface SessionView {
   busy: boolean
   /** The transactions that its statement waits for. */
   waitsFor: readonly TransactionId[]
+  /** How many statements the plan has for it. */
+  planned: number
   /** Its remaining statements of the plan. `n` counts within the session, and `turn` within the plan. */
   next: readonly { n: number; turn: number; statement: Statement; text: string }[]
 }

@@ -38,6 +38,8 @@ export const view: LabView<TransactionsView> = {
     database === null
       ? shop && (shopWords.getState().caption?.(shop) ?? null)
       : databaseCaption(database, config as TransactionsConfig),
+  spell: (text, { database }) =>
+    text.replaceAll(/\bT(\d)(?:\.\d+)?\b/g, (id, n: string) => database?.doctors?.[Number(n) - 1] ?? id),
   subscribe: shopWords.subscribe,
   panels: [
     { id: 'levels', title: 'Levels', isFor: isDatabase, Component: Levels },

@@ -15,8 +15,8 @@ export type ShopAction =
   | { readonly type: 'leave' }
   /** The desk crashes at the worst moment of two-phase commit: it has all votes and has not decided. */
   | { readonly type: 'crashAfterVotes' }
-  /** Breaks or repairs a barista's milk frother. */
-  | { readonly type: 'frother'; readonly works: boolean }
+  /** Breaks or repairs a barista's milk frother. With `both`, the other barista gets the same action. */
+  | { readonly type: 'frother'; readonly works: boolean; readonly both?: true }
   /** The till declines this customer's card from now on. */
   | { readonly type: 'block'; readonly customer: ProcessId }
 

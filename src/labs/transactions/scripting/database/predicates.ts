@@ -2,10 +2,11 @@ import { commonName, findCycle, graphOf } from '../../../../check/transactions/g
 import type { World } from '../../../../kernel/types.ts'
 import type { Predicate, Seen } from '../../../../lab/definition/definition.ts'
 import { committedValue } from '../../view-model/database/rows-view.ts'
-import { databaseState } from '../../view-model/database/states.ts'
+import { databaseState, sessionState } from '../../view-model/database/states.ts'
 import { sessionOf } from './names.ts'
 import { dependencies, emptyHistory } from '../../checks/database/history.ts'
 import type { DatabaseOutcome } from '../../protocol/database/state.ts'
+import { planOf } from '../../protocol/database/statements/plan.ts'
 import { waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Database } from '../../types.ts'
 import { outcomeText } from '../../narration/database/words.ts'
@@ -49,6 +50,15 @@ export const predicates: readonly Predicate<Database>[] = [
     pattern: 'CLIENT waits',
     says: 'A session’s statement waits for another transaction.',
     holds: (world, [session]) => waitsOf(world, session as string).length > 0,
+  },
+  {
+    pattern: 'the plan has run',
+    says: 'Each session has had the answers to all its planned statements.',
+    holds: (world) =>
+      world.ids('client').every((id) => {
+        const state = sessionState(world, id)
+        return state?.current === null && state.next >= planOf(world.config.plan, id).length
+      }),
   },
   {
     pattern: 'the history shows WORD',

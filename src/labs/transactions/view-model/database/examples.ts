@@ -6,6 +6,8 @@ export interface Example extends Pick<TransactionsConfig, 'plan' | 'level'> {
   story: string
   /** What has happened if the run shows the anomaly of this name. */
   outcome?: string
+  /** The sessions are drawn as these doctors. */
+  doctors?: readonly string[]
   schema: string
   method?: TransactionsConfig['method']
 }
@@ -25,6 +27,7 @@ export const EXAMPLES: readonly Example[] = [
     name: 'Write skew',
     story: 'One doctor must stay on call. Alice and Bob both want to go home.',
     outcome: 'each saw two doctors on call and took one off, so none is left',
+    doctors: ['Alice', 'Bob'],
     level: 'repeatable read',
     schema: DOCTORS,
     plan: `T1: sql BEGIN | T2: sql BEGIN | T1: ${COUNT} | T2: ${COUNT} | T1: ${leave('Alice')} | T2: ${leave('Bob')} | T1: sql COMMIT | T2: sql COMMIT`,

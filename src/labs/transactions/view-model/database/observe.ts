@@ -11,6 +11,7 @@ import { sqlOf } from '../../protocol/database/statements/read.ts'
 import { sessionOf } from '../../scripting/database/names.ts'
 import type { Database } from '../../types.ts'
 import type { DatabaseView, LineView, SessionView, TransactionsView } from '../view-types.ts'
+import { exampleOf } from './examples.ts'
 import { viewGraph } from './graph-view.ts'
 import { levelsOf } from './observe-levels.ts'
 import { viewRing } from './ring-view.ts'
@@ -36,6 +37,7 @@ function viewDatabase(world: World<Database>, window: Window): DatabaseView {
         return sql !== null && 'modes' in sql && sql.modes.level !== undefined
       },
     ),
+    doctors: exampleOf(config)?.doctors ?? null,
     sessions: ids.map((id) => viewSession(world, id, state?.store)),
     turn: turnOf(world),
     lines: ids
@@ -82,6 +84,7 @@ function viewSession(world: World<Database>, id: ProcessId, store: Store | undef
     over: state?.open?.over === true,
     busy: (state?.current ?? null) !== null,
     waitsFor: store === undefined || wait === undefined ? [] : waitsFor(store, wait.by),
+    planned: plan.length,
     next: plan
       .map(({ statement, turn }, n) => ({ n, turn, statement, text: shownText(statement) }))
       .slice(state?.next ?? 0),

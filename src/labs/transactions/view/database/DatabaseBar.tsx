@@ -3,7 +3,8 @@ import { MenuItem } from '../../../../ui/controls/Menu.tsx'
 import { onDemand } from '../../../../ui/later.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { TransactionsConfig } from '../../protocol/config.ts'
-import { LEVELS } from '../../protocol/database/statements/statement.ts'
+import type { DatabaseView } from '../../view-model/view-types.ts'
+import { type Level, LEVELS } from '../../protocol/database/statements/statement.ts'
 import { MenuTool } from '../MenuTool.tsx'
 import { exampleOf, EXAMPLES } from '../../view-model/database/examples.ts'
 import { type DatabaseProps, replayAt } from './props.ts'
@@ -55,6 +56,7 @@ export function DatabaseBar(props: DatabaseProps) {
           <MenuItem
             key={level}
             checked={level === database.level}
+            {...verdictAt(level, database)}
             disabled={fixed}
             onChoose={() => replayAt(level, props)}
           >
@@ -77,6 +79,13 @@ export function DatabaseBar(props: DatabaseProps) {
       {isEditing && <SqlDialog {...props} />}
     </>
   )
+}
+
+/** The result of the same statements at a level, once it is known. */
+function verdictAt(level: Level, { ring: { ladder } }: DatabaseView): { detail?: string } {
+  const step = ladder.find((one) => one.level === level)
+  const worst = ladder.findLast(({ anomaly }) => anomaly !== null)?.anomaly
+  return step === undefined ? {} : { detail: step.anomaly ? `allows this ${step.anomaly}` : `prevents this ${worst}` }
 }
 
 /** Runs the next planned statement; at the end of the plan, replays it at the level that prevents its anomaly. */

@@ -1,42 +1,73 @@
-import { memo } from 'react'
-import { Surface } from '../../../../ui/stage/Surface.tsx'
-import type { Size } from '../../../../ui/use-size.ts'
+import { memo, useCallback } from 'react'
+import { hueColor } from '../../../../ui/hue.ts'
+import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
+import type { Room } from '../../../../ui/stage/scene/plan.ts'
+import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
+import { fit, Label } from '../Label.tsx'
 import { Arrows } from './Arrows.tsx'
-import { Ladder } from './Ladder.tsx'
-import { Nodes } from './Nodes.tsx'
+import { Backdrop, floorsOf, Hospital } from './Hospital.tsx'
 import type { DatabaseProps, PartProps } from './props.ts'
-import { spaceFor } from './space.ts'
+import { hueOf, roomPlan } from './room-plan.ts'
+import { Session } from './Sessions.tsx'
 import { Statements } from './Statements.tsx'
 import { Table } from './Table.tsx'
 
-/** The statements of the sessions, the table between them, and around it the dependencies of their transactions. */
-export function DatabaseStage({ database, scale, dispatch, begin, selected, onSelect, onOpenMenu }: DatabaseProps) {
-  const props = { database, dispatch, selected, onSelect, onOpenMenu, ...(begin !== undefined && { begin }) }
+const least = (narrow: boolean) => (narrow ? { width: 370, height: 440 } : { width: 860, height: 350 })
+
+/** The sessions as people on both sides of the table, and below them their statements and dependencies. */
+export function DatabaseStage(props: DatabaseProps) {
+  const { database, dispatch } = props
+  const sessions = [...new Set(database.ring.nodes.map(({ session }) => session))].join()
+  const layOut = useCallback((room: Room) => roomPlan(room, sessions.split(',')), [sessions])
+  const state = JSON.stringify(database)
   return (
-    <Surface
+    <Scene
+      {...props}
       label="Sessions, the table between them, and the dependencies of their transactions"
-      scale={scale}
-      className="drawing tx-stage"
+      className="tx-stage"
+      plan={layOut}
+      least={least}
+      cuts="none"
+      message={lookOf}
+      under={(plan) => <Ground plan={plan} isTown={database.doctors !== null} />}
     >
-      {(room) => <Picture {...props} room={room} state={JSON.stringify(database)} />}
-    </Surface>
+      {(plan) => <Picture {...{ database, plan, dispatch, state }} />}
+    </Scene>
   )
 }
 
+const Ground = memo(Backdrop)
+
 /** Every frame brings a new view, so `state` says whether it has changed. */
 const Picture = memo(
-  function Picture({ room, ...rest }: Omit<PartProps, 'space'> & { room: Size; state: string }) {
-    const props = { ...rest, space: spaceFor(room) }
-    const { ring, graph } = props.database
+  function Picture({ database, plan, dispatch }: PartProps & Pick<DatabaseProps, 'dispatch'> & { state: string }) {
+    const props = { database, plan }
+    const { size, small, narrow, width, ground } = plan
     return (
-      <g transform={`scale(${props.space.scale})`}>
+      <>
+        {database.doctors !== null && floorsOf(plan).roof > 0 && <Hospital {...props} />}
         <Table {...props} />
-        <Arrows ring={ring} isFinal={graph.anomaly?.final === true} space={props.space} />
-        <Nodes {...props} />
-        <Statements {...props} />
-        {ring.ladder.length > 0 && <Ladder {...props} />}
-      </g>
+        <Label x={width / 2} y={ground + size(30, narrow ? 19 : 21)} size={size(17, small)} tone="dim">
+          Isolation level: <tspan className="tx-strong">{database.level}</tspan>
+        </Label>
+        {plan.seats.map((seat) => (
+          <Session key={seat.id} seat={seat} {...props} />
+        ))}
+        <Statements {...props} dispatch={dispatch} />
+        <Arrows {...props} />
+      </>
     )
   },
-  (a, b) => a.state === b.state && a.room === b.room && a.selected === b.selected && a.dispatch === b.dispatch,
+  (a, b) => a.state === b.state && a.plan === b.plan && a.dispatch === b.dispatch,
 )
+
+/** A statement shows its first word, and its answer is outlined. */
+const lookOf: LookOf = ({ label, from, to }) => {
+  const answer = label.startsWith('ERROR') ? 'refused' : /^(?:SELECT|.* = )/.test(label) ? 'answer' : 'ok'
+  const isAnswer = from === 'db'
+  return {
+    text: isAnswer && /^(?:[A-Z]|done|.* = )/.test(label) ? answer : fit(label.split(/[ :]/)[0] ?? '', 10),
+    color: hueColor(hueOf(isAnswer ? to : from)),
+    hollow: isAnswer,
+  }
+}

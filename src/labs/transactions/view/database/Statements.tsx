@@ -1,137 +1,142 @@
-import { Move } from '../../../../ui/motion/Move.tsx'
+import type { Box } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
-import { Label, paint, Sign } from '../Label.tsx'
-import { metricsOf, type PlacedCard, placeCards, sideOf } from './cards.ts'
-import type { PartProps } from './props.ts'
+import { Card } from '../../../../ui/stage/scene/shapes.tsx'
+import { Label, paint } from '../Label.tsx'
+import { shownEdges } from './Arrows.tsx'
+import { entriesOf, type Entry, heightOf } from './entries.ts'
+import type { DatabaseProps, PartProps } from './props.ts'
+import { type RoomPlan, sideOf, toneOf } from './room-plan.ts'
 import { runNext } from './run-next.ts'
-import { type Space, toneOf } from './space.ts'
+import { nameIn } from './speech.ts'
 
-/** The statements of the sessions in one order of time. Each session's next one runs when it is pressed. */
-export function Statements({ database, space, dispatch }: PartProps) {
-  const cards = placeCards(database, space)
-  const ids = cards.filter(({ state }) => state === 'next').map(({ session }) => `next ${session}`)
+function metricsOf({ size, small, narrow }: RoomPlan) {
+  return {
+    font: size(16, small),
+    lead: size(28, narrow ? 17 : 20),
+    head: narrow ? 5 : size(44, 26),
+    indent: size(48, narrow ? 24 : 34),
+  }
+}
+
+/** The statements of each side, numbered in one order of time. A session's next one runs when it is pressed. */
+export function Statements({ database, plan, dispatch }: PartProps & Pick<DatabaseProps, 'dispatch'>) {
+  const { font, lead, head, indent } = metricsOf(plan)
+  const spare = plan.narrow && shownEdges(database).length > 0 ? plan.arrows.height + 2 : 0
+  const sides = plan.logs.map((log, side) => {
+    const box = { ...log, height: log.height - spare }
+    const length = (box.width - indent - 6) / (font * 0.6)
+    return { box, side, entries: entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead)) }
+  })
+  const ids = sides.flatMap(({ entries }) => entries.filter(({ state }) => state === 'next'))
   return (
-    <Marks label="Statements" ids={ids}>
-      {!space.isNarrow && [0, 1].map((side) => <Spine key={side} {...{ side, cards, space }} />)}
-      {cards.map((card) => {
-        const { key, session: id, text, says, state } = card
-        const session = database.sessions.find((one) => one.id === id)
-        const isFree = session?.busy === false && session.status === 'up'
-        const face = <Face card={card} space={space} />
-        return (
-          <Move key={key} x={card.x} y={card.y}>
-            {state === 'next' ? (
+    <Marks label="Statements" ids={ids.map(({ session }) => `next ${session}`)}>
+      {sides.map(({ box, side, entries }) => (
+        <g key={side} transform={`translate(${box.x} ${box.y})`}>
+          <Sheet {...{ database, plan, box, side }} />
+          {entries.map((entry, i) => {
+            const { key, session: id, text, says, state } = entry
+            const at = { x: 0, y: head + lead * entries.slice(0, i).reduce((sum, one) => sum + heightOf(one), 0) }
+            const session = database.sessions.find((one) => one.id === id)
+            const isFree = session?.busy === false && session.status === 'up'
+            const line = <Line entry={entry} plan={plan} width={box.width} />
+            return state === 'next' ? (
               <Mark
+                key={`next ${id}`}
                 id={`next ${id}`}
                 label={isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`}
+                at={at}
                 className="tx-next"
                 data={{ 'data-next': id, 'data-free': isFree || undefined }}
                 onPress={() => isFree && dispatch(runNext(session))}
               >
-                {face}
+                {line}
               </Mark>
             ) : (
               <g
+                key={key}
                 role="img"
                 aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : says}`}
-                data-session={id}
-                data-state={state}
+                transform={`translate(0 ${at.y})`}
               >
                 <title>{says === '' ? text : `${text}: ${says}`}</title>
-                {face}
+                {line}
               </g>
-            )}
-          </Move>
-        )
-      })}
+            )
+          })}
+        </g>
+      ))}
     </Marks>
   )
 }
 
-function Spine({ side, cards, space }: { side: number; cards: readonly PlacedCard[]; space: Space }) {
-  const { size, small, width } = space
-  const { spine, top, bottom } = space.cards
-  const x = side === 0 ? spine : width - spine
-  const ids = [...new Set([`T${side + 1}`, ...cards.map(({ session }) => session).filter((id) => sideOf(id) === side)])]
-  const edge = (side === 0 ? -1 : 1) * size(16, 10)
+function Sheet({ database, plan, box, side }: PartProps & { box: Box; side: number }) {
+  const { size, small, narrow, seats } = plan
+  const ids = seats.map(({ id }) => id).filter((id) => sideOf(id) === side)
+  const names = ids.map((id) => nameIn(database, id)).join(' and ')
+  if (ids.length === 0) return null
   return (
     <g aria-hidden="true">
-      <Label
-        x={x + edge}
-        y={top - size(34, 18)}
-        size={size(24, 19)}
-        weight={700}
-        tone={ids.length > 1 ? 'ink' : toneOf(ids[0] ?? '')}
-        anchor={side === 0 ? 'start' : 'end'}
-      >
-        {ids.length > 1 ? `Sessions ${ids.toSorted().join(', ')}` : `Session ${ids[0]}`}
-      </Label>
-      <path
-        className="tx-line-art"
-        d={`M${x},${top - 8}V${bottom - 28}m-5,-7l5,7 5,-7`}
-        stroke={paint('line-strong')}
-        strokeWidth={2}
-      />
-      <Label x={x} y={bottom - 8} size={size(15, small)} tone="dim">
-        time
-      </Label>
+      <Card x={0} y={0} width={box.width} height={box.height} rx={size(16, 10)} />
+      {!narrow && (
+        <Label
+          x={size(16, 10)}
+          y={size(30, 19)}
+          size={size(17, small)}
+          weight={680}
+          tone={ids.length > 1 ? 'ink' : toneOf(ids[0] ?? '')}
+          anchor="start"
+        >
+          {database.doctors === null ? `Statements of ${names}` : `${names}’s transaction`}
+        </Label>
+      )}
     </g>
   )
 }
 
-function Face({ card, space }: { card: PlacedCard; space: Space }) {
-  const { session, text, state, says, rows, height } = card
-  const { lead, pad, inset } = metricsOf(space)
-  const { font, width } = space.cards
+function Line({ entry, plan, width }: { entry: Entry; plan: RoomPlan; width: number }) {
+  const { session, state, rows, number, answer, answerRow } = entry
+  const { font, lead, indent } = metricsOf(plan)
   const tone = toneOf(session)
-  const isCommit = state === 'done' && /^commit/i.test(text) && !says.startsWith('ROLLBACK')
-  const edge = {
-    failed: 'bad',
-    waits: 'warn',
-    unknown: 'warn',
-    next: tone,
-    asked: tone,
-    done: 'line',
-    later: 'line-strong',
-  }[state]
-  const middle = pad + lead / 2
-  const corner = width - inset - font / 2
+  const baseline = lead / 2 + font * 0.35
+  const x = indent * 0.55
+  const ink = state === 'failed' ? 'bad' : state === 'done' ? tone : 'warn'
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={space.size(14, 9)}
-        fill={paint(isCommit ? `${tone}-soft` : state === 'later' ? 'stage' : 'panel')}
-        stroke={isCommit ? 'none' : paint(edge)}
-        strokeWidth={state === 'done' || state === 'later' ? 1 : 2}
-        strokeDasharray={state === 'later' || state === 'waits' ? '5 4' : undefined}
-      />
+      <rect x={3} width={width - 6} height={heightOf(entry) * lead} rx={7} fill="transparent" />
+      {state === 'next' ? (
+        <path
+          className="tx-play"
+          d="M-5,-7l12,7 -12,7z"
+          transform={`translate(${x} ${lead / 2}) scale(${font / 16})`}
+          fill={paint(tone)}
+        />
+      ) : (
+        <circle cx={x} cy={lead / 2} r={number === null ? 2.5 : lead * 0.43} fill={paint(number === null ? 'line-strong' : `${tone}-soft`)} />
+      )}
+      {number !== null && (
+        <Label x={x} y={lead / 2 + 5} size={plan.small} weight={640}>
+          {number}
+        </Label>
+      )}
       {[...rows.entries()].map(([i, row]) => (
         <Label
           key={i}
-          x={inset}
-          y={middle + i * lead + font * 0.35}
+          x={indent}
+          y={baseline + i * lead}
           size={font}
-          weight={500}
-          tone={state === 'later' ? 'dim' : 'ink'}
+          weight={number === null ? 400 : 500}
+          tone={number === null ? 'dim' : 'ink'}
           anchor="start"
           isMono
         >
-          {state === 'later' ? row : <Code text={row} tone={tone} />}
+          {number === null ? row : <Code text={row} tone={tone} />}
         </Label>
       ))}
-      {card.answer.length > 0 && <Answer card={card} space={space} />}
-      {state === 'next' && (
-        <path
-          className="tx-play"
-          d="M-6,-8l14,8 -14,8z"
-          transform={`translate(${corner} ${middle}) scale(${font / 16})`}
-          fill={paint(tone)}
-        />
+      {answer !== '' && (
+        <Label x={width - plan.size(16, 6)} y={baseline + answerRow * lead} size={font} weight={680} tone={ink} anchor="end">
+          {answer}
+        </Label>
       )}
-      {isCommit && <Sign name="tick" tone={tone} x={corner - (space.isNarrow ? 24 : 0)} y={middle} scale={font / 17} />}
-      {card.number !== null && <Ordinal card={card} y={middle} space={space} />}
     </>
   )
 }
@@ -148,52 +153,5 @@ function Code({ text, tone }: { text: string; tone: string }) {
         {part}
       </tspan>
     ),
-  )
-}
-
-function Answer({ card: { rows, answer, state, session }, space }: { card: PlacedCard; space: Space }) {
-  const { lead, pad, inset, answerFont } = metricsOf(space)
-  const top = pad + (rows.length + 0.2) * lead
-  const ink = state === 'failed' ? 'bad' : state === 'done' ? 'ink' : 'warn'
-  const ground = { bad: 'bad-soft', ink: `${toneOf(session)}-soft`, warn: 'gold-soft' }[ink]
-  const longest = Math.max(...answer.map(({ length }) => length))
-  const width = Math.min(space.cards.width - 2 * inset + 6, longest * answerFont * 0.56 + 22)
-  return (
-    <>
-      <rect
-        x={inset - 3}
-        y={top}
-        width={width}
-        height={(answer.length + 0.15) * lead}
-        rx={lead * 0.55}
-        fill={paint(ground)}
-      />
-      {[...answer.entries()].map(([i, row]) => (
-        <Label
-          key={i}
-          x={inset - 3 + width / 2}
-          y={top + (i + 0.57) * lead + answerFont * 0.35}
-          size={answerFont}
-          weight={640}
-          tone={ink}
-        >
-          {row}
-        </Label>
-      ))}
-    </>
-  )
-}
-
-/** The statement's place in time: on the spine, or on a phone in the card's corner. */
-function Ordinal({ card, y, space }: { card: PlacedCard; y: number; space: Space }) {
-  const { isNarrow, size, small, width, cards } = space
-  const x = isNarrow ? cards.width - 12 : (sideOf(card.session) === 0 ? cards.spine : width - cards.spine) - card.x
-  return (
-    <>
-      {!isNarrow && <circle cx={x} cy={y} r={size(15, 12)} fill={paint(`${toneOf(card.session)}-soft`)} />}
-      <Label x={x} y={y + 5} size={size(15, small)} weight={640} tone={isNarrow ? 'dim' : 'ink'}>
-        {card.number}
-      </Label>
-    </>
   )
 }

@@ -1,37 +1,36 @@
 import { m } from 'framer-motion'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-import { Mark } from '../../../../ui/stage/Mark.tsx'
-import type { DatabaseView, RowView, VersionView } from '../../view-model/view-types.ts'
+import { middleOf } from '../../../../ui/stage/scene/plan.ts'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Card } from '../../../../ui/stage/scene/shapes.tsx'
+import type { RowView, VersionView } from '../../view-model/view-types.ts'
 import { fit, Label, Padlock, paint } from '../Label.tsx'
-import { opensMenu, type PartProps } from './props.ts'
-import { showsReasons, type Space, toneOf } from './space.ts'
+import { floorsOf, onCallText } from './Hospital.tsx'
+import type { PartProps } from './props.ts'
+import { toneOf } from './room-plan.ts'
 
-/** Inside the ring. If not all rows fit, those that transactions have touched come first. */
-function gridOf({ rows, ring: { nodes } }: DatabaseView, space: Space) {
-  const { size, ring } = space
-  const width = Math.min(size(420, 300), 2 * (ring.rx - ring.radius - size(36, 16)))
-  const room =
-    2 *
-    (ring.ry - (nodes.length > 2 ? Math.max(ring.radius + 6, ring.ry * 0.36) : showsReasons(space) ? size(84, 64) : 24))
-  const [head, foot, pad] = [size(88, 48), size(50, 26), size(24, 12)]
-  const tall = size(64, 46)
-  const hasNotes = head + foot + Math.min(rows.length, 3) * tall <= room
-  const pitch = hasNotes ? tall : size(44, 32)
-  const count = Math.max(1, Math.floor((room - head - foot) / pitch))
+/** If not all rows fit, those that transactions have touched come first. */
+function gridOf({ database: { rows, doctors }, plan }: PartProps) {
+  const { size, house, narrow } = plan
+  const { roof, ward } = doctors === null ? { roof: 0, ward: 0 } : floorsOf(plan)
+  const margin = roof === 0 ? 0 : size(20, 10)
+  const leg = roof === 0 && !narrow ? size(40, 8) : 0
+  const room = house.height - roof - ward - margin / 2 - leg
+  const width = house.width - 2 * margin
+  const [head, foot, pad] = [size(62, narrow ? 32 : 38), roof === 0 ? size(40, 26) : size(10, 4), size(20, 12)]
+  const count = Math.max(1, Math.min(rows.length, Math.floor((room - head - foot) / size(40, 30))))
+  const pitch = Math.min(size(70, 50), (room - head - foot) / count)
   const chosen = rows.toSorted((a, b) => Number(isTouched(b)) - Number(isTouched(a))).slice(0, count)
-  const first = pad + (width - 2 * pad) * 0.27
-  const gap = size(40, 22)
+  const height = head + foot + count * pitch
+  const first = pad + (width - 2 * pad) * 0.22
+  const gap = size(28, 22)
+  const y = house.y + roof + margin / 2 + (room - height) * (roof === 0 && !narrow ? 0.8 : 0.5)
   return {
     rows: rows.filter((row) => chosen.includes(row)),
-    height: head + foot + Math.max(1, chosen.length) * pitch,
-    cell: { width: (width - pad - first - gap) / 2, height: pitch - size(10, 5), hasNotes },
-    width,
-    head,
-    foot,
-    pad,
-    pitch,
-    first,
-    gap,
+    box: { x: house.x + margin, y, width, height },
+    cell: { width: (width - pad - first - gap) / 2, height: pitch - size(12, 5) },
+    hasFooter: roof === 0,
+    ...{ head, foot, pad, pitch, first, gap },
   }
 }
 type Grid = ReturnType<typeof gridOf>
@@ -39,100 +38,106 @@ type Grid = ReturnType<typeof gridOf>
 const isTouched = ({ versions, locks }: RowView): boolean =>
   locks.length > 0 || versions.some(({ by, readBy = [] }) => by !== 'start' || readBy.length > 0)
 
-/** The rows with their last two versions. Pressing the table opens the menu of the database. */
+/** A board with the rows and their last two versions. Pressing it opens the menu of the database. */
 export function Table(props: PartProps) {
-  const { database, space, selected } = props
-  const { status, level, tables } = database
-  const { size, small, ring } = space
-  const grid = gridOf(database, space)
-  const { width, height, head, pad, first } = grid
-  const [table] = tables.length === 1 ? tables : []
-  const font = size(16, small)
-  const columns = (isKey: boolean): string =>
-    table?.columns.filter((name) => table.keys.includes(name) === isKey).join(', ') ?? ''
+  const { database, plan } = props
+  const { status, level } = database
+  const grid = gridOf(props)
+  const { box, head, hasFooter } = grid
+  const { width, height } = box
+  const rx = plan.size(16, 12)
   return (
-    <g transform={`translate(${ring.x - width / 2} ${ring.y - height / 2})`}>
-      <Mark
-        id="db"
-        label={`Database, ${status}, ${level}`}
-        selected={selected === 'db'}
-        data={{ 'data-server': 'db', 'data-status': status }}
-        onPress={opensMenu('db', props)}
-      >
-        <rect
-          width={width}
-          height={height}
-          rx={size(20, 14)}
-          fill={paint(status === 'down' ? 'bad-soft' : 'panel')}
-          stroke={paint(status === 'down' ? 'bad' : 'line-strong')}
+    <>
+      {hasFooter && !plan.narrow && (
+        <path
+          d={`M${box.x + width * 0.2},${box.y + height}V${plan.ground}m${width * 0.6},0V${box.y + height}`}
+          stroke={paint('dim')}
+          strokeWidth={plan.size(7, 5)}
         />
-        <Label x={pad} y={size(42, 22)} size={size(24, 17)} weight={700} anchor="start">
-          {status === 'up'
-            ? fit(database.tables.length === 1 && table?.name !== 't' ? (table?.name ?? '') : 'Database', 22)
-            : `Database is ${status}`}
-        </Label>
-        <Label x={pad} y={head - size(13, 7)} size={font} tone="dim" anchor="start" isMono>
-          {fit(columns(true), (first - pad) / (font * 0.6) - 0.5)}
-        </Label>
-        <Label x={first} y={head - size(13, 7)} size={font} tone="dim" anchor="start" isMono>
-          {fit(columns(false), (width - pad - first) / (font * 0.6))}
-        </Label>
-        <Footer {...{ database, grid, space }} />
-      </Mark>
+      )}
+      <Server id="db" label={`Database, ${status}, ${level}`} status={status} spot={{ ...box, ...middleOf(box) }}>
+        <g transform={`translate(${-width / 2} ${-height / 2})`}>
+          <Card x={0} y={0} {...{ width, height, rx }} />
+          <rect
+            {...{ width, height, rx }}
+            fill={status === 'down' ? paint('bad-soft') : 'none'}
+            stroke={paint(status === 'down' ? 'bad' : 'dim')}
+            strokeWidth={2.5}
+          />
+          <Heading {...props} grid={grid} />
+          {hasFooter && <Footer {...props} grid={grid} />}
+        </g>
+      </Server>
       {grid.rows.map((row, i) => (
         <g
           key={row.id}
           className="tx-row"
-          transform={`translate(0 ${head + i * grid.pitch})`}
+          transform={`translate(${box.x} ${box.y + head + i * grid.pitch})`}
           data-row={row.id}
           role="img"
           aria-label={describeRow(row)}
         >
-          <Row row={row} grid={grid} space={space} />
+          <Row {...props} row={row} grid={grid} />
         </g>
       ))}
-    </g>
+    </>
   )
 }
 
-function Footer({
-  database: { rows, ring, status, level },
-  grid,
-  space,
-}: {
-  database: DatabaseView
-  grid: Grid
-  space: Space
-}) {
-  const font = space.size(18, space.small)
-  const length = (grid.width - 16) / (font * 0.52)
+function Heading({ database: { status, tables, doctors }, plan, grid }: PartProps & { grid: Grid }) {
+  const { size, small } = plan
+  const { pad, head, box } = grid
+  const [table] = tables.length === 1 && tables[0]?.name !== 't' && status === 'up' ? tables : []
+  const columns = table?.columns.filter((name) => !table.keys.includes(name)).join(', ')
+  const about = table && (doctors === null ? `${table.name}: ${columns}` : 'table of doctors')
+  const [font, y] = [size(16, small), head * 0.62]
+  return (
+    <>
+      <g className="tx-art" transform={`translate(${pad + size(11, 8)} ${y - size(8, 6)}) scale(${size(10, 7) / 10})`}>
+        <path d="M-11,-8v16a11,4.5 0 0 0 22,0v-16M-11,0a11,4.5 0 0 0 22,0" strokeWidth={2} />
+        <ellipse cy={-8} rx={11} ry={4.5} strokeWidth={2} />
+      </g>
+      <Label x={pad + size(32, 23)} y={y} size={size(22, 16)} weight={700} anchor="start">
+        {status === 'up' ? 'Database' : `Database is ${status}`}
+      </Label>
+      <Label x={box.width - pad} y={y} size={font} tone="dim" anchor="end">
+        {fit(about ?? '', (box.width - 2 * pad - size(144, 106)) / (font * 0.52))}
+      </Label>
+    </>
+  )
+}
+
+function Footer({ database, grid, plan }: PartProps & { grid: Grid }) {
+  const { rows, ring, status, doctors } = database
+  const font = plan.size(17, plan.small)
+  const length = (grid.box.width - 16) / (font * 0.52)
   const hidden = rows.length - grid.rows.length
-  const rechecks = [
-    `The same query now gives ${ring.recheck}`,
-    `Same query now: ${ring.recheck}`,
-    `Now: ${ring.recheck}`,
-  ]
+  const rechecks = ['The same query now gives', 'Same query now:', 'Now:'].map((text) => `${text} ${ring.recheck}`)
   const recheck = ring.recheck === null ? undefined : rechecks.find((text) => text.length <= length)
-  const note = hidden > 0 ? `+${hidden} more` : rows.length === 0 && status === 'up' ? 'no rows' : `level: ${level}`
+  const count = hidden > 0 ? `+${hidden} more` : `${rows.length} ${rows.length === 1 ? 'row' : 'rows'}`
+  const { text, isBad } =
+    doctors === null ? { text: recheck ?? count, isBad: recheck !== undefined } : onCallText(database)
   return (
     <Label
-      x={grid.width / 2}
-      y={grid.height - grid.foot / 2 + font * 0.2}
+      x={grid.box.width / 2}
+      y={grid.box.height - grid.foot / 2 + font * 0.15}
       size={font}
-      weight={recheck === undefined ? 450 : 660}
-      tone={recheck === undefined ? 'dim' : 'bad'}
+      weight={isBad ? 660 : 450}
+      tone={isBad ? 'bad' : 'dim'}
     >
-      {recheck ?? note}
+      {status === 'down' ? '' : text}
     </Label>
   )
 }
 
-function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; grid: Grid; space: Space }) {
-  const shown = row.versions.slice(-2)
+function Row({ row, grid: { pad, first, gap, cell }, database, plan }: PartProps & { row: RowView; grid: Grid }) {
+  const { doctors, sessions } = database
+  // The doctors' board shows a second version only while it is undecided, and locks only while they block.
+  const shown = row.versions.slice(doctors !== null && row.versions.at(-1)?.committed ? -1 : -2)
+  const locks = doctors === null || sessions.some(({ waitsFor }) => waitsFor.length > 0) ? row.locks : []
   const middle = cell.height / 2
-  const font = Math.max(space.small, Math.min(space.size(22, 17), (first - pad - 6) / (row.id.length * 0.6)))
-  const newest = toneOf(shown.at(-1)?.by ?? '')
-  const lockX = first + 2 * cell.width + gap - 2
+  const font = Math.max(plan.small, Math.min(plan.size(21, 16), (first - pad - 6) / (row.id.length * 0.56)))
+  const width = shown.length > 1 ? cell.width : 2 * cell.width + gap
   return (
     <>
       <Label x={pad} y={middle + font * 0.35} size={font} weight={660} anchor="start">
@@ -142,24 +147,19 @@ function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; gr
         <path
           className="tx-line-art"
           d={`M${first + cell.width + 5},${middle}h${gap - 10}m-5,-5l5,5 -5,5`}
-          stroke={paint(newest)}
+          stroke={paint(toneOf(shown.at(-1)?.by ?? ''))}
           strokeWidth={2.5}
         />
       )}
       <Presence>
         {shown.map((version, i) => (
           <Appear key={version.by} x={first + i * (cell.width + gap)} y={0} falls={!version.committed}>
-            <Version
-              version={version}
-              isNewest={i === shown.length - 1}
-              cell={shown.length > 1 ? cell : { ...cell, width: 2 * cell.width + gap }}
-              space={space}
-            />
+            <Value {...{ version, database, plan, width }} height={cell.height} font={plan.size(20, 15)} isNoted />
           </Appear>
         ))}
-        {row.locks.slice(0, 3).map(({ by, writes }, i) => (
-          <Appear key={`lock ${by} ${writes}`} x={lockX - i * 18} y={7}>
-            <g transform={`scale(${space.size(38, 26) / (writes ? 100 : 125)})`} opacity={writes ? 1 : 0.7}>
+        {locks.slice(0, 3).map(({ by, writes }, i) => (
+          <Appear key={`lock ${by} ${writes}`} x={first + 2 * cell.width + gap - 2 - i * 18} y={7}>
+            <g transform={`scale(${plan.size(38, 26) / (writes ? 100 : 125)})`} opacity={writes ? 1 : 0.7}>
               <Padlock tone={toneOf(by)} />
             </g>
           </Appear>
@@ -169,24 +169,27 @@ function Row({ row, grid: { pad, first, gap, cell }, space }: { row: RowView; gr
   )
 }
 
-function Version({
-  version,
-  isNewest,
-  cell,
-  space,
-}: {
+interface ValueProps extends PartProps {
   version: VersionView
-  isNewest: boolean
-  cell: Grid['cell']
-  space: Space
-}) {
-  const { value, by, committed } = version
-  const { width, height, hasNotes } = cell
-  const tone = toneOf(by)
-  const isSolid = committed && isNewest && by !== 'start'
-  const text = String(value ?? 'deleted')
-  const font = Math.max(space.small, Math.min(space.size(20, 15), (width - 10) / (text.length * 0.6)))
-  const note = hasNotes && width > space.small * 5 ? noteOf(version, isNewest) : ''
+  width: number
+  height: number
+  font: number
+  /** Adds who wrote it, if there is room. */
+  isNoted?: boolean
+}
+
+const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off' }
+
+/** One version of a row. It is dashed, in the colour of its writer, until that transaction commits. */
+export function Value({ version: { value, by, committed }, database, plan, width, height, ...props }: ValueProps) {
+  const duty = database.doctors === null ? undefined : DUTY[String(value)]
+  const text = duty ?? String(value ?? 'deleted')
+  const isOn = duty !== undefined && value === 'true' && committed
+  const tone = duty !== undefined && committed ? 'grey' : toneOf(by)
+  const font = Math.max(plan.small, Math.min(props.font, (width - 10) / (text.length * 0.58)))
+  const writer = by === 'start' || duty !== undefined ? '' : `by ${by.slice(0, 2)}`
+  const pending = width > plan.small * 7.4 ? 'not committed' : 'pending'
+  const note = props.isNoted && height >= 38 ? (committed ? writer : pending) : ''
   return (
     <>
       <m.rect
@@ -194,8 +197,8 @@ function Version({
         initial={false}
         animate={{ width }}
         height={height}
-        rx={space.size(12, 8)}
-        fill={paint(isSolid ? tone : `${tone}-soft`)}
+        rx={plan.size(11, 7)}
+        fill={paint(isOn ? 'green' : `${tone}-soft`)}
         stroke={committed ? 'none' : paint(tone)}
         strokeWidth={2}
         strokeDasharray="5 4"
@@ -204,32 +207,18 @@ function Version({
         x={width / 2}
         y={height / 2 + (note === '' ? font * 0.35 : -2)}
         size={font}
-        weight={600}
-        tone={isSolid ? 'on-strong' : 'ink'}
-        isMono
+        weight={640}
+        tone={isOn ? 'on-strong' : 'ink'}
       >
-        {fit(text, (width - 6) / (font * 0.6))}
+        {fit(text, (width - 6) / (font * 0.56))}
       </Label>
-      <Label x={width / 2} y={height / 2 + space.size(17, 14)} size={space.small} tone={isSolid ? 'on-strong' : 'dim'}>
-        {note}
-      </Label>
+      {note !== '' && (
+        <Label x={width / 2} y={height / 2 + plan.size(17, 14)} size={plan.small} tone="dim">
+          {note}
+        </Label>
+      )}
     </>
   )
-}
-
-/** Who wrote the version, or else who has read it, or whose snapshot shows it. */
-function noteOf({ by, seenBy, readBy = [] }: VersionView, isNewest: boolean): string {
-  const names = (ids: readonly string[], one: string, many: string): string => {
-    const sessions = [...new Set(ids.map((id) => id.slice(0, 2)))]
-    return sessions.length === 1
-      ? `${sessions[0]} ${one}`
-      : `${sessions.length === 2 ? 'both' : sessions.length} ${many}`
-  }
-  const others = seenBy.filter((id) => id !== by)
-  if (!isNewest && others.length > 0) return names(others, 'sees', 'see')
-  if (by !== 'start' && (isNewest ? others.length === 0 : readBy.length < 2)) return `by ${by.slice(0, 2)}`
-  if (readBy.length > 0) return names(readBy, 'read', 'read')
-  return others.length > 0 ? names(others, 'sees', 'see') : ''
 }
 
 function describeRow({ id, versions, locks }: RowView): string {

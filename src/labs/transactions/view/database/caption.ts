@@ -14,6 +14,8 @@ const MEANINGS: Readonly<Record<string, string>> = {
   'dirty read': 'a session read a value that was never committed',
 }
 
+const WATCHING = 'At serializable, the database also tracks what each doctor has read.'
+
 export function databaseCaption(database: DatabaseView, config: TransactionsConfig): Caption {
   const { status, sessions, lines, ring, graph, level, turn } = database
   if (status !== 'up') return { text: `The database is ${status}.`, hint: 'Click the table to bring it back.' }
@@ -27,10 +29,18 @@ export function databaseCaption(database: DatabaseView, config: TransactionsConf
     }
   }
   const prevented = preventedText(ring, level)
+  const refused = ring.nodes.find(({ state }) => state === 'aborted')?.name
+  if (prevented !== null && refused !== undefined && database.doctors !== null)
+    return {
+      text: `The database refuses ${refused}’s commit, so one doctor stays on call.`,
+      hint: `Serializable allows only results that taking turns could give. On a retry, ${refused} would count one.`,
+      tone: 'good',
+    }
   if (prevented !== null)
-    return { text: `${prevented}.`, hint: 'Click a weaker level to compare, or choose another example.', tone: 'good' }
+    return { text: `${prevented}.`, hint: 'Choose a weaker level to compare, or another example.', tone: 'good' }
+  const watching = level === 'serializable' && database.doctors !== null && { text: WATCHING }
   if (graph.anomaly !== null)
-    return { hint: 'The arrows form a cycle: each must come before the other. Commit both. Does the database notice?' }
+    return { ...watching, hint: 'Each has missed a change of the other. Will the database notice when both commit?' }
   if (lines.length === 0)
     return {
       text: exampleOf(config)?.story ?? 'Several sessions use the same rows at once.',
@@ -39,6 +49,8 @@ export function databaseCaption(database: DatabaseView, config: TransactionsConf
           ? 'Click “Edit SQL” to give them statements.'
           : 'Click the statements marked ▶, taking turns. Can you make it go wrong?',
     }
+  if (watching && ring.nodes.some(({ state }) => state === 'running'))
+    return { ...watching, hint: 'Will both doctors still get to go home?' }
   if (turn !== null) return { hint: 'Click a statement marked ▶, and let the sessions take turns.' }
   if (ring.nodes.some(({ state }) => state === 'running' || state === 'aborted') || (graph.order?.length ?? 0) < 2)
     return {}

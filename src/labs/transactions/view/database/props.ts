@@ -1,27 +1,27 @@
+import { ms } from '../../../../base/units.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { Level } from '../../protocol/database/statements/statement.ts'
 import type { DatabaseView, TransactionsView } from '../../view-model/view-types.ts'
-import type { Space } from './space.ts'
+import type { RoomPlan } from './room-plan.ts'
 
 export type DatabaseProps = LabProps<TransactionsView> & { database: DatabaseView }
 
-export type PartProps = Pick<
-  DatabaseProps,
-  'database' | 'dispatch' | 'begin' | 'selected' | 'onSelect' | 'onOpenMenu'
-> & {
-  space: Space
+export interface PartProps {
+  database: DatabaseView
+  plan: RoomPlan
 }
+
+/** A longer run is not played again, but shown at its end. */
+const SHORT_RUN = ms(400)
 
 /** Runs the same statements in the same order at another level. */
-export function replayAt(level: Level, { database, begin }: Pick<DatabaseProps, 'database' | 'begin'>): void {
-  begin?.({ config: { level, overrideLevel: database.planNamesLevels }, replay: true })
+export function replayAt(level: Level, { database, begin, at }: DatabaseProps): void {
+  const { lines, sessions, planNamesLevels } = database
+  const isOver = lines.length > 0 && sessions.every(({ next, busy }) => next.length === 0 && !busy)
+  const isPlanned = sessions.some(({ planned }) => planned > 0)
+  begin?.({
+    config: { level, overrideLevel: planNamesLevels },
+    replay: true,
+    ...(isOver && isPlanned && at < SHORT_RUN && { rewind: true, until: 'the plan has run' }),
+  })
 }
-
-/** A mark's `onPress` that opens the menu of a process. */
-export const opensMenu =
-  (id: string, { onSelect, onOpenMenu }: Pick<DatabaseProps, 'onSelect' | 'onOpenMenu'>) =>
-  (element: SVGGElement): void => {
-    onSelect(id)
-    const { right, top } = element.getBoundingClientRect()
-    onOpenMenu(id, { x: right + 6, y: top })
-  }

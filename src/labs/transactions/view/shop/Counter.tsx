@@ -1,5 +1,6 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import { distance } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
@@ -60,6 +61,30 @@ export function Waits({ shop, ticket, plan }: PartProps) {
       </g>
     )
   })
+}
+
+/** The till's answer to a refund, which has found the desk down. */
+export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
+  const route = plan.route?.('desk', 'till')
+  if (!route) return null
+  const at = route(plan.narrow ? 0.5 : 0.36)
+  return (
+    <g aria-hidden="true">
+      <path className="wire" data-dashed d={pathOf(route, 0.14)} style={{ color: paint('bad'), strokeOpacity: 0.8 }} />
+      <Sign name="cross" tone="bad" {...route(0.08)} scale={plan.size(15, 9) / 10} />
+      {!plan.narrow && (
+        <Bubble
+          to={{ x: at.x - 12, y: at.y }}
+          side="left"
+          title="“Refund done”"
+          text="This reply is lost."
+          size={plan.size(17, plan.small)}
+          within={{ x: 4, y: 4, width: at.x, height: 2 * at.y + 80 }}
+          bad
+        />
+      )}
+    </g>
+  )
 }
 
 export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: PartProps) {

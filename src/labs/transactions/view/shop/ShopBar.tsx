@@ -30,7 +30,7 @@ export function ShopBar(props: Props) {
 
 function Machines({ shop, dispatch }: Props) {
   const works = shop.machines.some((machine) => !machine.works)
-  const set = (process: string) => ({ type: 'act', process, action: { type: 'frother', works } }) as const
+  const set = (process: string) => ({ type: 'act', process, action: { type: 'frother', works, both: true } }) as const
   return (
     <Tool
       title="Without its milk frother, a machine makes espresso but no latte"

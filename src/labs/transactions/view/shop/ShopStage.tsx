@@ -7,9 +7,9 @@ import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import type { ShopConfig } from '../../protocol/shop/config.ts'
 import { SERVICE_OF, stepsOf } from '../../protocol/shop/steps.ts'
 import type { ShopView } from '../../view-model/shop/view-types.ts'
-import { CounterTop, Customer, Desk, type PartProps, Station, Waits } from './Counter.tsx'
+import { CounterTop, Customer, Desk, LostReply, type PartProps, Station, Waits } from './Counter.tsx'
 import { floorPlan, type FloorPlan } from './floor-plan.ts'
-import { focusOf } from './focus.ts'
+import { focusOf, isRefundUnheard } from './focus.ts'
 import { Track } from './Track.tsx'
 import { COMMANDS } from './words.ts'
 import './shop.css'
@@ -32,22 +32,27 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   )
   const ticket = focusOf(shop, selected)
   const blocked = ticket?.blockedSince == null ? null : (Math.max(0, at - ticket.blockedSince) / SECOND).toFixed(1)
-  const state = JSON.stringify([{ ...shop, disks: null, tickets: null }, ticket, blocked])
+  const isLost =
+    isRefundUnheard(ticket) &&
+    shop.services.some(({ id, status }) => id === 'desk' && status === 'down') &&
+    !world.flights.some(({ to }) => to === 'desk')
+  const state = JSON.stringify([{ ...shop, disks: null, tickets: null }, ticket, blocked, isLost])
   return (
     <Scene {...props} label="The coffee shop" plan={layOut} least={least} cuts="none" message={lookOf} mostPills={8}>
-      {(plan) => <Picture {...{ shop, ticket, plan, blocked, state }} />}
+      {(plan) => <Picture {...{ shop, ticket, plan, blocked, isLost, state }} />}
     </Scene>
   )
 }
 
 /** Every frame brings a new view, so `state` says whether it has changed. */
 const Picture = memo(
-  function Picture({ blocked, ...props }: PartProps & { blocked: string | null; state: string }) {
+  function Picture({ blocked, isLost, ...props }: PartProps & { blocked: string | null; isLost: boolean; state: string }) {
     const { shop, plan } = props
     return (
       <>
         <CounterTop plan={plan} />
         <Waits {...props} />
+        {isLost && <LostReply plan={plan} />}
         <Desk {...props} />
         {plan.services.map((id) => (
           <Station key={id} id={id} {...props} />

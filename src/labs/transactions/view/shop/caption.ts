@@ -2,7 +2,7 @@ import { capitalize, listOf } from '../../../../kit/text.ts'
 import type { Caption } from '../../../../ui/lab-view.ts'
 import { nameOf } from '../../narration/shop/labels.ts'
 import type { ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { focusOf } from './focus.ts'
+import { focusOf, isRefundUnheard } from './focus.ts'
 
 export function shopCaption(shop: ShopView): Caption {
   const ticket = focusOf(shop)
@@ -15,10 +15,7 @@ export function shopCaption(shop: ShopView): Caption {
 function crashCaption({ commit }: ShopView, ticket: TicketView | undefined): Caption {
   if (commit === 'twoPhase')
     return { text: 'The coordinator is down, so no new order can commit.', hint: 'Restart the desk.' }
-  if (
-    ticket?.state === 'undoing' &&
-    ticket.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone')
-  )
+  if (isRefundUnheard(ticket))
     return {
       text: `${nameOf(ticket.customer)} is refunded, but the desk crashed before it heard that.`,
       hint: 'Restart the desk. It will send the refund again: is it paid twice?',

@@ -11,3 +11,8 @@ export function focusOf({ tickets }: ShopView, selected: string | null = null): 
     tickets.at(-1)
   )
 }
+
+/** The till has refunded the order, and the desk has not heard that. */
+export const isRefundUnheard = (ticket: TicketView | undefined): ticket is TicketView =>
+  ticket?.state === 'undoing' &&
+  ticket.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone')

@@ -1,0 +1,62 @@
+import { isRoutine } from '../../narration/database/words.ts'
+import type { DatabaseView, LineView } from '../../view-model/view-types.ts'
+import { fit, wrap } from '../Label.tsx'
+import { sideOf } from './room-plan.ts'
+import { brief } from './speech.ts'
+
+/** A statement that has run, or is planned. */
+export interface Entry {
+  key: string
+  session: string
+  text: string
+  state: LineView['state'] | 'next' | 'later'
+  /** Its place among the statements of all sessions; null until it runs. */
+  number: number | null
+  /** Its answer in full, or what it waits for. */
+  says: string
+  rows: readonly string[]
+  /** The answer in short, and the row at whose end it stands. That may be one of its own. */
+  answer: string
+  answerRow: number
+}
+
+export const heightOf = ({ rows, answerRow }: Entry): number => Math.max(rows.length, answerRow + 1)
+
+/** The statements of one side in `count` rows of `length` characters. The last planned ones give way, then the oldest. */
+export function entriesOf(database: DatabaseView, side: number, length: number, count: number): Entry[] {
+  const entries = allOf(database, side, length, Math.max(1, Math.min(4, count - 1)))
+  while (entries.length > 1 && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
+    entries.splice(Math.max(0, entries.findLastIndex(({ state }) => state === 'later')), 1)
+  return entries
+}
+
+function allOf({ lines, sessions, ring }: DatabaseView, side: number, length: number, most: number): Entry[] {
+  const isShared = new Set(ring.nodes.map(({ session }) => session).filter((id) => sideOf(id) === side)).size > 1
+  const counts = new Map<string, number>()
+  const entry = (session: string, text: string, state: Entry['state'], says: string, number: number | null): Entry => {
+    counts.set(session, (counts.get(session) ?? 0) + 1)
+    const rows = cut(wrap(isShared ? `${session}: ${text}` : text, length), most)
+    const answer = fit(shortAnswer(says), length)
+    const fits = answer === '' || (rows.at(-1)?.length ?? 0) + answer.length + 1 <= length
+    const answerRow = rows.length - (fits ? 1 : 0)
+    return { key: `${session} ${counts.get(session)}`, session, text, state, says, number, rows, answer, answerRow }
+  }
+  const waitOf = (session: string): string =>
+    `waits for ${sessions.find(({ id }) => id === session)?.waitsFor.join(', ')}`
+  const planned = sessions
+    .flatMap(({ id, next }) => next.slice(0, 12).map(({ text, turn }, i) => ({ id, text, turn, isNext: i === 0 })))
+    .toSorted((a, b) => a.turn - b.turn)
+  return [
+    ...lines.map(({ session, text, state, answer }, i) =>
+      entry(session, text, state, state === 'waits' ? waitOf(session) : (answer ?? ''), i + 1),
+    ),
+    ...planned.map(({ id, text, isNext }) => entry(id, text, isNext ? 'next' : 'later', '', null)),
+  ].filter(({ session }) => sideOf(session) === side)
+}
+
+/** A single value needs no column name. */
+const shortAnswer = (says: string): string =>
+  says === '' || isRoutine(says) ? '' : brief(says).replace(/^\w+ = (?!.* = )/, '→ ')
+
+const cut = (rows: readonly string[], most: number): readonly string[] =>
+  rows.length <= most ? rows : [...rows.slice(0, most - 1), fit(`${rows[most - 1]}..`, rows[most - 1]?.length ?? 0)]

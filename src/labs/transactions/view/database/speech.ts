@@ -1,0 +1,72 @@
+import type { Mood } from '../../../../ui/stage/figures/Person.tsx'
+import { isRoutine } from '../../narration/database/words.ts'
+import type { DatabaseView, LineView } from '../../view-model/view-types.ts'
+import { fit } from '../Label.tsx'
+
+/** What a session's figure says about its last answer. */
+export interface Speech {
+  title?: string
+  text?: string
+  mood: Mood
+  bad?: boolean
+  /** A doctor who has signed off and committed. */
+  hasLeft?: boolean
+}
+
+export const nameIn = ({ doctors }: DatabaseView, id: string): string => doctors?.[Number(id[1]) - 1] ?? id
+
+const isCommit = ({ text, answer }: LineView): boolean => /^commit/i.test(text) && answer !== 'ROLLBACK'
+
+/** PostgreSQL's longest errors, without their explanation. */
+export const brief = (says: string): string => says.replace(/ due to read\/write.*|, commands ignored.*/, '')
+
+export function speechOf(database: DatabaseView, id: string): Speech {
+  const session = database.sessions.find((one) => one.id === id)
+  if (session?.status !== 'up') return { mood: 'worried' }
+  if (session.waitsFor.length > 0) {
+    const holders = session.waitsFor.map((other) => nameIn(database, other.slice(0, 2)))
+    return { title: 'I have to wait.', text: `${holders.join(' and ')} holds the lock.`, mood: 'worried' }
+  }
+  const own = database.lines.filter((line) => line.session === id && line.answer !== null)
+  return doctorSpeech(database, id, own) ?? plainSpeech(own.at(-1))
+}
+
+function plainSpeech(line: LineView | undefined): Speech {
+  if (line === undefined) return { mood: 'calm' }
+  const { text, state, transaction } = line
+  const answer = brief(line.answer ?? '')
+  if (state === 'failed')
+    return { title: 'Refused!', text: fit(answer.replace(/^ERROR \w+: /, ''), 64), mood: 'worried', bad: true }
+  if (state === 'unknown') return { title: 'No answer.', text: 'Did it commit?', mood: 'worried' }
+  if (isCommit(line)) return { title: 'Committed.', mood: 'happy' }
+  if (/^(?:commit|rollback|abort)/i.test(text)) return { title: 'Rolled back.', mood: 'calm' }
+  if (/^(?:begin|start|set)/i.test(text)) return { text: `I begin transaction ${transaction}.`, mood: 'calm' }
+  if (isRoutine(answer) || /^(?:UPDATE|DELETE|INSERT) \d/.test(answer))
+    return { text: answer.endsWith(' 0') ? 'No row has changed.' : 'I have made my change.', mood: 'calm' }
+  return { text: answer === 'no row changed' ? 'No row has changed.' : `I see ${fit(answer, 56)}.`, mood: 'calm' }
+}
+
+/** Null for a statement that is not part of the doctors' story. */
+function doctorSpeech(database: DatabaseView, id: string, own: readonly LineView[]): Speech | null {
+  const { doctors, rows } = database
+  const name = nameIn(database, id)
+  const other = doctors?.find((one) => one !== name)
+  if (other === undefined || name === id) return null
+  const last = own.at(-1)
+  if (last === undefined || /^begin$/i.test(last.text))
+    return { title: 'I’d like to go home.', text: 'Is anybody else on call?', mood: 'calm' }
+  if (last.answer?.includes('40001'))
+    return { title: 'Refused!', text: 'My change is undone.', mood: 'worried', bad: true }
+  if (last.state !== 'done') return null
+  const counted = own.findLast(({ text }) => text.endsWith('FROM doctors WHERE on_call = true'))
+  const isCovered = counted?.answer === 'count = 2'
+  if (last === counted)
+    return isCovered
+      ? { title: 'Two are on call.', text: 'So I can go home.', mood: 'happy' }
+      : { title: `I count ${counted.answer?.replace('count = ', '')} on call.`, text: 'I should stay.', mood: 'worried' }
+  const text = isCovered ? `${other} is on call, as far as I see.` : 'I know that I should stay.'
+  if (last.text.endsWith(`false WHERE name = '${name}'`)) return { title: 'I sign off.', text, mood: 'calm' }
+  const isOff = rows.find((row) => row.id === name)?.versions.findLast((one) => one.committed)?.value === 'false'
+  if (!isCommit(last) || !isOff) return null
+  return { title: 'Good night!', text: isCovered ? `${other} is on call.` : text, mood: 'happy', hasLeft: true }
+}
