@@ -2,19 +2,21 @@ format: 1
 lab: workbench
 title: "Exercise 1: Echo"
 about: The first exercise, with one request to an example server. Finish the program, and run its tests.
+question: Can you write a server that passes its tests, crashes included?
 topic: basics
 seed: 1
 servers: 1
-speed: 0.1
+speed: 0.08
 setup: { config: { exercise: echo }, network: { latency: 100ms } }
 script:
   - at: 1ms
-    title: A client sends 7 to an example server.
+    title: A client sends 7 to a server, and wants the same value back.
     do: { ask: echo echo=7, client: c0 }
-  - at: 145ms
-    title: The example server sends 7 back. Can your program do the same?
-    say: "Type reply(m, { echo: m.echo }) on the empty line 4, then click “Run tests”."
+  - at: 210ms
+    title: "This is the goal: a client sends 7, and the server sends 7 back."
+    say: "Your own program is still empty. Try this: run its tests. What does the client get?"
     pause: true
+    button: Run tests
 expect:
   - always no violation
 until: 1s

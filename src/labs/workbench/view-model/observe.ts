@@ -4,7 +4,7 @@ import type { ProgramField } from '../../../lab/program/running.ts'
 import type { Workbench } from '../types.ts'
 import { IDS_PER_LIFE } from '../protocol/client.ts'
 import { savedIn } from '../protocol/server.ts'
-import type { Request } from '../protocol/state.ts'
+import type { Outcome, Request } from '../protocol/state.ts'
 import type { ClientView, Exchange, ServerView, WorkbenchView } from './view-types.ts'
 import { operationText, outcomeText } from '../narration/labels.ts'
 
@@ -21,8 +21,10 @@ export function observe(world: World<Workbench>): WorkbenchView {
 function viewClient(world: World<Workbench>, id: ProcessId, beside: ProcessId | null): ClientView {
   const state = world.state(id)
   const { open = null, finished = [], lastId = 0 } = state?.kind === 'client' ? state : {}
-  const exchange = ({ what, to, at }: Request, verdict: Exchange['verdict']): Exchange => {
-    return { client: id, server: to, request: operationText(what), at, verdict }
+  const exchange = ({ what, to, at }: Request, outcome: Outcome | null): Exchange => {
+    const told = outcome && outcomeText(outcome)
+    const reply = told === null || outcome?.type === 'unknown' ? null : told.text
+    return { client: id, server: to, request: operationText(what), reply, at, verdict: told?.verdict ?? 'waiting' }
   }
   return {
     id,
@@ -30,8 +32,8 @@ function viewClient(world: World<Workbench>, id: ProcessId, beside: ProcessId | 
     open: open && operationText(open.what),
     asked: lastId % IDS_PER_LIFE,
     exchanges: [
-      ...finished.map(({ request, outcome }) => exchange(request, outcomeText(outcome).verdict)),
-      ...(open === null ? [] : [exchange(open, 'waiting')]),
+      ...finished.map(({ request, outcome }) => exchange(request, outcome)),
+      ...(open === null ? [] : [exchange(open, null)]),
     ],
   }
 }

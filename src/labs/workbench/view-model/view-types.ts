@@ -38,6 +38,8 @@ export interface Exchange {
   client: ProcessId
   server: ProcessId
   request: string
+  /** The reply or the error in short; null if none has come. */
+  reply: string | null
   at: Micros
   verdict: 'waiting' | 'ok' | 'failed' | 'open'
 }

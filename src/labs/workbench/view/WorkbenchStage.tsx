@@ -16,11 +16,12 @@ export function WorkbenchStage(props: LabProps<WorkbenchView>) {
   const { programs, world, scale = 1 } = props
   const showsReference = useBench((bench) => bench.showsReference) && programs !== undefined
   const { code } = world.config as WorkbenchConfig
-  const test = useBench(({ replay }) => (replay?.code === code ? replay.test : null))
+  const replay = useBench((bench) => (bench.replay?.code === code ? bench.replay : null))
+  const isSolved = useBench((bench) => bench.isSolved) && programs !== undefined
   return (
     <div className="workbench" data-reference={showsReference || undefined} style={{ '--zoom': scale } as object}>
       {programs !== undefined && <Bench {...props} />}
-      <div className="workbench-side">{showsReference ? <Reference /> : <Cluster {...props} test={test} />}</div>
+      <div className="workbench-side">{showsReference ? <Reference /> : <Cluster {...props} {...{ replay, isSolved }} />}</div>
     </div>
   )
 }

@@ -1,6 +1,8 @@
 import { create } from 'zustand'
 import type { ScenarioFile } from '../../../lab/scenario/scenario-schema.ts'
 import type { Caption, ProgramTools } from '../../../ui/lab-view.ts'
+import type { WorkbenchView } from '../view-model/view-types.ts'
+import { spell } from './describe.ts'
 
 /** The state that the editor, the cluster, the dock and the caption share. It lasts for one visit. */
 interface BenchStore {
@@ -8,6 +10,8 @@ interface BenchStore {
   /** The result of the tests in words. */
   verdict: Caption | null
   replay: Replay | null
+  /** The running program has passed all tests. */
+  isSolved: boolean
   /** The hint on display, and the exercise that it belongs to. */
   hint: { title: string; index: number } | null
   showsReference: boolean
@@ -20,6 +24,8 @@ export interface Replay {
   test: string
   index: number
   scenario: ScenarioFile
+  /** The first exercise's single request, which belongs to no test. */
+  isSimplest?: boolean
   /** The program that it runs, which may be a later one than the one that failed. */
   code: string
   /** Why it fails with that program; null if it passes. */
@@ -30,13 +36,20 @@ export const useBench = create<BenchStore>(() => ({
   tools: null,
   verdict: null,
   replay: null,
+  isSolved: false,
   hint: null,
   showsReference: false,
 }))
 
+const ASKING: Caption = { text: 'Now your program runs the server, and the client sends 7.' }
+
 /** The tests give the only verdict. Once the user acts on the cluster, its events take over. */
-export function caption(): Caption {
-  const { verdict, tools } = useBench.getState()
-  if (verdict !== null && tools?.hasActed() === false) return { ...verdict, overrides: true }
+export function caption(view: WorkbenchView): Caption {
+  const { verdict, tools, replay } = useBench.getState()
+  if (verdict !== null && tools?.hasActed() === false) {
+    const isOver = view.clients.some(({ exchanges }) => exchanges.some((one) => one.verdict !== 'waiting'))
+    const { text = '', hint = '', tone = 'plain' } = replay?.isSimplest && !isOver ? ASKING : verdict
+    return { text: spell(text, view), hint: spell(hint, view), tone, overrides: true }
+  }
   return { hint: 'Edit the program and run the tests, or click a server to send it a request.' }
 }

@@ -1,3 +1,4 @@
+import { plural } from '../../../kit/text.ts'
 import type { ServerView, WorkbenchView } from '../view-model/view-types.ts'
 
 /** A process in words, for its accessible name. */
@@ -11,10 +12,26 @@ export function describe(view: WorkbenchView, id: string): string {
     .join(', ')
 }
 
+/** A client's name on the stage. It needs no number while it is alone with one server. */
+export const clientName = ({ servers, clients }: WorkbenchView, id: string | undefined): string =>
+  id === undefined || (servers.length === 1 && clients.filter(({ asked }) => asked > 0).length <= 1)
+    ? 'Client'
+    : `Client ${id.slice(1)}`
+
+/** Replaces the ids of clients with their names. */
+export const spell = (text: string, view: WorkbenchView): string =>
+  text.replaceAll(/\bc\d+\b/g, (id, at: number) => {
+    const name = clientName(view, id)
+    return name === 'Client' ? `${at === 0 ? 'The' : 'the'} client` : name
+  })
+
 const valueOf = ({ text }: ServerView['fields'][number]): string => text.slice(0, 60).replaceAll('"', '')
 
 /** A field of a server's state, from the longest wording to the shortest. */
 export function wordingsOf(field: ServerView['fields'][number]): string[] {
+  // The example's only field.
+  if (field.name === 'answered' && /^\d+$/.test(field.text))
+    return [`${plural(Number(field.text), 'request')} answered`, `${field.text} answered`]
   const value = field.size === 0 ? '[ ]' : valueOf(field)
   const count =
     field.size === null

@@ -3,7 +3,7 @@ import { onDemand } from '../../../ui/later.ts'
 import { PanelSkeleton } from '../../../ui/PanelSkeleton.tsx'
 import type { WorkbenchView } from '../view-model/view-types.ts'
 import { caption, useBench } from './bench-store.ts'
-import { describe } from './describe.ts'
+import { describe, spell } from './describe.ts'
 import { WorkbenchStage } from './WorkbenchStage.tsx'
 // oxlint-disable-next-line import/no-unassigned-import -- styles have no name
 import './workbench.css'
@@ -15,6 +15,7 @@ export const view: LabView<WorkbenchView> = {
   Stage: WorkbenchStage,
   Bar: onDemand(async () => (await import('./bench/BenchBar.tsx')).BenchBar),
   caption,
+  spell,
   subscribe: useBench.subscribe,
   panels: [
     { id: 'program', title: 'Program', Component: ProgramPanel },

@@ -1,18 +1,19 @@
 import { hueColor } from '../../../ui/hue.ts'
 import type { Sign } from '../../../ui/lab-view.ts'
-import { Disc, Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Unit } from './cluster/Machine.tsx'
 
 export const legend: readonly Sign[] = [
   {
-    sign: <Disc r={24} name="n0" color="var(--line-strong)" />,
+    sign: <Unit r={24} name="n0" color="var(--blue)" status="up" />,
     says: 'A server with the first field of its state. The arc around it is its next timer.',
   },
   {
-    sign: <Disc r={24} name="n0" color={hueColor(2)} filled />,
+    sign: <Unit r={24} name="n0" color={hueColor(2)} filled status="up" />,
     says: 'The field “role” is “leader”. The colour follows the field “term”.',
   },
   {
-    sign: <Disc r={24} name="n0" color="var(--dim)" status="down" />,
+    sign: <Unit r={24} name="n0" color="var(--dim)" status="down" />,
     says: 'A crashed server. It keeps only what it has saved.',
   },
   {

@@ -12,7 +12,7 @@ import { addExercise, overwrite, startTests, usePrograms, write } from '../progr
 import { Hint, Task } from './Task.tsx'
 import { TestList } from './TestList.tsx'
 import { useWorkspace, type Workspace } from './use-workspace.ts'
-import { verdictOf } from './verdict.ts'
+import { scoreOf, verdictOf } from './verdict.ts'
 import './bench.css'
 
 /** The exercise, the program that all servers run, and its tests. */
@@ -23,10 +23,12 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
     unhandled.filter((type) => !type.endsWith('_ok')).map((type) => `${id} has no handler for ${type}`),
   )
   const isReplay = useBench(({ replay }) => replay?.code === code && replay.failure !== null)
-  const { exchange } = focusOf(view, null)
+  const { exchange } = focusOf(view, null, isReplay)
   const handled =
     isReplay && exchange
-      ? `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here`
+      ? view.servers.length === 1
+        ? `${exchange.request} arrives here`
+        : `${exchange.server} ${exchange.verdict === 'ok' ? 'handled' : 'gets'} ${exchange.request} here`
       : null
   return (
     <Card
@@ -50,6 +52,7 @@ const Card = memo(function Card(props: CardProps) {
   return workspace === null ? <div className="bench" /> : <Desk {...props} workspace={workspace} />
 })
 
+const EDITED = { text: 'The program has changed.', hint: 'Run the tests again. Does the same run pass now?' }
 const NONE: readonly never[] = []
 /** The editor marks them all. */
 const MAX_PROBLEMS = 3
@@ -59,10 +62,12 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
   const { title } = exercise
   useOpenedFile(workspace)
   // The caption is outside the stage.
-  useEffect(
-    () => useBench.setState({ verdict: verdictOf(tests?.code === running ? tests : null, replay) }),
-    [tests, replay, running],
-  )
+  const isEdited = text !== running && replay !== null && replay.failure !== null
+  useEffect(() => {
+    const own = tests?.code === running ? tests : null
+    const isSolved = own !== null && scoreOf(own).tone === 'good'
+    useBench.setState({ verdict: isEdited ? EDITED : verdictOf(own, replay), isSolved })
+  }, [tests, replay, running, isEdited])
   const violations = useSyncExternalStore(tools.subscribe, tools.violations)
   const failed = useMemo(
     () => failedLines(text, running === text ? violations : NONE, tests),
@@ -70,7 +75,7 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
   )
   const marked = problems.length > 0 ? problems : failed
   return (
-    <section className="bench" aria-label="Exercise">
+    <section className="bench" aria-label="Exercise" data-short={isShort(exercise) || undefined}>
       <Task exercise={exercise} tools={tools} />
       <div className="bench-code">
         {isTheirs && (
@@ -114,6 +119,10 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
     </section>
   )
 }
+
+/** A short program is set in large type, with its tests below it. */
+const isShort = ({ starter, tests }: Workspace['exercise']): boolean =>
+  tests.length <= 2 && starter.trim().split('\n').length <= 11
 
 /** Stores and tests a program that was opened from a file. It is already running. */
 function useOpenedFile({ tools, exercise: current, running }: Workspace): void {

@@ -5,29 +5,38 @@ import type { WorkbenchConfig } from '../../protocol/config.ts'
 import type { WorkbenchView } from '../../view-model/view-types.ts'
 import { AskBar } from '../AskBar.tsx'
 import { useBench } from '../bench-store.ts'
-import { useWorkspace } from './use-workspace.ts'
+import { exercises } from '../exercise-files.ts'
+import { filledIn } from './first-steps.ts'
+import { openExercise, useWorkspace, type Workspace } from './use-workspace.ts'
 
 /** Runs the tests, gives one hint at a time, and opens the reference. Without an editor, it sends requests. */
 export function BenchBar(props: LabProps<WorkbenchView>) {
   const workspace = useWorkspace(props.world.config as WorkbenchConfig, props.programs)
-  const { hint, showsReference } = useBench()
+  const { hint, showsReference, isSolved } = useBench()
   const allowsHints = useAssigned(({ hints }) => hints)
+  const isAssigned = useAssigned(({ tasks }) => tasks.length > 0)
   if (props.programs === undefined) return <AskBar {...props} />
   if (workspace === null) return null
   const { title, hints } = workspace.exercise
   const index = hint?.title === title ? hint.index + 1 : 0
   const isOver = index >= hints.length
+  const step = nextStep(workspace, isSolved, !isAssigned)
   return (
     <>
+      {step !== null && (
+        <Tool className="button primary" onClick={step.run}>
+          {step.label}
+        </Tool>
+      )}
       <Tool
-        className="button primary"
+        className={step === null ? 'button primary' : 'button'}
         disabled={workspace.refusal}
         title="Replay the run with this program, then run all tests (Ctrl+Enter)"
         onClick={() => void workspace.run('here')}
       >
         Run tests
       </Tool>
-      {allowsHints && hints.length > 0 && (
+      {allowsHints && step === null && hints.length > 0 && (
         <Tool onClick={() => useBench.setState({ hint: isOver ? null : { title, index } })}>
           {isOver ? 'Hide hint' : `Hint ${index + 1} of ${hints.length}`}
         </Tool>
@@ -37,4 +46,14 @@ export function BenchBar(props: LabProps<WorkbenchView>) {
       </Tool>
     </>
   )
+}
+
+/** A better next step than running the tests, if there is one. An assignment gets no help, and has its own order. */
+function nextStep(workspace: Workspace, isSolved: boolean, mayLead: boolean): { label: string; run(): void } | null {
+  const { tools, exercise, text, running, replay, edit } = workspace
+  if (!mayLead || text !== running) return null
+  const following = exercises.includes(exercise) ? exercises[exercises.indexOf(exercise) + 1] : undefined
+  if (isSolved && following) return { label: 'Go to the next exercise', run: () => openExercise(tools, following) }
+  const filled = replay?.isSimplest && replay.failure !== null ? filledIn(text) : null
+  return filled === null ? null : { label: 'Fill in the reply', run: () => edit(filled) }
 }

@@ -6,7 +6,8 @@ import type { ProgramTools } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { useBench } from '../bench-store.ts'
 import { exercises } from '../exercise-files.ts'
-import { choose, usePrograms } from '../program-store.ts'
+import { usePrograms } from '../program-store.ts'
+import { openExercise } from './use-workspace.ts'
 
 /** In a task, a blank line starts a paragraph and a leading dash a list item. `request → reply` is a row of a table. */
 export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTools }) {
@@ -34,7 +35,8 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
               const [request = '', ...reply] = row.slice(2).split(' → ')
               return (
                 <div key={row}>
-                  <dt>{withCode(request)}</dt>
+                  <dt>
+<span className="bench-number">To </span>{withCode(request)}</dt>
                   <dd>reply with {withCode(reply.join(' → '))}</dd>
                 </div>
               )
@@ -46,17 +48,12 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
   )
 }
 
-/** The lab’s exercises and those from files. Each opens with the program that was last run for it. */
+/** The lab’s exercises and those from files. */
 function Picker({ title, tools }: { title: string; tools: ProgramTools }) {
-  const { own, drafts, solved } = usePrograms()
+  const { own, solved } = usePrograms()
   const all = [...exercises, ...own]
   const place = all.findIndex((one) => one.title === title)
-  const pick = (next: Exercise | undefined): void => {
-    if (next === undefined) return
-    choose(next.title)
-    useBench.setState({ replay: null })
-    tools.begin(next, drafts[next.title]?.ran[0] || next.starter)
-  }
+  const pick = (next: Exercise | undefined) => next && openExercise(tools, next)
   return (
     <div className="bench-picker">
       <h2>{title}</h2>

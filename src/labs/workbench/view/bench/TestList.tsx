@@ -23,7 +23,8 @@ export function TestList({ workspace }: { workspace: Workspace }) {
     if (tests === null || tests.isRunning || shown === tests) return
     shown = tests
     const lengths = tests.rows.map(({ scenario }) => (scenario === null ? Infinity : (scenario.script?.length ?? 0)))
-    if (!isOld && replay === null && !tools.hasActed() && document.fullscreenElement === null)
+    const isFree = replay === null || (replay.isSimplest === true && replay.failure === null)
+    if (!isOld && isFree && !tools.hasActed() && document.fullscreenElement === null)
       play(lengths.indexOf(Math.min(...lengths)))
   })
   const score = tests === null ? { text: plural(exercise.tests.length, 'test'), tone: 'plain' } : scoreOf(tests)
@@ -33,6 +34,7 @@ export function TestList({ workspace }: { workspace: Workspace }) {
       aria-label="Tests"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
       tabIndex={0}
+      data-tone={score.tone}
       data-old={isOld || undefined}
       aria-busy={tests?.isRunning ?? false}
     >
@@ -44,7 +46,7 @@ export function TestList({ workspace }: { workspace: Workspace }) {
       <ul>
         {exercise.tests.map((test, i) => (
           <li key={test.title}>
-            <Test test={test} row={tests?.rows[i]} isCurrent={replay?.index === i} onPlay={() => play(i)} />
+            <Test test={test} number={i + 1} row={tests?.rows[i]} isCurrent={replay?.index === i} onPlay={() => play(i)} />
           </li>
         ))}
       </ul>
@@ -55,16 +57,16 @@ export function TestList({ workspace }: { workspace: Workspace }) {
 const WORDS = { open: 'not run yet', running: 'running', passed: 'passed', failed: 'failed' }
 const SIGNS = { open: '', running: '', passed: 'M6.5 11.5l3 3.5 6-7.5', failed: 'M7.5 7.5l7 7M14.5 7.5l-7 7' }
 
-function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: boolean; onPlay(): void }) {
-  const { test, row, isCurrent, onPlay } = props
+function Test(props: { test: ExerciseTest; number: number; row: TestRow | undefined; isCurrent: boolean; onPlay(): void }) {
+  const { test, number, row, isCurrent, onPlay } = props
   const { runs = 0, failure = null, scenario = null } = row ?? {}
   const total = test.seeds.last - test.seeds.first + 1
   const state = failure !== null ? 'failed' : runs === 0 ? 'open' : runs < total ? 'running' : 'passed'
   const notes = {
-    open: 'not run yet',
+    open: `${plural(total, 'run')}, not started`,
     running: `${runs} of ${total} runs pass`,
     passed: total === 1 ? 'its run passes' : `all ${total} runs pass`,
-    failed: `run ${runs + 1} of ${total} fails${scenario === null ? ' …' : ''}`,
+    failed: `failed in run ${runs + 1} of ${total}${scenario === null ? ' …' : ''}`,
   }
   const body = (
     <>
@@ -72,8 +74,11 @@ function Test(props: { test: ExerciseTest; row: TestRow | undefined; isCurrent: 
         <circle cx={11} cy={11} r={10} />
         <path d={SIGNS[state]} />
       </svg>
-      <b>{test.title}</b>
-      <i style={{ '--passed': `${(100 * runs) / total}%` } as object} />
+      <b>
+        <span className="bench-number">Test {number}: </span>
+        {test.title}
+      </b>
+      <i style={{ '--passed': `${(100 * runs) / total}%`, '--runs': total } as object} />
       <small>{notes[state]}</small>
     </>
   )

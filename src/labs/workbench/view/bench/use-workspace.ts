@@ -5,9 +5,10 @@ import type { LabProps, ProgramTools } from '../../../../ui/lab-view.ts'
 import type { WorkbenchConfig } from '../../protocol/config.ts'
 import type { WorkbenchView } from '../../view-model/view-types.ts'
 import { type Replay, useBench } from '../bench-store.ts'
-import { type Draft, overwrite, startTests, type Tests, usePrograms, write } from '../program-store.ts'
+import { choose, type Draft, overwrite, startTests, type Tests, usePrograms, write } from '../program-store.ts'
 import { exerciseOn, shownText } from '../shown-program.ts'
 import { problemsOf, useProblems } from '../editor/use-problems.ts'
+import { isFirst, SIMPLEST_RUN } from './first-steps.ts'
 import { showReplay } from './replay.ts'
 
 /** The exercise on the stage, the program in the editor, and its tests. */
@@ -26,6 +27,13 @@ export interface Workspace extends Draft {
   edit(text: string): void
   /** Runs the program in the current run or in a new one, and then tests it. */
   run(how: 'here' | 'afresh'): Promise<void>
+}
+
+/** Opens an exercise with the program that was last run for it. */
+export function openExercise(tools: ProgramTools, next: Exercise): void {
+  choose(next.title)
+  useBench.setState({ replay: null })
+  tools.begin(next, usePrograms.getState().drafts[next.title]?.ran[0] || next.starter)
 }
 
 const NONE: readonly never[] = []
@@ -64,13 +72,13 @@ export function useWorkspace(
     async run(how) {
       if ((await problemsOf(text)).length > 0) return
       store(title, { text, ran: [text, running] })
-      const isReplay = how === 'here' && replay !== null && !tools.hasActed()
-      if (isReplay) await showReplay(tools, { ...replay, code: text })
-      else useBench.setState({ replay: null })
-      if (how === 'afresh') tools.begin(exercise, text)
-      // The opening scene has only one request, so a new run with a workload follows it.
-      else if (name === 'echo' && running === '') tools.begin({ ...exercise, servers: [1] }, text)
-      else if (!isReplay) tools.replace(text)
+      const simplest = isFirst(exercise) ? { title, test: '', index: -1, scenario: SIMPLEST_RUN, isSimplest: true } : null
+      const again = how === 'here' && !tools.hasActed() ? (replay ?? simplest) : null
+      if (again === null) {
+        useBench.setState({ replay: null })
+        if (how === 'afresh') tools.begin(exercise, text)
+        else tools.replace(text)
+      } else await showReplay(tools, { ...again, code: text })
       startTests(tools, exercise, text)
     },
   }

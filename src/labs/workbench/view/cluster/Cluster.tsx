@@ -11,21 +11,25 @@ import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import { Crown, Disc, Wire } from '../../../../ui/stage/scene/shapes.tsx'
+import { Crown, Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { WorkbenchConfig } from '../../protocol/config.ts'
-import type { WorkbenchView } from '../../view-model/view-types.ts'
-import { describe, wordingsOf } from '../describe.ts'
+import type { Exchange, ServerView, WorkbenchView } from '../../view-model/view-types.ts'
+import type { Replay } from '../bench-store.ts'
+import { clientName, describe, wordingsOf } from '../describe.ts'
 import { type ClusterPlan, clusterPlan } from './cluster-plan.ts'
 import { focusOf } from './focus.ts'
 import { Client, Inside } from './Inside.tsx'
+import { Unit } from './Machine.tsx'
+import { Pair } from './Pair.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
 
-/** The servers that run the program. `test` names the failed test whose run this is. */
-export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }) {
-  const { view, world, selected, test } = props
-  const { server, exchange } = focusOf(view, selected)
-  const isExample = (world.config as WorkbenchConfig).code === ''
+type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean }
+
+/** The servers that run the program. `replay` is the test's run that this is, if any. */
+export function Cluster(props: ClusterProps) {
+  const { view, world, selected, replay } = props
+  const { server, exchange } = focusOf(view, selected, replay !== null)
   const focus = server?.id ?? ''
   const plan = useCallback((room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus), [focus])
   return (
@@ -35,48 +39,85 @@ export function Cluster(props: LabProps<WorkbenchView> & { test: string | null }
       plan={plan}
       least={LEAST}
       message={lookOf}
-      under={({ servers, r, isRow }) => (
+      under={({ servers, r, isRow, pair }, { width, height }) => (
         <>
+          {pair && <rect className="workbench-floor" y={pair.ground} width={width} height={height - pair.ground} />}
           {!isRow && servers.length > 1 && world.cuts.length === 0 && (
             <path
               className="workbench-ground"
               d={`M${servers.map(({ x, y }) => `${x} ${y}`).join('L')}Z`}
-              strokeWidth={2 * r + 32}
+              strokeWidth={2 * r + 24}
             />
           )}
-          {exchange && !isRow && <Wire from={exchange.client} to={exchange.server} color="var(--violet)" />}
+          {exchange && !isRow && !pair && <Wire from={exchange.client} to={exchange.server} color="var(--violet)" />}
         </>
       )}
     >
       {(laid, { width }) => (
         <>
-          {!laid.isRow && <Heading x={width / 2} test={test} count={view.servers.length} isExample={isExample} />}
-          <Servers {...props} plan={laid} />
-          {server && <Inside server={server} plan={laid} />}
-          <Client exchange={exchange} plan={laid} />
+          {!laid.isRow && <Heading x={width / 2} {...headingOf(props)} />}
+          {server && <Marks {...props} {...{ server, exchange }} plan={laid} />}
         </>
       )}
     </Scene>
   )
 }
 
-function Heading({ x, test, count, isExample }: { x: number; test: string | null; count: number; isExample: boolean }) {
-  const program = isExample ? 'an example' : 'your program'
-  const title = test ?? (count === 1 ? `One server runs ${program}` : `${count} servers run ${program}`)
+function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; exchange: Exchange | undefined }) {
+  const { view, world, replay, isSolved, plan, server, exchange } = props
+  const { id, status, fields, disk } = server
+  const client = clientName(view, exchange?.client)
+  if (plan.pair === null)
+    return (
+      <>
+        <Servers {...props} />
+        <Inside server={server} plan={plan} />
+        <Client name={client} exchange={exchange} plan={plan} />
+      </>
+    )
+  const isExample = (world.config as WorkbenchConfig).code === ''
   return (
     <>
-      <text
-        className="name mid"
-        x={x}
-        y={26}
-        style={{ fontSize: Math.max(14, Math.min(22, (2 * x - 12) / textWidth(title, 1))) }}
-      >
+      <Pair
+        {...{ id, status, exchange }}
+        label={describe(view, id)}
+        names={{ client, server: isExample ? 'Example server' : 'Your server' }}
+        pair={plan.pair}
+        isWrong={replay !== null && replay.failure !== null}
+        isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
+        isSolved={isSolved && status === 'up' && exchange?.verdict === 'ok'}
+      />
+      {(status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && <Inside server={server} plan={plan} />}
+    </>
+  )
+}
+
+function headingOf({ view: { servers }, world, replay }: ClusterProps): { title: string; note: string } {
+  const { length } = servers
+  const isExample = (world.config as WorkbenchConfig).code === ''
+  if (replay?.isSimplest) return { title: 'What your program does', note: 'with one server and one request' }
+  if (replay !== null)
+    return {
+      title: replay.failure === null ? 'The run that had failed' : 'Where your program fails',
+      note: `test “${replay.test}”, shortest run, on ${plural(length, 'server')}`,
+    }
+  if (isExample && length === 1) return { title: 'What should happen', note: 'shown by a finished example' }
+  const program = isExample ? 'an example' : 'your program'
+  return {
+    title: length === 1 ? `One server runs ${program}` : `${length} servers run ${program}`,
+    note: `${length === 1 ? '' : 'each '}with its own memory and disk`,
+  }
+}
+
+function Heading({ x, title, note }: { x: number; title: string; note: string }) {
+  const fontSize = Math.max(14, Math.min(22, (2 * x - 12) / textWidth(title, 1)))
+  return (
+    <>
+      <text className="name mid" x={x} y={38} style={{ fontSize }}>
         {title}
       </text>
-      <text className="note mid" x={x} y={48}>
-        {test === null
-          ? `${count === 1 ? '' : 'each '}with its own memory and disk`
-          : `this test’s shortest failing run, on ${plural(count, 'server')}`}
+      <text className="note mid" x={x} y={62} style={{ fontSize: 2 * x > textWidth(note, 16) ? 16 : 14 }}>
+        {note}
       </text>
     </>
   )
@@ -97,7 +138,7 @@ function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: Cluste
     const { x, y } = plan.spots.get(id) ?? { x: 0, y: 0 }
     const timers = r > 20 && !plan.isRow ? world.processes.find((one) => one.id === id)?.timers : undefined
     const { setAt = 0, dueAt = 0 } = timers?.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? {}
-    const fits = (text: string) => textWidth(text, 13) < r * 1.6
+    const fits = (text: string) => textWidth(text, 13) < r * 1.75
     const sub =
       status === 'up'
         ? (first ? wordingsOf(first) : ['running']).find(fits)
@@ -105,12 +146,12 @@ function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: Cluste
           ? 'crashed'
           : status
     return (
-      <ServerDisc key={id} {...{ id, status, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
+      <ServerUnit key={id} {...{ id, status, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
     )
   })
 }
 
-interface DiscProps {
+interface UnitProps {
   id: ProcessId
   label: string
   status: Status
@@ -125,14 +166,14 @@ interface DiscProps {
   dueAt: number
 }
 
-const ServerDisc = memo(function ServerDisc({ id, label, status, leads, term, x, y, r, sub, setAt, dueAt }: DiscProps) {
+const ServerUnit = memo(function ServerUnit({ id, label, status, leads, term, x, y, r, sub, setAt, dueAt }: UnitProps) {
   const color = term === null ? 'var(--blue)' : hueColor(term)
   return (
     <Move x={x} y={y}>
       <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, r }}>
-        <Disc r={r} name={r < 14 ? '' : id} sub={sub} color={color} filled={leads} status={status} />
-        {dueAt > 0 && <Arc radius={r + 7} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--line-strong)" />}
-        {leads && <Crown y={-r - 4} size={Math.min(0.8, r / 40)} color={color} />}
+        <Unit r={r} name={r < 14 ? '' : id} sub={sub} color={color} filled={leads} status={status} />
+        {dueAt > 0 && <Arc radius={r * 1.2 + 3} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--line-strong)" />}
+        {leads && <Crown y={-r * 0.8 - 3} size={Math.min(0.8, r / 40)} color={color} />}
       </Server>
     </Move>
   )

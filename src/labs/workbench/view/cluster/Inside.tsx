@@ -1,11 +1,13 @@
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
 import { middleOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
-import { Card, Person, Pill, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { Card, Pill, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { short } from '../../narration/labels.ts'
 import type { Exchange, ServerView } from '../../view-model/view-types.ts'
 import { wordingsOf } from '../describe.ts'
 import type { ClusterPlan } from './cluster-plan.ts'
+import { CLIENT_HUE } from './Pair.tsx'
 
 /** The first wording that fits, or else the last one cut off. */
 const fitting = (wordings: readonly string[], width: number): string =>
@@ -16,7 +18,7 @@ export function Inside({ server, plan }: { server: ServerView; plan: ClusterPlan
   const { id, status, fields, disk } = server
   const { inside: box, isSmall } = plan
   const tip = plan.spots.get(id)?.x ?? -1
-  const isBelow = tip > box.x + 12 && plan.servers.length !== 2
+  const isBelow = tip > box.x + 12 && plan.servers.length > 2
   const half = { ...box, width: box.width / 2 }
   const room = half.width - (isSmall ? 50 : 12)
   const [first] = fields
@@ -108,9 +110,11 @@ const TOLD = { waiting: 'awaits a reply', ok: 'got its reply', failed: 'was refu
 
 /** One figure for all clients, with a request and its outcome. */
 export function Client({
+  name,
   exchange,
   plan: { client: box, isSmall },
 }: {
+  name: string
   exchange: Exchange | undefined
   plan: ClusterPlan
 }) {
@@ -122,11 +126,11 @@ export function Client({
     box.width - (isSmall ? 56 : 20),
   )
   return (
-    <g role="img" aria-label={`Client: ${exchange?.request ?? ''} ${told}`}>
-      <Person x={isSmall ? box.x + 17 : x} y={isSmall ? y - 12 : y - 6} size={isSmall ? 0.85 : 1.35} />
+    <g role="img" aria-label={`${name}: ${exchange?.request ?? ''} ${told}`}>
+      <Person x={isSmall ? box.x + 17 : x} y={isSmall ? y + 8 : y + 28} size={isSmall ? 42 : 78} hue={CLIENT_HUE} hair={5} mood={exchange?.verdict === 'ok' ? 'happy' : exchange?.verdict === 'open' ? 'worried' : 'calm'} />
       <Presence>
         {exchange && (
-          <Appear key="request" x={isSmall ? x + 18 : x} y={box.y + (isSmall ? 22 : 30)}>
+          <Appear key="request" x={isSmall ? x + 18 : x} y={box.y + (22)}>
             <Pill
               text={request}
               color={exchange.verdict === 'failed' ? 'var(--bad)' : 'var(--violet)'}
@@ -142,7 +146,7 @@ export function Client({
           y={isSmall ? y - 4 : y + 47}
           style={{ fontSize: isSmall ? 14 : 19 }}
         >
-          Client
+          {name}
         </text>
       )}
       <text className="note mid" x={x} y={isSmall ? y + 24 : y + 70}>

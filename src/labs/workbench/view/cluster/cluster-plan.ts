@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
+import { type Box, clamp, distance, type Point, steps } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
-import { inset, middleOf, type Plan, ringIn, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { bent, edgeOf, inset, middleOf, type Plan, ringIn, type Room, type Route, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
 
 /** The servers on a ring, or in rows if the room is low. Below them are the client and the inside of one server. */
 export interface ClusterPlan extends Plan {
@@ -12,6 +12,22 @@ export interface ClusterPlan extends Plan {
   servers: readonly Point[]
   client: Box
   inside: Box
+  /** Set if there is one server, and room to draw it large beside its client. */
+  pair: PairPlan | null
+}
+
+/** The client on the left and the server on the right, with a lane for each direction between them. */
+export interface PairPlan {
+  client: number
+  server: number
+  ground: number
+  /** The scale of the figures. */
+  unit: number
+  font: number
+  from: number
+  to: number
+  lanes: readonly [request: number, reply: number]
+  within: Box
 }
 
 /** `focus` is turned to the bottom of the ring. All clients share one figure. */
@@ -19,19 +35,64 @@ export function clusterPlan(room: Room, processes: readonly Standing[], focus: P
   const { width, height } = room
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const isRow = height < 260
+  if (ids.length === 1 && height >= 300) return pairPlan(room, processes)
   const isSmall = height < 520 || width < 460
   const tall = isSmall ? 68 : 186
   const span = Math.min(width - 12, 560)
   const foot = { x: (width - span) / 2, y: height - tall - (isRow ? 4 : 14), height: tall }
   const client = { ...foot, width: span * (isSmall ? 0.33 : 0.3) }
   const inside = { ...foot, x: foot.x + client.width + 4, width: span - client.width - (isRow ? 4 : 14) }
-  const top = isRow ? 4 : 76
+  const top = isRow ? 4 : 92
   const area = { x: isRow ? 2 : 30, y: top, width: width - (isRow ? 4 : 60), height: foot.y - top - (isRow ? 10 : 28) }
   const { r, spots } = isRow ? inRows(area, ids) : onRing(area, ids, focus)
   const servers = [...spots.values()]
-  const figure = { x: middleOf(client).x, y: client.y + (isSmall ? 14 : 30), r: 18 }
+  const figure = { x: middleOf(client).x, y: client.y + (isSmall ? 14 : 22), r: 18 }
   for (const { id, beside } of processes) if (beside !== null) spots.set(id, figure)
-  return { spots, area, isRow, isSmall, r, servers, client, inside }
+  const route = (from: ProcessId, to: ProcessId) => {
+    const [a, b] = [spots.get(from), spots.get(to)]
+    return a && b && !isRow && (a === figure) !== (b === figure) ? around(a, b, servers, r) : undefined
+  }
+  return { spots, area, isRow, isSmall, r, servers, client, inside, route, pair: null }
+}
+
+const BENDS = [0, 0.08, -0.08, 0.16, -0.16, 0.24, -0.24, 0.32, -0.32]
+
+/** The straightest path between two marks that passes through no other server, or else the one that keeps farthest. */
+function around(a: Spot, b: Spot, servers: readonly Point[], r: number): Route {
+  const others = servers.filter((one) => one !== a && one !== b)
+  const routes = BENDS.map((bend) => {
+    const middle = bent(a, b, bend)(0.5)
+    const route = bent(edgeOf(a, middle), edgeOf(b, middle), bend)
+    const gaps = steps(0, 1, 0.04).flatMap((share) => others.map((one) => distance(one, route(share))))
+    return { route, gap: Math.min(r * 1.25, ...gaps) }
+  })
+  return routes.reduce((best, one) => (one.gap > best.gap ? one : best)).route
+}
+
+function pairPlan({ width, height }: Room, processes: readonly Standing[]): ClusterPlan {
+  const unit = clamp(Math.min(width / 660, (height - 110) / 490), 0.45, 1.15)
+  const font = Math.max(14, Math.round(19 * unit))
+  const reach = Math.min(width / 2 - 150 * unit, 260 * unit)
+  const [client, server] = [width / 2 - reach - 16 * unit, width / 2 + reach]
+  const ground = Math.min(height - 86 - font * 2, height * 0.5 + 180 * unit)
+  const [from, to] = [client + 68 * unit, server - 94 * unit]
+  const lanes = [ground - Math.max(96, 150 * unit), ground - Math.max(26, 52 * unit)] as const
+  const machine = { x: server, y: ground - 130 * unit, width: 160 * unit, height: 260 * unit }
+  const figure = { x: client, y: ground - 118 * unit, r: 54 * unit }
+  const spots = new Map<ProcessId, Spot>(processes.map(({ id, beside }) => [id, beside === null ? machine : figure]))
+  const lane = (y: number, [a, b]: readonly [number, number]) => straight({ x: a, y }, { x: b, y })
+  const within = { x: 14, y: 8, width: width - 28, height: ground }
+  return {
+    spots,
+    route: (sender) => (spots.get(sender) === figure ? lane(lanes[0], [from, to]) : lane(lanes[1], [to, from])),
+    isRow: false,
+    isSmall: true,
+    r: 0,
+    servers: [machine],
+    client: within,
+    inside: { x: Math.min(server - 160, width - 330), y: ground + font * 2 + 16, width: 320, height: 58 },
+    pair: { client, server, ground, unit, font, from, to, lanes, within },
+  }
 }
 
 function inRows(area: Box, ids: readonly ProcessId[]) {
@@ -49,7 +110,7 @@ function inRows(area: Box, ids: readonly ProcessId[]) {
 
 function onRing(area: Box, ids: readonly ProcessId[], focus: ProcessId) {
   const across = Math.min(area.width, area.height * 1.2)
-  const r = clamp(Math.min(across / 8, (across * 1.15) / ids.length), 4, ids.length === 1 ? 68 : 48)
+  const r = clamp(Math.min(across / 7, (across * 1.15) / ids.length), 4, 56)
   const first = Math.max(0, ids.indexOf(focus))
   const ring = ringIn(
     inset(area, ids.length < 5 && area.height > 320 ? 36 : 0),

@@ -6,7 +6,7 @@ import { tags } from '@lezer/highlight'
 export const theme = EditorView.theme({
   '&': { color: 'var(--ink)', backgroundColor: 'var(--panel)', fontSize: 'var(--code)', height: '100%' },
   '&.cm-focused': { outline: 'none' },
-  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.58', overflow: 'auto' },
+  '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.55', overflow: 'auto' },
   // A wrapped line continues with an indent.
   '.cm-line': { paddingLeft: 'calc(8ch + 4px)', textIndent: '-8ch' },
   '.cm-line.cm-handled': {
@@ -19,7 +19,7 @@ export const theme = EditorView.theme({
     float: 'right',
     padding: '0 10px',
     color: 'var(--violet)',
-    font: '600 max(13px, 0.9em) / 1.7 var(--font-sans)',
+    font: '600 max(13px, 0.85em) / 1.8 var(--font-sans)',
     textIndent: '0',
   },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '2.4em' },

@@ -1,0 +1,124 @@
+import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
+import { polar, type Point } from '../../../../ui/stage/geometry.ts'
+import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { Pill } from '../../../../ui/stage/scene/shapes.tsx'
+import { short } from '../../narration/labels.ts'
+import type { Exchange, ServerView } from '../../view-model/view-types.ts'
+import type { PairPlan } from './cluster-plan.ts'
+import { Tower } from './Machine.tsx'
+
+export const CLIENT_HUE = 7
+
+interface PairProps extends Pick<ServerView, 'id' | 'status'> {
+  label: string
+  names: { client: string; server: string }
+  exchange: Exchange | undefined
+  pair: PairPlan
+  /** The checks reject this run. */
+  isWrong: boolean
+  /** No fault can be the reason for a missing reply. */
+  isHealthy: boolean
+  isSolved: boolean
+}
+
+/** A client and the only server, with the last request and what became of it. */
+export const Pair = memoByValue(function Pair(props: PairProps) {
+  const { id, status, label, names, exchange, pair, isSolved } = props
+  const { client, server, ground, unit, font, within } = pair
+  const { mood, bad, ...words } = clientWords(props)
+  const isSilent = exchange?.verdict === 'open' && exchange.reply === null && props.isHealthy
+  const says = isSilent ? 'My program sent no reply.' : isSolved ? 'I passed every test!' : undefined
+  const maxWidth = within.width / 2 - 8
+  return (
+    <>
+      <Presence>{isSolved && <Confetti key="confetti" x={server} y={ground - 150 * unit} unit={unit} />}</Presence>
+      <g role="img" aria-label={`${names.client}: ${words.title} ${words.text ?? ''}`}>
+        <Person x={client} y={ground} size={236 * unit} hue={CLIENT_HUE} hair={5} facing="right" mood={mood} />
+        <text className="name mid" x={client} y={ground + font * 1.8} style={{ fontSize: font * 1.15 }}>
+          {names.client}
+        </text>
+      </g>
+      <Server {...{ id, label, status }}>
+        <g transform={`translate(0 ${130 * unit}) scale(${unit})`}>
+          <Tower name={id} status={status} mood={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'} />
+        </g>
+        <text className="name mid" y={130 * unit + font * 1.8} style={{ fontSize: font * 1.15 }}>
+          {names.server}
+        </text>
+      </Server>
+      {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} />}
+      <Bubble to={{ x: client, y: ground - 246 * unit }} shift={30} {...{ ...words, bad, maxWidth, within }} size={font} hue={CLIENT_HUE} />
+      {says && <Bubble to={{ x: server, y: ground - 270 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
+    </>
+  )
+})
+
+function clientWords({ exchange, isWrong }: PairProps): { title: string; text?: string; mood: Mood; bad?: boolean } {
+  if (exchange === undefined) return { title: 'Hello!', text: 'I will send a request.', mood: 'calm' }
+  const { request, reply, verdict } = exchange
+  const value = request.startsWith('echo ') ? short(request.slice(5) || '""', 12) : null
+  const asked = `I sent ${value ?? `“${short(request, 22)}”`}.`
+  if (verdict === 'waiting') return { title: value ? `Send ${value} back, please.` : short(request, 20), mood: 'calm' }
+  if (reply === null) return { title: 'No answer!', text: asked, mood: 'worried', bad: true }
+  if (verdict !== 'ok') return { title: 'An error!', text: asked, mood: 'worried', bad: true }
+  if (value === null) return { title: 'I have my reply.', text: asked, mood: 'calm' }
+  return isWrong
+    ? { title: 'That is not my value!', text: asked, mood: 'worried', bad: true }
+    : { title: `I got ${short(reply || '""', 12)} back.`, text: asked, mood: 'happy' }
+}
+
+/** The request above and the reply below. Each is labelled once the exchange is over, because until then it travels. */
+function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan; isWrong: boolean }) {
+  const { from, to, lanes, font, unit } = pair
+  const { request, reply, verdict } = exchange
+  const isOver = verdict !== 'waiting'
+  const most = Math.floor((to - from) / 13)
+  const back = isWrong ? 'var(--bad)' : 'var(--violet)'
+  const note = { fontSize: Math.max(14, font - 3) }
+  const pill = (y: number) => `translate(${(from + to) / 2} ${y}) scale(${Math.max(1, 1.25 * unit)})`
+  return (
+    <g aria-hidden="true">
+      <path className="workbench-lane" d={`M${from},${lanes[0]}H${to}m-10,-8l10,8 -10,8`} stroke="var(--violet)" />
+      <g className="workbench-lane" stroke={back} opacity={isOver ? 1 : 0.3}>
+        <path d={`M${to},${lanes[1]}H${from}`} strokeDasharray={reply === null ? '1 9' : undefined} />
+        {reply !== null && <path d={`M${from + 10},${lanes[1] - 8}l-10,8 10,8`} />}
+      </g>
+      {['request', 'reply'].map((name, i) => (
+        <text key={name} className="note mid" x={(from + to) / 2} y={(lanes[i] ?? 0) - font * 1.5} style={note}>
+          {name}
+        </text>
+      ))}
+      {isOver && (
+        <>
+          <g transform={pill(lanes[0])}>
+            <Pill text={short(request, most)} color="var(--violet)" />
+          </g>
+          <g transform={pill(lanes[1])}>
+            <Pill text={short(reply ?? 'none', most)} color={back} hollow />
+          </g>
+        </>
+      )}
+    </g>
+  )
+}
+
+const CONFETTI = [-3.0, -2.72, -2.45, -0.72, -0.45, -0.2, 0.08, 0.35].map((angle, i) => ({
+  ...polar({ x: 0, y: 0 }, angle, 112 + (i % 2) * 20, 140 + (i % 3) * 12),
+  color: `var(--term-${[3, 2, 1, 4][i % 4]})`,
+  turn: i * 67,
+}))
+
+function Confetti({ x, y, unit }: Point & { unit: number }) {
+  return (
+    <Appear x={x} y={y}>
+      <g transform={`scale(${unit})`} aria-hidden="true">
+        {CONFETTI.slice(1).map(({ color, turn, ...at }) => (
+          <rect key={turn} x={-8} y={-4} width={16} height={8} rx={3} fill={color} transform={`translate(${at.x} ${at.y}) rotate(${turn})`} />
+        ))}
+      </g>
+    </Appear>
+  )
+}
