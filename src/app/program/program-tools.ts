@@ -62,7 +62,9 @@ function replace(code: string): void {
 
 /** Opens a failed test's run at its failure. One that passes, or that has a pause, plays from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
-  if ((await openScenario(scenario)) !== null) return
+  // The heading stays, so that the editor does not jump.
+  const { question } = get()
+  if ((await openScenario({ ...scenario, ...(question !== undefined && { question }) })) !== null) return
   actions.pause()
   actions.seek(parseDuration(scenario.until ?? '0ms') ?? 0)
   const { generation } = get()

@@ -21,6 +21,9 @@ script:
     delay: 66ms
     pause: true
     button: Crash the desk
+    why: |-
+      The till and the stock have their own databases, and each has already committed its step. No rollback can reach them.
+      So each step has a compensation: a new transaction that does the opposite, such as a refund. The desk, called the orchestrator, runs them in reverse order and logs its progress on disk.
     title: The latte failed, so the saga undoes its steps, last one first.
     say: "The beans are back and the refund is on its way. Try this: crash the desk. Is Ada still refunded?"
 answers:
@@ -28,6 +31,7 @@ answers:
     when: c1 has 40 coins
     delay: 60ms
     button: Restart the desk
+    why: The refund was already on its way, so the till carried it out. Its reply reached a crashed desk and was lost. The desk’s log still says that the refund is pending, so after a restart it cannot know whether Ada has her coins.
     title: Yes, the till refunds Ada. But the desk crashed before it heard that.
     say: "Try this: restart the desk. It will send the refund again. Is Ada paid twice?"
   - after: [{ crash: desk }, { restart: desk }]
@@ -35,6 +39,7 @@ answers:
     delay: 10ms
     title: No. The till recognises the repeated refund, and Ada keeps her 40 coins.
     say: "Every step of a saga must be idempotent: safe to repeat."
+    why: Each command carries a key that names its order and its step. The till saved that key in the same transaction as the refund. When the key comes again, the till only repeats its answer and moves no coins.
 expect:
   - latte was refused and c1 has 40 coins and the stock has 10 beans
   - always no violation

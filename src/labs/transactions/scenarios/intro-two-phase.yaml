@@ -23,6 +23,9 @@ script:
     delay: 18ms
     pause: true
     button: Crash after votes
+    why: |-
+      In phase 1, the coordinator asks every service whether it can commit. A yes is a promise, saved on disk: the service keeps its locks and will do whatever it is told.
+      In phase 2, the coordinator logs one decision and sends it to all. It commits only if every vote was yes.
     title: All four vote yes. Now only the coordinator may decide.
     say: "Try this: crash the desk before it announces its decision. Can the four finish alone?"
 answers:
@@ -30,6 +33,7 @@ answers:
     when: desk is down
     delay: 300ms
     button: Restart the desk
+    why: A service that has voted yes cannot know what the desk did before it crashed. The desk may have logged a commit, or given up waiting and aborted. Either guess could contradict that, so the service must wait. This is why two-phase commit is called a blocking protocol.
     title: No. The desk may have decided either way, so all four are blocked.
     say: "A guess could be wrong, so they keep their locks. Try this: restart the desk. Does Ada get her latte?"
   - after: [{ crashAfterVotes: desk }, { restart: desk }]
@@ -37,6 +41,7 @@ answers:
     delay: 10ms
     title: No. The desk’s log has no decision, so Ada’s order is aborted everywhere.
     say: This rule is called presumed abort. Only now are the locks free.
+    why: The desk writes a commit to its log before it tells anybody. Its log holds none, so no service can have committed, and aborting is safe. Each service undoes its part and releases its locks.
 expect:
   - latte was served
   - always no violation

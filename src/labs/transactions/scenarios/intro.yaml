@@ -29,6 +29,9 @@ script:
   - at: 105ms
     pause: true
     next: Both sign off
+    why: |-
+      A transaction is a group of statements that take effect together or not at all. The isolation level says what it may see of others that run at the same time.
+      At repeatable read, PostgreSQL gives each transaction a snapshot at its first query. Nothing that others change afterwards shows in it.
     title: One doctor must stay on call. Alice and Bob both check, and both count two.
     say: "Each works in a transaction, which sees a snapshot: the data as it was when it first looked."
   - { at: 110ms, do: { T1: "UPDATE doctors SET on_call = false WHERE name = 'Alice'" } }
@@ -36,6 +39,9 @@ script:
   - at: 185ms
     pause: true
     next: Both commit
+    why: |-
+      An update adds a new version of the row, which only its writer sees until the commit.
+      If both had changed the same row, the second would wait for the first and then be refused. But Alice changes her row and Bob changes his, so the database sees no conflict.
     title: Both sign off, but each still sees the other on call.
     say: A change is private until its transaction commits. They changed different rows, so nothing clashes.
   - { at: 190ms, do: { T1: sql COMMIT } }
@@ -43,6 +49,9 @@ script:
   - at: 276ms
     pause: true
     button: Replay as serializable
+    why: |-
+      Alice relied on Bob’s row while he was changing it, and Bob relied on hers. Had they taken turns, the second would have counted one doctor and stayed.
+      No order of turns gives this result, so it is an anomaly. It is called write skew: two transactions read the same rows, and each writes a different one.
     title: Both checked, both left, and nobody is on call. This is write skew.
     say: "Snapshots do not prevent it. Try this: replay at serializable, the strictest isolation level. Who goes home?"
 expect:

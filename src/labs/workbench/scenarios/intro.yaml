@@ -17,6 +17,9 @@ script:
     say: "Your own program is still empty. Try this: run its tests. What does the client get?"
     pause: true
     button: Run tests
+    why: |-
+      A server is a program that waits for messages and answers them. This one is a finished example: when a request called echo arrives, it replies with the same value.
+      The tests run your program many times on simulated servers, first without faults and then with crashes. If a run fails, you see it here.
 expect:
   - always no violation
 until: 1s

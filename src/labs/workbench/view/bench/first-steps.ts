@@ -12,7 +12,6 @@ export const SIMPLEST_RUN: ScenarioFile = {
   format: 1,
   lab: 'workbench',
   title: 'Echo: one request',
-  question: 'Can you write a server that passes its tests, crashes included?',
   seed: 1,
   servers: 1,
   speed: 0.14,
