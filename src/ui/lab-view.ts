@@ -110,7 +110,14 @@ export interface LabProps<V> {
   /** Applies a command at the current instant. `also` is applied right after it, in the same undo step. */
   dispatch(command: Command<LabTypes>, also?: readonly Command<LabTypes>[]): void
   /** Starts a new run with these settings and this many servers. Omitted values are unchanged. `replay` repeats the commands so far, and `paused` waits there, or `rewind` plays them from the start. Playback pauses when the condition `until` holds. */
-  begin?(change: { config?: object; servers?: number; replay?: boolean; paused?: boolean; rewind?: boolean; until?: string }): void
+  begin?(change: {
+    config?: object
+    servers?: number
+    replay?: boolean
+    paused?: boolean
+    rewind?: boolean
+    until?: string
+  }): void
   /** Starts a study in a separate engine. Returns a function that cancels it and silences the listener. */
   study(name: string, request: unknown, listener: StudyListener): () => void
   /** Sets the visible part of long content, starting with the next frame. */
@@ -129,6 +136,8 @@ export interface ProgramTools {
   test(exercise: Exercise, code: string, listener: (news: TestNews) => void): () => void
   /** Plays the run of a failed test. Once the result has settled, `violations` covers the whole run. */
   open(scenario: ScenarioFile): Promise<void>
+  /** Plays a scenario from its start. */
+  play(scenario: ScenarioFile): Promise<void>
   /** Whether the user has given the current run a command of their own. */
   hasActed(): boolean
   download(name: string, code: string): void

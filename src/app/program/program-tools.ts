@@ -60,11 +60,15 @@ function replace(code: string): void {
   useStore.setState({ frame })
 }
 
+/** Keeps the page's heading, so that the editor does not jump. */
+function show(scenario: ScenarioFile): ReturnType<typeof openScenario> {
+  const { question } = get()
+  return openScenario({ ...scenario, ...(question !== undefined && { question }) })
+}
+
 /** Opens a failed test's run at its failure. One that passes, or that has a pause, plays from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
-  // The heading stays, so that the editor does not jump.
-  const { question } = get()
-  if ((await openScenario({ ...scenario, ...(question !== undefined && { question }) })) !== null) return
+  if ((await show(scenario)) !== null) return
   actions.pause()
   actions.seek(parseDuration(scenario.until ?? '0ms') ?? 0)
   const { generation } = get()
@@ -131,6 +135,7 @@ export const tools: ProgramTools = {
   replace,
   test,
   open,
+  play: async (scenario) => void (await show(scenario)),
   hasActed: () => get().run?.commands.some(isByUser) === true,
   download: (name, code) => save(name, new Blob([code], { type: 'text/javascript' })),
   assign: () => openAssignments('set'),

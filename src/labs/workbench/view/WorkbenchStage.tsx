@@ -21,7 +21,9 @@ export function WorkbenchStage(props: LabProps<WorkbenchView>) {
   return (
     <div className="workbench" data-reference={showsReference || undefined} style={{ '--zoom': scale } as object}>
       {programs !== undefined && <Bench {...props} />}
-      <div className="workbench-side">{showsReference ? <Reference /> : <Cluster {...props} {...{ replay, isSolved }} />}</div>
+      <div className="workbench-side">
+        {showsReference ? <Reference /> : <Cluster {...props} {...{ replay, isSolved }} />}
+      </div>
     </div>
   )
 }

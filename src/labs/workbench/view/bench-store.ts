@@ -28,7 +28,7 @@ export interface Replay {
   isSimplest?: boolean
   /** The program that it runs, which may be a later one than the one that failed. */
   code: string
-  /** Why it fails with that program; null if it passes. */
+  /** Why it fails with that program; null if it passes, and empty while that is not known. */
   failure: string | null
 }
 
@@ -41,14 +41,11 @@ export const useBench = create<BenchStore>(() => ({
   showsReference: false,
 }))
 
-const ASKING: Caption = { text: 'Now your program runs the server, and the client sends 7.' }
-
 /** The tests give the only verdict. Once the user acts on the cluster, its events take over. */
 export function caption(view: WorkbenchView): Caption {
-  const { verdict, tools, replay } = useBench.getState()
+  const { verdict, tools } = useBench.getState()
   if (verdict !== null && tools?.hasActed() === false) {
-    const isOver = view.clients.some(({ exchanges }) => exchanges.some((one) => one.verdict !== 'waiting'))
-    const { text = '', hint = '', tone = 'plain' } = replay?.isSimplest && !isOver ? ASKING : verdict
+    const { text = '', hint = '', tone = 'plain' } = verdict
     return { text: spell(text, view), hint: spell(hint, view), tone, overrides: true }
   }
   return { hint: 'Edit the program and run the tests, or click a server to send it a request.' }

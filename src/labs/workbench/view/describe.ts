@@ -18,11 +18,13 @@ export const clientName = ({ servers, clients }: WorkbenchView, id: string | und
     ? 'Client'
     : `Client ${id.slice(1)}`
 
-/** Replaces the ids of clients with their names. */
+/** Replaces the ids of clients, and of a single server, with their names. */
 export const spell = (text: string, view: WorkbenchView): string =>
-  text.replaceAll(/\bc\d+\b/g, (id, at: number) => {
+  text.replaceAll(/\b[cn]\d+\b/g, (id, at: number) => {
+    const the = at === 0 ? 'The' : 'the'
+    if (id.startsWith('n')) return view.servers.length === 1 ? `${the} server` : id
     const name = clientName(view, id)
-    return name === 'Client' ? `${at === 0 ? 'The' : 'the'} client` : name
+    return name === 'Client' ? `${the} client` : name
   })
 
 const valueOf = ({ text }: ServerView['fields'][number]): string => text.slice(0, 60).replaceAll('"', '')

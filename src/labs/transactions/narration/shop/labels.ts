@@ -47,7 +47,8 @@ export const outcomeText = (outcome: Exclude<ShopOutcome, { type: 'unknown' }>) 
 export function actionText(action: ShopAction, on: ProcessId): string {
   if (action.type === 'leave') return `let ${nameOf(on)} leave`
   if (action.type === 'crashAfterVotes') return 'set the desk to crash as soon as it has all votes'
-  if (action.type === 'frother') return `${action.works ? 'repaired' : 'broke'} ${action.both ? 'both machines' : `the milk frother of machine ${on[1]}`}`
+  if (action.type === 'frother')
+    return `${action.works ? 'repaired' : 'broke'} ${action.both ? 'both machines' : `the milk frother of machine ${on[1]}`}`
   return `blocked ${nameOf(action.customer)}’s card`
 }
 

@@ -8,7 +8,7 @@ import { nameIn } from './speech.ts'
 /** The dependencies appear when a transaction has ended, those of a cycle first. */
 export const shownEdges = ({ ring: { nodes, edges } }: DatabaseView): readonly EdgeView[] =>
   nodes.some(({ state }) => state === 'committed' || state === 'aborted')
-    ? edges.toSorted((a, b) => Number(b.inCycle) - Number(a.inCycle))
+    ? edges.toSorted((a, b) => Number(b.inCycle) - Number(a.inCycle) || a.from.localeCompare(b.from))
     : []
 
 /** Why one transaction must come before another, by the kind of their first dependency. */
@@ -23,30 +23,42 @@ export function Arrows({ database, plan }: PartProps) {
   const { arrows: box, narrow, size, small } = plan
   const edges = shownEdges(database)
   const shown = edges.slice(0, narrow ? 2 : Math.floor(box.height / 36))
-  const [width, pitch] = narrow ? [box.width / 2 - 6, 0] : [box.width, Math.min(size(72, 50), box.height / shown.length)]
+  const [width, pitch] = narrow
+    ? [box.width / 2 - 6, 0]
+    : [box.width - size(24, 0), Math.min(size(78, 50), box.height / shown.length)]
   const name = (id: string) => nameIn(database, ring.nodes.find((node) => node.id === id)?.name ?? id)
   const isAborted = ring.prevented !== null && ring.nodes.some(({ state }) => state === 'aborted')
-  const hasOrder = doctors === null && pitch >= 50
+  const isTall = pitch >= 50
   return (
     <g role="img" aria-label={`Dependencies: ${edges.flatMap(({ says }) => says).join('; ') || 'none'}`}>
       {shown.map((edge, i) => {
         const isBad = edge.inCycle && ring.prevented === null && graph.anomaly?.final === true
         const tone = isBad ? 'bad' : 'dim'
-        const x = narrow ? box.x + (i + 0.5) * (box.width / 2) : box.x + width / 2
-        const y = box.y + box.height / 2 + (narrow ? 10 : (i - (shown.length - 1) / 2) * pitch + (hasOrder ? 0 : 10))
+        const x = narrow ? box.x + (i + 0.5) * (box.width / 2) : box.x + box.width / 2
+        const y = box.y + box.height / 2 + (narrow ? 10 : (i - (shown.length - 1) / 2) * pitch + (isTall ? 0 : 10))
+        const reason = reasonOf(edge, name(edge.from), name(edge.to))
+        const order = `so ${name(edge.from)} must come first`
+        const [above, below] = !isTall ? [reason] : doctors === null ? [reason, order] : reason.split(/ (?=\S+’s)/)
         return (
           <Appear key={`${edge.from} ${edge.to}`} x={x} y={y}>
             <g className="tx-edge" data-in-cycle={edge.inCycle || undefined} data-closes={edge.closes || undefined}>
               <title>{edge.says.join('; ')}</title>
-              <g className="tx-line-art" transform={`scale(${sideOf(edge.from) === 0 ? 1 : -1} 1)`} stroke={paint(tone)} strokeWidth={3}>
+              <g
+                className="tx-line-art"
+                transform={`scale(${sideOf(edge.from) === 0 ? 1 : -1} 1)`}
+                stroke={paint(tone)}
+                strokeWidth={3}
+              >
                 <path d={`M${-width / 2},0h${width}`} strokeDasharray={isAborted && edge.inCycle ? '1 8' : undefined} />
                 <path d={`M${width / 2 - 9},-7l9,7 -9,7`} />
               </g>
-              <Label y={-12} size={size(15, small)} weight={600} tone={tone}>
-                {reasonOf(edge, name(edge.from), name(edge.to))}
+              <Label y={-11} size={size(16, small)} weight={600} tone={tone}>
+                {above}
               </Label>
-              {hasOrder && (
-                <Label y={21} size={small} tone="dim">{`so ${name(edge.from)} must come first`}</Label>
+              {below !== undefined && (
+                <Label y={22} size={size(16, small)} weight={600} tone={tone}>
+                  {below}
+                </Label>
               )}
             </g>
           </Appear>

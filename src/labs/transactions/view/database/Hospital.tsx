@@ -28,8 +28,7 @@ export const Bag = () => (
 )
 
 /** Roofs and trees, as distances from the outer edge in a room 720 units wide. */
-const TOWN =
-  'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h84V0z'
+const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h84V0z'
 const WINDOWS = 'M26,-74h0m36,0h0M134,-128h0m32,0h0m-32,36h0m32,0h0M238,-88h0m30,0h0'
 const STARS = 'M70,-372h0M212,-398h0M330,-340h0M438,-384h0M456,-292h0'
 
@@ -56,7 +55,7 @@ export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) 
             <path d={TOWN} fill={paint('violet')} opacity={0.09} />
             <path d={WINDOWS} stroke={paint('panel')} strokeWidth={15} strokeLinecap="square" opacity={0.8} />
             <path className="tx-line-art" d={STARS} stroke="#fff" strokeWidth={5} />
-            {way === -1 && <path d="M104,-384a30,30 0 1 0 30,44a34,34 0 0 1 -30,-44z" fill="#f3d571" />}
+            {way === -1 && <path d="M392,-372a26,26 0 1 0 26,38a29,29 0 0 1 -26,-38z" fill="#f3d571" />}
           </g>
         ))}
       <rect y={ground} width={width} height={height - ground} fill="url(#tx-ground)" />
@@ -75,7 +74,7 @@ export function floorsOf({ house, size, narrow }: RoomPlan) {
 export function onCallText({ rows }: DatabaseView): { text: string; isBad: boolean } {
   const names = rows.filter(({ versions }) => versions.findLast((one) => one.committed)?.value === 'true')
   if (names.length === 0) return { text: 'Nobody is on call!', isBad: true }
-  return { text: names.length === 1 ? `${names[0]?.id} is on call.` : `${names.length} are on call.`, isBad: false }
+  return { text: names.length === 1 ? `${names[0]?.id} is on call.` : `${names.length} doctors on call.`, isBad: false }
 }
 
 /** The building around the table, with a patient who needs a doctor. */
@@ -110,7 +109,7 @@ export function Hospital({ database, plan }: PartProps) {
       <Bubble
         to={{ x: bed + 142 * unit, y: ground - 64 * unit }}
         side="right"
-        {...(isBad ? { title: text } : { text: `Good: ${text}` })}
+        {...(isBad ? { title: text } : { text })}
         bad={isBad}
         size={size(17, small)}
         within={{ ...house, width: house.width - 8 }}

@@ -59,7 +59,12 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
             </Person>
           </g>
           <StatusBadge status={status} x={0} y={0} />
-          <Label y={tall / 2 + size(31, narrow ? 19 : 21)} size={size(24, narrow ? 17 : 18)} weight={700} tone={toneOf(id)}>
+          <Label
+            y={tall / 2 + size(31, narrow ? 19 : 21)}
+            size={size(24, narrow ? 17 : 18)}
+            weight={700}
+            tone={toneOf(id)}
+          >
             {name}
           </Label>
         </Server>

@@ -111,7 +111,12 @@ function Line({ entry, plan, width }: { entry: Entry; plan: RoomPlan; width: num
           fill={paint(tone)}
         />
       ) : (
-        <circle cx={x} cy={lead / 2} r={number === null ? 2.5 : lead * 0.43} fill={paint(number === null ? 'line-strong' : `${tone}-soft`)} />
+        <circle
+          cx={x}
+          cy={lead / 2}
+          r={number === null ? 2.5 : lead * 0.43}
+          fill={paint(number === null ? 'line-strong' : `${tone}-soft`)}
+        />
       )}
       {number !== null && (
         <Label x={x} y={lead / 2 + 5} size={plan.small} weight={640}>
@@ -133,7 +138,14 @@ function Line({ entry, plan, width }: { entry: Entry; plan: RoomPlan; width: num
         </Label>
       ))}
       {answer !== '' && (
-        <Label x={width - plan.size(16, 6)} y={baseline + answerRow * lead} size={font} weight={680} tone={ink} anchor="end">
+        <Label
+          x={width - plan.size(16, 6)}
+          y={baseline + answerRow * lead}
+          size={font}
+          weight={680}
+          tone={ink}
+          anchor="end"
+        >
           {answer}
         </Label>
       )}

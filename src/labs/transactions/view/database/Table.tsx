@@ -178,7 +178,7 @@ interface ValueProps extends PartProps {
   isNoted?: boolean
 }
 
-const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off' }
+const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off call' }
 
 /** One version of a row. It is dashed, in the colour of its writer, until that transaction commits. */
 export function Value({ version: { value, by, committed }, database, plan, width, height, ...props }: ValueProps) {

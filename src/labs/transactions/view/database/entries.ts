@@ -26,7 +26,13 @@ export const heightOf = ({ rows, answerRow }: Entry): number => Math.max(rows.le
 export function entriesOf(database: DatabaseView, side: number, length: number, count: number): Entry[] {
   const entries = allOf(database, side, length, Math.max(1, Math.min(4, count - 1)))
   while (entries.length > 1 && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
-    entries.splice(Math.max(0, entries.findLastIndex(({ state }) => state === 'later')), 1)
+    entries.splice(
+      Math.max(
+        0,
+        entries.findLastIndex(({ state }) => state === 'later'),
+      ),
+      1,
+    )
   return entries
 }
 

@@ -75,7 +75,7 @@ type Size = RoomPlan['size']
 function abreast({ width, height }: Room, size: Size) {
   const edge = Math.max(size(24, 10), (width - 1800) / 2)
   const log = { height: size(166, 112), width: (width - size(212, 190)) / 2 - edge }
-  const top = height - log.height - size(8, 4)
+  const top = height - log.height - size(14, 4)
   const ground = top - size(48, 30)
   const wide = size(420, 290)
   const roof = Math.max(size(8, 2), ground - size(430, 0) - 40)

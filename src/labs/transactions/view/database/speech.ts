@@ -55,15 +55,18 @@ function doctorSpeech(database: DatabaseView, id: string, own: readonly LineView
   const last = own.at(-1)
   if (last === undefined || /^begin$/i.test(last.text))
     return { title: 'I’d like to go home.', text: 'Is anybody else on call?', mood: 'calm' }
-  if (last.answer?.includes('40001'))
-    return { title: 'Refused!', text: 'My change is undone.', mood: 'worried', bad: true }
+  if (last.answer?.includes('40001')) return { title: 'I am refused.', text: 'So I stay on call.', mood: 'worried' }
   if (last.state !== 'done') return null
   const counted = own.findLast(({ text }) => text.endsWith('FROM doctors WHERE on_call = true'))
   const isCovered = counted?.answer === 'count = 2'
   if (last === counted)
     return isCovered
       ? { title: 'Two are on call.', text: 'So I can go home.', mood: 'happy' }
-      : { title: `I count ${counted.answer?.replace('count = ', '')} on call.`, text: 'I should stay.', mood: 'worried' }
+      : {
+          title: `I count ${counted.answer?.replace('count = ', '')} on call.`,
+          text: 'I should stay.',
+          mood: 'worried',
+        }
   const text = isCovered ? `${other} is on call, as far as I see.` : 'I know that I should stay.'
   if (last.text.endsWith(`false WHERE name = '${name}'`)) return { title: 'I sign off.', text, mood: 'calm' }
   const isOff = rows.find((row) => row.id === name)?.versions.findLast((one) => one.committed)?.value === 'false'

@@ -46,7 +46,11 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
 
 /** Every frame brings a new view, so `state` says whether it has changed. */
 const Picture = memo(
-  function Picture({ blocked, isLost, ...props }: PartProps & { blocked: string | null; isLost: boolean; state: string }) {
+  function Picture({
+    blocked,
+    isLost,
+    ...props
+  }: PartProps & { blocked: string | null; isLost: boolean; state: string }) {
     const { shop, plan } = props
     return (
       <>

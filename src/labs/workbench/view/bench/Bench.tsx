@@ -2,13 +2,14 @@ import { memo, useEffect, useMemo, useSyncExternalStore } from 'react'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import type { WorkbenchConfig } from '../../protocol/config.ts'
-import type { WorkbenchView } from '../../view-model/view-types.ts'
+import type { Exchange, WorkbenchView } from '../../view-model/view-types.ts'
 import { useBench } from '../bench-store.ts'
 import { focusOf } from '../cluster/focus.ts'
 import { failedLines } from '../editor/failed-lines.ts'
 import { ProgramEditor } from '../editor/ProgramEditor.tsx'
 import { problemsOf } from '../editor/use-problems.ts'
 import { addExercise, overwrite, startTests, usePrograms, write } from '../program-store.ts'
+import { failureOf, filledIn } from './first-steps.ts'
 import { Hint, Task } from './Task.tsx'
 import { TestList } from './TestList.tsx'
 import { useWorkspace, type Workspace } from './use-workspace.ts'
@@ -22,8 +23,9 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
   const [warning = null] = view.servers.flatMap(({ id, unhandled }) =>
     unhandled.filter((type) => !type.endsWith('_ok')).map((type) => `${id} has no handler for ${type}`),
   )
-  const isReplay = useBench(({ replay }) => replay?.code === code && replay.failure !== null)
+  const isReplay = useBench(({ replay }) => replay?.code === code && Boolean(replay.failure))
   const { exchange } = focusOf(view, null, isReplay)
+  useSimplestRun(code, exchange)
   const handled =
     isReplay && exchange
       ? view.servers.length === 1
@@ -36,6 +38,16 @@ export function Bench({ view, world, programs }: LabProps<WorkbenchView>) {
       handler={exchange && handled && exchange.request.split(' ')[0]}
     />
   )
+}
+
+/** The first exercise's single request is judged as it plays. */
+function useSimplestRun(code: string, exchange: Exchange | undefined): void {
+  const { replay, tools } = useBench()
+  const failure = failureOf(exchange, tools?.violations()[0]?.text)
+  useEffect(() => {
+    if (replay?.isSimplest && replay.code === code && replay.failure !== failure && tools?.hasActed() === false)
+      useBench.setState({ replay: { ...replay, failure } })
+  }, [replay, tools, code, failure])
 }
 
 interface CardProps extends Pick<WorkbenchConfig, 'exercise' | 'code'> {
@@ -53,6 +65,10 @@ const Card = memo(function Card(props: CardProps) {
 })
 
 const EDITED = { text: 'The program has changed.', hint: 'Run the tests again. Does the same run pass now?' }
+const FILLED = {
+  text: 'The new line replies to the request m with the value that it carries.',
+  hint: 'Try this: run the tests again. Does the client get its 7 back?',
+}
 const NONE: readonly never[] = []
 /** The editor marks them all. */
 const MAX_PROBLEMS = 3
@@ -63,11 +79,12 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
   useOpenedFile(workspace)
   // The caption is outside the stage.
   const isEdited = text !== running && replay !== null && replay.failure !== null
+  const isFilled = isEdited && text === filledIn(running)
   useEffect(() => {
     const own = tests?.code === running ? tests : null
     const isSolved = own !== null && scoreOf(own).tone === 'good'
-    useBench.setState({ verdict: isEdited ? EDITED : verdictOf(own, replay), isSolved })
-  }, [tests, replay, running, isEdited])
+    useBench.setState({ verdict: isFilled ? FILLED : isEdited ? EDITED : verdictOf(own, replay), isSolved })
+  }, [tests, replay, running, isEdited, isFilled])
   const violations = useSyncExternalStore(tools.subscribe, tools.violations)
   const failed = useMemo(
     () => failedLines(text, running === text ? violations : NONE, tests),
@@ -95,8 +112,8 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
           id={title}
           text={text}
           problems={marked}
-          handler={(running === text && handler) || null}
-          note={handled ?? ''}
+          handler={isFilled ? 'echo' : (running === text && handler) || null}
+          note={isFilled ? 'now it replies' : (handled ?? '')}
           onChange={workspace.edit}
           onRun={() => void workspace.run('here')}
         />

@@ -53,7 +53,8 @@ function nextStep(workspace: Workspace, isSolved: boolean, mayLead: boolean): { 
   const { tools, exercise, text, running, replay, edit } = workspace
   if (!mayLead || text !== running) return null
   const following = exercises.includes(exercise) ? exercises[exercises.indexOf(exercise) + 1] : undefined
-  if (isSolved && following) return { label: 'Go to the next exercise', run: () => openExercise(tools, following) }
-  const filled = replay?.isSimplest && replay.failure !== null ? filledIn(text) : null
+  if (isSolved && following && replay?.failure !== '')
+    return { label: 'Go to the next exercise', run: () => openExercise(tools, following) }
+  const filled = replay?.isSimplest && replay.failure ? filledIn(text) : null
   return filled === null ? null : { label: 'Fill in the reply', run: () => edit(filled) }
 }

@@ -36,7 +36,9 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
               return (
                 <div key={row}>
                   <dt>
-<span className="bench-number">To </span>{withCode(request)}</dt>
+                    <span className="bench-number">On the request </span>
+                    {withCode(request)}
+                  </dt>
                   <dd>reply with {withCode(reply.join(' → '))}</dd>
                 </div>
               )

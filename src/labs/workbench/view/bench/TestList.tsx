@@ -20,7 +20,7 @@ export function TestList({ workspace }: { workspace: Workspace }) {
   }
   // Runs once when the tests end. A run that the user is watching or has changed stays.
   useEffect(() => {
-    if (tests === null || tests.isRunning || shown === tests) return
+    if (tests === null || tests.isRunning || shown === tests || (replay?.isSimplest && replay.failure === '')) return
     shown = tests
     const lengths = tests.rows.map(({ scenario }) => (scenario === null ? Infinity : (scenario.script?.length ?? 0)))
     const isFree = replay === null || (replay.isSimplest === true && replay.failure === null)
@@ -46,7 +46,13 @@ export function TestList({ workspace }: { workspace: Workspace }) {
       <ul>
         {exercise.tests.map((test, i) => (
           <li key={test.title}>
-            <Test test={test} number={i + 1} row={tests?.rows[i]} isCurrent={replay?.index === i} onPlay={() => play(i)} />
+            <Test
+              test={test}
+              number={i + 1}
+              row={tests?.rows[i]}
+              isCurrent={replay?.index === i}
+              onPlay={() => play(i)}
+            />
           </li>
         ))}
       </ul>
@@ -57,7 +63,13 @@ export function TestList({ workspace }: { workspace: Workspace }) {
 const WORDS = { open: 'not run yet', running: 'running', passed: 'passed', failed: 'failed' }
 const SIGNS = { open: '', running: '', passed: 'M6.5 11.5l3 3.5 6-7.5', failed: 'M7.5 7.5l7 7M14.5 7.5l-7 7' }
 
-function Test(props: { test: ExerciseTest; number: number; row: TestRow | undefined; isCurrent: boolean; onPlay(): void }) {
+function Test(props: {
+  test: ExerciseTest
+  number: number
+  row: TestRow | undefined
+  isCurrent: boolean
+  onPlay(): void
+}) {
   const { test, number, row, isCurrent, onPlay } = props
   const { runs = 0, failure = null, scenario = null } = row ?? {}
   const total = test.seeds.last - test.seeds.first + 1

@@ -1,5 +1,6 @@
 import type { Exercise } from '../../../../lab/exercise/exercise.ts'
 import type { ScenarioFile } from '../../../../lab/scenario/scenario-schema.ts'
+import type { Exchange } from '../../view-model/view-types.ts'
 import { endOfEmptyBody } from '../editor/empty-body.ts'
 import { exercises } from '../exercise-files.ts'
 
@@ -7,20 +8,30 @@ import { exercises } from '../exercise-files.ts'
 
 export const isFirst = (exercise: Exercise): boolean => exercise === exercises[0]
 
-/** One request to one server. It comes after five seconds, because the check for an answer starts then. */
+/** One request to one server. */
 export const SIMPLEST_RUN: ScenarioFile = {
   format: 1,
   lab: 'workbench',
   title: 'Echo: one request',
   seed: 1,
   servers: 1,
-  speed: 0.14,
+  speed: 0.1,
   setup: { config: { exercise: 'echo', patience: '260ms' }, network: { latency: '100ms' } },
   script: [
-    { at: '5100ms', do: { ask: 'echo echo=7', client: 'c0' } },
-    { at: '5370ms', pause: true },
+    { at: '10ms', do: { ask: 'echo echo=7', client: 'c0' } },
+    { at: '280ms', pause: true },
   ],
-  until: '5400ms',
+  until: '300ms',
+}
+
+export const NO_ANSWER = 'The client gets no answer, because the program sends no reply'
+
+/** Why that run fails: null if it passes, and empty while the client still waits. */
+export function failureOf(exchange: Exchange | undefined, violation: string | undefined): string | null {
+  if (exchange === undefined || exchange.verdict === 'waiting') return ''
+  if (violation !== undefined) return violation
+  if (exchange.reply === null) return NO_ANSWER
+  return exchange.verdict === 'ok' ? null : `The client gets ${exchange.reply}`
 }
 
 /** The program with the reply in its empty handler; null if it has none. */

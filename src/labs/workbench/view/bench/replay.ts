@@ -9,7 +9,8 @@ export async function showReplay(tools: ProgramTools, replay: Omit<Replay, 'fail
   const { scenario, code } = replay
   useBench.setState({ replay: { ...replay, failure: scenario.about ?? '' }, showsReference: false })
   const setup = { ...scenario.setup, config: { ...scenario.setup?.config, code } }
-  const title = replay.isSimplest ? scenario.title : `${replay.title}: a test’s run`
+  if (replay.isSimplest) return await tools.play({ ...scenario, setup })
+  const title = `${replay.title}: a test’s run`
   await tools.open({ ...stoppingAtCrash(scenario), setup, title })
   useBench.setState(({ replay: shown }) =>
     shown?.scenario === scenario && shown.code === code

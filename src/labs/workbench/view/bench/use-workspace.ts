@@ -72,7 +72,9 @@ export function useWorkspace(
     async run(how) {
       if ((await problemsOf(text)).length > 0) return
       store(title, { text, ran: [text, running] })
-      const simplest = isFirst(exercise) ? { title, test: '', index: -1, scenario: SIMPLEST_RUN, isSimplest: true } : null
+      const simplest = isFirst(exercise)
+        ? { title, test: '', index: -1, scenario: SIMPLEST_RUN, isSimplest: true }
+        : null
       const again = how === 'here' && !tools.hasActed() ? (replay ?? simplest) : null
       if (again === null) {
         useBench.setState({ replay: null })

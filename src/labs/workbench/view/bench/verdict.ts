@@ -2,6 +2,7 @@ import { plural } from '../../../../kit/text.ts'
 import type { Caption } from '../../../../ui/lab-view.ts'
 import type { Replay } from '../bench-store.ts'
 import type { Tests } from '../program-store.ts'
+import { NO_ANSWER } from './first-steps.ts'
 
 /** The score, such as “2 of 5 tests fail”. */
 export function scoreOf({ rows, isRunning, problem }: Tests): { text: string; tone: NonNullable<Caption['tone']> } {
@@ -10,30 +11,41 @@ export function scoreOf({ rows, isRunning, problem }: Tests): { text: string; to
   if (isRunning) return { text: 'Testing …', tone: 'plain' }
   if (failed > 0)
     return { text: `${failed} of ${plural(rows.length, 'test')} ${failed === 1 ? 'fails' : 'fail'}`, tone: 'bad' }
-  return { text: ['The test passes', 'Both tests pass'][rows.length - 1] ?? `All ${rows.length} tests pass`, tone: 'good' }
+  return {
+    text: ['The test passes', 'Both tests pass'][rows.length - 1] ?? `All ${rows.length} tests pass`,
+    tone: 'good',
+  }
 }
 
 /** The caption: the fate of the failed run on the stage, or else the score. */
 export function verdictOf(tests: Tests | null, replay: Replay | null): Caption | null {
   const score = tests && scoreOf(tests)
+  if (replay?.isSimplest && replay.failure === '')
+    return { text: 'Now your program runs the server, and the client sends 7.' }
   if (tests !== null && score?.tone === 'good') {
     const runs = tests.rows.reduce((sum, row) => sum + row.runs, 0)
-    const run = replay?.failure === null && !replay.isSimplest ? 'This run now passes. ' : ''
+    const run = replay?.failure === null ? 'This run now passes. ' : ''
     return {
       text: `Solved! Your program passes ${runs === 1 ? 'its run' : `all ${runs} test runs`}.`,
-      hint: `${run}Go on to the next exercise, or click a server and crash it.`,
+      hint: replay?.isSimplest
+        ? 'In later exercises, servers must keep their data through crashes and agree with each other.'
+        : `${run}Go on to the next exercise, or click a server and crash it.`,
       tone: 'good',
     }
   }
-  if (replay?.isSimplest && replay.failure?.endsWith('gets no answer'))
+  if (replay?.failure === NO_ANSWER)
     return {
-      text: 'The client gets no answer, because the program sends no reply.',
+      text: `${NO_ANSWER}.`,
       hint: 'Its function echo lacks one line: reply(m, { echo: m.echo }). Try this: fill it in.',
       tone: 'bad',
     }
   if (replay?.failure === null) {
     const rest = score?.tone === 'bad' ? '. Click one to see its run.' : ''
-    return { text: replay.isSimplest ? 'The client gets its 7 back.' : 'This run now passes.', hint: (score?.text ?? '') + rest, tone: 'good' }
+    return {
+      text: replay.isSimplest ? 'The client gets its 7 back.' : 'This run now passes.',
+      hint: (score?.text ?? '') + rest,
+      tone: 'good',
+    }
   }
   if (replay !== null) {
     const [text = '', ...rest] = replay.failure.replace(/\.?$/, '.').split(/(?<=\.) (?=[A-Z])/)
@@ -49,5 +61,7 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
     plain: 'Each test runs your program many times, with other faults each time.',
     bad: tests?.problem ?? 'Click a failed test to see its shortest run.',
   }
-  return score.tone === 'bad' ? { text: `${score.text}.`, hint: hints.bad, tone: 'bad' } : { text: score.text, hint: hints.plain }
+  return score.tone === 'bad'
+    ? { text: `${score.text}.`, hint: hints.bad, tone: 'bad' }
+    : { text: score.text, hint: hints.plain }
 }

@@ -83,11 +83,13 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
         label={describe(view, id)}
         names={{ client, server: isExample ? 'Example server' : 'Your server' }}
         pair={plan.pair}
-        isWrong={replay !== null && replay.failure !== null}
+        isWrong={Boolean(replay?.failure)}
         isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
         isSolved={isSolved && status === 'up' && exchange?.verdict === 'ok'}
       />
-      {(status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && <Inside server={server} plan={plan} />}
+      {(status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
+        <Inside server={server} plan={plan} />
+      )}
     </>
   )
 }
@@ -95,7 +97,7 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
 function headingOf({ view: { servers }, world, replay }: ClusterProps): { title: string; note: string } {
   const { length } = servers
   const isExample = (world.config as WorkbenchConfig).code === ''
-  if (replay?.isSimplest) return { title: 'What your program does', note: 'with one server and one request' }
+  if (replay?.isSimplest) return { title: 'Your program’s last run', note: 'with one server and one request' }
   if (replay !== null)
     return {
       title: replay.failure === null ? 'The run that had failed' : 'Where your program fails',
@@ -172,7 +174,9 @@ const ServerUnit = memo(function ServerUnit({ id, label, status, leads, term, x,
     <Move x={x} y={y}>
       <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, r }}>
         <Unit r={r} name={r < 14 ? '' : id} sub={sub} color={color} filled={leads} status={status} />
-        {dueAt > 0 && <Arc radius={r * 1.2 + 3} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--line-strong)" />}
+        {dueAt > 0 && (
+          <Arc radius={r * 1.2 + 3} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--line-strong)" />
+        )}
         {leads && <Crown y={-r * 0.8 - 3} size={Math.min(0.8, r / 40)} color={color} />}
       </Server>
     </Move>

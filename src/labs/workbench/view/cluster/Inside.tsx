@@ -127,10 +127,17 @@ export function Client({
   )
   return (
     <g role="img" aria-label={`${name}: ${exchange?.request ?? ''} ${told}`}>
-      <Person x={isSmall ? box.x + 17 : x} y={isSmall ? y + 8 : y + 28} size={isSmall ? 42 : 78} hue={CLIENT_HUE} hair={5} mood={exchange?.verdict === 'ok' ? 'happy' : exchange?.verdict === 'open' ? 'worried' : 'calm'} />
+      <Person
+        x={isSmall ? box.x + 17 : x}
+        y={isSmall ? y + 8 : y + 28}
+        size={isSmall ? 42 : 78}
+        hue={CLIENT_HUE}
+        hair={5}
+        mood={exchange?.verdict === 'ok' ? 'happy' : exchange?.verdict === 'open' ? 'worried' : 'calm'}
+      />
       <Presence>
         {exchange && (
-          <Appear key="request" x={isSmall ? x + 18 : x} y={box.y + (22)}>
+          <Appear key="request" x={isSmall ? x + 18 : x} y={box.y + 22}>
             <Pill
               text={request}
               color={exchange.verdict === 'failed' ? 'var(--bad)' : 'var(--violet)'}

@@ -9,7 +9,7 @@ const MOUTHS: Record<Mood, string> = {
 }
 
 /** A server with a face, 160 wide and 260 high, standing on the origin. */
-export function Tower({ name, mood, status }: { name: string; mood: Mood; status: Status }) {
+export function Tower({ mood, status }: { mood: Mood; status: Status }) {
   return (
     <g className="workbench-machine" data-is={status}>
       <path d="M-58,-10v9h26v-9M58,-10v9h-26v-9" />
@@ -25,16 +25,13 @@ export function Tower({ name, mood, status }: { name: string; mood: Mood; status
           </>
         )}
       </g>
-      {[-134, -98].map((y) => (
+      {[-132, -96, -60].map((y) => (
         <g key={y} strokeWidth={2.5}>
           <rect x={-62} y={y} width={124} height={26} rx={7} />
           <path d={`M-48,${y + 13}h52`} opacity={0.4} />
           <circle className="workbench-light" cx={44} cy={y + 13} r={5} />
         </g>
       ))}
-      <text className="name mid" y={-32} stroke="none">
-        {name}
-      </text>
       <StatusBadge status={status} x={74} y={-254} r={18} />
     </g>
   )
@@ -57,7 +54,12 @@ export function Unit({ r, name, sub, color, filled = false, status }: UnitProps)
   const size = hasSub ? 20 : r < 24 ? 14 : 18
   const line = hasSub ? h * 0.08 : h
   return (
-    <g className="workbench-machine" data-is={status} data-filled={(filled && status !== 'down') || undefined} style={{ color }}>
+    <g
+      className="workbench-machine"
+      data-is={status}
+      data-filled={(filled && status !== 'down') || undefined}
+      style={{ color }}
+    >
       <rect className="workbench-case" x={-w} y={-h} width={2 * w} height={2 * h} rx={r * 0.24} strokeWidth={2.5} />
       {hasSub && (
         <>

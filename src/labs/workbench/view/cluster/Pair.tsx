@@ -30,7 +30,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
   const { client, server, ground, unit, font, within } = pair
   const { mood, bad, ...words } = clientWords(props)
   const isSilent = exchange?.verdict === 'open' && exchange.reply === null && props.isHealthy
-  const says = isSilent ? 'My program sent no reply.' : isSolved ? 'I passed every test!' : undefined
+  const says = isSilent ? 'I sent no reply.' : isSolved ? 'I passed every test!' : undefined
   const maxWidth = within.width / 2 - 8
   return (
     <>
@@ -43,14 +43,20 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
       </g>
       <Server {...{ id, label, status }}>
         <g transform={`translate(0 ${130 * unit}) scale(${unit})`}>
-          <Tower name={id} status={status} mood={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'} />
+          <Tower status={status} mood={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'} />
         </g>
         <text className="name mid" y={130 * unit + font * 1.8} style={{ fontSize: font * 1.15 }}>
           {names.server}
         </text>
       </Server>
       {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} />}
-      <Bubble to={{ x: client, y: ground - 246 * unit }} shift={30} {...{ ...words, bad, maxWidth, within }} size={font} hue={CLIENT_HUE} />
+      <Bubble
+        to={{ x: client, y: ground - 246 * unit }}
+        shift={30}
+        {...{ ...words, bad, maxWidth, within }}
+        size={font}
+        hue={CLIENT_HUE}
+      />
       {says && <Bubble to={{ x: server, y: ground - 270 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
     </>
   )
@@ -62,12 +68,13 @@ function clientWords({ exchange, isWrong }: PairProps): { title: string; text?: 
   const value = request.startsWith('echo ') ? short(request.slice(5) || '""', 12) : null
   const asked = `I sent ${value ?? `“${short(request, 22)}”`}.`
   if (verdict === 'waiting') return { title: value ? `Send ${value} back, please.` : short(request, 20), mood: 'calm' }
-  if (reply === null) return { title: 'No answer!', text: asked, mood: 'worried', bad: true }
+  if (reply === null)
+    return { title: 'No answer!', text: value ? `Where is my ${value}?` : asked, mood: 'worried', bad: true }
   if (verdict !== 'ok') return { title: 'An error!', text: asked, mood: 'worried', bad: true }
   if (value === null) return { title: 'I have my reply.', text: asked, mood: 'calm' }
   return isWrong
     ? { title: 'That is not my value!', text: asked, mood: 'worried', bad: true }
-    : { title: `I got ${short(reply || '""', 12)} back.`, text: asked, mood: 'happy' }
+    : { title: `I got ${short(reply || '""', 12)} back!`, mood: 'happy' }
 }
 
 /** The request above and the reply below. Each is labelled once the exchange is over, because until then it travels. */
@@ -105,18 +112,29 @@ function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan
   )
 }
 
-const CONFETTI = [-3.0, -2.72, -2.45, -0.72, -0.45, -0.2, 0.08, 0.35].map((angle, i) => ({
-  ...polar({ x: 0, y: 0 }, angle, 112 + (i % 2) * 20, 140 + (i % 3) * 12),
-  color: `var(--term-${[3, 2, 1, 4][i % 4]})`,
-  turn: i * 67,
-}))
+const CONFETTI = [-0.62, -0.4, -0.2, 0.2, 0.4, 0.62].flatMap((angle, i) =>
+  [0, 1].map((row) => ({
+    ...polar({ x: 0, y: 0 }, angle * (1.1 - row * 0.35) - Math.PI / 2, 190, 212 + row * 36 + (i % 2) * 12),
+    color: `var(--term-${[3, 2, 1, 4][(i + 2 * row) % 4]})`,
+    turn: i * 67 + row * 31,
+  })),
+)
 
 function Confetti({ x, y, unit }: Point & { unit: number }) {
   return (
     <Appear x={x} y={y}>
       <g transform={`scale(${unit})`} aria-hidden="true">
-        {CONFETTI.slice(1).map(({ color, turn, ...at }) => (
-          <rect key={turn} x={-8} y={-4} width={16} height={8} rx={3} fill={color} transform={`translate(${at.x} ${at.y}) rotate(${turn})`} />
+        {CONFETTI.map(({ color, turn, ...at }) => (
+          <rect
+            key={turn}
+            x={-8}
+            y={-4}
+            width={16}
+            height={8}
+            rx={3}
+            fill={color}
+            transform={`translate(${at.x} ${at.y}) rotate(${turn})`}
+          />
         ))}
       </g>
     </Appear>

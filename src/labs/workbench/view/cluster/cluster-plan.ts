@@ -1,7 +1,18 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { type Box, clamp, distance, type Point, steps } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
-import { bent, edgeOf, inset, middleOf, type Plan, ringIn, type Room, type Route, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
+import {
+  bent,
+  edgeOf,
+  inset,
+  middleOf,
+  type Plan,
+  ringIn,
+  type Room,
+  type Route,
+  type Spot,
+  straight,
+} from '../../../../ui/stage/scene/plan.ts'
 
 /** The servers on a ring, or in rows if the room is low. Below them are the client and the inside of one server. */
 export interface ClusterPlan extends Plan {
