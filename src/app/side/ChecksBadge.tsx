@@ -9,7 +9,8 @@ export function ChecksBadge() {
     s.violations.length === 0 ? 0 : new Set(s.violations.map(({ monitor }) => monitor)).size,
   )
   const unmet = useStore((s) => (s.scenario?.challenge ? 0 : s.expectations.filter(({ ok }) => ok === false).length))
-  const unpromised = useStore((s) => s.frame?.watched.find((one) => one.unpromised)?.unpromised)
+  // A scene names the anomaly in its own words.
+  const unpromised = useStore((s) => !s.question && s.frame?.watched.find((one) => one.unpromised)?.unpromised)
   if (broken + unmet === 0)
     return unpromised ? (
       <span className="badge warn" title={unpromised}>

@@ -20,7 +20,7 @@ const METHODS = [
 
 /** Chooses the statements and their isolation, and offers the next thing to do. */
 export function DatabaseBar(props: DatabaseProps) {
-  const { database, world, begin } = props
+  const { world, begin } = props
   const config = world.config as TransactionsConfig
   const isEditing = useSqlDraft(({ isOpen }) => isOpen)
   const example = exampleOf(config)
@@ -51,33 +51,40 @@ export function DatabaseBar(props: DatabaseProps) {
       <Tool popup="dialog" onClick={() => openEditor(config)}>
         Edit SQL
       </Tool>
-      <MenuTool label="Isolation level" text={capitalize(database.level)}>
-        {LEVELS.map((level) => (
-          <MenuItem
-            key={level}
-            checked={level === database.level}
-            {...verdictAt(level, database)}
-            disabled={fixed}
-            onChoose={() => replayAt(level, props)}
-          >
-            {capitalize(level)}
-          </MenuItem>
-        ))}
-        <hr className="menu-line" />
-        {METHODS.map(([method, text]) => (
-          <MenuItem
-            key={method}
-            checked={method === database.method}
-            disabled={fixed}
-            onChoose={() => begin?.({ config: { method }, replay: true })}
-          >
-            {text}
-          </MenuItem>
-        ))}
-      </MenuTool>
+      <LevelMenu {...props} fixed={fixed} />
       <NextAction {...props} />
       {isEditing && <SqlDialog {...props} />}
     </>
+  )
+}
+
+function LevelMenu({ fixed, ...props }: DatabaseProps & { fixed: string | null }) {
+  const { database, begin } = props
+  return (
+    <MenuTool label="Isolation level" text={capitalize(database.level)}>
+      {LEVELS.map((level) => (
+        <MenuItem
+          key={level}
+          checked={level === database.level}
+          {...verdictAt(level, database)}
+          disabled={fixed}
+          onChoose={() => replayAt(level, props)}
+        >
+          {capitalize(level)}
+        </MenuItem>
+      ))}
+      <hr className="menu-line" />
+      {METHODS.map(([method, text]) => (
+        <MenuItem
+          key={method}
+          checked={method === database.method}
+          disabled={fixed}
+          onChoose={() => begin?.({ config: { method }, replay: true })}
+        >
+          {text}
+        </MenuItem>
+      ))}
+    </MenuTool>
   )
 }
 

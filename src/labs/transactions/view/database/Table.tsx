@@ -30,7 +30,12 @@ function gridOf({ database: { rows, doctors }, plan }: PartProps) {
     box: { x: house.x + margin, y, width, height },
     cell: { width: (width - pad - first - gap) / 2, height: pitch - size(12, 5) },
     hasFooter: roof === 0,
-    ...{ head, foot, pad, pitch, first, gap },
+    head,
+    foot,
+    pad,
+    pitch,
+    first,
+    gap,
   }
 }
 type Grid = ReturnType<typeof gridOf>

@@ -74,17 +74,10 @@ const NONE: readonly never[] = []
 const MAX_PROBLEMS = 3
 
 function Desk({ workspace, warning, handler, handled }: CardProps & { workspace: Workspace }) {
-  const { tools, exercise, text, running, problems, tests, replay, isTheirs, ran } = workspace
+  const { tools, exercise, text, running, problems, tests, isTheirs, ran } = workspace
   const { title } = exercise
   useOpenedFile(workspace)
-  // The caption is outside the stage.
-  const isEdited = text !== running && replay !== null && replay.failure !== null
-  const isFilled = isEdited && text === filledIn(running)
-  useEffect(() => {
-    const own = tests?.code === running ? tests : null
-    const isSolved = own !== null && scoreOf(own).tone === 'good'
-    useBench.setState({ verdict: isFilled ? FILLED : isEdited ? EDITED : verdictOf(own, replay), isSolved })
-  }, [tests, replay, running, isEdited, isFilled])
+  const isFilled = useVerdict(workspace)
   const violations = useSyncExternalStore(tools.subscribe, tools.violations)
   const failed = useMemo(
     () => failedLines(text, running === text ? violations : NONE, tests),
@@ -135,6 +128,18 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
       <TestList workspace={workspace} />
     </section>
   )
+}
+
+/** Hands the result to the caption, which is outside the stage. True while the filled-in reply has not run. */
+function useVerdict({ text, running, tests, replay }: Workspace): boolean {
+  const isEdited = text !== running && replay !== null && replay.failure !== null
+  const isFilled = isEdited && text === filledIn(running)
+  useEffect(() => {
+    const own = tests?.code === running ? tests : null
+    const isSolved = own !== null && scoreOf(own).tone === 'good'
+    useBench.setState({ verdict: isFilled ? FILLED : isEdited ? EDITED : verdictOf(own, replay), isSolved })
+  }, [tests, replay, running, isEdited, isFilled])
+  return isFilled
 }
 
 /** A short program is set in large type, with its tests below it. */
