@@ -15,6 +15,8 @@ script:
   - at: 33ms
     title: n1 wants blue. It starts round 1, and first collects promises.
     say: "A round is one attempt. A promise says: “I will ignore older rounds, and here is my last vote.”"
+    why: >-
+      Any server may start a round, so two attempts can overlap. Numbering them settles which one counts: a server that has promised round 2 no longer votes in round 1. Textbooks call a round a ballot, the server that starts it the proposer, and those that answer the acceptors.
     pause: true
     next: Now ask for votes
   - at: 43ms
@@ -24,6 +26,8 @@ script:
   - at: 90ms
     title: Two of three voted blue, so it is chosen. But n1 crashed before counting.
     say: We can see the result, but no server can. What stops n3 from getting another colour chosen?
+    why: >-
+      A colour is chosen as soon as a majority has voted for it in one round, even if nobody has counted the votes. Votes are on disk, so they survive a crash. n2 knows only its own vote, and the request to n3 was lost. Neither can tell whether blue has won.
     pause: true
     next: Let n3 try orange
   - at: 100ms
@@ -32,6 +36,8 @@ script:
   - at: 153ms
     title: n2’s promise mentions its vote for blue, so n3 drops orange.
     say: "This is the rule of Paxos: if you hear of earlier votes, propose the latest one’s colour."
+    why: >-
+      n3 needs promises from a majority, and any two majorities share a server. Here that server is n2. n3 cannot ask the crashed n1, so it cannot rule out that blue has already won. The only safe choice is to propose blue itself.
     pause: true
     next: Finish round 2
   - at: 155ms
@@ -40,6 +46,8 @@ script:
   - at: 210ms
     title: Round 2 chose blue again, and this time all three servers know it.
     say: "Try this: have a client propose purple in a new round. Can the colour still change?"
+    why: >-
+      n3 counted a majority of votes in its own round and told the others. A server that finds out the result is called a learner. Two rounds have now chosen a colour, and it is the same one. That is the guarantee of Paxos.
     pause: true
     button: Propose purple
 answers:
@@ -48,6 +56,8 @@ answers:
     delay: 2ms
     title: "No: the promises reported votes for blue, so n1 had to drop purple."
     say: Every majority includes a server that voted blue. So every later round chooses blue again.
+    why: >-
+      The new round began with promises, like every round. They reported votes for blue, so n1 had to propose blue. A proposer may use its own value only if none of its promises reports a vote. After a majority has voted, that can never happen again.
 expect:
   - blue is chosen
   - always not orange is chosen

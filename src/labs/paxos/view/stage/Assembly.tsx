@@ -11,6 +11,8 @@ import { type Speech, Speeches } from './Speeches.tsx'
 
 export interface SceneProps extends Pick<LabProps<PaxosView>, 'view' | 'world'> {
   frame: Frame
+  /** Playback is too fast for anybody to read a bubble. */
+  isFast: boolean
   /** The ballot or key that the user has clicked. */
   picked: string | null
   onPick(id: string): void
@@ -18,7 +20,7 @@ export interface SceneProps extends Pick<LabProps<PaxosView>, 'view' | 'world'> 
 
 interface AssemblyProps extends Pick<SceneProps, 'view' | 'world' | 'frame'> {
   poses: readonly Pose[]
-  speeches?: readonly (Speech | null)[]
+  speeches?: readonly (Speech | null)[] | false
 }
 
 /** The row of servers, and what they say. */

@@ -7,7 +7,17 @@ const MOST = 2
 const SHOWN = 40_000
 
 /** Names the cross that marks a dropped message. */
-export function Losses({ lost, now, plan }: { lost: readonly Fallen[]; now: number; plan: Plan }) {
+export function Losses({
+  lost,
+  now,
+  plan,
+  isNarrow,
+}: {
+  lost: readonly Fallen[]
+  now: number
+  plan: Plan
+  isNarrow: boolean
+}) {
   const dropped = lost.filter(({ why, endsAt }) => why === 'dropped' && now >= endsAt && now < endsAt + SHOWN)
   if (dropped.length > MOST) return null
   return dropped.map(({ id, from, to, sentAt, arrivesAt, endsAt }) => {
@@ -15,7 +25,7 @@ export function Losses({ lost, now, plan }: { lost: readonly Fallen[]; now: numb
     return (
       at && (
         <text key={id} className="paxos-crashed title" x={at.x + 14} y={at.y + 6} style={{ fontSize: 16 }}>
-          message lost
+          {isNarrow ? 'lost' : 'message lost'}
         </text>
       )
     )

@@ -34,6 +34,7 @@ export function PaxosStage(props: LabProps<PaxosView>) {
   if (pick.newest !== newest) setPick({ id: null, newest })
   const onPick = useCallback((id: string) => setPick((before) => ({ ...before, id })), [])
   const Figures = SCENES[mode]
+  const isFast = props.playing && (props.speed ?? 0) >= 0.3
   return (
     <Scene
       {...props}
@@ -47,8 +48,8 @@ export function PaxosStage(props: LabProps<PaxosView>) {
     >
       {(laid) => (
         <>
-          <Figures view={view} world={world} frame={laid.frame} picked={pick.id} onPick={onPick} />
-          <Losses lost={world.lost} now={props.cursor.now()} plan={laid} />
+          <Figures view={view} world={world} frame={laid.frame} isFast={isFast} picked={pick.id} onPick={onPick} />
+          <Losses lost={world.lost} now={props.cursor.now()} plan={laid} isNarrow={laid.frame.isNarrow} />
         </>
       )}
     </Scene>

@@ -32,9 +32,11 @@ const SERVER_SHARE = { value: 0.28, log: 0.235, keys: 0.2 }
 
 export function frameOf({ width, height, narrow: isNarrow }: Room, columns: number, mode: Mode): Frame {
   const isTight = isNarrow || height < 490 || width < 900
-  const least = isNarrow ? 8 : width >= 1250 ? 240 : width >= 900 ? 160 : 130
+  const least = isNarrow ? 8 : width >= 1250 ? 240 : width >= 900 ? (isTight ? 160 : 186) : 140
   const step = Math.min(330, (width - 2 * least) / columns)
-  const size = Math.round(Math.min(height * SERVER_SHARE[mode], 200, step * (columns > 3 && isNarrow ? 1.1 : 0.72)))
+  const size = Math.round(
+    Math.min(height * SERVER_SHARE[mode], 200, step * (columns > 5 && isNarrow ? 1.1 : isNarrow ? 0.68 : 0.72)),
+  )
   const speechY = (isTight ? 6 : 16) + (mode === 'keys' ? 0 : isTight ? 68 : 88)
   const headY = Math.round(speechY + 6 + (mode === 'log' ? size * 0.16 : 0))
   const footY = headY + size
@@ -71,7 +73,7 @@ export function fit(texts: string | readonly string[], width: number, fontSize: 
   const text = all.find((one) => fits(one, width, fontSize)) ?? all.at(-1) ?? ''
   const share = width / (textWidth(text, fontSize) * 0.94)
   const most = Math.floor(text.length * share)
-  return share >= 1 ? text : most < 4 ? text.slice(0, Math.max(1, most)) : `${text.slice(0, most - 1)}…`
+  return share >= 1 ? text : most < 5 ? text.slice(0, Math.max(1, most)) : `${text.slice(0, most - 1)}…`
 }
 
 /** The round of a ballot such as `2.3`, and the column of the server that began it. */

@@ -6,15 +6,15 @@ import { Person } from '../../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../../ui/stage/scene/shapes.tsx'
-import { fit, type Frame } from '../frame.ts'
+import { fit, fits, type Frame } from '../frame.ts'
 import type { Runner } from './race.ts'
 
-/** Cassandra's four round trips, in plain words and by name. */
+/** Cassandra's four round trips, in plain words, by name and in short. */
 const STEPS = [
-  ['Get promises', 'prepare'],
-  ['Check it’s free', 'read'],
-  ['Get votes', 'propose'],
-  ['Save it', 'commit'],
+  ['Get promises', 'prepare', 'Promise'],
+  ['Check it’s free', 'read', 'Check'],
+  ['Get votes', 'propose', 'Vote'],
+  ['Save it', 'commit', 'Save'],
 ] as const
 
 interface LanesProps {
@@ -44,11 +44,11 @@ export const Lanes = memoByValue(function Lanes({ frame, box, runners }: LanesPr
   return (
     <g role="group" aria-label="Requests">
       <Card {...box} />
-      {STEPS.map(([words, term], i) => (
+      {STEPS.map(([words, term, short], i) => (
         <g key={term} transform={`translate(${hurdleX({ frame, box }, i)} ${box.y + font.normal + (isTight ? 2 : 9)})`}>
           <title>{`Cassandra calls this step “${term}”`}</title>
           <text className="title mid" style={{ fontSize: font.normal }}>
-            {fit([`${i + 1}. ${words}`, words, term], room - 4, font.normal)}
+            {fits('2. Check it’s free', room, font.normal) ? `${i + 1}. ${words}` : short}
           </text>
         </g>
       ))}

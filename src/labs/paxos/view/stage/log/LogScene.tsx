@@ -8,7 +8,7 @@ import { hasPictogram, Pictogram } from './Pictogram.tsx'
 import { CHOSEN_HUE, OPEN_HUE, type Slot, slotsOf, speechOf } from './slots.ts'
 
 /** Multi-Paxos: the log is a scroll of slots, and each server stands on its own copy. */
-export function LogScene({ view, world, frame }: SceneProps) {
+export function LogScene({ view, world, frame, isFast }: SceneProps) {
   const { servers } = view
   const slots = slotsOf(view, 4, frame.isNarrow ? 4 : Math.max(4, Math.min(6, Math.floor(frame.width / 190))))
   return (
@@ -30,7 +30,7 @@ export function LogScene({ view, world, frame }: SceneProps) {
           isGlad: role === 'leader',
           gaze: promised === null ? 0 : Math.sign(ownerIn(promised) - column),
         }))}
-        speeches={servers.map((server, i) => speechOf(view, server, i, slots))}
+        speeches={!isFast && servers.map((server, i) => speechOf(view, server, i, slots))}
       />
       <Scroll leader={view.leader} frame={frame} slots={slots} needed={view.acceptQuorum} />
     </>

@@ -10,7 +10,7 @@ import { poseOf, speechOf } from './speech.ts'
 import { Stairs } from './Stairs.tsx'
 
 /** Single-decree Paxos: the servers choose the colour of a flag, and each round gets a step of the stairs. */
-export function ValueScene({ view, world, frame, picked, onPick }: SceneProps) {
+export function ValueScene({ view, world, frame, isFast, picked, onPick }: SceneProps) {
   const { servers, ballots, chosen } = view
   const pick = ballots.find(({ ballot }) => ballot === picked)
   const pitch = frame.isNarrow ? 66 : frame.isTight ? 44 : 72
@@ -23,7 +23,7 @@ export function ValueScene({ view, world, frame, picked, onPick }: SceneProps) {
       <Assembly
         {...{ view, world, frame }}
         poses={servers.map((server, i) => poseOf(view, server, i, pick))}
-        speeches={servers.map((server, i) => speechOf(view, server, i, pick))}
+        speeches={!isFast && servers.map((server, i) => speechOf(view, server, i, pick))}
       />
       <Stairs frame={frame} rounds={roundsOf(view, pick ?? ballots[0], most)} onPick={onPick} />
     </>
@@ -34,7 +34,7 @@ export function ValueScene({ view, world, frame, picked, onPick }: SceneProps) {
 const Flagpole = memoByValue(function Flagpole(props: { frame: Frame; chosen: ValueView | null; isKnown: boolean }) {
   const { frame, chosen, isKnown } = props
   const { side, footY, font, margin, isTight } = frame
-  const width = Math.min(160, side - margin - 34)
+  const width = Math.min(160, side - margin - 48)
   const height = width * 0.6
   const top = isTight ? 14 : 30
   const x = frame.width - margin - width - 6
@@ -62,10 +62,20 @@ const Flagpole = memoByValue(function Flagpole(props: { frame: Frame; chosen: Va
           {fit(chosen?.text ?? '?', width - 8, font.large + 4)}
         </text>
       </Move>
-      <text className="title mid" x={width / 2 - 8} y={footY + 28} style={{ fontSize: font.normal }}>
+      <text
+        className="title mid"
+        x={Math.min(width / 2 - 8, width - 64)}
+        y={footY + 28}
+        style={{ fontSize: font.normal }}
+      >
         The result
       </text>
-      <text className="note mid" x={width / 2 - 8} y={footY + 31 + font.small} style={{ fontSize: font.small }}>
+      <text
+        className="note mid"
+        x={Math.min(width / 2 - 8, width - 64)}
+        y={footY + 31 + font.small}
+        style={{ fontSize: font.small }}
+      >
         {!isTight && note}
       </text>
     </g>
