@@ -63,13 +63,15 @@ function viewServer({ world, focus, matrix, doubts, latest, half }: Seen, id: Pr
   const state = world.state(id)
   const { suspects, dead } = doubts.get(id) ?? NO_DOUBTS
   const most = matrix === null ? crowdBelief(suspects, dead, half) : majorityBelief(matrix, index)
+  const rumour = latest === undefined ? undefined : state?.rumours.get(latest)
   return {
     id,
     status: world.status(id),
     phase: state?.phase ?? 'down',
     incarnation: state?.incarnation ?? 0,
     believed: focus === null ? most : focus === id ? 'alive' : beliefOf(world, focus, id),
-    knows: latest !== undefined && state?.rumours.has(latest) === true,
+    knows: rumour !== undefined,
+    heard: rumour === undefined || matrix === null ? null : { from: rumour.from, at: rumour.heardAt },
     suspectedBy: suspects,
     deadTo: dead,
     patience: focus === null && matrix !== null && suspects > 0 ? shortestPatience(world, id) : null,

@@ -32,6 +32,8 @@ export interface ServerView {
   believed: Standing | 'unknown'
   /** Whether it knows the latest rumour. */
   knows: boolean
+  /** When it heard that rumour, and from whom: from itself if it began there. Null above `MAX_MATRIX` servers. */
+  heard: { from: ProcessId; at: Micros } | null
   /** How many suspect it, and how many believe it dead. */
   suspectedBy: number
   deadTo: number

@@ -1,7 +1,8 @@
-import { useEffect } from 'react'
+import { useCallback, useEffect } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Flying, WorldView } from '../../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { clamp } from '../../../../ui/stage/geometry.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
@@ -10,9 +11,11 @@ import type { Standing } from '../../protocol/roster.ts'
 import type { GossipView, ServerView } from '../../view-model/view-types.ts'
 import { describeServer } from '../describe.ts'
 import { NEWS_COLOURS, rumourColour, type Subject, subjectOf } from '../subject.ts'
+import { Branches } from './Branches.tsx'
 import { CrowdStage } from './CrowdStage.tsx'
-import { type GossipPlan, MOST_ON_RING, planOf } from './plan.ts'
+import { type GossipPlan, planOf } from './plan.ts'
 import { SeatMark } from './Seat.tsx'
+import { MOST_ON_RING, tellingsOf, useSeating } from './seating.ts'
 import { SpreadCard } from './SpreadCard.tsx'
 import './gossip-stage.css'
 
@@ -20,23 +23,34 @@ const least = (narrow: boolean) => (narrow ? { width: 330, height: 420 } : { wid
 
 /** The cluster as the selected server, or the majority, sees it, and how far the latest rumour has spread. */
 export function GossipStage(props: LabProps<GossipView>) {
-  const { view, world, at, selected, setWindow } = props
+  const { view, selected, setWindow } = props
   const place = view.servers.findIndex(({ id }) => id === selected)
   // The engine's view data depends on the focused server.
   useEffect(() => setWindow({ focus: place }), [place, setWindow])
   const subject = subjectOf(view)
-  if (view.matrix === null) return <CrowdStage {...props} subject={subject} />
+  const Picture = view.matrix === null ? CrowdStage : Cluster
+  return <Picture {...props} subject={subject} />
+}
+
+function Cluster(props: LabProps<GossipView> & { subject: Subject | null }) {
+  const { view, world, at, selected, subject } = props
+  const order = useSeating(view, world, selected)
+  const planFor = useCallback((room: Room) => planOf(room, order), [order])
   return (
     <Scene
       {...props}
       label="The cluster"
-      plan={planOf}
+      plan={planFor}
       least={least}
       message={(flight) => lookOf(flight, view, world, subject)}
+      under={(plan) =>
+        subject?.news === null && <Branches tellings={tellingsOf(view.servers)} plan={plan} colour={subject.colour} />
+      }
     >
       {(plan, room) => (
         <>
           <Seats {...props} subject={subject} plan={plan} room={room} />
+          {!room.narrow && <FirstWords view={view} subject={subject} plan={plan} />}
           <SpreadCard view={view} subject={subject} now={at} box={plan.card} narrow={room.narrow} />
         </>
       )}
@@ -46,26 +60,26 @@ export function GossipStage(props: LabProps<GossipView>) {
 
 /** With more servers to point out than this, names and notes would crowd the picture. */
 const MOST_NAMED = 4
-/** Above this speed, a sender would only flash. */
-const SLOW = 0.15
+
+/** The server in the middle speaks until the first that it told have passed the rumour on. */
+function FirstWords({ view, subject, plan }: { view: GossipView; subject: Subject | null; plan: GossipPlan }) {
+  const { centre, named, spots, r } = plan
+  const spot = spots.get(view.origin ?? '')
+  if (subject?.news !== null || subject.spread.at.length > 4 || r < 20) return null
+  if (spot?.x !== centre.x || spot.y !== centre.y) return null
+  const to = { x: centre.x - named - 2, y: centre.y }
+  return <Bubble to={to} side="left" title={`“${subject.words.slice(0, 10)}”`} text="Pass it on!" size={r * 0.68} />
+}
 
 function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: GossipPlan; room: Room }) {
-  const { view, world, at, playing, speed = 0, selected, subject, plan, room } = props
+  const { view, selected, subject, plan, room } = props
   const isRing = view.servers.length <= MOST_ON_RING
-  const senders = new Set(
-    subject?.news === null && (!playing || speed <= SLOW)
-      ? world.flights
-          .filter((flight) => flight.type === 'Gossip' && flight.payload === subject.words && flight.sentAt <= at)
-          .map(({ from }) => from)
-      : [],
-  )
   const notes = view.servers.map((server) => noteOf(server, view, subject, isRing && !room.narrow))
   const isNoted = (isRing && !room.narrow) || notes.filter((note) => note !== '').length <= MOST_NAMED
   return view.servers.map((server, i) => {
     const { id, status, phase } = server
     const note = isNoted ? (notes[i] ?? '') : ''
-    const sends = senders.has(id) && senders.size <= MOST_NAMED
-    const isNamed = isRing || sends || note !== '' || id === selected
+    const isNamed = isRing || note !== '' || id === selected || (id === view.origin && subject?.news === null)
     const r = isNamed ? plan.named : plan.r
     const { x, y } = plan.spots.get(id) ?? plan.centre
     const half = textWidth(note, room.narrow ? 13 : 16) / 2 + 4
@@ -73,7 +87,7 @@ function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: Go
     return (
       <SeatMark
         key={id}
-        {...{ id, status, phase, r, note, sends }}
+        {...{ id, status, phase, r, note }}
         {...suspicionOf(server, view)}
         label={describeServer(view, id)}
         name={isNamed ? id : null}
@@ -112,14 +126,14 @@ function noteOf(server: ServerView, view: GossipView, subject: Subject | null, i
   if (believed === 'suspect' || (view.focus === null && suspectedBy > 0)) return 'suspected'
   if (status !== 'up') return status === 'down' ? 'crashed' : status
   if (phase !== 'member') return phase
-  if (id === view.origin && subject?.news === null) return 'began here'
+  if (id === view.origin && subject?.news === null && isDetailed) return 'began here'
   return incarnation > 1 && (isDetailed || subject?.news?.about === id) ? `incarnation ${incarnation}` : ''
 }
 
 const NEWS = /^g\d+ (alive|suspect|dead|left)$/
 const PROBES: Readonly<Record<string, string>> = { Ping: 'ping', IndirectPing: 'ping for me', StreamPing: 'ping' }
 
-/** The subject travels as pills. Pings are shown in a small cluster, and elsewhere only if they go unanswered. */
+/** The subject travels as pills. Only a small cluster also shows repeats of a rumour, and pings that are answered. */
 function lookOf(
   { type, from, to, payload = null }: Flying,
   view: GossipView,
@@ -135,12 +149,12 @@ function lookOf(
     const isRepeat =
       payload === view.rumours[0]?.text &&
       view.servers.some(({ id, knows, status }) => id === to && (knows || status === 'down'))
-    if (isRepeat && !isRing) return { color: `color-mix(in srgb, ${color} 30%, transparent)` }
+    if (isRepeat && !isRing) return null
     return { text: standing === undefined || !isRumourSpreading ? payload.slice(0, 16) : undefined, color }
   }
   const isUnanswered =
     view.servers.some(({ id, status }) => id === to && status !== 'up') ||
     world.cuts.some((link) => link.from === from && link.to === to)
-  if (!isRing && !isUnanswered && type !== 'IndirectPing') return null
+  if (!isRing && (isRumourSpreading || (!isUnanswered && type !== 'IndirectPing'))) return null
   return { text: isRumourSpreading ? undefined : PROBES[type], color: 'var(--grey)', hollow: true }
 }

@@ -9,7 +9,7 @@ import type { ServerView } from '../../view-model/view-types.ts'
 
 export interface Face {
   r: number
-  /** Null shows an icon instead. */
+  /** Null shows a face instead. */
   name: string | null
   status: Status
   believed: ServerView['believed']
@@ -27,22 +27,17 @@ interface SeatMarkProps extends Face {
   /** Where the note goes, from the server's centre. */
   noteX: number
   noteY: number
-  sends: boolean
   /** When the suspicion against it runs out, and its whole length. */
   dueAt: Micros | null
   full: Micros
 }
 
 export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
-  const { id, label, phase, note, noteX, noteY, sends, dueAt, full, ...face } = props
+  const { id, label, phase, note, noteX, noteY, dueAt, full, ...face } = props
   const { r, status, believed, colour } = face
   return (
     <Server id={id} label={label} status={status} data={{ 'data-believed': believed, 'data-phase': phase }}>
-      {sends &&
-        [1.36, 1.72].map((times) => (
-          <circle key={times} className="gossip-halo" r={r * times} fill={`var(${colour})`} />
-        ))}
-      {dueAt !== null && <Arc radius={r + 6} dueAt={dueAt} full={full} color="var(--orange)" />}
+      {dueAt !== null && <Arc radius={r * 1.1 + 6} dueAt={dueAt} full={full} color="var(--orange)" />}
       <Seat {...face} />
       {note !== '' && (
         <text className="gossip-note mid" data-note={note} x={noteX} y={noteY} style={{ color: `var(${colour})` }}>
@@ -54,13 +49,12 @@ export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
 })
 
 const BUBBLE = 'M-5 -8h10a5 5 0 0 1 5 5v4a5 5 0 0 1 -5 5h-6l-6 5v-5.4a5 5 0 0 1 -3 -4.6v-4a5 5 0 0 1 5 -5z'
-const RACK = [-8, 1]
-  .map((y) => `M-8 ${y}h16q2 0 2 2v3q0 2 -2 2h-16q-2 0 -2 -2v-3q0 -2 2 -2zm2 2a1.5 1.5 0 1 0 .01 0z`)
-  .join('')
+const ASLEEP = 'M-12 -4q4 4 8 0M4 -4q4 4 8 0M-2.5 6h5'
+const AWAKE = 'M-7 -6.5v3M7 -6.5v3M-8 3.5q8 9 16 0'
 
-/** A server: filled once it has heard the rumour, orange while suspected, and dashed when believed dead. */
+/** A server: awake and filled once it has heard the rumour, orange while suspected, and dashed when believed dead. */
 export function Seat({ r, name, status, believed, heard, colour }: Face) {
-  const badge = r * 0.74
+  const [half, badge] = [r * 0.94, r * 0.78]
   return (
     <g
       className="gossip-seat"
@@ -68,13 +62,9 @@ export function Seat({ r, name, status, believed, heard, colour }: Face) {
       data-heard={heard ?? undefined}
       style={{ color: `var(${colour})` }}
     >
-      <circle className="gossip-body" r={r} />
+      <rect className="gossip-body" x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.52} />
       {name === null ? (
-        <path
-          className={heard === null ? 'gossip-rack' : 'gossip-bubble'}
-          d={heard === null ? RACK : BUBBLE}
-          transform={`scale(${r / 22})`}
-        />
+        <path className="gossip-face" d={heard === null ? ASLEEP : AWAKE} transform={`scale(${r / 22})`} />
       ) : (
         <text
           className="name mid"

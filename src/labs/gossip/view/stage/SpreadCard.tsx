@@ -2,11 +2,14 @@ import { curveStepAfter, line, range, scaleLinear } from 'd3'
 import { memo } from 'react'
 import type { Micros } from '../../../../base/units.ts'
 import type { Box } from '../../../../ui/stage/geometry.ts'
+import { straight } from '../../../../ui/stage/scene/plan.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { GossipView, SpreadView } from '../../view-model/view-types.ts'
 import type { Subject } from '../subject.ts'
 import { type Pace, paceOf } from '../theory.ts'
+import { branchPath } from './Branches.tsx'
 import { Seat } from './Seat.tsx'
+import { type Crash, useCrash } from './use-crash.ts'
 
 interface SpreadCardProps {
   view: GossipView
@@ -25,6 +28,7 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
   const { width, height } = box
   const running = view.servers.filter(({ status }) => status !== 'down').length
   const spread = subject?.spread ?? { text: '', at: [], of: running }
+  const crash = useCrash(view, spread, now)
   const pad = narrow ? 16 : 24
   const [heard, of] = subject === null ? [running, view.servers.length] : [spread.at.length, spread.of]
   const size = Math.min(
@@ -38,7 +42,7 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
         x: pad + 14 + count(of).length * 8,
         y: top + 80,
         width: width - 2 * pad - 14 - count(of).length * 8,
-        height: height - top - 170,
+        height: height - top - 166,
       }
   const words =
     subject === null
@@ -65,9 +69,9 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
           {text}
         </text>
       ))}
-      <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} />
+      <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} crash={crash} />
       {cuts === 0 && view.focus === null && subject?.news === null && view.matrix !== null ? (
-        <Key colour={subject.colour} x={pad} y={height - pad - 4} both={!narrow} />
+        <Key colour={subject.colour} x={pad} y={height - pad - 4} width={width} both={!narrow} />
       ) : (
         <text
           className="note"
@@ -97,24 +101,46 @@ const Key = memo(function Key({
   colour,
   x,
   y,
+  width,
   both,
-}: Pick<Subject, 'colour'> & { x: number; y: number; both: boolean }) {
-  return (both ? (['rumour', null] as const) : (['rumour'] as const)).map((heard, i) => (
-    <g key={heard} transform={`translate(${x + 12 + i * 120} ${y})`}>
-      <Seat r={12} name={null} status="up" believed="alive" heard={heard} colour={colour} />
-      <text className="note" x={20} y={5}>
-        {heard === null ? 'not yet' : 'has heard'}
-      </text>
+}: Pick<Subject, 'colour'> & { x: number; y: number; width: number; both: boolean }) {
+  const [step, size] = both && width > 340 ? [104, 16] : [84, 14]
+  return (
+    <g transform={`translate(${x + 12} ${y})`}>
+      {(both ? (['rumour', null] as const) : (['rumour'] as const)).map((heard, i) => (
+        <g key={heard} transform={`translate(${i * step} 0)`}>
+          <Seat r={13} name={null} status="up" believed="alive" heard={heard} colour={colour} />
+          <text x={20} y={5} style={{ fontSize: size }}>
+            {heard === null ? 'not yet' : 'knows'}
+          </text>
+        </g>
+      ))}
+      {both && (
+        <g className="gossip-branches" transform={`translate(${2 * step} 0)`}>
+          <path d={branchPath(straight({ x: -4, y: 0 }, { x: 32, y: 0 }), 0.6)} />
+          <text x={40} y={5} style={{ fontSize: size }}>
+            told
+          </text>
+        </g>
+      )}
     </g>
-  ))
+  )
 })
 
 /** The curve has at most this many steps. */
 const STEPS = 100
 
-/** The servers that have heard over time, and from now on the logistic curve that theory expects. */
-function Curve({ spread: { at, of }, pace, now, box }: { spread: SpreadView; pace: Pace; now: Micros; box: Box }) {
-  const start = at[0] ?? now
+interface CurveProps {
+  spread: SpreadView
+  pace: Pace
+  now: Micros
+  box: Box
+  crash: Crash | null
+}
+
+/** The servers that have heard over time. The time axis is as long as theory expects the spread to take. */
+function Curve({ spread: { at, of }, pace, now, box, crash }: CurveProps) {
+  const start = Math.min(at[0] ?? now, crash?.start ?? now)
   const rate = pace.fanout / pace.round
   const last = (at.at(-1) ?? start) - start
   const span =
@@ -126,19 +152,10 @@ function Curve({ spread: { at, of }, pace, now, box }: { spread: SpreadView; pac
     ([time]) => x(time),
     ([, n]) => y(n),
   ).digits(1)
-  const expected = (time: number) => of / (1 + (of / at.length - 1) * Math.exp(-rate * (time - until)))
-  const isOpen = at.length > 0 && at.length < of && until < span * 0.8
-  const ahead = isOpen
-    ? draw(
-        range(25)
-          .map((i) => until + ((span - until) * i) / 24)
-          .map((time) => [time, expected(time)]),
-      )
-    : null
   const steps = range(0, at.length, Math.ceil(at.length / STEPS) || 1).map(
     (i) => [(at[i] as number) - start, i + 1] as const,
   )
-  const past = draw.curve(curveStepAfter)([...steps, [last, at.length], [until, at.length]]) ?? ''
+  const past = draw.curve(curveStepAfter)([[0, 0], ...steps, [last, at.length], [until, at.length]]) ?? ''
   return (
     <g role="img" aria-label={`${at.length} of ${of} servers over time`}>
       {[0, Math.max(1, of)].map((n) => (
@@ -158,14 +175,16 @@ function Curve({ spread: { at, of }, pace, now, box }: { spread: SpreadView; pac
         <>
           <path className="gossip-area" d={`${past}V${y(0)}H${box.x}Z`} />
           <path className="gossip-past" d={past} />
-          {ahead !== null && <path className="gossip-ahead" d={ahead} />}
-          {ahead !== null && until < span / 2 && (
-            <text className="note end" x={x(span)} y={y(of) + (box.width < 200 ? 42 : 28)}>
-              expected
-            </text>
-          )}
           <circle className="gossip-now" cx={x(until)} cy={y(at.length)} r={6} />
         </>
+      )}
+      {crash !== null && crash.at - start < span && (
+        <g className="gossip-crash" transform={`translate(${x(crash.at - start)} ${y(0)})`}>
+          <path d={`M0 0V${-box.height * 0.78}`} />
+          <text className={crash.at - start > span / 3 ? 'end' : ''} x={crash.at - start > span / 3 ? -7 : 7} y={12 - box.height * 0.78}>
+            {box.width > 200 ? `${crash.id} crashes` : crash.id}
+          </text>
+        </g>
       )}
     </g>
   )
