@@ -41,16 +41,31 @@ test('a crash in the opening scene loses a word, and the loss stays on the stage
   await expect(page.locator('[data-server="w1"]')).toContainText('but lost')
 })
 
-test('a third consumer takes over two partitions, or three with the eager protocol', async ({ lab, page }) => {
+test('consumers take over one partition each, and a fourth stays idle', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro-groups')
-  await lab.seek(800)
+  await lab.playScene()
+  await expect(lab.server('c1')).toContainText(/can’t keep up/)
+  await expect(page.getByRole('button', { name: /^p2, read by c2/ })).toContainText('0 waiting')
   await page.getByRole('button', { name: '+ Consumer' }).click()
-  await lab.advance(800)
-  await expect(lab.caption).toContainText('p2 and p5 moved to Consumer 3')
+  await expect(lab.caption).toContainText('all three keep up')
+  await expect(page.getByRole('button', { name: /^p1, read by c3/ })).toBeVisible()
+  await page.getByRole('button', { name: '+ Consumer' }).click()
+  await expect(lab.server('c4')).toContainText(/No partition is left/)
+  // The brokers are drawn with the replicas of a partition.
+  await expect(lab.server('k1')).toHaveCount(0)
+  await page.getByRole('button', { name: /^p0, read by/ }).press('Enter')
+  await expect(lab.server('k1')).toBeVisible()
+})
+
+test('the eager protocol repeats the run, and pauses every partition', async ({ lab, page }) => {
+  await lab.open('?scenario=kafka/intro-groups')
+  await lab.playScene()
   await page.getByRole('button', { name: 'Eager' }).click()
   await expect(page.getByRole('button', { name: 'Eager' })).toHaveAttribute('aria-pressed', 'true')
   await lab.seek(2_000)
-  await expect(lab.caption).toContainText('p2 moved to Consumer 2; p4 and p5 to Consumer 3')
+  await page.getByRole('button', { name: '+ Consumer' }).click()
+  await lab.until('3 partitions have no reader')
+  await expect(page.locator('.kafka-lane[data-paused]')).toHaveCount(3)
 })
 
 const presser = (lab: { page: Page; advance(ms: number): Promise<unknown> }) => async (name: string | RegExp) => {
@@ -61,16 +76,16 @@ const presser = (lab: { page: Page; advance(ms: number): Promise<unknown> }) => 
 test('a transaction is hidden until it commits, and an aborted one for ever', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?scenario=kafka/intro-transactions')
-  await lab.seek(700)
+  await lab.playScene()
   const press = presser(lab)
   const consumer = page.locator('[data-server="c1"]')
   await expect(page.getByText('last stable offset').first()).toBeVisible()
-  await expect(consumer).not.toContainText('debit')
+  await expect(consumer).not.toContainText('Ann')
   for (const name of ['Abort', 'Begin', /^Send/, 'Commit']) await press(name)
-  await expect(consumer).toContainText('debit2')
-  await expect(consumer).not.toContainText('credit')
-  await page.getByRole('button', { name: /^0: debit.*aborted/ }).press('Enter')
-  await expect(lab.caption).toContainText('A read_committed consumer never gets “debit”.')
+  await expect(consumer).toContainText(/Ann\s−20/)
+  await expect(consumer).not.toContainText('Bob')
+  await page.getByRole('button', { name: /^0: Ann −10.*aborted/ }).press('Enter')
+  await expect(lab.caption).toContainText('A read_committed consumer never gets “Ann −10”.')
   await lab.inspect('Logs')
   const { violations } = await axeOf(page).include('.kafka').include('.kafka-panel').analyze()
   expect(violations).toEqual([])
@@ -80,7 +95,7 @@ test('a producer whose transaction timed out is fenced until it restarts', async
   await lab.open('?scenario=kafka/intro-transactions')
   await lab.seek(7_500)
   for (const name of ['Commit', 'Restart producer', 'Begin', /^Send/, 'Commit']) await presser(lab)(name)
-  await expect(page.locator('[data-server="c1"]')).toContainText('debit')
+  await expect(page.locator('[data-server="c1"]')).toContainText('Ann')
 })
 
 test('the controller’s menu elects the preferred leaders', async ({ lab }) => {

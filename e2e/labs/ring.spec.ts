@@ -172,9 +172,13 @@ test('the opening scene follows a write, and a new server takes over only the ke
   page,
 }) => {
   await lab.open('?scenario=ring/intro')
-  await lab.seek(134)
-  await expect(page.locator('.ring-middle')).toContainText('3 of 3owners have mango')
-  await expect(page.locator('.ring-part')).toHaveText(['mango = 7', 'mango = 7', 'mango = 7'])
+  await lab.seek(59)
+  await expect(page.locator('.ring-middle')).toContainText('5is the hash of “thyme”')
+  await lab.seek(129)
+  await expect(page.locator('.ring-middle')).toContainText('3 of 3copies of “thyme”')
+  await expect(page.locator('.ring-part')).toHaveText(['thyme = green', 'thyme = green', 'thyme = green'])
+  await lab.seek(199)
+  await expect(page.locator('.ring-middle')).toContainText('12 keys')
   await page.getByRole('button', { name: 'Add a server' }).click()
   await lab.advance(350)
   await expect(lab.caption).toContainText('n5 has joined: it takes over 2 of 12 keys')

@@ -3,32 +3,44 @@ format: 1
 lab: gossip
 title: A rumour spreads
 about: One of thirty servers hears a rumour. Each server that knows it tells three others, picked at random.
+question: How can news reach 30 servers when nobody is in charge?
 topic: rumours
-# The key moment depends on whom the servers pick.
-seed: 38
+# The stops depend on whom the servers pick.
+seed: 1520
 fixedSeed: true
 servers: 30
-speed: 0.06
+speed: 0.04
 setup:
-  network: { latency: { uniform: [50ms, 65ms] } }
+  network: { latency: { uniform: [55ms, 56ms] } }
 
 script:
   - at: 0ms
-    title: g1 hears the rumour “deploy” and passes it on.
-    say: Every 200 ms, each server that knows it tells three others, picked at random.
+    title: Only server g1 has the news that it is time to deploy.
+    say: The other 29 have not heard it yet.
     do: { tell: deploy, to: g1 }
 
-  - at: 298ms
+  - at: 136ms
     pause: true
-    title: Each server that knows the rumour tells three others, picked at random.
-    say: "Pale dots go to servers that already know. Try this: crash g1. Does the rumour die with it?"
+    title: g1 tells just three servers, picked at random.
+    say: Telling all the others would be a lot of work for one server. So its listeners help.
+    next: Let them pass it on
+
+  - at: 137ms
+    title: Each server that knows does the same.
+    say: It tells three others, picked at random.
+
+  - at: 214ms
+    pause: true
+    title: Each of the three has told three more. This is called gossip.
+    say: "Try this: crash g1, where it all began. Does the news still reach everyone?"
+    button: Crash g1
 
 answers:
   - after: { crash: g1 }
     when: rumour deploy has reached everyone
     delay: 1ms
-    title: No. Without g1, the rumour still reaches all 29 other servers.
-    say: "Gossip depends on no single server. Try this: choose 1,000 servers and start a rumour."
+    title: Yes. All 29 others have heard it, in under half a second.
+    say: Everyone who knows keeps telling, so gossip depends on no single server.
 
 expect:
   - { text: The rumour reaches everyone, expect: rumour deploy has reached everyone, within: 2s }

@@ -1,41 +1,73 @@
 format: 1
 lab: kafka
-title: Two consumers, six partitions
-about: Two consumers of one group share six partitions. Add a third, and see which partitions pause while they move.
+title: Consumers share the work
+about: One consumer cannot keep up with three partitions. More consumers join its group, and each partition goes to one of them.
+question: Orders arrive faster than one worker can pack them. What now?
 topic: groups
-seed: 22
+# The stops depend on when the orders arrive.
+seed: 380
+fixedSeed: true
 servers: 3
-speed: 0.2
+speed: 0.22
 setup:
   config:
     poem: false
-    partitions: 6
-    producers: 6
+    partitions: 3
+    producers: 3
     acks: "1"
-    consumers: 6
-    members: 2
+    consumers: 4
+    members: 1
     group: consumer
-    memberHeartbeatEvery: 150ms
+    workTime: 50ms
+    pollRecords: 1
+    fetchWait: 20ms
+    memberHeartbeatEvery: 100ms
     memberTimeout: 700ms
-    autoCommitEvery: 200ms
-  network: { latency: 35ms }
-  workload: { rate: 40, keys: 9 }
+    autoCommitEvery: 40ms
+  network: { latency: 20ms }
+  workload: { rate: 33, keys: 9 }
 script:
   - at: 0ms
-    title: Six partitions fill with records. A group of consumers shares them out.
-    say: Each partition is a numbered log. Its colour says who reads it.
-  - when: c1 reads 3 partitions and c2 reads 3 partitions
-    delay: 250ms
-    title: Each partition has one reader in the group, so the two share the work.
-    say: "Try this: click “+ Consumer”. A partition pauses while it changes hands. How many will?"
+    title: Orders arrive in three queues, which Kafka calls partitions.
+    say: A worker that reads them is a consumer.
+  - at: 850ms
+    title: One consumer reads all three queues, and the orders pile up.
+    say: Kafka calls each queue a partition, and a worker a consumer. A tick marks a packed order.
     pause: true
+    next: Add a second consumer
+  - at: 851ms
+    title: Consumer 2 joins the group, and asks for a share of the work.
+    say: A coordinator decides who reads which partition.
+    do: { subscribe: c2 }
+  - when: 1 partitions have no reader
+    delay: 50ms
+    title: Partition 2 pauses while it changes hands. This is a rebalance.
+    say: Consumer 1 lets go first and marks its place, so that no order is packed twice.
+    pause: true
+    next: Finish the hand-over
+  - when: 1 partitions have no reader
+    delay: 1ms
+    title: Consumer 2 starts at the mark.
+    say: Each parcel takes the colour of the consumer that packed it.
+  - when: c2 reads p2
+    delay: 750ms
+    title: Consumer 2 has caught up. Consumer 1 still struggles with two queues.
+    say: "Try this: add a third consumer. Is that enough?"
+    pause: true
+    button: + Consumer
 answers:
   - after: { subscribe: c3 }
-    when: c3 reads 2 partitions
-    delay: 60ms
-    title: Only the two partitions that moved to Consumer 3 paused.
-    say: "The other four were read all along. Try this: switch to Eager. How many pause then?"
+    when: c3 reads 1 partitions
+    delay: 900ms
+    title: Yes. With one partition each, all three keep up.
+    say: "Try this: add a fourth consumer. Does it get even faster?"
+    button: + Consumer
+  - after: [{ subscribe: c3 }, { subscribe: c4 }]
+    when: the group is in generation 4
+    delay: 250ms
+    title: No. Consumer 4 stays idle, because a partition has only one reader.
+    say: That keeps each partition in order. To put more consumers to work, you need more partitions.
 expect:
-  - eventually c1 reads 3 partitions and c2 reads 3 partitions
+  - eventually c1 reads 2 partitions and c2 reads p2
   - always no violation
-until: 1500ms
+until: 4s

@@ -1,35 +1,47 @@
 format: 1
 lab: kafka
-title: A debit and a credit
+title: Ann pays Bob
 about: A producer writes to two partitions in one transaction. A read_committed consumer gets both records or neither.
+question: Ann pays Bob 10 coins. How do we make sure nobody sees only half?
 topic: transactions
 seed: 1
 servers: 3
-speed: 0.2
+speed: 0.18
 setup:
   config: { poem: false, partitions: 2, transactions: true, isolation: read_committed }
   network: { latency: 40ms }
 script:
   - at: 0ms
-    title: A bank transfer is two records, a debit and a credit.
-    say: The producer writes them in one transaction, so that both count or neither does.
-    do: [{ begin: w1 }, { send: debit, to: p0, as: debit }, { send: credit, to: p1, as: credit }]
-  - when: debit succeeded and credit succeeded
-    title: Both records are stored, but hidden until the transaction ends.
-    say: "Try this: commit the transaction, or abort it. What does the consumer get?"
+    title: "A transfer is two records: Ann loses 10 coins, and Bob gains 10."
+    say: The producer begins a transaction, and writes the first.
+    do: [{ begin: w1 }, { send: Ann −10, to: p0, as: debit }]
+  - when: debit succeeded
+    title: Half of the transfer is stored. Kafka hides it from the consumer.
+    say: Read alone, it would make 10 coins vanish. So the producer wraps both halves in a transaction.
     pause: true
+    next: Write Bob’s half
+  - when: debit succeeded
+    delay: 1ms
+    title: Bob’s half goes to another log, on another broker.
+    say: Kafka calls each log a partition.
+    do: { send: Bob +10, to: p1, as: credit }
+  - when: credit succeeded
+    title: Both halves are stored, and still hidden. The producer must decide.
+    say: "Try this: commit, which makes the transaction final. What does the consumer get?"
+    pause: true
+    button: Commit
 answers:
   - after: { commit: w1 }
-    when: c1 has read debit and c1 has read credit
+    when: c1 has read 2 records
     delay: 100ms
-    title: The consumer gets both. A commit marker in each partition released them.
-    say: "Kafka keeps order only within a partition. Try this: begin again, send, and abort."
+    title: The consumer gets both halves. A commit marker unlocked each log.
+    say: The coordinator saves its decision first, so both markers are written even if it crashes.
   - after: { abort: w1 }
     when: not p0 has an open transaction and not p1 has an open transaction
     delay: 150ms
     title: The consumer gets neither. Abort markers tell it to skip both records.
-    say: "The records stay in the logs. Try this: begin again, send, and commit."
+    say: The records stay in the logs, but they never count.
 expect:
-  - eventually debit succeeded and credit succeeded and p0 has an open transaction and not c1 has read debit
+  - eventually debit succeeded and credit succeeded and p0 has an open transaction and c1 has read 0 records
   - always no violation
-until: 2s
+until: 2500ms

@@ -2,6 +2,7 @@ format: 1
 lab: kafka
 title: A sentence on three brokers
 about: A producer sends a sentence word by word with acks=1. For a moment only the leader has an acknowledged word, and a crash would lose it.
+question: Kafka says that it has stored your message. Can it still get lost?
 topic: replication
 seed: 1
 servers: 3
@@ -21,17 +22,19 @@ script:
     title: “fox” is acknowledged, but only Broker 1 has it so far.
     say: "Try this: crash the leader. Is “fox” lost?"
     pause: true
+    button: Crash leader
 answers:
   - after: { crash: b1 }
     when: b2 leads p0
-    delay: 90ms
+    delay: 330ms
     title: Yes, “fox” is lost. Broker 2 leads now, and never got a copy.
     say: "Broker 1 still has it on disk. Try this: restart Broker 1. Does “fox” come back?"
+    button: Restart Broker 1
   - after: [{ crash: b1 }, { restart: b1 }]
     when: not fox is on b1
     delay: 20ms
     title: No. Broker 1 drops “fox” to match the new leader’s log.
-    say: "Try this: choose acks=all and send a word. Its receipt waits for every in-sync copy."
+    say: With acks=all, the receipt would have waited until every in-sync broker had a copy.
 expect:
   - eventually fox succeeded and not fox is on b2 and not fox is on b3
   - eventually c1 has read brown

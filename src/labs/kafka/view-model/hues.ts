@@ -6,7 +6,11 @@ const HUES = [1, 3, 7, 6, 4, 5, 2]
 
 export const epochHue = (epoch: LeaderEpoch): number => HUES[Math.max(0, epoch) % HUES.length] as number
 
+/** Green is left to commit markers. */
+const TRANSACTION_HUES = [1, 4, 6, 5]
+
 /** A transaction's name ends with its number. */
-export const transactionHue = (name: string): number => epochHue(Number(/\d+$/.exec(name)?.[0] ?? 1) - 1)
+export const transactionHue = (name: string): number =>
+  TRANSACTION_HUES[Math.max(0, Number(/\d+$/.exec(name)?.[0] ?? 1) - 1) % TRANSACTION_HUES.length] as number
 
 export const consumerHue = (id: ProcessId): number => Number(id.slice(1))

@@ -1,11 +1,18 @@
 import { hueColor } from '../../../ui/hue.ts'
 import type { Sign } from '../../../ui/lab-view.ts'
 import { Crown, Pill } from '../../../ui/stage/scene/shapes.tsx'
+import { Parcel } from './groups/Lanes.tsx'
 import { Flag } from './parts/icons.tsx'
 import { type RecordLook, RecordShape } from './parts/RecordShape.tsx'
 
 const record = (look: Partial<RecordLook>) => (
   <RecordShape word="fox" hue={1} state="solid" width={52} height={32} {...look} />
+)
+
+const parcel = (isDone: boolean) => (
+  <g transform="translate(24 18)">
+    <Parcel offset={0} value={null} isDone={isDone} hue={1} belt={{ size: 36, pitch: 48 }} />
+  </g>
 )
 
 export const legend: readonly Sign[] = [
@@ -42,9 +49,11 @@ export const legend: readonly Sign[] = [
     says: 'The last stable offset. An open transaction begins here, and read_committed consumers wait.',
   },
   {
-    sign: record({ word: 'abort', state: 'marker' }),
+    sign: record({ word: 'abort', hue: null, state: 'marker' }),
     says: 'A marker that commits or aborts a transaction in this partition.',
   },
+  { sign: parcel(false), says: 'A record that waits for the group. It moves through its reader’s gate.' },
+  { sign: parcel(true), says: 'A processed record, in its reader’s colour. It stays in the log.' },
   { sign: <Flag x={-5} y={-14} height={28} />, says: 'The group’s committed offset. A new reader starts here.' },
   {
     sign: <Pill text="fox" color={hueColor(1)} />,

@@ -1,51 +1,67 @@
 # yaml-language-server: $schema=../../../../public/scenario.schema.json
 format: 1
 lab: ring
-title: A key finds its owners
-about: Four servers share twelve keys. A new key is hashed onto the ring and stored on the next three servers clockwise.
+title: A key finds its servers
+about: A key is hashed onto the ring, and belongs to the next server clockwise. A new server takes over only one arc.
+question: How do you spread data over servers, so that adding one moves little?
 topic: placement
 seed: 1
 servers: 4
 speed: 0.03
 setup:
-  config: { tokens: 1, hash: md5, routing: owner, gossipInterval: 30ms }
+  config: { n: 1, r: 1, w: 1, tokens: 1, hash: md5, routing: owner, gossipInterval: 30ms }
   network: { latency: 15ms }
   disk: { sync: 0.1ms }
 
 script:
   - at: 0ms
-    title: Every key is hashed to a place on the ring.
-    say: It belongs to the next server clockwise, and takes that server’s colour.
+    title: A client stores a piece of data under the key “thyme”.
+    say: A hash function turns any key into a number, here from 0 to 99.
+    do: { write: thyme = green }
+  - at: 60ms
+    title: The hash of “thyme” is 5, and the next server clockwise is n2.
+    say: A hash turns any key (the name of some data) into a number. Servers are placed by their hashes too.
+    pause: true
+    next: Keep copies too
+  - at: 61ms
+    title: One server may crash, so the walk goes on.
+    say: The client stores “thyme” again, this time with three copies.
+    do: [{ configure: { n: 3, r: 2, w: 2 } }, { write: thyme = green, as: thyme }]
+  - at: 130ms
+    title: The next two servers, n3 and n4, keep copies of “thyme”.
+    say: If n2 crashes, the key is still there. These copies are called replicas.
+    pause: true
+    next: Store more keys
+  - at: 131ms
+    title: Eleven more keys are hashed onto the ring.
+    say: Each takes the colour of its owner, the next server clockwise.
     do:
-      - write: thyme = 2
+      - write: mango = 2
       - write: tea = 3
-      - write: mint = 4
+      - write: rice = 4
       - write: kale = 5
       - write: rye = 6
-      - write: corn = 7
+      - write: mint = 7
       - write: lime = 8
       - write: apple = 9
       - write: bean = 1
       - write: fig = 2
-      - write: rice = 3
-  - at: 68ms
-    title: A client writes mango. Its hash is its place on the ring.
-    say: From there, walk clockwise. The first three servers are its owners.
-    do: { write: mango = 7, as: mango }
-  - at: 135ms
-    title: From its hash, mango goes clockwise to the next three servers.
-    say: "Each key has the colour of its 1st owner. Try this: add a server. Which keys move?"
+      - write: corn = 3
+  - at: 200ms
+    title: Each server owns the arc before it, with all the keys on that arc.
+    say: "Try this: add a fifth server. How many of the 12 keys change owner?"
     pause: true
+    button: Add a server
 
 answers:
   - after: { join: n5 }
     when: n5 is in the ring
     delay: 5ms
-    title: Only mango and thyme get a new 1st owner. They lie just before n5.
-    say: "That is consistent hashing: a new server takes over one arc. Try this: click a key to see its owners."
+    title: "Only two: n5 takes mango and thyme from n2. The other ten stay."
+    say: A new server takes over just one arc. This is called consistent hashing.
 
 expect:
-  - { text: The write succeeds, expect: mango was written }
-  - { text: The third owner has a copy, expect: n4 holds mango = 7 }
+  - { text: The write succeeds, expect: thyme was written }
+  - { text: The third server has a copy, expect: n4 holds thyme = green }
   - always no violation
 until: 500ms

@@ -1,3 +1,4 @@
+import type { Micros } from '../../../base/units.ts'
 import type { World } from '../../../kernel/types.ts'
 import { distinct } from '../protocol/quorum.ts'
 import type { Search } from '../protocol/state.ts'
@@ -50,15 +51,19 @@ export function latestSearch(world: World<Ring>): Search | null {
   return clients.toSorted((a, b) => b.sentAt - a.sentAt)[0]?.searches.at(-1) ?? null
 }
 
+/** Writes closer together than this count as one batch. */
+const BATCH: Micros = 500
+
+/** The key with the newest version. Null if it was written in a batch with others. */
 export function latestKey(keys: readonly KeyView[]): string | null {
-  let latest: string | null = null
-  let newest = Number.NEGATIVE_INFINITY
-  for (const { key, copies } of keys)
-    for (const { versions } of copies)
-      for (const { stamp } of versions.siblings) {
-        if (stamp <= newest) continue
-        newest = stamp
-        latest = key
-      }
-  return latest
+  let [latest, newest, second] = [null as string | null, -Infinity, -Infinity]
+  for (const { key, copies } of keys) {
+    let own = -Infinity
+    for (const { versions } of copies) for (const { stamp } of versions.siblings) own = Math.max(own, stamp)
+    second = Math.max(second, Math.min(own, newest))
+    if (own <= newest) continue
+    newest = own
+    latest = key
+  }
+  return newest - second < BATCH ? null : latest
 }

@@ -40,7 +40,7 @@ export interface RingLabView {
   showsLoad: boolean
   /** The latest request, if it is a search by value. */
   search: Search | null
-  /** The key with the newest version; null without keys. */
+  /** The key with the newest version; null without keys, or after a batch of writes. */
   latest: string | null
   clients: readonly { id: ProcessId; open: number; text: string | null }[]
   /** The trees of the two servers that the window asks for. */

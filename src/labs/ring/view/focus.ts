@@ -14,12 +14,15 @@ const MAX_RATE = 10
 
 export const isBusy = ({ workload }: WorldView): boolean => (workload?.rate ?? 0) > MAX_RATE
 
+/** Many requests at once. None of them is the one to follow, and their replicas differ only for a moment. */
+export const isBurst = ({ requests }: RingLabView): boolean => new Set(requests.map(({ key }) => key.key)).size > 4
+
 /** The chosen key; otherwise the key of a request in progress, or the one written last. */
 export function focusOf(view: RingLabView, world: WorldView, chosen: string | null): Focus | null {
   const find = (name: string | null) =>
     view.keys.find(({ key }) => key === name) ?? view.requests.find(({ key }) => key.key === name)?.key
   const latest = view.showsLoad || view.search !== null ? null : view.latest
-  const key = find(chosen) ?? (isBusy(world) ? undefined : (view.requests[0]?.key ?? find(latest)))
+  const key = find(chosen) ?? (isBusy(world) || isBurst(view) ? undefined : (view.requests[0]?.key ?? find(latest)))
   if (key === undefined) return null
   const request = view.requests.find((one) => one.key.key === key.key && one.coordinator !== null)
   return { key, request: request ?? null }
@@ -48,7 +51,8 @@ export function partOf({ key, request }: Focus, id: ProcessId, view: RingLabView
   if (request?.answered.includes(id)) return part('done', request.type === 'read' ? 'answered' : 'confirmed')
   if (request?.asked.includes(id))
     return part('waiting', request.type === 'read' ? 'asked' : standing === 'current' ? 'stored it' : 'no copy yet')
-  if (key.copies.length === 0) return part('waiting', 'no copy yet')
+  const isComing = view.requests.some((one) => one.type === 'write' && one.key.key === key.key)
+  if (key.copies.length === 0 || (isComing && standing === 'missing')) return part('waiting', 'no copy yet')
   if (standing === 'missing') return part('bad', 'has no copy')
   if (standing === 'current')
     return part('done', key.key.length + value.length <= 11 ? `${key.key} = ${value}` : `value ${value}`)

@@ -41,7 +41,7 @@ export function branchPath(route: Route, girth: number, scale = 1): string {
     return `${x.toFixed(1)} ${y.toFixed(1)}`
   }
   const flank = (sign: number) => [
-    ...range(-1, 13).map((i) => edge((neck * i) / 12, sign * (tip + (root - tip) * (1 - i / 12) ** 1.6))),
+    ...range(13).map((i) => edge((neck * i) / 12, sign * (tip + (root - tip) * (1 - i / 12) ** 1.6))),
     edge(neck, sign * (tip + 5.5 * scale)),
   ]
   return `M${[...flank(1), edge(1, 0), ...flank(-1).toReversed()].join('L')}Z`

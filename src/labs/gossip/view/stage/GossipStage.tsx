@@ -83,6 +83,7 @@ function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: Go
     const r = isNamed ? plan.named : plan.r
     const { x, y } = plan.spots.get(id) ?? plan.centre
     const half = textWidth(note, room.narrow ? 13 : 16) / 2 + 4
+    const isMiddle = !isRing && x === plan.centre.x && y === plan.centre.y
     const isAbove = isRing ? y < plan.centre.y - 1 : y > plan.centre.y * 1.6
     return (
       <SeatMark
@@ -94,8 +95,8 @@ function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: Go
         believed={beliefOf(server, view.focus)}
         heard={heardBy(server, subject)}
         colour={subject?.colour ?? '--violet'}
-        noteX={clamp(x, half, room.width - half) - x}
-        noteY={isAbove ? -r - 14 : r + 24}
+        noteX={isMiddle ? -r - half - 4 : clamp(x, half, room.width - half) - x}
+        noteY={isMiddle ? 6 : isAbove ? -r - 14 : r + 24}
       />
     )
   })

@@ -144,7 +144,7 @@ function Curve({ spread: { at, of }, pace, now, box, crash }: CurveProps) {
   const rate = pace.fanout / pace.round
   const last = (at.at(-1) ?? start) - start
   const span =
-    Math.ceil(Math.max((2.4 * Math.log(Math.max(3, of))) / rate + pace.round, last * 1.05) / 400_000) * 400_000
+    Math.ceil(Math.max((1.7 * Math.log(Math.max(3, of))) / rate + pace.round, last * 1.05) / 200_000) * 200_000
   const x = scaleLinear([0, span], [box.x, box.x + box.width])
   const y = scaleLinear([0, Math.max(1, of)], [box.y + box.height, box.y])
   const until = Math.min(span, now - start)
@@ -158,7 +158,7 @@ function Curve({ spread: { at, of }, pace, now, box, crash }: CurveProps) {
   const past = draw.curve(curveStepAfter)([[0, 0], ...steps, [last, at.length], [until, at.length]]) ?? ''
   return (
     <g role="img" aria-label={`${at.length} of ${of} servers over time`}>
-      {[0, Math.max(1, of)].map((n) => (
+      {[...new Set([0, ...(box.height > 120 && of > 9 ? [Math.round(of / 2)] : []), Math.max(1, of)])].map((n) => (
         <g key={n}>
           <path className="gossip-axis" d={`M${box.x} ${y(n)}h${box.width}`} />
           <text className="note end" x={box.x - 9} y={y(n) + 5}>

@@ -25,7 +25,7 @@ export interface GossipPlan extends Plan {
 
 export function areasOf(room: Room): { main: Box; card: Box } {
   const { main, aside } = split(room, clamp(376 / room.width, 0.27, 0.33), Math.min(0.3, 170 / room.height))
-  const height = Math.min(aside.height, 460)
+  const height = Math.min(aside.height, 420)
   return { main, card: { ...aside, y: aside.y + (aside.height - height) / 2, height } }
 }
 
@@ -71,7 +71,7 @@ function clearestRoute(spots: Plan['spots'], from: ProcessId, to: ProcessId, r: 
     const points = [...range(1, 16).map((i) => path(i / 16)), ...[-30, 30].map((dx) => add(path(0.5), { x: dx, y: 0 }))]
     return Math.min(r * 1.7, min(points, (at) => min(others, (other) => distance(at, other))) ?? r)
   }
-  const bend = greatest(BENDS, room) ?? 0
+  const bend = greatest(BENDS.filter((one) => Math.abs(one) * distance(a, b) < r * 2.6), room) ?? 0
   const path = bent(a, b, bend)
-  return bent(edgeOf(a, path(0.25), -r / 4), edgeOf(b, path(0.75), 2), bend * 0.9)
+  return bent(edgeOf(a, path(0.25), -r / 2), edgeOf(b, path(0.75), 2), bend * 0.9)
 }

@@ -52,7 +52,9 @@ const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
 
 /** Seats each new hearer near its teller. Servers in `marked` can be told apart, and stay. */
 export function reseat(seating: Seating, tellings: readonly Telling[], marked: readonly ProcessId[]): Seating {
-  const fresh = tellings.filter(([, to]) => !seating.placed.some((one) => one.includes(to)))
+  const fresh = tellings.filter(
+    ([, to], i) => tellings.findIndex((one) => one[1] === to) === i && !seating.placed.some((one) => one.includes(to)),
+  )
   if (fresh.length === 0) return seating
   const [order, placed] = [[...seating.order], [...seating.placed]]
   const seats = seatsAround({ x: 0, y: 0 }, 1.7, 1, order.length)
@@ -88,6 +90,7 @@ export function useSeating(view: GossipView, world: WorldView, selected: Process
     const unaware = new Set(servers.filter(({ knows }) => !knows).map(({ id }) => id))
     const underWay = world.flights
       .filter(({ payload, to }) => payload === rumour && unaware.has(to))
+      .toSorted((a, b) => a.arrivesAt - b.arrivesAt)
       .map(({ from, to }): Telling => [from, to])
     const marked = servers.filter((one) => !looksPlain(one) || one.id === selected).map(({ id }) => id)
     seating = reseat(seating, [...tellingsOf(servers), ...underWay], marked)

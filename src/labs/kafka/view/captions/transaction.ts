@@ -32,7 +32,7 @@ export function transactionCaption(
     }
   if (last?.state === 'open')
     return last.values.length === 0
-      ? { text: 'A transaction is open.', hint: 'Try this: send a debit and a credit.' }
+      ? { text: 'A transaction is open.', hint: 'Try this: send the two halves of a transfer.' }
       : {
           text: `The transaction is open, ${isStrict ? 'so the consumer waits at the last stable offset' : 'but read_uncommitted gets its records anyway'}.`,
           hint: 'Try this: commit the transaction, or abort it.',

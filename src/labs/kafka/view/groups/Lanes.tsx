@@ -1,61 +1,19 @@
+import { range } from 'd3'
 import { hueColor, hueSoft } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../ui/motion/Move.tsx'
-import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
+import { clamp } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
-import { inset, middleOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
-import { Card } from '../../../../ui/stage/scene/shapes.tsx'
-import type { KafkaConfig } from '../../protocol/config.ts'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../chosen.ts'
-import { Envelope, Flag } from '../parts/icons.tsx'
+import { partitionName } from '../names.ts'
+import { Flag } from '../parts/icons.tsx'
 import { memoByValue } from '../parts/memo-by-value.ts'
 import { setStageMode } from '../selection.ts'
-import type { GroupPlan } from './group-plan.ts'
-import { isRebalancing, type Share, showsOffsets } from './shares.ts'
-
-/** The card behind the partitions, with a key to their marks. */
-export const PartitionsCard = memoByValue(function PartitionsCard({ card, narrow }: { card: Box; narrow: boolean }) {
-  const isLow = card.height < 450
-  const left = card.x + (narrow ? 12 : 28)
-  const key = narrow
-    ? { x: card.x + card.width - 140, y: card.y + 12 }
-    : { x: left, y: card.y + card.height - (isLow ? 26 : 38) }
-  return (
-    <>
-      <Card {...card} rx={20} />
-      <text className="name" x={left} y={card.y + (isLow ? 27 : 44)} style={{ fontSize: isLow ? 18 : 22 }}>
-        Partitions
-      </text>
-      <g transform={`translate(${key.x} ${key.y})`}>
-        {!narrow && (
-          <>
-            <rect width={22} height={18} rx={5} fill="none" stroke={hueColor(1)} strokeDasharray="4 3" />
-            <text className="note" x={30} y={14}>
-              read, not committed
-            </text>
-            <rect x={184} width={22} height={18} rx={5} fill="var(--dim)" />
-            <text className="note" x={214} y={14}>
-              not read
-            </text>
-          </>
-        )}
-        <Flag x={narrow ? 0 : 296} height={18} />
-        <text className="note" x={narrow ? 20 : 318} y={14}>
-          committed{card.width > 465 && ' offset'}
-          {card.width > 660 && ': a new reader starts here'}
-        </text>
-      </g>
-      {!narrow && (
-        <text className="note end" x={card.x + card.width - 28} y={card.y + (isLow ? 27 : 44)}>
-          lag = records after the flag
-        </text>
-      )}
-    </>
-  )
-})
+import type { Belt, GroupPlan } from './group-plan.ts'
+import { type Share, showsValues } from './shares.ts'
 
 interface LanesProps extends Pick<LabProps<KafkaView>, 'view' | 'world' | 'setWindow'> {
   group: GroupView
@@ -63,170 +21,167 @@ interface LanesProps extends Pick<LabProps<KafkaView>, 'view' | 'world' | 'setWi
   plan: GroupPlan
 }
 
-/** Each partition's newest records, committed offset and lag. A press shows its replicas. */
+/** Each partition's records around the place where it is read. A press shows its replicas. */
 export function Lanes({ view, world, setWindow, group, shares, plan }: LanesProps) {
-  // The first members join one epoch after the other. Those moves are not worth a mark.
-  const founders = Math.min((world.config as KafkaConfig).members, view.consumers.length)
-  const isFounding = group.protocol === 'consumer' && group.generation <= founders
-  const isSettled = !isFounding && !isRebalancing(group, shares) && group.moves.length > 0
+  // Under a steady load, the committed offset matters only once a reader stops or falls out of step with it.
+  const flagged = shares.filter(
+    ({ readers, read, saved }) => world.workload === null || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
+  )
   return (
     <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
-      {shares.map(({ partition, readers, next }, i) => {
-        const { id, first, highWatermark } = partition
-        const lane = plan.lanes[i]
-        const saved = group.saved.find((one) => one.partition === id)?.offset ?? 0
-        const reading = view.consumers
-          .find((one) => one.id === readers[0])
-          ?.readings.find((one) => one.partition === id)
-        const holder = readers[0] ?? next
-        const lag = Math.max(0, highWatermark - saved)
+      {shares.map((share, i) => {
+        const { partition, readers, next, read, saved } = share
+        const { id, highWatermark: end } = partition
+        const belt = plan.belts[i]
+        if (belt === undefined) return null
         const open = () => {
           setStageMode('copies')
           setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
         }
-        const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${lag}`
-        const records = (shownCopy(partition)?.cells ?? [])
-          .filter(({ offset }) => offset < highWatermark)
-          .map(({ offset, value }) => ({ offset, value: showsOffsets(view) ? String(offset) : value }))
+        const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
+        const [ahead, behind] = placesOn(belt)
+        const cells = showsValues(view) ? (shownCopy(partition)?.cells ?? []) : []
+        const parcels = range(Math.max(0, read - behind), end > read + ahead ? read + ahead - 1 : end).map((offset) => {
+          const earlier = group.readBy.find((one) => one.partition === id && offset < one.until)
+          const reader = earlier?.reader ?? readers[0]
+          const value = cells.find((cell) => cell.offset === offset)?.value ?? null
+          return { offset, value, isDone: offset < read, hue: reader === undefined ? null : consumerHue(reader) }
+        })
+        const holder = readers[0] ?? next
         return (
-          lane && (
-            <Mark key={id} id={id} label={label} onPress={open}>
-              <title>{`${label}. Show its replicas.`}</title>
-              <Lane
-                {...{ id, lane, lag, records, narrow: plan.narrow, flag: saved - first }}
-                read={reading?.done ?? saved}
-                hue={holder ? consumerHue(holder) : null}
-                readHue={readers[0] ? consumerHue(readers[0]) : null}
-                saved={saved}
-                wasPaused={
-                  isSettled && (group.protocol === 'classic' || group.moves.some((one) => one.partition === id))
-                }
-                isPaused={readers.length === 0}
-              />
-            </Mark>
-          )
+          <Mark key={id} id={id} label={label} onPress={open}>
+            <title>{`${label}. Show its replicas.`}</title>
+            <Lane
+              {...{ id, belt, parcels, read }}
+              waiting={Math.max(0, end - read)}
+              hue={holder ? consumerHue(holder) : null}
+              isPaused={readers.length === 0}
+              flag={flagged.includes(share) ? clamp(saved - read, -behind, ahead) : null}
+              namesFlag={share === flagged[0] && belt.box.height >= 60}
+            />
+          </Mark>
         )
       })}
     </Marks>
   )
 }
 
+/** How many records fit before the gate, and after it. */
+const placesOn = ({ box, left, gate, pitch }: Belt) =>
+  [Math.floor((gate.x - left - 6) / pitch), Math.floor((box.x + box.width - gate.x) / pitch)] as const
+
 interface LaneProps {
   id: string
-  lane: GroupPlan['lanes'][number]
-  narrow: boolean
-  records: readonly { offset: number; value: string }[]
-  /** The first offset that is not processed, and the slot before which the flag stands. */
+  belt: Belt
+  parcels: readonly Omit<ParcelProps, 'belt'>[]
+  /** The first offset that is not processed, and how many records wait from there on. */
   read: number
-  flag: number
-  lag: number
-  /** The colour of the consumer that reads it or is to get it, and that of its read records. */
+  waiting: number
+  /** The colour of the consumer that reads it or is to get it. */
   hue: number | null
-  readHue: number | null
   isPaused: boolean
-  /** It paused in the last rebalance. */
-  wasPaused: boolean
-  /** The committed offset. */
-  saved: number
+  /** The committed offset, counted from the gate. */
+  flag: number | null
+  namesFlag: boolean
 }
 
 const Lane = memoByValue(function Lane(props: LaneProps) {
-  const { id, lane, narrow, records, read, lag, hue, readHue, isPaused, wasPaused, saved } = props
-  const { box, slots, port } = lane
-  const isSlim = box.width < 50
-  const name = narrow ? { x: port.x, y: box.y + 20 } : { x: box.x + 28, y: port.y + 7 }
-  const count = narrow ? { x: port.x, y: port.y - 18 } : { x: port.x - 28, y: port.y + 6 }
+  const { id, belt, parcels, read, waiting, hue, isPaused, flag, namesFlag } = props
+  const { box, y, gate, size, pitch, thick, isTitled } = belt
+  const font = size > 50 ? 22 : size > 30 ? 17 : 15
+  const line = isTitled ? gate.y + font * 0.3 : y
+  const ahead = parcels.filter(({ isDone }) => !isDone).length
+  const knob = Math.max(7, size * (isPaused ? 0.34 : 0.2))
+  const drop = Math.min(30, size * 0.5)
   return (
-    <g
-      className="kafka-lane"
-      data-was-paused={wasPaused || undefined}
-      data-paused={isPaused || undefined}
-      style={{ color: hueColor(hue), '--reader': hueColor(readHue), '--soft': hueSoft(readHue) } as object}
-    >
-      <rect
-        className="kafka-lane-edge"
-        {...(narrow ? inset(box, 2, 0) : { ...inset(box, 0, 2), x: box.x + 12, width: box.width - 12 })}
-        rx={14}
-      />
-      <text
-        className={narrow ? 'name mid' : 'name'}
-        {...name}
-        style={{ fontSize: isSlim ? 14 : box.height < 50 || narrow ? 18 : 22 }}
-      >
-        {id}
+    <g className="kafka-lane" data-paused={isPaused || undefined} style={{ color: hueColor(hue) }}>
+      <rect {...box} fill="transparent" />
+      <text className="name" x={box.x + 2} y={line} style={{ fontSize: font }}>
+        {isTitled ? partitionName(id) : id}
       </text>
-      <Presence>
-        {records.slice(0, slots.length).map(({ offset, value }, i) => (
-          <Appear key={offset} {...middleOf(slots[i] as Box)}>
-            <Letter
-              value={value}
-              state={offset < saved ? 'committed' : offset < read ? 'read' : undefined}
-              slot={slots[i] as Box}
-            />
-          </Appear>
-        ))}
-      </Presence>
-      <Committed {...props} />
-      <text className={narrow ? 'kafka-lag mid' : 'kafka-lag end'} {...count} style={{ fontSize: narrow ? 14 : 17 }}>
-        {isSlim ? lag : `lag ${lag}`}
-      </text>
-      {wasPaused && !narrow && box.height >= 56 && (
-        <text className="note end" x={port.x - 16} y={port.y - 16}>
-          was paused
+      {isTitled && (
+        <text className="kafka-lag end" x={gate.x - size * 0.34 - 10} y={line} style={{ fontSize: Math.min(20, font) }}>
+          {isPaused && read > 0 && size > 30 && 'paused, '}
+          {waiting} waiting
         </text>
       )}
-      <g
-        className="kafka-port"
-        transform={`translate(${port.x} ${port.y}) scale(${narrow || box.height < 50 ? 0.75 : 1})`}
-      >
-        <circle r={isPaused ? 16 : 10} />
-        {isPaused && <path d="M-4 -5V5M4 -5V5" />}
+      {waiting > ahead && (
+        <text className="title mid" x={gate.x - (ahead + 0.5) * pitch} y={y - size * 0.3} style={{ fontSize: font }}>
+          +{waiting - ahead}
+        </text>
+      )}
+      <Conveyor belt={belt} />
+      <Move x={gate.x + read * pitch} y={y - 1}>
+        {parcels.map((parcel) => (
+          <Parcel key={parcel.offset} {...parcel} belt={belt} />
+        ))}
+      </Move>
+      <g className="kafka-gate" transform={`translate(${gate.x} ${gate.y})`}>
+        <path d={`M0 0V${y - gate.y}`} strokeWidth={Math.max(3, size / 11)} />
+        <circle r={knob} />
+        {isPaused && <path d={`M${-knob / 4} ${-knob / 3}v${knob / 1.5}m${knob / 2} 0v${-knob / 1.5}`} strokeWidth={knob / 5} />}
       </g>
+      {flag !== null && (
+        <Move x={gate.x - flag * pitch} y={y + thick + 3}>
+          <Flag height={drop / Math.min(1.2, drop / 16)} size={Math.min(1.2, drop / 16)} />
+          {namesFlag && (
+            <text className="note end" x={-9} y={Math.max(13, drop - 6)} style={{ fontSize: size > 50 ? 18 : 14 }}>
+              {size > 50 && isPaused ? 'the next reader starts here' : 'committed offset'}
+            </text>
+          )}
+        </Move>
+      )}
     </g>
   )
 })
 
-/** A record shows its value if that is short, and is an envelope otherwise. */
-function Letter({
-  value,
-  state,
-  slot: { width, height },
-}: {
-  value: string
-  state: 'committed' | 'read' | undefined
-  slot: Box
-}) {
-  const size = height > 36 ? 15 : 14
+const Conveyor = memoByValue(function Conveyor({ belt: { box, left, y, thick, pitch } }: { belt: Belt }) {
+  const width = box.x + box.width - left
+  const count = Math.round(width / pitch)
+  const rollers = range(count + 1).map((i) => left + thick / 2 + ((width - thick) * i) / count)
+  const arrow = (x: number) => `M${x + width / count / 2 - thick / 10} ${y + thick * 0.3}l${thick / 5} ${thick / 5}l${-thick / 5} ${thick / 5}`
   return (
-    <g className="kafka-letter" data-read={state}>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(10, height / 4)} />
-      {textWidth(value, size) < width + 2 && height >= 18 ? (
-        <text y={5} style={{ fontSize: size }}>
-          {value}
-        </text>
-      ) : (
-        <Envelope size={Math.min(1, height / 30)} />
-      )}
+    <g className="kafka-belt">
+      <rect x={left} y={y} width={width} height={thick} rx={thick / 2} />
+      <path d={rollers.map((x) => `M${x} ${y + thick / 2}h0`).join('')} strokeWidth={thick * 0.42} />
+      {thick > 14 && <path d={rollers.slice(0, -1).map(arrow).join('')} strokeWidth={2} />}
     </g>
   )
+})
+
+interface ParcelProps {
+  offset: number
+  value: string | null
+  isDone: boolean
+  /** The colour of the consumer that processed it. */
+  hue: number | null
+  belt: Pick<Belt, 'size' | 'pitch'>
 }
 
-function Committed({ lane: { slots, box }, flag, narrow }: LaneProps) {
-  const place = clamp(flag, 0, slots.length)
-  const slot = slots[Math.min(place, slots.length - 1)] as Box
-  const past = place === slots.length ? 1 : 0
-  if (!narrow) {
-    const rise = clamp((box.height - slot.height) / 2, 8, 14)
-    return (
-      <Move x={slot.x - 4 + past * (slot.width + 8)} y={slot.y - rise}>
-        <Flag height={slot.height + rise + 2} />
-      </Move>
-    )
-  }
+const HEIGHTS = [1, 0.78, 0.9, 0.7, 0.96, 0.82, 0.74]
+
+/** A record. It shows its value if that is short, and otherwise tape or, once it is done, a tick. */
+export function Parcel({ offset, value, isDone, hue, belt: { size, pitch } }: ParcelProps) {
+  const width = pitch - Math.max(7, pitch * 0.17)
+  const isNamed = value !== null && textWidth(value, 14) < width + 2
+  const height = size * (isNamed ? 1 : (HEIGHTS[offset % HEIGHTS.length] ?? 1))
+  const unit = size / 64
   return (
-    <Move x={slot.x + slot.width + 3} y={slot.y - 2.5 + past * (slot.height + 5)}>
-      <path className="kafka-flag" d={`M0 0h${-slot.width - 3}`} />
-      {box.width > 50 && <Flag y={-16} height={22} size={0.72} />}
-    </Move>
+    <g
+      className="kafka-parcel"
+      transform={`translate(${-(offset + 0.5) * pitch} 0)`}
+      style={isDone ? ({ color: hueColor(hue), '--soft': hueSoft(hue) } as object) : undefined}
+    >
+      <rect x={-width / 2} y={-height} width={width} height={height} rx={Math.max(3, 7 * unit)} />
+      {isNamed ? (
+        <text y={5 - height / 2} style={{ fontSize: size > 50 && value.length < 4 ? 20 : 14 }}>
+          {value}
+        </text>
+      ) : isDone ? (
+        <path d="M-11 0l8 9 14 -17" transform={`translate(0 ${-height / 2}) scale(${unit})`} />
+      ) : (
+        <path data-tape d={`M-7 ${-height / unit}v19l7 -4 7 4v-19zM10 -11h12v2h-12z`} transform={`scale(${unit})`} />
+      )}
+    </g>
   )
 }

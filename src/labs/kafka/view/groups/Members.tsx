@@ -1,10 +1,13 @@
 import { m } from 'framer-motion'
 import type { ProcessId, Status } from '../../../../kernel/types.ts'
+import { listOf } from '../../../../kit/text.ts'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-import type { Box } from '../../../../ui/stage/geometry.ts'
-import { middleOf, pathOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
+import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
+import { middleOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { consumerHue } from '../../view-model/hues.ts'
@@ -13,163 +16,151 @@ import { describe } from '../describe.ts'
 import { nameOf, wordOf } from '../names.ts'
 import { cutOff, isCut } from '../parts/cut-sides.ts'
 import { CutLink, Fence } from '../parts/Cuts.tsx'
-import { fitText } from '../parts/fit-text.ts'
-import { Laptop, Machine } from '../parts/icons.tsx'
+import { Machine } from '../parts/icons.tsx'
 import { spotOf } from '../parts/log-plan.ts'
 import { memoByValue } from '../parts/memo-by-value.ts'
-import { type GroupPlan, toMember } from './group-plan.ts'
-import { isRebalancing, seated, type Share, showsOffsets } from './shares.ts'
+import { figureIn, type GroupPlan, toMember } from './group-plan.ts'
+import { isRebalancing, seated, type Share, showsValues } from './shares.ts'
 
-export function GroupBox({
-  world,
-  group,
-  shares,
-  plan,
-}: Omit<Shown, 'view'> & { group: GroupView; shares: readonly Share[] }) {
-  const { narrow, group: box } = plan
-  const isLow = box.height < 450
-  const [middle, bottom] = [middleOf(box).x, box.y + box.height]
-  const title = narrow ? { x: box.x + 14, y: bottom - 9 } : { x: middle, y: box.y + (isLow ? 27 : 44) }
-  const note = narrow ? { x: box.x + box.width - 14, y: title.y } : { x: middle, y: bottom - (isLow ? 12 : 24) }
-  const isBusy = isRebalancing(group, shares)
-  return (
-    <>
-      {[...plan.members.keys()].map((id) =>
-        isCut(world, id, group.coordinator) ? (
-          <CutLink key={id} route={toMember(plan, id)} />
-        ) : (
-          <path key={id} className="wire" d={pathOf(toMember(plan, id))} style={{ color: 'var(--line-strong)' }} />
-        ),
-      )}
-      <rect className="kafka-group" {...box} rx={narrow ? 20 : 26} />
-      <text
-        className={narrow ? 'name' : 'name mid'}
-        {...title}
-        style={{ fontSize: narrow ? 15 : isLow || box.width < 220 ? 18 : 22 }}
-      >
-        Consumer group
-      </text>
-      <text className={`${isBusy ? 'kafka-busy' : 'note'} ${narrow ? 'end' : 'mid'}`} {...note}>
-        {isBusy ? 'rebalancing' : group.state === 'empty' ? 'no members' : 'stable'}
-      </text>
-    </>
-  )
+interface Shown {
+  view: KafkaView
+  world: WorldView
+  group: GroupView
+  shares: readonly Share[]
+  plan: GroupPlan
 }
 
-/** A dotted ribbon shows where a paused partition will go. */
-export const Ribbon = memoByValue(function Ribbon(props: { d: string; hue: number; isPaused: boolean; width: number }) {
+export const GroupBox = memoByValue(function GroupBox({ box, narrow }: { box: Box; narrow: boolean }) {
+  const { x, y, width, height } = box
+  return (
+    <m.g initial={false} animate={{ x, y }}>
+      <m.rect className="kafka-group" width={width} rx={narrow ? 16 : 26} initial={false} animate={{ height }} />
+      <text className="name mid" x={width / 2} y={narrow ? 22 : 28} style={{ fontSize: narrow ? 15 : 18 }}>
+        {narrow ? 'Group' : 'Consumer group'}
+      </text>
+    </m.g>
+  )
+})
+
+/** A dotted cable shows where a paused partition will go. */
+export const Cable = memoByValue(function Cable(props: { d: string; hue: number; isPaused: boolean; width: number }) {
   const { d, hue, isPaused, width } = props
   return (
     <m.path
-      className="kafka-ribbon"
+      className="kafka-cable"
       data-paused={isPaused || undefined}
-      style={{ color: hueColor(hue), strokeWidth: isPaused ? 5 : width }}
+      style={{ color: hueColor(hue), strokeWidth: width }}
       initial={false}
       animate={{ d }}
     />
   )
 })
 
-interface Shown {
-  view: KafkaView
-  world: WorldView
-  plan: GroupPlan
-}
-
-export function Members({ view, world, shares, plan }: Shown & { shares: readonly Share[] }) {
+export function Members({ view, world, group, shares, plan }: Shown) {
   return (
     <Presence>
       {seated(view).flatMap((consumer) => {
         const { id, status, recent } = consumer
         const box = plan.members.get(id)
         if (box === undefined) return []
-        const reads = shares.filter(({ readers }) => readers.includes(id)).map(({ partition }) => partition.id)
-        const gets = shares.filter(({ next }) => next === id).map(({ partition }) => partition.id)
-        const card = { id, status, box, label: describe(view, world, id), isReading: reads.length > 0 }
-        const got = showsOffsets(view) ? [] : recent.slice(-5).map(({ value }) => wordOf(value))
-        return <Member key={id} {...card} doing={doingOf(consumer, reads, gets, box.width)} got={got} />
+        const got = showsValues(view) ? recent.slice(-5).map(({ value }) => wordOf(value)) : []
+        const card = { id, status, box, label: describe(view, world, id), narrow: plan.narrow }
+        return <Member key={id} {...card} {...speechOf(consumer, group, shares)} got={got.join(' ')} />
       })}
     </Presence>
   )
 }
 
-function doingOf({ status, state }: ConsumerView, reads: string[], gets: string[], width: number): string {
-  if (status !== 'up') return status === 'down' ? 'crashed' : status
-  if (state === 'lost') return 'expelled'
-  const [verb, ids] = reads.length > 0 ? ['reads', reads] : ['gets', gets]
-  if (ids.length === 0) return state === 'joining' ? 'joining' : 'idle'
-  const room = width - (width >= 220 ? 90 : 4)
-  return (
-    [`${verb} ${ids.join(', ')}`, ids.join(' ')].find((text) => textWidth(text, 14) < room) ?? `${verb} ${ids.length}`
-  )
+interface Speech {
+  says: string
+  /** The same for a phone. */
+  short: string
+  mood: Mood
 }
 
-interface MemberProps {
+/** With this many records waiting for it, a consumer is behind. */
+const BEHIND = 8
+
+function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares: readonly Share[]): Speech {
+  const word = status === 'down' ? 'crashed' : status
+  if (status !== 'up') return { says: word, short: word, mood: 'worried' }
+  if (state === 'lost') return { says: 'I was expelled.', short: 'expelled', mood: 'worried' }
+  const own = shares.filter(({ readers }) => readers.includes(id))
+  const coming = shares.filter(({ next }) => next === id)
+  const named = (some: readonly Share[]) =>
+    some.length > 2
+      ? `${some.length} partitions`
+      : `partition${some.length > 1 ? 's' : ''} ${listOf(some.map(({ partition }) => partition.id.slice(1)))}`
+  if (own.length === 0 && coming.length > 0) return { says: `I’m taking over ${named(coming)}.`, short: 'waits', mood: 'calm' }
+  if (own.length === 0)
+    return state === 'joining' || isRebalancing(group, shares)
+      ? { says: 'I’m waiting for my share.', short: 'joining', mood: 'calm' }
+      : { says: 'No partition is left for me.', short: 'idle', mood: 'worried' }
+  const waiting = own.reduce((sum, { partition, read }) => sum + partition.highWatermark - read, 0)
+  return waiting >= BEHIND
+    ? { says: `I can’t keep up with ${named(own)}!`, short: 'behind', mood: 'worried' }
+    : { says: `I read ${named(own)}.`, short: 'reads', mood: 'happy' }
+}
+
+interface MemberProps extends Speech {
   id: ProcessId
   status: Status
   label: string
   box: Box
-  isReading: boolean
-  doing: string
+  narrow: boolean
   /** The values that it processed last. */
-  got: readonly string[]
+  got: string
 }
 
-const Member = memoByValue(function Member({ id, status, label, box, isReading, doing, got }: MemberProps) {
+const Member = memoByValue(function Member({ id, status, label, box, narrow, says, short, mood, got }: MemberProps) {
   const { width, height } = box
-  const hasIcon = width >= 220 && height >= 60
-  const text = hasIcon ? { x: 84 - width / 2, textAnchor: 'start' as const } : { x: 0, textAnchor: 'middle' as const }
-  const name = fitText(width < 90 ? id : nameOf(id), hasIcon ? width - 90 : width - 16, height < 60 ? 16 : 22)
-  const hasGot = height >= 74 && width > 100 && got.length > 0
-  const tails = got.map((_, i) => `got ${got.slice(i).join(' ')}`)
-  const y = hasGot ? -12 : -3
+  const { x, y, size } = figureIn({ ...box, x: -width / 2, y: -height / 2 }, narrow)
+  const hue = status === 'down' ? null : consumerHue(id)
+  const font = clamp(Math.floor(Math.min(height / 7, width / 20)), 14, 20)
+  const to = { x: x + Math.max(22, size * 0.27), y: y - size * 0.62 }
+  const within = { x: to.x + 12, y: -height / 2, width: width / 2 - to.x - 20, height }
+  const text = height < 84 ? short : got !== '' && height > 116 ? `${says}\nDone: ${got.slice(-26)}` : says
   return (
     <Appear {...middleOf(box)}>
       <Server id={id} status={status} label={label} spot={{ x: 0, y: 0, width, height }}>
-        <g
-          className="kafka-member"
-          data-reading={isReading || undefined}
-          style={{ color: hueColor(status === 'down' ? null : consumerHue(id)) }}
-        >
-          <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(20, height / 4)} />
-          {hasIcon && <Laptop x={44 - width / 2} />}
-          <text className="name" {...text} y={y} style={{ fontSize: name.size }}>
-            {name.lines[0]}
+        <Person {...{ x, y, size, hue, mood }} hair={consumerHue(id)} facing="left" />
+        <StatusBadge status={status} x={x + size * 0.2} y={y - size * 0.9} />
+        {narrow ? (
+          <text className="mid" y={y + 15} style={{ fontSize: 13 }}>
+            <tspan fontWeight={700}>{nameOf(id)}</tspan>
+            <tspan x={0} dy={15}>
+              {short}
+            </tspan>
           </text>
-          <text {...text} y={y + (height < 60 ? 16 : 21)}>
-            {doing}
-          </text>
-          {hasGot && (
-            <text {...text} y={y + 40}>
-              {tails.find((tail) => textWidth(tail, 14) < width - (hasIcon ? 90 : 8))}
-            </text>
-          )}
-          <StatusBadge status={status} x={width / 2 - 6} y={6 - height / 2} />
-        </g>
+        ) : (
+          <Bubble side="right" title={nameOf(id)} size={font} tail={12} {...{ to, within, text, hue }} />
+        )}
       </Server>
     </Appear>
   )
 })
 
-export function Coordinator({ view, world, id, plan: { coordinator: box, narrow } }: Shown & { id: ProcessId | null }) {
-  const broker = view.controller.brokers.find((one) => one.id === id)
-  if (broker === undefined) return null
-  const icon = narrow ? { x: box.width / 2 - 22, y: 0, size: 0.7 } : { x: 0, y: 26, size: 1.2 }
+/** The broker that shares out the partitions. A single member that reaches it has no need to see it. */
+export function Coordinator({ view, world, group, shares, plan }: Shown) {
+  const { coordinator: box, narrow, members } = plan
+  const broker = view.controller.brokers.find((one) => one.id === group.coordinator)
+  if (broker === undefined || (members.size === 1 && broker.status === 'up' && world.cuts.length === 0)) return null
+  const doing = isRebalancing(group, shares) ? 'is rebalancing' : 'shares them out'
+  const x = narrow ? 0 : 24 - box.width / 2
   return (
-    <Server id={broker.id} status={broker.status} label={describe(view, world, broker.id)} spot={spotOf(box)}>
-      {cutOff(world).includes(broker.id) && <Fence {...box} x={-box.width / 2} y={-box.height / 2} />}
-      <g className="kafka-controller" data-busy="">
-        <text className="name mid" x={narrow ? -24 : 0} y={narrow ? 6 : -34} style={{ fontSize: narrow ? 17 : 20 }}>
-          Coordinator
-        </text>
-        {!narrow && (
-          <text className="note mid" y={-13}>
-            on {nameOf(broker.id)}
+    <>
+      {[...members.keys()].map((id) => isCut(world, id, broker.id) && <CutLink key={id} route={toMember(plan, id)} />)}
+      <Server id={broker.id} status={broker.status} label={describe(view, world, broker.id)} spot={spotOf(box)}>
+        {cutOff(world).includes(broker.id) && <Fence {...box} x={-box.width / 2} y={-box.height / 2} />}
+        <g className="kafka-controller" data-busy="">
+          {!narrow && <Machine x={x} size={0.62} />}
+          <text className={narrow ? 'mid' : ''} x={narrow ? 0 : x + 26} y={6} style={{ fontSize: narrow ? 13 : 17 }}>
+            <tspan fontWeight={680}>Coordinator</tspan>
+            {!narrow && ` ${box.width > 350 && doing !== 'is rebalancing' ? 'shares out the partitions' : doing}`}
           </text>
-        )}
-        <Machine {...icon} />
-        <StatusBadge status={broker.status} x={icon.x + 22 * icon.size} y={icon.y - 18 * icon.size} r={10} />
-      </g>
-    </Server>
+          <StatusBadge status={broker.status} x={x + 14} y={-13} r={9} />
+        </g>
+      </Server>
+    </>
   )
 }

@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
+import type { Offset } from '../../protocol/record.ts'
 import type { ConsumerView, GroupView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
 
 /** A partition's readers: none during a hand-over, two only with a mistake. */
@@ -13,25 +14,41 @@ export interface Share {
   readers: readonly ProcessId[]
   /** The member that is to get it, while nobody reads it. */
   next: ProcessId | null
+  /** The first offset that is not processed, and the committed offset. */
+  read: Offset
+  saved: Offset
 }
 
 /** The partitions of the topic, each with who reads it. */
-export const sharesOf = (view: KafkaView, { members, state }: GroupView): readonly Share[] =>
+export const sharesOf = (view: KafkaView, { members, state, saved: positions }: GroupView): readonly Share[] =>
   view.partitions
     .filter(({ isInternal }) => !isInternal)
     .map((partition) => {
-      const readers = readersOf(view, partition).map(({ id }) => id)
+      const reading = readersOf(view, partition)
+      const readers = reading.map(({ id }) => id)
+      const saved = positions.find((one) => one.partition === partition.id)?.offset ?? 0
+      const read = reading[0]?.readings.find((one) => one.partition === partition.id)?.done ?? saved
       const isAssigned = readers.length === 0 && state !== 'joining' && state !== 'syncing'
       const next = isAssigned ? members.find(({ target }) => target.includes(partition.id))?.id : undefined
-      return { partition, readers, next: next ?? null }
+      return { partition, readers, next: next ?? null, read, saved }
     })
 
-/** The consumers in the group's box: members, those that are joining, and crashed ones, which can be restarted. */
-export const seated = ({ consumers }: KafkaView): readonly ConsumerView[] =>
-  consumers.filter(({ state, status }) => state !== 'outside' || status === 'down')
+/**
+ * The consumers in the group's box: members, those that are joining, and crashed ones, which can be restarted. While
+ * all are running, they stand in the order of their partitions, so that cables do not cross.
+ */
+export function seated({ consumers, groups: [group], partitions }: KafkaView): readonly ConsumerView[] {
+  const all = consumers.filter(({ state, status }) => state !== 'outside' || status === 'down')
+  if (group?.protocol !== 'consumer' || all.some(({ status }) => status !== 'up')) return all
+  const place = ({ id }: ConsumerView) => {
+    const target = group.members.find((one) => one.id === id)?.target ?? []
+    return target.length === 0 ? partitions.length : partitions.findIndex((one) => target.includes(one.id))
+  }
+  return all.toSorted((a, b) => place(a) - place(b))
+}
 
-/** The values of several producers arrive in no order, so their records show offsets instead. */
-export const showsOffsets = ({ producers }: KafkaView): boolean => producers.length > 2
+/** The values of several producers arrive in no order, so they are not shown. */
+export const showsValues = ({ producers }: KafkaView): boolean => producers.length <= 2
 
 export const isRebalancing = ({ state }: GroupView, shares: readonly Share[]): boolean =>
   state !== 'empty' && (state !== 'stable' || shares.some(({ readers }) => readers.length === 0))

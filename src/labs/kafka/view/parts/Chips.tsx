@@ -1,32 +1,36 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
-import type { Box } from '../../../../ui/stage/geometry.ts'
+import type { Point } from '../../../../ui/stage/geometry.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import { nameOf } from '../names.ts'
 import { cutOff } from './cut-sides.ts'
+import { CutKey } from './Cuts.tsx'
 
 interface ChipsProps {
   view: KafkaView
   world: WorldView
   /** The broker that has a mark of its own. */
   except: ProcessId | null
-  /** Chips fill it row by row, centred. */
-  box: Box
+  /** The left end of the row. */
+  at: Point
 }
 
-const PITCH = 36
+const PITCH = 38
 
-/** The brokers and the controller in a picture that is not about them, so that their menus stay in reach. */
-export function Chips({ view, world, except, box }: ChipsProps) {
-  const all = [...view.controller.brokers, view.controller].filter(({ id }) => id !== except)
-  const perRow = Math.min(all.length, Math.floor(box.width / PITCH))
+/**
+ * The servers that have no mark in this picture, while they are stopped or cut off. All of them are drawn with the
+ * replicas of a partition.
+ */
+export function Chips({ view, world, except, at }: ChipsProps) {
   const apart = cutOff(world)
-  return all.map(({ id, status }, i) => {
-    const x = box.x + box.width / 2 + ((i % perRow) - (perRow - 1) / 2) * PITCH
-    const y = box.y + 14 + Math.floor(i / perRow) * 30
+  const troubled = [...view.controller.brokers, view.controller].filter(
+    ({ id, status }) => id !== except && (status !== 'up' || apart.includes(id)),
+  )
+  const chips = troubled.map(({ id, status }, i) => {
+    const [x, y] = [at.x + 16 + i * PITCH, at.y]
     return (
       <Server key={id} id={id} status={status} label={describe(view, world, id)} spot={{ x, y, r: 14 }}>
         <title>{nameOf(id)}</title>
@@ -46,4 +50,10 @@ export function Chips({ view, world, except, box }: ChipsProps) {
       </Server>
     )
   })
+  return (
+    <>
+      {chips}
+      {world.cuts.length > 0 && <CutKey anchor="start" at={{ x: at.x + troubled.length * PITCH + 6, y: at.y + 5 }} />}
+    </>
+  )
 }

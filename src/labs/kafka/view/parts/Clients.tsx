@@ -8,8 +8,15 @@ import type { LogPlan } from './log-plan.ts'
 import { readBy, receiptsOf } from './paper-lines.ts'
 import { Paper, type PaperLine } from './Paper.tsx'
 
+const RECEIPTS = {
+  0: ['acks=0', 'no receipt: the producer', 'does not wait at all'],
+  1: ['acks=1', 'a receipt as soon as', 'the leader has it'],
+  all: ['acks=all', 'a receipt once every', 'in-sync replica has it'],
+}
+
 /** The producers and the consumers. While the network is cut, each says whose side it is on. */
-export function Clients({ view, world, plan }: { view: KafkaView; world: WorldView; plan: LogPlan }) {
+export function Clients(props: { view: KafkaView; world: WorldView; plan: LogPlan; explainsAcks?: true }) {
+  const { view, world, plan, explainsAcks } = props
   const lost = lostRecords(view)
   const paper = (client: ProducerView | ConsumerView, count: number, heading: string, lines: PaperLine[]) => {
     const { id, status, beside } = client
@@ -22,6 +29,7 @@ export function Clients({ view, world, plan }: { view: KafkaView; world: WorldVi
           {...{ id, status, box, lines }}
           name={count === 1 ? nameOf(id).slice(0, -2) : nameOf(id)}
           label={describe(view, world, id)}
+          footnote={explainsAcks && 'requests' in client ? RECEIPTS[(world.config as KafkaConfig).acks] : []}
           heading={isCut ? `with ${nameOf(beside)}` : heading}
         />
       )

@@ -21,7 +21,7 @@ export const Fence = ({ x, y, width, height }: Box) => (
 )
 
 /** Explains the red dots. */
-export const CutKey = ({ at, anchor }: { at: Point; anchor: 'mid' | 'end' }) => (
+export const CutKey = ({ at, anchor }: { at: Point; anchor: 'start' | 'end' }) => (
   <text className={`kafka-cut-key ${anchor}`} {...at}>
     red dots: cut off
   </text>

@@ -16,10 +16,13 @@ interface LogProps {
   records: readonly (RecordLook & Pick<CellView, 'offset' | 'epoch'> & { label: string })[]
   /** How many slots are drawn as empty places. */
   places: number
+  /** Draws a record. */
+  Shape?: typeof RecordShape
 }
 
 /** The newest records of a log. A record that is truncated falls out, and a press selects one with all its copies. */
-export const Log = memoByValue(function Log({ label, partition, slots, records, places }: LogProps) {
+export const Log = memoByValue(function Log(props: LogProps) {
+  const { label, partition, slots, records, places, Shape = RecordShape } = props
   const selection = useLogSelection()
   const isPicked = (offset: Offset) =>
     selection?.type === 'record' && selection.partition === partition && selection.offset === offset
@@ -42,7 +45,7 @@ export const Log = memoByValue(function Log({ label, partition, slots, records, 
                 onPress={() => toggleSelection({ type: 'record', partition, offset })}
               >
                 <title>{name}</title>
-                <RecordShape {...look} width={width} height={height} />
+                <Shape {...look} width={width} height={height} />
               </Mark>
             </Appear>
           )

@@ -26,6 +26,8 @@ interface PaperProps {
   status: Status
   box: Box
   heading: string
+  /** A title and its lines, at the foot of a long paper. */
+  footnote: readonly string[]
   /** The oldest first. */
   lines: readonly PaperLine[]
 }
@@ -52,11 +54,12 @@ export function newest(lines: readonly PaperLine[], count: number): readonly Pap
   return loss === undefined || shown.includes(loss) ? shown : [loss, ...shown.slice(1)]
 }
 
-function Roll({ name, heading, lines, box: { width, height } }: PaperProps) {
+function Roll({ name, heading, footnote, lines, box: { width, height } }: PaperProps) {
   const isTall = height >= 400
   const mouth = isTall ? 68 : 38
   const top = mouth + (isTall ? 58 : 30)
-  const pitch = clamp((height - top - 6) / 6, 30, 70)
+  const foot = footnote.length > 0 && width >= 200 && height >= 340 ? 92 : 0
+  const pitch = clamp((height - top - foot - 6) / (foot > 0 ? 5 : 6), 30, 70)
   const inset = width >= 200 ? 15 : 8
   const hasPaper = height > top + 6
   return (
@@ -74,8 +77,15 @@ function Roll({ name, heading, lines, box: { width, height } }: PaperProps) {
           </text>
         </>
       )}
+      {foot > 0 && <path className="wire" data-dashed d={`M${inset + 12} ${height - foot - 4}H${width - inset - 12}`} />}
+      {foot > 0 &&
+        footnote.map((text, i) => (
+          <text key={text} className={i === 0 ? 'title mid' : 'note mid'} x={width / 2} y={height - 69 + 21 * i} style={{ fontSize: 16 }}>
+            {text}
+          </text>
+        ))}
       <Presence>
-        {newest(lines, Math.floor((height - top - 5) / pitch)).map((line, i) => (
+        {newest(lines, Math.floor((height - top - foot - 5) / pitch)).map((line, i) => (
           <Appear key={line.key} x={width / 2} y={top + (i + 0.5) * pitch - 4}>
             <Row line={line} width={width - 2 * inset - 12} height={Math.min(56, pitch - 3)} />
           </Appear>

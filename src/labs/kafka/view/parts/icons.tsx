@@ -16,14 +16,6 @@ export function Machine({ filled = false, ...place }: Place & { filled?: boolean
 
 export const Tick = (place: Place) => <path className="kafka-tick" transform={at(place)} d="M-6 0l4 5 8 -10" />
 
-export const Envelope = (place: Place) => (
-  <path className="kafka-outline" transform={at(place)} d="M-11 -8h22v16h-22zM-10 -7l10 8 10 -8" />
-)
-
-export const Laptop = (place: Place) => (
-  <path className="kafka-outline" transform={at(place)} d="M-19 -17h38v27h-38zM-24 17h48M-10 -8h20M-10 0h12" />
-)
-
 /** A committed offset. The pole starts at the point and goes down. */
 export const Flag = ({ height, ...place }: Place & { height: number }) => (
   <path className="kafka-flag" transform={at(place)} d={`M0 ${height}V0l13 5 -13 5`} />

@@ -32,18 +32,18 @@ export function divide(box: Box, count: number, axis: 'x' | 'y', gap: number): B
   return Array.from({ length: count }, (_, i) => ({ ...box, [axis]: box[axis] + i * step, [size]: step - gap }))
 }
 
-/** `top` leaves room for the tabs, and `extra` for long names. The caller adds the spots of the brokers and the controller. */
-export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number, extra = 0): LogPlan {
+/** `top` leaves room for the tabs. The caller adds the spots of the brokers and the controller. */
+export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number): LogPlan {
   const { producers, consumers, ...rest } = room.narrow
     ? stacked(room, count, top)
-    : sideBySide(room, count, top, extra)
+    : sideBySide(room, count, top)
   const share = (box: Box, ids: readonly ProcessId[]) =>
     divide(box, ids.length, room.narrow ? 'x' : 'y', room.narrow ? 4 : 14).map((one, i) => [ids[i] ?? '', one] as const)
   const papers = new Map([...share(producers, idsOf(processes, 'w')), ...share(consumers, idsOf(processes, 'c'))])
   return { ...rest, narrow: room.narrow, papers, spots: new Map([...papers].map(([id, box]) => [id, spotOf(box)])) }
 }
 
-function sideBySide({ width, height }: Room, count: number, tabs: number, extra: number) {
+function sideBySide({ width, height }: Room, count: number, tabs: number) {
   const isLow = height - tabs < 450
   const [margin, gap] = [width < 1100 ? 14 : 24, clamp(width * 0.066, 58, 96)]
   const [left, right] = [clamp(width * 0.167, 150, 240), clamp(width * 0.14, 130, 200)]
@@ -54,7 +54,7 @@ function sideBySide({ width, height }: Room, count: number, tabs: number, extra:
   const apart = Math.min(76, (room.height - count * rowHeight) / Math.max(1, count - 1))
   const area = { ...room, height: count * (rowHeight + apart) - apart }
   const isRoomy = area.width >= 660
-  const head = isRoomy ? 196 + extra : 126 + extra / 3
+  const head = isRoomy ? 196 : 126
   const slots = clamp(Math.floor((area.width - head) / (isRoomy ? 104 : 72)), 3, 8)
   const inner = Math.min(80, rowHeight - Math.max(10, rowHeight * 0.33))
   const rows = divide(area, count, 'y', apart).map((box) => {

@@ -47,7 +47,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
           <Brokers view={view} world={world} plan={withRoomForWatermark(view, laid)} />
           <Watermark view={view} plan={withRoomForWatermark(view, laid)} />
           <Controller view={view} world={world} plan={laid} />
-          <Clients view={view} world={world} plan={laid} />
+          <Clients explainsAcks view={view} world={world} plan={laid} />
         </>
       )}
     </Scene>
@@ -71,15 +71,16 @@ function planOf(room: Room, processes: readonly Standing[], top: number): LogPla
   return { ...plan, spots: new Map([...spots, ...plan.spots]), route }
 }
 
-/** A link from each producer to the leader, and to each consumer from the broker that it reads from. */
+/** A link from each producer to the leader, and to each consumer from the broker that it reads from, unless that is down. */
 function ClientWires({ view, world }: LabProps<KafkaView>) {
   const { id, leader } = chosenPartition(view)
   const writers = view.producers.map((one) => [one.id, leader] as const)
   const readers = view.consumers.map((one) => [one.id, one.readings.find((it) => it.partition === id)?.from] as const)
   return [...writers, ...readers].map(([client, broker]) => {
     const isCut = world.cuts.some(({ from, to }) => from === client && to === broker)
+    const isDown = view.controller.brokers.some((one) => one.id === broker && one.status === 'down')
     return (
-      broker && (
+      broker && !isDown && (
         <Wire key={client} from={client} to={broker} color={isCut ? 'var(--bad)' : 'var(--ink)'} dashed={isCut} />
       )
     )

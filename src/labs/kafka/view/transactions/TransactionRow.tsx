@@ -3,12 +3,10 @@ import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
 import { middleOf } from '../../../../ui/stage/scene/plan.ts'
-import { TXNS } from '../../protocol/cluster.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import { transactionHue } from '../../view-model/hues.ts'
 import type { CellView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../chosen.ts'
-import { describe } from '../describe.ts'
 import { nameOf, partitionName, wordOf } from '../names.ts'
 import { cutOff } from '../parts/cut-sides.ts'
 import { Fence } from '../parts/Cuts.tsx'
@@ -16,8 +14,8 @@ import type { LogPlan } from '../parts/log-plan.ts'
 import { Log, recordLabel } from '../parts/Log.tsx'
 import type { RecordLook } from '../parts/RecordShape.tsx'
 import { RowCard, type RowCardProps, RowName } from '../parts/RowCard.tsx'
-import { BrokerCard } from '../replication/Brokers.tsx'
 import { setStageMode } from '../selection.ts'
+import { Slip } from './Slip.tsx'
 
 interface RowProps extends LabProps<KafkaView> {
   partition: PartitionView
@@ -25,7 +23,7 @@ interface RowProps extends LabProps<KafkaView> {
   index: number
 }
 
-/** A partition with its last stable offset, or the coordinator with its log. A partition's card opens its replicas. */
+/** A partition with its last stable offset. Its card opens its replicas. */
 export function TransactionRow({ view, world, setWindow, partition, plan, index }: RowProps) {
   const { id, leader, first, highWatermark } = partition
   const row = plan.rows[index]
@@ -38,44 +36,43 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
     head: plan.head,
     status,
     hue: null,
-    name: id === TXNS ? 'Coordinator' : partitionName(id),
+    name: partitionName(id),
     short: id,
     role: leader === null ? 'offline' : `on ${row.box.width < 90 ? leader : nameOf(leader)}`,
     tone: status === 'down' ? 'bad' : 'plain',
   }
   const block = view.transactions?.blocked.find((one) => one.partition === id)
-  const stable = id === TXNS ? undefined : slotAt(row.slots, Math.max(0, (block?.offset ?? highWatermark) - first))
-  const blocks = block !== undefined && (world.config as KafkaConfig).isolation === 'read_committed'
+  const isStrict = (world.config as KafkaConfig).isolation === 'read_committed'
+  const stable = block && slotAt(row.slots, Math.max(0, block.offset - first))
   const open = () => {
     setStageMode('copies')
     setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
   }
   return (
-    <g className={id === TXNS ? 'kafka-coordinator' : undefined}>
-      {id === TXNS && leader !== null ? (
-        <BrokerCard server={{ id: leader, status, label: describe(view, world, leader) }} box={row.box} card={card} />
-      ) : (
-        <Mark id={id} label={`Show the replicas of ${id}`} at={middleOf(row.box)} onPress={open}>
-          <RowCard {...card} />
-          <RowName {...card} />
-        </Mark>
-      )}
+    <g>
+      <Mark id={id} label={`Show the replicas of ${id}`} at={middleOf(row.box)} onPress={open}>
+        <RowCard {...card} />
+        <RowName {...card} />
+      </Mark>
       {leader !== null && cutOff(world).includes(leader) && <Fence {...row.box} />}
+      <Presence>
+        {stable && (
+          <Stable key="stable" slot={stable} card={row.box} plan={plan} isStrict={isStrict} free={row.slots.length > (copy?.cells.length ?? 0) ? row.slots.at(-1) : undefined} isNamed={block === view.transactions?.blocked[0]} />
+        )}
+      </Presence>
       <Log
         label={`Log of ${id}`}
         partition={id}
         slots={row.slots}
-        places={id === TXNS ? 0 : row.slots.length}
+        Shape={Slip}
+        places={stable ? 0 : row.slots.length}
         records={(copy?.cells ?? []).map((cell) => ({
           offset: cell.offset,
           epoch: cell.epoch,
           label: labelOf(cell),
-          ...(id === TXNS
-            ? decisionLook(cell, (row.slots[0]?.height ?? 0) >= 34)
-            : lookOf(cell, cell.offset < highWatermark)),
+          ...lookOf(cell, cell.offset < highWatermark, (row.slots[0]?.width ?? 0) > 160),
         }))}
       />
-      <Presence>{stable && <Stable key="stable" slot={stable} card={row.box} plan={plan} blocks={blocks} />}</Presence>
     </g>
   )
 }
@@ -83,16 +80,12 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
 const labelOf = (cell: CellView): string =>
   recordLabel(cell, cell.marker !== null && 'marker', cell.transaction !== null && `transaction ${cell.transaction}`)
 
-/** The coordinator's states, by Kafka's names. In `Empty` it has only given out a producer epoch. */
-function decisionLook({ value }: CellView, hasTwoLines: boolean): RecordLook {
-  const [phase = '', outcome = ''] = value.replace('Empty', 'Ready').split(' ')
-  const word = hasTwoLines && phase !== 'Ongoing' ? `${phase} ${outcome.toLowerCase()}`.trim() : phase
-  return { word, hue: null, state: 'note' }
-}
+/** Green, as the coordinator's decision. */
+const COMMITTED = 3
 
-function lookOf(cell: CellView, isReplicated: boolean): RecordLook {
+function lookOf(cell: CellView, isReplicated: boolean, isWide: boolean): RecordLook {
   const { value, marker, transaction, transactionName } = cell
-  if (marker !== null) return { word: marker, hue: null, state: 'marker' }
+  if (marker !== null) return { word: isWide ? `${marker} marker` : marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
   const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
 }
@@ -103,48 +96,52 @@ function slotAt(slots: readonly Box[], i: number): Box | undefined {
   return slots[i] ?? (before && last && { ...last, x: 2 * last.x - before.x, y: 2 * last.y - before.y })
 }
 
-/** The last stable offset: a line before the first record of an open transaction, or else at the high watermark. */
-function Stable({
-  slot,
-  card,
-  plan: { narrow, rows, foot },
-  blocks,
-}: {
+interface StableProps {
   slot: Box
   card: Box
   plan: LogPlan
-  blocks: boolean
-}) {
-  const apart = (rows[1]?.box.y ?? Infinity) - (rows[0]?.box.y ?? 0) - card.height
-  const bottom = card.height + Math.min(24, apart - 4)
-  const isLate = slot.x > card.x + card.width - 140
+  /** Whether consumers stop there. */
+  isStrict: boolean
+  isNamed: boolean
+  /** An empty slot, for the lock. */
+  free: Box | undefined
+}
+
+/** The last stable offset: a line before the first record of an open transaction. The log is locked from there on. */
+function Stable({ slot, card, plan: { narrow, foot, rows, area }, isStrict, isNamed, free }: StableProps) {
   if (narrow)
     return (
       <Appear x={card.x} y={slot.y - 4} className="kafka-stable">
+        {isStrict && <rect width={card.width} height={Math.max(0, card.y + card.height - slot.y + 4)} rx={4} />}
         <path d={`M-3 0h${card.width + 6}`} />
-        {card.width > 100 && (
+        {isNamed && card.width > 100 && (
           <text className="mid" x={card.width / 2} y={foot - slot.y + 2} style={{ fontSize: 13 }}>
             last stable offset
           </text>
         )}
       </Appear>
     )
+  const width = Math.max(0, card.x + card.width - slot.x + 8)
+  const isLarge = card.height > 90
+  const above = card.y === area.y ? Infinity : (rows[1]?.box.y ?? 0) - area.y - card.height
   return (
-    <Appear x={slot.x - 6} y={card.y} className="kafka-stable">
-      <path d={`M0 -6V${bottom}`} />
-      {apart >= 20 && (
-        <text
-          className={isLate ? 'end' : ''}
-          x={isLate ? -10 : 10}
-          y={bottom - 1}
-          style={{ fontSize: apart > 40 ? 17 : 14 }}
-        >
-          last stable offset
-          {blocks && card.x + card.width - slot.x > 400 && (
-            <tspan fontWeight={450}>: the consumer must wait here</tspan>
-          )}
+    <Appear x={slot.x - 8} y={card.y} className="kafka-stable">
+      {isStrict && <rect x={0} y={4} width={Math.max(0, width - 4)} height={card.height - 8} rx={12} />}
+      <path d={`M0 -6V${card.height + 6}`} />
+      {isStrict && free && <Lock x={middleOf(free).x - slot.x + 8} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />}
+      {isNamed && above >= 22 && (
+        <text className={width < 300 ? 'end' : ''} x={width < 300 ? width : 10} y={-12} style={{ fontSize: isLarge ? 18 : 14 }}>
+          {isStrict && 'hidden from here on '}
+          <tspan className="kafka-term">{isStrict ? '(last stable offset)' : 'last stable offset'}</tspan>
         </text>
       )}
     </Appear>
   )
 }
+
+const Lock = ({ x, y, size }: { x: number; y: number; size: number }) => (
+  <g className="kafka-lock" transform={`translate(${x} ${y}) scale(${size})`}>
+    <path d="M-10 -5v-7a10 10 0 0 1 20 0v7" />
+    <path d="M-12 -6h24q5 0 5 5v18q0 5 -5 5h-24q-5 0 -5 -5v-18q0 -5 5 -5zm10 15v6h4v-6a4 4 0 1 0 -4 0z" />
+  </g>
+)

@@ -3,30 +3,33 @@ import type { Flying } from '../../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
-import { bent, middleOf, pathOf, type Room } from '../../../../ui/stage/scene/plan.ts'
+import { pathOf, type Room } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { TXNS } from '../../protocol/cluster.ts'
-import type { KafkaConfig } from '../../protocol/config.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { Chips } from '../parts/Chips.tsx'
-import { Clients } from '../parts/Clients.tsx'
 import { isCut } from '../parts/cut-sides.ts'
-import { CutKey, CutLink } from '../parts/Cuts.tsx'
-import { clientRoute, type LogPlan, logPlan, reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
+import { CutLink } from '../parts/Cuts.tsx'
+import { type LogPlan, reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
+import { Coordinator, markerRoute } from './Coordinator.tsx'
+import { Parties } from './Parties.tsx'
+import { partyRoute, transactionPlan } from './transaction-plan.ts'
 import { TransactionRow } from './TransactionRow.tsx'
+import './transactions.css'
 
 const MOST_ROWS = 6
 
-/** The leader's log of each partition, and below them the coordinator's log of decisions. */
+/** The leader's log of each partition, and between them the coordinator. */
 export function TransactionStage(props: LabProps<KafkaView>) {
   const { view, world, setWindow } = props
   const rows = rowsOf(view)
   const count = rows.length
   const top = view.groups.length > 0 || count < view.partitions.length ? TABS_HEIGHT : 0
-  const plan = useCallback((room: Room, all: readonly Standing[]) => logPlan(room, all, count, top, 36), [count, top])
+  const isShort = count <= 3 && rows.every(({ id, end }) => id === TXNS || end <= 2)
+  const plan = useCallback((room: Room, all: readonly Standing[]) => transactionPlan(room, all, count, top, isShort), [count, top, isShort])
   return (
     <Scene
       {...props}
@@ -42,62 +45,24 @@ export function TransactionStage(props: LabProps<KafkaView>) {
         <>
           <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && <Tabs {...props} mode="transactions" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />}
-          {rows.map((partition, i) => (
+          {rows.map((partition, i) => partition.id !== TXNS && (
             <TransactionRow key={partition.id} {...props} partition={partition} plan={laid} index={i} />
           ))}
-          <Notes view={view} world={world} plan={laid} room={room} />
-          <Chips view={view} world={world} except={view.transactions?.coordinator ?? null} box={laid.corner} />
-          <Clients view={view} world={world} plan={laid} />
+          <Coordinator view={view} world={world} rows={rows} plan={laid} />
+          <Chips view={view} world={world} except={view.transactions?.coordinator ?? null} at={{ x: laid.corner.x, y: laid.corner.y + 13 }} />
+          <Parties view={view} world={world} plan={laid} />
         </>
       )}
     </Scene>
   )
 }
 
-function Notes({
-  view,
-  world,
-  plan,
-  room,
-}: Pick<LabProps<KafkaView>, 'view' | 'world'> & { plan: LogPlan; room: Room }) {
-  return (
-    <>
-      {!room.narrow && (
-        <text className="note mid" x={middleOf(plan.corner).x} y={plan.area.y - 10}>
-          {view.consumers.length > 0 && (world.config as KafkaConfig).isolation}
-        </text>
-      )}
-      <text
-        className={room.narrow ? 'note end' : 'note'}
-        x={room.narrow ? room.width - 14 : plan.area.x + plan.head}
-        y={plan.foot - (room.narrow ? 2 : 8)}
-      >
-        {room.narrow ? 'its log' : 'the coordinator’s log of the transaction'}
-      </text>
-      {world.cuts.length > 0 && (
-        <CutKey
-          anchor="end"
-          at={
-            room.narrow
-              ? { x: room.width - 14, y: plan.foot + 24 }
-              : { x: plan.area.x + plan.area.width, y: plan.area.y - 12 }
-          }
-        />
-      )}
-      {!room.narrow && room.height - plan.corner.y > 50 && view.controller.brokers.length < 5 && (
-        <text className="note mid" x={middleOf(plan.corner).x} y={plan.corner.y + 45}>
-          other servers
-        </text>
-      )}
-    </>
-  )
-}
-
-/** With too many partitions, the empty ones give way. */
+/** With too many partitions, the empty ones give way. The coordinator's log is in the middle. */
 function rowsOf({ partitions }: KafkaView): readonly PartitionView[] {
   const data = partitions.filter(({ id }) => id !== TXNS)
   const kept = data.toSorted((a, b) => Math.sign(b.end) - Math.sign(a.end)).slice(0, MOST_ROWS - 1)
-  return [...data.filter((one) => kept.includes(one)), ...partitions.filter(({ id }) => id === TXNS)]
+  const shown = data.filter((one) => kept.includes(one))
+  return shown.toSpliced(Math.ceil(shown.length / 2), 0, ...partitions.filter(({ id }) => id === TXNS))
 }
 
 /** Each consumer's links to its partitions, and a producer's to the coordinator. */
@@ -113,10 +78,10 @@ function Wires({
     )
     const readers = view.consumers.filter(({ readings }) => readings.some(({ partition }) => partition === id))
     return [...writers, ...readers].map((client) => {
-      const route = plan.rows[i] && clientRoute(plan, client.id, plan.rows[i].box)
+      const route = plan.rows[i] && partyRoute(plan, client.id, plan.rows[i].box)
       if (route && isCut(world, client.id, leader)) return <CutLink key={id + client.id} route={route} />
       const isHeld = 'readings' in client && view.transactions?.blocked.some(({ partition }) => partition === id)
-      return route && <path key={id + client.id} className="wire" data-dashed={isHeld || undefined} d={pathOf(route)} />
+      return route && <path key={id + client.id} className="wire kafka-path" data-dashed={isHeld || undefined} d={pathOf(route)} />
     })
   })
 }
@@ -125,16 +90,14 @@ function lookOf(view: KafkaView, rows: readonly PartitionView[], flight: Flying,
   const traffic = view.traffic.find(({ id }) => id === flight.id)
   if (traffic === undefined) return null
   const index = rows.findIndex(({ id }) => id === (traffic.type === 'end' ? TXNS : traffic.partition))
-  const [row, coordinator] = [plan.rows[index], plan.rows.at(-1)]
-  if (row === undefined || coordinator === undefined) return null
+  const row = plan.rows[index]
+  if (row === undefined) return null
   const request = { text: traffic.values[0], color: 'var(--ink)' }
   if (traffic.type === 'marker') {
     const { end, first } = rows[index] as PartitionView
-    const slot = row.slots[Math.min(end - first, row.slots.length - 1)] ?? row.box
-    const start = { x: middleOf(plan.narrow ? coordinator.box : slot).x, y: coordinator.box.y }
-    return { ...request, route: bent(start, middleOf(slot), plan.narrow ? 0 : -0.2) }
+    return { ...request, route: markerRoute(plan, rows, index, end - first) }
   }
-  const back = clientRoute(plan, flight.to, row.box)
-  const route = back === undefined ? clientRoute(plan, flight.from, row.box) : reversed(back)
+  const back = partyRoute(plan, flight.to, row.box)
+  const route = back === undefined ? partyRoute(plan, flight.from, row.box) : reversed(back)
   return route === undefined ? null : { ...(traffic.type === 'end' ? request : recordsLook(view, traffic)), route }
 }

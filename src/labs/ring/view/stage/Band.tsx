@@ -15,11 +15,13 @@ type BandProps = Pick<RingLabView, 'circle' | 'coming' | 'ranges'> & {
   names: string
   /** The index of the selected server, or −1. */
   picked: number
+  /** Leaves out the owners' colours. */
+  isPlain: boolean
 }
 
 /** The circle of hashes, with each range in its owner's colour. Under modulo placement it has no ranges and is grey. */
 export const Band = memo(
-  function Band({ circle, coming, ranges, geometry, names, picked }: BandProps) {
+  function Band({ circle, coming, ranges, geometry, names, picked, isPlain }: BandProps) {
     const { centre, ring, band, onBand } = geometry
     const servers = names.split(' ')
     const all = circle === null ? letterRanges(ranges ?? []) : slices(circle)
@@ -27,7 +29,7 @@ export const Band = memo(
       parts.map((part) => bandPath(part, ring - band / 2, ring + band / 2)).join('')
     return (
       <g transform={`translate(${centre.x} ${centre.y})`} aria-hidden="true">
-        <g className="ring-band" data-sliced={(circle !== null && !onBand) || undefined}>
+        <g className="ring-band" data-plain={isPlain || undefined} data-sliced={(circle !== null && !onBand) || undefined}>
           {all.length === 0 && <circle r={ring} fill="none" stroke="var(--grey-soft)" strokeWidth={band} />}
           {Array.from(
             group(all, ({ owner }) => owner),
@@ -65,7 +67,8 @@ export const Band = memo(
     a.ranges?.join() === b.ranges?.join() &&
     a.geometry === b.geometry &&
     a.names === b.names &&
-    a.picked === b.picked,
+    a.picked === b.picked &&
+    a.isPlain === b.isPlain,
 )
 
 const letterRanges = (ranges: readonly number[]): TokenRange[] =>

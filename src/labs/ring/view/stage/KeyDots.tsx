@@ -17,6 +17,7 @@ interface KeyDotsProps {
   /** The servers' names, separated by spaces. */
   names: string
   byLetters: boolean
+  marksDisputes: boolean
   geometry: Geometry
   /** The followed key, which has a larger name of its own. */
   followed: string | null
@@ -27,11 +28,11 @@ interface KeyDotsProps {
 
 /** Keys as dots on the band, in the colour of their first owner. A name that would touch something is left out. */
 export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
-  const { keys, names, byLetters, geometry, followed, moves } = props
+  const { keys, names, byLetters, geometry, followed, moves, marksDisputes } = props
   const picked = useSelection(({ key }) => key)
   const servers = names.split(' ')
   const { ring, band, small } = geometry
-  const size = small ? 14 : 17
+  const size = small ? 14 : 18
   // The band of letters has no room for dots.
   const orbit = byLetters ? ring + band * 0.8 : ring
   const labelOf = labelPlacer(props, orbit, size)
@@ -44,7 +45,8 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
         const label = labelOf(key, place)
         const fill = ownerColor(Math.max(0, servers.indexOf(owners[0] ?? '')))
         const isStranded = !copies.some((copy) => owners.includes(copy.server))
-        const r = band * (keys.length > MAX_NAMED ? 0.2 : 0.26)
+        const stays = moves.size > 0 && !moves.has(key)
+        const r = band * (keys.length > MAX_NAMED ? 0.2 : 0.3)
         return (
           <Mark
             key={key}
@@ -53,13 +55,13 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
             at={at}
             className="ring-key"
             selected={key === picked}
-            data={{ 'data-key': key, 'data-disputed': !agreed || undefined }}
+            data={{ 'data-key': key, 'data-disputed': !agreed || undefined, 'data-stays': stays || undefined }}
             onPoint={(pointed) => select({ hovered: pointed ? key : null })}
             onPress={() => choose(key, key === picked)}
           >
             <circle r={Math.max(12, band / 2)} fill="transparent" />
-            {moves.has(key) && <circle r={r + 6} fill="none" stroke={fill} strokeWidth={3} />}
-            {!agreed && key !== followed && <circle className="ring-key-disputed" r={r + 4} />}
+            {moves.has(key) && <circle r={r + 5} fill="var(--panel)" stroke={fill} strokeWidth={3} />}
+            {!agreed && marksDisputes && key !== followed && <circle className="ring-key-disputed" r={r + 4} />}
             {isStranded ? (
               <path className="ring-key-stranded" d={`M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`} />
             ) : (
@@ -69,7 +71,8 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
               <Name
                 x={label.x + label.width / 2 - at.x}
                 y={label.y + size - at.y}
-                {...{ one, fill, size }}
+                {...{ one, size }}
+                fill={stays ? 'var(--dim)' : fill}
                 from={moves.get(key)}
               />
             )}

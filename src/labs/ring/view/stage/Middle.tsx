@@ -1,13 +1,15 @@
 import { plural } from '../../../../kit/text.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { type Focus, partOf } from '../focus.ts'
+import { type Focus, isBurst, partOf } from '../focus.ts'
+import { dialOf } from './Dial.tsx'
 import type { Geometry } from './geometry.ts'
 
 /** The clients, drawn as one laptop, and the count that matters now. */
 export function Middle(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; moved: number }) {
   const { view, focus, geometry, moved } = props
   const { client, small, ring } = geometry
-  const { big, text, note, isBad } = countOf(view, focus, moved)
+  const { big, text, note, isBad } = 
+    geometry.onBand && focus?.key.owners.length === 1 ? hashOf(focus) : countOf(view, focus, moved)
   const [size, top] = small ? [24, 52] : [44, 96]
   return (
     <g className="ring-middle" transform={`translate(${client.x} ${client.y})`} aria-hidden="true">
@@ -35,11 +37,23 @@ export function Middle(props: { view: RingLabView; focus: Focus | null; geometry
   )
 }
 
+interface Count {
+  big: string
+  text: string
+  note?: string
+  isBad?: boolean
+}
+
+const hashOf = ({ key: { key, place } }: Focus): Count => ({
+  big: String(dialOf(place)),
+  text: `is the hash of ${key.length > 6 ? 'the key' : `“${key}”`}`,
+})
+
 function countOf(
   view: RingLabView,
   focus: Focus | null,
   moved: number,
-): { big: string; text: string; note?: string; isBad?: boolean } {
+): Count {
   const { keyCount, disputed, stranded, needs } = view
   if (focus === null && view.search !== null) {
     const { value, asked, answers } = view.search
@@ -58,11 +72,11 @@ function countOf(
   if (stranded > 0 && view.requests.length === 0)
     return { big: `${stranded} of ${keyCount}`, text: 'keys are on', note: 'the wrong server', isBad: true }
   if (focus === null && moved > 0)
-    return { big: `${moved} of ${view.keys.length}`, text: 'keys moved', note: 'to a new 1st owner' }
+    return { big: `${moved} of ${view.keys.length}`, text: 'keys change owner' }
   if (focus !== null && focus.key.owners.length > 1) {
     const { owners, key } = focus.key
     const current = owners.filter((id) => partOf(focus, id, view)?.sign === 'done').length
-    return { big: `${current} of ${owners.length}`, text: `owners have ${key.length > 6 ? 'it' : key}` }
+    return { big: `${current} of ${owners.length}`, text: `copies of ${key.length > 6 ? 'the key' : `“${key}”`}` }
   }
-  return { big: plural(keyCount, 'key'), text: disputed > 0 ? `${disputed} in dispute` : '' }
+  return { big: plural(keyCount, 'key'), text: disputed > 0 && !isBurst(view) ? `${disputed} in dispute` : '' }
 }

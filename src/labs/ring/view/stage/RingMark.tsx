@@ -17,17 +17,18 @@ export interface RingMarkProps {
   tag?: string | undefined
   isBad?: boolean
   sign?: Part['sign'] | undefined
+  /** Where the sign is, in radians. */
+  angle?: number | undefined
   hints?: number
   differs?: boolean
 }
 
 /** A server in its own colour. It is hollow while it is not a running member of the ring. */
 export const RingMark = memo(function RingMark(props: RingMarkProps) {
-  const { id, index, radius, status, member, token, tag, isBad, sign, hints = 0, differs } = props
+  const { id, index, radius, status, member, token, tag, isBad, sign, angle = -Math.PI / 4, hints = 0, differs } = props
   const isOut = status === 'down' || member === 'left'
   const isSolid = !isOut && status === 'up' && member === 'normal'
   const size = Math.min(28, radius * (id.length > 2 ? 0.8 : 0.9))
-  const corner = radius * 0.86
   return (
     <g
       className="ring-mark"
@@ -47,7 +48,7 @@ export const RingMark = memo(function RingMark(props: RingMarkProps) {
       )}
       {size >= 13 && tag !== undefined && <Tag text={tag} y={radius + 3} isBad={isBad} />}
       {sign !== undefined && (
-        <g transform={`translate(${corner} ${-corner})`}>
+        <g transform={`translate(${Math.cos(angle) * radius * 1.08} ${Math.sin(angle) * radius * 1.08})`}>
           <Sign sign={sign} size={radius > 26 ? 13 : 9} />
         </g>
       )}

@@ -9,11 +9,13 @@ import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Crown, Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
+import { angleOf } from '../arcs.ts'
 import { ownerColor, ownerInk } from '../colours.ts'
 import { conditionOf, describeServer, hintCount } from '../describe.ts'
-import { type Focus, focusOf, isBusy, type Part, partOf } from '../focus.ts'
+import { type Focus, focusOf, isBurst, isBusy, type Part, partOf } from '../focus.ts'
 import { select, useSelection } from '../selection.ts'
 import { Band } from './Band.tsx'
+import { Dial } from './Dial.tsx'
 import { type Geometry, geometryOf, type Seats, seatsOf } from './geometry.ts'
 import { KeyDots } from './KeyDots.tsx'
 import { KeyWalk } from './KeyWalk.tsx'
@@ -21,6 +23,7 @@ import { LoadCard } from './LoadCard.tsx'
 import { Middle } from './Middle.tsx'
 import { RingMark, type RingMarkProps } from './RingMark.tsx'
 import { Shares } from './Shares.tsx'
+import { Steps } from './Steps.tsx'
 import { type Moves, useMoves } from './use-moves.ts'
 import { Ghost, useTokenDrag } from './use-token-drag.tsx'
 import { walkOf } from './walk.ts'
@@ -45,10 +48,12 @@ export function RingStage(props: LabProps<RingLabView>) {
   const message = useMemo(() => lookOf(names.split(' ')), [names])
   // The selection lives outside React, and must not outlast the lab.
   useEffect(() => () => select({ key: null, hovered: null }), [])
-  const picked = view.servers.findIndex(({ id }) => id === selected)
+  const gainers = new Set(view.keys.flatMap(({ key, owners }) => (moves.has(key) ? owners.slice(0, 1) : [])))
+  const picked = view.servers.findIndex(({ id }) => id === (selected ?? (gainers.size === 1 && [...gainers][0])))
+  const isPlain = picked < 0 && isFirstKey(view, focus)
   const under = ({ geometry }: RingPlan) =>
     view.layout === 'ring' || view.layout === 'ranges' ? (
-      <Band circle={view.circle} coming={view.coming} ranges={view.ranges} {...{ geometry, names, picked }} />
+      <Band circle={view.circle} coming={view.coming} ranges={view.ranges} {...{ geometry, names, picked, isPlain }} />
     ) : (
       view.layout === 'replicas' && <Leader servers={view.servers} geometry={geometry} />
     )
@@ -73,6 +78,10 @@ export function RingStage(props: LabProps<RingLabView>) {
     </div>
   )
 }
+
+/** The first key on a simple ring is explained step by step, before ranges and shares matter. */
+const isFirstKey = (view: RingLabView, focus: Focus | null): boolean =>
+  focus !== null && view.keyCount <= 1 && view.coming === null && seatsOf(view).onBand
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 620, height: 330 })
 
@@ -121,11 +130,13 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
   const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
+      {geometry.onBand && <Dial geometry={geometry} />}
       <Middle moved={moves.size} view={view} focus={focus} geometry={geometry} />
       {focus !== null && walk !== null && <KeyWalk focus={focus} walk={walk} view={view} geometry={geometry} />}
       {hasBand && (
         <KeyDots
           byLetters={layout === 'ranges'}
+          marksDisputes={!isBurst(view)}
           followed={focus?.key.key ?? null}
           {...{ keys, names, geometry, taken, moves }}
         />
@@ -138,7 +149,9 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
           keys={server.keys}
         />
       ))}
-      {view.showsLoad ? (
+      {focus !== null && isFirstKey(view, focus) ? (
+        <Steps box={geometry.card} of={focus.key} color="var(--ink)" />
+      ) : view.showsLoad ? (
         <LoadCard box={geometry.card} servers={servers} />
       ) : (
         <Shares box={geometry.card} names={names} amounts={amounts} isShare={circle !== null} keys={keys} />
@@ -158,7 +171,7 @@ function markOf(
   const part = focus === null ? null : partOf(focus, id, view)
   const condition = conditionOf(view, server)
   const unusual = USUAL.has(condition) ? remarkOf(server, part, view) : condition
-  // On the band, the line past the owners carries the signs, and a tag would cover keys.
+  // On the band, a tag would cover keys.
   const isTagged =
     part !== null && part.value !== '–' && (!geometry.onBand || (!geometry.labelled && part.sign === 'bad'))
   const isRoomy = view.circle === null && view.ranges === null && geometry.server > 28 && part?.says.includes(' = ')
@@ -172,7 +185,9 @@ function markOf(
     token: geometry.onBand ? view.circle?.at[view.circle.owner.indexOf(index)] : undefined,
     tag: unusual ?? value ?? rack ?? undefined,
     isBad: status === 'down' || part?.sign === 'bad',
-    sign: geometry.onBand ? undefined : part?.sign,
+    sign: part?.sign,
+    // Outside the band, it is clear of the arrows.
+    angle: geometry.onBand ? angleOf(geometry.seats.get(id)?.place ?? 0) : undefined,
     hints: hintCount(server),
     differs: server.differs && view.layout === 'ring',
   }

@@ -25,19 +25,21 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
   const step = (box.height - top - foot) / servers.length
   const isNamed = step >= 17
   const left = pad + (isNamed ? 44 : 0)
-  const x = scaleLinear([0, max(values) || 1], [0, box.width - left - pad - (isNamed ? (isShare ? 52 : 76) : 0)])
+  // A few servers share one scale, so that a bar changes only if its share does.
+  const full = Math.max(max(values) || 1e-9, isShare && servers.length <= 8 ? 0.33 : 0)
+  const x = scaleLinear([0, full], [0, box.width - left - pad - (isNamed ? (isShare ? 52 : 76) : 0)])
   const thick = Math.max(1, Math.min(32, step * 0.7))
   const even = left + x(1 / servers.length)
   return (
     <g className="ring-shares" transform={`translate(${box.x} ${box.y})`} aria-hidden="true">
       <Card {...box} x={0} y={0} />
-      <text className="title" x={pad} y={isRoomy ? 44 : 25}>
+      <text className="title" x={pad} y={isRoomy ? 44 : 25} style={isRoomy && box.width > 360 ? { fontSize: 20 } : undefined}>
         {isShare ? (box.width > 300 ? 'Each server’s share of the ring' : 'Share of the ring') : 'Keys per server'}
       </text>
       {isShare && isRoomy && (
         <>
           <path className="ring-even" d={`M${even} ${top}V${box.height - foot + 6}`} />
-          <text className="note mid" x={Math.min(Math.max(even, 70), box.width - 70)} y={box.height - 24}>
+          <text className="note mid" x={Math.min(Math.max(even, 70), box.width - 70)} y={box.height - 24} style={{ fontSize: 16 }}>
             even share: {Math.round(100 / servers.length)}%
           </text>
         </>

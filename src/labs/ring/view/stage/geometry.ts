@@ -50,7 +50,7 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
   const { area, card } = divide(room, places.length)
   const half = Math.min(area.width, area.height) / 2
   const small = half < (onBand ? 250 : 280)
-  const ring = Math.max(50, half - (!hasBand ? clamp(half * 0.27, 48, 76) : small ? 54 : onBand ? 84 : 58))
+  const ring = Math.max(50, half - (!hasBand ? clamp(half * 0.27, 48, 76) : small ? 54 : onBand ? 64 : 62))
   const band = clamp(ring * 0.125, 14, 32)
   const largest = clamp(ring * (onBand || !hasBand ? 0.17 : 0.14), 19, 44)
   const server = clamp(Math.min(largest, (ring * 2.1) / places.length), 3, 44)
@@ -58,7 +58,7 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
   const centre = { x: area.x + area.width / 2, y: area.y + area.height / 2 + (small ? 4 : 2) }
   const gap = ((2 * server + 4) / (2 * Math.PI * orbit)) * CIRCLE
   const spaced = onBand ? spread(places, gap) : places
-  const walk = ring + (small ? 39 : onBand ? 68 : 44)
+  const walk = ring + (small ? 39 : 44)
   return {
     centre,
     ring,
@@ -67,7 +67,7 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
     walk,
     onBand,
     small,
-    labelled: onBand && area.width / 2 - walk >= 125,
+    labelled: onBand && area.width / 2 - ring - server >= 140,
     area,
     card,
     client: { x: centre.x, y: centre.y - clamp(ring * 0.2, 24, 52) },
@@ -83,7 +83,7 @@ function divide({ width, height }: Size, servers: number): { area: Box; card: Bo
     return { area, card: { x: 8, y: area.height, width: width - 16, height: tall } }
   }
   const wide = clamp(width * 0.28, 190, 416)
-  const tall = Math.min(height - 24, 130 + 62 * servers)
+  const tall = Math.min(height - 24, 130 + 62 * Math.max(5, servers))
   const margin = width > 1200 ? 40 : 16
   const card = { x: width - wide - margin, y: (height - tall) / 2, width: wide, height: tall }
   return { area: { x: 0, y: 0, width: card.x - 4, height }, card }
