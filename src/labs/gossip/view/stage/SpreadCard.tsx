@@ -181,7 +181,11 @@ function Curve({ spread: { at, of }, pace, now, box, crash }: CurveProps) {
       {crash !== null && crash.at - start < span && (
         <g className="gossip-crash" transform={`translate(${x(crash.at - start)} ${y(0)})`}>
           <path d={`M0 0V${-box.height * 0.78}`} />
-          <text className={crash.at - start > span / 3 ? 'end' : ''} x={crash.at - start > span / 3 ? -7 : 7} y={12 - box.height * 0.78}>
+          <text
+            className={crash.at - start > span / 3 ? 'end' : ''}
+            x={crash.at - start > span / 3 ? -7 : 7}
+            y={12 - box.height * 0.78}
+          >
             {box.width > 200 ? `${crash.id} crashes` : crash.id}
           </text>
         </g>

@@ -71,7 +71,11 @@ function clearestRoute(spots: Plan['spots'], from: ProcessId, to: ProcessId, r: 
     const points = [...range(1, 16).map((i) => path(i / 16)), ...[-30, 30].map((dx) => add(path(0.5), { x: dx, y: 0 }))]
     return Math.min(r * 1.7, min(points, (at) => min(others, (other) => distance(at, other))) ?? r)
   }
-  const bend = greatest(BENDS.filter((one) => Math.abs(one) * distance(a, b) < r * 2.6), room) ?? 0
+  const bend =
+    greatest(
+      BENDS.filter((one) => Math.abs(one) * distance(a, b) < r * 2.6),
+      room,
+    ) ?? 0
   const path = bent(a, b, bend)
   return bent(edgeOf(a, path(0.25), -r / 2), edgeOf(b, path(0.75), 2), bend * 0.9)
 }

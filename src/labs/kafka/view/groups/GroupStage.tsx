@@ -46,7 +46,9 @@ export function GroupStage(props: LabProps<KafkaView>) {
       plan={plan}
       cuts="none"
       least={(narrow) =>
-        narrow ? { width: 340, height: Math.max(420, top + 40 + count * 34) } : { width: 860, height: top + 84 + Math.max(6, count) * 36 }
+        narrow
+          ? { width: 340, height: Math.max(420, top + 40 + count * 34) }
+          : { width: 860, height: top + 84 + Math.max(6, count) * 36 }
       }
       message={(flight, laid) => lookOf(view, shares, flight, laid as GroupPlan)}
       under={(laid) => (
@@ -91,9 +93,7 @@ const holdersOf = ({ readers, next }: Share): readonly ProcessId[] => (next === 
 function cableOf(plan: GroupPlan, shares: readonly Share[], share: Share, id: ProcessId): Route | undefined {
   const [belt, member] = [plan.belts[shares.indexOf(share)], plan.members.get(id)]
   const own = shares.filter((one) => holdersOf(one).includes(id))
-  return belt && member && own.includes(share)
-    ? cable(plan, belt, member, own.indexOf(share), own.length)
-    : undefined
+  return belt && member && own.includes(share) ? cable(plan, belt, member, own.indexOf(share), own.length) : undefined
 }
 
 function lookOf(view: KafkaView, shares: readonly Share[], { id, from, to }: Flying, plan: GroupPlan): Look | null {

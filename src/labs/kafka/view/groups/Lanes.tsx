@@ -25,7 +25,8 @@ interface LanesProps extends Pick<LabProps<KafkaView>, 'view' | 'world' | 'setWi
 export function Lanes({ view, world, setWindow, group, shares, plan }: LanesProps) {
   // Under a steady load, the committed offset matters only once a reader stops or falls out of step with it.
   const flagged = shares.filter(
-    ({ readers, read, saved }) => world.workload === null || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
+    ({ readers, read, saved }) =>
+      world.workload === null || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
   )
   return (
     <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
@@ -119,7 +120,9 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
       <g className="kafka-gate" transform={`translate(${gate.x} ${gate.y})`}>
         <path d={`M0 0V${y - gate.y}`} strokeWidth={Math.max(3, size / 11)} />
         <circle r={knob} />
-        {isPaused && <path d={`M${-knob / 4} ${-knob / 3}v${knob / 1.5}m${knob / 2} 0v${-knob / 1.5}`} strokeWidth={knob / 5} />}
+        {isPaused && (
+          <path d={`M${-knob / 4} ${-knob / 3}v${knob / 1.5}m${knob / 2} 0v${-knob / 1.5}`} strokeWidth={knob / 5} />
+        )}
       </g>
       {flag !== null && (
         <Move x={gate.x - flag * pitch} y={y + thick + 3}>
@@ -139,7 +142,8 @@ const Conveyor = memoByValue(function Conveyor({ belt: { box, left, y, thick, pi
   const width = box.x + box.width - left
   const count = Math.round(width / pitch)
   const rollers = range(count + 1).map((i) => left + thick / 2 + ((width - thick) * i) / count)
-  const arrow = (x: number) => `M${x + width / count / 2 - thick / 10} ${y + thick * 0.3}l${thick / 5} ${thick / 5}l${-thick / 5} ${thick / 5}`
+  const arrow = (x: number) =>
+    `M${x + width / count / 2 - thick / 10} ${y + thick * 0.3}l${thick / 5} ${thick / 5}l${-thick / 5} ${thick / 5}`
   return (
     <g className="kafka-belt">
       <rect x={left} y={y} width={width} height={thick} rx={thick / 2} />

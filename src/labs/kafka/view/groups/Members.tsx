@@ -91,7 +91,8 @@ function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares:
     some.length > 2
       ? `${some.length} partitions`
       : `partition${some.length > 1 ? 's' : ''} ${listOf(some.map(({ partition }) => partition.id.slice(1)))}`
-  if (own.length === 0 && coming.length > 0) return { says: `I’m taking over ${named(coming)}.`, short: 'waits', mood: 'calm' }
+  if (own.length === 0 && coming.length > 0)
+    return { says: `I’m taking over ${named(coming)}.`, short: 'waits', mood: 'calm' }
   if (own.length === 0)
     return state === 'joining' || isRebalancing(group, shares)
       ? { says: 'I’m waiting for my share.', short: 'joining', mood: 'calm' }

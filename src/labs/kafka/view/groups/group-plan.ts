@@ -35,10 +35,20 @@ export function groupPlan(room: Room, partitions: number, ids: readonly ProcessI
   const all = { x: margin, y: top + edge, width: width - 2 * margin, height: height - top - 2 * edge }
   const wide = narrow ? 96 : clamp(width * 0.3, 310, 430)
   const tall = Math.min(all.height - 26, partitions * 200)
-  const lanes = { ...all, y: middleOf(all).y - tall / 2 - 8, width: all.width - wide - (narrow ? 26 : width * 0.08), height: tall }
+  const lanes = {
+    ...all,
+    y: middleOf(all).y - tall / 2 - 8,
+    width: all.width - wide - (narrow ? 26 : width * 0.08),
+    height: tall,
+  }
   const [head, foot] = narrow || all.height < 450 ? [32, 40] : [54, 56]
   const seats = Math.min(all.height - head - foot, Math.max(1, ids.length) * (narrow ? 130 : 200))
-  const group = { x: width - margin - wide, y: middleOf(all).y - (seats + head + foot) / 2, width: wide, height: seats + head + foot }
+  const group = {
+    x: width - margin - wide,
+    y: middleOf(all).y - (seats + head + foot) / 2,
+    width: wide,
+    height: seats + head + foot,
+  }
   const boxes = divide({ x: group.x + 8, y: group.y + head, width: wide - 16, height: seats }, ids.length, 'y', 6)
   const members = new Map(boxes.map((box, i) => [ids[i] as ProcessId, box]))
   return {
@@ -66,7 +76,9 @@ function beltIn(box: Box, narrow: boolean): Belt {
 export function figureIn(box: Box, narrow: boolean): Point & { size: number } {
   const size = narrow ? Math.max(16, Math.min(84, box.height - 38)) : Math.min(176, box.height - 10)
   const middle = middleOf(box)
-  return narrow ? { x: middle.x, y: middle.y + size / 2 - 17, size } : { x: box.x + box.width * 0.16, y: middle.y + size / 2, size }
+  return narrow
+    ? { x: middle.x, y: middle.y + size / 2 - 17, size }
+    : { x: box.x + box.width * 0.16, y: middle.y + size / 2, size }
 }
 
 /** From a partition's gate to its consumer. `seat` of `seats` keeps the cables of one consumer apart. */
@@ -75,7 +87,8 @@ export function cable({ narrow }: GroupPlan, { gate, box }: Belt, member: Box, s
   const shift = (seat - (seats - 1) / 2) * Math.min(20, (size * 0.36) / seats)
   const bend = { x: box.x + box.width + (narrow ? 0 : 8), y: gate.y }
   const curve = curved(bend, { x: x - size * 0.23, y: y - size * 0.26 + shift })
-  return (share) => (share < 0.25 ? { x: gate.x + (bend.x - gate.x) * share * 4, y: gate.y } : curve((share - 0.25) / 0.75))
+  return (share) =>
+    share < 0.25 ? { x: gate.x + (bend.x - gate.x) * share * 4, y: gate.y } : curve((share - 0.25) / 0.75)
 }
 
 /** The path from the coordinator to a member, or to the group's top for a consumer that has left. */

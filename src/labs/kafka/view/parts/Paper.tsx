@@ -77,10 +77,18 @@ function Roll({ name, heading, footnote, lines, box: { width, height } }: PaperP
           </text>
         </>
       )}
-      {foot > 0 && <path className="wire" data-dashed d={`M${inset + 12} ${height - foot - 4}H${width - inset - 12}`} />}
+      {foot > 0 && (
+        <path className="wire" data-dashed d={`M${inset + 12} ${height - foot - 4}H${width - inset - 12}`} />
+      )}
       {foot > 0 &&
         footnote.map((text, i) => (
-          <text key={text} className={i === 0 ? 'title mid' : 'note mid'} x={width / 2} y={height - 69 + 21 * i} style={{ fontSize: 16 }}>
+          <text
+            key={text}
+            className={i === 0 ? 'title mid' : 'note mid'}
+            x={width / 2}
+            y={height - 69 + 21 * i}
+            style={{ fontSize: 16 }}
+          >
             {text}
           </text>
         ))}

@@ -17,7 +17,8 @@ export interface RecordLook {
 /** A record in a log, around the origin. */
 export function RecordShape({ width, height, ...look }: RecordLook & { width: number; height: number }) {
   const { word, hue, state } = look
-  const largest = state === 'marker' ? Math.min(24, Math.max(17, width / 6)) : Math.min(width > 130 ? 28 : 24, height * 0.52)
+  const largest =
+    state === 'marker' ? Math.min(24, Math.max(17, width / 6)) : Math.min(width > 130 ? 28 : 24, height * 0.52)
   const { lines, size } = fitText(word, width - (width > 60 ? 12 : 4), Math.max(14, largest), height >= 34 ? 2 : 1)
   const rx = state === 'marker' ? height / 2 : Math.min(12, height / 4)
   const corner = { x: width / 2 - 3, y: 3 - height / 2 }

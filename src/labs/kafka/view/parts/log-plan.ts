@@ -34,9 +34,7 @@ export function divide(box: Box, count: number, axis: 'x' | 'y', gap: number): B
 
 /** `top` leaves room for the tabs. The caller adds the spots of the brokers and the controller. */
 export function logPlan(room: Room, processes: readonly Standing[], count: number, top: number): LogPlan {
-  const { producers, consumers, ...rest } = room.narrow
-    ? stacked(room, count, top)
-    : sideBySide(room, count, top)
+  const { producers, consumers, ...rest } = room.narrow ? stacked(room, count, top) : sideBySide(room, count, top)
   const share = (box: Box, ids: readonly ProcessId[]) =>
     divide(box, ids.length, room.narrow ? 'x' : 'y', room.narrow ? 4 : 14).map((one, i) => [ids[i] ?? '', one] as const)
   const papers = new Map([...share(producers, idsOf(processes, 'w')), ...share(consumers, idsOf(processes, 'c'))])

@@ -80,7 +80,8 @@ function ClientWires({ view, world }: LabProps<KafkaView>) {
     const isCut = world.cuts.some(({ from, to }) => from === client && to === broker)
     const isDown = view.controller.brokers.some((one) => one.id === broker && one.status === 'down')
     return (
-      broker && !isDown && (
+      broker &&
+      !isDown && (
         <Wire key={client} from={client} to={broker} color={isCut ? 'var(--bad)' : 'var(--ink)'} dashed={isCut} />
       )
     )

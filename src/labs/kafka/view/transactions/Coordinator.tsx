@@ -30,11 +30,24 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
   const id = partition.leader ?? copy?.broker ?? ''
   const status = partition.leader === null ? 'down' : (copy?.status ?? 'up')
   const role = partition.leader === null ? 'offline' : `on ${box.width < 90 ? id : nameOf(id)}`
-  const card = { ...box, head: plan.head + (plan.narrow ? 0 : 20), status, hue: null, role, name: 'Coordinator', short: TXNS }
+  const card = {
+    ...box,
+    head: plan.head + (plan.narrow ? 0 : 20),
+    status,
+    hue: null,
+    role,
+    name: 'Coordinator',
+    short: TXNS,
+  }
   const entry = copy?.cells.at(-1)?.value ?? 'Empty'
   const note = plan.narrow
     ? { x: box.x + 4, y: box.y + plan.head, width: box.width - 8, height: 96 }
-    : { x: box.x + card.head + 8, y: box.y + box.height * 0.16, width: box.width - card.head - 28, height: box.height * 0.68 }
+    : {
+        x: box.x + card.head + 8,
+        y: box.y + box.height * 0.16,
+        width: box.width - card.head - 28,
+        height: box.height * 0.68,
+      }
   const { lines, size } = fitText(wordsOf(entry), note.width - 16, 22, plan.narrow ? 4 : 2)
   const middle = middleOf(note)
   return (
@@ -48,7 +61,13 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
         <title>{`The newest entry of its log: ${entry}`}</title>
         <rect {...note} rx={12} />
         {lines.map((line, i) => (
-          <text key={line} className="mid" x={middle.x} y={middle.y + size * (0.35 + 1.2 * (i - (lines.length - 1) / 2))} style={{ fontSize: size }}>
+          <text
+            key={line}
+            className="mid"
+            x={middle.x}
+            y={middle.y + size * (0.35 + 1.2 * (i - (lines.length - 1) / 2))}
+            style={{ fontSize: size }}
+          >
             {line}
           </text>
         ))}
@@ -72,7 +91,12 @@ function wordsOf(entry: string): string {
 }
 
 /** From the coordinator to a slot of a row. */
-export function markerRoute(plan: LogPlan, rows: readonly PartitionView[], index: number, place: number): Route | undefined {
+export function markerRoute(
+  plan: LogPlan,
+  rows: readonly PartitionView[],
+  index: number,
+  place: number,
+): Route | undefined {
   const [from, row] = [plan.rows[rows.findIndex(({ id }) => id === TXNS)]?.box, plan.rows[index]]
   const slot = row?.slots[Math.min(place, row.slots.length - 1)]
   if (from === undefined || slot === undefined) return undefined

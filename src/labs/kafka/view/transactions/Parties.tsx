@@ -22,7 +22,12 @@ export function Parties({ view, world, plan }: { view: KafkaView; world: WorldVi
   const party = ({ id, status }: ProducerView | ConsumerView, count: number, speech: Speech, note: string) => {
     const box = plan.papers.get(id)
     const name = count === 1 ? nameOf(id).slice(0, -2) : nameOf(id)
-    return box && !small.has(id) && <Party key={id} {...{ id, status, box, name, note }} {...speech} label={describe(view, world, id)} />
+    return (
+      box &&
+      !small.has(id) && (
+        <Party key={id} {...{ id, status, box, name, note }} {...speech} label={describe(view, world, id)} />
+      )
+    )
   }
   const { isolation } = world.config as KafkaConfig
   return (
@@ -30,7 +35,12 @@ export function Parties({ view, world, plan }: { view: KafkaView; world: WorldVi
       {small.size > 0 && <Clients view={view} world={world} plan={{ ...plan, papers: small }} />}
       {view.producers.map((one) => party(one, view.producers.length, producerSays(view, one), 'writes records'))}
       {view.consumers.map((one) =>
-        party(one, view.consumers.length, consumerSays(view, one), isolation === 'read_committed' ? 'reads what is committed' : 'reads everything at once'),
+        party(
+          one,
+          view.consumers.length,
+          consumerSays(view, one),
+          isolation === 'read_committed' ? 'reads what is committed' : 'reads everything at once',
+        ),
       )}
     </>
   )
@@ -64,16 +74,28 @@ function producerSays({ transactions }: KafkaView, { id, isFenced, requests, sta
   const failed = own.filter(({ state }) => state === 'failed' || state === 'unknown')
   const values = (some: typeof own) => listed(some.map(({ value }) => value))
   const verb = own.every(({ state }) => state === 'ok') ? 'I wrote' : 'I’m writing'
-  const text = failed.length > 0 ? `No receipt for ${values(failed)}.` : own.length > 0 ? `${verb} ${values(own)}.` : undefined
+  const text =
+    failed.length > 0 ? `No receipt for ${values(failed)}.` : own.length > 0 ? `${verb} ${values(own)}.` : undefined
   if (last === undefined || name === null) return { title: 'No transaction', text, mood: 'calm' }
-  return { title: TITLES[last.state], text, mood: last.state === 'committed' ? 'happy' : last.state === 'failed' ? 'worried' : 'calm' }
+  return {
+    title: TITLES[last.state],
+    text,
+    mood: last.state === 'committed' ? 'happy' : last.state === 'failed' ? 'worried' : 'calm',
+  }
 }
 
 function consumerSays({ transactions }: KafkaView, { recent, status }: ConsumerView): Speech {
   if (status === 'down') return { title: 'Crashed', mood: 'worried' }
   if (recent.length === 0)
-    return { title: transactions?.latest.at(-1)?.state === 'aborted' ? 'I see nothing.' : 'I see nothing yet.', mood: 'calm' }
-  return { title: 'I have read', text: `${recent.length > 3 ? '… ' : ''}${listed(recent.map(({ value }) => value))}.`, mood: 'happy' }
+    return {
+      title: transactions?.latest.at(-1)?.state === 'aborted' ? 'I see nothing.' : 'I see nothing yet.',
+      mood: 'calm',
+    }
+  return {
+    title: 'I have read',
+    text: `${recent.length > 3 ? '… ' : ''}${listed(recent.map(({ value }) => value))}.`,
+    mood: 'happy',
+  }
 }
 
 interface PartyProps extends Speech {
@@ -93,7 +115,11 @@ const Party = memoByValue(function Party({ id, status, label, box, name, note, t
   const isLarge = box.width > 240 && box.height > 340
   return (
     <Server id={id} label={label} status={status}>
-      <Person {...{ x, y, size, hue, mood }} hair={Number(id.slice(1)) + (isProducer ? 3 : 0)} facing={isProducer ? 'right' : 'left'} />
+      <Person
+        {...{ x, y, size, hue, mood }}
+        hair={Number(id.slice(1)) + (isProducer ? 3 : 0)}
+        facing={isProducer ? 'right' : 'left'}
+      />
       <StatusBadge status={status} x={x + size * 0.2} y={y - size * 0.9} />
       <Bubble to={{ x, y: y - size - 6 }} size={isLarge ? 19 : 14} within={own} {...{ title, text, hue }} />
       <text className="name mid" y={y + (isLarge ? 32 : 22)} style={{ fontSize: isLarge ? 22 : 18 }}>

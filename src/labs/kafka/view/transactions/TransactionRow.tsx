@@ -57,7 +57,15 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
       {leader !== null && cutOff(world).includes(leader) && <Fence {...row.box} />}
       <Presence>
         {stable && (
-          <Stable key="stable" slot={stable} card={row.box} plan={plan} isStrict={isStrict} free={row.slots.length > (copy?.cells.length ?? 0) ? row.slots.at(-1) : undefined} isNamed={block === view.transactions?.blocked[0]} />
+          <Stable
+            key="stable"
+            slot={stable}
+            card={row.box}
+            plan={plan}
+            isStrict={isStrict}
+            free={row.slots.length > (copy?.cells.length ?? 0) ? row.slots.at(-1) : undefined}
+            isNamed={block === view.transactions?.blocked[0]}
+          />
         )}
       </Presence>
       <Log
@@ -85,7 +93,8 @@ const COMMITTED = 3
 
 function lookOf(cell: CellView, isReplicated: boolean, isWide: boolean): RecordLook {
   const { value, marker, transaction, transactionName } = cell
-  if (marker !== null) return { word: isWide ? `${marker} marker` : marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
+  if (marker !== null)
+    return { word: isWide ? `${marker} marker` : marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
   const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
 }
@@ -128,9 +137,16 @@ function Stable({ slot, card, plan: { narrow, foot, rows, area }, isStrict, isNa
     <Appear x={slot.x - 8} y={card.y} className="kafka-stable">
       {isStrict && <rect x={0} y={4} width={Math.max(0, width - 4)} height={card.height - 8} rx={12} />}
       <path d={`M0 -6V${card.height + 6}`} />
-      {isStrict && free && <Lock x={middleOf(free).x - slot.x + 8} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />}
+      {isStrict && free && (
+        <Lock x={middleOf(free).x - slot.x + 8} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />
+      )}
       {isNamed && above >= 22 && (
-        <text className={width < 300 ? 'end' : ''} x={width < 300 ? width : 10} y={-12} style={{ fontSize: isLarge ? 18 : 14 }}>
+        <text
+          className={width < 300 ? 'end' : ''}
+          x={width < 300 ? width : 10}
+          y={-12}
+          style={{ fontSize: isLarge ? 18 : 14 }}
+        >
           {isStrict && 'hidden from here on '}
           <tspan className="kafka-term">{isStrict ? '(last stable offset)' : 'last stable offset'}</tspan>
         </text>

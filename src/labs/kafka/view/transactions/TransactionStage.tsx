@@ -29,7 +29,10 @@ export function TransactionStage(props: LabProps<KafkaView>) {
   const count = rows.length
   const top = view.groups.length > 0 || count < view.partitions.length ? TABS_HEIGHT : 0
   const isShort = count <= 3 && rows.every(({ id, end }) => id === TXNS || end <= 2)
-  const plan = useCallback((room: Room, all: readonly Standing[]) => transactionPlan(room, all, count, top, isShort), [count, top, isShort])
+  const plan = useCallback(
+    (room: Room, all: readonly Standing[]) => transactionPlan(room, all, count, top, isShort),
+    [count, top, isShort],
+  )
   return (
     <Scene
       {...props}
@@ -45,11 +48,19 @@ export function TransactionStage(props: LabProps<KafkaView>) {
         <>
           <FitWindow cells={laid.rows[0]?.slots.length ?? 1} view={view} setWindow={setWindow} />
           {top > 0 && <Tabs {...props} mode="transactions" x={room.narrow ? 8 : laid.area.x} width={laid.area.width} />}
-          {rows.map((partition, i) => partition.id !== TXNS && (
-            <TransactionRow key={partition.id} {...props} partition={partition} plan={laid} index={i} />
-          ))}
+          {rows.map(
+            (partition, i) =>
+              partition.id !== TXNS && (
+                <TransactionRow key={partition.id} {...props} partition={partition} plan={laid} index={i} />
+              ),
+          )}
           <Coordinator view={view} world={world} rows={rows} plan={laid} />
-          <Chips view={view} world={world} except={view.transactions?.coordinator ?? null} at={{ x: laid.corner.x, y: laid.corner.y + 13 }} />
+          <Chips
+            view={view}
+            world={world}
+            except={view.transactions?.coordinator ?? null}
+            at={{ x: laid.corner.x, y: laid.corner.y + 13 }}
+          />
           <Parties view={view} world={world} plan={laid} />
         </>
       )}
@@ -81,7 +92,11 @@ function Wires({
       const route = plan.rows[i] && partyRoute(plan, client.id, plan.rows[i].box)
       if (route && isCut(world, client.id, leader)) return <CutLink key={id + client.id} route={route} />
       const isHeld = 'readings' in client && view.transactions?.blocked.some(({ partition }) => partition === id)
-      return route && <path key={id + client.id} className="wire kafka-path" data-dashed={isHeld || undefined} d={pathOf(route)} />
+      return (
+        route && (
+          <path key={id + client.id} className="wire kafka-path" data-dashed={isHeld || undefined} d={pathOf(route)} />
+        )
+      )
     })
   })
 }

@@ -5,7 +5,13 @@ import { curved, middleOf, type Room, type Route } from '../../../../ui/stage/sc
 import { clientRoute, divide, idsOf, type LogPlan, logPlan, spotOf } from '../parts/log-plan.ts'
 
 /** Rows with room between them for the coordinator's arrows. Short logs get two large slots. */
-export function transactionPlan(room: Room, processes: readonly Standing[], count: number, tabs: number, isShort: boolean): LogPlan {
+export function transactionPlan(
+  room: Room,
+  processes: readonly Standing[],
+  count: number,
+  tabs: number,
+  isShort: boolean,
+): LogPlan {
   const plan = logPlan(room, processes, count, tabs)
   if (room.narrow) return plan
   const { width, height } = room
@@ -37,7 +43,11 @@ export const isFigure = ({ narrow }: LogPlan, { height }: Box): boolean => !narr
 /** The height of a client's figure, and the middle of the ground that it stands on. */
 export function figureIn(box: Box) {
   const size = Math.min(200, box.height * 0.36)
-  return { x: middleOf(box).x, y: Math.min(box.y + box.height - 28, middleOf(box).y + size * 0.42 + (box.height < 340 ? 50 : 0)), size }
+  return {
+    x: middleOf(box).x,
+    y: Math.min(box.y + box.height - 28, middleOf(box).y + size * 0.42 + (box.height < 340 ? 50 : 0)),
+    size,
+  }
 }
 
 /** The path from a client to a card. */
@@ -51,5 +61,6 @@ export function partyRoute(plan: LogPlan, client: ProcessId, card: Box): Route |
   const bend = { x: x + way * box.width * 0.46, y: hand.y }
   const curve = curved(bend, edge)
   // It passes below the speech bubble before it turns.
-  return (share) => (share < 0.25 ? { x: hand.x + (bend.x - hand.x) * share * 4, y: hand.y } : curve((share - 0.25) / 0.75))
+  return (share) =>
+    share < 0.25 ? { x: hand.x + (bend.x - hand.x) * share * 4, y: hand.y } : curve((share - 0.25) / 0.75)
 }

@@ -29,7 +29,11 @@ export const Band = memo(
       parts.map((part) => bandPath(part, ring - band / 2, ring + band / 2)).join('')
     return (
       <g transform={`translate(${centre.x} ${centre.y})`} aria-hidden="true">
-        <g className="ring-band" data-plain={isPlain || undefined} data-sliced={(circle !== null && !onBand) || undefined}>
+        <g
+          className="ring-band"
+          data-plain={isPlain || undefined}
+          data-sliced={(circle !== null && !onBand) || undefined}
+        >
           {all.length === 0 && <circle r={ring} fill="none" stroke="var(--grey-soft)" strokeWidth={band} />}
           {Array.from(
             group(all, ({ owner }) => owner),

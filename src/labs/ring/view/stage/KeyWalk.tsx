@@ -24,7 +24,12 @@ export function KeyWalk({ focus, walk, view, geometry }: KeyWalkProps) {
       {onBand ? <OnBand walk={walk} geometry={geometry} /> : <AroundBand walk={walk} geometry={geometry} />}
       <circle className="ring-walk-key" cx={dot.x} cy={dot.y} r={band * 0.54} fill={color} />
       {stops.map((stop, i) => (
-        <Owner key={`${stop.id} ${i.toString()}`} rank={i + 1} part={partOf(focus, stop.id, view)} {...{ stop, geometry }} />
+        <Owner
+          key={`${stop.id} ${i.toString()}`}
+          rank={i + 1}
+          part={partOf(focus, stop.id, view)}
+          {...{ stop, geometry }}
+        />
       ))}
       {!onBand && <rect {...name} rx={8} fill="var(--stage)" />}
       <text
@@ -58,8 +63,15 @@ function OnBand({ walk: { stops, place }, geometry }: WayProps) {
         const d = wayPath(from, tip, ring)
         return (
           <g key={stop.place} className="ring-leg">
-            {i === 0 ? <m.path d={d} {...GROWS} transition={{ duration: 0.9 }} /> : <path d={d} strokeDasharray="1 11" />}
-            <path transform={`${turn(tip)} translate(0 ${-ring})`} d={`M${-band / 3} ${-band / 3.4}L0 0l${-band / 3} ${band / 3.4}`} />
+            {i === 0 ? (
+              <m.path d={d} {...GROWS} transition={{ duration: 0.9 }} />
+            ) : (
+              <path d={d} strokeDasharray="1 11" />
+            )}
+            <path
+              transform={`${turn(tip)} translate(0 ${-ring})`}
+              d={`M${-band / 3} ${-band / 3.4}L0 0l${-band / 3} ${band / 3.4}`}
+            />
           </g>
         )
       })}
@@ -77,7 +89,9 @@ function AroundBand({ walk: { stops, place, end }, geometry }: WayProps) {
   return (
     <g className="ring-walk-line">
       <path d={spoke(place, ring)} />
-      {end !== null && <m.path transform={`translate(${centre.x} ${centre.y})`} d={wayPath(place, end, walk)} {...GROWS} />}
+      {end !== null && (
+        <m.path transform={`translate(${centre.x} ${centre.y})`} d={wayPath(place, end, walk)} {...GROWS} />
+      )}
       {stops.map(({ place: at, at: { x, y }, owner }) => (
         <g key={at} stroke={ownerColor(owner)}>
           <path d={spoke(at, ring + band / 2)} />
@@ -95,7 +109,10 @@ function Owner({ stop, rank, part, geometry }: { stop: Stop; rank: number; part:
   if (label === null || part === null) return null
   const isLeft = at.x < geometry.centre.x
   return (
-    <g transform={`translate(${label.x + (isLeft ? label.width : 0)} ${label.y})`} textAnchor={isLeft ? 'end' : 'start'}>
+    <g
+      transform={`translate(${label.x + (isLeft ? label.width : 0)} ${label.y})`}
+      textAnchor={isLeft ? 'end' : 'start'}
+    >
       <text className="name ring-halo" y={18} style={{ fontSize: 20 }}>
         {rank === 1 ? 'owner' : `${rank}${ENDINGS[rank] ?? 'th'} copy`}
       </text>

@@ -8,7 +8,7 @@ import type { Geometry } from './geometry.ts'
 export function Middle(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; moved: number }) {
   const { view, focus, geometry, moved } = props
   const { client, small, ring } = geometry
-  const { big, text, note, isBad } = 
+  const { big, text, note, isBad } =
     geometry.onBand && focus?.key.owners.length === 1 ? hashOf(focus) : countOf(view, focus, moved)
   const [size, top] = small ? [24, 52] : [44, 96]
   return (
@@ -49,11 +49,7 @@ const hashOf = ({ key: { key, place } }: Focus): Count => ({
   text: `is the hash of ${key.length > 6 ? 'the key' : `“${key}”`}`,
 })
 
-function countOf(
-  view: RingLabView,
-  focus: Focus | null,
-  moved: number,
-): Count {
+function countOf(view: RingLabView, focus: Focus | null, moved: number): Count {
   const { keyCount, disputed, stranded, needs } = view
   if (focus === null && view.search !== null) {
     const { value, asked, answers } = view.search
@@ -71,8 +67,7 @@ function countOf(
   }
   if (stranded > 0 && view.requests.length === 0)
     return { big: `${stranded} of ${keyCount}`, text: 'keys are on', note: 'the wrong server', isBad: true }
-  if (focus === null && moved > 0)
-    return { big: `${moved} of ${view.keys.length}`, text: 'keys change owner' }
+  if (focus === null && moved > 0) return { big: `${moved} of ${view.keys.length}`, text: 'keys change owner' }
   if (focus !== null && focus.key.owners.length > 1) {
     const { owners, key } = focus.key
     const current = owners.filter((id) => partOf(focus, id, view)?.sign === 'done').length

@@ -33,13 +33,23 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
   return (
     <g className="ring-shares" transform={`translate(${box.x} ${box.y})`} aria-hidden="true">
       <Card {...box} x={0} y={0} />
-      <text className="title" x={pad} y={isRoomy ? 44 : 25} style={isRoomy && box.width > 360 ? { fontSize: 20 } : undefined}>
+      <text
+        className="title"
+        x={pad}
+        y={isRoomy ? 44 : 25}
+        style={isRoomy && box.width > 360 ? { fontSize: 20 } : undefined}
+      >
         {isShare ? (box.width > 300 ? 'Each server’s share of the ring' : 'Share of the ring') : 'Keys per server'}
       </text>
       {isShare && isRoomy && (
         <>
           <path className="ring-even" d={`M${even} ${top}V${box.height - foot + 6}`} />
-          <text className="note mid" x={Math.min(Math.max(even, 70), box.width - 70)} y={box.height - 24} style={{ fontSize: 16 }}>
+          <text
+            className="note mid"
+            x={Math.min(Math.max(even, 70), box.width - 70)}
+            y={box.height - 24}
+            style={{ fontSize: 16 }}
+          >
             even share: {Math.round(100 / servers.length)}%
           </text>
         </>
