@@ -36,14 +36,10 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
     ((narrow ? width / 2 : width) - 2 * pad) / ((count(of).length * 2 + 4) * 0.54),
   )
   const top = pad + size * 0.85
+  const left = pad + 14 + count(of).length * 8
   const chart = narrow
     ? { x: width / 2 + 38, y: 22, width: width / 2 - 54, height: height - 54 }
-    : {
-        x: pad + 14 + count(of).length * 8,
-        y: top + 80,
-        width: width - 2 * pad - 14 - count(of).length * 8,
-        height: height - top - 166,
-      }
+    : { x: left, y: top + 84, width: width - pad - left, height: height - top - 170 }
   const words =
     subject === null
       ? ['servers are running', 'No rumour yet']

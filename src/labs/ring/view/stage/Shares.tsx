@@ -29,7 +29,6 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
   const full = Math.max(max(values) || 1e-9, isShare && servers.length <= 8 ? 0.33 : 0)
   const x = scaleLinear([0, full], [0, box.width - left - pad - (isNamed ? (isShare ? 52 : 76) : 0)])
   const thick = Math.max(1, Math.min(32, step * 0.7))
-  const even = left + x(1 / servers.length)
   return (
     <g className="ring-shares" transform={`translate(${box.x} ${box.y})`} aria-hidden="true">
       <Card {...box} x={0} y={0} />
@@ -41,19 +40,7 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
       >
         {isShare ? (box.width > 300 ? 'Each server’s share of the ring' : 'Share of the ring') : 'Keys per server'}
       </text>
-      {isShare && isRoomy && (
-        <>
-          <path className="ring-even" d={`M${even} ${top}V${box.height - foot + 6}`} />
-          <text
-            className="note mid"
-            x={Math.min(Math.max(even, 70), box.width - 70)}
-            y={box.height - 24}
-            style={{ fontSize: 16 }}
-          >
-            even share: {Math.round(100 / servers.length)}%
-          </text>
-        </>
-      )}
+      {isShare && isRoomy && <Even x={left + x(1 / servers.length)} top={top} box={box} count={servers.length} />}
       {servers.map((id, i) => {
         const value = values[i] ?? 0
         const own = isShare && isNamed ? keys.filter(({ owners }) => owners[0] === id) : []
@@ -88,3 +75,15 @@ export const Shares = memo(function Shares({ box, names, amounts, isShare, keys 
     </g>
   )
 })
+
+/** The share that each server would have if all had the same. */
+function Even({ x, top, box: { width, height }, count }: { x: number; top: number; box: Box; count: number }) {
+  return (
+    <>
+      <path className="ring-even" d={`M${x} ${top}V${height - 46}`} />
+      <text className="note mid" x={Math.min(Math.max(x, 76), width - 76)} y={height - 24} style={{ fontSize: 16 }}>
+        even share: {Math.round(100 / count)}%
+      </text>
+    </>
+  )
+}
