@@ -1,7 +1,7 @@
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import type { Task } from '../../lab/assignment/assignment.ts'
 import { actions } from '../actions.ts'
-import { useModal } from '../controls/use-modal.ts'
+import { useWholeWindow } from '../controls/use-whole-window.ts'
 import { plainText, thumbnails } from '../gallery/entries.ts'
 import { Thumbnail } from '../gallery/Thumbnail.tsx'
 import './sheet.css'
@@ -10,17 +10,11 @@ const close = () => actions.openDialog(null)
 
 /** A page that fills the window. `tools` stand in its header. */
 export function Sheet({ title, tools, children }: { title: string; tools: ReactNode; children: ReactNode }) {
-  const dialog = useModal()
-  // The lab below is not painted meanwhile. The page takes the focus, so that keys scroll it.
-  useEffect(() => {
-    dialog.current?.focus()
-    document.documentElement.toggleAttribute('data-sheet', true)
-    return () => document.documentElement.removeAttribute('data-sheet')
-  }, [dialog])
+  const dialog = useWholeWindow()
   return (
     <dialog
       ref={dialog}
-      className="sheet"
+      className="whole-window sheet"
       aria-label={title}
       tabIndex={-1}
       // A file field also fires `cancel`.

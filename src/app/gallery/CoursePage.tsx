@@ -1,7 +1,7 @@
-import { type KeyboardEvent, memo, type RefObject, useDeferredValue, useEffect, useMemo, useState } from 'react'
+import { type KeyboardEvent, memo, useDeferredValue, useMemo, useState } from 'react'
 import { Segments } from '../../ui/controls/Segments.tsx'
 import { Icon } from '../../ui/icons.tsx'
-import { useModal } from '../controls/use-modal.ts'
+import { useWholeWindow } from '../controls/use-whole-window.ts'
 import { openManual } from '../manual/open-manual.ts'
 import { leaveCourse } from '../open/course-address.ts'
 import { useStore } from '../store.ts'
@@ -23,7 +23,7 @@ export function CoursePage() {
   return (
     <dialog
       ref={page}
-      className="course-page"
+      className="whole-window course-page"
       aria-label="Course"
       tabIndex={-1}
       onKeyDown={focusSearch}
@@ -65,17 +65,6 @@ export function CoursePage() {
       </div>
     </dialog>
   )
-}
-
-/** Opens the page over the lab, which is not painted meanwhile. The page takes the focus, so that keys scroll it. */
-function useWholeWindow(): RefObject<HTMLDialogElement | null> {
-  const page = useModal()
-  useEffect(() => {
-    page.current?.focus()
-    document.documentElement.toggleAttribute('data-course', true)
-    return () => document.documentElement.removeAttribute('data-course')
-  }, [page])
-  return page
 }
 
 /** What is listed. A search covers all kinds (`view` is null) until one is chosen; choosing it again undoes that. */

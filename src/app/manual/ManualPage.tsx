@@ -2,7 +2,7 @@ import { type MouseEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { actions } from '../actions.ts'
 import { openAssignments } from '../assignment/open-assignments.ts'
-import { useModal } from '../controls/use-modal.ts'
+import { useWholeWindow } from '../controls/use-whole-window.ts'
 import { useManual } from './open-manual.ts'
 import { CONTENTS, type Page, PAGES } from './pages.ts'
 import { addressOf, htmlOf } from './render.ts'
@@ -13,15 +13,10 @@ const close = () => actions.openDialog(null)
 
 /** The manual, rendered from the files in `docs` and the labs' READMEs. It fills the window. */
 export function ManualPage() {
-  const dialog = useModal()
+  const dialog = useWholeWindow()
   const place = useManual()
   const [query, setQuery] = useState('')
   const page = PAGES.find(({ id }) => id.toLowerCase() === place.page.toLowerCase())
-  // The lab below is not painted meanwhile.
-  useEffect(() => {
-    document.documentElement.toggleAttribute('data-manual', true)
-    return () => document.documentElement.removeAttribute('data-manual')
-  }, [])
   const followLink = (event: MouseEvent) => {
     const href = (event.target as Element).closest('a')?.getAttribute('href') ?? ''
     const [, id, anchor = ''] = /^\?manual=([^#]+)(?:#(.*))?$/.exec(href) ?? []
@@ -31,7 +26,7 @@ export function ManualPage() {
     useManual.setState({ page: id, anchor })
   }
   return (
-    <dialog ref={dialog} className="manual" aria-label="Manual" onCancel={close} onClick={followLink}>
+    <dialog ref={dialog} className="whole-window manual" tabIndex={-1} aria-label="Manual" onCancel={close} onClick={followLink}>
       <div className="manual-header">
         <b>Manual</b>
         <label>
