@@ -26,7 +26,14 @@ export function ManualPage() {
     useManual.setState({ page: id, anchor })
   }
   return (
-    <dialog ref={dialog} className="whole-window manual" tabIndex={-1} aria-label="Manual" onCancel={close} onClick={followLink}>
+    <dialog
+      ref={dialog}
+      className="whole-window manual"
+      tabIndex={-1}
+      aria-label="Manual"
+      onCancel={close}
+      onClick={followLink}
+    >
       <div className="manual-header">
         <b>Manual</b>
         <label>

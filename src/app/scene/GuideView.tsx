@@ -11,7 +11,7 @@ interface GuideViewProps extends Omit<Progress, 'part'> {
 
 /** A scene's progress and its one next step, on both sides of the caption. */
 export function GuideView({ phase, stops, reached, isAtStop, label, playing, onPlay, onward }: GuideViewProps) {
-  useSuggested(phase !== 'free', phase === 'turn' ? label : undefined)
+  const suggested = useSuggested(phase !== 'free', phase === 'turn' ? label : undefined)
   const isStory = phase === 'story' && stops > 1
   const wasPressed = useRef(false)
   // The button vanishes at the key moment, so the focus moves to what the scene suggests.
@@ -45,11 +45,27 @@ export function GuideView({ phase, stops, reached, isAtStop, label, playing, onP
           {(isAtStop || playing ? label : undefined) ?? 'Continue'}
         </button>
       )}
+      {suggested !== undefined && <Shortcut to={suggested} label={label} />}
       {phase === 'end' && onward !== undefined && (
         <button type="button" className="button primary scene-next" onClick={onward.open}>
           {onward.label}
         </button>
       )}
     </>
+  )
+}
+
+/** Presses the suggested control, so that the pointer can stay where it is. The keyboard has the control itself. */
+function Shortcut({ to, label }: { to: HTMLButtonElement; label: string | undefined }) {
+  return (
+    <button
+      type="button"
+      className="button primary scene-next"
+      aria-hidden="true"
+      tabIndex={-1}
+      onClick={() => to.click()}
+    >
+      {to.closest('.segments') === null ? label : `Switch to ${label}`}
+    </button>
   )
 }

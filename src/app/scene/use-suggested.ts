@@ -1,14 +1,17 @@
-import { useLayoutEffect } from 'react'
+import { useLayoutEffect, useState } from 'react'
 import './scene.css'
 
-/** While a scene leads, the dock's only blue control is the one with this label, if any. */
-export function useSuggested(leads: boolean, label: string | undefined): void {
+/** While a scene leads, the dock's only highlighted control is the one with this label. Returns it, if it is there. */
+export function useSuggested(leads: boolean, label: string | undefined): HTMLButtonElement | undefined {
+  const [found, setFound] = useState<HTMLButtonElement>()
   useLayoutEffect(() => {
     const controls = [...document.querySelectorAll('.dock-actions')].at(-1)
     if (!leads || controls === undefined) return
     const mark = (wanted: string | undefined) => {
-      for (const button of controls.querySelectorAll('button'))
-        button.toggleAttribute('data-suggested', button.textContent.trim() === wanted)
+      const buttons = [...controls.querySelectorAll('button')]
+      const suggested = buttons.find((button) => button.textContent.trim() === wanted)
+      for (const button of buttons) button.toggleAttribute('data-suggested', button === suggested)
+      setFound(suggested)
     }
     // A lab's controls follow the run with a delay.
     const observer = new MutationObserver(() => mark(label))
@@ -21,4 +24,5 @@ export function useSuggested(leads: boolean, label: string | undefined): void {
       mark(undefined)
     }
   }, [leads, label])
+  return found
 }

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import { hueColor, hueSoft } from '../../hue.ts'
+import { hueColor } from '../../hue.ts'
 
 export type Mood = 'calm' | 'happy' | 'worried'
 
@@ -18,55 +18,90 @@ interface PersonProps {
   children?: ReactNode
 }
 
-const PARTED = 'M-26,-109a26,26 0 0 1 50,-11q-8,0 -14,-6q-8,7 -25,7q-2,9 -11,10z'
-const CURTAINS = 'M-26,-110a26,26 0 0 1 52,0q-18,-4 -26,-18q-8,14 -26,18z'
-const CROPPED = 'M-25,-117a26,26 0 0 1 50,0q-6,-3 -8,-8h-34q-2,5 -8,8z'
+const PARTED = 'M-25,-106c-6,-22 6,-32 21,-31c16,-5 35,6 29,31q-2,-11 -8,-17q-14,7 -33,2q-7,5 -9,15z'
+const CURTAINS = 'M-26,-104c-5,-44 57,-44 52,0q-4,-15 -20,-24q-8,10 -25,12q-5,4 -7,12z'
+const CROPPED = 'M-24,-108c-5,-37 53,-37 48,0q-3,-6 -4,-15q-20,-7 -40,0q-1,9 -4,15z'
 const CURLS =
-  'M-25,-113a8,8 0 0 1 1,-14a9,9 0 0 1 15,-8a11,11 0 0 1 18,0a9,9 0 0 1 15,8a8,8 0 0 1 1,14q-5,-12 -25,-12t-25,12z'
+  'M-24,-109a9,9 0 0 1 -1,-17a10,10 0 0 1 15,-9a12,12 0 0 1 20,0a10,10 0 0 1 15,9a9,9 0 0 1 -1,17q-2,-9 -7,-14q-17,-5 -34,0q-5,5 -7,14z'
 
-/** What lies over the forehead, and what lies behind the head. */
-const HAIR: readonly (readonly [string, string?])[] = [
-  [PARTED],
-  [CURTAINS, 'M-30,-108a30,29 0 0 1 60,0v16q0,8 -8,8h-44q-8,0 -8,-8z'],
-  [CROPPED],
-  [CURTAINS, 'M0,-146a9,8 0 1 0 .1,0z'],
-  [CURLS],
-  [PARTED, 'M-20,-126q-20,-4 -19,16q0,14 -5,20q18,0 19,-20z'],
-]
+/** The hair over the forehead and behind the head, its colour and that of the skin. */
+const LOOKS = [
+  { fringe: PARTED, back: '', hair: '#6b4428', skin: '#f6d2b4' },
+  { fringe: CURTAINS, back: 'M-27,-114h54q7,22 2,32q-29,8 -58,0q-5,-10 2,-32z', hair: '#57382b', skin: '#efc19c' },
+  { fringe: CROPPED, back: '', hair: '#46414f', skin: '#e0aa7e' },
+  { fringe: CURTAINS, back: 'M0,-148a10,9 0 1 0 .1,0z', hair: '#b06a35', skin: '#f9dcc4' },
+  { fringe: CURLS, back: '', hair: '#45362f', skin: '#c08a5f' },
+  { fringe: PARTED, back: 'M-19,-128q-18,-3 -16,18q1,12 -4,20q17,0 18,-20z', hair: '#c99a45', skin: '#f6d2b4' },
+] as const
 
-const MOUTHS: Record<Mood, string> = {
-  calm: 'M-4,-96q4,2 8,0',
-  happy: 'M-8,-98q8,9 16,0',
-  worried: 'M-5,-93q5,-5 10,0M-13,-114l7,-3M13,-114l-7,-3',
-}
+/** `hand` is the elbow and the hand of the arm that gestures. */
+const MOODS = {
+  calm: { face: 'M-4,-97q4,3 8,0', hand: [27, -60, 28, -44] },
+  happy: { face: 'M-7,-98q7,8 14,0', hand: [34, -64, 35, -84] },
+  worried: { face: 'M-4,-94q4,-3.5 8,0M-13,-114l6,-2.5M13,-114l-6,-2.5', hand: [34, -58, 20, -86] },
+} as const
 
-/** A person with a face, in the colour of a hue. */
+const FEATURES = '#33262a'
+const TROUSERS = '#566078'
+
+/** A person whose shirt has the colour of a hue. */
 export const Person = memo(function Person(props: PersonProps) {
-  const { x = 0, y = 0, size = 140, hue, mood = 'calm', hair = 0, facing = 'front', children } = props
+  const { x = 0, y = 0, size = 140, hue, mood = 'calm', facing = 'front', children } = props
   const scale = size / 140
-  const [fringe, back] = HAIR[Math.abs(hair) % HAIR.length] ?? [PARTED]
+  const { fringe, back, hair, skin } = LOOKS[Math.abs(props.hair ?? 0) % LOOKS.length] ?? LOOKS[0]
   const color = hueColor(hue)
   return (
     <g
       transform={`translate(${x} ${y}) scale(${facing === 'left' ? -scale : scale} ${scale})`}
-      strokeWidth={Math.min(4.5, Math.max(2.2, 3 / Math.sqrt(scale)))}
       strokeLinecap="round"
       strokeLinejoin="round"
-      style={{ stroke: color, fill: 'var(--panel)' }}
+      stroke="none"
       aria-hidden="true"
     >
-      {back !== undefined && <path d={back} style={{ fill: color }} />}
-      <path
-        d="M-32,-8v-42a32,34 0 0 1 64,0v42q0,7 -7,7h-50q-7,0 -7,-7zM-19,-44v42m38,-42v42"
-        style={{ fill: hueSoft(hue) }}
-      />
-      <circle cy={-110} r={26} />
-      <path d={fringe} style={{ fill: color }} />
-      <g transform={facing === 'front' ? undefined : 'translate(4 0)'} fill="none">
-        <path d="M-8,-108h0m16,0h0" strokeWidth={5.5} />
-        <path d={MOUTHS[mood]} strokeWidth={2.4} />
+      {back !== '' && <path d={back} fill={hair} />}
+      <Body color={color} skin={skin} />
+      <path d="M-7,-88h14v7a7,6 0 0 1 -14,0z" fill={skin} />
+      <path d="M-23,-107h0m46,0h0" stroke={skin} strokeWidth={9} />
+      <ellipse cy={-110} rx={23} ry={24.5} fill={skin} />
+      <path d={fringe} fill={hair} />
+      <g transform={facing === 'front' ? undefined : 'translate(3.5 0)'} fill="none" stroke={FEATURES}>
+        <path d="M-14,-101h0m28,0h0" stroke="#e5674f" strokeOpacity={0.22} strokeWidth={8} />
+        <path d="M-8.5,-108.5v1.5m17,0v-1.5" strokeWidth={4.2} />
+        <path d={MOODS[mood].face} strokeWidth={1.9} />
       </g>
-      {children}
+      <Arm to={MOODS[mood].hand} color={color} skin={skin} />
+      <g strokeWidth={2.2} style={{ stroke: color, fill: 'var(--panel)' }}>
+        {children}
+      </g>
     </g>
   )
 })
+
+interface Tones {
+  color: string
+  skin: string
+}
+
+function Body({ color, skin }: Tones) {
+  return (
+    <>
+      <ellipse cy={-1} rx={30} ry={4.5} opacity={0.1} style={{ fill: 'var(--ink)' }} />
+      <path d="M-18,-44h36l-2,38h-13l-3,-26l-3,26h-13z" fill={TROUSERS} />
+      <path d="M-18,-4h11m14,0h11" stroke="#394054" strokeWidth={7} />
+      <path d="M-20,-70q0,-14 14,-14h12q14,0 14,14v28q0,4 -4,4h-32q-4,0 -4,-4z" style={{ fill: color }} />
+      <g transform="scale(-1 1)">
+        <Arm to={MOODS.calm.hand} color={color} skin={skin} />
+      </g>
+    </>
+  )
+}
+
+function Arm({ to: [elbowX, elbowY, x, y], color, skin }: Tones & { to: readonly [number, number, number, number] }) {
+  const cuff = `${elbowX + 0.6 * (x - elbowX)},${elbowY + 0.6 * (y - elbowY)}`
+  return (
+    <>
+      <circle cx={x} cy={y} r={5.5} fill={skin} />
+      <path d={`M15,-77Q${elbowX},${elbowY - 4} ${cuff}`} fill="none" strokeWidth={10.5} style={{ stroke: color }} />
+    </>
+  )
+}
