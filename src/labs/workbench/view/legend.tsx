@@ -1,19 +1,19 @@
 import { hueColor } from '../../../ui/hue.ts'
 import type { Sign } from '../../../ui/lab-view.ts'
+import { Machine } from '../../../ui/stage/figures/Machine.tsx'
 import { Pill } from '../../../ui/stage/scene/shapes.tsx'
-import { Unit } from './cluster/Machine.tsx'
 
 export const legend: readonly Sign[] = [
   {
-    sign: <Unit r={24} name="n0" color="var(--blue)" status="up" />,
-    says: 'A server with the first field of its state. The arc around it is its next timer.',
+    sign: <Machine size={44} text="n0" face="calm" color="var(--blue)" status="up" />,
+    says: 'A server with the first field of its state. The small arc beside it is its next timer.',
   },
   {
-    sign: <Unit r={24} name="n0" color={hueColor(2)} filled status="up" />,
+    sign: <Machine size={44} text="n0" face="calm" color={hueColor(2)} filled crowned status="up" />,
     says: 'The field “role” is “leader”. The colour follows the field “term”.',
   },
   {
-    sign: <Unit r={24} name="n0" color="var(--dim)" status="down" />,
+    sign: <Machine size={44} text="n0" face="calm" color="var(--dim)" status="down" />,
     says: 'A crashed server. It keeps only what it has saved.',
   },
   {

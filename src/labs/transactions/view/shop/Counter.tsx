@@ -67,14 +67,14 @@ export function Waits({ shop, ticket, plan }: PartProps) {
 export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
   const route = plan.route?.('desk', 'till')
   if (!route) return null
-  const at = route(plan.narrow ? 0.5 : 0.36)
+  const at = route(0.5)
   return (
     <g aria-hidden="true">
       <path className="wire" data-dashed d={pathOf(route, 0.14)} style={{ color: paint('bad'), strokeOpacity: 0.8 }} />
       <Sign name="cross" tone="bad" {...route(0.08)} scale={plan.size(15, 9) / 10} />
       {!plan.narrow && (
         <Bubble
-          to={{ x: at.x - 12, y: at.y }}
+          to={{ x: at.x - 14, y: at.y }}
           side="left"
           title="“Refund done”"
           text="This reply is lost."

@@ -20,6 +20,7 @@ export function BenchBar(props: LabProps<WorkbenchView>) {
   const { title, hints } = workspace.exercise
   const index = hint?.title === title ? hint.index + 1 : 0
   const isOver = index >= hints.length
+  const isTesting = workspace.tests?.isRunning === true && workspace.tests.code === workspace.text
   const step = nextStep(workspace, isSolved, !isAssigned)
   return (
     <>
@@ -30,7 +31,7 @@ export function BenchBar(props: LabProps<WorkbenchView>) {
       )}
       <Tool
         className={step === null ? 'button primary' : 'button'}
-        disabled={workspace.refusal}
+        disabled={workspace.refusal ?? (isTesting ? 'The tests are running' : null)}
         title="Replay the run with this program, then run all tests (Ctrl+Enter)"
         onClick={() => void workspace.run('here')}
       >

@@ -43,7 +43,8 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
     const rest = score?.tone === 'bad' ? '. Click one to see its run.' : ''
     return {
       text: replay.isSimplest ? 'The client gets its 7 back.' : 'This run now passes.',
-      hint: (score?.text ?? '') + rest,
+      hint:
+        score?.tone === 'plain' ? 'Now the tests try many more runs, some with faults …' : (score?.text ?? '') + rest,
       tone: 'good',
     }
   }

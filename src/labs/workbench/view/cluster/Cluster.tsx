@@ -6,12 +6,13 @@ import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { Arc } from '../../../../ui/stage/arc.tsx'
+import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import { Crown, Wire } from '../../../../ui/stage/scene/shapes.tsx'
+import { Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import type { WorkbenchConfig } from '../../protocol/config.ts'
 import type { Exchange, ServerView, WorkbenchView } from '../../view-model/view-types.ts'
 import type { Replay } from '../bench-store.ts'
@@ -19,7 +20,6 @@ import { clientName, describe, wordingsOf } from '../describe.ts'
 import { type ClusterPlan, clusterPlan } from './cluster-plan.ts'
 import { focusOf } from './focus.ts'
 import { Client, Inside } from './Inside.tsx'
-import { Unit } from './Machine.tsx'
 import { Pair } from './Pair.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
@@ -140,13 +140,15 @@ function Servers({ view, world, plan }: LabProps<WorkbenchView> & { plan: Cluste
     const { x, y } = plan.spots.get(id) ?? { x: 0, y: 0 }
     const timers = r > 20 && !plan.isRow ? world.processes.find((one) => one.id === id)?.timers : undefined
     const { setAt = 0, dueAt = 0 } = timers?.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? {}
-    const fits = (text: string) => textWidth(text, 13) < r * 1.75
+    const fits = (text: string) => r >= 32 && textWidth(text, 14) < r * 2.2
     const sub =
       status === 'up'
-        ? (first ? wordingsOf(first) : ['running']).find(fits)
+        ? (first ? wordingsOf(first) : []).find(fits)
         : status === 'down' && fits('crashed')
           ? 'crashed'
-          : status
+          : r >= 32
+            ? status
+            : undefined
     return (
       <ServerUnit key={id} {...{ id, status, leads, term, x, y, r, sub, setAt, dueAt }} label={describe(view, id)} />
     )
@@ -173,11 +175,24 @@ const ServerUnit = memo(function ServerUnit({ id, label, status, leads, term, x,
   return (
     <Move x={x} y={y}>
       <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, r }}>
-        <Unit r={r} name={r < 14 ? '' : id} sub={sub} color={color} filled={leads} status={status} />
+        <g transform={`translate(0 ${r >= 32 ? -8 : r * 0.15})`}>
+          <Machine
+            size={r * 1.42}
+            text={r < 20 ? '' : id}
+            face="calm"
+            crowned={leads}
+            filled={leads}
+            {...{ color, status }}
+          />
+        </g>
+        <text className="note mid" y={r * 0.71 + 11}>
+          {sub}
+        </text>
         {dueAt > 0 && (
-          <Arc radius={r * 1.2 + 3} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--line-strong)" />
+          <g transform={`translate(${-r * 0.56} ${-r * 0.71 - (r >= 32 ? 19 : 2)})`}>
+            <Arc radius={6} dueAt={dueAt} full={Math.max(1, dueAt - setAt)} color="var(--dim)" />
+          </g>
         )}
-        {leads && <Crown y={-r * 0.8 - 3} size={Math.min(0.8, r / 40)} color={color} />}
       </Server>
     </Move>
   )

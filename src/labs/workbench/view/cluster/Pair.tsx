@@ -1,5 +1,6 @@
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
 import { polar, type Point } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
@@ -8,7 +9,6 @@ import { Pill } from '../../../../ui/stage/scene/shapes.tsx'
 import { short } from '../../narration/labels.ts'
 import type { Exchange, ServerView } from '../../view-model/view-types.ts'
 import type { PairPlan } from './cluster-plan.ts'
-import { Tower } from './Machine.tsx'
 
 export const CLIENT_HUE = 7
 
@@ -34,7 +34,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
   const maxWidth = within.width / 2 - 8
   return (
     <>
-      <Presence>{isSolved && <Confetti key="confetti" x={server} y={ground - 150 * unit} unit={unit} />}</Presence>
+      <Presence>{isSolved && <Confetti key="confetti" x={server} y={ground - 110 * unit} unit={unit} />}</Presence>
       <g role="img" aria-label={`${names.client}: ${words.title} ${words.text ?? ''}`}>
         <Person x={client} y={ground} size={236 * unit} hue={CLIENT_HUE} hair={5} facing="right" mood={mood} />
         <text className="name mid" x={client} y={ground + font * 1.8} style={{ fontSize: font * 1.15 }}>
@@ -42,10 +42,14 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         </text>
       </g>
       <Server {...{ id, label, status }}>
-        <g transform={`translate(0 ${130 * unit}) scale(${unit})`}>
-          <Tower status={status} mood={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'} />
-        </g>
-        <text className="name mid" y={130 * unit + font * 1.8} style={{ fontSize: font * 1.15 }}>
+        <Machine
+          size={190 * unit}
+          color="var(--blue)"
+          text=""
+          status={status}
+          face={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'}
+        />
+        <text className="name mid" y={95 * unit + font * 1.8} style={{ fontSize: font * 1.15 }}>
           {names.server}
         </text>
       </Server>
@@ -57,7 +61,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         size={font}
         hue={CLIENT_HUE}
       />
-      {says && <Bubble to={{ x: server, y: ground - 270 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
+      {says && <Bubble to={{ x: server, y: ground - 228 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
     </>
   )
 })

@@ -83,12 +83,12 @@ function around(a: Spot, b: Spot, servers: readonly Point[], r: number): Route {
 function pairPlan({ width, height }: Room, processes: readonly Standing[]): ClusterPlan {
   const unit = clamp(Math.min(width / 660, (height - 110) / 490), 0.45, 1.15)
   const font = Math.max(14, Math.round(19 * unit))
-  const reach = Math.min(width / 2 - 150 * unit, 260 * unit)
-  const [client, server] = [width / 2 - reach - 16 * unit, width / 2 + reach]
-  const ground = Math.min(height - 86 - font * 2, height * 0.5 + 180 * unit)
-  const [from, to] = [client + 68 * unit, server - 94 * unit]
+  const reach = Math.min(width / 2 - 138 * unit, 260 * unit)
+  const [client, server] = [width / 2 - reach - 30 * unit, width / 2 + reach]
+  const ground = Math.min(height - 86 - font * 2, height * 0.5 + 165 * unit)
+  const [from, to] = [client + 68 * unit, server - 108 * unit]
   const lanes = [ground - Math.max(96, 150 * unit), ground - Math.max(26, 52 * unit)] as const
-  const machine = { x: server, y: ground - 130 * unit, width: 160 * unit, height: 260 * unit }
+  const machine = { x: server, y: ground - 95 * unit, width: 190 * unit, height: 190 * unit }
   const figure = { x: client, y: ground - 118 * unit, r: 54 * unit }
   const spots = new Map<ProcessId, Spot>(processes.map(({ id, beside }) => [id, beside === null ? machine : figure]))
   const lane = (y: number, [a, b]: readonly [number, number]) => straight({ x: a, y }, { x: b, y })
