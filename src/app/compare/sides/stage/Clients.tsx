@@ -23,6 +23,7 @@ export function Clients(props: { name: string; side: 0 | 1; situation: Situation
     const words = exchange && wordsOf(exchange, exchange.said[side], end === 0 && network === 'split')
     const label = exchange !== undefined && exchange === latest ? `${name} answers` : undefined
     const past = words && isJustHealed ? { ...words, text: 'That was before healing.', broken: null } : words
+    if (sizes.strip > 0) return <SmallClient key={end} {...{ end, sizes, label }} words={label ? past : undefined} />
     return <Client key={end} {...{ end, sizes, label }} words={past} />
   })
 }
@@ -57,12 +58,40 @@ function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken 
   }
 }
 
-const Client = memoByValue(function Client(props: {
+interface ClientProps {
   end: 0 | 1
   sizes: Sizes
   words: Words | undefined
   label: string | undefined
-}) {
+}
+
+const LOOKS = [
+  { hue: 4, hair: 1, facing: 'right' },
+  { hue: 2, hair: 4, facing: 'left' },
+] as const
+
+/** On a phone, the clients stand below the shelf, and only one of them speaks. */
+const SmallClient = memoByValue(function SmallClient({ end, sizes, words, label }: ClientProps) {
+  const { x, y } = clientPlace(sizes, end)
+  return (
+    <g role={label && 'group'} aria-label={label}>
+      <Person {...{ x, y }} {...LOOKS[end]} size={62} mood={words?.mood ?? 'calm'} />
+      {words !== undefined && (
+        <Bubble
+          to={{ x: x + (end === 0 ? 17 : -17), y: y - 33 }}
+          side={LOOKS[end].facing}
+          title={words.title}
+          text={words.broken ? `This store is ${words.broken}.` : words.text.replace('\n', ' ')}
+          hue={words.hue}
+          bad={Boolean(words.broken)}
+          size={sizes.font}
+        />
+      )}
+    </g>
+  )
+})
+
+const Client = memoByValue(function Client(props: ClientProps) {
   const { end, sizes, words, label } = props
   const { size, font, side, shelf, width, floor } = sizes
   const { x, y } = clientPlace(sizes, end)
@@ -73,9 +102,7 @@ const Client = memoByValue(function Client(props: {
       <Person
         {...{ x, y }}
         size={size * 1.05}
-        hue={end === 0 ? 4 : 2}
-        hair={end === 0 ? 1 : 4}
-        facing={end === 0 ? 'right' : 'left'}
+        {...LOOKS[end]}
         mood={words?.mood ?? 'calm'}
       />
       {words !== undefined && (

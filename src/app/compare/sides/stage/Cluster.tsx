@@ -2,9 +2,7 @@ import { memo, useCallback, useId } from 'react'
 import type { Status } from '../../../../kernel/types.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps, Replicas } from '../../../../ui/lab-view.ts'
-import { Move } from '../../../../ui/motion/Move.tsx'
 import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
-import type { Point } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
@@ -69,10 +67,10 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
       {({ row, sizes }) => (
         <>
           <Title name={name} rule={replicas.rule} sizes={sizes} />
-          {row.map(({ id, x, y }) => (
+          {row.map(({ id }) => (
             <Replica
               key={id}
-              {...{ id, x, y, sizes }}
+              {...{ id, sizes }}
               name={key}
               values={(replicas.values[id] ?? []).join(' ')}
               status={props.world.processes.find((one) => one.id === id)?.status ?? 'up'}
@@ -106,15 +104,16 @@ const CHOICES: Readonly<Record<string, readonly [string, string]>> = {
 }
 
 const Title = memo(function Title({ name, rule, sizes }: { name: string; rule: string; sizes: Sizes }) {
-  const { side, width, font } = sizes
+  const { side, width, font, strip } = sizes
+  const isCentred = side === 0 && strip === 0
   const [title, note] = CHOICES[`${name}: ${rule}`] ?? [name, rule]
   const size = side === 0 ? 18 : font * 1.35
   return (
-    <g transform={`translate(${side === 0 ? width / 2 : 20} ${size + 8})`} textAnchor={side === 0 ? 'middle' : 'start'}>
+    <g transform={`translate(${isCentred ? width / 2 : side === 0 ? 8 : 20} ${size + 8})`} textAnchor={isCentred ? 'middle' : 'start'}>
       <text className="name" style={{ fontSize: size }}>
         {title}
       </text>
-      <text className="note" y={font * 1.35} style={{ fontSize: Math.min(font, 17) }}>
+      <text className="note" {...(strip > 0 ? { x: width - 16, textAnchor: 'end' } : { y: font * 1.35 })} style={{ fontSize: Math.min(font, 17) }}>
         {side === 0 ? rule : note}
       </text>
     </g>
@@ -145,7 +144,7 @@ const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: 
   ))
 })
 
-interface ReplicaProps extends Point {
+interface ReplicaProps {
   id: string
   sizes: Sizes
   /** The key, and its values separated by spaces. */
@@ -158,7 +157,7 @@ interface ReplicaProps extends Point {
 }
 
 const Replica = memo(function Replica(props: ReplicaProps) {
-  const { id, x, y, sizes, name, values, status, isAsked, isApart, leads } = props
+  const { id, sizes, name, values, status, isAsked, isApart, leads } = props
   const { size, shelf, font } = sizes
   const all = values === '' ? [] : values.split(' ')
   const texts =
@@ -167,8 +166,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (
-    <Move x={x} y={y}>
-      <Server id={id} label={label} status={status} spot={{ x: 0, y: 0, width: size, height: size }}>
+      <Server id={id} label={label} status={status}>
         <Machine
           {...{ size, text, status }}
           color={hueColor(all.length === 1 ? hueOf(values) : null)}
@@ -181,6 +179,5 @@ const Replica = memo(function Replica(props: ReplicaProps) {
           {leads && size > 76 ? `${id}, leader` : id}
         </text>
       </Server>
-    </Move>
   )
 })

@@ -23,8 +23,10 @@ export const canSharePicture = (sides: Pair<SideShown>): boolean =>
 export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situation: Situation }) {
   const root = useRef<HTMLElement>(null)
   const scale = useScale()
-  const isSlim = (useSize(root)?.width ?? innerWidth) / scale < 700
+  const { width = innerWidth, height = innerHeight } = useSize(root) ?? {}
   const isShared = useSides((s) => !s.ownStages) && canSharePicture(sides)
+  // Two pictures with their clients need width or height.
+  const isSlim = width / scale < 700 && (!isShared || height / scale < 440)
   const { servers, apart, latest, isJustHealed } = situation
   const place = rowOf(servers, apart).indexOf(latest?.via ?? '')
   const question = useSides((s) => s.plan?.question)

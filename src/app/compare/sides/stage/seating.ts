@@ -13,8 +13,9 @@ export interface Sizes {
   shelf: number
   /** Where a cut breaks the shelf. */
   gap: number
-  /** The room for a client and its words at each end of the shelf; 0 if clients are left out. */
+  /** The room for a client and its words at each end of the shelf, or else below it. Both are 0 without clients. */
   side: number
+  strip: number
   font: number
 }
 
@@ -31,38 +32,40 @@ export const rowOf = (servers: readonly ProcessId[], apart: readonly ProcessId[]
 ]
 
 /** The ground under the client on the left (0) or right (1). */
-export const clientPlace = ({ width, side, size, floor }: Sizes, end: 0 | 1): Point => ({
-  x: end === 0 ? side - size * 0.4 : width - side + size * 0.4,
-  y: floor,
-})
+export function clientPlace({ width, side, strip, size, floor, shelf }: Sizes, end: 0 | 1): Point {
+  const x = strip > 0 ? 22 : side - size * 0.4
+  return { x: end === 0 ? x : width - x, y: strip > 0 ? floor + shelf + strip - 8 : floor }
+}
 
 /** Stands the servers in a row on a shelf, with a client at each end. */
 export function seat(
   { width, height }: Room,
   { servers, apart, isSlim }: { servers: readonly ProcessId[]; apart: readonly ProcessId[]; isSlim: boolean },
 ): Seating {
-  const font = isSlim ? 14 : width > 1200 && height > 230 ? 19 : 15
-  const side = isSlim ? 0 : Math.min(420, width * 0.28)
+  const isNarrow = isSlim || width < 660
+  const strip = isNarrow && !isSlim ? 78 : 0
+  const font = isNarrow ? 14 : width > 1200 && height > 230 ? 19 : 15
+  const side = isNarrow ? 0 : Math.min(420, width * 0.28)
   const step = (width - 2 * side) / servers.length
   const shelf = Math.round(font * 2.1)
-  const size = Math.round(Math.min(step * (isSlim ? 0.86 : 0.68), (height - shelf) * 0.52, 170))
-  const floor = height - shelf - 2
+  const size = Math.round(Math.min(step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68), (height - shelf - strip) * (strip > 0 ? 0.46 : 0.52), 170))
+  const floor = height - shelf - strip - 2
   const row = rowOf(servers, apart).map((id, i) => ({ id, x: side + (i + 0.5) * step, y: floor - size / 2 }))
-  const sizes = { width, size, floor, shelf, side, font, gap: side + apart.length * step }
+  const sizes = { width, size, floor, shelf, side, strip, font, gap: side + apart.length * step }
   const spots = new Map<ProcessId, Spot>(row.map(({ id, x, y }) => [id, { x, y, width: size, height: size }]))
-  const top = isSlim ? 52 : 0
-  const sky = clamp(floor - size * 1.15 - top - 40, 14, 90)
+  const top = isSlim ? 52 : isNarrow ? 30 : 0
+  const sky = clamp(floor - size * 1.15 - top - 40, 14, Math.min(90, step * 0.6))
   const endOf = (id: ProcessId): Point => {
     const spot = spots.get(id)
     if (spot !== undefined) return { x: spot.x, y: floor - size * 1.15 }
     const { x } = clientPlace(sizes, apart.includes(id.replace('c', 'n')) ? 0 : 1)
-    return isSlim ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x, y: floor - size * 1.05 }
+    return isNarrow ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x, y: floor - size * 1.05 }
   }
   const route = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [endOf(from), endOf(to)]
     return arcOver(a, b, sky * Math.min(1, Math.abs(a.x - b.x) / (step * Math.max(1, servers.length - 1))) ** 0.75)
   }
-  const area = { x: 0, y: top, width, height: height - top }
-  const labels = [{ x: width / 2, y: height, width, height: 2 * (size + shelf) }]
+  const area = { x: 0, y: top, width, height: floor + shelf - top }
+  const labels = [{ x: width / 2, y: height, width, height: 2 * (size + shelf + strip) }]
   return { spots, route, sizes, row, area, labels, cutsAcross: true }
 }

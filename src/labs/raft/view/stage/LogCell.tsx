@@ -90,7 +90,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
 
 function noOpText(term: number, { width, font }: Grid): string {
   const texts = [term === 1 ? 'leader elected' : `term ${term} begins`, `term ${term}`]
-  return texts.find((text) => textWidth(text, Math.min(16, font)) < width + 4) ?? `t${term}`
+  return texts.find((text) => textWidth(text, Math.min(16, font)) < width - 4) ?? `t${term}`
 }
 
 /** The largest type that fits: on one line, else on two, else shortened. */
@@ -98,10 +98,12 @@ function fitted(text: string, { width, height, font }: Grid): { lines: string[];
   const [room, least] = [width - 4, Math.min(14, font)]
   const size = Math.floor(Math.min(23, height * 0.52, (width - 16) / textWidth(text, 1)))
   if (textWidth(text, least) <= room) return { lines: [text], size: Math.max(least, size) }
+  const tight = text.replaceAll(' = ', '=')
+  if (textWidth(tight, least) <= room) return { lines: [tight], size: least }
   if (height < 36 && text.endsWith('(learner)')) return { lines: ['learner'], size: least }
   const space = text.lastIndexOf(' ')
   const lines =
-    height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [text.replaceAll(' = ', '=')]
+    height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [tight]
   const shorten = (line: string): string =>
     textWidth(line, least) <= room || line.length < 3 ? line : shorten(`${line.slice(0, -2)}…`)
   return { lines: lines.map((line) => shorten(line.replaceAll(/[()]/g, ''))), size: least }

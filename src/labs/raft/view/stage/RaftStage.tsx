@@ -106,9 +106,12 @@ const LONGEST_PILL = 14
 /** Entries and votes are pills. Heartbeats are hearts. Replies are hollow. */
 function lookOf({ type, from, to, payload = null }: Flying, view: RaftView, world: WorldView, plan: RaftPlan): Look {
   const text = payload !== null && payload.length > LONGEST_PILL ? `${payload.slice(0, LONGEST_PILL - 1)}…` : payload
-  if (type === 'AppendEntries' && payload === null) return { icon: HEART }
-  if (type === 'AppendEntries' && payload === 'no-op')
-    return view.servers.some(({ id, status }) => id === to && status === 'down') ? { icon: HEART } : { text: 'I lead' }
+  if (type === 'AppendEntries') {
+    // Every heartbeat to an unreachable server repeats its backlog.
+    const isAway = isCut(world, from, to) || view.servers.some(({ id, status }) => id === to && status === 'down')
+    if (text === null || (isAway && /^no-op$| entries$/.test(text))) return { icon: HEART }
+    return { text: text === 'no-op' ? 'I lead' : text }
+  }
   const hollow = type.endsWith('Reply') || type === 'NotLeader'
   if (!plan.spots.has(from) || !plan.spots.has(to)) {
     const isRequest = plan.spots.has(to)

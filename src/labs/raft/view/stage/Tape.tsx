@@ -11,8 +11,8 @@ import type { Grid } from './LogCell.tsx'
 
 type Written = Pick<EntryView, 'index' | 'term' | 'text'>
 
-/** Two lines of words below a log, each as a long and a short version. */
-type Note = readonly [head: readonly [string, string], line: readonly [string, string]]
+/** Two lines of words below a log, each in ever shorter versions. */
+type Note = readonly [head: readonly string[], line: readonly string[]]
 
 export function tapeOf(server: ServerView) {
   const { id, recent, lastIndex, lastTerm, term, snapshot } = server
@@ -61,7 +61,7 @@ export function noteOf(
   )
   const count = `${holders.length} of ${voters.length}`
   const head = [`${count} copies`, count] as const
-  if (last.committed) return [head, ['a majority: committed', 'saved']]
+  if (last.committed) return [head, ['a majority: committed', 'committed', 'saved']]
   return [
     head,
     hasMajority(server, servers, world) ? ['not committed yet', 'not yet'] : ['no majority: stuck', 'stuck'],
@@ -136,12 +136,13 @@ function Words({
   color: string | null
 }) {
   const size = font > 14 ? font + 4 : font
-  const fitting = ([long, short]: Note[0], fontSize: number) => (textWidth(long, fontSize) * 0.92 < step ? long : short)
+  const fitting = (texts: Note[0], fontSize: number) =>
+    texts.find((text) => textWidth(text, fontSize) * 0.92 < step) ?? texts.at(-1)
   const isLow = foot < 2 * font
   return (
     <g className={color === null ? 'raft-dropped' : 'raft-note'} style={{ color: color ?? 'var(--bad)' }}>
       <text className="name mid" y={y + size * 1.2} style={{ fontSize: size }}>
-        {isLow ? fitting([`${note[0][1]} ${note[1][1]}`, note[1][1]], size) : fitting(note[0], size)}
+        {isLow ? fitting([`${note[0][1]} ${note[1][1]}`, ...note[1]], size) : fitting(note[0], size)}
       </text>
       {!isLow && (
         <text className="mid" y={y + size * 1.2 + font * 1.3} style={{ fontSize: font }}>
