@@ -87,13 +87,13 @@ test('two labs are presented, leave their story at an early action, and repeat t
   await view.getByRole('button', { name: 'Now cut off n1' }).click()
   await view.getByRole('button', { name: 'Let Ada ask again' }).click({ timeout: 30_000 })
   await expect(caption).toContainText('no answer, or an old one', { timeout: 30_000 })
+  await page.keyboard.press('Escape')
+  await expect(view.getByRole('button', { name: 'Inspect' })).toBeVisible()
   await caption.getByRole('button', { name: 'Why?' }).click()
   await expect(view.getByRole('complementary', { name: 'Why?' })).toContainText('no third choice')
   await view.getByRole('button', { name: 'Heal', exact: true }).click()
   await expect(caption).toContainText('both stores now answer price = 9', { timeout: 20_000 })
   await expect(play).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(view.getByRole('button', { name: 'Inspect' })).toBeVisible()
 })
 
 test('a lesson about two labs asks, and the runs answer; a challenge is judged at its end', async ({ lab, page }) => {

@@ -99,12 +99,7 @@ const Client = memoByValue(function Client(props: ClientProps) {
   const baseline = floor + shelf / 2 + font * 0.33
   return (
     <g role={label && 'group'} aria-label={label}>
-      <Person
-        {...{ x, y }}
-        size={size * 1.05}
-        {...LOOKS[end]}
-        mood={words?.mood ?? 'calm'}
-      />
+      <Person {...{ x, y }} size={size * 1.05} {...LOOKS[end]} mood={words?.mood ?? 'calm'} />
       {words !== undefined && (
         <Bubble
           to={{ x: x + way * size * 0.28, y: y - size * 0.66 }}

@@ -109,11 +109,18 @@ const Title = memo(function Title({ name, rule, sizes }: { name: string; rule: s
   const [title, note] = CHOICES[`${name}: ${rule}`] ?? [name, rule]
   const size = side === 0 ? 18 : font * 1.35
   return (
-    <g transform={`translate(${isCentred ? width / 2 : side === 0 ? 8 : 20} ${size + 8})`} textAnchor={isCentred ? 'middle' : 'start'}>
+    <g
+      transform={`translate(${isCentred ? width / 2 : side === 0 ? 8 : 20} ${size + 8})`}
+      textAnchor={isCentred ? 'middle' : 'start'}
+    >
       <text className="name" style={{ fontSize: size }}>
         {title}
       </text>
-      <text className="note" {...(strip > 0 ? { x: width - 16, textAnchor: 'end' } : { y: font * 1.35 })} style={{ fontSize: Math.min(font, 17) }}>
+      <text
+        className="note"
+        {...(strip > 0 ? { x: width - 16, textAnchor: 'end' } : { y: font * 1.35 })}
+        style={{ fontSize: Math.min(font, 17) }}
+      >
         {side === 0 ? rule : note}
       </text>
     </g>
@@ -166,18 +173,18 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (
-      <Server id={id} label={label} status={status}>
-        <Machine
-          {...{ size, text, status }}
-          color={hueColor(all.length === 1 ? hueOf(values) : null)}
-          fontSize={Math.max(14, room(text))}
-          face={isApart ? 'worried' : 'calm'}
-          crowned={leads}
-          filled={all.length === 1}
-        />
-        <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.33} style={{ fontSize: Math.min(18, font) }}>
-          {leads && size > 76 ? `${id}, leader` : id}
-        </text>
-      </Server>
+    <Server id={id} label={label} status={status}>
+      <Machine
+        {...{ size, text, status }}
+        color={hueColor(all.length === 1 ? hueOf(values) : null)}
+        fontSize={Math.max(14, room(text))}
+        face={isApart ? 'worried' : 'calm'}
+        crowned={leads}
+        filled={all.length === 1}
+      />
+      <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.33} style={{ fontSize: Math.min(18, font) }}>
+        {leads && size > 76 ? `${id}, leader` : id}
+      </text>
+    </Server>
   )
 })

@@ -48,7 +48,13 @@ export function seat(
   const side = isNarrow ? 0 : Math.min(420, width * 0.28)
   const step = (width - 2 * side) / servers.length
   const shelf = Math.round(font * 2.1)
-  const size = Math.round(Math.min(step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68), (height - shelf - strip) * (strip > 0 ? 0.46 : 0.52), 170))
+  const size = Math.round(
+    Math.min(
+      step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68),
+      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.52),
+      170,
+    ),
+  )
   const floor = height - shelf - strip - 2
   const row = rowOf(servers, apart).map((id, i) => ({ id, x: side + (i + 0.5) * step, y: floor - size / 2 }))
   const sizes = { width, size, floor, shelf, side, strip, font, gap: side + apart.length * step }

@@ -102,8 +102,7 @@ function fitted(text: string, { width, height, font }: Grid): { lines: string[];
   if (textWidth(tight, least) <= room) return { lines: [tight], size: least }
   if (height < 36 && text.endsWith('(learner)')) return { lines: ['learner'], size: least }
   const space = text.lastIndexOf(' ')
-  const lines =
-    height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [tight]
+  const lines = height >= 36 && space > 0 ? [text.slice(0, space), text.slice(space + 1)] : [tight]
   const shorten = (line: string): string =>
     textWidth(line, least) <= room || line.length < 3 ? line : shorten(`${line.slice(0, -2)}…`)
   return { lines: lines.map((line) => shorten(line.replaceAll(/[()]/g, ''))), size: least }

@@ -87,7 +87,9 @@ function measure(
   const corners = side === 0 && !bare && height > 440 ? 54 : 0
   const sky = Math.round(clamp((height - (bare ? 0 : 170)) * 0.21, 30, Math.min(150, width * 0.16)))
   const top = corners + (narrow || corners > 0 || height < 420 ? 18 : 40) + sky + Math.round(size * (1 + AERIAL - 0.09))
-  const floor = isLow ? Math.round((height + top - shelf) / 2) : top + (bare && narrow ? Math.max(0, height - top - shelf - 110) / 2 : 0)
+  const floor = isLow
+    ? Math.round((height + top - shelf) / 2)
+    : top + (bare && narrow ? Math.max(0, height - top - shelf - 110) / 2 : 0)
   const person = side === 0 ? 54 : Math.min(size * 1.15, floor - font * 5)
   const first = width / 2 - ((count - 1) * step) / 2
   const below = isLow ? 0 : height - floor - shelf
