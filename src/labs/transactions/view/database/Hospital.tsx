@@ -1,4 +1,5 @@
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import type { Mood } from '../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import type { DatabaseView } from '../../view-model/view-types.ts'
 import { Label, paint } from '../Label.tsx'
@@ -7,30 +8,42 @@ import type { RoomPlan } from './room-plan.ts'
 
 /* The setting of the doctors' story, and the floor of all others. */
 
-export const Coat = () => (
-  <>
-    <path d="M-32,-8v-42a32,34 0 0 1 21,-32l11,30 11,-30a32,34 0 0 1 21,32v42q0,7 -7,7h-50q-7,0 -7,-7z" />
-    <path d="M0,-52v51M-21,-44v42m42,-42v42" strokeWidth={1.8} />
-    <g fill="none" stroke={paint('dim')} strokeWidth={2.2}>
-      <path d="M-12,-81q-8,10 -4,21M12,-81q7,12 1,30" />
-      <path d="M-21,-51q-2,-9 5,-9t4,9" />
-      <circle cx={12} cy={-46} r={4.5} fill={paint('grey-soft')} />
-    </g>
-  </>
-)
+const SLEEVES: Record<Mood, string> = { calm: 'Q27,-64 27.5,-52', happy: 'Q34,-68 34.6,-76', worried: 'Q34,-62 26,-74' }
+const CLOTH = '#fff'
+const SEAM = '#aab4c4'
+
+export function Coat({ mood }: { mood: Mood }) {
+  const sleeves = `M-15,-77Q-27,-64 -27.5,-52M15,-77${SLEEVES[mood]}`
+  return (
+    <>
+      <path d={sleeves} fill="none" stroke={SEAM} strokeWidth={12.6} />
+      <path d={sleeves} fill="none" stroke={CLOTH} strokeWidth={10.8} />
+      {[1, -1].map((way) => (
+        <g key={way} transform={`scale(${way} 1)`} fill={CLOTH} stroke={SEAM} strokeWidth={0.9}>
+          <path d="M19,-68l3,42h-13l-2,-34l1,-24.5q7,0 11,3" />
+          <path d="M8,-84l6,11l-7,12M12,-42h7" fill="none" />
+        </g>
+      ))}
+      <g fill="none" stroke="#394054" strokeWidth={1.8}>
+        <path d="M-9,-84q-6,8 -4,16M9,-84q6,10 4,22M-17,-60q-1,-8 4,-8t3,8" />
+        <circle cx={13} cy={-58.5} r={3.2} fill={SEAM} />
+      </g>
+    </>
+  )
+}
 
 export const Bag = () => (
-  <g stroke={paint('dim')} strokeWidth={2.2}>
-    <path d="M20,-27v-7h14v7" fill="none" />
-    <rect x={8} y={-27} width={38} height={26} rx={5} fill={paint('gold-soft')} />
-    <path d="M8,-16h38" />
+  <g stroke="none">
+    <path d="M-34,-35v-5q6,-5 12,0v5" fill="none" stroke="#7a5230" strokeWidth={2.4} />
+    <rect x={-44} y={-36} width={32} height={23} rx={4} fill="#a9743f" />
+    <path d="M-44,-27h32v2h-32zM-30,-29h4v6h-4z" fill="#7a5230" />
   </g>
 )
 
 /** Roofs and trees, as distances from the outer edge in a room 720 units wide. */
 const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h84V0z'
 const WINDOWS = 'M26,-74h0m36,0h0M134,-128h0m32,0h0m-32,36h0m32,0h0M238,-88h0m30,0h0'
-const STARS = 'M70,-372h0M212,-398h0M330,-340h0M438,-384h0M456,-292h0'
+const STARS = 'M70,-372h0M212,-398h0M330,-340h0M380,-404h0M456,-292h0'
 
 /** The ground, and for the doctors a town at dusk. */
 export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) {
@@ -55,7 +68,7 @@ export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) 
             <path d={TOWN} fill={paint('violet')} opacity={0.09} />
             <path d={WINDOWS} stroke={paint('panel')} strokeWidth={15} strokeLinecap="square" opacity={0.8} />
             <path className="tx-line-art" d={STARS} stroke="#fff" strokeWidth={5} />
-            {way === -1 && <path d="M392,-372a26,26 0 1 0 26,38a29,29 0 0 1 -26,-38z" fill="#f3d571" />}
+            {way === -1 && <path d="M440,-386a26,26 0 1 0 26,38a29,29 0 0 1 -26,-38z" fill="#f3d571" />}
           </g>
         ))}
       <rect y={ground} width={width} height={height - ground} fill="url(#tx-ground)" />
@@ -88,14 +101,15 @@ export function Hospital({ database, plan }: PartProps) {
   const bed = house.x + 26 * unit
   return (
     <g className="tx-row">
-      <g className="tx-art">
-        <rect {...wall} fill={paint('teal-soft')} />
+      <g fill={paint('teal')}>
+        <rect {...wall} style={{ fill: 'color-mix(in srgb, var(--teal) 24%, var(--panel))' }} />
+        <rect x={wall.x} y={ground - 14 * unit} width={wall.width} height={14 * unit} opacity={0.18} />
         <rect x={wall.x - 12} y={wall.y - 7} width={wall.width + 24} height={14} rx={7} />
         <rect x={middle - sign / 2} y={house.y} width={sign} height={roof * 0.8} rx={12} />
         <path
           d="M-9,0h18M0,-9v18"
           transform={`translate(${middle - sign * 0.32} ${house.y + roof * 0.4}) scale(${unit})`}
-          stroke={paint('teal')}
+          stroke={paint('on-strong')}
           strokeWidth={8}
           strokeLinecap="square"
         />
@@ -103,7 +117,13 @@ export function Hospital({ database, plan }: PartProps) {
           <Patient isWorried={isBad} />
         </g>
       </g>
-      <Label x={middle + sign * 0.1} y={house.y + roof * 0.4 + size(8, 6)} size={size(23, 18)} weight={700} tone="teal">
+      <Label
+        x={middle + sign * 0.1}
+        y={house.y + roof * 0.4 + size(8, 6)}
+        size={size(23, 18)}
+        weight={700}
+        tone="on-strong"
+      >
         Hospital
       </Label>
       <Bubble
@@ -120,21 +140,23 @@ export function Hospital({ database, plan }: PartProps) {
 
 function Patient({ isWorried }: { isWorried: boolean }) {
   return (
-    <>
-      <rect x={4} y={-60} width={44} height={24} rx={11} />
-      <circle cx={36} cy={-70} r={22} />
-      <path d="M15,-76a22,22 0 0 1 39,-7q-18,-2 -39,7z" fill={paint('line-strong')} />
-      {isWorried ? (
-        <>
-          <path d="M31,-68h0m14,0h0" strokeWidth={5} />
-          <ellipse cx={38} cy={-57} rx={3.5} ry={4} fill={paint('dim')} stroke="none" />
-        </>
-      ) : (
-        <path d="M27,-68q4,4 8,0m6,0q4,4 8,0M34,-58q4,3 8,0" strokeWidth={2.2} fill="none" />
-      )}
-      <path d="M44,-36q2,-20 24,-20q26,0 40,6q10,-8 20,-4t8,18z" fill={paint('gold-soft')} />
-      <rect y={-38} width={140} height={16} rx={5} />
-      <path d="M0,-2v-76M140,-2v-52" strokeWidth={5} />
-    </>
+    <g strokeLinecap="round">
+      <rect x={4} y={-60} width={46} height={24} rx={11} fill={CLOTH} />
+      <circle cx={36} cy={-70} r={22} fill="#f3cdae" />
+      <path d="M14,-68c-4,-26 30,-32 41,-14q-22,-6 -31,4q-3,9 -10,10z" fill="#eceef2" />
+      <g fill="none" stroke="#33262a" strokeWidth={2}>
+        {isWorried ? (
+          <>
+            <path d="M33,-69v1m14,0v-1" strokeWidth={4.2} />
+            <ellipse cx={40} cy={-57} rx={2.5} ry={3} fill="#33262a" />
+          </>
+        ) : (
+          <path d="M29,-68q4,4 8,0m6,0q4,4 8,0M36,-58q4,3 8,0" />
+        )}
+      </g>
+      <path d="M40,-36q4,-20 28,-20q26,0 40,6q10,-8 20,-4t8,18z" fill="#e9c462" />
+      <rect y={-38} width={140} height={15} rx={5} fill={CLOTH} />
+      <path d="M0,-8v-70M140,-8v-46M0,-21h140" stroke="#6f7a91" strokeWidth={5} />
+    </g>
   )
 }

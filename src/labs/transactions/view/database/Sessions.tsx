@@ -55,7 +55,7 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
               mood={mood}
               facing={(inward === 1) === hasLeft ? 'left' : 'right'}
             >
-              {name !== id && (hasLeft ? BAG : COAT)}
+              {name !== id && (hasLeft ? <Bag /> : <Coat mood={mood} />)}
             </Person>
           </g>
           <StatusBadge status={status} x={0} y={0} />
@@ -76,8 +76,6 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
   )
 }
 
-const [COAT, BAG] = [<Coat key="coat" />, <Bag key="bag" />]
-
 /** The rows that a transaction has read or written, or all rows of its snapshot. */
 function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: Box }) {
   const { size, small, narrow } = plan
@@ -95,7 +93,7 @@ function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: 
   const pitch = Math.min(size(48, 26), (box.height - head - 2) / count)
   const { width } = box
   const name = nameIn(database, session)
-  const title = hasSnapshot && state === 'running' ? `${name}’s snapshot` : `What ${name} saw`
+  const title = `${name}’s ${hasSnapshot ? 'snapshot' : state === 'running' ? 'view' : 'last view'}`
   const first = pad + (width - 2 * pad) * 0.36
   const font = size(17, small)
   return (

@@ -139,12 +139,12 @@ function Line({ entry, plan, width }: { entry: Entry; plan: RoomPlan; width: num
       ))}
       {answer !== '' && (
         <Label
-          x={width - plan.size(16, 6)}
+          x={indent + (answerRow < rows.length ? ((rows.at(-1)?.length ?? 0) + 1) * font * 0.6 : 0)}
           y={baseline + answerRow * lead}
           size={font}
           weight={680}
           tone={ink}
-          anchor="end"
+          anchor="start"
         >
           {answer}
         </Label>

@@ -56,7 +56,7 @@ export function Table(props: PartProps) {
       {hasFooter && !plan.narrow && (
         <path
           d={`M${box.x + width * 0.2},${box.y + height}V${plan.ground}m${width * 0.6},0V${box.y + height}`}
-          stroke={paint('dim')}
+          stroke={paint('line-strong')}
           strokeWidth={plan.size(7, 5)}
         />
       )}
@@ -66,8 +66,8 @@ export function Table(props: PartProps) {
           <rect
             {...{ width, height, rx }}
             fill={status === 'down' ? paint('bad-soft') : 'none'}
-            stroke={paint(status === 'down' ? 'bad' : 'dim')}
-            strokeWidth={2.5}
+            stroke={paint(status === 'down' ? 'bad' : 'line-strong')}
+            strokeWidth={status === 'down' ? 2.5 : 1}
           />
           <Heading {...props} grid={grid} />
           {hasFooter && <Footer {...props} grid={grid} />}

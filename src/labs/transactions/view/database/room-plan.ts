@@ -118,7 +118,7 @@ function seatIn(side: Box, id: ProcessId, mates: readonly ProcessId[], narrow: b
   const y = side.y + side.height
   const width = narrow ? side.width - 50 : size(224, 150)
   const gap = size(22, narrow ? 0 : 8)
-  const x = from(narrow ? 22 : side.width - gap - width - tall * 0.25 - size(16, 8))
+  const x = from(narrow ? 22 : side.width - gap - width - tall * 0.29 - size(14, 8))
   const left = inward === 1 ? side.x + side.width - gap - width : side.x + gap
   const rise = narrow ? 0 : size(8, 0)
   const copy = { x: left, y: y - tall + rise, width, height: narrow ? tall - 2 : Math.max(84, tall * 0.7) }

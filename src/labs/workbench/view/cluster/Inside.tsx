@@ -129,7 +129,7 @@ export function Client({
     <g role="img" aria-label={`${name}: ${exchange?.request ?? ''} ${told}`}>
       <Person
         x={isSmall ? box.x + 17 : x}
-        y={isSmall ? y + 8 : y + 28}
+        y={isSmall ? y + 8 : y + 24}
         size={isSmall ? 42 : 78}
         hue={CLIENT_HUE}
         hair={5}
