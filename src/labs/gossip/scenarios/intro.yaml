@@ -23,6 +23,10 @@ script:
     pause: true
     title: g1 tells just three servers, picked at random.
     say: Telling all the others would be a lot of work for one server. So its listeners help.
+    why: >-
+      If g1 told everyone itself, its work would grow with the cluster, and a crash halfway would leave the rest in
+      the dark. Three messages are cheap, however many servers there are. That number is called the fan-out. On the
+      stage, each listener is seated next to its teller, so that the arrows are easy to follow.
     next: Let them pass it on
 
   - at: 137ms
@@ -33,6 +37,10 @@ script:
     pause: true
     title: Each of the three has told three more. This is called gossip.
     say: "Try this: crash g1, where it all began. Does the news still reach everyone?"
+    why: >-
+      Every 200 ms, each server that knows tells three more, so the number who know multiplies: 1, 4, 13. Later, more
+      and more messages reach servers that already know. Only the first one to reach a server is drawn. Because it
+      spreads like an infection, gossip is also called an epidemic protocol.
     button: Crash g1
 
 answers:
@@ -41,6 +49,10 @@ answers:
     delay: 1ms
     title: Yes. All 29 others have heard it, in under half a second.
     say: Everyone who knows keeps telling, so gossip depends on no single server.
+    why: >-
+      After its first messages, g1 was no more important than any other server that knew. Each of them kept picking
+      listeners at random, so every server had many chances to hear. The time grows only with the logarithm of the
+      size: ten times as many servers need just a few more rounds.
 
 expect:
   - { text: The rumour reaches everyone, expect: rumour deploy has reached everyone, within: 2s }

@@ -49,7 +49,7 @@ steps:
   - when: 6 partitions have no reader
     title: Everybody stops
     words: |
-      Every ribbon is gone. This is an *eager* rebalance, and in a large group it takes seconds. Kafka 4’s *incremental* protocol pauses only the partitions that move.
+      Every partition is paused. This is an *eager* rebalance, and in a large group it takes seconds. Kafka 4’s *incremental* protocol pauses only the partitions that move.
     notes: |
       The scenario *Only the moved partitions pause* shows the same with the new protocol. The default of clients is still the classic one.
     speed: 0.1

@@ -35,7 +35,7 @@ steps:
     delay: 100ms
     title: The last stable offset
     words: |
-      Both records are stored, but dashed. The consumer waits at the **last stable offset**, where the oldest open transaction begins. Next, Producer 2 writes “hello” without a transaction.
+      Both records are stored, but locked. The consumer waits at the **last stable offset**, where the oldest open transaction begins. Next, Producer 2 writes “hello” without a transaction.
     notes: |
       Most people expect that only the records of the transaction are held back.
     speed: 0.1
@@ -52,7 +52,7 @@ steps:
     words: |
       Producer 1 asks the **transaction coordinator** to commit. The coordinator logs its decision first, so that it survives a crash. Then each partition gets a **marker**, a record that says “committed”.
     notes: |
-      Watch the coordinator’s row: Prepare Commit, then the markers in p0 and p1, then Complete Commit. Unlike in two-phase commit, nobody votes.
+      Watch the coordinator: it saves its decision (Prepare Commit), and then sends the markers to p0 and p1. Unlike in two-phase commit, nobody votes.
     highlight: [b3]
     speed: 0.1
     offer: Commit

@@ -33,6 +33,10 @@ script:
   - at: 850ms
     title: One consumer reads all three queues, and the orders pile up.
     say: Kafka calls each queue a partition, and a worker a consumer. A tick marks a packed order.
+    why: >-
+      About 33 orders arrive each second, and one consumer can pack only 20. Kafka keeps the rest waiting, so nothing
+      is lost, but the delay keeps growing. This backlog is called lag. The orders are split into partitions so that
+      several consumers can work side by side.
     pause: true
     next: Add a second consumer
   - at: 851ms
@@ -43,6 +47,10 @@ script:
     delay: 50ms
     title: Partition 2 pauses while it changes hands. This is a rebalance.
     say: Consumer 1 lets go first and marks its place, so that no order is packed twice.
+    why: >-
+      Consumers that share the work form a consumer group, and each partition has one reader in it. So the old reader
+      must stop before the new one starts. It saves how far it got: the flag, called the committed offset. The other
+      partitions are read on. With Kafka’s older, eager protocol, all of them would pause.
     pause: true
     next: Finish the hand-over
   - when: 1 partitions have no reader
@@ -53,6 +61,10 @@ script:
     delay: 750ms
     title: Consumer 2 has caught up. Consumer 1 still struggles with two queues.
     say: "Try this: add a third consumer. Is that enough?"
+    why: >-
+      Each partition gets about 11 orders a second, and a consumer packs 20. Consumer 2 has one partition, so it has
+      time to spare. Consumer 1 has two, which bring 22 orders a second. Consumer 2 cannot help out, because a
+      partition is never shared.
     pause: true
     button: + Consumer
 answers:
@@ -61,12 +73,20 @@ answers:
     delay: 900ms
     title: Yes. With one partition each, all three keep up.
     say: "Try this: add a fourth consumer. Does it get even faster?"
+    why: >-
+      The coordinator moved one partition from Consumer 1 to Consumer 3, in another rebalance. Now each consumer gets
+      about 11 orders a second and can pack 20, so the backlog melts away. The producers of the orders did not have to
+      change anything.
     button: + Consumer
   - after: [{ subscribe: c3 }, { subscribe: c4 }]
     when: the group is in generation 4
     delay: 250ms
     title: No. Consumer 4 stays idle, because a partition has only one reader.
     say: That keeps each partition in order. To put more consumers to work, you need more partitions.
+    why: >-
+      If two consumers took turns on one partition, a cancellation could be handled before its order. So Kafka gives
+      each partition to one member of the group, and the number of partitions limits how many can work. Consumer 4 is
+      still useful as a spare: it takes over if another one crashes.
 expect:
   - eventually c1 reads 2 partitions and c2 reads p2
   - always no violation

@@ -18,6 +18,10 @@ script:
   - when: debit succeeded
     title: Half of the transfer is stored. Kafka hides it from the consumer.
     say: Read alone, it would make 10 coins vanish. So the producer wraps both halves in a transaction.
+    why: >-
+      Ann’s and Bob’s records go to different logs (partitions) on different servers (brokers), so they cannot be
+      written in one step. A transaction ties them together. While it is open, this consumer (read_committed) must
+      stop before its first record. That place is called the last stable offset.
     pause: true
     next: Write Bob’s half
   - when: debit succeeded
@@ -28,6 +32,10 @@ script:
   - when: credit succeeded
     title: Both halves are stored, and still hidden. The producer must decide.
     say: "Try this: commit, which makes the transaction final. What does the consumer get?"
+    why: >-
+      The brokers cannot know whether more records will follow, or whether the producer will change its mind. So both
+      logs stay locked until the producer tells the coordinator to commit or to abort. If the producer crashes
+      instead, the coordinator aborts the transaction after a timeout.
     pause: true
     button: Commit
 answers:
@@ -36,11 +44,18 @@ answers:
     delay: 100ms
     title: The consumer gets both halves. A commit marker unlocked each log.
     say: The coordinator saves its decision first, so both markers are written even if it crashes.
+    why: >-
+      The coordinator first saves “commit” in its own replicated log. From then on, the outcome cannot change. Then it
+      appends a marker to each partition, which releases the records before it. One marker may arrive a moment before
+      the other, but a consumer never gets a half whose partner is cancelled.
   - after: { abort: w1 }
     when: not p0 has an open transaction and not p1 has an open transaction
     delay: 150ms
     title: The consumer gets neither. Abort markers tell it to skip both records.
     say: The records stay in the logs, but they never count.
+    why: >-
+      A log only grows, so nothing is deleted. The coordinator saves “abort”, and appends an abort marker to each
+      partition. That unlocks the logs, and the consumer skips the records of this transaction. Ann keeps her coins.
 expect:
   - eventually debit succeeded and credit succeeded and p0 has an open transaction and c1 has read 0 records
   - always no violation

@@ -3,7 +3,7 @@ format: 1
 lab: ring
 title: A key finds its servers
 about: A key is hashed onto the ring, and belongs to the next server clockwise. A new server takes over only one arc.
-question: How do you spread data over servers, so that adding one moves little?
+question: How can we add a server without reshuffling all the data?
 topic: placement
 seed: 1
 servers: 4
@@ -21,6 +21,10 @@ script:
   - at: 60ms
     title: The hash of “thyme” is 5, and the next server clockwise is n2.
     say: A hash turns any key (the name of some data) into a number. Servers are placed by their hashes too.
+    why: >-
+      A hash function always turns the same name into the same number, and scatters different names evenly. Bend the
+      range of numbers into a circle, and both keys and servers get a place on it. Any client can then work out where
+      a key lives, without asking a directory. The dial shows the range as 0 to 99.
     pause: true
     next: Keep copies too
   - at: 61ms
@@ -30,6 +34,10 @@ script:
   - at: 130ms
     title: The next two servers, n3 and n4, keep copies of “thyme”.
     say: If n2 crashes, the key is still there. These copies are called replicas.
+    why: >-
+      The same walk that finds the owner also finds the servers for the copies, so they need no directory either. If
+      n2 leaves the ring, the next server clockwise becomes the owner. That is n3, which already has a copy. The
+      number of copies is called the replication factor, and is three here.
     pause: true
     next: Store more keys
   - at: 131ms
@@ -50,6 +58,10 @@ script:
   - at: 200ms
     title: Each server owns the arc before it, with all the keys on that arc.
     say: "Try this: add a fifth server. How many of the 12 keys change owner?"
+    why: >-
+      Every key between two servers walks clockwise to the same one, so a server owns the whole arc before it. Each
+      key also has two copies further on, which are not drawn here. The arcs differ in length because the servers’
+      places are random. Real systems give each server many places (virtual nodes) to even that out.
     pause: true
     button: Add a server
 
@@ -59,6 +71,10 @@ answers:
     delay: 5ms
     title: "Only two: n5 takes mango and thyme from n2. The other ten stay."
     say: A new server takes over just one arc. This is called consistent hashing.
+    why: >-
+      n5 lands between n1 and n2. Only the keys between n1 and n5 now meet another server first. If keys were dealt
+      out by the remainder of their hash (hash mod 4, then hash mod 5), about four in five would move. On the ring,
+      about one in five does. n5 also takes over some copies from its neighbours.
 
 expect:
   - { text: The write succeeds, expect: thyme was written }

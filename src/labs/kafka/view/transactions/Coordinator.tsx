@@ -32,7 +32,7 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
   const role = partition.leader === null ? 'offline' : `on ${box.width < 90 ? id : nameOf(id)}`
   const card = {
     ...box,
-    head: plan.head + (plan.narrow ? 0 : 20),
+    head: plan.head,
     status,
     hue: null,
     role,
@@ -43,9 +43,9 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
   const note = plan.narrow
     ? { x: box.x + 4, y: box.y + plan.head, width: box.width - 8, height: 96 }
     : {
-        x: box.x + card.head + 8,
+        x: box.x + card.head,
         y: box.y + box.height * 0.16,
-        width: box.width - card.head - 28,
+        width: box.width - card.head - 20,
         height: box.height * 0.68,
       }
   const { lines, size } = fitText(wordsOf(entry), note.width - 16, 22, plan.narrow ? 4 : 2)
