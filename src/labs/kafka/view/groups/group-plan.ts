@@ -84,9 +84,9 @@ export function figureIn(box: Box, narrow: boolean): Point & { size: number } {
 /** From a partition's gate to its consumer. `seat` of `seats` keeps the cables of one consumer apart. */
 export function cable({ narrow }: GroupPlan, { gate, box }: Belt, member: Box, seat: number, seats: number): Route {
   const { x, y, size } = figureIn(member, narrow)
-  const shift = (seat - (seats - 1) / 2) * Math.min(20, (size * 0.36) / seats)
+  const shift = (seat - (seats - 1) / 2) * Math.min(12, (size * 0.22) / seats)
   const bend = { x: box.x + box.width + (narrow ? 0 : 8), y: gate.y }
-  const curve = curved(bend, { x: x - size * 0.23, y: y - size * 0.26 + shift })
+  const curve = curved(bend, { x: x - size * 0.1, y: y - size * 0.42 + shift })
   return (share) =>
     share < 0.25 ? { x: gate.x + (bend.x - gate.x) * share * 4, y: gate.y } : curve((share - 0.25) / 0.75)
 }
