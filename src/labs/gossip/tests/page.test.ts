@@ -11,7 +11,7 @@ import type { GossipConfig } from '../protocol/config.ts'
 import { lab } from '../lab.ts'
 import { observe } from '../view-model/observe.ts'
 import { predicates } from '../scripting/predicates.ts'
-import { gossipActions } from '../view/actions.ts'
+import { act, gossipActions } from '../view/actions.ts'
 import { reseat, tellingsOf } from '../view/stage/seating.ts'
 import { truthText } from '../view/describe.ts'
 import type { Gossip } from '../types.ts'
@@ -91,7 +91,7 @@ it('a suspicion is as old as it is, however often its timer was set again', asyn
 it('draws one branch to each hearer, and swaps seats only among servers that look alike', () => {
   const { timeline, view } = open(30)
   const ids = view().servers.map(({ id }) => id)
-  timeline.act({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'deploy' } })
+  timeline.act(act('g1', { type: 'tell', rumour: 'deploy' }))
   timeline.seek(seconds(3))
   const tellings = tellingsOf(view().servers)
   expect(tellings.map(([, to]) => to).toSorted()).toEqual(ids.slice(1).toSorted())

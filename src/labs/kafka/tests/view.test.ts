@@ -199,7 +199,10 @@ it('the opening scene waits at a moment at which a crash of the leader loses “
   const scene = readFileSync(new URL('../scenarios/intro.yaml', import.meta.url), 'utf8')
   const { stories } = await playScenario(
     scene
-      .replace(/pause: true\s+button: .*/, 'do: { crash: b1 }\n  - { at: 1850ms, do: { restart: b1 }, pause: true }')
+      .replace(
+        /\n {4}why: [^]*?button: .*/,
+        '\n    do: { crash: b1 }\n  - { at: 1850ms, do: { restart: b1 }, pause: true }',
+      )
       .replace(/until: .*/, 'until: 4s'),
   )
   expect(stories.map(({ text }) => text)).toContain('b1 truncates p0 at offset 3 and drops “fox”')
