@@ -54,7 +54,27 @@ test('the opening scene’s instruction, followed literally, passes the tests', 
   await page.getByRole('textbox', { name: 'Program' }).locator('.cm-line').nth(3).click()
   await page.keyboard.type('reply(m, { echo: m.echo })')
   await page.getByRole('button', { name: 'Run tests' }).click()
-  await expect(lab.caption).toContainText('All 2 tests pass', { timeout: 30_000 })
+  await expect(lab.caption).toContainText('Solved! Your program passes all 30 test runs', { timeout: 30_000 })
+})
+
+test('the first failure is one request to one server, and one click mends it', async ({ lab, page }) => {
+  await lab.open('?scenario=workbench/intro')
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  await expect(page.getByRole('img', { name: 'Client: No answer! Where is my 7?' })).toBeVisible({ timeout: 20_000 })
+  await expect(page.locator('[data-server]')).toHaveCount(1)
+  await page.getByRole('button', { name: 'Fill in the reply' }).click()
+  await expect(page.getByRole('textbox', { name: 'Program' })).toContainText('reply(m, { echo: m.echo })')
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  await page.getByRole('button', { name: 'Go to the next exercise' }).click({ timeout: 30_000 })
+  await expect(page.getByText('2 of 11')).toBeVisible()
+})
+
+test('an echo that is right only for 7 gets the run of a failed test', async ({ lab, page }) => {
+  await lab.open('?scenario=workbench/intro')
+  await rewrite(page.getByRole('textbox', { name: 'Program' }), 'server({ on: { echo: (_, m) => reply(m, { echo: 7 }) } })')
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  await expect(lab.caption).toContainText(/^Client \d sends .* but gets 7/, { timeout: 30_000 })
+  await expect(page.getByText('Where your program fails')).toBeVisible()
 })
 
 test('hints come one at a time, and the reference opens beside the code', async ({ lab, page }) => {

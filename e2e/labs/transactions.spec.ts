@@ -26,7 +26,9 @@ test('a user loses an update by keyboard, and sees which level would have preven
   expect((await database(lab)).graph.anomaly).toMatchObject({ name: 'lost update', final: true })
   await expect(page.locator('.tx-edge[data-closes]')).toContainText('T1 wrote x before T2')
   await expect(page.getByTitle('read committed allows this lost update')).toHaveText('not promised')
-  await expect(page.getByRole('button', { name: /^repeatable read prevents it/ })).toBeVisible()
+  await page.getByRole('button', { name: /^Isolation level/ }).click()
+  await expect(page.getByRole('menuitemradio', { name: /^Repeatable read/ })).toContainText('prevents this lost update')
+  await page.keyboard.press('Escape')
   await lab.inspect('Levels')
   await expect(page.getByRole('row', { name: /^read committed \(now\) ✕ lost update/ })).toBeVisible()
   await page
@@ -91,6 +93,19 @@ test('an opened SQL file runs again in the same order at another level', async (
   await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toBe('count = 1')
 })
 
+test('two doctors both go home, and the replay at serializable refuses one and stops', async ({ lab, page }) => {
+  await lab.open('?scenario=transactions/intro')
+  await lab.playScene()
+  await expect(page.getByText('Nobody is on call!')).toBeVisible()
+  await expect(page.getByRole('img', { name: 'Alice’s snapshot: Alice false, Bob true' })).toBeVisible()
+  await expect(page.getByRole('img', { name: 'Bob’s snapshot: Alice true, Bob false' })).toBeVisible()
+  await page.getByRole('button', { name: 'Replay as serializable' }).click()
+  await expect(lab.caption).toContainText('The database refuses Bob’s commit')
+  await expect(page.getByRole('button', { name: 'Next: Two-phase commit' })).toBeVisible()
+  expect((await lab.state()).playing).toBe(false)
+  expect((await axeOf(page).analyze()).violations).toEqual([])
+})
+
 /** Plays until the opening scene waits, so that it plays on after the user's action. */
 async function playToKeyMoment(lab: LabPage, caption: string): Promise<void> {
   await lab.page.evaluate(() => window.netsplit.play())
@@ -101,7 +116,7 @@ test('the coffee shop blocks when its coordinator crashes after the votes', asyn
   await lab.open('?scenario=transactions/intro-two-phase')
   await playToKeyMoment(lab, 'All four vote yes')
   await page.getByRole('button', { name: 'Crash after votes' }).click()
-  await expect(lab.caption).toContainText('none may commit or abort alone', { timeout: 20_000 })
+  await expect(lab.caption).toContainText('all four are blocked', { timeout: 20_000 })
   await expect(page.getByRole('img', { name: /^Ada’s order.*Blocked$/ })).toContainText('Blocked for')
   await page.getByRole('button', { name: 'Restart the desk' }).click()
   await expect(lab.caption).toContainText('presumed abort', { timeout: 20_000 })
@@ -117,6 +132,9 @@ test('a saga refunds once, although its orchestrator crashes on the way', async 
   ).toBeVisible()
   await page.getByRole('button', { name: 'Crash the desk' }).click()
   await expect(lab.caption).toContainText('the till refunds Ada. But the desk crashed')
+  await expect(page.getByText('This reply is lost.')).toBeVisible()
   await page.getByRole('button', { name: 'Restart the desk' }).click()
   await expect(page.getByRole('button', { name: /^Ada \(c1\), a customer, orders nothing, 40 coins/ })).toBeVisible()
+  await page.getByRole('button', { name: 'Repair machines' }).click()
+  await expect((await lab.inspect('Events')).getByText('You repaired both machines')).toHaveCount(1)
 })

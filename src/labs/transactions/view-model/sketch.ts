@@ -6,7 +6,7 @@ import type { DatabaseView, TransactionsView } from './view-types.ts'
 export const sketch: Sketch<TransactionsView> = ({ database, shop }) =>
   database === null ? shop && counter(shop) : sessionsAndRows(database)
 
-const sessionHue = (id: string): number | null => [1, 3, 7, 6][Number(id[1]) - 1] ?? null
+const sessionHue = (id: string): number | null => [1, 2, 4, 7][Number(id[1]) - 1] ?? null
 
 function sessionsAndRows({ sessions, lines, rows, ring }: DatabaseView): Shape[] {
   const done = lines.slice(-7)

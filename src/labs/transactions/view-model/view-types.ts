@@ -36,7 +36,7 @@ export interface DatabaseView {
   ring: RingView
 }
 
-/** The transactions that the stage draws around the table: those of a cycle, and the latest of each other session. */
+/** The transactions that the stage draws: those of a cycle, and the latest of each other session. */
 export interface RingView {
   nodes: readonly NodeView[]
   edges: readonly EdgeView[]

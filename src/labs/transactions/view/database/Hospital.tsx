@@ -41,7 +41,7 @@ export const Bag = () => (
 )
 
 /** Roofs and trees, as distances from the outer edge in a room 720 units wide. */
-const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h84V0z'
+const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h120V0z'
 const WINDOWS = 'M26,-74h0m36,0h0M134,-128h0m32,0h0m-32,36h0m32,0h0M238,-88h0m30,0h0'
 const STARS = 'M70,-372h0M212,-398h0M330,-340h0M380,-404h0M456,-292h0'
 

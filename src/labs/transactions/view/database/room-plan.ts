@@ -78,7 +78,7 @@ function abreast({ width, height }: Room, size: Size) {
   const top = height - log.height - size(14, 4)
   const ground = top - size(48, 30)
   const wide = size(420, 290)
-  const roof = Math.max(size(8, 2), ground - size(430, 0) - 40)
+  const roof = Math.max(size(14, 2), ground - size(430, 0) - 40)
   const side = { y: 4, width: (width - wide) / 2 - edge, height: ground - 4 }
   return {
     ground,

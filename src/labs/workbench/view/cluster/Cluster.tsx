@@ -31,7 +31,8 @@ export function Cluster(props: ClusterProps) {
   const { view, world, selected, replay } = props
   const { server, exchange } = focusOf(view, selected, replay !== null)
   const focus = server?.id ?? ''
-  const plan = useCallback((room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus), [focus])
+  const isEcho = view.exercise === 'echo'
+  const plan = useCallback((room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus, isEcho), [focus, isEcho])
   return (
     <Scene
       {...props}
@@ -87,7 +88,7 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
         isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
         isSolved={isSolved && status === 'up' && exchange?.verdict === 'ok'}
       />
-      {(status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
+      {!plan.isRow && (status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
         <Inside server={server} plan={plan} />
       )}
     </>

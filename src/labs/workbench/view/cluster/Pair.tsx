@@ -54,14 +54,8 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         </text>
       </Server>
       {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} />}
-      <Bubble
-        to={{ x: client, y: ground - 246 * unit }}
-        shift={30}
-        {...{ ...words, bad, maxWidth, within }}
-        size={font}
-        hue={CLIENT_HUE}
-      />
-      {says && <Bubble to={{ x: server, y: ground - 228 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
+      {pair.speaks && <Bubble to={{ x: client, y: ground - 246 * unit }} shift={30} {...{ ...words, bad, maxWidth, within }} size={font} hue={CLIENT_HUE} />}
+      {says && pair.speaks && <Bubble to={{ x: server, y: ground - 228 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
     </>
   )
 })
@@ -98,7 +92,7 @@ function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan
         {reply !== null && <path d={`M${from + 10},${lanes[1] - 8}l-10,8 10,8`} />}
       </g>
       {['request', 'reply'].map((name, i) => (
-        <text key={name} className="note mid" x={(from + to) / 2} y={(lanes[i] ?? 0) - font * 1.5} style={note}>
+        <text key={name} className="note mid" x={(from + to) / 2} y={(lanes[i] ?? 0) - font * 1.45} style={note}>
           {name}
         </text>
       ))}

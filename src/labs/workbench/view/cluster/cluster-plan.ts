@@ -39,14 +39,16 @@ export interface PairPlan {
   to: number
   lanes: readonly [request: number, reply: number]
   within: Box
+  /** There is room for bubbles. */
+  speaks: boolean
 }
 
-/** `focus` is turned to the bottom of the ring. All clients share one figure. */
-export function clusterPlan(room: Room, processes: readonly Standing[], focus: ProcessId): ClusterPlan {
+/** `focus` is turned to the bottom of the ring. All clients share one figure. An echo needs no memory or disk. */
+export function clusterPlan(room: Room, processes: readonly Standing[], focus: ProcessId, isEcho: boolean): ClusterPlan {
   const { width, height } = room
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const isRow = height < 260
-  if (ids.length === 1 && height >= 300) return pairPlan(room, processes)
+  if (ids.length === 1 && (height >= 300 || isEcho)) return pairPlan(room, processes)
   const isSmall = height < 520 || width < 460
   const tall = isSmall ? 68 : 186
   const span = Math.min(width - 12, 560)
@@ -81,13 +83,14 @@ function around(a: Spot, b: Spot, servers: readonly Point[], r: number): Route {
 }
 
 function pairPlan({ width, height }: Room, processes: readonly Standing[]): ClusterPlan {
-  const unit = clamp(Math.min(width / 660, (height - 110) / 490), 0.45, 1.15)
+  const isRow = height < 300
+  const unit = clamp(Math.min(width / 660, isRow ? (height - 38) / 236 : (height - 110) / 490), 0.38, 1.15)
   const font = Math.max(14, Math.round(19 * unit))
   const reach = Math.min(width / 2 - 138 * unit, 260 * unit)
   const [client, server] = [width / 2 - reach - 30 * unit, width / 2 + reach]
-  const ground = Math.min(height - 86 - font * 2, height * 0.5 + 165 * unit)
-  const [from, to] = [client + 68 * unit, server - 108 * unit]
-  const lanes = [ground - Math.max(96, 150 * unit), ground - Math.max(26, 52 * unit)] as const
+  const ground = isRow ? height - 32 : Math.min(height - 86 - font * 2, height * 0.5 + 165 * unit)
+  const [from, to] = [client + 80 * unit, server - 108 * unit]
+  const lanes = [ground - Math.max(76, 150 * unit), ground - Math.max(20, 52 * unit)] as const
   const machine = { x: server, y: ground - 95 * unit, width: 190 * unit, height: 190 * unit }
   const figure = { x: client, y: ground - 118 * unit, r: 54 * unit }
   const spots = new Map<ProcessId, Spot>(processes.map(({ id, beside }) => [id, beside === null ? machine : figure]))
@@ -96,13 +99,13 @@ function pairPlan({ width, height }: Room, processes: readonly Standing[]): Clus
   return {
     spots,
     route: (sender) => (spots.get(sender) === figure ? lane(lanes[0], [from, to]) : lane(lanes[1], [to, from])),
-    isRow: false,
+    isRow,
     isSmall: true,
     r: 0,
     servers: [machine],
     client: within,
     inside: { x: Math.min(server - 160, width - 330), y: ground + font * 2 + 16, width: 320, height: 58 },
-    pair: { client, server, ground, unit, font, from, to, lanes, within },
+    pair: { client, server, ground, unit, font, from, to, lanes, within, speaks: !isRow },
   }
 }
 
