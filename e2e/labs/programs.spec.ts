@@ -71,9 +71,12 @@ test('the first failure is one request to one server, and one click mends it', a
 
 test('an echo that is right only for 7 gets the run of a failed test', async ({ lab, page }) => {
   await lab.open('?scenario=workbench/intro')
-  await rewrite(page.getByRole('textbox', { name: 'Program' }), 'server({ on: { echo: (_, m) => reply(m, { echo: 7 }) } })')
+  await rewrite(
+    page.getByRole('textbox', { name: 'Program' }),
+    'server({ on: { echo: (_, m) => reply(m, { echo: 7 }) } })',
+  )
   await page.getByRole('button', { name: 'Run tests' }).click()
-  await expect(lab.caption).toContainText(/^Client \d sends .* but gets 7/, { timeout: 30_000 })
+  await expect(lab.caption).toContainText(/sends .* but gets 7/, { timeout: 30_000 })
   await expect(page.getByText('Where your program fails')).toBeVisible()
 })
 

@@ -32,7 +32,10 @@ export function Cluster(props: ClusterProps) {
   const { server, exchange } = focusOf(view, selected, replay !== null)
   const focus = server?.id ?? ''
   const isEcho = view.exercise === 'echo'
-  const plan = useCallback((room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus, isEcho), [focus, isEcho])
+  const plan = useCallback(
+    (room: Room, all: readonly Standing[]) => clusterPlan(room, all, focus, isEcho),
+    [focus, isEcho],
+  )
   return (
     <Scene
       {...props}

@@ -54,8 +54,18 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         </text>
       </Server>
       {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} />}
-      {pair.speaks && <Bubble to={{ x: client, y: ground - 246 * unit }} shift={30} {...{ ...words, bad, maxWidth, within }} size={font} hue={CLIENT_HUE} />}
-      {says && pair.speaks && <Bubble to={{ x: server, y: ground - 228 * unit }} text={says} size={font} {...{ maxWidth, within }} />}
+      {pair.speaks && (
+        <Bubble
+          to={{ x: client, y: ground - 246 * unit }}
+          shift={30}
+          {...{ ...words, bad, maxWidth, within }}
+          size={font}
+          hue={CLIENT_HUE}
+        />
+      )}
+      {says && pair.speaks && (
+        <Bubble to={{ x: server, y: ground - 228 * unit }} text={says} size={font} {...{ maxWidth, within }} />
+      )}
     </>
   )
 })

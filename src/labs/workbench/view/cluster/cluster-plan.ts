@@ -44,7 +44,12 @@ export interface PairPlan {
 }
 
 /** `focus` is turned to the bottom of the ring. All clients share one figure. An echo needs no memory or disk. */
-export function clusterPlan(room: Room, processes: readonly Standing[], focus: ProcessId, isEcho: boolean): ClusterPlan {
+export function clusterPlan(
+  room: Room,
+  processes: readonly Standing[],
+  focus: ProcessId,
+  isEcho: boolean,
+): ClusterPlan {
   const { width, height } = room
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const isRow = height < 260
