@@ -105,10 +105,10 @@ function tellAsked(id: ProcessId, note: Extract<Note, { type: 'asks' }>, world: 
 
 function takenText({ taken, gaps }: Extract<Note, { type: 'leads' }>): string {
   const parts = [
-    ...(taken > 0 ? [`proposes ${plural(taken, 'reported vote')} again`] : []),
+    ...(taken > 0 ? [`finishes ${plural(taken, 'slot')} that had votes`] : []),
     ...(gaps > 0 ? [`fills ${plural(gaps, 'empty slot')} with no-ops`] : []),
   ]
-  return parts.length === 0 ? '' : `, ${parts.join(' and ')}`
+  return parts.length === 0 ? '' : `. It first ${parts.join(' and ')}`
 }
 
 function tellOutcome(id: ProcessId, outcome: Outcome, world: World<Paxos>): Sentence {

@@ -9,27 +9,29 @@ fixedSeed: true
 servers: 3
 speed: 0.028
 setup:
-  config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 1s }
+  config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 175ms }
   network: { latency: 15ms }
   disk: { sync: 1ms }
 script:
   - at: 0ms
-    title: Three servers run a smart home. n2 offers to lead them.
+    title: n2 offers to lead, and asks for promises.
     do: { fire: n2 election }
-  - at: 35ms
-    title: The servers promise all slots of the list to n2. That makes it the leader.
-    say: Each slot will hold one command for a smart home. One promise covers them all, so n2 asks only once.
-    why: >-
-      Each slot is decided by its own run of Paxos: first promises, then votes. A promise says “I will ignore older rounds”. It does not depend on the command, so n2 can collect it once, for all slots. This is called Multi-Paxos.
-    pause: true
-    next: Send two commands
-  - at: 36ms
-    title: For each command, the leader only asks for votes.
+  - at: 20ms
     do: { write: lamp = on, via: n2, client: c1, as: first }
-  - { at: 85ms, do: { write: door = open, via: n2, client: c2, as: second } }
-  - at: 149ms
-    title: Each command took the next slot, and a majority voted for it.
-    say: No new promises were needed, just one request and one reply. All three copies are the same.
+  - { at: 35ms, title: "The others promise, so n2 leads. It asks for votes on a command." }
+  - at: 85ms
+    title: Three servers run a smart home. Each keeps the list of commands, the log.
+    say: All three logs need the same order. So the servers promised to let one leader, n2, fill the slots.
+    why: >-
+      Order matters: “on, then off” leaves the lamp dark, and “off, then on” leaves it lit. So each slot is decided by its own run of Paxos: first promises, then votes. A promise says “I will ignore older rounds”. It does not depend on the command, so n2 collects it once, for all slots.
+    pause: true
+    next: Send a second command
+  - at: 86ms
+    title: The client asks the leader to open the door.
+    do: { write: door = open, via: n2, client: c2, as: second }
+  - at: 125ms
+    title: Each slot is decided by a majority vote, like the flag’s colour.
+    say: But one promise covers every slot. So the leader skips that step, and goes straight to the votes.
     why: >-
       The leader already has its promises, so a command needs only the votes: one round trip. Two of three votes choose it, and the leader tells the others. Every server runs the chosen commands in slot order, so all of them agree on the state of the lamp and the door.
     pause: true
@@ -39,19 +41,28 @@ script:
     do: { write: lamp = off, via: n2, client: c3, as: third }
   - { at: 175ms, do: { drop: Accept n2 > n3 } }
   - at: 189ms
-    title: n1 has voted for lamp = off, but the request to n3 was lost.
-    say: "Try this: crash the leader before it counts the vote. Does the command survive?"
+    title: n1 and n2 voted for lamp = off, but n3 never got the request.
+    say: "Try this: crash the leader before it counts the votes. Does the command survive?"
     why: >-
       Orange marks a vote, and green a command that is known to be chosen. n1 and n2 have their votes for slot 3 on disk, but the reply of n1 is still travelling. So no server knows the result yet, and n3 has never heard of the command.
     pause: true
     button: Crash the leader
 answers:
   - after: { crash: n2 }
-    when: 3 slots are executed everywhere
-    title: "Yes: n3 became the leader, heard of n1’s vote, and finished slot 3."
-    say: A new leader collects promises first, and each promise reports that server’s votes.
+    when: n3 is leader
+    delay: 8ms
+    title: "Yes: n3 takes over, and n1’s promise tells it what belongs in slot 3."
+    say: "n3 must propose that command again. Try this: restart n2. Do all three logs end up the same?"
+    button: Restart n2
     why: >-
       n3 heard nothing from the leader, so it started round 2. The promise of n1 reported its vote in slot 3. That command might already be chosen, so n3 had to propose it again in the same slot. A new leader never overwrites a chosen command.
+  - after: [{ crash: n2 }, { restart: n2 }]
+    when: 3 slots are executed everywhere and third succeeded
+    delay: 30ms
+    title: "Yes: n3 finished slot 3, n2 caught up, and the lamp is off."
+    say: Leaders come and go, but a chosen command never changes. This is called Multi-Paxos.
+    why: >-
+      n2 kept its votes on disk, but the crash erased what it knew to be chosen. It asked the new leader, and ran the commands again in order. The client got no answer from n2, so it asked again. The command is in the log only once.
 expect:
   - 3 slots are executed everywhere and all stores agree
   - always no violation

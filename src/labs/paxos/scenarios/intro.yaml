@@ -13,8 +13,8 @@ script:
     title: Three servers must pick the flag’s colour. n1 wants blue.
     do: { begin: n1, value: blue }
   - at: 33ms
-    title: n1 wants blue. It starts round 1, and first collects promises.
-    say: "A round is one attempt. A promise says: “I will ignore older rounds, and here is my last vote.”"
+    title: Any server may propose a colour, but only one may win. n1 proposes blue.
+    say: Rivals could get in each other’s way. So n1 numbers its attempt, round 1, and collects promises first.
     why: >-
       Any server may start a round, so two attempts can overlap. Numbering them settles which one counts: a server that has promised round 2 no longer votes in round 1. Textbooks call a round a ballot, the server that starts it the proposer, and those that answer the acceptors.
     pause: true
@@ -34,30 +34,29 @@ script:
     title: n3 wants orange. It starts round 2, and collects promises.
     do: { begin: n3, value: orange }
   - at: 153ms
-    title: n2’s promise mentions its vote for blue, so n3 drops orange.
-    say: "This is the rule of Paxos: if you hear of earlier votes, propose the latest one’s colour."
+    title: n3 collects promises, hears of n2’s vote for blue, and drops orange.
+    say: Any two majorities share a server. So a new round always hears of a chosen colour, and must adopt it.
     why: >-
       n3 needs promises from a majority, and any two majorities share a server. Here that server is n2. n3 cannot ask the crashed n1, so it cannot rule out that blue has already won. The only safe choice is to propose blue itself.
     pause: true
     next: Finish round 2
-  - at: 155ms
-    title: n1 restarts, and everybody votes for blue.
-    do: { restart: n1 }
-  - at: 210ms
-    title: Round 2 chose blue again, and this time all three servers know it.
+  - at: 164ms
+    title: n2 and n3 vote for blue.
+  - at: 208ms
+    title: Round 2 chose blue again, without n1. This time n2 and n3 know it.
     say: "Try this: have a client propose purple in a new round. Can the colour still change?"
     why: >-
       n3 counted a majority of votes in its own round and told the others. A server that finds out the result is called a learner. Two rounds have now chosen a colour, and it is the same one. That is the guarantee of Paxos.
     pause: true
     button: Propose purple
 answers:
-  - after: { propose: purple, via: n1, client: c1 }
-    when: c1#1 succeeded
+  - after: { propose: purple, via: n2, client: c2 }
+    when: c2#1 succeeded
     delay: 2ms
-    title: "No: the promises reported votes for blue, so n1 had to drop purple."
+    title: "No: the promises reported votes for blue, so n2 had to drop purple."
     say: Every majority includes a server that voted blue. So every later round chooses blue again.
     why: >-
-      The new round began with promises, like every round. They reported votes for blue, so n1 had to propose blue. A proposer may use its own value only if none of its promises reports a vote. After a majority has voted, that can never happen again.
+      The new round began with promises, like every round. They reported votes for blue, so n2 had to propose blue. A proposer may use its own value only if none of its promises reports a vote. After a majority has voted, that can never happen again.
 expect:
   - blue is chosen
   - always not orange is chosen

@@ -3,7 +3,7 @@ import type { Window } from '../../../lab/definition/definition.ts'
 import { operationText } from '../narration/labels.ts'
 import { type Ballot, ballotText, NO_BALLOT, ownerOf, roundOf } from '../protocol/ballot.ts'
 import type { Row } from '../protocol/keys/messages.ts'
-import { highestOf } from '../protocol/keys/state.ts'
+import { highestOf, type Round } from '../protocol/keys/state.ts'
 import { acceptQuorum, prepareQuorum } from '../protocol/quorum.ts'
 import { atSlot, type Attempt } from '../protocol/state.ts'
 import { hueOf, NO_OP, valueText } from '../protocol/value.ts'
@@ -75,7 +75,7 @@ function viewServer(world: World<Paxos>, id: ProcessId): ServerView {
     learned: viewValue(value?.chosen.at(0)?.id ?? null),
     wants: viewValue(value?.clients[0]?.value ?? value?.wants ?? null),
     round: roundOf(promised),
-    rounds: viewRounds(world, id),
+    ...viewRounds(world, id),
     executed: log?.store.executed ?? 0,
     data: [...(log?.store.data ?? [])].slice(0, MAX_KEYS).map(([key, held]) => ({ key, value: held })),
   }
@@ -83,25 +83,36 @@ function viewServer(world: World<Paxos>, id: ProcessId): ServerView {
 
 const viewBallot = (ballot: Ballot): string | null => (ballot === NO_BALLOT ? null : ballotText(ballot))
 
-function viewRounds(world: World<Paxos>, id: ProcessId): ServerView['rounds'] {
+function viewRounds(world: World<Paxos>, id: ProcessId): Pick<ServerView, 'rounds' | 'answered'> {
   const state = world.state(id)
-  if (state?.kind !== 'replica') return []
+  if (state?.kind !== 'replica') return { rounds: [], answered: [] }
   const timers = world.timers(id)
-  return [...state.rounds.values()].map(
-    ({ id: round, client, what, ballot, phase, isForeign, answers, needed, proposes }) => ({
-      client,
-      text: operationText(what),
-      key: what.key,
-      hue: 'value' in what ? hueOf(what.value) : null,
-      ballot: ballotText(ballot),
-      phase,
-      count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
-      needed,
-      isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
-      isForeign,
-      changesNothing: phase === 'propose' && proposes === null,
-    }),
-  )
+  const viewRound = ({
+    id: round,
+    client,
+    what,
+    ballot,
+    phase,
+    isForeign,
+    answers,
+    needed,
+    proposes,
+    earlier,
+  }: Round) => ({
+    client,
+    text: operationText(what),
+    key: what.key,
+    hue: 'value' in what ? hueOf(what.value) : null,
+    ballot: ballotText(ballot),
+    phase,
+    count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
+    needed,
+    isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
+    isForeign,
+    changesNothing: phase === 'propose' && proposes === null,
+    earlier: earlier.map((past) => ({ ballot: ballotText(past.ballot), phase: past.phase, finished: past.finished })),
+  })
+  return { rounds: [...state.rounds.values()].map(viewRound), answered: state.answered.map(viewRound) }
 }
 
 function viewAttempt(world: World<Paxos>, { ballot, phase, promises, open }: Attempt) {

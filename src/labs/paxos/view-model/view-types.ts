@@ -56,6 +56,8 @@ export interface ServerView {
   round: number
   /** Keys: the operations that it coordinates. */
   rounds: readonly RoundView[]
+  /** Keys: the last operation that it answered for each client. */
+  answered: readonly RoundView[]
   executed: number
   data: readonly { key: string; value: string }[]
 }
@@ -77,6 +79,8 @@ export interface RoundView {
   isForeign: boolean
   /** It asks for votes on an empty update, after a read or a false condition. */
   changesNothing: boolean
+  /** Its latest earlier ballots: where each ended, and the value of another's write that it finished. */
+  earlier: readonly { ballot: string; phase: Phase; finished: string | null }[]
 }
 
 export interface ClientView {

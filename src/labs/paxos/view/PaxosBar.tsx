@@ -221,7 +221,7 @@ function CrashOrRestart({ view, dispatch }: Props) {
         Restart {down}
       </Tool>
     )
-  const busy = view.servers.find(({ rounds }) => rounds.length > 0) ?? view.servers[0]
+  const busy = view.servers.find(({ rounds }) => rounds.some(({ isWaiting }) => !isWaiting)) ?? view.servers[0]
   const id = view.leader ?? view.ballots[0]?.owner ?? busy?.id ?? ''
   return (
     <Tool uses="crash" onClick={() => dispatch({ type: 'crash', process: id })}>

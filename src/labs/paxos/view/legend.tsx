@@ -8,7 +8,7 @@ const BLUE = { text: 'blue', hue: 1 }
 
 const token = (kind: Token['kind']) => (
   <g className="paxos">
-    <TokenMark token={{ kind, reportedTo: null, tooltip: kind }} value={BLUE} width={60} height={32} fontSize={14} />
+    <TokenMark token={{ kind, tooltip: kind }} value={BLUE} width={60} height={32} fontSize={14} />
   </g>
 )
 

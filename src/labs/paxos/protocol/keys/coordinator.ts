@@ -20,7 +20,7 @@ export function onKeyRequest(
   const id = `${client}#${serial}`
   if (!('key' in what) || self.rounds.has(id)) return
   const fresh = { ballot: 0, phase: 'prepare', steps: 0, answers: [], needed: 0, proposes: null } as const
-  const round: Round = { id, client, serial, what, ...fresh, isForeign: false, row: null }
+  const round: Round = { id, client, serial, what, ...fresh, isForeign: false, row: null, earlier: [] }
   env.setTimer(`cas ${id}`, env.config.casTimeout, { types: ANSWERS, asked: REQUESTS })
   if (what.type === 'write' && env.config.mistakes.plainWrite) return writePlainly(self, round, what.value, env)
   prepare(self, round, env)
@@ -43,7 +43,10 @@ export function prepare(self: ReplicaState, round: Round, env: Env<Keys>): void 
   const ballot = ballotOf(roundOf(highest) + 1, placeAmong(env))
   self.seen = ballot
   env.note({ type: 'began', ballot, value: null })
-  ask(self, { ...round, ballot, isForeign: false, proposes: null, row: null }, 'prepare', env, (step) => ({
+  const finished = round.isForeign && round.phase === 'commit' ? round.proposes : null
+  const past = { ballot: round.ballot, phase: round.phase, finished }
+  const earlier = round.steps === 0 ? [] : [...round.earlier.slice(-2), past]
+  ask(self, { ...round, ballot, earlier, isForeign: false, proposes: null, row: null }, 'prepare', env, (step) => ({
     type: 'KeyPrepare',
     step,
     key,
@@ -192,6 +195,7 @@ function answerRow(self: ReplicaState, round: Round, env: Env<Keys>): void {
 
 function finish(self: ReplicaState, round: Round, outcome: Outcome, env: Env<Keys>): void {
   self.rounds.delete(round.id)
+  self.answered = [...self.answered.filter(({ client }) => client !== round.client), round]
   env.cancelTimer(`cas ${round.id}`)
   env.cancelTimer(`pause ${round.id}`)
   if (outcome.type !== 'unknown' && outcome.type !== 'failed')

@@ -16,6 +16,7 @@ export const replica: Process<Keys, ReplicaState> = {
       registers: disk?.registers ?? new Map(),
       seen: NO_BALLOT,
       rounds: new Map(),
+      answered: [],
       unsynced: [],
     }
   },

@@ -38,6 +38,8 @@ export interface Round {
   readonly isForeign: boolean
   /** The newest row that it has seen. */
   readonly row: Row | null
+  /** Its latest earlier ballots: where each ended, and the value of another's write that it finished. Only the page reads them. */
+  readonly earlier: readonly { readonly ballot: Ballot; readonly phase: Phase; readonly finished: string | null }[]
 }
 
 export interface ReplicaState {
@@ -47,6 +49,8 @@ export interface ReplicaState {
   seen: Ballot
   /** Operations in progress, by id. */
   rounds: Map<string, Round>
+  /** The last answered operation of each client. Only the page reads them. */
+  answered: readonly Round[]
   /** Writes in progress, each with the answer for its own coordinator. */
   unsynced: readonly { readonly write: WriteId; readonly answer: KeyMessage }[]
 }

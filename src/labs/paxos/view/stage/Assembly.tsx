@@ -1,10 +1,9 @@
-import type { ReactNode } from 'react'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { PaxosView } from '../../view-model/view-types.ts'
 import { describeServer } from '../describe.ts'
-import { columnX, fit, type Frame } from './frame.ts'
+import { fit, type Frame } from './frame.ts'
 import { Legislator, type Pose } from './Legislator.tsx'
 import { clientX } from './messages.ts'
 import { type Speech, Speeches } from './Speeches.tsx'
@@ -34,24 +33,13 @@ export function Assembly({ view, world, frame, poses, speeches }: AssemblyProps)
           id={id}
           status={status}
           size={frame.size}
+          isAtTop={view.mode === 'keys'}
           label={describeServer(view, world, id)}
           isLeader={id === view.leader}
         />
       ))}
       {speeches && <Speeches frame={frame} all={speeches} />}
     </>
-  )
-}
-
-/** The block under a server's feet. Its children are drawn around its centre. */
-export function Plinth(props: { frame: Frame; column: number; width: number; children: ReactNode }) {
-  const { frame, column, width, children } = props
-  const height = frame.wireY - frame.footY - 4
-  return (
-    <g transform={`translate(${columnX(frame, column)} ${frame.footY + height / 2})`}>
-      <rect className="card paxos-plinth" x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
-      {children}
-    </g>
   )
 }
 
@@ -66,6 +54,7 @@ export function Petitioner({ view, frame }: Pick<SceneProps, 'view' | 'frame'>) 
       {isThere && (
         <Appear x={clientX(frame)} y={footY}>
           <g role="img" aria-label={`Clients: ${wish || 'no open request'}`}>
+            <ellipse className="paxos-shade" rx={size * 0.25} ry={size * 0.035} />
             <Person size={size * 0.76} hue={null} hair={1} facing="right" mood={wish === '' ? 'happy' : 'calm'} />
             <text className="title mid" y={font.normal + 8} style={{ fontSize: font.normal }}>
               A client

@@ -5,7 +5,7 @@ import type { Frame } from './frame.ts'
 
 /** The backdrop: a terrace above the sea on Paxos, the island of Lamport's paper. */
 export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
-  const { width, footY, size, groundY, side, isNarrow } = frame
+  const { width, height, footY, size, side, isNarrow } = frame
   const id = useId()
   const shore = footY - size * 0.14
   const horizon = footY - size * 0.44
@@ -17,7 +17,7 @@ export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
         <stop className="paxos-sky" offset={1} />
       </linearGradient>
       <linearGradient id={`${id}floor`} x2={0} y2={1}>
-        <stop className="paxos-floor" />
+        <stop className="paxos-floor" offset={0.55} />
         <stop className="paxos-floor" offset={1} stopOpacity={0} />
       </linearGradient>
       <rect width={width} height={horizon} fill={`url(#${id}sky)`} />
@@ -39,7 +39,7 @@ export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
           d={`M${30 + i * 110 + ((i * 37) % 40)} ${horizon + (shore - horizon) * (0.28 + ((i * 2) % 3) * 0.22)}q7 -5 14 0t14 0`}
         />
       ))}
-      <rect y={shore} width={width} height={(groundY - shore) * 1.9} fill={`url(#${id}floor)`} />
+      <rect y={shore} width={width} height={height - shore} fill={`url(#${id}floor)`} />
       <path className="paxos-shore" d={`M0 ${shore}H${width}`} />
     </g>
   )
@@ -48,14 +48,14 @@ export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
 function Headland({ x, y, scale }: { x: number; y: number; scale: number }) {
   return (
     <g transform={`translate(${x} ${y}) scale(${scale})`}>
-      <path className="paxos-far" d="M0 0V-30C50 -46 130 -46 180 -30S260 -8 320 0z" />
-      <g className="paxos-temple" transform="translate(72 -39) scale(0.9)">
+      <path className="paxos-far" d="M0 0V-38H120C170 -38 190 -22 230 -12S290 -2 320 0z" />
+      <g className="paxos-temple" transform="translate(74 -37) scale(0.85)">
         <path d="M-46 0v-6h92v6zM-42 -44v-6l42 -18 42 18v6z" />
         {range(5).map((i) => (
           <rect key={i} x={-37 + i * 16.5} y={-44} width={8} height={38} />
         ))}
       </g>
-      <path className="paxos-cypress" d="M14 -32c-10 -12 -5 -34 2 -50c7 16 12 38 2 50z" />
+      <path className="paxos-cypress" d="M16 -35c-10 -12 -5 -34 2 -50c7 16 12 38 2 50z" />
     </g>
   )
 }

@@ -23,6 +23,8 @@ interface FigureProps extends Pose {
   id: ProcessId
   status: Status
   size: number
+  /** There is no room above its head. */
+  isAtTop?: boolean
 }
 
 /** The drawing's own height. */
@@ -39,7 +41,8 @@ export const Legislator = memoByValue(function Legislator(props: FigureProps & {
 })
 
 /** A server in a toga, centred on the origin. */
-export function Figure({ id, status, size, flag = null, dropped = null, isCrowned, isGlad, gaze = 0 }: FigureProps) {
+export function Figure(props: FigureProps) {
+  const { id, status, size, isAtTop, flag = null, dropped = null, isCrowned, isGlad, gaze = 0 } = props
   const scale = size / UNIT
   const isDown = status === 'down'
   const held = isDown ? null : flag
@@ -75,12 +78,8 @@ export function Figure({ id, status, size, flag = null, dropped = null, isCrowne
       >
         {id}
       </text>
-      <StatusBadge status={status} x={size * 0.27} y={-size * 0.46} r={Math.max(8, size * 0.085)} />
-      {isDown && size >= 80 && (
-        <text className="paxos-crashed title mid" y={-size * 0.56} style={{ fontSize: size > 120 ? 20 : 15 }}>
-          crashed
-        </text>
-      )}
+      <StatusBadge status={status} x={size * 0.27} y={-size * 0.42} r={Math.max(8, size * 0.085)} />
+      {isDown && <Crashed size={size} isAtTop={isAtTop === true} />}
       <Presence>
         {held !== null && (
           <Appear key={held.text} x={0} y={0}>
@@ -88,12 +87,22 @@ export function Figure({ id, status, size, flag = null, dropped = null, isCrowne
           </Appear>
         )}
         {dropped !== null && !isDown && size >= 100 && (
-          <Appear key="dropped" x={-72 * scale} y={86 * scale}>
+          <Appear key="dropped" x={-66 * scale} y={88 * scale}>
             <DroppedFlag value={dropped} scale={scale} />
           </Appear>
         )}
       </Presence>
     </g>
+  )
+}
+
+function Crashed({ size, isAtTop }: { size: number; isAtTop: boolean }) {
+  if (size < (isAtTop ? 100 : 80)) return null
+  const at = isAtTop ? { x: size * 0.4 + 36, y: 6 - size * 0.42 } : { y: -size * 0.6 }
+  return (
+    <text className="paxos-crashed title mid" {...at} style={{ fontSize: size > 120 ? 18 : 15 }}>
+      crashed
+    </text>
   )
 }
 
@@ -130,22 +139,23 @@ function HeldFlag({ value: { text, hue }, scale }: { value: ValueView; scale: nu
   )
 }
 
+/** A flag that has been put aside, and leans away from its owner. */
 function DroppedFlag({ value: { text, hue }, scale }: { value: ValueView; scale: number }) {
   const fontSize = Math.max(14, Math.round(19 * scale))
   return (
-    <g className="paxos-dropped" transform="rotate(5)">
+    <g className="paxos-dropped" transform="rotate(-17)">
       <g transform={`scale(${scale})`}>
         <path
-          transform="translate(-104 -42)"
-          d={clothPath(92, 40)}
+          transform="translate(-86 -86)"
+          d={clothPath(84, 44)}
           fill={hueSoft(hue)}
           stroke={hueColor(hue)}
           strokeWidth={2.5}
         />
-        <path className="paxos-pole" d="M-110 2H4" />
+        <path className="paxos-pole" d="M0 0V-92" />
       </g>
-      {fits(text, 90 * scale, fontSize) && (
-        <text className="title mid" x={-58 * scale} y={-22 * scale + fontSize * 0.3} style={{ fontSize }}>
+      {fits(text, 84 * scale, fontSize) && (
+        <text className="title mid" x={-44 * scale} y={-64 * scale + fontSize * 0.3} style={{ fontSize }}>
           {text}
         </text>
       )}

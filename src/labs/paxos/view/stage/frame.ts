@@ -28,7 +28,7 @@ export interface Frame extends Size {
   font: { large: number; normal: number; small: number }
 }
 
-const SERVER_SHARE = { value: 0.28, log: 0.235, keys: 0.2 }
+const SERVER_SHARE = { value: 0.28, log: 0.235, keys: 0.21 }
 
 export function frameOf({ width, height, narrow: isNarrow }: Room, columns: number, mode: Mode): Frame {
   const isTight = isNarrow || height < 490 || width < 900
@@ -38,9 +38,9 @@ export function frameOf({ width, height, narrow: isNarrow }: Room, columns: numb
     Math.min(height * SERVER_SHARE[mode], 200, step * (columns > 5 && isNarrow ? 1.1 : isNarrow ? 0.68 : 0.72)),
   )
   const speechY = (isTight ? 6 : 16) + (mode === 'keys' ? 0 : isTight ? 68 : 88)
-  const headY = Math.round(speechY + 6 + (mode === 'log' ? size * 0.16 : 0))
+  const headY = Math.round(speechY + 6 + (mode === 'log' ? size * 0.19 : 0))
   const footY = headY + size
-  const wireY = footY + (mode === 'value' ? 4 : isTight ? 32 : 44)
+  const wireY = footY + (mode !== 'keys' ? 4 : isTight ? 32 : 42)
   return {
     width,
     height,

@@ -6,7 +6,7 @@ import type { Route } from '../../../../ui/stage/scene/plan.ts'
 import { columnX, fit, type Frame } from './frame.ts'
 
 /** Where a client stands, beside the servers. */
-export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 72))
+export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 88))
 
 /** An arc across the floor. The further it goes, the deeper it swings, so that two arcs from one server stay apart. */
 export function floorRoute(frame: Frame, ids: readonly ProcessId[], from: ProcessId, to: ProcessId): Route {

@@ -3,14 +3,14 @@ import type { Box } from '../../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../../ui/stage/Mark.tsx'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../../ui/stage/scene/shapes.tsx'
-import { Assembly, Plinth, type SceneProps } from '../Assembly.tsx'
-import { fit, type Frame } from '../frame.ts'
+import { Assembly, type SceneProps } from '../Assembly.tsx'
+import { columnX, fit, type Frame } from '../frame.ts'
 import { Lanes } from './Lanes.tsx'
 import { type Plaque, plaqueOf, runnersOf, type Tag, tagOf } from './race.ts'
 
 /** A Paxos for each key: the requests for one key race towards its name tag. */
 export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
-  const { servers, keys, clients } = view
+  const { servers, keys, clients, prepareQuorum, acceptQuorum } = view
   const asked = clients.flatMap(({ request }) => (request !== null && 'key' in request.what ? request.what.key : []))
   const key = picked ?? view.latestKey ?? asked[0] ?? null
   const replicas = keys.find((one) => one.key === key)?.replicas
@@ -24,11 +24,19 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
       <Assembly
         {...{ view, world, frame }}
         poses={servers.map(({ id }) => {
-          const runner = runners.find(({ server, round }) => server === id && round !== null)
+          const runner = runners.find(
+            ({ server, round, state }) => server === id && round !== null && state === 'running',
+          )
           return { flag: runner ? { text: runner.name, hue: runner.hue ?? 0 } : null }
         })}
       />
-      <Lanes frame={frame} box={lanes} runners={runners} />
+      <Lanes
+        servers={servers.length}
+        needed={[prepareQuorum, acceptQuorum, acceptQuorum, prepareQuorum]}
+        frame={frame}
+        box={lanes}
+        runners={runners}
+      />
       {key !== null && <NameTag frame={frame} box={tag} tag={tagOf(view, key)} />}
       {keys.length > 1 && !frame.isNarrow && (
         <KeyTabs box={tag} keys={keys.map((one) => one.key)} current={key} onPick={onPick} />
@@ -37,26 +45,27 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
   )
 }
 
-/** The tag is at the end of the lanes; on a phone, above them. */
+/** The tag stands behind the finish line; on a phone, above the lanes. */
 function boxesOf({ width, margin, groundY, bottomY, isNarrow, isTight }: Frame): { lanes: Box; tag: Box } {
-  const all = { x: margin, y: groundY, width: width - 2 * margin, height: bottomY - groundY }
-  if (isNarrow) return { tag: { ...all, height: 46 }, lanes: { ...all, y: groundY + 54, height: all.height - 54 } }
-  const [tagWidth, heading] = [Math.min(260, width * 0.2), isTight ? 26 : 40]
-  const height = Math.min(tagWidth * 0.76, all.height - heading - 8)
-  const y = groundY + heading + (Math.min(340, all.height - heading) - 8 - height) / 2
+  const y = groundY + (isNarrow ? 62 : isTight ? 22 : 34)
+  const all = { x: margin, y, width: width - 2 * margin, height: bottomY - y }
+  if (isNarrow) return { tag: { ...all, y: groundY - 4, height: 38 }, lanes: { ...all, width: width - margin } }
+  const tagWidth = Math.min(224, width * 0.18)
+  const height = Math.min(tagWidth * 0.8, all.height - 20)
   return {
-    lanes: { ...all, width: all.width - tagWidth - 20 },
-    tag: { x: width - margin - tagWidth, y, width: tagWidth, height },
+    lanes: { ...all, width: all.width - tagWidth - margin },
+    tag: { x: width - margin - tagWidth, y: y + (all.height - height) / 2, width: tagWidth, height },
   }
 }
 
 const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column: number; plaque: Plaque }) {
   const { frame, column, plaque } = props
   const { texts, hue, isSolid } = plaque
-  const [width, height] = [Math.min(200, frame.step - 6), frame.wireY - frame.footY - 4]
+  const [width, height] = [Math.min(264, frame.step - 6), frame.wireY - frame.footY - 4]
   const fontSize = frame.step < 180 ? frame.font.small : frame.font.normal
   return (
-    <Plinth frame={frame} column={column} width={width}>
+    <g transform={`translate(${columnX(frame, column)} ${frame.footY + height / 2})`}>
+      <rect className="card paxos-plinth" x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
       {hue !== null && (
         <rect
           x={-width / 2}
@@ -72,7 +81,7 @@ const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column
       <text className="title mid" y={fontSize * 0.34} style={{ fontSize, fill: isSolid ? hueInk(hue) : undefined }}>
         {fit(texts, width - 4, fontSize)}
       </text>
-    </Plinth>
+    </g>
   )
 })
 
@@ -83,11 +92,18 @@ const NameTag = memoByValue(function NameTag({ frame, box, tag }: { frame: Frame
   const band = height * 0.24
   const size = isNarrow ? 20 : Math.round(height * 0.32)
   const ink = { fontSize: font.normal + 2, fill: state === 'taken' ? hueInk(hue) : undefined }
-  const fill = state === 'taken' ? hueColor(hue) : state === 'reserved' ? hueSoft(hue) : 'var(--grey-soft)'
+  const fill = state === 'taken' ? hueColor(hue) : state === 'reserved' ? hueSoft(hue) : 'var(--prize)'
   return (
     <g role="img" aria-label={`${key} is ${says}`} transform={`translate(${box.x} ${box.y})`}>
       <Card x={0} y={0} width={width} height={height} />
-      <rect width={width} height={height} rx={18} fill={fill} stroke={hueColor(hue)} strokeWidth={2.5} />
+      <rect
+        width={width}
+        height={height}
+        rx={18}
+        fill={fill}
+        stroke={hue === null ? 'var(--gold)' : hueColor(hue)}
+        strokeWidth={2.5}
+      />
       {isNarrow ? (
         <text className="title mid" x={width / 2} y={height / 2 + 6} style={ink}>
           {fit(`The ${kind} “${key}”: ${says}`, width - 12, ink.fontSize)}

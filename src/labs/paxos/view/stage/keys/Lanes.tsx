@@ -1,11 +1,10 @@
+import { range, sum } from 'd3'
 import { hueColor, hueInk } from '../../../../../ui/hue.ts'
-import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../../ui/motion/Move.tsx'
 import { Bubble, type BubbleProps, wordsWidth } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
-import { Card } from '../../../../../ui/stage/scene/shapes.tsx'
 import { fit, fits, type Frame } from '../frame.ts'
 import type { Runner } from './race.ts'
 
@@ -17,148 +16,171 @@ const STEPS = [
   ['Save it', 'commit', 'Save'],
 ] as const
 
-interface LanesProps {
+interface Track {
   frame: Frame
+  /** The lanes, up to the finish line. Their headings are above. */
   box: Box
-  runners: readonly Runner[]
+  /** The answers that each step needs, and the number of servers. */
+  needed: readonly number[]
+  servers: number
 }
 
 /** The x of the start (−1), of each hurdle (0 to 3) and of the finish (4). */
-function hurdleX({ frame, box }: Omit<LanesProps, 'runners'>, index: number): number {
-  const [from, to] = [
-    box.x + (frame.isNarrow ? 56 : frame.isTight ? 92 : 150),
-    box.x + box.width - (frame.isTight ? 22 : 48),
-  ]
-  return from + (to - from) * (index < 0 ? 0 : index > 3 ? 1 : 0.16 + index * 0.235)
+function hurdleX({ frame, box }: Track, index: number): number {
+  const from = box.x + (frame.isNarrow ? 62 : frame.isTight ? 104 : 180)
+  const to = box.x + box.width - (frame.isTight ? 34 : 56)
+  return from + (to - from) * (index < 0 ? 0 : index > 3 ? 1 : 0.16 + index * 0.232)
 }
 
-/** A lane for each request. Open requests come first if there are too many. */
-export const Lanes = memoByValue(function Lanes({ frame, box, runners }: LanesProps) {
-  const { font, isTight, isNarrow } = frame
-  const heading = isTight ? 26 : 40
-  const most = Math.max(2, Math.floor((box.height - heading) / (isTight ? 52 : 66)))
-  const kept = runners.toSorted((a, b) => Number(b.state === 'running') - Number(a.state === 'running')).slice(0, most)
-  const shown = runners.filter((runner) => kept.includes(runner))
-  const pitch = Math.min(170, (box.height - heading) / Math.max(2, shown.length))
-  const room = hurdleX({ frame, box }, 1) - hurdleX({ frame, box }, 0)
+/** As many lanes as fit: first those still running, then the latest results, then earlier rounds. */
+function shownOf(runners: readonly Runner[], height: number, [tall, low]: readonly [number, number]): Runner[] {
+  const rank = ({ isPast, state }: Runner) => (isPast ? 2 : state === 'running' ? 0 : 1)
+  let used = 0
+  const kept = runners
+    .toReversed()
+    .toSorted((a, b) => rank(a) - rank(b))
+    .filter(({ isPast }) => (used += isPast ? low : tall) <= Math.max(height, 2 * tall))
+  return runners.filter((runner) => kept.includes(runner))
+}
+
+/** A running track with a lane for each round. */
+export const Lanes = memoByValue(function Lanes({ runners, ...track }: Track & { runners: readonly Runner[] }) {
+  const { frame, box } = track
+  const { font, isTight } = frame
+  const low = isTight ? 28 : 42
+  const shown = shownOf(runners, box.height, [isTight ? 54 : 70, low])
+  const past = shown.filter(({ isPast }) => isPast).length
+  const tall = (box.height - past * low) / Math.max(2, shown.length - past)
+  const heights = shown.map(({ isPast }) => (isPast ? low : tall))
+  const room = hurdleX(track, 1) - hurdleX(track, 0)
+  const square = box.height / Math.round(box.height / 11)
   return (
     <g role="group" aria-label="Requests">
-      <Card {...box} />
+      <rect className="paxos-cinder" x={-4} y={box.y} width={frame.width + 8} height={box.height} />
       {STEPS.map(([words, term, short], i) => (
-        <g key={term} transform={`translate(${hurdleX({ frame, box }, i)} ${box.y + font.normal + (isTight ? 2 : 9)})`}>
+        <g key={term} transform={`translate(${hurdleX(track, i)} ${box.y})`}>
           <title>{`Cassandra calls this step “${term}”`}</title>
-          <text className="title mid" style={{ fontSize: font.normal }}>
+          <path className="paxos-chalk" d={`M0 0V${box.height}`} strokeDasharray="2 10" opacity={0.7} />
+          <text className="title mid" y={isTight ? -7 : -12} style={{ fontSize: font.normal }}>
             {fits('2. Check it’s free', room, font.normal) ? `${i + 1}. ${words}` : short}
           </text>
         </g>
       ))}
-      {shown.length < runners.length && !isNarrow && (
-        <text className="note" x={box.x + 12} y={box.y + font.normal + 4} style={{ fontSize: font.small }}>
-          {runners.length - shown.length} more
-        </text>
-      )}
+      <rect x={box.x + box.width - 2 * square} y={box.y} width={2 * square} height={box.height} fill="var(--panel)" />
+      <path
+        className="paxos-finish"
+        d={range(Math.round(box.height / square))
+          .map(
+            (i) =>
+              `M${box.x + box.width - (1 + (i % 2)) * square} ${box.y + i * square}h${square}v${square}h${-square}z`,
+          )
+          .join('')}
+      />
       {shown.length === 0 && (
-        <text
-          className="note mid"
-          x={box.x + box.width / 2}
-          y={box.y + box.height / 2}
-          style={{ fontSize: font.normal }}
-        >
+        <text className="mid" x={box.x + box.width / 2} y={box.y + box.height / 2} style={{ fontSize: font.normal }}>
           Each request gets a lane here.
         </text>
       )}
-      <Presence>
-        {shown.map((runner, i) => (
-          <Appear key={runner.id} x={0} y={box.y + heading + i * pitch}>
-            <Lane frame={frame} box={box} runner={runner} height={pitch - 6} />
-          </Appear>
-        ))}
-      </Presence>
+      {shown.map((runner, i) => (
+        <Move key={runner.id} x={0} y={box.y + sum(heights.slice(0, i))}>
+          <Lane {...track} runner={runner} height={heights[i] ?? low} />
+        </Move>
+      ))}
     </g>
   )
 })
 
-interface LaneProps extends Omit<LanesProps, 'runners'> {
+interface LaneProps extends Track {
   runner: Runner
   height: number
 }
 
 function Lane(props: LaneProps) {
-  const { frame, box, runner, height } = props
-  const { name, hue, passed, state, says } = runner
-  const r = height > 110 ? 16 : height > 80 ? 12 : 10
-  const ground = height - r - (height > 110 ? 7 : 3)
-  const size = Math.min(frame.isNarrow ? 64 : 116, ground - 6)
-  const at = (index: number) => hurdleX({ frame, box }, index)
-  const x = passed < 0 || passed > 3 ? at(passed) : at(passed) - r - size * 0.25 - 6
+  const { frame, box, runner, height, needed, servers } = props
+  const { name, hue, passed, state, says, isPast, round } = runner
+  const r = frame.isTight ? 10 : 14
+  const half = frame.isTight ? r : 46
+  const ground = isPast ? height / 2 : height - r - (frame.isTight ? 5 : 9)
+  const size = Math.min(frame.isNarrow ? 64 : 112, ground - (height > 100 ? 12 : 4))
+  const x = hurdleX(props, passed) - (passed < 0 || passed > 3 ? 0 : half + (isPast ? 0 : size * 0.25 + 4))
   const mood = state === 'done' ? 'happy' : state === 'running' ? 'calm' : 'worried'
+  const isDetour = isPast && state === 'done'
   return (
-    <g role="img" aria-label={`${name}: ${says}`} data-state={state}>
-      <rect className="paxos-lane" x={box.x + 6} width={box.width - 12} height={height} rx={13} fill={hueColor(hue)} />
+    <g
+      role="img"
+      aria-label={isPast ? `${name}, round ${round}: ${says || state}` : `${name}: ${says}`}
+      data-state={state}
+    >
+      <path className="paxos-chalk" d={`M0 ${height}H${box.x + box.width - 22}`} />
       <Name {...props} />
-      <path className="paxos-track" d={`M${at(-1)} ${ground}H${at(4)}`} />
-      <path className="paxos-track" d={`M${at(-1)} ${ground}H${x}`} style={{ stroke: hueColor(hue) }} />
-      {STEPS.map(([, term], i) => (
+      {!isPast && (
+        <path className="paxos-chalk" d={`M${hurdleX(props, -1)} ${ground}H${hurdleX(props, 4)}`} opacity={0.6} />
+      )}
+      <path
+        className="paxos-track"
+        d={`M${hurdleX(props, -1)} ${ground}H${x}`}
+        stroke={hueColor(hue)}
+        opacity={isPast ? 0.45 : 1}
+      />
+      {STEPS.slice(0, isDetour ? passed : isPast ? passed + 1 : 4).map(([, term], i) => (
         <Hurdle
           key={term}
-          x={at(i)}
+          {...{ r, half, hue, servers }}
+          x={hurdleX(props, i)}
           y={ground}
-          r={r}
-          hue={hue}
           state={i < passed ? 'passed' : i === passed ? state : 'ahead'}
+          count={needed[i] ?? 0}
         />
       ))}
-      <Move x={x} y={ground - 3}>
-        <Person
-          size={size}
-          hue={hue}
-          mood={mood}
-          hair={HAIR[name] ?? name.length}
-          facing={state === 'done' ? 'front' : 'right'}
-        />
-        <Bubble {...bubbleOf(props, x, ground, size)} />
-      </Move>
+      {isDetour && (
+        <text className="paxos-detour" x={x + 10} y={ground + 5} style={{ fontSize: frame.font.small }}>
+          {fit([says, 'finished an earlier claim'], box.x + box.width - x - 34, frame.font.small)}
+        </text>
+      )}
+      {!isPast && (
+        <Move x={x} y={ground - 2}>
+          <Person
+            size={size}
+            hue={hue}
+            mood={mood}
+            hair={HAIR[name] ?? name.length}
+            facing={state === 'done' ? 'front' : 'right'}
+          />
+          <Bubble {...bubbleOf(props, x, ground, size)} />
+        </Move>
+      )}
     </g>
   )
 }
 
 /** A runner speaks ahead, or backwards when there is more room there and it needs it. */
-function bubbleOf({ frame, box, runner, height }: LaneProps, x: number, ground: number, tall: number): BubbleProps {
-  const { font, isTight, isNarrow } = frame
-  const size = isTight || height < 80 ? 14 : height > 110 ? font.normal : font.small
-  const text = fit(runner.says, isNarrow ? 250 : 340, size)
+function bubbleOf(props: LaneProps, x: number, ground: number, tall: number): BubbleProps {
+  const { frame, box, runner, height } = props
+  const size = frame.isTight || height < 84 ? 14 : height > 104 ? frame.font.normal : frame.font.small
+  const text = fit(runner.says, frame.isNarrow ? 280 : 380, size)
   const gap = tall * 0.3 + size + 8
-  const [behind, ahead] = [x - hurdleX({ frame, box }, -1) - gap, box.x + box.width - x - gap]
+  const [behind, ahead] = [x - hurdleX(props, -1) - gap, box.x + box.width - x - gap - 16]
   const isBehind = behind > ahead && wordsWidth(text, size) + 2 * size > ahead
-  const to = { x: tall * (isBehind ? -0.3 : 0.3), y: -Math.min(tall * 0.74, ground - size * 1.3 - 7) }
-  const maxWidth = isBehind ? behind : ahead
-  return {
-    text,
-    size,
-    to,
-    maxWidth,
-    side: isBehind ? 'left' : 'right',
-    hue: runner.hue,
-    bad: runner.state === 'refused',
-  }
+  const to = { x: tall * (isBehind ? -0.3 : 0.3), y: -Math.min(tall * 0.74, ground - size * 1.3 - 6) }
+  return { text, size, to, maxWidth: isBehind ? behind : ahead, side: isBehind ? 'left' : 'right', hue: runner.hue }
 }
 
-function Name({ frame: { font, isTight, isNarrow }, box, runner: { name, server, round }, height }: LaneProps) {
-  const notes = isNarrow
-    ? []
-    : [`asks ${server}`, ...(round !== null && height > 84 && !isTight ? [`round ${round}`] : [])]
+function Name({ frame: { font, isTight, isNarrow }, box, runner: { name, server, round, isPast }, height }: LaneProps) {
+  const inRound = round === null ? '' : `round ${round}`
+  if (isPast)
+    return (
+      <text x={box.x} y={height / 2 + 5} style={{ fontSize: font.small }}>
+        {isNarrow ? inRound : `${name}, ${inRound}`}
+      </text>
+    )
+  const notes = [inRound, isTight || height < 84 ? '' : `via server ${server}`].filter(Boolean)
   return (
-    <g transform={`translate(${box.x + (isTight ? 12 : 24)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}>
+    <g transform={`translate(${box.x} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}>
       <text className="name" style={{ fontSize: font.large }}>
-        {fit(name, isNarrow ? 40 : 80, font.large)}
+        {fit(name, isNarrow ? 44 : 80, font.large)}
       </text>
       {notes.map((note, i) => (
-        <text
-          key={note}
-          className="note"
-          y={(i + 1) * (font.small + (isTight ? 2 : 6))}
-          style={{ fontSize: font.small }}
-        >
+        <text key={note} y={(i + 1) * (font.small + (isTight ? 2 : 6))} style={{ fontSize: font.small }}>
           {note}
         </text>
       ))}
@@ -168,21 +190,45 @@ function Name({ frame: { font, isTight, isNarrow }, box, runner: { name, server,
 
 const HAIR: Readonly<Record<string, number>> = { Ann: 1, Bob: 0, Eve: 5 }
 
-function Hurdle(props: {
+interface HurdleProps {
   x: number
   y: number
+  /** Half of its height and width. */
   r: number
+  half: number
   hue: number | null
   state: Runner['state'] | 'passed' | 'ahead'
-}) {
-  const { x, y, r, hue, state } = props
-  const isStopped = state === 'refused' || state === 'declined'
-  const fill = isStopped ? 'var(--bad)' : state === 'passed' ? hueColor(hue) : undefined
+  count: number
+  servers: number
+}
+
+const STOPS: Readonly<Record<string, string>> = { refused: 'refused', declined: 'taken' }
+
+/** A step, with the number of servers that have said yes. */
+function Hurdle({ x, y, r, half, hue, state, count, servers }: HurdleProps) {
+  const stop = STOPS[state]
+  const fill = stop ? 'var(--bad)' : state === 'passed' ? hueColor(hue) : undefined
+  const sign = stop ? '✕' : state === 'passed' ? '✓' : state === 'unknown' ? '?' : ''
+  const words =
+    half === r ? '' : (stop ?? (state === 'passed' ? `${count} of ${servers}` : state === 'running' ? 'waiting' : ''))
+  const reach = words === '' ? r : half
   return (
-    <g className="paxos-hurdle" transform={`translate(${x} ${y}) scale(${r / 15})`}>
-      <circle r={15} style={{ fill, stroke: fill ?? (state === 'running' ? hueColor(hue) : undefined) }} />
-      {isStopped && <path d="M-5 -5 5 5M5 -5 -5 5" />}
-      {state === 'passed' && <path d="M-6 0l4 5 8 -10" style={{ stroke: hueInk(hue) }} />}
+    <g className="paxos-hurdle" transform={`translate(${x} ${y})`}>
+      <rect
+        x={-reach}
+        y={-r}
+        width={2 * reach}
+        height={2 * r}
+        rx={r}
+        style={{ fill, stroke: fill ?? (state === 'running' ? hueColor(hue) : undefined) }}
+      />
+      <text
+        className="title mid"
+        y={r > 10 ? 5.5 : 5}
+        style={{ fontSize: r > 10 ? 16 : 14, fill: stop ? 'var(--on-strong)' : fill && hueInk(hue) }}
+      >
+        {`${sign} ${words}`.trim()}
+      </text>
     </g>
   )
 }

@@ -5,13 +5,18 @@ import { hueOf } from '../../../protocol/value.ts'
 import type { ClientView, KeyView, PaxosView, RoundView, ValueView } from '../../../view-model/view-types.ts'
 import { compareBallots, ownerIn, roundIn } from '../frame.ts'
 
-/** A client's request as a run over four hurdles, Cassandra's round trips. */
-export interface Runner {
+/** One round of a client's request, as a run over four hurdles: Cassandra's round trips. */
+export interface Runner extends Progress {
   id: string
   name: string
   hue: number | null
   server: string
   round: number | null
+  /** The client has gone on to a later round. */
+  isPast: boolean
+}
+
+interface Progress {
   /** The hurdles that it has passed; −1 before its server has the request. */
   passed: number
   state: 'running' | 'refused' | 'declined' | 'unknown' | 'done'
@@ -21,14 +26,14 @@ export interface Runner {
 const PASSED: Readonly<Record<RoundView['phase'], number>> = {
   prepare: 0,
   repair: 0,
-  finish: 0,
+  finish: 1,
   read: 1,
   propose: 2,
   commit: 3,
 }
 
 /** A value that is a word stands for the person who claims the key. */
-export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
+const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
   const name = claimantOf({ type: 'cas', key: '', expected: null, value })
   return { text: name ?? value, hue: hueOf(value), isPerson: name !== null }
 }
@@ -36,49 +41,73 @@ export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
 const isAbout = (key: string | null, { request }: ClientView) =>
   request !== null && 'key' in request.what && request.what.key === key
 
+/** The rounds of each client's latest request for this key, oldest first. */
 export function runnersOf(view: PaxosView, key: string | null, flights: readonly Flying[]): Runner[] {
-  return view.clients.flatMap((client): Runner | [] => {
+  const all = view.clients.flatMap((client): Runner[] => {
     const { id, request } = client
-    if (request === null || !isAbout(key, client)) return []
-    const { what, server, outcome } = request
-    const round = view.servers.find((one) => one.id === server)?.rounds.find((one) => one.client === id)
-    const hue = 'value' in what ? hueOf(what.value) : null
-    const who = { id, name: claimantOf(what) ?? id, hue, server, round: round ? roundIn(round.ballot) : null }
-    if (outcome !== null) return { ...who, ...resultOf(what, outcome) }
-    if (round !== undefined) return { ...who, ...progressOf(view, what, round) }
-    const reply = flights.find(({ type, to }) => type === 'Answer' && to === id)?.payload
-    if (!reply) return { ...who, passed: -1, state: 'running', says: wishOf(what) }
-    const passed = reply.startsWith('not applied') ? 1 : reply === 'unknown' ? 0 : 'value' in what ? 4 : 3
-    return { ...who, passed, state: 'running', says: 'Here comes the answer…' }
+    const column = view.servers.findIndex((one) => one.id === request?.server)
+    const server = view.servers[column]
+    if (request === null || server === undefined || !isAbout(key, client)) return []
+    const { what, outcome } = request
+    const who = { name: claimantOf(what) ?? id, hue: 'value' in what ? hueOf(what.value) : null, server: server.id }
+    const reply = flights.find(({ type, to }) => type === 'Answer' && to === id)?.payload ?? null
+    const isAnswered = outcome !== null || reply !== null
+    const own = (isAnswered ? [...server.rounds, ...server.answered] : server.rounds).find((one) => one.client === id)
+    const earlier = (own?.earlier ?? []).map((past, i): Runner => {
+      return { ...who, id: `${id} ${i}`, round: roundIn(past.ballot), isPast: true, ...pastOf(past) }
+    })
+    const last = { ...who, id: `${id} ${earlier.length}`, round: own ? roundIn(own.ballot) : null, isPast: false }
+    if (outcome !== null) return [...earlier, { ...last, ...resultOf(what, outcome, own) }]
+    if (own !== undefined) return [...earlier, { ...last, ...progressOf(view, what, own), ...(isAnswered && ANSWERED) }]
+    if (server.status !== 'down') return [{ ...last, passed: -1, state: 'running', says: wishOf(what) }]
+    return [{ ...last, ...strandedAt(view.keys.find((one) => one.key === key)?.replicas[column], column) }]
   })
+  return all.toSorted((a, b) => (a.round ?? Infinity) - (b.round ?? Infinity) || 0)
 }
+
+const ANSWERED = { says: 'Here comes the answer…' }
 
 const wishOf = (what: Operation): string =>
   what.type === 'cas' && claimantOf(what) !== null ? `I want “${what.key}”!` : operationText(what)
 
-function progressOf(view: PaxosView, what: Operation, round: RoundView): Pick<Runner, 'passed' | 'state' | 'says'> {
+function pastOf({ phase, finished }: RoundView['earlier'][number]): Progress {
+  if (finished === null) return { passed: PASSED[phase], state: 'refused', says: '' }
+  return { passed: 1, state: 'done', says: `found votes for ${ownerOf(finished).text}, and finished that claim first` }
+}
+
+/** A crash erases a coordinator's rounds. Its disk still shows how far its last one got. */
+function strandedAt(replica: KeyView['replicas'][number] | undefined, column: number) {
+  const { promised = null, accepted = null, committed = null } = replica ?? {}
+  const says = 'My server crashed. Did it work?'
+  if (promised === null || ownerIn(promised) !== column) return { passed: -1, state: 'unknown', says } as const
+  const passed = committed?.ballot === promised ? 3 : accepted?.ballot === promised ? 2 : 0
+  return { round: roundIn(promised), passed, state: 'unknown', says } as const
+}
+
+function progressOf(view: PaxosView, what: Operation, round: RoundView): Progress {
   const { phase, isWaiting, isForeign, changesNothing, key } = round
-  const passed = isForeign ? 0 : PASSED[phase]
+  const passed = isForeign ? 1 : PASSED[phase]
   if (isWaiting) {
     const promises = view.keys.find((one) => one.key === key)?.replicas.flatMap(({ promised }) => promised ?? []) ?? []
     const rival = nameOfBallot(view, promises.toSorted(compareBallots).at(-1) ?? round.ballot)
     return {
       passed,
       state: 'refused',
-      says: rival.hue === null ? 'Refused. I must start again.' : `Refused! ${rival.text} has a newer round.`,
+      says: rival.hue === null ? 'I must start again.' : `${rival.text}’s round is newer. I must start again.`,
     }
   }
-  if (isForeign) return { passed, state: 'running', says: 'An earlier write goes first.' }
+  if (isForeign) return { passed, state: 'running', says: 'An earlier claim has votes. It goes first.' }
   // A failed check still takes a vote, on an update that changes nothing.
-  if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken. Confirming…' }
+  if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken…' }
   const claims = ['', 'Is it still free?', 'It’s free. Vote for me!', 'I have the votes!']
   return { passed, state: 'running', says: (claimantOf(what) !== null && claims[passed]) || wishOf(what) }
 }
 
-function resultOf(what: Operation, outcome: Outcome): Pick<Runner, 'passed' | 'state' | 'says'> {
+function resultOf(what: Operation, outcome: Outcome, round: RoundView | undefined): Progress {
   const { text, verdict } = outcomeText(outcome)
   const isClaim = claimantOf(what) !== null
-  if (verdict !== 'ok') return { passed: -1, state: 'unknown', says: `${operationText(what)}: ${text}` }
+  if (verdict !== 'ok')
+    return { passed: round ? PASSED[round.phase] : -1, state: 'unknown', says: `Did it work? Result: ${text}` }
   if (outcome.type === 'notApplied')
     return {
       passed: 1,
@@ -109,17 +138,25 @@ export function plaqueOf(view: PaxosView, replica: KeyView['replicas'][number] |
   const { promised = null, accepted = null, committed = null } = replica ?? {}
   if (accepted?.value != null && (committed === null || compareBallots(accepted.ballot, committed.ballot) > 0)) {
     const { text, hue } = ownerOf(accepted.value)
-    return { texts: [`voted for ${text}`, text], hue, isSolid: false }
+    return {
+      texts: [`round ${roundIn(accepted.ballot)}: voted for ${text}`, `voted for ${text}`, text],
+      hue,
+      isSolid: false,
+    }
   }
   if (committed?.value != null) {
-    const { text, hue } = ownerOf(committed.value)
-    return { texts: [`saved: ${text}`, text], hue, isSolid: true }
+    const { text, hue, isPerson } = ownerOf(committed.value)
+    return { texts: [`saved: ${isPerson ? `it is ${text}’s` : text}`, `saved: ${text}`, text], hue, isSolid: true }
   }
   if (promised === null) return { texts: ['nothing yet', '–'], hue: null, isSolid: false }
   if (accepted?.ballot === promised)
     return { texts: ['voted for no change', 'no change', '–'], hue: null, isSolid: false }
   const { text, hue } = nameOfBallot(view, promised)
-  return { texts: [`promised to ${text}`, `for ${text}`, promised], hue, isSolid: false }
+  return {
+    texts: [`round ${roundIn(promised)}: promised to ${text}`, `promised to ${text}`, `for ${text}`, promised],
+    hue,
+    isSolid: false,
+  }
 }
 
 /** The key as a name tag. */

@@ -1,28 +1,29 @@
-import { hueColor, hueInk, hueSoft } from '../../../../../ui/hue.ts'
+import { hueColor, hueSoft } from '../../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
-import { wordsWidth } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
-import { Assembly, Petitioner, Plinth, type SceneProps } from '../Assembly.tsx'
-import { fit, type Frame, ownerIn } from '../frame.ts'
-import { hasPictogram, Pictogram } from './Pictogram.tsx'
-import { CHOSEN_HUE, OPEN_HUE, type Slot, slotsOf, speechOf } from './slots.ts'
+import type { SlotView } from '../../../view-model/view-types.ts'
+import { Assembly, Petitioner, type SceneProps } from '../Assembly.tsx'
+import { columnX, fit, fits, type Frame, ownerIn } from '../frame.ts'
+import { RowHeadings } from '../RowHeadings.tsx'
+import { hasPictogram, Home, Pictogram } from './Home.tsx'
+import { CHOSEN_HUE, OPEN_HUE, type Slot, slotsOf, speechOf, verdictOf } from './slots.ts'
 
-/** Multi-Paxos: the log is a scroll of slots, and each server stands on its own copy. */
+/** Multi-Paxos: below each server hangs its own copy of the log, and equal slots line up. */
 export function LogScene({ view, world, frame, isFast }: SceneProps) {
   const { servers } = view
-  const slots = slotsOf(view, 4, frame.isNarrow ? 4 : Math.max(4, Math.min(6, Math.floor(frame.width / 190))))
+  const { groundY, bottomY, isNarrow, isTight } = frame
+  const top = groundY + (isTight ? 22 : 32)
+  const height = bottomY - top - (isTight ? 12 : 20)
+  const slots = slotsOf(view, 3, Math.max(3, Math.min(6, Math.floor(height / (isTight ? 30 : 40)))))
+  const pitch = Math.min(100, height / slots.length)
+  const { data = [], executed = 0 } = servers.toSorted((a, b) => b.executed - a.executed)[0] ?? {}
+  const held = (name: string) => data.find(({ key }) => key === name)?.value
+  const isHome =
+    executed === 0 ? slots.every(({ text }) => text === '' || hasPictogram(text)) : held('lamp') !== undefined
   return (
     <>
       <Petitioner view={view} frame={frame} />
-      {servers.map(({ id, status }, column) => (
-        <Copy
-          key={id}
-          isDown={status === 'down'}
-          frame={frame}
-          column={column}
-          cells={slots.map(({ slot, copies }) => ({ slot, kind: copies[column] ?? 'empty' }))}
-        />
-      ))}
+      {isHome && !isNarrow && <Home frame={frame} isLit={held('lamp') === 'on'} isOpen={held('door') === 'open'} />}
       <Assembly
         {...{ view, world, frame }}
         poses={servers.map(({ role, promised }, column) => ({
@@ -32,111 +33,113 @@ export function LogScene({ view, world, frame, isFast }: SceneProps) {
         }))}
         speeches={!isFast && servers.map((server, i) => speechOf(view, server, i, slots))}
       />
-      <Scroll leader={view.leader} frame={frame} slots={slots} needed={view.acceptQuorum} />
+      <g role="group" aria-label="Log" transform={`translate(0 ${top})`}>
+        {slots.map((slot, i) => (
+          <SlotRow
+            key={slot.slot}
+            frame={frame}
+            y={(i + 0.5) * pitch}
+            pitch={pitch}
+            slot={slot}
+            {...verdictOf(view, slot)}
+          />
+        ))}
+        {servers.map(({ id, status }, column) => (
+          <Scroll
+            key={id}
+            {...{ frame, id, column, pitch }}
+            isDown={status === 'down'}
+            entries={slots.map(({ slot, copies }) => ({ slot, ...copies[column] }))}
+          />
+        ))}
+      </g>
     </>
   )
 }
 
-const hueOfState = (state: string) =>
-  state === 'empty' ? null : state === 'open' || state === 'voted' ? OPEN_HUE : CHOSEN_HUE
-
-interface CopyProps {
+interface SlotRowProps extends ReturnType<typeof verdictOf> {
   frame: Frame
-  column: number
-  isDown: boolean
-  cells: readonly { slot: number; kind: Slot['copies'][number] }[]
+  y: number
+  pitch: number
+  slot: Slot
 }
 
-/** One server's copy of the slots in view. */
-const Copy = memoByValue(function Copy({ frame, column, isDown, cells }: CopyProps) {
-  const { step, font, isTight } = frame
-  const label = step >= 250 ? 76 : 0
-  const pitch = Math.min(isTight ? 26 : 34, (step - label - 14) / cells.length)
-  const width = label + pitch * cells.length + 8
-  const height = isTight ? 20 : 28
+const SlotRow = memoByValue(function SlotRow({
+  frame,
+  y,
+  pitch,
+  slot: { slot, text },
+  state,
+  verdict,
+  count,
+}: SlotRowProps) {
+  const { margin, width, isNarrow } = frame
+  const title = `Slot ${slot}`
   return (
-    <Plinth frame={frame} column={column} width={width}>
-      {label > 0 && (
-        <text className="note" x={12 - width / 2} y={5} style={{ fontSize: font.small }}>
-          its copy
-        </text>
-      )}
-      {cells.map(({ slot, kind }, i) => (
-        <g
-          key={slot}
-          className="paxos-copy"
-          data-kind={kind}
-          transform={`translate(${label + 4 - width / 2 + (i + 0.5) * pitch} 0)`}
-        >
-          <rect
-            x={1.5 - pitch / 2}
-            y={-height / 2}
-            width={pitch - 3}
-            height={height}
-            rx={Math.min(5, pitch / 4)}
-            style={kind === 'empty' ? undefined : { fill: hueColor(isDown ? null : hueOfState(kind)) }}
-          />
-          {kind !== 'empty' && pitch >= 10 + 8 * String(slot).length && (
-            <text
-              className="title mid"
-              y={5}
-              style={{ fontSize: font.small, fill: hueInk(isDown ? null : hueOfState(kind)) }}
-            >
-              {slot}
-            </text>
-          )}
-        </g>
-      ))}
-    </Plinth>
+    <g
+      transform={`translate(0 ${y})`}
+      data-row={title}
+      data-state={state}
+      role="img"
+      aria-label={`${title}: ${text || 'empty'} ${verdict}`}
+    >
+      <rect className="paxos-slot" x={margin} y={2 - pitch / 2} width={width - 2 * margin} height={pitch - 4} rx={8} />
+      {!isNarrow && <RowHeadings {...{ frame, pitch, title, verdict, count }} note="" />}
+    </g>
   )
 })
 
+type Entry = Pick<SlotView, 'slot'> & Partial<Pick<SlotView, 'kind' | 'text'>>
+
 interface ScrollProps {
   frame: Frame
-  slots: readonly Slot[]
-  needed: number
-  leader: string | null
+  id: string
+  column: number
+  pitch: number
+  isDown: boolean
+  entries: readonly Entry[]
 }
 
-const Scroll = memoByValue(function Scroll({ frame, slots, needed, leader }: ScrollProps) {
-  const { margin, groundY, isNarrow, isTight, font } = frame
-  const roll = isNarrow ? 10 : 26
-  const [x, y] = [margin + roll, groundY + 8]
-  const [width, height] = [frame.width - 2 * x, Math.min(280, frame.bottomY - y - 8)]
-  const across = isNarrow ? 2 : slots.length
-  const [pad, heading] = isTight ? [5, height < 130 ? 5 : 28] : [12, 44]
-  const cell = { width: (width - 2 * pad) / across, height: (height - heading - pad) / (slots.length / across) }
+const Scroll = memoByValue(function Scroll({ frame, id, column, pitch, isDown, entries }: ScrollProps) {
+  const { step, isTight, font } = frame
+  const width = Math.min(272, step - (step > 200 ? 36 : step > 100 ? 14 : 6))
+  const [roll, height] = [isTight ? 20 : 28, pitch * entries.length]
+  const lip = Math.min(6, width / 20)
   return (
-    <g role="group" aria-label="Log">
-      <rect className="paxos-scroll-sheet" {...{ x, y, width, height }} />
-      {[margin, x + width].map((left) => (
-        <g key={left} className="paxos-roll">
-          <rect x={left + roll * 0.3} y={y - 14} width={roll * 0.4} height={height + 28} rx={roll * 0.2} />
-          <rect x={left} y={y - 6} width={roll} height={height + 12} rx={roll * 0.3} />
-        </g>
-      ))}
-      {heading > 5 && (
-        <text className="name" x={x + 2 * pad} y={y + heading - (isTight ? 7 : 11)} style={{ fontSize: font.large }}>
-          The log
-          <tspan className="note" dx={12} style={{ fontSize: font.small, fontWeight: 400 }}>
-            {isNarrow ? 'commands, in order' : 'a list of commands that every server runs in this order'}
-          </tspan>
-        </text>
-      )}
+    <g
+      className="paxos-scroll-mark"
+      data-down={isDown || undefined}
+      transform={`translate(${columnX(frame, column)} 0)`}
+    >
+      <rect className="paxos-sheet" x={-width / 2} y={-8} width={width} height={height + 14} />
+      <rect
+        className="paxos-roll"
+        x={-width / 2 - lip}
+        y={-roll - 2}
+        width={width + 2 * lip}
+        height={roll}
+        rx={roll / 2}
+      />
+      <rect
+        className="paxos-roll"
+        x={-width / 2 - lip}
+        y={height + 2}
+        width={width + 2 * lip}
+        height={roll / 2}
+        rx={roll / 4}
+      />
+      <text className="title mid" y={font.small * 0.34 - roll / 2 - 2} style={{ fontSize: font.small }}>
+        {fit([`${id}’s log`, id], width, font.small)}
+      </text>
       <Presence>
-        {slots.map((slot, i) => (
-          <Appear
-            key={slot.slot}
-            x={x + pad + ((i % across) + 0.5) * cell.width}
-            y={y + heading + (Math.floor(i / across) + 0.5) * cell.height}
-          >
-            <SlotMark
-              leader={leader}
-              slot={slot}
-              needed={needed}
-              width={cell.width - 2 * pad}
-              height={cell.height - pad}
-              font={font}
+        {entries.map((entry, i) => (
+          <Appear key={`${entry.slot} ${entry.text ?? ''}`} x={0} y={(i + 0.5) * pitch}>
+            <EntryMark
+              entry={entry}
+              isDown={isDown}
+              width={width - (width > 150 ? 20 : 6)}
+              height={pitch - (pitch > 50 ? 12 : 5)}
+              frame={frame}
             />
           </Appear>
         ))}
@@ -145,65 +148,48 @@ const Scroll = memoByValue(function Scroll({ frame, slots, needed, leader }: Scr
   )
 })
 
-interface SlotProps {
-  slot: Slot
-  needed: number
-  leader: string | null
-  width: number
-  height: number
-  font: Frame['font']
-}
-
-function statusOf({ state, voters, isRecovered }: Slot, needed: number, leader: string | null): string[] {
-  if (state === 'empty') return [leader === null ? '' : `promised to ${leader}`]
-  if (state === 'chosen') return isRecovered ? ['✓ recovered and chosen', '✓ recovered'] : ['✓ chosen']
-  const count = `${voters.length} of ${needed} votes`
-  if (voters.length >= needed)
-    return [
-      `${voters.join(' and ')} voted, not yet counted`,
-      `${voters.length} votes, not yet counted`,
-      `${voters.length} votes`,
-    ]
-  return [`${voters.join(', ')} voted; it needs ${needed} votes`, count]
-}
-
-function SlotMark({ slot, needed, leader, width, height, font }: SlotProps) {
-  const { state, text } = slot
-  const hue = hueOfState(state)
-  const size = Math.round(Math.max(15, Math.min(32, height * 0.25, width * 0.115)))
-  const status = statusOf(slot, needed, leader)
-  const icon = hasPictogram(text) && width >= 200 ? size * 1.4 : 0
-  const edge = height / 2 - Math.max(6, height * 0.11)
+function EntryMark(props: { entry: Entry; isDown: boolean; width: number; height: number; frame: Frame }) {
+  const { entry, isDown, width, height, frame } = props
+  const { slot, kind = 'empty', text = '' } = entry
+  const hue = isDown ? null : kind === 'voted' ? OPEN_HUE : CHOSEN_HUE
+  const size = width >= 200 && height >= 40 ? 20 : frame.font.small
+  const icon = hasPictogram(text) && width >= 200 ? Math.min(38, height - 12) : 0
+  const mark = isDown ? '' : kind === 'voted' ? 'voted' : '✓'
+  const hasMark = kind !== 'empty' && width >= 230 && fits(`${text} ${mark}`, width - icon - 16, size - 1)
+  const texts =
+    kind === 'empty'
+      ? [frame.isNarrow ? `slot ${slot}` : '', '']
+      : [...(hasMark || mark !== '✓' ? [] : [`${text} ✓`]), text, text.replaceAll(' ', '')]
   return (
-    <g
-      className="paxos-slot"
-      data-row={`Slot ${slot.slot}`}
-      data-state={state}
-      role="img"
-      aria-label={`Slot ${slot.slot}: ${text || 'empty'} ${status[0]}`}
-    >
+    <g className="paxos-entry" data-kind={kind}>
+      <title>{`Slot ${slot}: ${text} ${kind}`}</title>
       <rect
         x={-width / 2}
         y={-height / 2}
         width={width}
         height={height}
-        rx={12}
-        style={hue === null ? undefined : { fill: hueSoft(hue), stroke: hueColor(hue) }}
+        rx={8}
+        style={kind === 'empty' ? undefined : { fill: hueSoft(hue), stroke: hueColor(hue) }}
       />
-      <text className="note mid" y={font.small * 0.75 - edge} style={{ fontSize: font.small }}>
-        Slot {slot.slot}
+      {icon > 0 && <Pictogram command={text} x={30 - width / 2} size={icon} />}
+      <text
+        className={kind === 'empty' ? 'note mid' : icon > 0 || hasMark ? 'title' : 'title mid'}
+        x={icon > 0 ? 60 - width / 2 : hasMark ? 14 - width / 2 : 0}
+        y={size * 0.34}
+        style={{ fontSize: size }}
+      >
+        {fit(texts, width - icon - 4, size)}
       </text>
-      <Presence>
-        <Appear key={text} x={0} y={0}>
-          {icon > 0 && <Pictogram command={text} x={-wordsWidth(text, size, true) / 2 - 8} size={icon} />}
-          <text className="name mid" x={icon * 0.55} y={size * 0.33} style={{ fontSize: size }}>
-            {fit(text, width - 12, size)}
-          </text>
-        </Appear>
-      </Presence>
-      <text className={state === 'empty' ? 'note mid' : 'title mid'} y={edge} style={{ fontSize: font.small }}>
-        {fit(status, width - 10, font.small)}
-      </text>
+      {hasMark && (
+        <text
+          className="note end"
+          x={width / 2 - 12}
+          y={6}
+          style={mark === '✓' ? { fontSize: 20, fill: hueColor(hue) } : { fontSize: 16 }}
+        >
+          {mark}
+        </text>
+      )}
     </g>
   )
 }

@@ -16,12 +16,14 @@ export interface Slot {
   voters: readonly string[]
   /** Whether the leader took the command from a vote that a promise reported. */
   isRecovered: boolean
+  /** Whether a quorum holds votes from one ballot, be it the newest or not. */
+  hasQuorum: boolean
   /** What each server holds. */
-  copies: readonly SlotView['kind'][]
+  copies: readonly Pick<SlotView, 'kind' | 'text'>[]
 }
 
-/** The newest slots and an empty one. If the log is stuck at a gap, they start there. */
-export function slotsOf({ log, servers, leader }: PaxosView, least: number, most: number): Slot[] {
+/** The newest slots. If the log is stuck at a gap, they start there. */
+export function slotsOf({ log, servers, leader, acceptQuorum }: PaxosView, least: number, most: number): Slot[] {
   const rows = log?.rows ?? []
   const reports = servers.find(({ id }) => id === leader)?.attempt?.reports ?? []
   const used = (rows[0]?.slots ?? []).map(({ slot }, i): Slot => {
@@ -34,17 +36,34 @@ export function slotsOf({ log, servers, leader }: PaxosView, least: number, most
       state: known ? 'chosen' : newest ? 'open' : 'empty',
       text: (known ?? newest)?.text ?? '',
       voters: rows.filter((_, k) => cells[k]?.round === round && cells[k].by === newest?.by).map(({ id }) => id),
+      hasQuorum: cells.some(
+        ({ round: r, by }) =>
+          by !== null && cells.filter((one) => one.round === r && one.by === by).length >= acceptQuorum,
+      ),
       isRecovered: reports.some((report) => report.slot === slot),
-      copies: cells.map(({ kind }) => kind),
+      copies: cells.map(({ kind, text }) => ({ kind, text })),
     }
   })
   const next = (used.at(-1)?.slot ?? 0) + 1
-  const blanks = Array.from({ length: Math.max(used.length < most ? 1 : 0, least - used.length) }, (_, i): Slot => {
-    return { slot: next + i, state: 'empty', text: '', voters: [], isRecovered: false, copies: [] }
+  const blanks = Array.from({ length: Math.max(0, least - used.length) }, (_, i): Slot => {
+    return { slot: next + i, state: 'empty', text: '', voters: [], isRecovered: false, hasQuorum: false, copies: [] }
   })
-  const gap = used.findIndex(({ copies }) => !copies.includes('executed'))
+  const gap = used.findIndex(({ copies }) => copies.every(({ kind }) => kind !== 'executed'))
   const first = Math.max(0, Math.min(used.length - most, gap < 0 ? used.length : gap))
   return [...used, ...blanks].slice(first, first + most)
+}
+
+/** As with one value, a quorum of votes chooses a command before any server knows it. */
+export function verdictOf(
+  { acceptQuorum, leader, servers }: PaxosView,
+  { state, voters, isRecovered, hasQuorum }: Slot,
+) {
+  if (state === 'empty')
+    return { state: 'over', verdict: 'Empty', count: leader === null ? '' : `promised to ${leader}` }
+  const count = `${voters.length} of ${servers.length} voted`
+  if (state === 'chosen') return { state, verdict: '✓ Chosen', count: isRecovered ? `finished by ${leader}` : '' }
+  if (hasQuorum) return { state: 'chosen', verdict: '✓ Chosen', count: 'no server knows yet' }
+  return { state, verdict: `Needs ${acceptQuorum} votes`, count }
 }
 
 export function speechOf(view: PaxosView, server: ServerView, column: number, slots: readonly Slot[]): Speech | null {
@@ -64,8 +83,8 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
   const told = owner.attempt?.reports.findLast(({ from }) => from === server.id)
   const open = slots.find(({ state }) => state === 'open')
   const last = slots.findLast(({ state }) => state !== 'empty')
-  const vote = owner.role === 'candidate' && open?.copies[column] === 'voted' ? open : told
-  if (vote !== undefined && vote.slot === last?.slot)
+  const vote = owner.role === 'candidate' && open?.copies[column]?.kind === 'voted' ? open : told
+  if (vote !== undefined && vote.slot === open?.slot)
     return { title: `I told ${owner.id} of my vote:`, text: `${vote.text} in slot ${vote.slot}.` }
   if (owner.role === 'candidate' || last === undefined)
     return { title: 'I promise.', text: `I follow ${owner.id} in every slot.` }
@@ -81,7 +100,7 @@ function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Spee
   const witness = attempt?.reports.find((report) => report.slot === slot.slot)?.from
   const reason = witness && `${witness === id ? 'I' : witness} had voted for it.`
   if (slot.state === 'open')
-    return { title: `Vote for ${slot.text}!`, text: reason ?? `It goes into slot ${slot.slot}.`, hue: OPEN_HUE }
+    return { title: `Vote for ${slot.text}!`, text: reason ?? `Your promise covers slot ${slot.slot}.`, hue: OPEN_HUE }
   if (reason !== undefined) return { title: `I kept ${slot.text}.`, text: reason, hue: CHOSEN_HUE }
-  return { title: `Slot ${slot.slot} is chosen.`, text: 'I only had to ask for votes.', hue: CHOSEN_HUE }
+  return { title: 'I am the leader.', text: `I put ${slot.text} in slot ${slot.slot}.` }
 }

@@ -1,10 +1,11 @@
-import { range } from 'd3'
 import { hueColor, hueInk, hueSoft } from '../../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
+import { wordsWidth } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { Mark, Marks } from '../../../../../ui/stage/Mark.tsx'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import type { ValueView } from '../../../view-model/view-types.ts'
 import { columnX, fit, fits, type Frame } from '../frame.ts'
+import { RowHeadings } from '../RowHeadings.tsx'
 import type { Round, Token } from './rounds.ts'
 
 interface StairsProps {
@@ -17,40 +18,27 @@ interface StairsProps {
 /** A marble step for each round. What a server has put on its disk lies on the step below it. */
 export const Stairs = memoByValue(function Stairs({ frame, rounds, onPick }: StairsProps) {
   const { groundY, bottomY, width, margin, isTight } = frame
-  const count = Math.max(2, rounds.length)
-  const pitch = Math.min(132, (bottomY - groundY) / count)
-  const insetOf = (i: number) => margin + (isTight ? 0 : ((count - 1 - i) * 24) / (count - 1))
-  // Shallow steps fill the room that no round needs yet.
-  const steps = range(count).flatMap((i) => {
-    const parts = i < rounds.length ? 1 : 3
-    return range(parts).map((k) => ({
-      y: (i + k / parts) * pitch,
-      height: pitch / parts,
-      inset: insetOf(i - (parts - 1 - k) / parts),
-    }))
-  })
+  const pitch = Math.min(184, (bottomY - groundY) / Math.max(1, rounds.length))
+  const top = groundY + (bottomY - groundY - pitch * rounds.length) * 0.35
+  const riser = isTight ? 4 : 9
+  const face = { x: margin, y: (riser + 4 - pitch) / 2, width: width - 2 * margin, height: pitch - riser - 4, rx: 8 }
   return (
     <Marks label="Ballots" ids={rounds.map(({ id }) => id)}>
-      {steps.map(({ y, height, inset }) => (
-        <g key={y} className="paxos-stair" transform={`translate(${inset} ${groundY + y})`}>
-          <rect width={width - 2 * inset} height={height - 2} rx={10} />
-          <rect width={width - 2 * inset} height={height - (isTight ? 6 : 11)} rx={10} />
-        </g>
-      ))}
       <Presence>
         {rounds.map((round, i) => (
-          <Appear key={round.id} x={width / 2} y={groundY + (i + 0.5) * pitch - (isTight ? 3 : 6)}>
+          <Appear key={round.id} x={width / 2} y={top + (i + 0.5) * pitch - riser / 2}>
             <g transform={`translate(${-width / 2} 0)`} data-row={round.id} data-state={round.state}>
               <Mark id={round.id} label={round.label} onPress={() => onPick(round.id)}>
-                <rect
-                  className="paxos-row"
-                  x={insetOf(i)}
-                  y={6 - pitch / 2}
-                  width={width - 2 * insetOf(i)}
-                  height={pitch - 12}
-                  rx={10}
+                <rect className="paxos-riser" {...face} y={face.y + riser} />
+                <rect className="paxos-row" {...face} />
+                <RowHeadings
+                  frame={frame}
+                  pitch={pitch}
+                  title={round.title}
+                  note={round.note}
+                  verdict={round.verdict}
+                  count={round.count}
                 />
-                <Headings frame={frame} round={round} pitch={pitch} />
                 <Tokens frame={frame} round={round} pitch={pitch} />
               </Mark>
             </g>
@@ -67,58 +55,79 @@ interface RowProps {
   pitch: number
 }
 
-function Headings({ frame: { isNarrow, isTight, margin, width, font, side }, round, pitch }: RowProps) {
-  const x = margin + (isTight ? 10 : side >= 240 ? 48 : 34)
-  const y = isNarrow ? 23 - pitch / 2 : -3
-  const second = y + font.small + (isTight ? 1 : 8)
-  const large = side >= 240 ? font.large : 17
-  return (
-    <>
-      <text className="name" x={x} y={y} style={{ fontSize: large }}>
-        {round.title}
-      </text>
-      <text className="paxos-verdict-mark name end" x={width - x} y={y} style={{ fontSize: large }}>
-        {round.verdict}
-      </text>
-      {!isNarrow && (
-        <>
-          <text className="note" x={x} y={second} style={{ fontSize: font.small }}>
-            {round.note}
-          </text>
-          <text className="note end" x={width - x} y={second} style={{ fontSize: font.small }}>
-            {round.count}
-          </text>
-        </>
-      )}
-    </>
-  )
-}
-
-/** A ribbon ties the votes together once they are a quorum. */
-function Tokens({ frame, round: { tokens, value, state }, pitch }: RowProps) {
-  const { isNarrow, step, font } = frame
-  const height = Math.min(68, pitch - (isNarrow ? 38 : frame.isTight ? 14 : 30))
-  const width = Math.min(176, step - (step > 100 ? 22 : 5))
-  const voters = tokens.flatMap(({ kind }, i) => (kind === 'voted' ? columnX(frame, i) : []))
+/** A ribbon ties together the servers of a quorum. */
+function Tokens({ frame, round, pitch }: RowProps) {
+  const { tokens, value, quorum, witness } = round
+  const { isNarrow, isTight, step, font } = frame
+  const height = Math.min(88, isNarrow ? pitch - 42 : isTight ? pitch - 18 : pitch * 0.52)
+  const width = Math.min(180, step - (step > 100 ? 22 : 5))
+  const xs = quorum?.columns.map((column) => columnX(frame, column)) ?? []
+  const hue = quorum?.of === 'votes' ? (value?.hue ?? null) : null
+  const thickness = Math.min(32, height * 0.7)
   return (
     <g transform={`translate(0 ${isNarrow ? 11 : 0})`}>
-      {(state === 'chosen' || state === 'conflict') && (
-        <path
-          className="paxos-ribbon"
-          d={`M${voters[0]} 0H${voters.at(-1)}`}
-          stroke={hueColor(value?.hue ?? null)}
-          strokeWidth={height * 0.3}
-        />
+      {quorum !== null && (
+        <g className="paxos-ribbon">
+          <rect
+            x={xs[0]}
+            y={-thickness / 2}
+            width={(xs.at(-1) ?? 0) - (xs[0] ?? 0)}
+            height={thickness}
+            fill={hueSoft(hue)}
+            stroke={hueColor(hue)}
+          />
+          {fits(quorum.name, step - width - 8, font.small) && xs.length > 1 && (
+            <text className="title mid" x={(xs[0] ?? 0) + step / 2} y={5} style={{ fontSize: font.small }}>
+              {quorum.name}
+            </text>
+          )}
+        </g>
       )}
       <Presence>
         {tokens.map((token, i) => (
           // A token is identified by its column.
           // oxlint-disable-next-line react/no-array-index-key
           <Appear key={`${i} ${token.kind}`} x={columnX(frame, i)} y={0}>
-            <TokenMark {...{ token, value, width, height }} fontSize={width < 150 ? font.small : font.normal} />
+            <TokenMark {...{ token, value, width, height }} fontSize={width < 176 ? font.small : font.normal} />
           </Appear>
         ))}
       </Presence>
+      {witness !== null && !isNarrow && pitch - height >= 36 && (
+        <Witness
+          x={columnX(frame, witness.column)}
+          from={height / 2 - pitch}
+          to={-height / 2}
+          hue={value?.hue ?? null}
+          text={witness.text}
+        />
+      )}
+    </g>
+  )
+}
+
+/** An arrow from a reported vote down to the round that had to adopt its value. */
+function Witness({
+  x,
+  from,
+  to,
+  hue,
+  text,
+}: {
+  x: number
+  from: number
+  to: number
+  hue: number | null
+  text: string
+}) {
+  const width = wordsWidth(text, 16, true) + 24
+  const y = (from + to) / 2
+  return (
+    <g className="paxos-witness" transform={`translate(${x} 0)`} stroke={hueColor(hue)}>
+      <path d={`M0 ${from}V${to - 4}m-8 -9l8 9 8 -9`} />
+      <rect x={16} y={y - 14} width={width} height={28} rx={14} />
+      <text className="title mid" x={16 + width / 2} y={y + 5.5} style={{ fontSize: 16 }}>
+        {text}
+      </text>
     </g>
   )
 }
@@ -132,31 +141,17 @@ interface TokenProps {
 }
 
 /** A promise is a sealed note, and a vote a ballot card in the colour of its value. */
-export function TokenMark({ token: { kind, reportedTo, tooltip }, value, width, height, fontSize }: TokenProps) {
+export function TokenMark({ token: { kind, tooltip }, value, width, height, fontSize }: TokenProps) {
   if (kind === 'open') return null
   const { text = '', hue = null } = value ?? {}
   const isVote = kind === 'voted'
-  const hasIcon = kind !== 'shut' && (width >= 150 || (!isVote && !fits('promised', width - 6, fontSize)))
-  const x = hasIcon && width >= 150 ? 19 : 0
+  const hasIcon = kind !== 'shut' && (width >= 160 || (!isVote && !fits('promised', width - 6, fontSize)))
+  const x = hasIcon && width >= 160 ? 18 : 0
   const texts = isVote ? [`voted ${text}`, text] : kind === 'shut' ? ['no vote', '–'] : ['promised', '']
   const fold = Math.min(14, height / 4)
-  const hasNote = reportedTo !== null && height >= 54 && width >= 150
-  const ink = isVote ? { fill: hueInk(hue) } : undefined
   return (
     <g className="paxos-token" data-kind={kind}>
       <title>{tooltip}</title>
-      {reportedTo !== null && (
-        <rect
-          x={-width / 2 - 6}
-          y={-height / 2 - 6}
-          width={width + 12}
-          height={height + 12}
-          rx={9}
-          fill={hueSoft(hue)}
-          stroke={hueColor(hue)}
-          strokeWidth={2}
-        />
-      )}
       {kind !== 'shut' && (
         <path
           className="paxos-paper"
@@ -165,7 +160,7 @@ export function TokenMark({ token: { kind, reportedTo, tooltip }, value, width, 
         />
       )}
       {hasIcon && (
-        <g transform={`translate(${x === 0 ? 0 : 28 - width / 2} 0) scale(${Math.min(1, height / 40)})`}>
+        <g transform={`translate(${x === 0 ? 0 : 26 - width / 2} 0) scale(${Math.min(1, height / 40)})`}>
           {isVote ? (
             <path className="paxos-tick" d="M-11 -11h22v22h-22zM-6 0l5 5 8 -10" stroke={hueInk(hue)} />
           ) : (
@@ -179,16 +174,11 @@ export function TokenMark({ token: { kind, reportedTo, tooltip }, value, width, 
       <text
         className={kind === 'shut' ? 'note mid' : 'title mid'}
         x={x}
-        y={hasNote ? -3 : fontSize * 0.34}
-        style={{ fontSize, ...ink }}
+        y={fontSize * 0.34}
+        style={{ fontSize, fill: isVote ? hueInk(hue) : undefined }}
       >
         {fit(texts, width - 2 * x - 6, fontSize)}
       </text>
-      {hasNote && (
-        <text className="mid" x={x} y={18} style={{ fontSize: 16, ...ink }}>
-          told to {reportedTo}
-        </text>
-      )}
     </g>
   )
 }

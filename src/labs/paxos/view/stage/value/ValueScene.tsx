@@ -13,7 +13,7 @@ import { Stairs } from './Stairs.tsx'
 export function ValueScene({ view, world, frame, isFast, picked, onPick }: SceneProps) {
   const { servers, ballots, chosen } = view
   const pick = ballots.find(({ ballot }) => ballot === picked)
-  const pitch = frame.isNarrow ? 66 : frame.isTight ? 44 : 72
+  const pitch = frame.isNarrow ? 66 : frame.isTight ? 44 : 70
   const most = Math.max(2, Math.min(4, Math.floor((frame.bottomY - frame.groundY) / pitch)))
   const isKnown = servers.some(({ learned }) => learned !== null)
   return (

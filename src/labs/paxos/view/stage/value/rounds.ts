@@ -11,6 +11,10 @@ export interface Round {
   label: string
   value: ValueView | null
   tokens: readonly Token[]
+  /** The servers whose votes chose the value, or else those whose promises the proposer went on with. */
+  quorum: { of: 'votes' | 'promises'; name: string; columns: readonly number[] } | null
+  /** The server that reported its vote in the round above, which this round had to adopt. */
+  witness: { column: number; text: string } | null
   state: 'open' | 'over' | 'chosen' | 'conflict'
   verdict: string
   count: string
@@ -18,8 +22,6 @@ export interface Round {
 
 export interface Token {
   kind: CellView['kind']
-  /** The proposer that was told of this vote, and had to adopt its value. */
-  reportedTo: string | null
   tooltip: string
 }
 
@@ -29,27 +31,43 @@ export function roundsOf(view: PaxosView, focus: BallotView | undefined, most: n
   const winners = ballots.filter(({ fate }) => fate === 'chosen')
   const firstWinners = winners.filter((row) => row === winners.findLast(({ value }) => value?.text === row.value?.text))
   const reported = ballots.find(({ ballot }) => ballot === focus?.boundBy)
-  const kept = [...new Set([ballots[0], focus, ...firstWinners, reported, ...ballots])].filter(Boolean).slice(0, most)
-  const isShared = ({ ballot }: BallotView) =>
-    ballots.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1
-  return ballots
-    .filter((row) => kept.includes(row))
-    .toReversed()
-    .map((row) => ({
-      id: row.ballot,
-      title: `Round ${isShared(row) ? row.ballot : roundIn(row.ballot)}`,
-      note: `started by ${row.owner}`,
-      label: `Ballot ${row.ballot}. ${explainBallot(row, view)}`,
-      value: row.value,
-      tokens: row.cells.map((cell, i) => {
-        const id = servers[i]?.id ?? ''
-        const isReported =
-          row === reported && focus?.reports.some(({ from, vote }) => from === id && vote?.ballot === row.ballot)
-        const reportedTo = isReported && focus?.isOpen ? focus.owner : null
-        return { kind: cell.kind, reportedTo, tooltip: explainCell(id, row, cell) }
-      }),
-      ...tallyOf(row, view, firstWinners.length > 1),
-    }))
+  const matters = ballots.filter(({ isOpen, value }) => isOpen || value !== null)
+  const kept = [...new Set([ballots[0], focus, ...firstWinners, reported, ...matters, ...ballots])]
+    .filter(Boolean)
+    .slice(0, most)
+  const shown = ballots.filter((row) => kept.includes(row)).toReversed()
+  const isShared = ({ ballot }: BallotView) => shown.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1
+  return shown.map((row, k) => ({
+    id: row.ballot,
+    title: `Round ${isShared(row) ? row.ballot : roundIn(row.ballot)}`,
+    note: `started by ${row.owner}`,
+    label: `Ballot ${row.ballot}. ${explainBallot(row, view)}`,
+    value: row.value,
+    tokens: row.cells.map((cell, i) => ({ kind: cell.kind, tooltip: explainCell(servers[i]?.id ?? '', row, cell) })),
+    quorum: quorumOf(view, row),
+    witness:
+      row === focus && reported !== undefined && shown[k - 1] === reported ? witnessOf(view, row, reported) : null,
+    ...tallyOf(row, view, firstWinners.length > 1),
+  }))
+}
+
+const quorumName = ({ acceptQuorum, prepareQuorum, servers }: PaxosView): string =>
+  2 * Math.min(acceptQuorum, prepareQuorum) > servers.length ? 'majority' : 'quorum'
+
+function quorumOf(view: PaxosView, { fate, cells, reports, isOpen, boundBy }: BallotView): Round['quorum'] {
+  const name = quorumName(view)
+  if (fate === 'chosen')
+    return { of: 'votes', name, columns: cells.flatMap(({ kind }, i) => (kind === 'voted' ? i : [])) }
+  if (!isOpen || boundBy === null) return null
+  const columns = view.servers.flatMap(({ id }, i) => (reports.some(({ from }) => from === id) ? i : []))
+  return { of: 'promises', name, columns }
+}
+
+function witnessOf(view: PaxosView, { reports }: BallotView, reported: BallotView): Round['witness'] {
+  const id = reports.find(({ vote }) => vote?.ballot === reported.ballot)?.from
+  const column = view.servers.findIndex((server) => server.id === id)
+  const both = quorumName(view) === 'majority' ? 'majorities' : 'quorums'
+  return { column, text: reported.fate === 'chosen' ? `${id} is in both ${both}` : `${id} reported this vote` }
 }
 
 function tallyOf(row: BallotView, view: PaxosView, isConflict: boolean): Pick<Round, 'state' | 'verdict' | 'count'> {
