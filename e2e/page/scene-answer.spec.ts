@@ -36,7 +36,7 @@ test('a scene leads from stop to stop, highlights one action, answers it and off
   await expect(why).toBeHidden()
   const heal = page.getByRole('button', { name: 'Heal', exact: true })
   await expect(heal).toHaveAttribute('data-suggested')
-  await expect(lab.caption.getByRole('img', { name: 'Part 2 of 2' })).toBeVisible()
+  await expect(lab.caption.getByRole('img', { name: 'Part 2 of 3' })).toBeVisible()
   await expect(heal).toBeFocused()
   await heal.click()
   await expect(lab.caption).toContainText('a2 is still down.')

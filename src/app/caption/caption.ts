@@ -3,7 +3,7 @@ import type { Frame, Story } from '../../engine/messages.ts'
 import type { Caption } from '../../ui/lab-view.ts'
 import type { PageState } from '../state.ts'
 import { guideOf, isByUser } from '../time/next-stop.ts'
-import { foundAnswer } from '../time/scene-answer.ts'
+import { expectedAnswer, foundAnswer } from '../time/scene-answer.ts'
 import { lastStoryBy } from '../time/scale.ts'
 
 /** The caption's words. */
@@ -51,6 +51,9 @@ export function captionOf(known: Known): Told {
   if (own.overrides === true) return { text: '', hint: '', tone: 'plain', ...own, seq: violation?.seq ?? null }
   const narrated = action === undefined ? narration(known, since, violation?.at) : answerOf(known, since)
   if (narrated !== null) return narrated
+  // On the way to the scenario's answer, the lab suggests nothing else.
+  const coming = action && frame.moment.at < (foundAnswer(known)?.at ?? Infinity) ? expectedAnswer(known) : undefined
+  if (coming?.meanwhile !== undefined) return { text: coming.meanwhile, hint: '', tone: 'plain', seq: null }
   const line =
     lineOf(since.findLast(({ at, text }) => at === action?.at && text.startsWith('Not done: '))) ??
     violation ??
@@ -60,7 +63,7 @@ export function captionOf(known: Known): Told {
     tone: line.tone,
     seq: line.seq,
     text: spell(asSentence(line.text)),
-    hint: spell(hintOf(known, own, line, since, action)),
+    hint: coming !== undefined && known.playing ? '' : spell(hintOf(known, own, line, since, action)),
   }
 }
 

@@ -32,13 +32,7 @@ export function GuideView({ phase, stops, reached, isAtStop, label, playing, onP
         data-suggests={phase === 'turn' ? label : undefined}
         data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}
       >
-        {stops > 1 && phase !== 'free' && (
-          <span role="img" aria-label={`Part ${Math.max(1, reached)} of ${stops}`}>
-            {Array.from({ length: stops }, (_, stop) => (
-              <i key={stop} data-reached={stop < reached || undefined} />
-            ))}
-          </span>
-        )}
+        {stops > 1 && phase !== 'free' && <Dots count={stops + 1} reached={phase === 'end' ? stops + 1 : reached} />}
       </span>
       {isStory && (
         <button type="button" className="button primary scene-next" data-playing={playing || undefined} onClick={play}>
@@ -67,5 +61,16 @@ function Shortcut({ to, label }: { to: HTMLButtonElement; label: string | undefi
     >
       {to.closest('.segments') === null ? label : `Switch to ${label}`}
     </button>
+  )
+}
+
+/** One dot for each stop, and one for the ending. */
+function Dots({ count, reached }: { count: number; reached: number }) {
+  return (
+    <span role="img" aria-label={`Part ${Math.max(1, reached)} of ${count}`}>
+      {Array.from({ length: count }, (_, dot) => (
+        <i key={dot} data-reached={dot < reached || undefined} />
+      ))}
+    </span>
   )
 }

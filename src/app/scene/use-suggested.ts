@@ -16,11 +16,12 @@ export function useSuggested(leads: boolean, label: string | undefined): HTMLBut
     // A lab's controls follow the run with a delay.
     const observer = new MutationObserver(() => mark(label))
     if (label !== undefined) observer.observe(controls, { childList: true, characterData: true, subtree: true })
-    controls.toggleAttribute('data-led', true)
+    const dock = controls.closest('.dock')
+    dock?.toggleAttribute('data-led', true)
     mark(label)
     return () => {
       observer.disconnect()
-      controls.removeAttribute('data-led')
+      dock?.removeAttribute('data-led')
       mark(undefined)
     }
   }, [leads, label])

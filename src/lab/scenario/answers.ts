@@ -19,6 +19,8 @@ export interface SceneAnswer {
   also: readonly ScriptCommand[]
   /** `gestureOf` each of those commands. */
   gestures: readonly string[]
+  /** The caption from the action until the answer. */
+  meanwhile?: string
   when: string
   delay: Micros
   title: string
@@ -39,10 +41,8 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
   const world = new Simulation<LabTypes>(lab, { ...run, commands: [] })
   for (const process of known.processes.slice(world.processes.length)) world.apply({ type: 'join', process })
   const answers: SceneAnswer[] = []
-  for (const [
-    i,
-    { after: said, also = [], when, delay = '0ms', title, say = '', button, why },
-  ] of file.answers.entries()) {
+  for (const [i, answer] of file.answers.entries()) {
+    const { after: said, also = [], meanwhile, when, delay = '0ms', title, say = '', button, why } = answer
     const after = [said].flat()
     const commands: Command<LabTypes>[] = []
     for (const one of after) {
@@ -57,6 +57,7 @@ export function readAnswers(lab: AnyLab, file: ScenarioFile, run: Run<LabTypes>,
       after,
       also: [also].flat(),
       gestures: commands.map(gestureOf),
+      ...(meanwhile !== undefined && { meanwhile }),
       when,
       delay: micros(delay),
       title,

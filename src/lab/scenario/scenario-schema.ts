@@ -163,6 +163,7 @@ const answer = v.pipe(
   fields({
     after: commands,
     also: v.optional(commands),
+    meanwhile: v.optional(v.pipe(text, v.description('The caption from the action until the answer.'))),
     when: condition,
     delay: v.optional(duration),
     title: text,
