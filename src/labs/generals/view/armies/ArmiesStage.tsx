@@ -122,7 +122,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
     return { x: x - homeX, y: groundAt(terrain, x) + 6 * size - homeY }
   }
   const scale = (times: number) => `scale(${-side * size * times} ${size * times})`
-  const pitched = peak * (narrow ? 1.07 : 1.17)
+  const pitched = peak * (narrow ? 1.07 : 1.2)
   // On a slope, the tent's lower corner touches the ground.
   const tent = { x: at(pitched).x, y: at(pitched + 42 * size).y }
   return (
@@ -132,7 +132,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
           <g transform={`translate(${tent.x} ${tent.y}) ${scale(1)}`}>
             <Tent />
           </g>
-          {range(narrow ? 3 : 6).map((rank) => (
+          {range(narrow ? 3 : width < 1200 ? 5 : 6).map((rank) => (
             <Move key={rank} {...at(front + (rank === 0 ? 0 : (rank + 0.4) * gap))}>
               <g transform={scale(rank === 0 ? 1.35 : 1)}>
                 {rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}
@@ -217,7 +217,7 @@ function Mail({ terrain, side, arrived }: ArmyProps & { side: number }) {
           {earlier > 0 && !isTight && <Pill y={-38} text={letterOf(n - 2, narrow)} color={color} />}
           <Pill text={letterOf(n, narrow)} color={color} />
           <text className="mid" y={36} style={{ fontSize: narrow ? 13 : 16 }}>
-            {earlier > 0 && isTight ? `and ${earlier} before` : `✓ reached ${side < 0 ? 'A2' : 'A1'}`}
+            {earlier > 0 && isTight ? `and ${earlier} before` : narrow ? 'arrived' : `✓ reached ${side < 0 ? 'A2' : 'A1'}`}
           </text>
         </Appear>
       )}

@@ -23,15 +23,15 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
   return (
     <g aria-hidden="true">
       <Country {...{ width, height, size, ground }} horizon={top + 10 * size} sky="var(--orange-soft)" />
+      {!narrow && (
+        <>
       <g
         className="figure"
         style={{ color: 'var(--dim)' }}
-        transform={`translate(${width / 2 - (narrow ? 96 : 128) * size} ${ground(width / 2 - 170 * size) + 6 * size}) scale(${size * (narrow ? 0.9 : 1.25)})`}
+        transform={`translate(${width / 2 - 128 * size} ${ground(width / 2 - 170 * size) + 6 * size}) scale(${size * 1.25})`}
       >
         <Tent />
       </g>
-      {!narrow && (
-        <>
           <Cloud x={width * 0.14} y={top * 0.62} size={size} />
           <Cloud x={width * 0.9} y={top * 0.72} size={size * 0.8} />
           {tree(0.04, 1)}

@@ -30,7 +30,7 @@ export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: 
           y={status === 'down' ? 6 : heading * 0.7 - height / 2}
           style={{ fontSize: heading > 30 ? 20 : 14 }}
         >
-          {width > 150 ? 'Monitor ' : ''}
+          {width > 170 ? 'Monitor ' : ''}
           {id} {status === 'up' ? 'believes' : status === 'down' ? 'is off' : `is ${status}`}
         </text>
         {status !== 'down' &&

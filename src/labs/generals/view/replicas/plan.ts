@@ -93,7 +93,7 @@ export function lookOf({ type, from, to, payload, hue }: Flying, plan: Plan): Lo
   const [a = { x: 0, y: 0 }, b = a] = [spots.get(from), spots.get(to)]
   if (row === 0) return { text, ink, route: proposalRoute(office, from, to) }
   if (row !== undefined) {
-    const route = curved(cellAt(office, from, row - 1), cellAt(office, to, row), 'y')
+    const route = curved({ x: columnX(office, from), y: office.rows[row]?.top ?? 0 }, cellAt(office, to, row), 'y')
     return { text: row === 1 ? valueOf(text ?? '') : 'ready', ink, route }
   }
   const route = bent(a, b, a.x < b.x ? 0.16 : -0.16)
