@@ -45,7 +45,7 @@ test('a second traitor splits four generals', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playScene()
   await page.getByRole('button', { name: 'Add a second traitor' }).click()
-  await expect(lab.caption).toContainText('2 traitors split the army: L1 attacks, while L2 retreats')
+  await expect(lab.caption).toContainText('The traitors win: L1 attacks, while L2 retreats')
 })
 
 test('the words of a loyal general cannot be changed, and the menu says why', async ({ lab, page }) => {
@@ -93,25 +93,23 @@ test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page 
   await lab.open('?scenario=generals/intro-monitors')
   await lab.playScene()
   const screen = page.locator('[data-server="m1"]')
-  const before = await screen.textContent()
+  const before = await screen.locator('.title').allTextContents()
+  expect(before).toEqual(['✓ up', '✓ up', '✕ down', '✕ down'])
   await page.getByRole('button', { name: 'Crash East instead' }).click()
   await lab.advance(500)
   await expect(page.locator('[data-server="s3"]')).toContainText('crashed')
-  await expect(screen).toHaveText(before ?? '')
+  await expect(screen.locator('.title')).toHaveText(before)
 })
 
 test('PBFT survives one lying replica, and a second one splits the loyal ones', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-pbft')
   await lab.playScene()
-  await page.getByRole('button', { name: 'Let r0 lie' }).click()
-  await lab.until('r1 has executed 2 requests and r2 has executed 2 requests and r3 has executed 2 requests')
-  await expect(page.getByRole('img', { name: /^r2 was told price = \$5, and has 2 matching/ })).toContainText(
-    'only 2 match',
-  )
-  await expect(page.getByRole('img', { name: 'r2 has executed price = $5, price = $10' })).toBeVisible()
-  await lab.advance(50)
+  const r2 = page.getByRole('img', { name: /^r2 was told ticket = Ben, and has 2 matching/ })
+  await expect(r2).toContainText('only 2 say Ben')
+  await expect(r2).toContainText('3 equal copies')
+  await expect(page.getByRole('img', { name: 'r2 has executed ticket = Ada, ticket = Ben' })).toBeVisible()
   expect((await viewOf(lab)).log?.split).toBeNull()
   await page.getByRole('button', { name: 'Let r1 lie' }).click()
-  await lab.until('two loyal replicas differ')
-  await expect(lab.caption).toContainText('r2 and r3 are loyal, but executed different requests')
+  await expect(lab.caption).toContainText('Two liars win')
+  expect((await viewOf(lab)).log?.split).toEqual({ number: 3, ids: ['r2', 'r3'] })
 })

@@ -72,10 +72,14 @@ export function payload(message: Message): string | null {
 /** The n-th message of the two generals. */
 export const letterText = (n: number): string => `${n}. ${['Attack at dawn', 'Agreed'][n - 1] ?? 'Confirmed'}`
 
-/** The colour of a request, from its client and timestamp. Null for the null request. */
+/** Whether a request writes a name, as in `ticket = Ada`. */
+export const isName = (digest: string): boolean => / = [A-Z][a-z]+$/.test(digest)
+
+/** The colour of a request, from its client and timestamp. One that writes a name has its client's colour. Null for the null request. */
 export function requestHue(digest: string): number | null {
   const [, client, timestamp] = /^c(\d+):(\d+) /.exec(digest) ?? []
-  return client === undefined ? null : 1 + ((Number(timestamp) - 1 + 3 * (Number(client) - 1)) % 7)
+  if (client === undefined) return null
+  return isName(digest) ? Number(client) : 1 + ((2 * (Number(timestamp) - 1) + Number(client) - 1) % 7)
 }
 
 /** A request without its client and timestamp. */

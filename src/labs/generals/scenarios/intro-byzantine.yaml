@@ -20,13 +20,13 @@ script:
     why: "A traitor is worse than a general who falls silent: it can tell each listener something different. A computer that does this has a Byzantine fault.\nThe loyal lieutenants do not know who the traitor is. Attack or retreat would both do, as long as they all choose the same."
   - at: 255ms
     title: Each lieutenant tells the other two what it heard.
-    say: The arrows show what reaches L2. All three now hold the same three letters.
+    say: The arrows show the copies that reach L2. All three now hold the same three letters.
     pause: true
     next: Follow the majority
     why: "Loyal lieutenants pass on exactly what the commander told them. So whatever it said to each, all three end up with the same three letters.\nNone of them can tell whether the commander lied or another lieutenant did. They do not need to know."
   - when: the loyal lieutenants agree
     title: "All three count two to one for attack: the lie has failed."
-    say: "One traitor among four generals can never split them. Try this: add a second. Can two?"
+    say: "They hold the same letters, so they decide the same. Try this: let L3 lie too. Does it still work?"
     pause: true
     button: Add a second traitor
     why: "The same three letters give the same majority, so a lying commander cannot split them. If a lieutenant lied instead, two true letters would outvote its false one.\nThis is the oral-messages algorithm of Lamport, Shostak and Pease. It needs more than two thirds of the generals to be loyal."

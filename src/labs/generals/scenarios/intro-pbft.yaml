@@ -1,45 +1,57 @@
 format: 1
 lab: generals
-title: Three phases for one write
-about: Four replicas check that the primary has given all of them the same number for a request, and then execute it.
-question: How can four clerks keep the same book, if one may lie?
+title: A lying primary at the box office
+about: The primary tells the replicas different orders for two requests. They compare, and all write the same order.
+question: Can four clerks agree who came first, if one of them lies?
 topic: replicas
 seed: 1
 servers: 4
-speed: 0.019
-setup: { network: { latency: 20ms }, config: { problem: replicas, patience: 84ms } }
+speed: 0.016
+setup: { network: { latency: 20ms }, config: { problem: replicas } }
 script:
   - at: 0ms
-    title: Four clerks, the replicas, each keep a copy of one book.
-    say: Ada gives a new price to r0, the primary, who leads them.
-    do: { write: price = $5, client: c1, as: first }
+    title: Ada and Ben both want to be first on the ticket list.
+    say: Each clerk keeps a copy of that list in a book. The books must all match.
+    do: [{ traitor: r0 split }, { write: ticket = Ada, client: c1, as: ada }, { write: ticket = Ben, client: c2, as: ben }]
   - at: 42500us
-    title: Ada asks the head clerk, r0. It tells the others what to write.
-    say: "Nobody writes yet: r0, called the primary, might have told each of them something different."
+    title: The head clerk, r0, says whose name goes on line 1. But it lies to r2.
+    say: Each clerk keeps its own copy of the ticket list. If they simply believed r0, the copies would differ.
     pause: true
     next: Let them compare
-    why: "Each clerk is a server, called a replica, and its book is its log of requests. The primary chooses the line for each request and tells the others, the backups. PBFT calls this message pre-prepare.\nA backup sees only its own copy of it, so it cannot trust it yet."
+    why: "Each clerk is a server, called a replica, and its book is its log of requests. The head clerk, the primary, chooses each request’s line and tells the others, the backups. That message is the pre-prepare.\nA backup sees only its own copy of it, so it cannot trust it yet."
   - at: 63500us
-    title: Every clerk tells the others what it heard. All four heard $5.
-    say: "Three matching reports make a clerk ready. But it must not write alone: are the others ready too?"
+    title: The clerks tell each other what they heard. Only “Ada” gets three.
+    say: "Two names can never both get three of four: an honest clerk would have to say both."
     pause: true
     next: Let them confirm
-    why: "These reports are called prepare messages. A clerk needs three that match, counting the primary’s word and its own.\nTwo different prices cannot both get three of four: the two groups would share two clerks. At least one of them is honest, and reports only one price."
-  - when: first succeeded
-    title: Every clerk hears that the others are ready, and writes $5 in its book.
-    say: "That is PBFT with an honest primary. Try this: let r0 lie. Will the books differ?"
+    why: "These reports are called prepare messages. A clerk is ready when three match, counting the primary’s word and its own.\nTwo groups of three among four clerks share two of them. At most one of those lies, and the honest one reports only one name. Such a group is called a quorum."
+  - at: 84500us
+    title: r1 and r3 hear that three clerks are ready, and write “Ada” on line 1.
+    say: This second round makes sure that enough clerks remember the choice, even if r0 is replaced.
     pause: true
-    button: Let r0 lie
-    why: "“I am ready” is the commit message. A clerk writes once three are ready. Then enough honest clerks know the line that it survives, even if the primary is replaced.\nPBFT stands for Practical Byzantine Fault Tolerance. A Byzantine fault is a server that may say anything."
+    next: Let r2 catch up
+    why: "“I am ready” is the commit message. A new primary must ask three clerks what they were ready for. If only one was ready, it may miss that one and give line 1 to Ben.\nOf three ready clerks at least two are honest, so any three include one who remembers. Ben’s request got line 2 in the same way."
+  - at: 87ms
+    title: r2 sees that the others went ahead, and asks them for copies.
+    say: One copy could be a lie. Two equal ones cannot both be.
+    do: { fire: r2 fetch }
+  - when: r2 has executed 2 requests
+    delay: 500us
+    title: "r2 copies what the others agree on. All books match: Ada, then Ben."
+    say: "This is Practical Byzantine Fault Tolerance (PBFT). Try this: let r1 lie too. Does it still hold?"
+    pause: true
+    button: Let r1 lie
+    why: "With at most one liar, two equal copies include an honest one. So r2 can trust them.\nA Byzantine fault is a server that may say anything. PBFT survives one among four replicas. In general, f liars take 3f + 1 replicas."
 answers:
-  - after: { traitor: r0 split }
-    also: [{ write: price = $10, client: c1 }]
-    when: r2 has executed 2 requests
-    delay: 1ms
-    title: "No: r0 lied to r2, but all four books still get Ada’s new price, $10."
-    say: The lie never got three matching reports, so r2 refused it and copied the agreed line.
-    why: "Ada asked for $10. r0 passed that on to r1 and r3, but gave r2 her old request, $5. Only r0 and r2 stood for $5, so r2 never became ready. It later asked the others, and trusted two equal answers.\nFour replicas survive one liar. In general, f liars take 3f + 1 replicas."
+  - after: { traitor: r1 split }
+    also: [{ write: ticket = Ben, client: c2 }]
+    when: two loyal replicas differ
+    delay: 500us
+    title: "Two liars win: on the next line, r2 writes “Ada” and r3 writes “Ben”."
+    say: Both liars backed both names, so each name got three. Four clerks survive only one liar.
+    why: "Ben asked for another ticket. r0 passed that on to r3, but gave r2 Ada’s old request. r0 and r1 then told each what it wanted to hear.\nThe two groups of three share only the two liars, so nothing keeps them consistent. Two liars would take seven replicas."
 expect:
-  - first succeeded
+  - ada succeeded and ben succeeded
+  - request "ticket = Ada" has number 1 on r2
   - always no violation
 until: 1s

@@ -14,14 +14,14 @@ script:
     say: They can only talk by messenger, and the road passes the enemy.
   - at: 190ms
     title: A1’s order got past the enemy, and A2 sends a reply.
-    say: Either army loses if it attacks alone, so A1 will go only if the reply arrives.
+    say: They win only if both attack at dawn. So A1 will go only if the reply arrives.
     pause: true
     next: Follow the reply
-    why: "Each army attacks at dawn only if it has received every message that it expects. A1 expects a reply, which is called an acknowledgement.\nThe table lists what each army will do, depending on how many of the messages get through."
+    why: "Each army attacks at dawn only if it has received every message that it expects. A1 expects a reply, which is called an acknowledgement.\nA2 expects only the order, so it is now bound to attack."
   - when: one army attacks alone
     delay: 1ms
     title: The enemy captured A2’s reply, so at dawn A2 attacks alone.
-    say: "A2 cannot know that its reply was lost. Try this: let A1 confirm it. Does that help?"
+    say: "A2 could not know that its reply was lost. Try this: make A2 wait for a third message."
     pause: true
     button: Add a third message
     why: "A2 sees the same thing whether its reply arrives or not, so it must act the same way in both cases. A1 sees a difference, and stays.\nThis is the Two Generals problem. If messages can be lost, no plan makes both sides certain, because somebody always sends the last message."

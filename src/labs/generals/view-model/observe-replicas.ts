@@ -75,7 +75,7 @@ function viewCell(state: ReplicaState | undefined, number: number): CellView {
   const slot = state === undefined ? undefined : slotAt(state.stored, number)
   if (state === undefined || slot === undefined) {
     const isGone = state !== undefined && number <= state.stored.executed
-    return { state: isGone ? 'gone' : 'empty', digest: '', prepares: 0, commits: 0, view: 0, votes: [] }
+    return { state: isGone ? 'gone' : 'empty', digest: '', prepares: 0, commits: 0, view: 0, copies: [], votes: [] }
   }
   const { view, digest, committed, certificate } = slot
   const count = (type: 'Prepare' | 'Commit'): number => votersFor(state.votes, { type, view, number, digest }).length
@@ -86,6 +86,9 @@ function viewCell(state: ReplicaState | undefined, number: number): CellView {
     prepares: count('Prepare'),
     commits: count('Commit'),
     view,
+    copies: [...state.answers].flatMap(([from, { executed }]) =>
+      executed.flatMap((one) => (one.number === number ? [{ from, digest: one.digest }] : [])),
+    ),
     votes: (state.votes.get(number) ?? []).filter((vote) => vote.view === view && vote.type !== 'Checkpoint'),
   }
 }

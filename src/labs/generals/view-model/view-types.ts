@@ -126,6 +126,8 @@ export interface CellView {
   commits: number
   /** The view in which it accepted the proposal. */
   view: number
+  /** The other replicas' answers to its last `Fetch`, for this number. */
+  copies: readonly { from: ProcessId; digest: string }[]
   /** The votes that it holds for this number in that view, its own included. */
   votes: readonly { type: 'Prepare' | 'Commit' | 'Checkpoint'; digest: string; by: readonly ProcessId[] }[]
 }

@@ -85,20 +85,26 @@ function MonitorTools(props: Props) {
   return (
     <>
       <CrashEast {...props} />
-      <Tool
-        uses="setting"
-        pressed={exchange}
-        onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}
-      >
-        Compare notes
-      </Tool>
-      <Tool
-        pressed={thirdMonitor}
-        disabled={begin === undefined ? FIXED : null}
-        onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers, replay: true })}
-      >
-        Third monitor
-      </Tool>
+      <SplitButton label="Monitors" optionsLabel="Monitors">
+        {() => (
+          <>
+            <Tool
+              uses="setting"
+              pressed={exchange}
+              onClick={() => dispatch({ type: 'configure', config: { exchange: !exchange } })}
+            >
+              Compare notes
+            </Tool>
+            <Tool
+              pressed={thirdMonitor}
+              disabled={begin === undefined ? FIXED : null}
+              onClick={() => begin?.({ config: { thirdMonitor: !thirdMonitor }, servers, replay: true })}
+            >
+              Third monitor
+            </Tool>
+          </>
+        )}
+      </SplitButton>
     </>
   )
 }
@@ -226,28 +232,24 @@ function ReplicaTools(props: Props) {
   const { begin, dispatch, view } = props
   const { replicas = [], asked = 0, numbers = [] } = view.log ?? {}
   const proposed = numbers.flatMap(({ cells }) => cells.map(({ digest }) => digest)).filter(Boolean)
-  // The opening scene sets a price.
-  const key = proposed.some((digest) => digest.includes(' price = ')) ? 'price' : 'x'
   const ask = (client: string, operation: Operation) => ({ type: 'invoke', client, operation }) as const
   // Another value each time, so that two requests differ.
-  const valueAfter = (offset: number) => (key === 'x' ? String(asked + offset) : `$${5 * (asked + offset)}`)
-  const write = (client: string, offset = 1) => ask(client, { type: 'write', key, value: valueAfter(offset) })
+  const write = (client: string, offset = 1) => ask(client, { type: 'write', key: 'x', value: String(asked + offset) })
   const loyal = view.people.filter(
     ({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up',
   )
   const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
-  // A lying primary needs two requests that it can tell apart. One of them may be old.
-  const betray = (id: string) =>
-    dispatch(actOn(id, { type: 'traitor', plan: 'split' }), [
-      write('c1'),
-      ...(proposed.length > 0 ? [] : [write('c2', 2)]),
-    ])
+  // A lying primary needs two requests that it can tell apart. After the second client's, it can reuse an old one.
+  const [, key, value] = /^c2:\d+ (\S+) = (\S+)$/.exec(proposed.at(-1) ?? '') ?? []
+  const requests =
+    key && value && asked > 1 ? [ask('c2', { type: 'write', key, value })] : [write('c1'), write('c2', 2)]
+  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), requests)
   return (
     <>
       <SplitButton
         primary={asked === 0}
         uses="ask"
-        label={`Write ${key} = ${valueAfter(1)}`}
+        label={`Write x = ${asked + 1}`}
         optionsLabel="Requests and replicas"
         onPress={() => dispatch(write('c1'))}
       >
@@ -255,10 +257,10 @@ function ReplicaTools(props: Props) {
           <>
             <div className="split-row">
               <Tool uses="ask" onClick={() => dispatch(write('c2'))}>
-                Ben (c2): write {key} = {valueAfter(1)}
+                Ben (c2): write x = {asked + 1}
               </Tool>
-              <Tool uses="ask" onClick={() => dispatch(ask('c1', { type: 'read', key }))}>
-                Ada (c1): read {key}
+              <Tool uses="ask" onClick={() => dispatch(ask('c1', { type: 'read', key: 'x' }))}>
+                Ada (c1): read x
               </Tool>
             </div>
             <WhoLies {...props} />
@@ -273,7 +275,11 @@ function ReplicaTools(props: Props) {
         )}
       </SplitButton>
       {next !== undefined && (
-        <Tool uses="act" title={`${next.id} becomes a traitor, and a client writes`} onClick={() => betray(next.id)}>
+        <Tool
+          uses="act"
+          title={`${next.id} becomes a traitor, and gets a request to lie about`}
+          onClick={() => betray(next.id)}
+        >
           Let {next.id} lie
         </Tool>
       )}

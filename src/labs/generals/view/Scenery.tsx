@@ -1,6 +1,7 @@
 import { area, range } from 'd3'
 import { useId } from 'react'
 import type { Point } from '../../../ui/stage/geometry.ts'
+import { pathOf, type Route } from '../../../ui/stage/scene/plan.ts'
 
 export const tint = (color: string, share: number): string =>
   `color-mix(in srgb, var(--${color}) ${share}%, var(--stage))`
@@ -80,8 +81,20 @@ export function Cloud({ x, y, size }: Point & { size: number }) {
 export function Mask({ x, y, size = 1 }: Point & { size?: number }) {
   return (
     <g className="generals-mask" transform={`translate(${x} ${y}) scale(${size})`}>
-      <path d="M-15 -5Q0 -9 15 -5l5 -3 -1 5 2 4 -6 -1Q14 6 6 6Q1 6 0 2Q-1 6 -6 6Q-15 6 -15 -5Z" />
+      <path d="M-15 -5Q0 -9 15 -5Q15 6 6 6Q1 6 0 2Q-1 6 -6 6Q-15 6 -15 -5Z" />
       <path className="eyes" d="M-7.5 -1l3 1M7.5 -1l-3 1" />
+    </g>
+  )
+}
+
+/** An arrow along a route. It takes its stroke width from its parent. */
+export function Arrow({ route, color }: { route: Route; color: string }) {
+  const [tip, before] = [route(1), route(0.94)]
+  const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
+  return (
+    <g className="generals-line" style={{ stroke: color }}>
+      <path d={pathOf(route, 0, 1, 40)} />
+      <path d="M-9 -7 0 0 -9 7" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
     </g>
   )
 }

@@ -1,6 +1,7 @@
 import { listOf } from '../../../kit/text.ts'
 import type { WorldView } from '../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
+import { short } from '../narration/labels.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import type { ArmiesView, CouncilView, GeneralsView, LogView, WallView } from '../view-model/view-types.ts'
 import { personOf } from './describe.ts'
@@ -24,11 +25,11 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
   const hint =
     words < 3
       ? 'Try this: add one more message. Does it help?'
-      : 'No number of messages helps: whoever sends the last one never knows whether it arrived.'
+      : 'Another message only moves the risk: whoever sends the last one never knows whether it arrived.'
   if (attackers.length === 2)
     return {
       text: 'Both armies attack at dawn, and win.',
-      hint: 'The red column shows that one lost messenger could have ruined it.',
+      hint: 'The red cell shows that one lost messenger could have ruined it.',
       tone: 'good',
     }
   if (attackers.length === 1 && lost === words && words > 2)
@@ -61,8 +62,8 @@ function wallCaption(wall: WallView, { cuts, config, processes }: WorldView): Ca
       cuts.length > 0
         ? 'A cut looks just like a crash. Try this: heal the network.'
         : (config as GeneralsConfig).exchange
-          ? 'With two monitors, neither can tell who lies. Try this: add a third.'
-          : 'Try this: let them compare notes.'
+          ? 'With two monitors, neither can tell who lies. Try this: add a third, under Monitors.'
+          : 'Try this: let them compare notes, under Monitors.'
     return { text: `The monitors cannot agree on ${names(differ)}.`, hint, tone: 'bad' }
   }
   if (wrong.length > 0)
@@ -100,8 +101,8 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
     doing('retreat')
   )
     return {
-      text: `${liars.length} traitors split the army: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
-      hint: `Comparing works only if more than two thirds are loyal. ${liars.length} traitors would take ${3 * liars.length + 1} generals.`,
+      text: `The traitors win: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
+      hint: `${liars.at(-1)} lies about what it heard, so each sees a different majority. ${people.length} generals cannot outvote ${liars.length} traitors.`,
       tone: 'bad',
     }
   if (!outcome.good) {
@@ -117,7 +118,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
       ? 'Nobody can forge the commander’s signature, so even three generals are enough.'
       : promise?.holds === false
         ? `${promise.says} Try this: change a lie.`
-        : 'No lie can split them while more than two thirds are loyal. Try this: add a second traitor.'
+        : 'Whatever a traitor says, there are enough true letters to give them all the same majority.'
   return {
     text: `${outcome.says}, despite the ${liars.length === 1 ? 'traitor' : 'traitors'} ${listOf(liars)}.`,
     hint,
@@ -125,7 +126,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
   }
 }
 
-function logCaption({ people, promise }: GeneralsView, { split, asked }: LogView): Caption {
+function logCaption({ people, promise }: GeneralsView, { split, asked, clients }: LogView): Caption {
   if (split !== null)
     return {
       text: `${listOf(split.ids)} are loyal, but executed different requests at number ${split.number}.`,
@@ -134,6 +135,12 @@ function logCaption({ people, promise }: GeneralsView, { split, asked }: LogView
     }
   if (asked === 0)
     return { text: 'The replicas must execute the same requests in the same order.', hint: 'Try this: write a value.' }
+  const waiting = clients.find(({ waitsFor }) => waitsFor !== null)
+  if (waiting?.waitsFor)
+    return {
+      text: `${waiting.id} asks for ${short(waiting.waitsFor)}.`,
+      hint: 'The replicas compare what they are told, and then confirm it.',
+    }
   const hasLiar = people.some(({ traitor }) => traitor !== null)
   return {
     hint: hasLiar

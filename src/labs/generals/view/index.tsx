@@ -19,7 +19,8 @@ export const view: LabView<GeneralsView> = {
   Stage: GeneralsStage,
   Bar: GeneralsBar,
   caption,
-  spell: (text, { log }) => (log === null ? text : text.replaceAll(/\b(c[12]):\d+ /g, '$1’s ').replaceAll(/\bc[12]\b/g, clientName)),
+  spell: (text, { log }) =>
+    log === null ? text : text.replaceAll(/\b(c[12]):\d+ /g, '$1’s ').replaceAll(/\bc[12]\b/g, clientName),
   panels: [
     { id: 'knows', title: 'Who knows what', Component: WhoKnows },
     { id: 'liars', title: 'Liars', Component: Liars },

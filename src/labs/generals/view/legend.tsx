@@ -1,7 +1,7 @@
 import type { Sign } from '../../../ui/lab-view.ts'
 import { Pill } from '../../../ui/stage/scene/shapes.tsx'
 import { Figure } from './council/Figure.tsx'
-import { Ballot, Chip, Tick } from './replicas/Phases.tsx'
+import { Chip, Slip } from './replicas/Phases.tsx'
 
 const REQUEST = 'c1:1 x = 1'
 
@@ -12,7 +12,7 @@ const general = (isTraitor: boolean) => (
 )
 
 export const legend: readonly Sign[] = [
-  { sign: general(false), says: 'A loyal general. It raises a sword to attack, and a shield to retreat.' },
+  { sign: general(false), says: 'A loyal general. It raises a sword to attack, and a white flag to retreat.' },
   { sign: general(true), says: 'A mask marks a traitor, who may say anything to anybody.' },
   { sign: <Pill text="job" color="var(--dim)" />, says: 'A message. Click it to drop or delay it.' },
   {
@@ -20,8 +20,11 @@ export const legend: readonly Sign[] = [
     says: 'PBFT: a request. Its messages have the same colour.',
   },
   {
-    sign: <Ballot width={50} height={46} digest={REQUEST} from="r1" isOther={false} />,
+    sign: <Slip width={50} height={46} digest={REQUEST} from="r1" />,
     says: 'PBFT: a prepare, with its sender and the value that it was told. It is dashed if that is another request.',
   },
-  { sign: <Tick x={0} r={16} hue={1} />, says: 'PBFT: a commit. Its sender has seen a quorum of matching prepares.' },
+  {
+    sign: <Slip width={50} height={46} digest={REQUEST} from="r1" isReady />,
+    says: 'PBFT: a commit. Its sender has seen a quorum of matching prepares.',
+  },
 ]

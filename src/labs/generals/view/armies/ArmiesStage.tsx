@@ -16,12 +16,13 @@ import type { ArmiesView, GeneralsView } from '../../view-model/view-types.ts'
 import { describe, personOf } from '../describe.ts'
 import { Cage, Castle, General, Soldier, Tent } from './figures.tsx'
 import { Landscape, Runner } from './Landscape.tsx'
+import { Letters } from './Letters.tsx'
 import { Outcomes } from './Outcomes.tsx'
 import { type ArmiesPlan, groundAt, planArmies, roadAt, roadBetween, type Terrain } from './terrain.ts'
 
 const look: LookOf = ({ from, to, payload }, plan) => ({
   text: payload ?? undefined,
-  route: roadBetween((plan as ArmiesPlan).terrain, from, to, 26) ?? undefined,
+  route: roadBetween((plan as ArmiesPlan).terrain, from, to, 30) ?? undefined,
 })
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 760, height: 350 })
 const noIsland = () => null
@@ -29,11 +30,16 @@ const noIsland = () => null
 /** Two armies on their hills. The enemy holds the valley that every messenger must cross. */
 export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView }) {
   const { view, armies, world } = props
-  const { words, arrived, lost, captives, rows, dawn } = armies
+  const { words, spare, arrived, lost, captives, rows, dawn } = armies
   const hasJob = world.processes.some(
     ({ id, timers }) => id === 'A1' && timers.some(({ timer }) => timer.startsWith('repeat')),
   )
   const isSettled = lost !== null || arrived === words
+  const standings = ['A1', 'A2'].map((id) => personOf(view, id)?.standing)
+  const isDawn = !standings.includes('waits for dawn')
+  const isAlone = standings.filter((one) => one === 'attacks').length === 1 && isDawn
+  // A user who plays the enemy needs the table beforehand.
+  const hasTable = isDawn || personOf(view, 'B') === undefined
   return (
     <Scene
       {...props}
@@ -43,7 +49,7 @@ export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView
       least={least}
       message={look}
       island={noIsland}
-      under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} />}
+      under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} isDawn={isDawn} />}
     >
       {({ terrain, spots }) => (
         <>
@@ -51,7 +57,12 @@ export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView
           {(['A1', 'A2'] as const).map((id) => {
             const { status = 'up', standing = '' } = personOf(view, id) ?? {}
             return (
-              <Army key={id} {...{ terrain, id, status, standing, words, arrived, lost }} label={describe(view, id)} />
+              <Army
+                key={id}
+                {...{ terrain, id, status, standing, words, spare, arrived, isAlone }}
+                hasMail={hasTable}
+                label={describe(view, id)}
+              />
             )
           })}
           <Capture terrain={terrain} lost={lost} captives={captives} />
@@ -61,7 +72,11 @@ export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView
           {(hasJob || world.flights.some(({ from, to }) => from === 'c1' || to === 'c1')) && (
             <Person x={spots.get('c1')?.x ?? 0} y={spots.get('c1')?.y ?? 0} size={0.7} />
           )}
-          <Outcomes terrain={terrain} rows={rows} current={isSettled ? arrived : null} />
+          {hasTable ? (
+            <Outcomes terrain={terrain} rows={rows} current={isSettled ? arrived : null} />
+          ) : (
+            <Letters {...{ terrain, words, arrived, lost }} />
+          )}
         </>
       )}
     </Scene>
@@ -101,7 +116,10 @@ const Enemy = memoByValue(function Enemy({
   )
 })
 
-interface ArmyProps extends Pick<ArmiesView, 'words' | 'arrived' | 'lost'> {
+interface ArmyProps extends Pick<ArmiesView, 'words' | 'spare' | 'arrived'> {
+  /** Only one army attacks. */
+  isAlone: boolean
+  hasMail: boolean
   terrain: Terrain
   id: 'A1' | 'A2'
   label: string
@@ -115,6 +133,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
   const { x: homeX = 0, y: homeY = 0 } = useScene().plan.spots.get(id) ?? {}
   const side = id === 'A1' ? -1 : 1
   const marches = standing === 'attacks'
+  const isBeaten = marches && props.isAlone
   const gap = (marches ? 40 : 34) * size
   const front = peak * (marches ? (narrow ? 0.54 : 0.44) : narrow ? 0.62 : 0.73)
   const at = (distance: number) => {
@@ -122,9 +141,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
     return { x: x - homeX, y: groundAt(terrain, x) + 6 * size - homeY }
   }
   const scale = (times: number) => `scale(${-side * size * times} ${size * times})`
-  const pitched = peak * (narrow ? 1.07 : 1.2)
-  // On a slope, the tent's lower corner touches the ground.
-  const tent = { x: at(pitched).x, y: at(pitched + 42 * size).y }
+  const tent = at(peak * (narrow ? 1.07 : 1.2))
   return (
     <>
       <Server id={id} label={label} status={status}>
@@ -134,7 +151,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
           </g>
           {range(narrow ? 3 : width < 1200 ? 5 : 6).map((rank) => (
             <Move key={rank} {...at(front + (rank === 0 ? 0 : (rank + 0.4) * gap))}>
-              <g transform={scale(rank === 0 ? 1.35 : 1)}>
+              <g transform={`${scale(rank === 0 ? 1.35 : 1)}${isBeaten && rank > 0 ? ' scale(-1 1)' : ''}`}>
                 {rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}
               </g>
             </Move>
@@ -142,30 +159,43 @@ const Army = memoByValue(function Army(props: ArmyProps) {
         </g>
         <StatusBadge status={status} x={0} y={-40 * size} />
       </Server>
+      {isBeaten && !narrow && <Volley terrain={terrain} side={side} />}
       <Speech {...props} side={side} />
-      <Mail {...props} side={side} />
+      {props.hasMail && <Mail {...props} side={side} />}
     </>
   )
 })
 
 /** What a general knows, in two halves. It cannot see what became of its own last message. */
-function thoughtsOf({ id, words, arrived, standing }: ArmyProps): [string, string] {
+function thoughtsOf({ id, words, spare, arrived, standing }: ArmyProps): [string, string] {
   const parity = id === 'A1' ? 0 : 1
-  const last = arrived % 2 === parity ? arrived : arrived - 1
-  const isDawn = standing !== 'waits for dawn'
-  if (last <= 0 && id === 'A2') return isDawn ? ['No order', 'has come.'] : ['I wait for', 'an order.']
-  if (last <= 0)
-    return isDawn && words > 1 ? ['No reply. Did my', 'order get through?'] : ['Will my order', 'get through?']
+  const lastOf = (count: number) => (count % 2 === parity ? count : count - 1)
+  const [last, needs] = [lastOf(arrived), Math.max(parity, lastOf(words) - 2 * spare)]
+  if (last < needs)
+    return standing === 'waits for dawn'
+      ? ['I attack only if', `message ${needs} arrives.`]
+      : [`I needed message ${needs}.`, 'It never came.']
   if (last === words) return ['I have the last', 'message.']
-  if (last === 1 && isDawn && words > 2) return ['No confirmation. Did', 'my reply arrive?']
-  if (last === 1) return ['I have the order,', 'and I have replied.']
-  return [`I sent message ${last + 1}.`, 'Did it arrive?']
+  if (last <= 0) return ['Will my order', 'get through?']
+  return [`I have message ${last}.`, `Did my reply arrive?`]
+}
+
+/** The enemy's arrows, on their way to an army that attacks alone. */
+function Volley({ terrain: { width, peak, floor, size }, side }: { terrain: Terrain; side: number }) {
+  return [0, 1, 2, 3].map((i) => (
+    <path
+      key={i}
+      className="generals-spark"
+      transform={`translate(${width / 2 + side * (112 * size + peak * (0.07 + 0.075 * i))} ${floor - size * (168 + 16 * i - 30 * (i % 2))}) scale(${side * size} ${size}) rotate(${i * 6 - 8})`}
+      d="M-18 0H18l-7 -4m7 4l-7 4M-13 0l-6 -4m6 4l-6 4"
+    />
+  ))
 }
 
 function Speech(props: ArmyProps & { side: number }) {
   const { terrain, id, standing, status, side } = props
   const { narrow, isShort, speechHeight: height } = terrain
-  const width = narrow ? terrain.width / 2 - 12 : isShort ? 290 : 340
+  const width = narrow ? terrain.width / 2 - 12 : isShort ? 330 : 380
   const x = terrain.width / 2 + side * (narrow ? width / 2 + 4 : terrain.peak * 0.85) - width / 2
   const [first, second] = thoughtsOf(props)
   const pad = narrow || isShort ? 14 : 24
@@ -183,9 +213,16 @@ function Speech(props: ArmyProps & { side: number }) {
         className="name"
         x={pad}
         y={height * (narrow ? 0.34 : 0.44)}
-        style={{ fill: hueColor(side < 0 ? 1 : 2), fontSize: narrow ? 18 : isShort ? 20 : 26 }}
+        style={{ fill: hueColor(side < 0 ? 1 : 2), fontSize: narrow ? 18 : isShort ? 20 : 24 }}
       >
-        {id} {status === 'up' ? standing : `is ${status}`}
+        {id}{' '}
+        {status === 'up'
+          ? standing === 'attacks' && props.isAlone
+            ? narrow
+              ? 'is beaten'
+              : 'attacks alone, and loses'
+            : standing
+          : `is ${status}`}
       </text>
       {lines.map((line, i) => (
         <text
@@ -203,21 +240,25 @@ function Speech(props: ArmyProps & { side: number }) {
 
 const letterOf = (n: number, narrow: boolean): string => (narrow && n === 1 ? '1. Attack' : letterText(n))
 
-/** The latest letters that an army has sent and that have arrived. A lost one lies at the cage. */
+/** The latest letters that have reached an army. A lost one lies at the cage. */
 function Mail({ terrain, side, arrived }: ArmyProps & { side: number }) {
   const { width, peak, floor, narrow, isShort } = terrain
-  const n = [arrived, arrived - 1].find((one) => one > 0 && one % 2 === (side < 0 ? 1 : 0))
+  const n = [arrived, arrived - 1].find((one) => one > 0 && one % 2 === (side < 0 ? 0 : 1))
   const earlier = Math.floor(((n ?? 1) - 1) / 2)
-  const color = hueColor(side < 0 ? 1 : 2)
+  const color = hueColor(side < 0 ? 2 : 1)
   const isTight = narrow || isShort
   return (
     <Presence>
       {n !== undefined && (
-        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 0.95)} y={floor + (isTight ? 26 : -16)}>
+        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 1.04)} y={floor + (isTight ? 26 : -40)}>
           {earlier > 0 && !isTight && <Pill y={-38} text={letterOf(n - 2, narrow)} color={color} />}
           <Pill text={letterOf(n, narrow)} color={color} />
           <text className="mid" y={36} style={{ fontSize: narrow ? 13 : 16 }}>
-            {earlier > 0 && isTight ? `and ${earlier} before` : narrow ? 'arrived' : `✓ reached ${side < 0 ? 'A2' : 'A1'}`}
+            {earlier > 0 && isTight
+              ? `and ${earlier} before`
+              : narrow
+                ? 'arrived'
+                : `✓ arrived from ${side < 0 ? 'A2' : 'A1'}`}
           </text>
         </Appear>
       )}

@@ -1,11 +1,12 @@
-import { hueColor } from '../../../../ui/hue.ts'
+import { hueColor, hueSoft } from '../../../../ui/hue.ts'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { StripRow } from '../../view-model/view-types.ts'
 import type { Terrain } from './terrain.ts'
 
-/** What each army does at dawn, for every number of messages that arrive. `current` is this run's number, once known. */
+/** What each army does at dawn, for each message that may be lost. `current` is how many arrive in this run, once known. */
 export const Outcomes = memoByValue(function Outcomes(props: {
   terrain: Terrain
   rows: readonly StripRow[]
@@ -14,11 +15,11 @@ export const Outcomes = memoByValue(function Outcomes(props: {
   const { terrain, rows, current } = props
   const { narrow, isShort, bottom } = terrain
   const width = Math.min(terrain.width - 16, Math.max(940, 228 + rows.length * 60))
-  const height = terrain.height - bottom - (isShort || narrow ? 8 : 16)
+  const height = terrain.height - bottom - (isShort || narrow ? 8 : 22)
   const left = narrow ? 40 : 196
   const step = (width - left - 10) / rows.length
   const top = narrow ? 22 : 6
-  const pitch = (height - top - 8) / 3
+  const pitch = (height - top - (narrow || isShort ? 24 : 34)) / 3
   const fontSize = narrow || isShort ? 14 : 16
   const y = (line: number) => top + (line + 0.5) * pitch
   const now = rows.find(({ arrived }) => arrived === current)
@@ -26,7 +27,7 @@ export const Outcomes = memoByValue(function Outcomes(props: {
     <g transform={`translate(${(terrain.width - width) / 2} ${bottom + 2})`} role="img" aria-label={describe(rows)}>
       <Card x={0} y={0} width={width} height={height} />
       <text className="title" x={narrow ? 12 : 20} y={narrow ? 19 : y(0) + 6} style={{ fontSize }}>
-        Messages that arrive
+        If the enemy captures
       </text>
       {['A1', 'A2'].map((id, i) => (
         <text key={id} x={narrow ? 12 : 20} y={y(i + 1) + 6} style={{ fontSize: fontSize + 1 }}>
@@ -41,19 +42,44 @@ export const Outcomes = memoByValue(function Outcomes(props: {
       ))}
       {now !== undefined && (
         <Move x={left + now.arrived * step} y={top + 1}>
-          <rect
-            width={step}
-            height={3 * pitch + 2}
-            rx={10}
-            fill="none"
-            stroke={now.first === now.second ? 'var(--ink)' : 'var(--bad)'}
-            strokeWidth={2}
-          />
+          <rect width={step} height={3 * pitch + 2} rx={10} fill="none" stroke="var(--ink)" strokeWidth={1.5} />
         </Move>
       )}
+      <Doubt {...{ rows, left, step, width, fontSize }} y={top + 3 * pitch + 6} />
     </g>
   )
 })
+
+/** Brackets the column in which an army is alone with the next, which looks the same to that army. */
+function Doubt(props: { rows: readonly StripRow[] } & Record<'left' | 'step' | 'width' | 'fontSize' | 'y', number>) {
+  const { rows, left, step, width, fontSize, y } = props
+  const alone = rows.find(({ first, second }) => first !== second)
+  const blind = rows.find(({ arrived }) => arrived - 1 === alone?.arrived)?.blind
+  if (alone === undefined || !blind) return null
+  const text = `${blind} cannot tell these two apart`
+  const [middle, half] = [left + (alone.arrived + 1) * step, textWidth(text, fontSize) / 2]
+  const reach = step * 0.9
+  return (
+    <>
+      {reach > half + 16 && (
+        <path
+          d={[-1, 1]
+            .map(
+              (side) =>
+                `M${middle + side * reach} ${y}q0 ${fontSize * 0.7} ${-side * 10} ${fontSize * 0.7}H${middle + side * (half + 2)}`,
+            )
+            .join('')}
+          fill="none"
+          stroke="var(--ink)"
+          strokeWidth={1.5}
+        />
+      )}
+      <text className="title mid" x={Math.min(middle, width - half - 4)} y={y + fontSize - 1} style={{ fontSize }}>
+        {step > 60 ? text : ''}
+      </text>
+    </>
+  )
+}
 
 interface ColumnProps {
   row: StripRow
@@ -74,11 +100,10 @@ function Column({ row: { arrived, first, second }, words, isCurrent, step, pitch
         style={{
           fontSize: step < 24 ? 13 : fontSize,
           fontWeight: 600,
-          fill: first === second ? undefined : 'var(--bad)',
         }}
       >
-        {isCurrent && step > 200 ? 'this time: ' : ''}
         {heading(arrived, words, step)}
+        {isCurrent && step > 170 ? ' (now)' : ''}
       </text>
       {[first, second].map((attacks, i) => (
         // The two armies.
@@ -90,9 +115,13 @@ function Column({ row: { arrived, first, second }, words, isCurrent, step, pitch
             width={step * 0.9}
             height={pitch - 6}
             rx={7}
-            fill={attacks ? hueColor(i + 1) : 'var(--grey-soft)'}
+            style={{ fill: !attacks ? 'var(--grey-soft)' : first === second ? hueSoft(3) : 'var(--bad)' }}
           />
-          <text className={attacks ? 'title mid on' : 'note mid'} y={5} style={{ fontSize }}>
+          <text
+            className={!attacks ? 'note mid' : first === second ? 'title mid' : 'title mid on'}
+            y={5}
+            style={{ fontSize }}
+          >
             {cellText(attacks, first !== second, step / fontSize)}
           </text>
         </g>
@@ -102,16 +131,14 @@ function Column({ row: { arrived, first, second }, words, isCurrent, step, pitch
 }
 
 function heading(arrived: number, words: number, step: number): string {
-  if (step < 70) return String(arrived)
-  if (arrived === 0) return 'none'
-  if (words === 2 && step > 100) return arrived === 1 ? 'order only' : step > 150 ? 'order and reply' : 'both'
-  return arrived === words && words > 1 ? `all ${words}` : `first ${arrived}`
+  if (arrived === words) return step < 70 ? '–' : 'nothing'
+  return `${step < 90 ? '' : 'message '}${arrived + 1}`
 }
 
 function cellText(attacks: boolean, isAlone: boolean, ems: number): string {
   if (!attacks) return ems > 4 ? 'stays' : '–'
   if (isAlone) return ems > 7.6 ? 'attacks alone' : ems > 3.6 ? 'alone' : '!'
-  return ems > 4.4 ? 'attacks' : 'A'
+  return ems > 9 ? 'attacks, and wins' : ems > 4.4 ? 'attacks' : 'A'
 }
 
 const describe = (rows: readonly StripRow[]): string =>

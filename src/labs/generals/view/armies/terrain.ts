@@ -23,7 +23,7 @@ export function planArmies(room: Room): ArmiesPlan {
   const { width, height, narrow } = room
   const isShort = height < 520
   const speechHeight = isShort ? (narrow ? 70 : 56) : narrow ? 80 : 86
-  const bottom = height - (isShort ? 106 : narrow ? 136 : 162)
+  const bottom = height - (isShort ? 122 : narrow ? 150 : 184)
   const size = clamp(Math.min(width / 1300, (bottom - speechHeight) / 430), narrow ? 0.52 : 0.42, 1.1)
   const floor = bottom - 62 - 56 * size
   const crest = Math.min(floor - 16, Math.max(speechHeight + 26 + 100 * size, floor - 190))
@@ -47,7 +47,7 @@ const ease = (t: number): number => (1 - Math.cos(Math.PI * clamp(t, 0, 1))) / 2
 export function groundAt({ width, peak, crest, floor }: Terrain, x: number): number {
   const [distance, foot] = [Math.abs(x - width / 2), peak * 0.22]
   if (distance < peak) return floor + (crest - floor) * ease((distance - foot) / (peak - foot))
-  return crest + (floor - crest) * 0.85 * ease((distance - peak) / peak)
+  return crest + (floor - crest) * 0.85 * ease((distance - 1.24 * peak) / peak)
 }
 
 export const roadAt = (terrain: Terrain, x: number): number =>

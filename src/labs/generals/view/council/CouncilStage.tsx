@@ -5,7 +5,6 @@ import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
-import { textWidth } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import type { Value } from '../../protocol/config.ts'
 import type { CouncilView, GeneralsView, LieutenantView, PersonView } from '../../view-model/view-types.ts'
@@ -13,7 +12,7 @@ import { describe } from '../describe.ts'
 import { Field, Officer, Paths } from './Field.tsx'
 import { Lies, wordOf } from './Lies.tsx'
 import { columnX, type Grid, planCouncil } from './plan.ts'
-import { Reports, Word } from './Reports.tsx'
+import { Reports, scoreOf, Word } from './Reports.tsx'
 
 const look: LookOf = ({ payload, hue }) => ({ text: payload ?? undefined, ink: hueInk(hue) })
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 860, height: 370 })
@@ -27,7 +26,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
   const orders = ordersOf(props, council, commander)
   const j = focusOf(lieutenants, orders, selected)
   const focus = council.lieutenants[j]
-  const reports = reportsTo(council, j)
+  const reports = reportsOf(council, lieutenants, orders, j)
   const thought = focus === undefined || isSigned || lieutenants[j]?.status !== 'up' ? null : thoughtOf(focus)
   return (
     <Scene
@@ -47,35 +46,38 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
     >
       {({ grid }) => (
         <>
-          {view.people.map(({ id, role, status, traitor }, i) => (
-            <Officer
-              key={id}
-              {...{ grid, id, role, status, traitor }}
-              does={traitor === null ? (council.lieutenants[i - 1]?.decided ?? null) : null}
-              label={describe(view, id)}
-            />
-          ))}
-          {commander.traitor === null && <Orders grid={grid} orders={orders} />}
+          <Officers {...{ grid, view, council }} />
+          {commander.traitor === null && grid.slots !== 'row' && <Orders grid={grid} orders={orders} />}
           {council.lieutenants.map(
             (of, i) =>
               lieutenants[i]?.traitor === null && (
-                <Reports key={of.id} grid={grid} column={i} of={of} isSigned={isSigned} />
+                <Reports
+                  key={of.id}
+                  grid={grid}
+                  column={i}
+                  of={of}
+                  isSigned={isSigned}
+                  liars={reports.flatMap((one) => (one.isLie && one.j === i ? (lieutenants[one.i]?.id ?? []) : []))}
+                />
               ),
           )}
           {view.people.map(
             (liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
           )}
-          <Speech
-            grid={grid}
-            column={j}
-            thought={thought}
-            hasHint={commander.traitor !== null && council.outcome !== null}
-          />
+          {thought !== null && <Thought grid={grid} column={j} text={thought} />}
           <Verdict grid={grid} outcome={council.outcome} />
         </>
       )}
     </Scene>
   )
+}
+
+function Officers({ grid, view, council }: { grid: Grid; view: GeneralsView; council: CouncilView }) {
+  return view.people.map(({ id, role, status, traitor }, i) => {
+    const of = traitor === null ? council.lieutenants[i - 1] : undefined
+    const [does, score] = of?.decided ? [of.decided, scoreOf(of, view.problem === 'signed')] : [null, '']
+    return <Officer key={id} {...{ grid, id, role, status, traitor, does, score }} label={describe(view, id)} />
+  })
 }
 
 /** The commander's order to each lieutenant, once it has arrived. */
@@ -113,11 +115,25 @@ function focusOf(
   return loyal.find((i) => lieutenants[i]?.id === selected) ?? loyal.find(isAlone) ?? loyal[0] ?? -1
 }
 
-const reportsTo = ({ lieutenants, told }: CouncilView, j: number) =>
-  lieutenants.flatMap(({ id }, i) => {
-    const value = told.find(({ from, to }) => from === id && to === lieutenants[j]?.id)?.value
-    return value === undefined ? [] : [{ i, j, value }]
-  })
+/** The reports that get an arrow: a few traitors', or else those to the lieutenant in focus. */
+function reportsOf(
+  { told }: CouncilView,
+  lieutenants: readonly PersonView[],
+  orders: readonly (Value | null)[],
+  focus: number,
+) {
+  const all = lieutenants.flatMap(({ id, traitor }, i) =>
+    lieutenants.flatMap((receiver, j) => {
+      const value = told.find(({ from, to }) => from === id && to === receiver.id)?.value
+      if (value === undefined || receiver.traitor !== null) return []
+      return [{ i, j, value, isTraitor: traitor !== null, isLie: traitor !== null && value !== orders[i] }]
+    }),
+  )
+  const hasTraitor = all.some(({ isTraitor }) => isTraitor)
+  return lieutenants.length > 6
+    ? []
+    : all.filter(({ j, isTraitor }) => (hasTraitor && lieutenants.length <= 3 ? isTraitor : j === focus))
+}
 
 function thoughtOf({ reports, decided }: LieutenantView): string | null {
   const own = reports.find(({ from }) => from === 'C')?.value ?? null
@@ -125,71 +141,36 @@ function thoughtOf({ reports, decided }: LieutenantView): string | null {
   if (own === null) return null
   if (count('attack') === count('retreat') && reports.every(({ value }) => value !== null))
     return 'A tie. I cannot\ntell who lies.'
-  if (decided !== null) return decided === own ? `Most agree\nwith my order.` : `I am outvoted,\nso I ${decided}.`
+  if (decided !== null) return decided === own ? `Most letters\nsay ${own}.` : `I am outvoted,\nso I ${decided}.`
   if (count('attack') > 0 && count('retreat') > 0) return 'These differ.\nSomebody lies!'
   return count(own) > 1 ? 'These match.' : `Were the others\ntold to ${own}?`
 }
 
-/** The thought of the lieutenant in focus, and a lying commander's hint. Both need a wide stage. */
-const Speech = memoByValue(function Speech(props: {
-  grid: Grid
-  column: number
-  thought: string | null
-  hasHint: boolean
-}) {
-  const { grid, column, thought, hasHint } = props
-  const { width, height, size, step, commanderY, commanderSize, lieutenantY, narrow } = grid
-  const common = {
-    side: 'right',
-    size: size > 125 ? 18 : 14,
-    within: { x: 0, y: 4, width: width - 8, height },
-  } as const
-  if (narrow) return null
+/** The thought of the lieutenant in focus. It needs a wide stage. */
+function Thought({ grid, column, text }: { grid: Grid; column: number; text: string }) {
+  const { width, height, size, step, lieutenantY } = grid
+  if (step < 300) return null
   return (
-    <>
-      {hasHint && (
-        <Bubble
-          {...common}
-          to={{ x: width / 2 + commanderSize * 0.3, y: commanderY - commanderSize * 0.72 }}
-          shift={-commanderSize * 0.08}
-          title={commanderSize > 100 ? 'Play the traitor' : undefined}
-          text="Click an order below to change it."
-        />
-      )}
-      {thought !== null && step > 300 && (
-        <Bubble
-          {...common}
-          to={{ x: columnX(grid, column) + size * 0.46, y: lieutenantY - size * 0.76 }}
-          shift={-size * 0.04}
-          text={thought}
-        />
-      )}
-    </>
+    <Bubble
+      to={{ x: columnX(grid, column) + size * 0.56, y: lieutenantY - size * 0.76 }}
+      side="right"
+      shift={-size * 0.1}
+      size={size > 125 ? 18 : 14}
+      within={{ x: 0, y: 4, width: width - 8, height }}
+      text={text}
+    />
   )
-})
+}
 
-/** A bracket under the decisions. It is red only if a rule is broken. */
+/** Whether the loyal lieutenants have kept the rules. */
 const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; outcome: CouncilView['outcome'] }) {
-  const fontSize = grid.narrow || grid.isShort ? 15 : 18
-  const text = outcome === null ? '' : outcome.good ? '✓ All loyal lieutenants agree' : `✕ ${outcome.says}`
-  const [gap, reach] = [textWidth(text, fontSize) / 2 + 10, ((grid.count - 1) / 2) * grid.step]
-  const color = outcome?.good ? 'var(--ok)' : 'var(--bad)'
+  const style = { fill: outcome?.good ? 'var(--ok)' : 'var(--bad)', fontSize: grid.narrow || grid.isShort ? 15 : 18 }
   return (
     <Presence>
       {outcome !== null && (
-        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 13 : 26)}>
-          {reach > gap + 20 &&
-            [-1, 1].map((side) => (
-              <path
-                key={side}
-                d={`M${side * reach} -10q0 10 ${-side * 10} 10H${side * gap}`}
-                fill="none"
-                stroke={color}
-                strokeWidth={2}
-              />
-            ))}
-          <text className="title mid" y={6} style={{ fill: color, fontSize }}>
-            {text}
+        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 6 : 14)}>
+          <text className="title mid" style={style}>
+            {outcome.good ? '✓ All loyal lieutenants agree' : `✕ ${outcome.says}`}
           </text>
         </Appear>
       )}

@@ -6,10 +6,10 @@ import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { Value } from '../../protocol/config.ts'
 import type { PersonView } from '../../view-model/view-types.ts'
-import { Soldier, Tent } from '../armies/figures.tsx'
-import { Cloud, Country, Tree } from '../Scenery.tsx'
+import { Castle, Soldier, Tent } from '../armies/figures.tsx'
+import { Arrow, Cloud, Country, Tree } from '../Scenery.tsx'
 import { Figure, hueOfOrder } from './Figure.tsx'
-import { type Grid, orderRoute, reportRoute } from './plan.ts'
+import { columnX, type Grid, orderRoute, reportRoute } from './plan.ts'
 
 /** The commander's hill above the plain. */
 export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
@@ -25,18 +25,20 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
       <Country {...{ width, height, size, ground }} horizon={top + 10 * size} sky="var(--orange-soft)" />
       {!narrow && (
         <>
-      <g
-        className="figure"
-        style={{ color: 'var(--dim)' }}
-        transform={`translate(${width / 2 - 128 * size} ${ground(width / 2 - 170 * size) + 6 * size}) scale(${size * 1.25})`}
-      >
-        <Tent />
-      </g>
+          <g
+            className="figure"
+            style={{ color: 'var(--dim)' }}
+            transform={`translate(${width / 2 - 128 * size} ${ground(width / 2 - 170 * size) + 6 * size}) scale(${size * 1.25})`}
+          >
+            <Tent />
+          </g>
           <Cloud x={width * 0.14} y={top * 0.62} size={size} />
-          <Cloud x={width * 0.9} y={top * 0.72} size={size * 0.8} />
+          <Cloud x={width * 0.93} y={top * 0.5} size={size * 0.8} />
           {tree(0.04, 1)}
           {tree(0.07, 0.75)}
-          {tree(0.955, 1)}
+          <g transform={`translate(${width - 118 * size} ${plain - 2}) scale(${size * 0.72})`}>
+            <Castle />
+          </g>
         </>
       )}
     </g>
@@ -46,36 +48,29 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
 export interface PathsProps {
   grid: Grid
   orders: readonly (string | null)[]
-  /** The reports that have reached the lieutenant in focus, from column `i` to column `j`. */
+  /** The reports that get an arrow, from column `i` to column `j`. */
   reports: readonly { i: number; j: number; value: string }[]
 }
 
 /** A path takes the colour of the order that has arrived on it. */
 export const Paths = memoByValue(function Paths({ grid, orders, reports }: PathsProps) {
-  const strokeWidth = grid.step > 200 ? 5 : 3
+  const strokeWidth = grid.step > 200 ? 4 : 3
   return (
     <g aria-hidden="true" strokeWidth={strokeWidth}>
-      {range(grid.count).map((i) => (
-        <path
-          key={i}
-          className="generals-line"
-          d={`${pathOf(orderRoute(grid, i))}V${grid.lieutenantY - grid.size - 6}`}
-          style={{ stroke: orders[i] ? hueColor(hueOfOrder(orders[i])) : 'var(--stage)' }}
-        />
-      ))}
-      {reports.map(({ i, j, value }) => {
-        const route = reportRoute(grid, i, j)
-        const [{ x }, y] = [route(1), grid.cardY - 5]
-        const head = `V${y}M${x - strokeWidth * 1.5} ${y - strokeWidth * 1.5}L${x} ${y}l${strokeWidth * 1.5} ${-strokeWidth * 1.5}`
+      {range(grid.count).map((i) => {
+        const [x, y] = [columnX(grid, i), grid.lieutenantY - grid.size - 8]
         return (
           <path
             key={i}
             className="generals-line"
-            d={pathOf(route) + head}
-            style={{ stroke: hueColor(hueOfOrder(value)) }}
+            d={`${pathOf(orderRoute(grid, i))}V${y}${orders[i] && grid.slots === 'row' ? `M${x - 8} ${y - 8}l8 8 8 -8` : ''}`}
+            style={{ stroke: orders[i] ? hueColor(hueOfOrder(orders[i])) : 'var(--stage)' }}
           />
         )
       })}
+      {reports.map(({ i, j, value }) => (
+        <Arrow key={`${i} ${j}`} route={reportRoute(grid, i, j)} color={hueColor(hueOfOrder(value))} />
+      ))}
     </g>
   )
 })
@@ -84,16 +79,20 @@ interface OfficerProps extends Pick<PersonView, 'id' | 'role' | 'status' | 'trai
   grid: Grid
   label: string
   does: Value | null
+  /** The count behind its decision. */
+  score: string
 }
 
 /** A general with its name. Where there is room, a lieutenant has soldiers, who do as it decides. */
-export const Officer = memoByValue(function Officer({ grid, id, role, status, traitor, label, does }: OfficerProps) {
+export const Officer = memoByValue(function Officer(props: OfficerProps) {
+  const { grid, id, role, status, traitor, label, does, score } = props
+  const hasDecided = does !== null && grid.slots === 'row'
   const isCommander = role === 'commander'
   const size = isCommander ? grid.commanderSize : grid.size
   const room = isCommander ? 300 : grid.step - size * 0.6
-  const note = traitor === null ? `loyal ${role}` : isCommander ? 'lying commander' : 'traitor'
-  const hasNote = room > 200
-  const [x, y] = [size * 0.4, size * (hasNote ? 0.2 : 0.4)]
+  const note = hasDecided ? score : traitor === null ? `loyal ${role}` : isCommander ? 'lying commander' : 'traitor'
+  const hasNote = room > 200 || grid.slots === 'row'
+  const [x, y] = [size * 0.36, size * (hasNote ? 0.2 : 0.4)]
   const color = traitor === null ? hueColor(hueOfOrder(does)) : 'var(--ink)'
   return (
     <Server id={id} label={label} status={status}>
@@ -103,9 +102,9 @@ export const Officer = memoByValue(function Officer({ grid, id, role, status, tr
             key={rank}
             className="figure"
             style={{ color }}
-            transform={`translate(${-size * (0.62 + rank * 0.27)} ${-size * 0.03}) scale(${((does === 'retreat' ? -1 : 1) * size) / 135} ${size / 135})`}
+            transform={`translate(${-size * ((does === 'retreat' ? 0.45 : 0.62) + rank * 0.26)} ${-size * 0.03}) scale(${((does === 'retreat' ? -1 : 1) * size) / 145} ${size / 145})`}
           >
-            <Soldier marches={does === 'attack'} />
+            <Soldier marches={does !== null} />
           </g>
         ))}
         <Figure size={size} isTraitor={traitor !== null} does={does} />
@@ -114,12 +113,12 @@ export const Officer = memoByValue(function Officer({ grid, id, role, status, tr
         className={room < 56 ? 'name mid generals-halo' : 'name'}
         x={room < 56 ? 0 : x}
         y={room < 56 ? size / 2 + 15 : y}
-        style={{ fontSize: room < 56 ? 14 : size > 110 ? 26 : 18 }}
+        style={{ fontSize: room < 56 ? 14 : size > 125 ? 23 : 17 }}
       >
-        {id}
+        {hasDecided ? `${id} ${does}s` : id}
       </text>
       {hasNote && (
-        <text x={x} y={y + (size > 110 ? 22 : 17)} style={{ fontSize: size > 110 ? 16 : 14 }}>
+        <text x={x} y={y + (size > 125 ? 23 : 17)} style={{ fontSize: size > 125 ? 17 : 14 }}>
           {note}
         </text>
       )}

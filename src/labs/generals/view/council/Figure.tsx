@@ -4,7 +4,7 @@ import type { Value } from '../../protocol/config.ts'
 export const hueOfOrder = (value: string | null): number | null =>
   value === 'attack' ? 2 : value === 'retreat' ? 1 : null
 
-/** A general who stands on the origin. One who attacks raises a sword, and one who retreats a shield. */
+/** A general who stands on the origin. One who attacks raises a sword, and one who retreats a white flag. */
 export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boolean; does: Value | null }) {
   const isAttack = does === 'attack'
   return (
@@ -20,7 +20,7 @@ export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boo
       <path
         className="line"
         strokeWidth={9}
-        d={`M-20 -70l-12 16 6 10${isAttack ? 'M20 -70l18 -2 7 -14' : 'M20 -70l12 16 -6 10'}`}
+        d={`M-20 -70l-12 16 6 10${does !== null ? 'M20 -70l18 -2 7 -14' : 'M20 -70l12 16 -6 10'}`}
       />
       {isAttack && (
         <g transform="translate(46 -90) rotate(18)">
@@ -29,9 +29,9 @@ export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boo
         </g>
       )}
       {does === 'retreat' && (
-        <g transform="translate(22 -50)">
-          <path className="pale" d="M0 -26Q10 -19 21 -19Q22 14 0 28Q-22 14 -21 -19Q-10 -19 0 -26z" />
-          <path className="line" strokeWidth={4} d="M0 -14V16M-11 -3h22" />
+        <g transform="translate(45 -88)">
+          <path className="pale" d="M0 -58q9 -5 17 0t17 0v24q-9 5 -17 0t-17 0z" />
+          <path className="line" strokeWidth={3.5} d="M0 -60V12" />
         </g>
       )}
       <g transform="translate(0 -106) scale(1.2)">

@@ -1,6 +1,7 @@
-import { hueColor, hueInk } from '../../../../ui/hue.ts'
+import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Move } from '../../../../ui/motion/Move.tsx'
+import type { Point } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import type { GeneralsConfig, Value } from '../../protocol/config.ts'
 import { orderFor } from '../../protocol/traitor.ts'
@@ -23,38 +24,70 @@ export function wordOf({ view, world }: Props, from: PersonView, to: string): Va
   return from.lines[to] ?? told(from.id, to) ?? orderFor(from, to, truth)
 }
 
-/** A traitor's order to each receiver, as switches. A commander's lie on its lines, a lieutenant's in place of its card. */
+/** Where a traitor's switches are. A commander's are beside it or on its paths, a lieutenant's in place of its letters. */
+function placesOf(
+  grid: Grid,
+  column: number,
+  count: number,
+): { at(i: number): Point; width: number; height: number; hasNames: boolean } | null {
+  const { slots, commanderSize, commanderY, isShort, narrow } = grid
+  if (column < 0 && slots !== 'row')
+    return {
+      at: (i) => ({ x: columnX(grid, i), y: grid.orderY }),
+      width: Math.min(208, grid.step - 8),
+      height: isShort ? 32 : 44,
+      hasNames: false,
+    }
+  if (column < 0) {
+    const pitch = Math.min(39, commanderY / 4.3)
+    const x = grid.width / 2 + commanderSize * 0.36 + (isShort ? 280 : 330)
+    return {
+      at: (i) => ({ x, y: (isShort ? 22 : 36) + (i + 0.5) * pitch }),
+      width: isShort ? 170 : 184,
+      height: pitch - 5,
+      hasNames: true,
+    }
+  }
+  const pitch = Math.min(42, (grid.cardHeight + (slots === 'row' ? 8 : -2)) / count)
+  // Too many for the stage. The panel *Liars* has them all.
+  if (pitch < 26 || grid.step < 100) return null
+  const at = (i: number) => ({ x: columnX(grid, column) + (narrow ? 13 : 24), y: grid.cardY - 4 + (i + 0.5) * pitch })
+  return { at, width: Math.min(184, grid.cardWidth - (narrow ? 28 : 56)), height: pitch - 3, hasNames: true }
+}
+
+/** A traitor's order to each receiver, as switches. */
 export function Lies(props: Props & { grid: Grid; liar: PersonView }) {
   const { view, grid, liar } = props
-  const column = view.people.indexOf(liar) - 1
   const all = listeners(view, liar.id)
-  const pitch = Math.min(52, (grid.cardHeight - 2) / all.length)
-  // Too many for the stage. The panel *Liars* has them all.
-  if (column >= 0 && (pitch < 26 || grid.step < 100)) return null
-  const size =
-    column < 0
-      ? { width: Math.min(208, grid.step - 8), height: grid.isShort ? 32 : 44 }
-      : { width: Math.min(208, grid.cardWidth - (grid.narrow ? 28 : 56)), height: Math.min(44, pitch - 3) }
+  const places = placesOf(grid, view.people.indexOf(liar) - 1, all.length)
+  if (places === null) return null
+  const { at, hasNames, ...size } = places
   return (
     <Marks label={`What ${liar.id} says to whom`} ids={all.map((id) => `tell-${liar.id}-${id}`)}>
+      {liar.role === 'commander' && hasNames && (
+        <text
+          className="note end"
+          x={at(0).x + size.width / 2 - 6}
+          y={at(0).y - size.height / 2 - 8}
+          style={{ fontSize: grid.isShort ? 14 : 16 }}
+        >
+          C’s orders (click to change)
+        </text>
+      )}
       {all.map((id, i) => {
         const said = wordOf(props, liar, id)
         const next = said === 'attack' ? 'retreat' : 'attack'
-        const at =
-          column < 0
-            ? { x: columnX(grid, i), y: grid.orderY }
-            : { x: columnX(grid, column) + (grid.narrow ? 13 : 24), y: grid.cardY + (i + 0.5) * pitch }
         return (
           <Mark
             key={id}
             id={`tell-${liar.id}-${id}`}
-            at={at}
+            at={at(i)}
             className="generals-switch"
             label={`${liar.id} tells ${id}: ${said ?? 'nothing'}. Press to make it ${next}`}
             onPress={() => lie(props, liar.id, { plan: liar.traitor, lines: { ...liar.lines, [id]: next } })}
           >
             <Switch {...size} said={said} />
-            {column >= 0 && (
+            {hasNames && (
               <text className="title end" x={-size.width / 2 - 6} y={5} style={{ fontSize: grid.narrow ? 13 : 16 }}>
                 {grid.narrow ? id : `to ${id}`}
               </text>
@@ -84,7 +117,12 @@ function Switch({ width, height, said }: { width: number; height: number; said: 
       <rect {...box} className="card" />
       {said !== null && (
         <Move x={said === 'attack' ? 4 - width / 2 : 0} y={4 - height / 2}>
-          <rect width={width / 2 - 4} height={height - 8} rx={height / 2 - 4} style={{ fill }} />
+          <rect
+            width={width / 2 - 4}
+            height={height - 8}
+            rx={height / 2 - 4}
+            style={{ fill: hueSoft(hueOfOrder(said)), stroke: fill, strokeWidth: 1.5 }}
+          />
         </Move>
       )}
       {(['attack', 'retreat'] as const).map((value, i) => (
@@ -92,8 +130,8 @@ function Switch({ width, height, said }: { width: number; height: number; said: 
           key={value}
           className={value === said ? 'title mid' : 'note mid'}
           x={(i - 0.5) * (width / 2 - 4)}
-          y={6}
-          style={{ fontSize: 17, fill: value === said ? ink : undefined }}
+          y={5}
+          style={{ fontSize: height > 30 ? 16 : 14 }}
         >
           {value}
         </text>

@@ -14,17 +14,22 @@ interface ReportsProps {
   column: number
   of: LieutenantView
   isSigned: boolean
+  /** The lieutenants who told it something other than they had heard. */
+  liars: readonly string[]
+}
+
+/** The count behind a decision. */
+export function scoreOf({ reports, decided }: LieutenantView, isSigned: boolean): string {
+  if (isSigned) return ['no order', 'one order', 'C signed both'][reports.length] ?? ''
+  const votes = reports.filter(({ value }) => (value ?? 'retreat') === decided).length
+  return `${votes} to ${reports.length - votes}`
 }
 
 /** The reports that a loyal lieutenant counts, and its decision. Without room for letters, they are listed on a card. */
 export const Reports = memoByValue(function Reports(props: ReportsProps) {
   const { grid, column, of, isSigned } = props
-  const { cardWidth: width, cardHeight: height, slots, isShort } = grid
+  const { cardWidth: width, cardHeight: height, slots } = grid
   const { id, reports, decided } = of
-  const votes = reports.filter(({ value }) => (value ?? 'retreat') === decided).length
-  const score = !isSigned
-    ? `${votes} to ${reports.length - votes}`
-    : ['no order', 'one order', 'C signed both'][reports.length]
   const isRow = slots === 'row'
   const label = `${id} has heard: ${reports.map(({ from, value }) => `${value ?? 'nothing'} from ${from}`).join(', ') || 'nothing'}`
   return (
@@ -38,19 +43,14 @@ export const Reports = memoByValue(function Reports(props: ReportsProps) {
         <List {...props} />
       )}
       <Presence>
-        {decided !== null && (
-          <Appear x={0} y={height - (isRow ? (isShort ? 4 : 10) : 30)}>
-            <text className="name mid" style={{ fontSize: isRow && !isShort ? 24 : width > 90 ? 19 : 16 }}>
-              {isRow ? `${id} ${decided}s` : width > 72 ? `${decided}s` : decided[0]?.toUpperCase()}
-              {isRow && (
-                <tspan dx={10} style={{ fontSize: isShort ? 14 : 18, fontWeight: 450 }}>
-                  {score}
-                </tspan>
-              )}
+        {decided !== null && !isRow && (
+          <Appear x={0} y={height - 30}>
+            <text className="name mid" style={{ fontSize: width > 90 ? 19 : 16 }}>
+              {width > 72 ? `${decided}s` : decided[0]?.toUpperCase()}
             </text>
-            {!isRow && width > (isSigned ? 96 : 56) && (
+            {width > (isSigned ? 96 : 56) && (
               <text className="note mid" y={19}>
-                {score}
+                {scoreOf(of, isSigned)}
               </text>
             )}
           </Appear>
@@ -61,7 +61,7 @@ export const Reports = memoByValue(function Reports(props: ReportsProps) {
 })
 
 /** Each letter appears when it arrives. A single one lies in the middle. */
-function Letters({ grid, of: { reports, decided }, isSigned }: ReportsProps) {
+function Letters({ grid, of: { reports, decided }, isSigned, liars }: ReportsProps) {
   const { cardWidth, isShort, count } = grid
   const [width, height] = [Math.min(116, cardWidth / Math.max(2, count) - 8), isShort ? 46 : 64]
   const shown = reports.filter(({ value }) => value !== null || decided !== null)
@@ -81,11 +81,19 @@ function Letters({ grid, of: { reports, decided }, isSigned }: ReportsProps) {
               style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
             />
             <text className="mid" y={-height * 0.11} style={{ fontSize: isShort || width < 100 ? 14 : 16 }}>
-              {isSigned ? `${from} signed` : from === 'C' ? 'from C' : `${from} heard`}
+              {isSigned ? `${from} signed` : from === 'C' ? 'from C' : `${from} says`}
             </text>
             <text className="name mid" y={height * 0.3} style={{ fontSize: isShort || width < 100 ? 17 : 21 }}>
               {value ?? 'nothing'}
             </text>
+            {liars.includes(from) && (
+              <g transform={`translate(${-left - 20} ${top - 5})`}>
+                <rect x={-24} y={-11} width={48} height={22} rx={11} style={{ fill: 'var(--bad)' }} />
+                <text className="title mid on" y={5} style={{ fontSize: 14 }}>
+                  a lie
+                </text>
+              </g>
+            )}
           </Appear>
         )
       })}

@@ -33,12 +33,12 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   const step = Math.min(450, (width - (narrow ? 8 : 56)) / count)
   const stacked = count * 28 + 62
   const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.36 ? 'stack' : 'tally'
-  const cardHeight = slots === 'row' ? (isShort ? 74 : 106) : slots === 'stack' ? stacked : 118
-  const cardY = height - cardHeight - (isShort ? 30 : 50)
-  const commanderSize = Math.min(narrow ? 90 : 170, cardY * 0.29)
+  const cardHeight = slots === 'row' ? (isShort ? 46 : 64) : slots === 'stack' ? stacked : 118
+  const cardY = height - cardHeight - (slots === 'row' ? (isShort ? 58 : 92) : isShort ? 30 : 50)
+  const commanderSize = Math.min(narrow ? 90 : 170, cardY * (slots === 'row' ? 0.33 : 0.29))
   const size = Math.min(commanderSize, step * (narrow ? 0.72 : 0.9))
   const commanderY = commanderSize + (isShort ? 8 : 20)
-  const lieutenantY = cardY - clamp(cardY * 0.1, 24, 52)
+  const lieutenantY = cardY - (slots === 'row' ? 14 : clamp(cardY * 0.1, 24, 52))
   const orderY = lieutenantY - size - clamp(cardY * 0.085, 24, 44)
   const cardWidth = slots === 'row' ? Math.min(370, step - 36) : Math.min(200, step - (step > 60 ? 6 : 2))
   const heights = { commanderY, orderY, lieutenantY, cardY }
@@ -70,6 +70,15 @@ export function orderRoute(grid: Grid, to: number): Route {
 }
 
 export function reportRoute(grid: Grid, from: number, to: number): Route {
+  if (grid.slots === 'row') {
+    // From the sender's own letter, below the others, to the receiver's.
+    const [a, b] = [columnX(grid, from) + slotX(grid, from), columnX(grid, to) + slotX(grid, from)]
+    const depth = (grid.isShort ? 22 : 34) * (Math.abs(to - from) > 1 ? 1.4 : 1)
+    return (t) => ({
+      x: a + ((b - a) * (1 - Math.cos(Math.PI * t))) / 2,
+      y: grid.cardY + grid.cardHeight + 6 + depth * Math.sin(Math.PI * t),
+    })
+  }
   const start: Point = { x: columnX(grid, from) + Math.sign(to - from) * grid.size * 0.2, y: grid.lieutenantY + 2 }
   return curved(start, { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.step > 200 ? 22 : 10) }, 'y')
 }

@@ -1,68 +1,110 @@
 import { range } from 'd3'
+import { useLayoutEffect, useRef } from 'react'
+import { formatDuration, type Micros } from '../../../../base/units.ts'
+import { clamp } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { useStage } from '../../../../ui/stage/stage-context.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 import type { Verdict } from '../../protocol/monitoring.ts'
 import type { PersonView } from '../../view-model/view-types.ts'
 import { Mask } from '../Scenery.tsx'
 
 type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label: string }
-export type Tiles = readonly { id: string; verdict: Verdict }[]
+/** `isWrong` if the monitor believes that a running server is down. */
+export type Tiles = readonly { id: string; verdict: Verdict; isWrong: boolean }[]
 
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }
 
-/** A monitor's screen, with a tile for what it believes of each server. */
-export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: Tiles }) {
-  const { id, status, traitor, width, height, label, tiles } = props
-  const [heading, pad] = height > 130 && width > 240 ? [54, 16] : [28, 7]
-  const columns = Math.min(tiles.length, tiles.length <= 4 && width < 240 ? 2 : Math.floor((width - 2 * pad) / 42))
-  const tile = {
-    width: (width - 2 * pad) / columns,
-    height: (height - heading - pad) / Math.ceil(tiles.length / columns),
-  }
+/** A monitor's screen. Each server has a row: how long it has been silent, and what the monitor believes. */
+export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: Tiles; timeout: Micros }) {
+  const { id, status, traitor, width, height, label, tiles, timeout } = props
+  const isLarge = width > 340 && height / tiles.length > 50
+  const [heading, pad] = isLarge ? [70, 24] : [28, 9]
+  const columns = Math.ceil((tiles.length * 17) / (height - heading - 6))
+  const rows = Math.ceil(tiles.length / columns)
+  const row = { width: (width - 2 * pad) / columns, height: (height - heading - pad / 2) / rows }
   return (
     <Server id={id} label={label} status={status}>
-      <g className="generals-screen">
-        <rect className="glass" x={-width / 2} y={-height / 2} width={width} height={height} rx={12} />
+      <g className="generals-screen" data-is={status}>
+        <rect className="glass" x={-width / 2} y={-height / 2} width={width} height={height} rx={14} />
         <text
-          className="title mid"
-          y={status === 'down' ? 6 : heading * 0.7 - height / 2}
-          style={{ fontSize: heading > 30 ? 20 : 14 }}
+          className="name mid"
+          y={status === 'down' ? 6 : (isLarge ? 34 : 21) - height / 2}
+          style={{ fontSize: isLarge ? 21 : 14 }}
         >
-          {width > 170 ? 'Monitor ' : ''}
-          {id} {status === 'up' ? 'believes' : status === 'down' ? 'is off' : `is ${status}`}
+          Monitor {id} {status === 'up' ? '' : status === 'down' ? 'is off' : `is ${status}`}
         </text>
-        {status !== 'down' &&
-          tiles.map((one, i) => (
-            <g
-              key={one.id}
-              transform={`translate(${pad - width / 2 + ((i % columns) + 0.5) * tile.width} ${heading - height / 2 + (Math.floor(i / columns) + 0.5) * tile.height})`}
-            >
-              <Tile {...one} width={tile.width - pad / 2} height={tile.height - 3} />
-            </g>
-          ))}
+        {status !== 'down' && (
+          <g transform={`translate(${pad - width / 2} ${heading - height / 2})`}>
+            {isLarge && (
+              <text className="note" x={44} y={-5} style={{ fontSize: 15 }}>
+                time since last heartbeat (limit {formatDuration(timeout)})
+              </text>
+            )}
+            {tiles.map((tile, i) => (
+              <g
+                key={tile.id}
+                transform={`translate(${Math.floor(i / rows) * row.width} ${((i % rows) + 0.5) * row.height})`}
+              >
+                <Row {...tile} {...{ isLarge, timeout }} monitor={id} width={row.width} />
+              </g>
+            ))}
+          </g>
+        )}
       </g>
-      {traitor !== null && <Mask x={24 - width / 2} y={-height / 2} size={1.3} />}
+      {traitor !== null && <Mask x={30 - width / 2} y={16 - height / 2} size={1.3} />}
       <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} />
     </Server>
   )
 })
 
-function Tile({ id, verdict, width, height }: Tiles[number] & Size) {
-  const [isLarge, isLow] = [width > 70 && height > 70, height < 42]
+function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: number; isLarge: boolean }) {
+  const { id, verdict, isWrong, monitor, timeout, width, isLarge } = props
+  const [start, end] = isLarge ? [44, width - 92] : [28, width - 64]
+  const hasBar = end - start > 24
+  const fontSize = isLarge ? 19 : 14
   return (
     <g className="generals-tile" data-verdict={verdict}>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={Math.min(9, height / 4)} />
-      <text className="name mid" y={isLow ? 5 : isLarge ? -5 : -3} style={{ fontSize: isLarge ? 26 : isLow ? 14 : 17 }}>
-        {isLow ? id + SIGNS[verdict] : id}
+      <text className="name" y={fontSize * 0.36} style={{ fontSize }}>
+        {id}
       </text>
-      {!isLow && (
-        <text className="title mid" y={isLarge ? 23 : 15} style={{ fontSize: isLarge ? 16 : 14 }}>
-          {SIGNS[verdict]} {width > 54 ? verdict : ''}
+      {hasBar && (
+        <Silence {...{ monitor, timeout }} about={id} x={start} width={end - start} height={isLarge ? 24 : 8} />
+      )}
+      <text className="title" x={hasBar ? end + fontSize * 0.6 : start} y={fontSize * 0.36} style={{ fontSize }}>
+        {SIGNS[verdict]} {hasBar ? verdict : ''}
+      </text>
+      {isWrong && isLarge && (
+        <text className="mid on" x={(start + end) / 2} y={5.5} style={{ fontSize: 16, fontWeight: 600 }}>
+          wrong: it still runs
         </text>
       )}
     </g>
+  )
+}
+
+/** A bar that fills from the last report until the timeout. It follows the clock outside React. */
+function Silence(props: Size & { monitor: string; about: string; timeout: Micros; x: number }) {
+  const { monitor, about, timeout, x, width, height } = props
+  const { cursor, timers } = useStage()
+  const bar = useRef<SVGRectElement>(null)
+  useLayoutEffect(() => {
+    const fill = () => {
+      const remaining = (timers.dueAt(monitor, `fresh ${about}`) ?? 0) - cursor.now()
+      bar.current?.setAttribute('width', (width * clamp(1 - remaining / timeout, 0, 1)).toFixed())
+    }
+    fill()
+    const stops = [cursor.subscribe(fill), timers.subscribe(fill)]
+    return () => stops.forEach((stop) => stop())
+  }, [cursor, timers, monitor, about, timeout, width])
+  const box = { x, y: -height / 2, height, rx: height / 4 }
+  return (
+    <>
+      <rect {...box} width={width} style={{ fill: 'var(--grey-soft)' }} />
+      <rect {...box} ref={bar} className="bar" />
+    </>
   )
 }
 

@@ -1,12 +1,14 @@
-import { memo } from 'react'
+import { memo, useId } from 'react'
+import type { Box } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
-import { Cloud, Country, tint, Tree } from '../Scenery.tsx'
+import { Cloud, Country, Fade, tint, Tree } from '../Scenery.tsx'
 import { cableHalf, type MonitorsPlan, type Site } from './plan.ts'
 
 /** The country between the datacentres. */
 export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: MonitorsPlan }) {
   const { width, height, narrow } = useScene().room
+  const id = useId()
   const at = (x: number, y: number, times: number) => ({
     x: width / 2 + x * size,
     y: ground - y * size,
@@ -22,13 +24,16 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
       />
       {!narrow && (
         <>
-          <circle cx={width / 2 + 60 * size} cy={ground - 492 * size} r={54 * size} fill="#f5a23b" opacity={0.14} />
-          <circle cx={width / 2 + 60 * size} cy={ground - 492 * size} r={34 * size} fill="#f5a23b" opacity={0.8} />
-          <Cloud {...at(28, 456, 1.1)} />
-          <Cloud {...at(-86, 490, 0.7)} />
-          <Tree {...at(-62, -3, 0.8)} />
-          <Tree {...at(-26, -8, 1.05)} />
-          <Tree {...at(58, -4, 0.7)} />
+          <path
+            d={`M${width / 2 - 14 * size} ${ground}q${-50 * size} ${24 * size} ${-6 * size} ${44 * size}T${width / 2 - 70 * size} ${height}H${width / 2 + 90 * size}q${40 * size} ${-36 * size} ${-40 * size} ${-58 * size}T${width / 2 + 14 * size} ${ground}z`}
+            fill={`url(#${id})`}
+          />
+          <Fade id={id} from={ground} to={height} colors={[30, 20, 0].map((share) => tint('blue', share))} />
+          <Cloud {...at(70, 400, 1.1)} />
+          <Cloud {...at(-80, 330, 0.8)} />
+          <Tree {...at(-110, -20, 0.6)} />
+          <Tree {...at(-200, -58, 0.85)} />
+          <Tree {...at(196, -56, 0.8)} />
         </>
       )}
     </g>
@@ -41,39 +46,45 @@ export const Building = memo(function Building(props: { plan: MonitorsPlan; site
   const { box, exit, pole, name, side } = site
   const { roof, spots, ground, size } = plan
   const { narrow } = useScene().room
-  const ports = [...site.monitors, ...site.machines].flatMap((id) => spots.get(id) ?? [])
-  const far = side * Math.max(...ports.map(({ x }) => side * x))
-  const eaves = narrow ? 4 : 14
+  const [screens, racks] = [site.monitors, site.machines].map((ids) => ids.flatMap((id) => spots.get(id) ?? [])) as [
+    Box[],
+    Box[],
+  ]
+  const far = side * Math.max(...[...screens, ...racks].map(({ x }) => side * x))
+  const [eaves, wall] = narrow ? [3, 5] : [12, 12 * size]
+  const wires = [
+    ...screens.map(({ x }) => `M${x} ${box.y}V${exit.y}`),
+    ...racks.map(({ x, y }) => `M${x} ${y}V${exit.y}`),
+  ]
   return (
     <g aria-hidden="true" className="generals-site" data-dark={isDark || undefined}>
       {!narrow && (
         <path
           className="pole"
-          strokeWidth={7 * size}
-          d={`M${pole.x} ${ground + 4}V${pole.y - 12 * size}M${pole.x - 16 * size} ${pole.y + 6 * size}h${32 * size}`}
+          strokeWidth={6 * size}
+          d={`M${pole.x} ${ground + 4}V${pole.y - 12 * size}M${pole.x - 14 * size} ${pole.y + 6 * size}h${28 * size}`}
         />
       )}
-      <rect className="walls" {...box} strokeWidth={narrow ? 3 : 6} />
-      <rect className="floor" x={box.x} y={exit.y - 10} width={box.width} height={20} />
-      <path
-        d={`M${box.x - eaves} ${box.y + 2}l${eaves + roof * 0.4} ${-roof}H${box.x + box.width - roof * 0.4}l${eaves + roof * 0.4} ${roof}z`}
-        strokeWidth={4}
-        strokeLinejoin="round"
-        style={{ fill: tint('grey', 92), stroke: tint('grey', 92) }}
-      />
+      {screens.map(({ x, y, height }) => (
+        <path
+          key={`${x} ${y}`}
+          className="stand"
+          d={`M${x - 14} ${y + height / 2}h28L${x + 24} ${box.y - roof + 1}h-48z`}
+        />
+      ))}
+      <rect className="walls" {...box} />
+      <rect className="hall" x={box.x + wall} y={box.y} width={box.width - 2 * wall} height={box.height - 5} />
+      <rect className="roof" x={box.x - eaves} y={box.y - roof} width={box.width + 2 * eaves} height={roof} rx={8} />
       <text
-        className="name mid on"
+        className="name mid"
         x={box.x + box.width / 2}
-        y={box.y - roof * 0.28}
-        style={{ fontSize: narrow ? 15 : roof > 40 ? 22 : 17 }}
+        y={box.y - roof * 0.29}
+        style={{ fontSize: roof > 30 ? 20 : 15, fill: '#fff' }}
       >
         {name}
         {isDark ? (narrow ? ': crashed' : ' has crashed') : narrow ? '' : ' datacentre'}
       </text>
-      <path
-        className="generals-cable"
-        d={`${ports.map(({ x, y }) => `M${x} ${y}V${exit.y}`).join('')}M${far} ${exit.y}H${exit.x}L${pole.x} ${pole.y}`}
-      />
+      <path className="generals-cable" d={`${wires.join('')}M${far} ${exit.y}H${exit.x}L${pole.x} ${pole.y}`} />
     </g>
   )
 })

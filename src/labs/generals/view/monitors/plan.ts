@@ -5,7 +5,7 @@ import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Plan, Room, Route } from '../../../../ui/stage/scene/plan.ts'
 import { isMonitor } from '../../protocol/monitoring.ts'
 
-/** A datacentre, cut open: screens upstairs, racks downstairs, and one line between the floors that joins them all. */
+/** A datacentre: racks in a hall, screens on the roof, and one line under the ceiling that joins them all. */
 export interface Site {
   name: string
   /** −1 for the West, 1 for the East. */
@@ -16,14 +16,13 @@ export interface Site {
   /** Where the cable leaves the wall, and the top of the pole that carries it. */
   exit: Point
   pole: Point
-  /** Where the operator stands, if there is room for one. */
-  operator: (Point & { size: number }) | null
 }
 
 export interface MonitorsPlan extends Plan {
   sites: readonly Site[]
   spots: ReadonlyMap<ProcessId, Box>
   ground: number
+  /** The thickness of a roof, which bears the building's name. */
   roof: number
   /** Scales the scenery. */
   size: number
@@ -34,55 +33,58 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
   const [monitors, machines] = [ids.filter(isMonitor), ids.filter((id) => !isMonitor(id))]
   const half = Math.ceil(machines.length / 2)
   const size = clamp(Math.min(width / 1440, height / 640), 0.4, 1.15)
-  const [roof, ground] = [height < 480 ? 28 : narrow ? 32 : 44, height - (narrow ? 44 : 62 * size)]
-  const top = roof + (narrow ? 56 : height < 420 ? 8 : 26)
-  const wide = narrow ? width / 2 - 30 : Math.min(540, width * 0.345)
-  const margin = narrow ? 8 : Math.max(36, (width - 1440) / 2 + 56 * size)
+  const [roof, ground] = [height < 480 || narrow ? 24 : 34, height - (narrow ? 40 : 96 * size)]
+  const top = ground - (ground - 8) * (narrow ? 0.36 : 0.38)
+  const wide = narrow ? width / 2 - 30 : Math.min(440, width * 0.3)
+  const margin = narrow ? 8 : Math.max(24, (width - 1440) / 2 + 60 * size)
   const spots = new Map<ProcessId, Box>()
   const sites = [-1, 1].map((side): Site => {
     const box = { x: side < 0 ? margin : width - margin - wide, y: top, width: wide, height: ground - top }
-    const exit = { x: side < 0 ? box.x + wide : box.x, y: top + box.height * (narrow ? 0.53 : 0.5) }
-    const own = side < 0 ? monitors.slice(0, 1) : monitors.slice(1)
-    const tall = Math.min(170, box.height * 0.36, wide * 0.33)
-    const hasOperator = !narrow && own.length === 1
+    const exit = { x: side < 0 ? box.x + wide : box.x, y: top + box.height * 0.14 }
     const site = {
       name: side < 0 ? 'West' : 'East',
       side,
       box,
-      monitors: own,
+      monitors: side < 0 ? monitors.slice(0, 1) : monitors.slice(1),
       machines: side < 0 ? machines.slice(0, half) : machines.slice(half),
       exit,
-      pole: narrow ? exit : { x: exit.x - side * 52 * size, y: exit.y - 34 * size },
-      operator: hasOperator ? { x: exit.x + side * wide * 0.115, y: exit.y - 10, size: tall } : null,
+      pole: narrow ? exit : { x: exit.x - side * 70 * size, y: exit.y + 4 * size },
     }
-    furnish(site, spots, narrow)
+    furnish(site, spots, { from: height < 480 || narrow ? 8 : 22, to: top - roof - 26 * size }, narrow)
     return site
   })
   const plan = { spots, sites, ground, roof, size }
   return { ...plan, route: (from, to) => routeOf(plan, from, to, false) }
 }
 
-function furnish({ box, exit, side, monitors, machines, operator }: Site, spots: Map<ProcessId, Box>, narrow: boolean) {
-  const pad = narrow ? 7 : box.height * 0.04
-  const taken = operator === null ? 0 : box.width * 0.19
-  const upstairs = { width: box.width - 2 * pad - taken, height: exit.y - box.y - pad * 2.2 - 10 }
-  const centre = { x: box.x + box.width / 2 + (side * taken) / 2, y: box.y + pad + upstairs.height / 2 }
+function furnish(
+  { box, monitors, machines }: Site,
+  spots: Map<ProcessId, Box>,
+  sky: { from: number; to: number },
+  narrow: boolean,
+) {
+  const all = {
+    x: box.x + box.width / 2,
+    y: (sky.from + sky.to) / 2,
+    width: box.width + (narrow ? 4 : 0),
+    height: sky.to - sky.from,
+  }
   for (const [i, id] of monitors.entries()) {
-    const [offset, share] = [(i + 0.5) / monitors.length - 0.5, 1 / monitors.length]
+    const [offset, share, gap] = [(i + 0.5) / monitors.length - 0.5, 1 / monitors.length, monitors.length > 1 ? 10 : 0]
     spots.set(
       id,
       narrow
-        ? { ...upstairs, x: centre.x, y: centre.y + offset * upstairs.height, height: upstairs.height * share - 3 }
-        : { ...upstairs, y: centre.y, x: centre.x + offset * upstairs.width, width: upstairs.width * share - 8 },
+        ? { ...all, y: all.y + offset * all.height, height: all.height * share - gap }
+        : { ...all, x: all.x + offset * all.width, width: all.width * share - gap },
     )
   }
-  const step = (box.width - 2 * pad) / machines.length
-  const height = (box.y + box.height - exit.y) * 0.8
+  const pad = box.width * 0.05
+  const [step, height] = [(box.width - 2 * pad) / machines.length, box.height * 0.7]
   for (const [i, id] of machines.entries())
     spots.set(id, {
       x: box.x + pad + (i + 0.5) * step,
-      y: box.y + box.height - height / 2 - 3,
-      width: Math.min(150, step * 0.9),
+      y: box.y + box.height - height / 2 - 6,
+      width: Math.min(140, step * 0.9),
       height,
     })
 }
@@ -92,8 +94,8 @@ export function cableHalf({ pole, side }: Site, middle: number, drop: number, is
   const reach = Math.abs(middle - pole.x)
   return (t) =>
     isSnapped
-      ? { x: pole.x - side * reach * 0.62 * t * (1.5 - 0.5 * t), y: pole.y + drop * 0.5 * t * (0.35 + 0.65 * t) }
-      : { x: pole.x - side * reach * t, y: pole.y + reach * 0.26 * t * (2 - t) }
+      ? { x: pole.x - side * reach * 0.7 * t * (1.5 - 0.5 * t), y: pole.y + drop * 0.66 * t * (0.35 + 0.65 * t) }
+      : { x: pole.x - side * reach * t, y: pole.y + reach * 0.2 * t * (2 - t) }
 }
 
 /** The way of a message along the lines. Between the sites, half of the way is the middle of the cable. */
@@ -103,7 +105,7 @@ export function routeOf(plan: MonitorsPlan, from: ProcessId, to: ProcessId, isSn
   const [a, b] = [from, to].map((id) => {
     const [site, spot] = [sites.find((one) => [...one.monitors, ...one.machines].includes(id)), spots.get(id)]
     if (site === undefined || spot === undefined) return undefined
-    const port = { x: spot.x, y: spot.y + (isMonitor(id) ? spot.height : -spot.height) / 2 }
+    const port = { x: spot.x, y: isMonitor(id) ? site.box.y + 4 : spot.y - spot.height / 2 }
     return { site, points: [port, { x: spot.x, y: site.exit.y }] }
   })
   if (a === undefined || b === undefined) return null

@@ -13,27 +13,42 @@ import { cellAt, columnX, type Office } from './plan.ts'
 
 const WOOD = (share: number) => `color-mix(in srgb, #b9803f ${share}%, var(--stage))`
 
-/** The counter, with an arched booth for each replica. */
-export const Counter = memoByValue(function Counter({ office }: { office: Office }) {
-  const { ids, left, step, size, counterY, counterHeight, narrow } = office
-  const [width, rise] = [step * 0.94, Math.min(step * 0.3, size * 0.42)]
+/** The box office: a striped awning over a window for each replica. */
+export const Windows = memoByValue(function Windows({ office }: { office: Office }) {
+  const { ids, left, step, size, counterY, narrow } = office
   const length = step * ids.length
+  const [top, drop] = narrow ? [counterY - size * 1.7, 16] : [counterY > 280 ? 14 : 2, counterY > 280 ? 30 : 12]
+  const stripes = narrow ? 13 : 25
+  const [x, stripe] = narrow ? [left - 4, (length + 8) / stripes] : [left - 10, (length + 20) / stripes]
   return (
     <g aria-hidden="true">
+      <rect x={left} y={top + 4} width={length} height={counterY - top} style={{ fill: WOOD(30) }} />
       {ids.map((id) => (
-        <path
+        <rect
           key={id}
-          d={`M${columnX(office, id) - width / 2} ${counterY}v${rise - size * 1.32}a${width / 2} ${rise} 0 0 1 ${width} 0V${counterY}z`}
-          strokeWidth={Math.min(6, step / 30)}
-          style={{ fill: tint('gold-soft', 55), stroke: WOOD(34) }}
+          {...{ x: columnX(office, id) - step * 0.48, y: top + 4, width: step * 0.96, height: counterY - top }}
+          style={{ fill: WOOD(8) }}
         />
       ))}
-      <rect x={left} y={counterY} width={length} height={counterHeight} rx={8} style={{ fill: WOOD(24) }} />
+      {range(stripes).map((i) => (
+        <path
+          key={i}
+          d={`M${x + i * stripe} ${top}v${drop}a${stripe / 2} ${drop * 0.55} 0 0 0 ${stripe} 0V${top}z`}
+          style={{ fill: tint('violet', i % 2 === 0 ? 72 : 20) }}
+        />
+      ))}
+    </g>
+  )
+})
+
+export const Counter = memoByValue(function Counter({ office }: { office: Office }) {
+  const { ids, left, step, counterY, counterHeight, narrow } = office
+  const [length, lip] = [step * ids.length, narrow ? 4 : 10]
+  return (
+    <g aria-hidden="true">
+      <rect x={left} y={counterY} width={length} height={counterHeight} rx={8} style={{ fill: WOOD(30) }} />
       <rect
-        x={left - (narrow ? 4 : 8)}
-        y={counterY - 1}
-        width={length + (narrow ? 8 : 16)}
-        height={counterHeight * 0.22}
+        {...{ x: left - lip, y: counterY - 1, width: length + 2 * lip, height: counterHeight * 0.22 }}
         rx={counterHeight * 0.11}
         style={{ fill: WOOD(75) }}
       />
@@ -58,12 +73,24 @@ export const Clerk = memoByValue(function Clerk({ office, id, status, traitor, r
     <>
       <Server id={id} label={label} status={status} data={{ 'data-role': role }}>
         <g opacity={status === 'down' ? 0.25 : 1}>
-          <Person y={size / 2} size={size} hue={traitor === null ? 7 : null} hair={ids.indexOf(id) + 2} mood={mood}>
-            <path d="M0 -76l-10 -5v11l20 -11v11z" style={{ fill: 'var(--panel)' }} />
-            {traitor !== null && <Mask x={0} y={-109} size={1.75} />}
-          </Person>
+          {/* The figure sits: the view box ends at its waist. */}
+          <svg x={-size * 0.55} y={-size * 0.62} width={size * 1.1} height={size * 1.12} viewBox="-55 -152 110 112">
+            <Person hue={7} hair={[2, 3, 4, 5, 0, 1][ids.indexOf(id) % 6] ?? 0} mood={mood} facing="right">
+              <path d="M0 -74l-9 -5v10l18 -10v10z" style={{ fill: 'var(--violet)' }} />
+              {traitor !== null && <Mask x={2} y={-108} size={1.6} />}
+            </Person>
+          </svg>
+          <g
+            className="figure"
+            style={{ color: 'var(--violet)' }}
+            transform={`translate(0 ${size / 2}) scale(${size / 100})`}
+          >
+            <path className="pale" d="M36 -6Q34 -30 50 -42Q50 -20 36 -6l-2 6" />
+            <ellipse className="pale" cx={-25} cy={-4} rx={10} ry={6} />
+            <ellipse className="pale" cx={27} cy={-4} rx={10} ry={6} />
+          </g>
         </g>
-        {role === 'primary' && <Crown y={-size * 0.46} size={size / 170} color="#e0a526" />}
+        {role === 'primary' && <Crown y={-size * 0.47} size={size / 150} color="#e0a526" />}
         <StatusBadge status={status} x={size * 0.2} y={-size * 0.4} r={Math.min(13, size / 6)} />
       </Server>
       <text
@@ -109,10 +136,10 @@ export const Book = memoByValue(function Book({ office, id, lines, split }: Book
 
 function Page({ office, id, lines, split, label }: BookProps & { label: string }) {
   const { step, size, counterY } = office
-  const [width, height] = [Math.min(156, step * 0.5), Math.max(84, size * 0.82)]
+  const [width, height] = [Math.min(140, step * 0.45), Math.max(84, size * 0.95)]
   const head = height > 120 ? 34 : 22
   const pitch = (height - head - 8) / 3
-  const x = columnX(office, id) + step * 0.18 - width / 2
+  const x = columnX(office, id) + step * 0.23 - width / 2
   return (
     <g role="img" aria-label={label} transform={`translate(${x} ${counterY - height - 1})`}>
       <rect width={width} height={height} rx={7} style={{ fill: tint('violet', 80) }} />
@@ -131,10 +158,10 @@ function Page({ office, id, lines, split, label }: BookProps & { label: string }
           ({ number, digest }, i) =>
             digest !== null && (
               <Appear key={number} x={width / 2 + 10} y={head + (i + 0.5) * pitch}>
-                <text className="note end" x={14 - width / 2} y={5}>
+                <text className="note end" x={15 - width / 2} y={5}>
                   {number % 100}
                 </text>
-                <Line width={width - 38} height={pitch - 5} digest={digest} isSplit={number === split} />
+                <Line width={width - 42} height={pitch - 5} digest={digest} isSplit={number === split} />
               </Appear>
             ),
         )}

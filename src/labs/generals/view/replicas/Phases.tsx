@@ -1,22 +1,27 @@
-import { range } from 'd3'
 import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
-import { pathOf, textWidth } from '../../../../ui/stage/scene/plan.ts'
-import { requestHue, short } from '../../narration/labels.ts'
+import { textWidth } from '../../../../ui/stage/scene/plan.ts'
+import { isName, requestHue, short } from '../../narration/labels.ts'
+import { Arrow } from '../Scenery.tsx'
 import { cellAt, type Office, proposalRoute, valueOf } from './plan.ts'
 import type { Progress } from './progress.ts'
 
 /** The heading of each row that has been reached, and a band behind the last. */
-export const Headings = memoByValue(function Headings(props: { office: Office; phase: number; quorum: number }) {
-  const { office, phase, quorum } = props
+export const Headings = memoByValue(function Headings(props: {
+  office: Office
+  phase: number
+  quorum: number
+  number: number
+}) {
+  const { office, phase, quorum, number } = props
   const { rows, width, narrow, left, hasBooks } = office
   const isLarge = left > 230 && (rows[0]?.height ?? 0) > 56
   const headings = [
-    ['1. Propose', 'pre-prepare'],
-    ['2. Compare', `prepare: ${quorum} must match`],
-    ['3. Confirm', `commit: ${quorum} must be ready`],
+    ['Told', `for line ${number} (pre-prepare)`],
+    ['Compare', `${quorum} must match (prepare)`],
+    ['Confirm', `${quorum} must be ready (commit)`],
     ['Book', 'last line written'],
   ].slice(0, phase === 2 && !hasBooks ? 4 : phase + 1)
   const [band, margin] = [rows[phase], narrow ? 2 : 24]
@@ -57,18 +62,15 @@ export const Proposals = memoByValue(function Proposals(props: {
   to: readonly Pick<Progress, 'id' | 'told'>[]
 }) {
   const { office, from, to } = props
-  return to.map(({ id, told }) => {
-    if (id === from || told === '') return null
-    const route = proposalRoute(office, from, id)
-    const [tip, before] = [route(1), route(0.95)]
-    const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
-    return (
-      <g key={id} className="generals-line" strokeWidth={3} style={{ stroke: hueColor(requestHue(told)) }}>
-        <path d={pathOf(route, 0, 1, 40)} />
-        <path d="M-9 -7 0 0 -9 7" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
-      </g>
-    )
-  })
+  return (
+    <g strokeWidth={3} aria-hidden="true">
+      {to.map(
+        ({ id, told }) =>
+          id !== from &&
+          told !== '' && <Arrow key={id} route={proposalRoute(office, from, id)} color={hueColor(requestHue(told))} />,
+      )}
+    </g>
+  )
 })
 
 interface CellProps {
@@ -77,47 +79,49 @@ interface CellProps {
   quorum: number
 }
 
-/** One replica's column: what it was told, the prepares that it holds, and the commits. */
+/** One replica's column: what it was told, the prepares that it holds, and the commits or the copies that it fetched. */
 export const Column = memoByValue(function Column(props: CellProps & { phase: number }) {
-  const { office, of, phase, quorum } = props
-  const { id, told, matching, ready, executed } = of
-  const isStuck = phase === 2 && matching < quorum && office.hasBooks
+  const { office, of, phase } = props
+  const { id, told, matching, ready, isLoyal } = of
   return (
     <g
       role="img"
-      aria-label={`${id} was told ${short(told) || 'nothing'}, and has ${matching} matching prepares and ${ready} commits`}
+      aria-label={`${id} was told ${short(told) || 'nothing'}, and has ${matching} matching prepares and ${ready.length} commits`}
     >
       <Presence>
-        {told !== '' && (
-          <Appear key="told" {...cellAt(office, id, 0)}>
-            <Told {...props} />
-          </Appear>
-        )}
-        {told !== '' && phase >= 1 && (
-          <Appear key="heard" {...cellAt(office, id, 1)}>
-            <Heard {...props} isPast={phase > 1 && matching >= quorum} />
-          </Appear>
-        )}
-        {ready > 0 && phase >= 2 && (
-          <Appear key="ready" {...cellAt(office, id, 2)}>
-            <Ready {...props} />
-          </Appear>
-        )}
-        {told !== '' && isStuck && (
-          <Appear key="stuck" {...cellAt(office, id, 2)}>
-            <text className="title mid" y={6} style={{ fill: 'var(--dim)', fontSize: office.step > 220 ? 17 : 14 }}>
-              {executed === null ? 'not ready: waits' : 'copied from the others'}
-            </text>
-          </Appear>
+        {[Told, Heard, Ready].map(
+          (Cell, row) =>
+            told !== '' &&
+            row <= phase && (
+              // The three phases.
+              // oxlint-disable-next-line react/no-array-index-key
+              <Appear key={row} {...cellAt(office, id, row)}>
+                {isLoyal || row === 0 ? (
+                  <Cell {...props} />
+                ) : (
+                  row === 1 && <Note office={office} text={office.hasBooks ? 'backs any story' : '–'} />
+                )}
+              </Appear>
+            ),
         )}
       </Presence>
     </g>
   )
 })
 
+const fontOf = ({ step }: Office): number => (step > 220 ? 17 : 14)
+
+function Note({ office, text }: { office: Office; text: string }) {
+  return (
+    <text className="note mid" y={6} style={{ fontSize: fontOf(office) }}>
+      {text}
+    </text>
+  )
+}
+
 /** The size of a chip that fills a replica's place in a row. */
 export const chipSize = ({ step, rows, narrow }: Office) => ({
-  width: Math.min(140, step * 0.66 + (step < 140 ? step * 0.26 : 0)),
+  width: Math.min(130, step * 0.66 + (step < 140 ? step * 0.26 : 0)),
   height: narrow ? 26 : Math.min(40, (rows[0]?.height ?? 0) - 12),
 })
 
@@ -126,7 +130,7 @@ function Told({ office, of: { told, isFooled, isLoyal } }: CellProps) {
   return (
     <>
       <Chip {...size} digest={told} />
-      {isFooled && isLoyal && office.step > 195 && (
+      {isFooled && isLoyal && office.step > 215 && (
         <text
           className="title"
           x={size.width / 2 + 8}
@@ -140,56 +144,68 @@ function Told({ office, of: { told, isFooled, isLoyal } }: CellProps) {
   )
 }
 
-/** A ballot for each prepare. Once the replica has gone on, or without room, only their count. */
-function Heard({ office, of: { heard, matching, told }, quorum, isPast }: CellProps & { isPast: boolean }) {
-  const { step, ids, rows, hasBooks } = office
-  const pitch = Math.min(58, (step - 12) / ids.length)
+/** A slip for each prepare. */
+function Heard({ office, of: { heard, matching, told }, quorum }: CellProps) {
   const isEnough = matching >= quorum
-  if (!hasBooks) return <Count office={office} count={matching} word="match" isEnough={isEnough} digest={told} />
-  const isOutvoted = !isEnough && heard.length > matching
-  const verdict = isEnough ? `${matching} heard the same` : `${isOutvoted ? 'only ' : ''}${matching} match`
-  const fontSize = step > 220 ? 17 : 14
-  if (isPast || pitch < 34) {
-    const x = -textWidth(verdict, fontSize) / 2
-    return (
-      <>
-        {isEnough && <Tick x={x - 6} r={fontSize * 0.8} hue={requestHue(told)} />}
-        <text className="title" x={x + fontSize} y={fontSize * 0.36} style={{ fontSize }}>
-          {verdict}
-        </text>
-      </>
+  if (!office.hasBooks) return <Count office={office} count={matching} word="match" isEnough={isEnough} digest={told} />
+  const count = `${matching} ${matching === 1 ? 'says' : 'say'} ${valueOf(short(told))}`
+  const verdict = isEnough ? `✓ ${count}: ready` : heard.length > matching ? `✕ only ${count}` : count
+  return <Slips office={office} slips={heard} digest={told} verdict={verdict} />
+}
+
+/** The senders of its commits. A replica that has fetched the request shows the copies instead. */
+function Ready({ office, of: { ready, told, copies, executed }, quorum }: CellProps) {
+  if (executed !== null && copies.length > 0)
+    return office.hasBooks ? (
+      <Slips office={office} slips={copies} digest={executed} verdict={`${copies.length} equal copies: writes`} />
+    ) : (
+      <Note office={office} text={office.step > 60 ? 'copied' : '✓'} />
     )
-  }
-  const isTall = (rows[1]?.height ?? 0) > 66
-  const size = { width: pitch - 5, height: isTall ? Math.min(48, (rows[1]?.height ?? 0) - 32) : 24 }
+  if (ready.length === 0)
+    return <Note office={office} text={office.hasBooks ? 'not ready' : office.step > 60 ? 'waits' : '–'} />
+  const isEnough = ready.length >= quorum
+  if (!office.hasBooks)
+    return <Count office={office} count={ready.length} word="ready" isEnough={isEnough} digest={told} />
+  const verdict = `${isEnough ? '✓ ' : ''}${ready.length} ready${executed === null ? '' : ': writes'}`
   return (
-    <>
-      {heard.map(({ from, digest }, i) => (
-        <g key={from} transform={`translate(${(i - (heard.length - 1) / 2) * pitch} ${isTall ? -12 : -9})`}>
-          <Ballot {...size} from={from} digest={digest} isOther={digest !== told} />
-        </g>
-      ))}
-      <text className="title mid" y={size.height / 2 + (isTall ? 10 : 6)} style={{ fontSize }}>
-        {verdict}
-      </text>
-    </>
+    <Slips
+      office={office}
+      slips={ready.map((from) => ({ from, digest: told }))}
+      digest={told}
+      verdict={verdict}
+      isReady
+    />
   )
 }
 
-/** A tick for each commit. */
-function Ready({ office, of: { ready, told }, quorum }: CellProps) {
-  const { step, ids, rows, hasBooks } = office
-  if (!hasBooks) return <Count office={office} count={ready} word="ready" isEnough={ready >= quorum} digest={told} />
-  const pitch = Math.min(42, (step - 12) / ids.length, (rows[2]?.height ?? 0) * 0.46)
+/** Without room for the slips, only the verdict is shown. */
+function Slips(props: {
+  office: Office
+  slips: Progress['heard']
+  digest: string
+  verdict: string
+  isReady?: boolean
+}) {
+  const { office, slips, digest, verdict, isReady = false } = props
+  const { step, ids, rows } = office
+  const pitch = Math.min(62, (step - 12) / ids.length)
+  const isTall = (rows[1]?.height ?? 0) > 66
+  const size = { width: pitch - 6, height: isTall ? Math.min(46, (rows[1]?.height ?? 0) - 32) : 24 }
+  const hasSlips = pitch >= 34
   return (
     <>
-      <g transform={`translate(0 ${pitch > 30 ? -13 : -9})`}>
-        {range(ready).map((i) => (
-          <Tick key={i} x={(i - (ready - 1) / 2) * pitch} r={pitch * 0.42} hue={requestHue(told)} />
+      {hasSlips &&
+        slips.map((slip, i) => (
+          <g key={slip.from} transform={`translate(${(i - (slips.length - 1) / 2) * pitch} ${isTall ? -12 : -9})`}>
+            <Slip {...size} {...slip} isOther={slip.digest !== digest} isReady={isReady} />
+          </g>
         ))}
-      </g>
-      <text className="title mid" y={pitch / 2 + 7} style={{ fontSize: step > 220 ? 17 : 14 }}>
-        {ready} {ready === 1 ? 'is' : 'are'} ready
+      <text
+        className="title mid"
+        y={hasSlips ? size.height / 2 + (isTall ? 8 : 6) : 6}
+        style={{ fontSize: fontOf(office) }}
+      >
+        {verdict}
       </text>
     </>
   )
@@ -214,49 +230,50 @@ function Count(props: { office: Office; count: number; word: string; isEnough: b
   )
 }
 
-export function Tick({ x, r, hue }: { x: number; r: number; hue: number | null }) {
-  return (
-    <g transform={`translate(${x} 0) scale(${r / 16})`}>
-      <circle r={16} style={{ fill: hueColor(hue) }} />
-      <path className="generals-tick" d="M-7 0l5 5 9 -10" style={{ stroke: hueInk(hue) }} />
-    </g>
-  )
-}
-
 interface ChipProps {
   width: number
   height: number
   digest: string
 }
 
-/** A prepare: who sent it, and the value that it vouches for. One for another request has a dashed outline. */
-export function Ballot({ width, height, digest, from, isOther }: ChipProps & { from: string; isOther: boolean }) {
+/** A vote: who sent it, and its value or a tick for a commit. One for another request has a dashed outline. */
+export function Slip(props: ChipProps & { from: string; isOther?: boolean; isReady?: boolean }) {
+  const { width, height, digest, from, isOther = false, isReady = false } = props
   const hue = requestHue(digest)
-  const hasName = height > 36
+  const [hasName, left, top, fold] = [height > 36, -width / 2, -height / 2, height * 0.2]
   return (
     <>
-      <rect
-        {...{ x: -width / 2, y: -height / 2, width, height, rx: 8 }}
-        strokeWidth={2}
+      <path
+        d={`M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}z`}
+        strokeWidth={1.5}
+        strokeLinejoin="round"
         strokeDasharray={isOther ? '5 4' : undefined}
-        style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
+        style={{ fill: isOther ? 'var(--panel)' : hueSoft(hue), stroke: hueColor(hue) }}
       />
       {hasName && (
-        <text className="mid" y={-height * 0.1} style={{ fontSize: 14 }}>
-          {from}:
+        <text className="note mid" y={-height * 0.12} style={{ fontSize: 14 }}>
+          {from}
         </text>
       )}
-      <text className="title mid" y={hasName ? height * 0.34 : 5} style={{ fontSize: height > 44 ? 18 : 14 }}>
-        {valueOf(short(digest)).slice(0, Math.floor(width / 9))}
-      </text>
+      {isReady ? (
+        <path
+          className="generals-tick"
+          d={`M-8 ${hasName ? height * 0.2 : 0}l5 5 10 -11`}
+          style={{ stroke: hueColor(hue) }}
+        />
+      ) : (
+        <text className="title mid" y={hasName ? height * 0.32 : 5} style={{ fontSize: height > 44 ? 18 : 14 }}>
+          {valueOf(short(digest)).slice(0, Math.floor(width / 9))}
+        </text>
+      )}
     </>
   )
 }
 
 /** A request, or only its value if the whole does not fit. */
 export function Chip({ width, height, digest }: ChipProps) {
-  const [hue, text] = [requestHue(digest), short(digest)]
-  const fontSize = height > 34 && width > 120 ? 19 : height > 26 && width > 100 ? 16 : 14
+  const [hue, text] = [requestHue(digest), isName(digest) ? valueOf(digest) : short(digest)]
+  const fontSize = height > 34 && width > 120 ? 19 : height > 26 && width > 90 ? 17 : 14
   return (
     <>
       <rect {...{ x: -width / 2, y: -height / 2, width, height, rx: height / 4 }} style={{ fill: hueColor(hue) }} />

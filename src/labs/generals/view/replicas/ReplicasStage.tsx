@@ -1,13 +1,16 @@
+import { useCallback } from 'react'
+import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
+import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { short } from '../../narration/labels.ts'
 import type { GeneralsView, LogView, PersonView } from '../../view-model/view-types.ts'
 import { clientName, describe, personOf } from '../describe.ts'
-import { Book, Clerk, Counter } from './Counter.tsx'
+import { Book, Clerk, Counter, Windows } from './Counter.tsx'
 import { Column, Headings, Proposals } from './Phases.tsx'
 import { figureX, lookOf, type Office, planReplicas, ROW_OF } from './plan.ts'
 import { focusOf, phaseOf, type Progress, progressOf, type Remark, remarksOf } from './progress.ts'
@@ -21,10 +24,19 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const { quorum, split } = log
   const focus = focusOf(view, log)
   const all = progressOf(view, log, focus?.cells ?? [])
-  const landing = world.flights.filter(({ sentAt }) => sentAt <= at).map(({ type }) => ROW_OF[type] ?? -1)
+  const landing = world.flights
+    .filter(({ sentAt, from }) => sentAt <= at && (personOf(view, from)?.traitor ?? null) === null)
+    .map(({ type }) => ROW_OF[type] ?? -1)
   const phase = Math.max(phaseOf(all), ...landing)
   const primary = log.replicas.find(({ leads }) => leads)
-  const remarks = remarksOf(all, log, focus?.number ?? 1, phase).filter(({ id }) => personOf(view, id)?.status === 'up')
+  const line = focus?.number ?? 1
+  // A traitor votes early. In a still picture, those votes would point at a row that is not drawn yet.
+  const lastRow = props.playing ? 2 : Math.max(0, phase)
+  const look = useCallback<LookOf>(
+    (flight, plan) => ((ROW_OF[flight.type] ?? 0) > lastRow ? null : lookOf(flight, plan, line)),
+    [line, lastRow],
+  )
+  const remarks = remarksOf(all, log, line, phase).filter(({ id }) => personOf(view, id)?.status === 'up')
   return (
     <Scene
       {...props}
@@ -32,30 +44,20 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
       className="generals generals-amber"
       plan={planReplicas}
       least={least}
-      message={lookOf}
+      message={look}
       island={noIsland}
       under={({ office }) => (
         <>
+          <Windows office={office} />
           <Counter office={office} />
-          <Headings office={office} phase={phase} quorum={quorum} />
+          <Headings office={office} phase={phase} quorum={quorum} number={line} />
           {phase === 0 && primary !== undefined && <Proposals office={office} from={primary.id} to={all} />}
         </>
       )}
     >
       {({ office }) => (
         <>
-          {log.replicas.map(({ id, leads, active, view: number }, i) => {
-            const { status, traitor } = personOf(view, id) as PersonView
-            const role = status !== 'up' ? status : !active ? `wants view ${number}` : leads ? 'primary' : 'backup'
-            const isSplit = split?.ids.includes(id) === true
-            const mood = isSplit ? 'worried' : moodOf(all[i], quorum)
-            return (
-              <g key={id}>
-                <Book {...{ office, id }} lines={linesOf(log, i)} split={isSplit ? split.number : null} />
-                <Clerk {...{ office, id, status, traitor, role, mood }} label={describe(view, id)} />
-              </g>
-            )
-          })}
+          <Replicas {...{ office, view, log, all }} />
           {all.map((of) => (
             <Column key={of.id} {...{ office, of, phase, quorum }} />
           ))}
@@ -65,6 +67,32 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
       )}
     </Scene>
   )
+}
+
+function Replicas({
+  office,
+  view,
+  log,
+  all,
+}: {
+  office: Office
+  view: GeneralsView
+  log: LogView
+  all: readonly Progress[]
+}) {
+  const { split, quorum } = log
+  return log.replicas.map(({ id, leads, active, view: number }, i) => {
+    const { status, traitor } = personOf(view, id) as PersonView
+    const role = status !== 'up' ? status : !active ? `wants view ${number}` : leads ? 'primary' : 'backup'
+    const isSplit = split?.ids.includes(id) === true
+    const mood = isSplit ? 'worried' : moodOf(all[i], quorum)
+    return (
+      <g key={id}>
+        <Book {...{ office, id }} lines={linesOf(log, i)} split={isSplit ? split.number : null} />
+        <Clerk {...{ office, id, status, traitor, role, mood }} label={describe(view, id)} />
+      </g>
+    )
+  })
 }
 
 function moodOf(progress: Progress | undefined, quorum: number): 'calm' | 'happy' | 'worried' {
@@ -84,60 +112,58 @@ const linesOf = ({ numbers, split }: LogView, replica: number) =>
       digest: cells[replica]?.state === 'executed' ? cells[replica].digest : null,
     }))
 
-const fontOf = ({ narrow, counterY, step }: Office): number => (narrow || counterY < 240 ? 14 : step > 240 ? 18 : 16)
+const fontOf = ({ narrow, counterY, step }: Office): number => (narrow || counterY < 240 ? 14 : step > 240 ? 17 : 14)
 
-/** The second client appears with its first request. */
+/** The second client appears with its first request. A client speaks while it waits. */
 const Clients = memoByValue(function Clients({ office, clients }: { office: Office; clients: LogView['clients'] }) {
   const { spots } = useScene().plan
   const { clientSize: size, narrow, left, width, height } = office
-  const speaker = clients.find(({ waitsFor }) => waitsFor !== null) ?? clients[0]
-  const { x = 0, y = 0 } = spots.get(speaker?.id ?? '') ?? {}
-  return (
-    <>
-      {['c1', ...clients.flatMap(({ id }) => (id === 'c1' ? [] : [id]))].map((id, i) => {
-        const spot = spots.get(id) ?? { x: 0, y: 0 }
-        const mood = clients.find((one) => one.id === id)?.waitsFor === null ? 'happy' : 'calm'
-        return (
-          <g key={id} transform={`translate(${spot.x} ${spot.y + size / 2})`}>
-            <title>client {id}</title>
-            <Person size={size} hue={6} hair={1 - i} facing="right" mood={mood} />
-            {size > 100 && (
-              <text className="title mid" y={-size * 0.35} style={{ fontSize: size > 150 ? 19 : 14 }}>
-                {clientName(id)}
-              </text>
-            )}
-          </g>
-        )
-      })}
-      {speaker !== undefined && (
-        <Bubble
-          to={narrow ? { x: x + (x < width / 2 ? 22 : -22), y: y - size * 0.2 } : { x, y: y - size / 2 - 4 }}
-          side={narrow ? (x < width / 2 ? 'right' : 'left') : 'above'}
-          text={`${size > 100 ? '' : `${clientName(speaker.id)}: `}${wishOf(speaker.waitsFor, narrow ? ' ' : '\n')}`}
-          size={fontOf(office)}
-          within={{ x: narrow ? 4 : 24, y: 2, width: narrow ? width - 8 : left - 28, height }}
-        />
-      )}
-    </>
-  )
+  return ['c1', ...clients.flatMap(({ id }) => (id === 'c1' ? [] : [id]))].map((id, i) => {
+    const { x, y } = spots.get(id) ?? { x: 0, y: 0 }
+    const waitsFor = clients.find((one) => one.id === id)?.waitsFor
+    const side = i === 0 ? 'right' : 'left'
+    return (
+      <g key={id}>
+        <g transform={`translate(${x} ${y + size / 2}) scale(${size / 176})`} style={{ color: hueColor(i + 1) }}>
+          <title>client {id}</title>
+          <path className="generals-line" stroke="currentColor" strokeWidth={9} d="M-13 -40V-5h7M13 -40V-5h7" />
+          <Person y={-36} hue={i + 1} hair={1 - i} facing="right" mood={waitsFor === null ? 'happy' : 'calm'} />
+        </g>
+        {size > 120 && (
+          <text className="title mid" x={x} y={y - size * 0.005} style={{ fontSize: size > 170 ? 19 : 14 }}>
+            {clientName(id)}
+          </text>
+        )}
+        {waitsFor && (
+          <Bubble
+            to={narrow ? { x: x + (i === 0 ? 18 : -18), y: y - size * 0.25 } : { x, y: y - size / 2 - 6 }}
+            side={narrow ? side : 'above'}
+            text={wishOf(id, short(waitsFor))}
+            size={left > 240 ? 16 : 14}
+            maxWidth={narrow ? width / 2 - 64 : left * 0.44}
+            within={{ x: 8, y: 2, width: narrow ? width - 16 : left - 20, height }}
+          />
+        )}
+      </g>
+    )
+  })
 })
 
-function wishOf(digest: string | null, space: string): string {
-  if (digest === null) return 'Done. Thank you!'
-  return digest.includes(' = ') ? `Please record:${space}${short(digest)}` : `Please ${short(digest)}`
-}
+/** A client that writes its own name asks for a place in the order. */
+const wishOf = (id: string, request: string): string =>
+  request.endsWith(` = ${clientName(id)}`) ? 'Me next!' : `${request},\nplease!`
 
 /** Without room for two bubbles, only the first is shown. */
 const Remarks = memoByValue(function Remarks({ office, remarks }: { office: Office; remarks: readonly Remark[] }) {
   const { counterY, size, left, width, height, step, hasBooks, narrow } = office
   if (narrow && counterY < 240) return null
   return remarks
-    .slice(0, hasBooks ? 2 : 1)
+    .slice(0, step > 190 ? 2 : 1)
     .map(({ id, text, bad }) => (
       <Bubble
         key={id}
-        to={{ x: figureX(office, id), y: counterY - size * (narrow ? 1.02 : 1.16) }}
-        shift={hasBooks ? step * 0.25 : 0}
+        to={{ x: figureX(office, id), y: counterY - size * (narrow ? 1.02 : 1.17) }}
+        shift={hasBooks ? step * 0.22 : 0}
         size={fontOf(office)}
         within={{ x: left, y: 2, width: width - left - 8, height }}
         {...{ text, bad }}

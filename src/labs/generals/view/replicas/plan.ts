@@ -14,7 +14,7 @@ export interface Office extends Room {
   step: number
   /** Without room for books on the counter, a fourth row shows the end of each log. */
   hasBooks: boolean
-  /** The heights of a replica's figure and of a client's. */
+  /** The height of a replica's figure above the counter, and that of a client's. */
   size: number
   clientSize: number
   counterY: number
@@ -35,24 +35,24 @@ export function planReplicas(room: Room, processes: readonly Standing[]): Replic
   const left = narrow ? 6 : clamp(width * 0.185, 196, 270)
   const step = (width - left - (narrow ? 6 : 32)) / ids.length
   const hasBooks = step >= 160
-  const pitch = narrow ? clamp(height * 0.115, 52, 66) : clamp(height * (hasBooks ? 0.14 : 0.1), 42, 92)
-  const heights = hasBooks ? [Math.max(42, pitch * 0.74), pitch, pitch] : [pitch, pitch, pitch, pitch]
+  const pitch = narrow ? clamp(height * 0.115, 52, 66) : clamp(height * (hasBooks ? 0.145 : 0.1), 42, 92)
+  const heights = hasBooks ? [Math.max(42, pitch * 0.7), pitch, pitch] : [pitch, pitch, pitch, pitch]
   const topOf = (row: number) =>
     height - (height > 560 ? 18 : 6) - heights.slice(row).reduce((sum, one) => sum + one, 0)
   const rows = heights.map((tall, row) => ({ top: topOf(row), height: tall }))
   const counterHeight = narrow || height < 480 ? 36 : 54
   const counterY = topOf(0) - counterHeight - 8
-  const size = Math.min(190, counterY * (narrow ? 0.36 : 0.54), step * (hasBooks ? 0.68 : 1.7))
-  const clientSize = narrow ? counterY * 0.3 : Math.min(200, counterY * 0.6)
+  const size = Math.min(150, counterY * (narrow ? 0.34 : 0.45), step * (hasBooks ? 0.52 : 1.3))
+  const clientSize = narrow ? counterY * 0.3 : Math.min(220, counterY * 0.66, left * 0.84)
   const office = { ...room, ids, left, step, hasBooks, size, clientSize, counterY, counterHeight, rows }
   const clients = ['c1', 'c2'].map((id, i): [ProcessId, Spot] => {
-    const x = narrow ? 28 + i * (width - 56) : left * (0.62 - 0.36 * i)
+    const x = narrow ? 28 + i * (width - 56) : left * (0.7 - 0.41 * i)
     const ground = narrow ? clientSize + 6 : counterY + counterHeight
     return [id, { x, y: ground - clientSize / 2, width: clientSize / 2, height: clientSize }]
   })
   const replicas = ids.map((id): [ProcessId, Spot] => [
     id,
-    { x: figureX(office, id), y: counterY - size / 2, width: size / 2, height: size },
+    { x: figureX(office, id), y: counterY - size / 2, width: size * 0.66, height: size },
   ])
   return { office, spots: new Map([...replicas, ...clients]), area: { x: 0, y: 0, width, height: counterY } }
 }
@@ -60,7 +60,7 @@ export function planReplicas(room: Room, processes: readonly Standing[]): Replic
 export const columnX = ({ left, step, ids }: Office, id: ProcessId): number => left + (ids.indexOf(id) + 0.5) * step
 
 export const figureX = (office: Office, id: ProcessId): number =>
-  columnX(office, id) - (office.hasBooks ? office.step * 0.25 : 0)
+  columnX(office, id) - (office.hasBooks ? office.step * 0.26 : 0)
 
 /** The middle of a replica's place in a row. */
 export function cellAt(office: Office, id: ProcessId, row: number): Point {
@@ -87,14 +87,16 @@ export const ROW_OF: Readonly<Record<string, number>> = { PrePrepare: 0, Prepare
 export const valueOf = (request: string): string => request.replace(/^.* = /, '').replace(/^read .*/, 'read')
 
 /** A vote goes from the sender's place in one row to the receiver's in the next. Other messages fly between the figures. */
-export function lookOf({ type, from, to, payload, hue }: Flying, plan: Plan): Look {
+export function lookOf({ type, from, to, label, payload, hue }: Flying, plan: Plan, number: number): Look {
   const { office, spots } = plan as ReplicasPlan
-  const [row, text, ink] = [ROW_OF[type], payload ?? undefined, hueInk(hue)]
+  const [row, ink] = [ROW_OF[type], hueInk(hue)]
+  // Messages about other numbers are dots.
+  const text = row === undefined || Number(/\d+/.exec(label)?.[0]) === number ? (payload ?? undefined) : undefined
   const [a = { x: 0, y: 0 }, b = a] = [spots.get(from), spots.get(to)]
   if (row === 0) return { text, ink, route: proposalRoute(office, from, to) }
   if (row !== undefined) {
     const route = curved({ x: columnX(office, from), y: office.rows[row]?.top ?? 0 }, cellAt(office, to, row), 'y')
-    return { text: row === 1 ? valueOf(text ?? '') : 'ready', ink, route }
+    return { text: text && (row === 1 ? valueOf(text) : 'ready'), ink, route }
   }
   const route = bent(a, b, a.x < b.x ? 0.16 : -0.16)
   if (type === 'Request') return { text, ink, route }

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { short } from '../../narration/labels.ts'
 import type { CellView, GeneralsView, LogView } from '../../view-model/view-types.ts'
-import { clientName, personOf } from '../describe.ts'
+import { personOf } from '../describe.ts'
 import { valueOf } from './plan.ts'
 
 /** How far one replica has got with one sequence number. Requests are given by their digests. */
@@ -12,17 +12,18 @@ export interface Progress {
   told: string
   /** Whether the primary's own log has another request. */
   isFooled: boolean
-  /** The prepares that it holds, those for `told` first. The pre-prepare counts as the primary's. */
+  /** The prepares that it holds, in the order of their senders. The pre-prepare counts as the primary's. */
   heard: readonly { from: ProcessId; digest: string }[]
   matching: number
-  /** The commits for `told`, once it has prepared. */
-  ready: number
+  /** The senders of commits for `told`, once it has prepared. */
+  ready: readonly ProcessId[]
+  copies: CellView['copies']
   executed: string | null
 }
 
 type Numbered = LogView['numbers'][number]
 
-/** The number that the stage shows: a divergence, else the first that a loyal replica has not executed, else the last. */
+/** The number that the stage shows: a divergence, else the first that is still open, else the last. */
 export function focusOf(view: GeneralsView, { numbers, replicas, split }: LogView): Numbered | undefined {
   const used = numbers.filter(({ cells }) => cells.some(({ state }) => state !== 'empty'))
   const isOpen = ({ cells }: Numbered) =>
@@ -30,25 +31,42 @@ export function focusOf(view: GeneralsView, { numbers, replicas, split }: LogVie
       const { traitor, status } = personOf(view, replicas[i]?.id ?? '') ?? {}
       return digest !== '' && state !== 'executed' && traitor === null && status === 'up'
     })
-  return used.find(({ number }) => number === split?.number) ?? used.find(isOpen) ?? used.at(-1)
+  const [before, last] = [used.at(-2), used.at(-1)]
+  return (
+    used.find(({ number }) => number === split?.number) ??
+    used.find(isOpen) ??
+    used.find(({ cells }) => cells.every(({ state }) => state !== 'executed' && state !== 'gone')) ??
+    (before && last && areSwapped(before, last, replicas) ? before : last)
+  )
 }
 
+/** Whether some replica was told these two requests in the reverse order. The first of them then tells the story. */
+const areSwapped = (a: Numbered, b: Numbered, replicas: LogView['replicas']): boolean =>
+  replicas.some(({ id }, i) => {
+    const [first, second] = [a.cells[i], b.cells[i]] as [CellView, CellView]
+    return first.digest !== second.digest && toldIn(first, id) === second.digest && toldIn(second, id) === first.digest
+  })
+
+/** The proposal that a replica has voted for. It differs from its log if it has fetched another request since. */
+const toldIn = ({ votes, digest }: CellView, id: ProcessId): string =>
+  votes.find(({ type, by }) => type === 'Prepare' && by.includes(id))?.digest ?? digest
+
+const byNumber = (a: ProcessId, b: ProcessId): number => Number(a.slice(1)) - Number(b.slice(1))
+
 export function progressOf(view: GeneralsView, { replicas, quorum }: LogView, cells: readonly CellView[]): Progress[] {
-  return cells.map(({ votes, digest, state, view: number }, i) => {
+  return cells.map((cell, i) => {
+    const { votes, digest, state, copies, view: number } = cell
     const id = replicas[i]?.id ?? ''
     const first = Math.max(0, number) % cells.length
     const primary = replicas[first]?.id ?? ''
     const prepares = votes.flatMap((vote) =>
       vote.type === 'Prepare' ? vote.by.map((from) => ({ from, digest: vote.digest })) : [],
     )
-    // Its log differs from its vote if it has fetched another request since.
-    const told = prepares.find(({ from }) => from === id)?.digest ?? digest
+    const told = toldIn(cell, id)
     const all = told === '' ? [] : [{ from: primary, digest: told }, ...prepares.filter(({ from }) => from !== primary)]
-    const heard = all.toSorted(
-      (a, b) => Number(b.digest === told) - Number(a.digest === told) || a.from.localeCompare(b.from),
-    )
+    const heard = all.toSorted((a, b) => byNumber(a.from, b.from))
     const matching = heard.filter((one) => one.digest === told).length
-    const commits = votes.find((vote) => vote.type === 'Commit' && vote.digest === told)?.by.length ?? 0
+    const commits = votes.find((vote) => vote.type === 'Commit' && vote.digest === told)?.by ?? []
     const proposed = cells[first]?.view === number ? cells[first].digest : ''
     return {
       id,
@@ -57,7 +75,8 @@ export function progressOf(view: GeneralsView, { replicas, quorum }: LogView, ce
       isFooled: told !== '' && proposed !== '' && proposed !== told,
       heard,
       matching,
-      ready: matching >= quorum ? commits : 0,
+      ready: matching >= quorum ? commits.toSorted(byNumber) : [],
+      copies: state === 'executed' ? copies.filter((one) => one.digest === digest) : [],
       executed: state === 'executed' ? digest : null,
     }
   })
@@ -65,7 +84,7 @@ export function progressOf(view: GeneralsView, { replicas, quorum }: LogView, ce
 
 /** The last row that anybody has reached; −1 before the first proposal. A replica's own vote does not count. */
 export function phaseOf(all: readonly Progress[]): number {
-  if (all.some(({ ready, executed }) => ready > 1 || executed !== null)) return 2
+  if (all.some(({ ready, executed }) => ready.length > 1 || executed !== null)) return 2
   if (all.some(({ id, heard }) => heard.filter(({ from }) => from !== id).length > 1)) return 1
   return all.some(({ told }) => told !== '') ? 0 : -1
 }
@@ -82,7 +101,11 @@ export function remarksOf(all: readonly Progress[], log: LogView, number: number
   if (split !== null)
     return all
       .filter(({ id }) => split.ids.includes(id))
-      .map(({ id, executed }) => ({ id, text: `My line ${number} says\n${short(executed ?? 'nothing')}.`, bad: true }))
+      .map(({ id, executed }) => ({
+        id,
+        text: `My line ${number}\nsays “${valueOf(short(executed ?? 'nothing'))}”!`,
+        bad: true,
+      }))
   const primary = all.find((_, i) => replicas[i]?.leads)
   if (primary === undefined || primary.told === '' || replicas.some(({ active }) => !active)) return []
   const backups = all.filter((one) => one !== primary && one.isLoyal)
@@ -90,22 +113,27 @@ export function remarksOf(all: readonly Progress[], log: LogView, number: number
   const backup = fooled ?? backups[1]
   const remarks: Remark[] = []
   if (backup?.told) remarks.push({ id: backup.id, text: thoughtOf(backup, primary.id, quorum) })
-  if (fooled !== undefined && !primary.isLoyal)
+  const value = ({ told }: Progress) => valueOf(short(told))
+  if (fooled !== undefined && !primary.isLoyal && phase === 0)
     remarks.push({
       id: primary.id,
-      text: `I told ${fooled.id} “${valueOf(short(fooled.told))}”, but\n${clientName(primary.told.split(':')[0] ?? '')} asked for “${valueOf(short(primary.told))}”.`,
+      text: `I tell ${fooled.id} “${value(fooled)}”, and\nthe others “${value(primary)}”.`,
     })
   else if (phase === 0) remarks.push({ id: primary.id, text: `Everyone: line ${number} is\n${short(primary.told)}.` })
+  const other = fooled && backups.find(({ isFooled, told }) => !isFooled && told !== '')
+  if (other && phase > 0 && fooled.executed === null)
+    remarks.push({ id: other.id, text: thoughtOf(other, primary.id, quorum) })
   return remarks
 }
 
-function thoughtOf({ told, executed, heard, matching }: Progress, primary: ProcessId, quorum: number): string {
+function thoughtOf({ told, executed, heard, matching, copies }: Progress, primary: ProcessId, quorum: number): string {
+  const value = valueOf(short(executed ?? told))
   if (executed !== null)
-    return matching < quorum || executed !== told
-      ? 'Too few matched, so I\ncopied the others’ line.'
-      : 'Enough of us are ready.\nI write it in my book.'
-  if (matching >= quorum) return 'We heard the same.\nBut do the others know?'
+    return copies.length > 0
+      ? `Their copies agree,\nso I write “${value}” too.`
+      : `Enough are ready.\nI write “${value}”.`
+  if (matching >= quorum) return `I am ready for “${value}”.\nAre the others?`
   return heard.length > matching
-    ? 'Others heard something\nelse. I write nothing.'
+    ? `Too few say “${value}”.\nI write nothing.`
     : `Did ${primary} tell the others\nthe same?`
 }
