@@ -12,8 +12,7 @@ import type { PersonView } from '../../view-model/view-types.ts'
 import { Mask } from '../Scenery.tsx'
 
 type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label: string }
-/** `isWrong` if the monitor believes that a running server is down. */
-export type Tiles = readonly { id: string; verdict: Verdict; isWrong: boolean }[]
+export type Tiles = readonly { id: string; verdict: Verdict }[]
 
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }
 
@@ -61,7 +60,7 @@ export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: 
 })
 
 function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: number; isLarge: boolean }) {
-  const { id, verdict, isWrong, monitor, timeout, width, isLarge } = props
+  const { id, verdict, monitor, timeout, width, isLarge } = props
   const [start, end] = isLarge ? [44, width - 92] : [28, width - 64]
   const hasBar = end - start > 24
   const fontSize = isLarge ? 19 : 14
@@ -76,11 +75,6 @@ function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: n
       <text className="title" x={hasBar ? end + fontSize * 0.6 : start} y={fontSize * 0.36} style={{ fontSize }}>
         {SIGNS[verdict]} {hasBar ? verdict : ''}
       </text>
-      {isWrong && isLarge && (
-        <text className="mid on" x={(start + end) / 2} y={5.5} style={{ fontSize: 16, fontWeight: 600 }}>
-          wrong: it still runs
-        </text>
-      )}
     </g>
   )
 }
@@ -108,8 +102,9 @@ function Silence(props: Size & { monitor: string; about: string; timeout: Micros
   )
 }
 
-/** A server rack. Its lights and its plate show what is true. */
-export const Rack = memoByValue(function Rack({ id, status, traitor, width, height, label }: MarkProps) {
+/** A server rack. Its lights and its plate show what is true. `doubters` are monitors that wrongly believe it to be down. */
+export const Rack = memoByValue(function Rack(props: MarkProps & { doubters: readonly string[] }) {
+  const { id, status, traitor, width, height, label, doubters } = props
   const truth = status === 'down' ? 'crashed' : status !== 'up' ? status : traitor === null ? 'running' : 'lying'
   const [isWide, hasWord] = [width > 130, width > 58]
   const plate = isWide ? 40 : hasWord ? 42 : 24
@@ -136,6 +131,14 @@ export const Rack = memoByValue(function Rack({ id, status, traitor, width, heig
           </g>
         ))}
       </g>
+      {isWide && doubters.length > 0 && (
+        <g transform={`translate(0 ${height / 2 + 26})`}>
+          <rect x={-70} y={-14} width={140} height={28} rx={14} style={{ fill: 'var(--bad-soft)' }} />
+          <text className="title mid" y={5.5} style={{ fontSize: 16, fill: 'var(--bad)' }}>
+            {doubters.length > 1 ? `${doubters.length} are` : `${doubters[0]} is`} wrong
+          </text>
+        </g>
+      )}
       {traitor !== null && <Mask x={0} y={height * 0.15} size={Math.min(2.6, width / 44)} />}
       <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} r={hasWord ? 12 : 8} />
     </Server>

@@ -66,11 +66,14 @@ function Equipment({ view, wall, world, plan }: Props & { plan: MonitorsPlan }) 
   return view.people.map(({ id, status, traitor }) => {
     const { width = 0, height = 0 } = plan.spots.get(id) ?? {}
     const common = { id, status, traitor, width, height, label: describe(view, id) }
-    if (!wall.monitors.includes(id)) return <Rack key={id} {...common} />
-    const tiles = wall.machines.map(({ id: about, up, verdicts }) => {
-      const verdict = verdicts[wall.monitors.indexOf(id)] ?? 'unclear'
-      return { id: about, verdict, isWrong: up && verdict === 'down' }
-    })
+    const machine = wall.machines.find((one) => one.id === id)
+    if (machine !== undefined) {
+      const isWrong = (monitor: string, i: number) =>
+        machine.up && machine.verdicts[i] === 'down' && personOf(view, monitor)?.status !== 'down'
+      return <Rack key={id} {...common} doubters={wall.monitors.filter(isWrong)} />
+    }
+    const place = wall.monitors.indexOf(id)
+    const tiles = wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))
     return <Monitor key={id} {...common} tiles={tiles} timeout={(world.config as GeneralsConfig).freshness} />
   })
 }

@@ -76,19 +76,9 @@ export const Clerk = memoByValue(function Clerk({ office, id, status, traitor, r
           {/* The figure sits: the view box ends at its waist. */}
           <svg x={-size * 0.55} y={-size * 0.62} width={size * 1.1} height={size * 1.12} viewBox="-55 -152 110 112">
             <Person hue={7} hair={[2, 3, 4, 5, 0, 1][ids.indexOf(id) % 6] ?? 0} mood={mood} facing="right">
-              <path d="M0 -74l-9 -5v10l18 -10v10z" style={{ fill: 'var(--violet)' }} />
               {traitor !== null && <Mask x={2} y={-108} size={1.6} />}
             </Person>
           </svg>
-          <g
-            className="figure"
-            style={{ color: 'var(--violet)' }}
-            transform={`translate(0 ${size / 2}) scale(${size / 100})`}
-          >
-            <path className="pale" d="M36 -6Q34 -30 50 -42Q50 -20 36 -6l-2 6" />
-            <ellipse className="pale" cx={-25} cy={-4} rx={10} ry={6} />
-            <ellipse className="pale" cx={27} cy={-4} rx={10} ry={6} />
-          </g>
         </g>
         {role === 'primary' && <Crown y={-size * 0.47} size={size / 150} color="#e0a526" />}
         <StatusBadge status={status} x={size * 0.2} y={-size * 0.4} r={Math.min(13, size / 6)} />

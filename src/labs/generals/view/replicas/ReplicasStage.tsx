@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { hueColor } from '../../../../ui/hue.ts'
+import { hueInk } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
@@ -21,7 +21,7 @@ const noIsland = () => null
 /** One request on its way through PBFT's phases, and what each replica has executed. */
 export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) {
   const { view, log, world, at } = props
-  const { quorum, split } = log
+  const { quorum } = log
   const focus = focusOf(view, log)
   const all = progressOf(view, log, focus?.cells ?? [])
   const landing = world.flights
@@ -124,13 +124,23 @@ const Clients = memoByValue(function Clients({ office, clients }: { office: Offi
     const side = i === 0 ? 'right' : 'left'
     return (
       <g key={id}>
-        <g transform={`translate(${x} ${y + size / 2}) scale(${size / 176})`} style={{ color: hueColor(i + 1) }}>
-          <title>client {id}</title>
-          <path className="generals-line" stroke="currentColor" strokeWidth={9} d="M-13 -40V-5h7M13 -40V-5h7" />
-          <Person y={-36} hue={i + 1} hair={1 - i} facing="right" mood={waitsFor === null ? 'happy' : 'calm'} />
-        </g>
+        <title>client {id}</title>
+        <Person
+          x={x}
+          y={y + size / 2}
+          size={size}
+          hue={i + 1}
+          hair={1 - i}
+          facing="right"
+          mood={waitsFor === null ? 'happy' : 'calm'}
+        />
         {size > 120 && (
-          <text className="title mid" x={x} y={y - size * 0.005} style={{ fontSize: size > 170 ? 19 : 14 }}>
+          <text
+            className="title mid"
+            x={x}
+            y={y + size * 0.11}
+            style={{ fontSize: size > 170 ? 19 : 14, fill: hueInk(i + 1) }}
+          >
             {clientName(id)}
           </text>
         )}

@@ -43,7 +43,7 @@ export function planReplicas(room: Room, processes: readonly Standing[]): Replic
   const counterHeight = narrow || height < 480 ? 36 : 54
   const counterY = topOf(0) - counterHeight - 8
   const size = Math.min(150, counterY * (narrow ? 0.34 : 0.45), step * (hasBooks ? 0.52 : 1.3))
-  const clientSize = narrow ? counterY * 0.3 : Math.min(220, counterY * 0.66, left * 0.84)
+  const clientSize = narrow ? counterY * 0.3 : Math.min(200, counterY * 0.62, left * 0.74)
   const office = { ...room, ids, left, step, hasBooks, size, clientSize, counterY, counterHeight, rows }
   const clients = ['c1', 'c2'].map((id, i): [ProcessId, Spot] => {
     const x = narrow ? 28 + i * (width - 56) : left * (0.7 - 0.41 * i)
