@@ -1,5 +1,6 @@
 import { hueColor } from '../../../../ui/hue.ts'
 import type { Value } from '../../protocol/config.ts'
+import { Mask } from '../Scenery.tsx'
 
 export const hueOfOrder = (value: string | null): number | null =>
   value === 'attack' ? 2 : value === 'retreat' ? 1 : null
@@ -34,18 +35,26 @@ export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boo
           <path className="line" strokeWidth={3.5} d="M0 -60V12" />
         </g>
       )}
-      <g transform="translate(0 -106) scale(1.2)">
-        <rect className="pale" x={-16} y={-14} width={32} height={39} rx={16} />
-        <path d="M-18 -8Q-20 -26 0 -36Q20 -26 18 -8zM0 14q-5 -4 -12 3q8 2 12 -1q4 3 12 1q-7 -7 -12 -3z" />
-        <path className="line" strokeWidth={4} d={isTraitor ? 'M-20 -8h40' : 'M-20 -8h40M0 -8V6'} />
-        {isTraitor && (
-          <path d="M0 -35Q10 -46 24 -33Q28 -27 27 -20Q18 -36 2 -32zM-17 -3H17V7Q8 12 0 6Q-8 12 -17 7zM16 1l11 -3 -2 6 3 6z" />
-        )}
-        <g style={isTraitor ? { fill: 'var(--panel)' } : undefined}>
-          <circle cx={-7} cy={3} r={2.2} />
-          <circle cx={7} cy={3} r={2.2} />
-        </g>
+      <circle className="skin" cx={-26} cy={-44} r={5.5} />
+      <circle className="skin" cx={does === null ? 26 : 45} cy={does === null ? -44 : -86} r={5.5} />
+      <Head isTraitor={isTraitor} />
+    </g>
+  )
+}
+
+function Head({ isTraitor }: { isTraitor: boolean }) {
+  return (
+    <g transform="translate(0 -106) scale(1.2)">
+      <rect className="skin" x={-17} y={-14} width={34} height={39} rx={16} />
+      <path d="M-18 -8Q-20 -26 0 -36Q20 -26 18 -8z" />
+      <path className="line" strokeWidth={4} d="M-20 -8h40" />
+      {isTraitor && <path d="M0 -35Q10 -46 24 -33Q28 -27 27 -20Q18 -36 2 -32z" />}
+      <g className="face">
+        <path d="M0 13q-5 -4 -12 3q8 2 12 -1q4 3 12 1q-7 -7 -12 -3z" />
+        <circle cx={-7} cy={3} r={2.2} />
+        <circle cx={7} cy={3} r={2.2} />
       </g>
+      {isTraitor && <Mask x={0} y={3} size={1.15} />}
     </g>
   )
 }

@@ -31,9 +31,9 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
           <Fade id={id} from={ground} to={height} colors={[30, 20, 0].map((share) => tint('blue', share))} />
           <Cloud {...at(70, 400, 1.1)} />
           <Cloud {...at(-80, 330, 0.8)} />
-          <Tree {...at(-104, -20, 0.6)} />
-          <Tree {...at(-150, -50, 0.85)} />
-          <Tree {...at(196, -56, 0.8)} />
+          <Tree {...at(-92, -40, 0.6)} />
+          <Tree {...at(-128, -72, 0.8)} />
+          <Tree {...at(116, -52, 0.7)} />
         </>
       )}
     </g>

@@ -30,12 +30,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const phase = Math.max(phaseOf(all), ...landing)
   const primary = log.replicas.find(({ leads }) => leads)
   const line = focus?.number ?? 1
-  // A traitor votes early. In a still picture, those votes would point at a row that is not drawn yet.
-  const lastRow = props.playing ? 2 : Math.max(0, phase)
-  const look = useCallback<LookOf>(
-    (flight, plan) => ((ROW_OF[flight.type] ?? 0) > lastRow ? null : lookOf(flight, plan, line)),
-    [line, lastRow],
-  )
+  const look = useLook(line, props.playing ? 2 : Math.max(0, phase))
   const remarks = remarksOf(all, log, line, phase).filter(({ id }) => personOf(view, id)?.status === 'up')
   return (
     <Scene
@@ -66,6 +61,14 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
         </>
       )}
     </Scene>
+  )
+}
+
+/** A traitor votes early. A still picture hides votes for a row after `lastRow`, which is not drawn yet. */
+function useLook(line: number, lastRow: number): LookOf {
+  return useCallback(
+    (flight, plan) => ((ROW_OF[flight.type] ?? 0) > lastRow ? null : lookOf(flight, plan, line)),
+    [line, lastRow],
   )
 }
 
