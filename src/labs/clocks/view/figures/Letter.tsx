@@ -7,15 +7,16 @@ interface LetterProps extends Point {
   text: string
   color: string
   size: number
+  height?: number
   /** A timestamp after the text, drawn around the origin, and its width. */
   stamp?: { width: number; mark: ReactNode }
 }
 
 /** A message: an envelope and what it says. */
-export function Letter({ x, y, text, color, size, stamp }: LetterProps) {
-  const words = wordsWidth(text, size, true) + (text === '' ? 0 : size * 0.6)
+export function Letter({ x, y, text, color, size, stamp, height = size * 2.6 }: LetterProps) {
+  const words = wordsWidth(text, size, true) + (text === '' ? 0 : size * 0.8)
   const width = size * 2.6 + words + (stamp === undefined ? 0 : stamp.width + size * 0.5)
-  const box = { x: 0, y: -size * 1.3, width, height: size * 2.6 }
+  const box = { x: 0, y: -height / 2, width, height }
   return (
     <g transform={`translate(${(x - width / 2).toFixed(1)} ${y.toFixed(1)})`} pointerEvents="none">
       <Card {...box} rx={10} />

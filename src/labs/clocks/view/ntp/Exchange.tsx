@@ -45,7 +45,7 @@ export function Letters({ box, narrow, size, readings: { trueAt, shown }, flight
           <Letter
             {...route(isHere ? 0.5 : margin + done * (1 - 2 * margin))}
             {...{ text, color }}
-            size={narrow ? 14 : size + 2}
+            {...(narrow ? { size, height: 34 } : { size: size + 2 })}
           />
         )}
       </g>

@@ -31,7 +31,7 @@ type Props = LabProps<ClocksView> & {
 }
 
 /** The height of the rows of small clocks for everybody who is not in a house. */
-const rowsOf = (others: number, narrow: boolean) => Math.ceil(others / (narrow ? 4 : 7)) * (narrow ? 44 : 64)
+const rowsOf = (others: number, narrow: boolean) => Math.ceil(others / (narrow ? 5 : 7)) * (narrow ? 44 : 64)
 
 /** One friend's latest exchange with one time server, and what the friend concludes. A click on a small clock shows its owner. */
 export function NtpStage(props: LabProps<ClocksView>) {
@@ -63,7 +63,7 @@ function planOf(room: Room, processes: readonly Standing[], housed: readonly (st
   const { narrow, width } = room
   const others = processes.filter(({ id, beside }) => beside === null && !housed.includes(id))
   const street = streetIn(room, rowsOf(others.length, narrow))
-  const [row, columns] = [rowsOf(1, narrow), Math.min(others.length, narrow ? 4 : 7)]
+  const [row, columns] = [rowsOf(1, narrow), Math.min(others.length, narrow ? 5 : 7)]
   const cell = Math.min(220, (width - 8) / columns)
   const top = (room.height - leastStreet(narrow).height - rowsOf(others.length, narrow)) / 2
   const spots = new Map<string, Spot>()
@@ -174,7 +174,7 @@ const Racks = memo(function Racks({ narrow }: { narrow: boolean }) {
 
 function SmallClock(props: Props & { owner: Owner; name: string; trouble: string | null }) {
   const { owner, name, trouble, at, view, street, size } = props
-  const [x, r] = street.narrow ? [-33, 11] : [-58, 23]
+  const [x, r] = street.narrow ? [-30, 10] : [-58, 23]
   const error = errorText(owner.ahead, view.dial)
   return (
     <g transform={`translate(${x} 0)`}>
@@ -220,7 +220,7 @@ function Middle(props: Props) {
           <Intervals estimate={estimate} name={name} box={inset(card, 24, 10)} />
         </>
       ) : (
-        readings.trueAt.length > 2 && <Sum {...shared} box={card} />
+        readings.trueAt.length > 2 && <Sum {...shared} size={size} box={card} />
       )}
       {done !== undefined && !view.dial.isSlow && !narrow && (
         <text className="clocks-label mid" x={box.x + box.width / 2} y={ground + 36}>

@@ -8,13 +8,14 @@ import { FRIEND, SERVER, tripsOf } from './trips.ts'
 interface SumProps {
   box: Box
   narrow: boolean
+  size: number
   name: string
   readings: Readings | ExchangeView
   dial: Dial
 }
 
 /** The server's answer plus its age is the time now. This is NTP's offset formula, rearranged. */
-export const Sum = memoByValue(function Sum({ box, narrow, name, readings, dial }: SumProps) {
+export const Sum = memoByValue(function Sum({ box, narrow, size, name, readings, dial }: SumProps) {
   const [, , said = 0, arrived = 0] = readings.shown
   const guess = 'sample' in readings ? arrived + readings.sample.offset : null
   const isFooled = guess !== null && isOff(tripsOf(readings).error, dial)
@@ -34,14 +35,14 @@ export const Sum = memoByValue(function Sum({ box, narrow, name, readings, dial 
       <path d={`M${pad} ${box.height / 2 + row / 2}H${box.width - pad}`} stroke="var(--ink)" strokeWidth={2} />
       {rows.map(({ words, value, color }, i) => (
         <g key={words} transform={`translate(0 ${box.height / 2 + (i - 1) * row + (i === 2 && !narrow ? 4 : 0)})`}>
-          <text x={pad} dy="0.34em" style={{ fontSize: narrow ? 15 : 23, fontWeight: i === 2 ? 650 : 450 }}>
+          <text x={pad} dy="0.34em" style={{ fontSize: narrow ? size : 23, fontWeight: i === 2 ? 650 : 450 }}>
             {words}
           </text>
           <text
             className="clocks-figure end"
             x={box.width - pad}
             dy="0.36em"
-            style={{ fontSize: narrow ? 17 : dial.isSlow ? 30 : 24, fill: color }}
+            style={{ fontSize: narrow ? size + 2 : dial.isSlow ? 30 : 24, fill: color }}
           >
             {value}
           </text>

@@ -19,7 +19,7 @@ function cellsOf({ event, clock, friends, r }: CountProps) {
       : [{ id: event.friend, text: `${readingOf(clock, event, friends)}${clock === 'lamport' || r < 16 ? '' : ' ms'}` }]
   const size = Math.max(r * (clock === 'lamport' || clock === 'vector' ? 1.05 : 0.75), Math.min(r * 1.2, 20))
   const letters = Math.max(...cells.map(({ text }) => text.length))
-  const width = Math.max(r * (clock === 'vector' ? 1.6 : 2), letters * size * 0.58 + r * 0.6)
+  const width = Math.max(r * (clock === 'vector' ? 1.6 : 2), letters * size * 0.6 + r * (letters > 2 ? 0.9 : 0.6))
   return { cells, size, width }
 }
 
