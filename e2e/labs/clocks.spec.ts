@@ -6,7 +6,7 @@ test('one counter hides a clash between two plans, and vectors show it', async (
   await lab.playScene()
   await expect(page.getByRole('img', { name: /Friday 3, Tuesday 4.*Ben never heard of Friday/ })).toBeVisible()
   await page.getByRole('button', { name: 'Vector', exact: true }).click()
-  await expect(page.getByRole('img', { name: /\[3,0\].*\[2,2\].*Neither replaces the other/ })).toBeVisible()
+  await expect(page.getByRole('img', { name: /\[3,0\].*\[2,2\].*Each is ahead in one row/ })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Next: Conflicts' })).toBeVisible()
 })
 
@@ -42,7 +42,7 @@ test('a slow request makes the measured offset wrong by half of the detour', asy
   await expect(page.locator('.clocks-result')).toContainText(/12:00:02.*\+ 2 s.*12:00:04/)
   await expect(lab.server('alice')).toHaveAccessibleName(/on time/)
   await page.getByRole('button', { name: 'Slow request' }).click()
-  await expect(lab.caption).toContainText('She is 3 s fast')
+  await expect(lab.caption).toContainText('Her clock ends 3 s fast')
   await expect(page.locator('.clocks-result')).toContainText(/12:00:12.*\+ 5 s.*12:00:17/)
   await expect(lab.server('alice')).toHaveAccessibleName(/3 s ahead/)
 })

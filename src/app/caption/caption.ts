@@ -48,7 +48,8 @@ export function captionOf(known: Known): Told {
   const since = storiesSince(stories, frame.seq, action)
   const violation = violationSince(known, action?.at ?? 0)
   const own = lab.view.caption?.(frame.view, frame.world) ?? {}
-  if (own.overrides === true) return { text: '', hint: '', tone: 'plain', ...own, seq: violation?.seq ?? null }
+  const cause = violation ?? (own.why === undefined ? null : since.at(-1))
+  if (own.overrides === true) return { text: '', hint: '', tone: 'plain', ...own, seq: cause?.seq ?? null }
   const narrated = action === undefined ? narration(known, since, violation?.at) : answerOf(known, since)
   if (narrated !== null) return narrated
   // On the way to the scenario's answer, the lab suggests nothing else.

@@ -46,8 +46,8 @@ answers:
   - after: { configure: { stamp: lamport } }
     also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
     when: ben holds only Sunday
-    delay: 500ms
-    title: Now Sunday wins. Alice had seen Ben’s 7, so her counter was already higher.
+    delay: 10ms
+    title: Now Sunday wins. Alice’s counter jumped past Ben’s when she read his letter.
     say: With a Lamport clock, a plan beats every plan that its writer has seen, however wrong the wall clocks are.
     why: "Both friends have counted their steps all along. Friday was step 7, and Ben’s letter about it was 8. Alice read it at 9, made the lost attempt at 10, and tried again at 11.\nLast write wins can still drop one of two plans whose writers had not heard of each other."
 expect:

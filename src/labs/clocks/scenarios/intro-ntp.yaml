@@ -24,21 +24,28 @@ script:
     next: Let Alice work it out
     why: "The time server has a very exact clock, set by GPS. It read 12:00:02 when it answered, and has gone on ticking while the answer travelled. Alice cannot measure that trip alone: it starts on the server’s clock and ends on hers, and the two disagree."
   - at: 4400ms
-    title: Alice waited 4 seconds, so she adds half of that. Her clock is now right.
+    title: Alice adds half of her 4-second wait to the answer. Her clock is now right.
     say: "That is the Network Time Protocol, NTP. Try this: send a slow request. Is half still a good guess?"
     pause: true
     button: Slow request
     why: "Even a wrong clock can time a wait. Alice asked at 12:00:20 by her clock and had the answer at 12:00:24, so the round trip took 4 seconds. She assumes that both ways took equally long, and adds 2 seconds to the answer. The 20 seconds by which she then corrects her clock are called its offset."
 answers:
   - after: { latency: alice > ntp1 8s }
-    also: { askTime: alice }
+    also: [{ askTime: alice }, { latency: alice > ntp1 2s }]
     when: alice measured a round trip of 10000 ms
     delay: 100ms
-    title: No. Alice adds 5 seconds, but the way back took only 2. She is 3 s fast.
-    say: She cannot see which way was slow. So real NTP asks several times and trusts the quickest answer.
+    title: Alice guesses 5 s for the way back, but it took 2. Her clock ends 3 s fast.
+    say: "She cannot see which way was slow, only that it took long. Try this: ask for the time once more."
+    button: Ask for the time
     why: "Alice measures only the whole round trip. To her, 8 seconds there and 2 back look the same as 5 and 5. Her error is half the difference between the two ways, so it is never more than half the round trip. A quick answer leaves little room for error."
+  - after: [{ latency: alice > ntp1 8s }, { askTime: alice }]
+    when: alice measured a round trip of 4000 ms
+    delay: 100ms
+    title: A quick round trip leaves little room for error. Her clock is right again.
+    say: That is why real NTP asks several times, and trusts the quickest answer.
+    why: "The way back cannot take less than nothing, or more than the whole round trip. So after 10 seconds Alice may be 5 seconds wrong, and after 4 seconds only 2. NTP keeps its last eight answers from each server and uses the one with the shortest round trip."
 expect:
   - { text: The round trip takes 4 s, expect: alice measured a round trip of 4000 ms }
   - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 4200ms }
   - always no violation
-until: 16s
+until: 20s

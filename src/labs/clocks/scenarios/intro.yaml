@@ -3,38 +3,44 @@ format: 1
 lab: clocks
 title: Two plans for one dinner
 about: Two friends pick a day by letter. One counter orders plans that a letter links. A vector also shows when no letter does.
-question: With no clock to trust, which dinner plan replaces which?
+question: Clocks disagree. So how can we tell which plan replaces which?
 topic: order
 seed: 1
 servers: 2
-speed: 0.045
+speed: 1
 setup:
-  config: { plan: none, sync: none }
+  config: { plan: none, sync: none, patience: 10s }
   clocks: { offset: 0ms }
-  network: { latency: 30ms }
+  network: { latency: 1s }
 script:
   - at: 0ms
-    title: Alice and Ben pick a day for dinner, by letter.
-    say: They number their steps instead of reading a clock.
+    title: Alice and Ben pick a day for dinner. They can only send letters.
+    say: Their watches may be wrong, so each counts steps instead.
     do: { decide: Monday, by: alice }
-  - { at: 30ms, do: { tell: ben, by: alice } }
-  - { at: 95ms, do: { decide: Tuesday, by: ben } }
-  - at: 155ms
-    title: Both number their steps. Alice’s letter carries 2, so Ben goes on from 3.
-    say: So a plan made after reading another always has the higher number. This counter is a Lamport clock.
+  - { at: 900ms, do: { tell: ben, by: alice } }
+  - at: 3500ms
+    title: "Instead of trusting a watch, each friend counts steps: plan, send, read."
+    say: A letter carries the sender’s count, and the reader jumps past it. This counter is a Lamport clock.
+    pause: true
+    next: Let Ben pick another day
+    why: "Alice and Ben stand for two servers. No two clocks tick at quite the same rate, so times from different machines cannot safely be compared.\nA counter needs no clock. Making the plan was Alice’s step 1, and sending it was step 2, so the letter carries 2. Ben reads it afterwards, so his step must get a higher number."
+  - { at: 3600ms, title: "Ben has read Monday, and prefers Tuesday.", do: { decide: Tuesday, by: ben } }
+  - at: 5200ms
+    title: Ben’s Tuesday is step 4. That beats Monday’s 1, so the plan is Tuesday.
+    say: A plan made after reading another always gets the higher number.
     pause: true
     next: Alice changes her mind
-    why: "Each friend keeps a counter and adds one for every step: making a plan, sending a letter or reading one. A letter carries the sender’s number, and the reader jumps past it. So if one step could have influenced another, it has the lower number. Textbooks say that it happened before the other."
-  - { at: 170ms, title: Ben has not written back. Alice picks another day., do: { decide: Friday, by: alice } }
-  - at: 240ms
-    title: Alice counts on to 3. Ben’s 4 is higher, yet he has never seen her Friday.
+    why: "The count rises along each friend’s line and along each letter. So if one step could have influenced another, it has the lower number. Textbooks say that it happened before the other."
+  - { at: 5300ms, title: Ben has not written back. Alice picks another day., do: { decide: Friday, by: alice } }
+  - at: 6900ms
+    title: Alice’s Friday is only step 3. Should it lose to a plan that never saw it?
     say: "One number hides the clash. Try this: switch to Vector, which counts each friend’s steps separately."
     pause: true
     button: Vector
     why: "Alice has had no letter, so she goes from 2 to 3. Ben’s 4 is higher, just as it was against Monday, but this time he knew nothing of the other plan. The numbers look alike in both cases.\nA vector clock keeps one count for each friend. A plan replaces another only if none of its counts is lower."
-  - { at: 260ms, do: { tell: alice, by: ben } }
-  - { at: 330ms, title: "Ben’s letter arrives. Neither plan replaces the other, so Alice keeps both." }
+  - { at: 7s, do: { tell: alice, by: ben } }
+  - { at: 9100ms, title: "Ben’s letter arrives. Neither plan replaces the other, so Alice keeps both." }
 expect:
   - { text: Alice holds both plans, expect: alice holds 2 siblings }
   - always no violation
-until: 500ms
+until: 12s

@@ -9,20 +9,14 @@ import { eventsOf, eventText, idOf, orderBy, readingOf } from './order.ts'
 import { CLOCK_NAMES, useSelection } from './selection.ts'
 import { showsNtp, situationOf, type Subject, subjectOf } from './subject.ts'
 import { winnerOf } from './diagram/verdict.ts'
-import { plansOf, verdictOn } from './conflict/plans.ts'
+import { isRetrying, plansOf, verdictOn } from './conflict/plans.ts'
 import { tripsOf } from './ntp/trips.ts'
 
 export function caption(view: ClocksView, world: WorldView): Caption {
   if (showsNtp(view, world)) return ntpCaption(view)
   const config = world.config as ClocksConfig
-  if (view.friends.length === 2 && isLastWrite(config)) {
-    const verdict = verdictOn(plansOf(view), config.stamp, view.dial)
-    if (verdict !== null)
-      return {
-        text: `${verdict.title}. ${verdict.why}`,
-        hint: 'Try this: set a clock wrong, then propose another day.',
-      }
-  }
+  const contest = view.friends.length === 2 && isLastWrite(config) ? conflictCaption(view, world, config) : null
+  if (contest !== null) return contest
   const selection = useSelection.getState()
   const subject = subjectOf(eventsOf(view), config, selection, view.friends.length)
   const { first, second } = subject
@@ -43,6 +37,27 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   const isAnswer = selection.events.length > 0 || selection.askedIn === situationOf(view, world)
   const words = contestOf(first, second, subject, friends) ?? orderOf(first, second, subject, friends, isAnswer)
   return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
+}
+
+/** Two friends under last write wins. While a lost plan is tried again, the caption follows it. */
+function conflictCaption(view: ClocksView, world: WorldView, { stamp }: ClocksConfig): Caption | null {
+  const plans = plansOf(view)
+  const last = plans.at(-1)?.event
+  const verdict = verdictOn(plans, stamp, view.dial)
+  const wasLost = eventsOf(view).some(({ lost }) => lost.some(({ value }) => value === last?.values[0]))
+  const isPosted = wasLost && plans[0]?.fate === 'kept' && plans[1]?.fate === 'kept' && world.flights.length > 0
+  if (last !== undefined && (isPosted || (isRetrying(plans, stamp) && world.flights.length > 0)))
+    return {
+      text: `${capitalize(last.friend)} tries ${nounOf(last)} again.`,
+      hint: `This time the ${CLOCK_NAMES[stamp]} clock picks the winner.`,
+      overrides: true,
+    }
+  return (
+    verdict && {
+      text: `${verdict.title}. ${verdict.why}`,
+      hint: 'Try this: set a clock wrong, then propose another day.',
+    }
+  )
 }
 
 /** Under last write wins: which of two plans the timestamps keep. */
@@ -71,8 +86,9 @@ function orderOf(first: EventView, second: EventView, subject: Subject, friends:
   const [low, high] = (orderBy(clock, a, b) === 'after' ? [b, a] : [a, b]).map((one) => readingOf(clock, one, friends))
   if (clock === 'vector' && isAnswer)
     return {
-      text: 'With one count for each friend, the clash shows: each is ahead in one.',
+      text: 'Now each friend keeps everybody’s count, and the clash shows.',
       hint: `That is a vector clock. ${concurrent}: neither knew of the other.`,
+      why: 'Each friend raises only its own count, and copies higher counts from the letters that it reads. So a timestamp says how many of each friend’s steps were known.\nIf one plan knew of another, none of its counts is lower. Here each plan has a count that is higher, so each missed a step of the other. A database would keep both, and let somebody choose.',
       concludes: true,
     }
   if (clock === 'vector' || !isAnswer || low === high) return { text: `${concurrent}: neither knew of the other.` }

@@ -7,16 +7,20 @@ import type { Standing } from '../../../../ui/stage/layout.ts'
 import { bent, pathOf, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
-import { Card } from '../../../../ui/stage/scene/shapes.tsx'
+
 import type { ClocksConfig } from '../../protocol/config.ts'
 import { versionsOf } from '../../protocol/conflicts.ts'
 import type { ClocksView, FriendView } from '../../view-model/view-types.ts'
 import { friendsAmong } from '../diagram/sheet.ts'
+import { Calendar } from '../figures/Calendar.tsx'
 import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
+import { stampOf } from '../figures/times.ts'
+import { eventsOf } from '../order.ts'
 import { describeFriend, hairOf, hidden, hueOf, isNote, keyOf, troubleOf } from '../words.ts'
+import { Counter } from './Counter.tsx'
 import { Plans } from './Plans.tsx'
 import { plansOf } from './plans.ts'
 
@@ -79,14 +83,15 @@ function Home({
   const { ground, half } = partsOf(narrow)
   const way = id === view.friends[0]?.id ? -1 : 1
   const hue = hueOf(id)
+  const clock = (world.config as ClocksConfig).stamp
   return (
     <Server id={id} label={describeFriend(friend, world)} status={status}>
       <House name={capitalize(id)} trouble={troubleOf(friend, world)} hue={hue} narrow={narrow} />
-      <WallClock
-        {...{ at, ahead, hue, narrow }}
-        dial={view.dial}
-        isUnused={(world.config as ClocksConfig).stamp === 'lamport'}
-      />
+      {clock === 'lamport' ? (
+        <Counter friend={friend} narrow={narrow} />
+      ) : (
+        <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
+      )}
       <Person
         x={way * half * (narrow ? 0.72 : 0.62)}
         y={ground}
@@ -96,44 +101,20 @@ function Home({
         facing={way < 0 ? 'right' : 'left'}
         mood={hasLost ? 'worried' : plan === undefined ? 'calm' : 'happy'}
       />
-      <Calendar x={-way * half * (narrow ? 0.27 : 0.33)} day={plan?.value} writer={plan?.writer} narrow={narrow} />
+      <Calendar
+        x={-way * half * (narrow ? 0.27 : 0.33)}
+        {...(narrow ? { y: 44, width: 100, height: 56 } : { y: 116, width: 168, height: 128 })}
+        day={plan?.value.slice(0, 10) ?? '?'}
+        color={hueColor(plan === undefined ? null : hueOf(plan.writer))}
+        note={
+          plan === undefined || narrow
+            ? undefined
+            : `${clock === 'lamport' ? 'step ' : ''}${stampOf(plan.stamps, clock, view.dial)}`
+        }
+      />
     </Server>
   )
 }
-
-/** The plan that a friend holds, in the colour of its writer. */
-const Calendar = memo(function Calendar(props: {
-  x: number
-  day: string | undefined
-  writer: string | undefined
-  narrow: boolean
-}) {
-  const { x, day, writer, narrow } = props
-  const [width, height, head, y] = narrow ? [100, 56, 22, 44] : [176, 124, 42, 112]
-  const color = hueColor(writer === undefined ? null : hueOf(writer))
-  const r = head / 3
-  return (
-    <g transform={`translate(${x} ${y})`}>
-      <Card x={-width / 2} y={0} width={width} height={height} rx={r} />
-      <path
-        d={`M${-width / 2} ${head}V${r}q0 ${-r} ${r} ${-r}H${width / 2 - r}q${r} 0 ${r} ${r}V${head}z`}
-        fill={color}
-      />
-      {!narrow && <path className="clocks-line" d="M-58-8v16M58-8v16" stroke="var(--line-strong)" strokeWidth={7} />}
-      <text className="clocks-label clocks-strong mid" y={head / 2} dy="0.38em" style={{ fill: 'var(--on-strong)' }}>
-        Dinner
-      </text>
-      <text
-        className="name mid"
-        y={(head + height) / 2}
-        dy="0.34em"
-        style={{ fontSize: narrow ? 16 : 27, fill: color }}
-      >
-        {day?.slice(0, 10) ?? '?'}
-      </text>
-    </g>
-  )
-})
 
 /** The way of a letter from the left house to the right one. */
 function routeOf({ middle: { x, y, width }, ground, narrow }: Street) {
@@ -143,13 +124,8 @@ function routeOf({ middle: { x, y, width }, ground, narrow }: Street) {
 
 const Postboxes = memo(function Postboxes({ street }: { street: Street }) {
   const { middle, ground } = street
-  const hill = (middle.width + 40) / 3
   return (
     <>
-      <path
-        d={`M${middle.x - 20} ${ground}v-34q${hill / 2} -56 ${hill} -8t${hill} -6t${hill} 8V${ground}z`}
-        fill="var(--grey-soft)"
-      />
       <path
         className="clocks-line"
         d={pathOf(routeOf(street))}
@@ -158,16 +134,10 @@ const Postboxes = memo(function Postboxes({ street }: { street: Street }) {
         strokeDasharray="1 12"
       />
       {['alice', 'ben'].map((id, i) => (
-        <g
-          key={id}
-          transform={`translate(${i === 0 ? middle.x + 30 : middle.x + middle.width - 30} ${ground})`}
-          stroke={hueColor(hueOf(id))}
-          strokeWidth={3.5}
-          strokeLinejoin="round"
-          strokeLinecap="round"
-        >
-          <path d="M0 0v-56" strokeWidth={7} />
-          <path d="M-26-56v-28a26 24 0 0 1 52 0v28zM-12-84h24" fill="var(--panel)" />
+        <g key={id} transform={`translate(${i === 0 ? middle.x + 30 : middle.x + middle.width - 30} ${ground})`}>
+          <rect x={-5} y={-60} width={10} height={60} fill="var(--line-strong)" />
+          <path d="M-27-60v-28a27 25 0 0 1 54 0v28q0 6-6 6h-42q-6 0-6-6z" fill={hueColor(hueOf(id))} />
+          <rect x={-15} y={-92} width={30} height={7} rx={3.5} fill="var(--panel)" />
         </g>
       ))}
     </>
@@ -175,15 +145,25 @@ const Postboxes = memo(function Postboxes({ street }: { street: Street }) {
 })
 
 function Mail({ view, world, at, street, size }: Props & { size: number }) {
+  const clock = (world.config as ClocksConfig).stamp
   return world.flights.filter(isNote).map(({ id, from, sentAt, arrivesAt }) => {
     const share = Math.min(1, (at - sentAt) / Math.max(1, arrivesAt - sentAt))
     const sender = view.friends.find((friend) => friend.id === from)
     const sent = sender?.events.findLast(({ kind, trueAt }) => kind === 'told' && trueAt <= sentAt + 1)
+    const plan = eventsOf(view).findLast(
+      (one) =>
+        one.kind === 'decided' &&
+        one.values[0] === sent?.values[0] &&
+        one.lost.length === 0 &&
+        one.trueAt <= sentAt + 1,
+    )
     return (
       <Letter
         key={id}
-        {...routeOf(street)(sender === view.friends[0] ? share : 1 - share)}
-        text={sent?.values[0]?.slice(0, 10) ?? 'no plan'}
+        {...routeOf(street)(0.5 + (sender === view.friends[0] ? 1 : -1) * (share - 0.5) * 0.6)}
+        text={
+          plan === undefined ? 'no plan' : `${plan.values.join().slice(0, 10)} · ${stampOf(plan, clock, view.dial)}`
+        }
         color={hueColor(hueOf(from))}
         size={street.narrow ? size : size + 2}
       />

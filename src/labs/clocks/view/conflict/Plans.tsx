@@ -1,16 +1,16 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { hueColor, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { ClocksConfig } from '../../protocol/config.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
+import { Reading } from '../figures/House.tsx'
 import type { Street } from '../figures/street.ts'
-import { isOff, spanText, stampOf } from '../figures/times.ts'
+import { isOff, stampOf, timeOfDay } from '../figures/times.ts'
 import { idOf } from '../order.ts'
 import { hueOf } from '../words.ts'
-import { type ShownPlan, verdictOn } from './plans.ts'
+import { isRetrying, type ShownPlan, verdictOn } from './plans.ts'
 
 interface PlansProps {
   plans: readonly ShownPlan[]
@@ -19,51 +19,40 @@ interface PlansProps {
   street: Street
 }
 
-/** The two latest plans as in a chat, the newer one below, and the verdict of their timestamps. */
-export function Plans({ plans, view: { dial, friends }, clock, street: { middle, narrow } }: PlansProps) {
+/** The two latest plans, the newer one below, and the verdict of their timestamps. */
+export function Plans({ plans, view: { dial }, clock, street: { middle, narrow } }: PlansProps) {
   const verdict = verdictOn(plans, clock, dial)
-  const [width, height, step] = narrow ? [middle.width - 30, 76, 86] : [Math.min(480, middle.width - 40), 116, 138]
+  const [width, height, step] = narrow ? [middle.width - 8, 76, 84] : [Math.min(500, middle.width - 24), 122, 140]
   const centre = middle.x + middle.width / 2
-  const top = middle.y + (narrow ? 44 : 28)
-  const label = verdict === null ? 'The latest plans' : `${verdict.title}. ${verdict.why}`
+  const top = middle.y + (narrow ? 46 : 50)
+  // A plan that was lost under another clock cannot be explained by this one.
+  const shown = isRetrying(plans, clock) ? plans.slice(0, 1) : plans
   return (
-    <g role="img" aria-label={label}>
+    <g role="img" aria-label={verdict === null ? 'The latest plans' : `${verdict.title}. ${verdict.why}`}>
       <Presence>
-        {plans.map(({ event, fate }, i) => {
-          const way = event.friend === friends[0]?.id ? -1 : 1
-          const error = event.wall - event.trueAt
-          const shift = Math.min(32, (middle.width - width) / 2 - 12)
-          return (
-            <Appear key={idOf(event)} x={centre + way * shift} y={top + height / 2 + i * step}>
-              <Proposal
-                {...{ width, height, way, fate, narrow }}
-                friend={event.friend}
-                when={plans.length < 2 ? '' : i === 0 ? ', earlier' : ', later'}
-                day={event.values.join().slice(0, 10)}
-                kind={clock === 'lamport' ? 'counter' : 'timestamp'}
-                stamp={stampOf(event, clock, dial)}
-                error={
-                  clock === 'wall' && isOff(error, dial)
-                    ? `stamped ${spanText(error, dial)} ${error > 0 ? 'ahead' : 'behind'}`
-                    : null
-                }
-              />
-            </Appear>
-          )
-        })}
+        {shown.map(({ event, fate }, i) => (
+          <Appear key={idOf(event)} x={centre} y={top + height / 2 + i * step}>
+            <Proposal
+              {...{ width, height, fate, narrow }}
+              friend={event.friend}
+              when={shown.length < 2 ? '' : i === 0 ? 'First ' : 'Then '}
+              day={event.values.join().slice(0, 10)}
+              stamp={stampOf(event, clock, dial)}
+              note={clock === 'lamport' ? 'step number' : 'timestamp'}
+              truth={clock === 'wall' && isOff(event.wall - event.trueAt, dial) ? timeOfDay(event.trueAt, dial) : null}
+            />
+          </Appear>
+        ))}
       </Presence>
       {verdict !== null && (
-        <g transform={`translate(${centre} ${top + 2 * step + (narrow ? 16 : 34)})`} textAnchor="middle">
-          <text className="clocks-figure" style={{ fontSize: narrow ? 17 : 28 }}>
-            {verdict.title}
-          </text>
-          <text
-            y={narrow ? 22 : 36}
-            style={{ fontSize: narrow ? 16 : 24, fontWeight: 600, fill: verdict.isBad ? 'var(--bad)' : 'var(--dim)' }}
-          >
-            {verdict.why}
-          </text>
-        </g>
+        <text
+          className="mid"
+          x={centre}
+          y={top + 2 * step + (narrow ? 22 : 32)}
+          style={{ fontSize: narrow ? 15 : 22, fontWeight: 600, fill: verdict.isBad ? 'var(--bad)' : 'var(--ink)' }}
+        >
+          {verdict.brief}. {verdict.why}
+        </text>
       )}
     </g>
   )
@@ -72,43 +61,40 @@ export function Plans({ plans, view: { dial, friends }, clock, street: { middle,
 interface ProposalProps {
   width: number
   height: number
-  /** The side of its writer's house: −1 or 1. */
-  way: number
   narrow: boolean
   friend: string
   when: string
   day: string
-  kind: string
   stamp: string
-  error: string | null
+  note: string
+  /** The true time, if the stamp is wrong. */
+  truth: string | null
   fate: ShownPlan['fate']
 }
 
 const Proposal = memoByValue(function Proposal(props: ProposalProps) {
-  const { width, height, way, narrow, friend, when, day, kind, stamp, error, fate } = props
+  const { width, height, narrow, friend, when, day, stamp, note, truth, fate } = props
   const color = fate === 'lost' ? 'var(--bad)' : hueColor(fate === 'kept' ? hueOf(friend) : null)
-  const [pad, size, figure] = narrow ? [14, 21, 17] : [24, 34, stamp.length > 9 ? 23 : 28]
-  const box = { x: -width / 2, y: -height / 2, width, height, rx: narrow ? 14 : 22 }
-  const tile = Math.max(figure * 3, stamp.length * figure * 0.56 + pad)
+  const [pad, size, figure] = narrow ? [14, 21, 18] : [28, 34, stamp.length > 9 ? 24 : 30]
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: narrow ? 14 : 20 }
+  const tile = Math.max(figure * 3.6, stamp.length * figure * 0.54 + pad)
   const right = width / 2 - pad
   const [upper, lower] = [-height * 0.19, height * 0.16]
   return (
     <>
       <Card {...box} />
-      <rect {...box} fill="none" stroke={color} strokeWidth={2.5} />
-      <path
-        d={`M${way * (width / 2 - 2)} -11h${way * 2}l${way * pad * 0.7} 11l${-way * pad * 0.7} 11h${-way * 2}`}
-        fill="var(--panel)"
-      />
-      <path
-        className="clocks-line"
-        d={`M${(way * width) / 2} -11l${way * pad * 0.7} 11l${-way * pad * 0.7} 11`}
-        stroke={color}
-        strokeWidth={2.5}
-      />
+      {fate !== 'replaced' && (
+        <rect
+          {...box}
+          fill="none"
+          stroke={color}
+          strokeWidth={2.5}
+          strokeDasharray={fate === 'lost' ? '8 6' : undefined}
+        />
+      )}
       <text className="clocks-label" x={-right} y={upper}>
-        {capitalize(friend)}
         {when}
+        {capitalize(friend)} proposes
       </text>
       <text
         className="name"
@@ -117,27 +103,25 @@ const Proposal = memoByValue(function Proposal(props: ProposalProps) {
         dy="0.36em"
         style={{ fontSize: size, fill: color, textDecoration: fate === 'lost' ? 'line-through' : undefined }}
       >
-        {day}?
+        {day}
       </text>
       <text
         className="clocks-label end"
         x={right}
         y={upper}
-        style={error === null ? {} : { fill: 'var(--warn)', fontWeight: 700 }}
+        style={truth === null ? {} : { fill: 'var(--warn)', fontWeight: 650 }}
       >
-        {error ?? kind}
+        {truth === null ? note : `really ${truth}`}
       </text>
       <rect
         x={right - tile}
-        y={lower - figure * 0.85}
+        y={lower - figure * 0.82}
         width={tile}
-        height={figure * 1.7}
+        height={figure * 1.64}
         rx={10}
-        style={{ fill: error === null ? hueSoft(hueOf(friend)) : 'var(--gold-soft)' }}
+        style={{ fill: truth === null ? hueSoft(hueOf(friend)) : 'var(--gold-soft)' }}
       />
-      <text className="clocks-figure mid" x={right - tile / 2} y={lower} dy="0.36em" style={{ fontSize: figure }}>
-        {stamp}
-      </text>
+      <Reading x={right - tile / 2} y={lower + figure * 0.36} size={figure} text={stamp} />
     </>
   )
 })

@@ -40,5 +40,13 @@ export function verdictOn([older, newer]: readonly ShownPlan[], clock: ClocksCon
     : loser.fate === 'kept'
       ? `${won} will win.`
       : `${won} replaces ${lost}.`
-  return { title: high === low ? 'A tie' : `${high} beats ${low}`, why: high === low && !isBad ? '' : why, isBad }
+  const title = high === low ? 'A tie' : `${high} beats ${low}`
+  // Within one minute, the seconds say it all.
+  const minute = /^\d\d:\d\d:/.exec(high ?? '')?.[0]
+  const brief = minute !== undefined && low?.startsWith(minute) ? title.replaceAll(minute, ':') : title
+  return { title, brief, why: high === low && !isBad ? '' : why, isBad }
 }
+
+/** Whether the latest plan was lost under another clock, and would win under this one. */
+export const isRetrying = ([older, newer]: readonly ShownPlan[], clock: ClocksConfig['stamp']): boolean =>
+  older !== undefined && newer?.fate === 'lost' && orderBy(clock, newer.event, older.event) === 'after'

@@ -10,7 +10,7 @@ import { Watch } from './Watch.tsx'
 export const partsOf = (narrow: boolean) =>
   narrow
     ? { half: 80, ground: 111, eaves: -66, clock: -44, r: 35, reading: 14, status: 31, figure: 19 }
-    : { half: 165, ground: 280, eaves: -172, clock: -108, r: 94, reading: 34, status: 62, figure: 36 }
+    : { half: 165, ground: 280, eaves: -172, clock: -92, r: 88, reading: 38, status: 68, figure: 30 }
 
 interface HouseProps {
   name: string
@@ -47,10 +47,7 @@ export const House = memo(function House({ name, trouble, hue, narrow, isStation
       )}
       <path
         d={`M${-half} ${ground}${top}V${ground}z`}
-        style={{ fill: `color-mix(in srgb, ${color} 9%, var(--panel))` }}
-        stroke={color}
-        strokeOpacity={0.25}
-        strokeWidth={2}
+        style={{ fill: `color-mix(in srgb, ${color} 13%, var(--panel))` }}
       />
       <path className="clocks-line" d={roof} stroke={color} strokeWidth={13 * unit} />
       <text className="name mid" y={ground + (narrow ? 25 : 38)} style={{ fontSize: narrow ? 17 : 26, fill: color }}>
@@ -61,33 +58,36 @@ export const House = memo(function House({ name, trouble, hue, narrow, isStation
   )
 })
 
+/** A time of day with its seconds stressed, or any other timestamp. */
+export function Reading({ x = 0, y, size, text }: { x?: number; y: number; size: number; text: string }) {
+  const cut = text.lastIndexOf(':') + 1
+  return (
+    <text className="clocks-figure mid" x={x} y={y} style={{ fontSize: size }}>
+      <tspan fill="var(--dim)" fontWeight={450}>
+        {text.slice(0, cut)}
+      </tspan>
+      {text.slice(cut)}
+    </text>
+  )
+}
+
 /** The clock on a house's wall, its reading and its error. */
-export function WallClock(props: {
-  at: Micros
-  ahead: Micros
-  dial: Dial
-  hue: number
-  narrow: boolean
-  isUnused?: boolean
-}) {
-  const { at, ahead, dial, hue, narrow, isUnused } = props
+export function WallClock(props: { at: Micros; ahead: Micros; dial: Dial; hue: number; narrow: boolean }) {
+  const { at, ahead, dial, hue, narrow } = props
   const { clock, r, reading, status, figure } = partsOf(narrow)
   const isWrong = isOff(ahead, dial)
+  const half = dial.isSlow ? 56 : 76
   return (
     <>
-      <g transform={`translate(0 ${clock})`} opacity={isUnused ? 0.4 : 1}>
+      <g transform={`translate(0 ${clock})`}>
         <Watch r={r} now={at} ahead={ahead} color={hueColor(hue)} isSlow={dial.isSlow} />
       </g>
-      <text
-        className="clocks-figure mid"
-        y={reading}
-        style={{ fontSize: figure, fill: isUnused ? 'var(--dim)' : undefined }}
-      >
-        {timeOfDay(at + ahead, dial)}
-      </text>
-      <text className="clocks-label mid" y={status} style={isWrong ? { fill: 'var(--warn)', fontWeight: 700 } : {}}>
+      <Reading y={reading} size={figure} text={timeOfDay(at + ahead, dial)} />
+      {isWrong && !narrow && (
+        <rect className="clocks-excess" x={-half} y={status - 21} width={2 * half} height={29} rx={14.5} />
+      )}
+      <text className={`clocks-label mid ${isWrong ? 'clocks-strong' : ''}`} y={status}>
         {errorText(ahead, dial)}
-        {isUnused && ', not used'}
       </text>
     </>
   )

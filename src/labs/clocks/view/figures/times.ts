@@ -1,7 +1,8 @@
 import { formatDuration, type Micros, MS, SECOND } from '../../../../base/units.ts'
 import { roughly } from '../../narration/labels.ts'
-import type { Dial, EventView } from '../../view-model/view-types.ts'
-import { readingOf } from '../order.ts'
+import type { Stamps } from '../../protocol/conflicts.ts'
+import type { Dial } from '../../view-model/view-types.ts'
+
 import type { ClockName } from '../selection.ts'
 
 const DAY = 86_400 * SECOND
@@ -25,9 +26,9 @@ export const isOff = (ahead: Micros, { isSlow }: Dial): boolean => Math.abs(ahea
 export const errorText = (ahead: Micros, dial: Dial): string =>
   isOff(ahead, dial) ? `${spanText(ahead, dial)} ${ahead > 0 ? 'fast' : 'slow'}` : 'on time'
 
-/** An event's timestamp as a person would read it. */
-export function stampOf(event: EventView, clock: Exclude<ClockName, 'vector'>, dial: Dial): string {
-  if (clock === 'lamport') return readingOf(clock, event, [])
+/** A timestamp as a person would read it. */
+export function stampOf(event: Stamps, clock: Exclude<ClockName, 'vector'>, dial: Dial): string {
+  if (clock === 'lamport') return String(event.lamport)
   const { l, c } = clock === 'wall' ? { l: event.wall, c: 0 } : event.hybrid
   return `${timeOfDay(l, dial)}${c === 0 ? '' : `+${c}`}`
 }

@@ -13,12 +13,13 @@ import type { ClocksView, FriendView, TimeServerView } from '../../view-model/vi
 import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
-import { errorText, isOff, spanText } from '../figures/times.ts'
+import { errorText, isOff, spanText, timeOfDay } from '../figures/times.ts'
 import { Watch } from '../figures/Watch.tsx'
 import { chosenFriend } from '../FriendChoice.tsx'
 import { describeFriend, hairOf, hidden, troubleOf } from '../words.ts'
-import { Letters, RoundTrip } from './Exchange.tsx'
+import { Letters } from './Exchange.tsx'
 import { disagree, Intervals } from './Intervals.tsx'
+import { RoundTrip } from './RoundTrip.tsx'
 import { readingsText, Sum } from './Sum.tsx'
 import { FRIEND, SERVER } from './trips.ts'
 
@@ -120,12 +121,15 @@ function Asker(props: Props) {
   const { friend, street, view, size } = props
   const { ground, half } = partsOf(street.narrow)
   const { asking, done } = exchangeOf(props)
+  const [asked = '', , , heard = ''] = ((done ?? asking)?.shown ?? []).map((time) =>
+    timeOfDay(time, view.dial).slice(view.dial.isSlow ? 5 : 8),
+  )
   const text =
     done !== undefined
-      ? `I waited ${spanText(done.sample.delay, view.dial)}.\nI guess each way took half.`
-      : asking?.trueAt.length === 3
-        ? 'How old is this answer?'
-        : 'Is my clock right?'
+      ? `I asked at ${asked} and heard at ${heard}, so I waited ${spanText(done.sample.delay, view.dial)}.`
+      : asking === undefined
+        ? 'Is my clock right?'
+        : `I asked at ${asked} by my clock.`
   return (
     <>
       <Person
@@ -143,7 +147,7 @@ function Asker(props: Props) {
           side="right"
           text={text}
           size={size}
-          maxWidth={size > 19 ? 214 : 200}
+          maxWidth={size > 19 ? 220 : 210}
           shift={size > 19 ? 24 : 8}
         />
       )}
@@ -153,21 +157,19 @@ function Asker(props: Props) {
 
 const Racks = memo(function Racks({ narrow }: { narrow: boolean }) {
   return (
-    <g
-      transform={`translate(0 ${partsOf(narrow).ground}) scale(${narrow ? 0.4 : 1})`}
-      stroke={SERVER}
-      strokeWidth={3}
-      strokeLinecap="round"
-    >
-      {[-128, 8].flatMap((x) =>
-        [1, 2, 3].map((row) => (
-          <g key={`${x} ${row}`} transform={`translate(${x} ${-row * 52 + 2})`}>
-            <rect width={120} height={46} rx={9} fill="var(--panel)" />
-            <path d="M18 17h46M18 29h46" stroke="var(--line-strong)" />
-            <circle cx={96} cy={23} r={4.5} fill={SERVER} />
-          </g>
-        )),
-      )}
+    <g transform={`translate(0 ${partsOf(narrow).ground}) scale(${narrow ? 0.4 : 1})`}>
+      {[-112, 8].map((x) => (
+        <g key={x} transform={`translate(${x} -164)`}>
+          <path d="M0 164V14q0-14 14-14h76q14 0 14 14v150z" fill={SERVER} />
+          {[14, 50, 86, 122].map((y) => (
+            <g key={y}>
+              <rect x={12} y={y} width={80} height={27} rx={6} fill="var(--green-soft)" />
+              <rect x={21} y={y + 11} width={38} height={5} rx={2.5} fill={SERVER} opacity={0.35} />
+              <circle cx={78} cy={y + 13.5} r={4.5} fill={SERVER} />
+            </g>
+          ))}
+        </g>
+      ))}
     </g>
   )
 })
@@ -210,6 +212,7 @@ function Middle(props: Props) {
     ...(narrow ? { y: box.y + 162, height: 100 } : { y: box.y + 360, height: 168 }),
   }
   const { estimate } = friend
+  const isAtDoor = flight?.type === 'TimeReply' && flight.arrivesAt - at < (flight.arrivesAt - flight.sentAt) / 10
   return (
     <>
       <Letters {...shared} {...{ box, size, flight, at }} />
@@ -220,7 +223,7 @@ function Middle(props: Props) {
           <Intervals estimate={estimate} name={name} box={inset(card, 24, 10)} />
         </>
       ) : (
-        readings.trueAt.length > 2 && <Sum {...shared} size={size} box={card} />
+        (done !== undefined || isAtDoor) && <Sum {...shared} size={size} box={card} />
       )}
       {done !== undefined && !view.dial.isSlow && !narrow && (
         <text className="clocks-label mid" x={box.x + box.width / 2} y={ground + 36}>

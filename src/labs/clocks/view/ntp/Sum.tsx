@@ -22,8 +22,8 @@ export const Sum = memoByValue(function Sum({ box, narrow, size, name, readings,
   const rows = [
     { words: 'The answer says', value: timeOfDay(said, dial), color: SERVER },
     guess === null
-      ? { words: 'Its age', value: '+ ?', color: 'var(--ink)' }
-      : { words: 'Its age, guessed as half', value: `+ ${spanText(guess - said, dial)}`, color: 'var(--ink)' },
+      ? { words: 'Its way back', value: '+ ?', color: 'var(--ink)' }
+      : { words: 'Guessed way back', value: `+ ${spanText(guess - said, dial)}`, color: 'var(--ink)' },
     guess === null
       ? { words: 'The time now', value: '?', color: FRIEND }
       : { words: `So ${name} thinks it is`, value: timeOfDay(guess, dial), color: isFooled ? 'var(--warn)' : FRIEND },

@@ -5,6 +5,7 @@ import { linesOf } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { EventView } from '../../view-model/view-types.ts'
 import { nounOf } from '../caption.ts'
+import { type Placed, pointOf } from '../diagram/Lanes.tsx'
 import type { Sheet } from '../diagram/sheet.ts'
 import { idOf, orderBy, readingOf } from '../order.ts'
 import type { ClockName } from '../selection.ts'
@@ -13,63 +14,49 @@ import { hueOf } from '../words.ts'
 import { Count } from './Count.tsx'
 
 /** What the clock says about two events, the lower one first, and whether it is true. */
-export function conclusionOf(low: EventView, high: EventView, { clock, first, relations }: Subject) {
+function conclusionOf(low: EventView, high: EventView, { clock, first, relations }: Subject): string {
   const order = relations.get(idOf(low === first ? high : low))
-  const isCause = order === (low === first ? 'after' : 'before')
-  const [a, b] = [low, high].map((event) =>
+  const [a = '', b = ''] = [low, high].map((event) =>
     event.kind === 'decided' ? nounOf(event).slice(0, 10) : `the ${nounOf(event)}`,
   )
-  const name = capitalize(high.friend)
   const areDays = low.kind === 'decided' && high.kind === 'decided' && low.key === high.key && a !== b
-  if (isCause)
-    return {
-      title: `${capitalize(b ?? '')} ${areDays ? 'replaces' : 'follows'} ${a}`,
-      why: `${name} knew of ${a}, so the number is higher.`,
-    }
-  if (clock === 'vector')
-    return {
-      title: areDays ? 'Neither replaces the other' : 'Concurrent',
-      why: 'Each knows of a step that the other missed.',
-    }
-  if (order === 'neither')
-    return {
-      title: `Does ${b} ${areDays ? 'replace' : 'follow'} ${a}?`,
-      why: `It looks so, but ${name} never heard of ${a}.`,
-    }
-  return { title: 'The wrong order', why: `${capitalize(a ?? '')} followed from ${b}.` }
+  const name = capitalize(high.friend)
+  if (order === (low === first ? 'after' : 'before'))
+    return `${name} knew of ${a}, so ${b} ${areDays ? 'replaces' : 'follows'} it.`
+  if (clock === 'vector') return 'Each is ahead in one row: a clash.'
+  if (order === 'neither') return `But ${name} never heard of ${a}!`
+  return `But ${a} followed from ${b}!`
 }
 
-/** The timestamps of the two compared events, and what follows from them. */
-export const Conclusion = memo(function Conclusion(props: { sheet: Sheet; subject: Subject; size: number }) {
-  const { sheet, subject, size } = props
+/** The timestamps of the two compared events, and what follows from them. It keeps clear of the latest letter. */
+export const Conclusion = memo(function Conclusion(props: { placed: Placed; subject: Subject; size: number }) {
+  const { placed, subject, size } = props
   const { first, second, clock } = subject
   if (first === undefined || second === undefined) return null
-  const { card, narrow, friends } = sheet
+  const { sheet, events } = placed
+  const { card, narrow, friends, frame } = sheet
   const [low, high] = orderBy(clock, first, second) === 'after' ? [second, first] : [first, second]
-  const { title, why } = conclusionOf(low, high, subject)
+  const text = conclusionOf(low, high, subject)
   const readings = [low, high].map((event) => `${nounOf(event)} ${readingOf(clock, event, friends)}`).join(', ')
-  const [x, y] = narrow ? [card.width / 2, 36] : [250, card.height / 2]
-  const lines = linesOf(why, size, narrow ? card.width : card.width - 550)
+  const lines = linesOf(text, size, card.width - 30)
+  const letter = events.findLast(({ kind }) => kind === 'told')
+  const x = !narrow && letter !== undefined && pointOf(placed, letter).x > card.x - 180 ? frame.x + 140 : card.x
   return (
-    <g role="img" aria-label={`${readings}. ${title}. ${why}`} transform={`translate(${card.x} ${card.y})`}>
+    <g role="img" aria-label={`${readings}. ${text}`} transform={`translate(${x} ${card.y})`}>
       <Card x={0} y={0} width={card.width} height={card.height} rx={20} />
-      <g transform={`translate(${x} ${y})`}>
+      <g transform={`translate(${card.width / 2} ${narrow ? 46 : 74})`}>
         {clock === 'vector' ? <Table {...{ low, high, sheet }} /> : <Inequality {...{ low, high, sheet, clock }} />}
       </g>
-      {!narrow && <path d={`M500 18V${card.height - 18}`} stroke="var(--line)" strokeWidth={2} />}
-      <g
-        transform={narrow ? `translate(${x} 87)` : `translate(530 ${y - 4 - (lines.length - 1) * 11})`}
-        textAnchor={narrow ? 'middle' : 'start'}
-      >
-        <text className="name" style={{ fontSize: narrow ? 16 : 26 }}>
-          {title}
+      {lines.map((line, i) => (
+        <text
+          key={line}
+          className="clocks-label clocks-strong mid"
+          x={card.width / 2}
+          y={card.height - (narrow ? 20 : 24) + (i - (lines.length - 1) * 0.6) * size * 1.15}
+        >
+          {line}
         </text>
-        {lines.map((line, i) => (
-          <text key={line} className="clocks-label" y={(narrow ? 18 : 28) + i * size * 1.1}>
-            {line}
-          </text>
-        ))}
-      </g>
+      ))}
     </g>
   )
 })
@@ -82,18 +69,18 @@ interface SidesProps {
 
 function Inequality({ low, high, sheet: { friends, narrow }, clock }: SidesProps & { clock: ClockName }) {
   const isTie = readingOf(clock, low, friends) === readingOf(clock, high, friends)
-  const apart = narrow ? 76 : 110
+  const apart = narrow ? 76 : 104
   return (
     <>
-      <text className="clocks-figure mid" y={narrow ? 16 : 26} style={{ fontSize: narrow ? 22 : 34 }}>
+      <text className="clocks-figure mid" y={narrow ? 16 : 28} style={{ fontSize: narrow ? 22 : 34 }}>
         {isTie ? '=' : '<'}
       </text>
       {[low, high].map((event, i) => (
         <g key={idOf(event)} transform={`translate(${(2 * i - 1) * apart} ${narrow ? 10 : 16})`}>
-          <text className="clocks-label clocks-strong mid" y={narrow ? -22 : -35}>
+          <text className="clocks-label clocks-strong mid" y={narrow ? -24 : -44}>
             {nounOf(event).slice(0, 10)}
           </text>
-          <Count {...{ event, clock, friends }} r={narrow ? 15 : 23} />
+          <Count {...{ event, clock, friends }} r={narrow ? 15 : 28} />
         </g>
       ))}
     </>
@@ -102,7 +89,7 @@ function Inequality({ low, high, sheet: { friends, narrow }, clock }: SidesProps
 
 /** One row for each friend's count. The higher number of a row is filled. */
 function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
-  const [left, right, row] = narrow ? [10, 116, 19] : [10, 170, 34]
+  const [left, right, row] = narrow ? [10, 116, 26] : [10, 144, 40]
   return (
     <>
       {[low, high].map((event, i) => (
@@ -110,7 +97,7 @@ function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
           key={idOf(event)}
           className="clocks-label clocks-strong mid"
           x={i === 0 ? left : right}
-          y={narrow ? -16 : -29}
+          y={narrow ? -21 : -36}
         >
           {nounOf(event).slice(0, 10)}
         </text>
@@ -120,10 +107,15 @@ function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
         const color = hueColor(hueOf(id))
         return (
           <g key={id} transform={`translate(0 ${lane * row - (narrow ? 1 : 2)})`}>
-            <text className="clocks-label clocks-strong" x={narrow ? -160 : -222} dy="0.34em" style={{ fill: color }}>
+            <text className="clocks-label clocks-strong" x={narrow ? -160 : -194} dy="0.34em" style={{ fill: color }}>
               {capitalize(id)}’s steps
             </text>
-            <text className="clocks-label clocks-strong mid" x={(left + right) / 2} dy="0.34em">
+            <text
+              className="clocks-figure mid"
+              x={(left + right) / 2}
+              dy="0.32em"
+              style={{ fontSize: narrow ? 18 : 28 }}
+            >
               {a > b ? '>' : a < b ? '<' : '='}
             </text>
             {[a, b].map((count, i) => {
@@ -131,7 +123,7 @@ function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
               return (
                 <g key={i === 0 ? 'low' : 'high'} transform={`translate(${i === 0 ? left : right} 0)`}>
                   {isAhead && (
-                    <rect x={-row * 0.8} y={2 - row / 2} width={1.6 * row} height={row - 4} rx={row / 2} fill={color} />
+                    <rect x={2 - row / 2} y={2 - row / 2} width={row - 4} height={row - 4} rx={row / 2} fill={color} />
                   )}
                   <text
                     className="clocks-figure mid"

@@ -12,10 +12,12 @@ import type { Sheet } from '../diagram/sheet.ts'
 import { teller, TellGesture } from '../diagram/TellGesture.tsx'
 import { usePlaced, useSubject } from '../diagram/use-events.ts'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
+import { idOf } from '../order.ts'
 import { describeFriend, hairOf, hidden, hueOf, troubleOf } from '../words.ts'
 import { Conclusion } from './Conclusion.tsx'
 import { leastPair, pairSheetOf } from './pair-sheet.ts'
-import { Bands, Delivered, Gap, Post, Steps, Threads } from './Steps.tsx'
+import { Bands } from './Bands.tsx'
+import { Delivered, Post, Rule, Steps } from './Steps.tsx'
 
 /** The space-time diagram of two friends, drawn large: their steps, their letters, and one comparison. */
 export function PairStage(props: LabProps<ClocksView>) {
@@ -48,13 +50,12 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
       </clipPath>
       <g clipPath={`url(#${clip})`} aria-hidden="true">
         {subject.second === undefined && <Cones placed={placed} subject={subject} isBare />}
-        <Bands sheet={sheet} />
-        <Threads placed={placed} />
-        <Gap {...parts} />
+        <Bands placed={placed} clock={subject.clock} />
         <Delivered {...parts} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />
-      <Steps {...parts} />
+      <Steps placed={placed} subject={subject} />
+      <Rule {...parts} />
       <g aria-hidden="true">
         <UnderWay
           {...{ placed, world, at }}
@@ -66,36 +67,43 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
           )}
         />
       </g>
-      <Friends {...props} />
-      <Conclusion {...{ sheet, subject, size }} />
+      <Friends
+        {...props}
+        isClash={subject.second !== undefined && subject.relations.get(idOf(subject.second)) === 'neither'}
+      />
+      <Conclusion {...parts} />
     </Labels>
   )
 }
 
-function Friends({ view, world, sheet: { narrow } }: LabProps<ClocksView> & { sheet: Sheet }) {
+function Friends({
+  view,
+  world,
+  sheet: { narrow },
+  isClash,
+}: LabProps<ClocksView> & { sheet: Sheet; isClash: boolean }) {
   return view.friends.map((friend) => {
-    const { id, status, notes } = friend
+    const { id, status } = friend
     const trouble = troubleOf(friend, world)
-    const isTorn = Object.values(notes).some((versions) => versions.length > 1)
     return (
       <Server key={id} id={id} label={describeFriend(friend, world)} status={status}>
         <Person
-          y={narrow ? 18 : 46}
-          size={narrow ? 56 : 144}
+          y={narrow ? 18 : 76}
+          size={narrow ? 56 : 190}
           hue={status === 'up' ? hueOf(id) : null}
           hair={hairOf(id)}
           facing={narrow ? 'front' : 'right'}
-          mood={isTorn || trouble !== null ? 'worried' : 'happy'}
+          mood={isClash || trouble !== null ? 'worried' : 'happy'}
         />
         <text
           className="name mid"
-          y={narrow ? 35 : 78}
+          y={narrow ? 35 : 110}
           style={{ fontSize: narrow ? 16 : 26, fill: hueColor(hueOf(id)) }}
         >
           {capitalize(id)}
         </text>
         {trouble !== null && (
-          <text className="clocks-label mid" y={narrow ? 52 : 102} style={{ fill: 'var(--bad)' }}>
+          <text className="clocks-label mid" y={narrow ? 52 : 134} style={{ fill: 'var(--bad)' }}>
             {trouble}
           </text>
         )}

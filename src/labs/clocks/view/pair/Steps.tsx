@@ -1,12 +1,14 @@
 import { memo } from 'react'
-import { hueColor, hueSoft } from '../../../../ui/hue.ts'
+import { capitalize } from '../../../../kit/text.ts'
+import { hueColor } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { add, between, type Point, unit } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import type { EventView } from '../../view-model/view-types.ts'
-import { Arrow, type Placed, pointOf, segment } from '../diagram/Lanes.tsx'
+import { Arrow, type Placed, pointOf } from '../diagram/Lanes.tsx'
 import type { Sheet } from '../diagram/sheet.ts'
+import { Calendar } from '../figures/Calendar.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { idOf } from '../order.ts'
 import { selectEvent } from '../selection.ts'
@@ -21,68 +23,16 @@ interface Props {
   size: number
 }
 
-/** Each friend's lane: a broad arrow of time. */
-export const Bands = memo(function Bands({ sheet }: { sheet: Sheet }) {
-  const { friends, length, radius, pitch, narrow, at } = sheet
-  const half = (radius * 1.4) / pitch
-  const tip = radius * 1.2
-  return friends.map((id, lane) => {
-    const corners = [at(8, lane - half), at(length - tip, lane - half), at(length - 8, lane)]
-    const points = [...corners, at(length - tip, lane + half), at(8, lane + half)]
-    const color = hueSoft(hueOf(id))
-    return (
-      <g key={id}>
-        <polygon
-          points={points.map(({ x, y }) => `${x},${y}`).join(' ')}
-          strokeWidth={narrow ? 8 : 14}
-          strokeLinejoin="round"
-          style={{ fill: color, stroke: color }}
-        />
-        {!narrow && (
-          <text className="clocks-label end" {...at(length - 30, lane)} dy="0.34em">
-            time
-          </text>
-        )}
-      </g>
-    )
-  })
-})
-
-/** A thread through each friend's steps. */
-export function Threads({ placed: { sheet, events, along } }: { placed: Placed }) {
-  return sheet.friends.map((id, lane) => {
-    const last = events.findLast(({ friend }) => friend === id)
-    const d = segment(sheet.at(20, lane), sheet.at(Math.max(20, last === undefined ? 0 : along(last)), lane))
-    return (
-      <path
-        key={id}
-        className="clocks-line"
-        d={d}
-        stroke={hueColor(hueOf(id))}
-        strokeWidth={sheet.narrow ? 3 : 5}
-        opacity={0.4}
-      />
-    )
-  })
-}
-
 /** A letter with the plan and the timestamp that it carries. */
-export function Post(props: {
-  sent: EventView
-  at: Point
-  sheet: Sheet
-  subject: Subject
-  size: number
-  isBrief?: boolean
-}) {
-  const { sent, at, sheet, subject, size, isBrief = sheet.narrow } = props
+export function Post(props: { sent: EventView; at: Point; sheet: Sheet; subject: Subject; size: number }) {
+  const { sent, at, sheet, subject, size } = props
   const count = { event: sent, clock: subject.clock, friends: sheet.friends, r: size * 0.92 }
   const plans =
     sent.values.length > 1 ? sent.values.map(shortPlan).join(' ') : (sent.values[0]?.slice(0, 10) ?? 'no plan')
   return (
     <Letter
       {...at}
-      text={isBrief ? '' : plans}
+      text={sheet.narrow ? '' : plans}
       color={hueColor(hueOf(sent.friend))}
       size={sheet.narrow ? 11 : size + 2}
       {...(!sheet.narrow && { stamp: { width: countWidth(count), mark: <Count {...count} /> } })}
@@ -114,38 +64,8 @@ export const Delivered = memo(function Delivered({ placed, subject, size }: Prop
   })
 })
 
-/** Marks the missing link between two concurrent events, while nothing has happened after them. */
-export function Gap({ placed, subject: { first, second, relations }, size }: Props) {
-  const { events, sheet } = placed
-  const isLast = (event: EventView) => event === events.findLast(({ friend }) => friend === event.friend)
-  if (!first || !second || relations.get(idOf(second)) !== 'neither' || !isLast(first) || !isLast(second)) return null
-  const [a, b] = [pointOf(placed, first), pointOf(placed, second)]
-  const { x, y } = between(a, b, 0.5)
-  const r = sheet.narrow ? 10 : 19
-  return (
-    <>
-      <path className="clocks-line" d={segment(a, b)} stroke="var(--dim)" strokeWidth={3} strokeDasharray="1 9" />
-      <g transform={`translate(${x} ${y})`}>
-        <circle r={r} fill="var(--bg)" stroke="var(--dim)" strokeWidth={2.5} />
-        <path
-          className="clocks-line"
-          d={`M${-r * 0.7} ${-r * 0.7}L${r * 0.7} ${r * 0.7}`}
-          stroke="var(--dim)"
-          strokeWidth={2.5}
-        />
-        {!sheet.narrow &&
-          ['no letter', 'between them'].map((line, i) => (
-            <text key={line} className="clocks-label clocks-strong" x={r + 18} y={size * (i * 1.25 - 0.25)}>
-              {line}
-            </text>
-          ))}
-      </g>
-    </>
-  )
-}
-
-/** Every event is a step with its timestamp. A decision has a speech bubble. */
-export const Steps = memo(function Steps({ placed, subject, size }: Props) {
+/** Every event is a step with its timestamp. A decision has a calendar's page. */
+export const Steps = memo(function Steps({ placed, subject }: Omit<Props, 'size'>) {
   const { sheet, events, along } = placed
   const { friends, radius: r } = sheet
   const shown = events.filter((event) => along(event) >= r)
@@ -186,13 +106,7 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
                 )}
                 <Count {...count} />
               </Mark>
-              <Deed
-                event={event}
-                sheet={sheet}
-                size={size}
-                half={half}
-                isFaint={!isCompared && subject.second !== undefined}
-              />
+              <Deed {...{ event, sheet, half }} isFaint={!isCompared && subject.second !== undefined} />
             </Appear>
           )
         })}
@@ -202,38 +116,55 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
 })
 
 /** What the friend did, on the outer side of the lane. */
-function Deed(props: { event: EventView; sheet: Sheet; size: number; half: number; isFaint: boolean }) {
-  const { event, sheet, size, half, isFaint } = props
+function Deed({ event, sheet, half, isFaint }: { event: EventView; sheet: Sheet; half: number; isFaint: boolean }) {
   const { narrow, radius } = sheet
   const way = event.friend === sheet.friends[0] ? -1 : 1
-  const to = narrow ? { x: way * (half + 7), y: 0 } : { x: 0, y: way * (radius + 14) }
   if (event.kind === 'decided') {
-    const side = narrow ? (way < 0 ? 'left' : 'right') : way < 0 ? 'above' : 'below'
-    const plan = event.values.join()
-    const title = `${narrow ? shortPlan(plan) : plan.slice(0, 10)}?`
+    const page = { day: event.values.join().slice(0, 10), color: hueColor(isFaint ? null : hueOf(event.friend)) }
+    if (narrow) return <Calendar {...page} x={way * (half + 60)} y={-23} width={100} height={46} />
     return (
-      <Bubble {...{ to, title }} side={side} size={narrow ? size : 22} hue={isFaint ? null : hueOf(event.friend)} />
+      <>
+        <path d={`M0 ${way * (radius + 6)}v${way * 20}`} stroke={page.color} strokeWidth={2.5} />
+        <Calendar {...page} y={way * 94 - 40} width={140} height={80} />
+      </>
     )
   }
-  const text =
-    event.kind === 'told'
-      ? narrow
-        ? 'sends'
-        : 'sends it'
-      : event.holds.length > 1
-        ? `keeps ${event.holds.length} plans`
-        : narrow
-          ? 'reads'
-          : 'reads it'
+  const text = event.kind === 'told' ? 'sends' : event.holds.length > 1 ? `keeps ${event.holds.length} plans` : 'reads'
+  const at = narrow ? { x: way * (half + 12), y: 0 } : { x: 0, y: way * (radius + 36) }
   return (
-    <text
-      className="clocks-label"
-      x={to.x * 1.3}
-      y={to.y * 1.6}
-      dy="0.34em"
-      textAnchor={narrow ? (way < 0 ? 'end' : 'start') : 'middle'}
-    >
+    <text className="clocks-label" {...at} dy="0.34em" textAnchor={narrow ? (way < 0 ? 'end' : 'start') : 'middle'}>
       {text}
+      {!narrow && !text.startsWith('keeps') && ' it'}
     </text>
   )
 }
+
+/** How the reader of the latest letter got its timestamp, if there is room beside the lane. */
+export const Rule = memo(function Rule({ placed, subject: { clock }, size }: Props) {
+  const { sheet, events, along } = placed
+  const heard = events.findLast(({ kind }) => kind === 'heard')
+  const sent = events.find((one) => heard?.other && idOf(one) === idOf(heard.other))
+  if (sheet.narrow || heard === undefined || sent === undefined || (clock !== 'lamport' && clock !== 'vector'))
+    return null
+  const before = events.findLast(({ friend, number }) => friend === heard.friend && number < heard.number)
+  if (along(heard) - (before === undefined ? 0 : along(before)) < 480) return null
+  if (clock === 'lamport' && heard !== events.at(-1)) return null
+  const own = before?.lamport ?? 0
+  if (clock === 'lamport' && heard.lamport !== Math.max(own, sent.lamport) + 1) return null
+  const text =
+    clock === 'vector'
+      ? `I copy ${capitalize(sent.friend)}’s ${sent.vector[sent.friend] ?? 0} from the letter,\nand add 1 to my own count.`
+      : `I take the higher of my ${own} and\nthe letter’s ${sent.lamport}, and add 1.`
+  const { x, y } = pointOf(placed, heard)
+  const way = heard.friend === sheet.friends[0] ? -1 : 1
+  return (
+    <Bubble
+      to={{ x: x - 84, y: y + way * 26 }}
+      side={way < 0 ? 'above' : 'below'}
+      tail={30}
+      shift={-size * 6}
+      {...{ text, size }}
+      hue={hueOf(heard.friend)}
+    />
+  )
+})

@@ -4,36 +4,36 @@ import { friendsAmong, type Sheet } from '../diagram/sheet.ts'
 
 export const leastPair = (narrow: boolean) => (narrow ? { width: 380, height: 530 } : { width: 1200, height: 620 })
 
-/** Two broad lanes, with room for speech bubbles outside them and for the comparison below. */
+/** Two broad lanes, with the plans outside them. The comparison lies between them, or below on a narrow stage. */
 export function pairSheetOf({ width, height, narrow }: Room, processes: readonly Standing[]): Sheet {
   const friends = friendsAmong(processes)
   const all = Math.min(width, narrow ? 440 : 1440)
   const left = (width - all) / 2
   const top = narrow ? 0 : (height - 620) / 2
-  const pitch = narrow ? 96 : 216
+  const pitch = narrow ? 96 : 314
   const frame = narrow
-    ? { x: left, y: 84, width: all, height: height - 84 - 128 }
-    : { x: left + 180, y: top, width: all - 220, height: 484 }
+    ? { x: left, y: 84, width: all, height: height - 84 - 142 }
+    : { x: left + 156, y: top, width: all - 190, height: 620 }
   const at = (along: number, lane: number) =>
     narrow
       ? { x: width / 2 + (lane - 0.5) * pitch, y: frame.y + along }
-      : { x: frame.x + along, y: top + 130 + lane * pitch }
+      : { x: frame.x + 64 + along, y: top + 152 + lane * pitch }
   const spot = (lane: number) =>
     narrow
       ? { x: at(0, lane).x, y: 42, width: 70, height: 72 }
-      : { x: left + 100, y: at(0, lane).y, width: 110, height: 170 }
+      : { x: left + 92, y: at(0, lane).y, width: 100, height: 220 }
   return {
     narrow,
     friends,
     frame,
     card: narrow
-      ? { x: left + 10, y: height - 120, width: all - 20, height: 114 }
-      : { x: width / 2 - 500, y: top + 488, width: 1000, height: 120 },
-    length: narrow ? frame.height : frame.width,
+      ? { x: left + 10, y: height - 136, width: all - 20, height: 130 }
+      : { x: left + all - 40 - 450, y: top + 212, width: 450, height: 194 },
+    length: narrow ? frame.height : frame.width - 64,
     pitch,
-    radius: narrow ? 15 : 27,
-    zooms: narrow ? [0.85, 1] : [2.3, 3.4],
-    edges: narrow ? [0.5 - all / 2 / pitch, 0.5 + all / 2 / pitch] : [-130 / pitch, 354 / pitch],
+    radius: narrow ? 15 : 28,
+    zooms: narrow ? [0.8, 1] : [2.4, 3.3],
+    edges: narrow ? [0.5 - all / 2 / pitch, 0.5 + all / 2 / pitch] : [-152 / pitch, 468 / pitch],
     at,
     spots: new Map(friends.map((id, lane) => [id, spot(lane)])),
   }
