@@ -2,6 +2,7 @@ import { memo, useId } from 'react'
 import { capitalize } from '../../../../kit/text.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { type Placed, segment } from '../diagram/Lanes.tsx'
+import type { Sheet } from '../diagram/sheet.ts'
 import type { ClockName } from '../selection.ts'
 import { hueOf } from '../words.ts'
 import { Count } from './Count.tsx'
@@ -18,7 +19,6 @@ export const Bands = memo(function Bands({ placed, clock }: { placed: Placed; cl
     const color = hueColor(hueOf(id))
     const [start, end] = [at(narrow ? 22 : 8, lane), at(length - r * 1.5, lane)]
     const last = events.findLast(({ friend }) => friend === id)
-    const inner = start.y + (lane === 0 ? 68 : -56)
     return (
       <g key={id}>
         <linearGradient
@@ -50,26 +50,32 @@ export const Bands = memo(function Bands({ placed, clock }: { placed: Placed; cl
             time →
           </text>
         )}
-        {hasStart && (
-          <>
-            <g transform={`translate(${start.x} ${start.y})`}>
-              <Count event={{ ...NOTHING, friend: id }} {...{ clock, friends, r }} isStart />
-            </g>
-            {(clock === 'vector' ? friends : [id]).map((owner, i) => (
-              <text
-                key={owner}
-                className="clocks-label clocks-strong"
-                x={start.x + (clock === 'vector' ? 12 * i - 6 : 0)}
-                y={inner}
-                textAnchor={clock === 'vector' ? (i === 0 ? 'end' : 'start') : 'middle'}
-                style={{ fill: hueColor(hueOf(owner)) }}
-              >
-                {clock === 'vector' ? capitalize(owner) : 'counter'}
-              </text>
-            ))}
-          </>
-        )}
+        {hasStart && <Start {...{ sheet, clock, id, lane }} />}
       </g>
     )
   })
 })
+
+/** The count before the first step, and whose numbers it holds. */
+function Start({ sheet, clock, id, lane }: { sheet: Sheet; clock: ClockName; id: string; lane: number }) {
+  const { friends, radius: r } = sheet
+  const { x, y } = sheet.at(8, lane)
+  const isVector = clock === 'vector'
+  return (
+    <g transform={`translate(${x} ${y})`}>
+      <Count event={{ ...NOTHING, friend: id }} {...{ clock, friends, r }} isStart />
+      {(isVector ? friends : [id]).map((owner, i) => (
+        <text
+          key={owner}
+          className="clocks-label clocks-strong"
+          x={isVector ? 12 * i - 6 : 0}
+          y={lane === 0 ? 68 : -56}
+          textAnchor={isVector ? (i === 0 ? 'end' : 'start') : 'middle'}
+          style={{ fill: hueColor(hueOf(owner)) }}
+        >
+          {isVector ? capitalize(owner) : 'counter'}
+        </text>
+      ))}
+    </g>
+  )
+}
