@@ -12,22 +12,24 @@ test('two labs answer the same requests under the same cut, live, and the compar
   await lab.open('?scenario=cap/intro')
   const view = page.getByRole('dialog', { name: 'CAP theorem' })
   const [raft, ring] = [
-    view.getByRole('group', { name: 'Raft answers' }),
-    view.getByRole('group', { name: 'Ring answers' }),
+    view.getByRole('group', { name: 'The careful store answers' }),
+    view.getByRole('group', { name: 'The eager store answers' }),
   ]
   const caption = view.getByRole('region', { name: 'Caption' })
   await view.getByRole('button', { name: 'Now cut off n1' }).click({ timeout: 30_000 })
   await view.getByRole('button', { name: 'Let Ada ask again' }).click({ timeout: 30_000 })
   await expect(caption).toContainText('no answer, or an old one', { timeout: 30_000 })
   await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
-  await expect(raft).toHaveText(/No answer.*not available/)
-  await expect(ring).toHaveText(/price = 4.*not consistent/)
+  await expect(raft).toContainText('No answer')
+  await expect(ring).toContainText('price = 4')
+  await expect(view.getByRole('group', { name: 'The careful store keeps' })).toHaveText(/Consistent.*Not available/)
+  await expect(view.getByRole('group', { name: 'The eager store keeps' })).toHaveText(/Not consistent.*said 4 when it was 9.*Available/)
   await expect(view.getByRole('button', { name: /^n3, price = 9/ })).toHaveCount(2)
 
   // An action goes to both at the same instant, runs at once, and is undone on both.
   await view.getByRole('button', { name: /^n1, / }).first().click()
   await view.getByRole('button', { name: 'Write price = 10' }).click()
-  await expect(caption).toContainText('Raft gives no answer. Ring answers ok.', { timeout: 20_000 })
+  await expect(caption).toContainText('The careful store gives no answer. The eager store answers ok.', { timeout: 20_000 })
   await view.getByRole('slider', { name: 'Moment' }).press('End')
   await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
   await view.getByRole('button', { name: 'Inspect' }).click()
@@ -38,7 +40,7 @@ test('two labs answer the same requests under the same cut, live, and the compar
   await view.getByRole('button', { name: 'Undo' }).click()
   await expect(rows).toHaveCount(4)
   await rows.first().getByRole('button').click()
-  await expect(raft).toContainText('I am waiting for n1')
+  await expect(raft).toContainText('I am asking n1')
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const found = await axeOf(page).include('.sides-view').analyze()
@@ -55,7 +57,7 @@ test('two labs answer the same requests under the same cut, live, and the compar
 
   // One of the two goes on alone, with all tools of its lab.
   await there.getByRole('button', { name: 'Inspect' }).click()
-  await there.getByRole('button', { name: 'Open Ring alone' }).click()
+  await there.getByRole('button', { name: 'Open The eager store alone' }).click()
   await expect(there).toHaveCount(0)
   expect(await other.evaluate(async () => (await window.netsplit.state()).lab)).toBe('ring')
 })
@@ -92,7 +94,7 @@ test('two labs are presented, leave their story at an early action, and repeat t
   await caption.getByRole('button', { name: 'Why?' }).click()
   await expect(view.getByRole('complementary', { name: 'Why?' })).toContainText('no third choice')
   await view.getByRole('button', { name: 'Heal', exact: true }).click()
-  await expect(caption).toContainText('both stores now answer price = 9', { timeout: 20_000 })
+  await expect(caption).toContainText('both stores answer price = 9 again', { timeout: 20_000 })
   await expect(play).toBeVisible()
 })
 

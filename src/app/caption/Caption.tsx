@@ -4,6 +4,7 @@ import { onDemand } from '../../ui/later.ts'
 import { useSlowly, useThrottled } from '../controls/use-throttled.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
+import { welcomePart } from '../time/next-stop.ts'
 import { askWhy } from '../why/ask.ts'
 import { captionOf, READ_MS, type Told } from './caption.ts'
 import { CaptionView } from './CaptionView.tsx'
@@ -33,6 +34,7 @@ export const Caption = memo(function Caption() {
     generation,
     playing,
   )
+  const part = welcome ? script[welcomePart(state)] : undefined
   const longest = useMemo(() => longestOf(script), [script])
   const explain = useCallback(() => askWhy({ type: 'event', seq: seq ?? 0 }, why), [seq, why])
   return (
@@ -40,11 +42,11 @@ export const Caption = memo(function Caption() {
       <CaptionView
         {...{ tone, longest }}
         guide={(question !== undefined || (scenario !== null && script.some(({ pause }) => pause))) && GUIDE}
-        text={welcome && isReady ? (lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
+        text={welcome && isReady ? (part?.title ?? lab.view.caption?.(frame.view, frame.world)?.text ?? text) : text}
         onWhy={(why ?? seq) === null || welcome || embedded ? undefined : explain}
         hint={
           welcome
-            ? 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.'
+            ? (part?.say ?? 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.')
             : hint
         }
       />

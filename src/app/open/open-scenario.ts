@@ -91,7 +91,9 @@ export async function showScenario(
     playing: steps.length === 0 && challenge === null,
   })
   const [first] = steps
-  const start = script[first?.part ?? -1]?.at ?? 0
+  // An opening scene skips what its script prepares without words.
+  const prepared = id.includes('/intro') && script[0]?.title === null && script.find((part) => part.title !== null)
+  const start = (prepared || script[first?.part ?? -1])?.at ?? 0
   client.open(run, script, expectations, start, first && { stopAtPart: first.part })
   return null
 }

@@ -17,6 +17,10 @@ function nextPause({ script, fired, frame, run }: PageState): number | undefined
   return next < 0 || run?.commands.some(isByUser) === true ? undefined : next
 }
 
+/** The index of the last part of the welcome's story that has happened, or -1. */
+export const welcomePart = ({ fired, frame }: Pick<PageState, 'fired' | 'frame'>): number =>
+  fired.findLast(({ at }) => at <= (frame?.moment.at ?? 0))?.index ?? -1
+
 /** A script marks its commands, and commands written by hand in a file have no `within`. */
 export const isByUser = ({ scripted, within }: NonNullable<PageState['run']>['commands'][number]): boolean =>
   scripted !== true && within !== undefined

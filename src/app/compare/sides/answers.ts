@@ -60,6 +60,27 @@ export function latestExchange(
   }
 }
 
+/** For each guarantee, how a store has broken it, or null. */
+export type Breaches = Readonly<Record<'consistent' | 'available', string | null>>
+
+/** Judging a read takes a search, so only this many of the latest requests count. */
+const MOST_JUDGED = 24
+
+/** What each side has broken up to an instant; null if neither has broken anything. */
+export function breachesOf(sides: Pair<SideShown>, at: Micros): Pair<Breaches> | null {
+  const of = (side: SideShown): Breaches => {
+    const answers = side.operations.filter(({ call }) => call <= at).slice(-MOST_JUDGED).map(({ id }) => judged(side, id, at))
+    const wrong = answers.findLast(({ broken }) => broken === 'not consistent')
+    const missed = wrong?.why.replace(/^stale: misses (\S+ = )?/, '')
+    return {
+      consistent: wrong === undefined ? null : missed === wrong.why ? wrong.why : `said ${wrong.values.join(', ') || 'nothing'} when it was ${missed}`,
+      available: answers.some(({ broken }) => broken === 'not available') ? 'left a client unanswered' : null,
+    }
+  }
+  const both = [of(sides[0]), of(sides[1])] as const
+  return both.some(({ consistent, available }) => (consistent ?? available) !== null) ? both : null
+}
+
 function otherRequest({ lab, operations }: SideShown, id: string, first: string): string | null {
   const record = operations.find((one) => one.id === id)
   const text = record === undefined || lab.engine.history !== undefined ? first : requestText(lab.engine, record.what)

@@ -3,7 +3,7 @@ import type { ProcessId } from '../../../kernel/types.ts'
 import type { Pair } from '../../../lab/comparison/comparison.ts'
 import { divide } from '../../../ui/stage/cuts/groups.ts'
 import { serversOf } from '../../network/cuts.ts'
-import { type Exchange, keyOf, latestExchange } from './answers.ts'
+import { type Breaches, breachesOf, type Exchange, keyOf, latestExchange } from './answers.ts'
 import { momentOf, type SideShown, useSides } from './sides-state.ts'
 
 /** What the stage, the caption and the dock agree on. */
@@ -20,6 +20,10 @@ export interface Situation {
   latest: Exchange | undefined
   /** The latest request on the other side of `apart`, unless the network has changed since. A write stays beside a read. */
   opposite: Exchange | undefined
+  /** The guarantees that each side has broken so far; null if there are none. */
+  breaches: Pair<Breaches> | null
+  /** Whether the latest request came after the latest cut or healing. */
+  isAskedSinceCut: boolean
   /** Whether the network was healed after it. */
   isJustHealed: boolean
 }
@@ -31,6 +35,8 @@ export function useSituation(sides: Pair<SideShown>): Situation {
   // Between two answers nothing changes, however much time passes.
   // oxlint-disable-next-line react/exhaustive-deps
   const latest = useMemo(() => latestExchange(sides, at), [a.operations, b.operations, moment])
+  // oxlint-disable-next-line react/exhaustive-deps
+  const breaches = useMemo(() => breachesOf(sides, at), [latest])
   const names = serversOf(a.frame?.world.processes ?? []).join(' ')
   const cuts = a.frame?.world.cuts
   const planned = useSides((s) => s.apart)
@@ -62,9 +68,11 @@ export function useSituation(sides: Pair<SideShown>): Situation {
       key,
       via: chosen ?? latest?.via ?? network.servers[0] ?? '',
       latest,
+      breaches,
+      isAskedSinceCut: (latest?.call ?? -1) >= changedAt,
       opposite: (opposite?.call ?? 0) >= changedAt || isReadAfterWrite ? opposite : undefined,
       isJustHealed: network.network === 'whole' && healedAt > (latest?.call ?? 0),
     }),
-    [key, network, chosen, latest, opposite, healedAt, changedAt, isReadAfterWrite],
+    [key, network, chosen, latest, breaches, opposite, healedAt, changedAt, isReadAfterWrite],
   )
 }

@@ -10,10 +10,10 @@ fixedSeed: true
 servers: 3
 speed: 0.15
 sides:
-  - name: Raft
+  - name: The careful store
     lab: raft
     setup: { config: { preVote: true, checkQuorum: true } }
-  - name: Ring
+  - name: The eager store
     lab: ring
     setup: { config: { n: 3, r: 1, w: 1, sloppyQuorum: true, antiEntropyInterval: 500ms } }
 script:
@@ -54,7 +54,7 @@ script:
   - at: 2650ms
     pause: true
     title: Ada gets no answer, or an old one. No store can avoid both.
-    say: "Consistent means never out of date; available means always answering. Try this: heal the network."
+    say: "Ada cannot tell that 4 is out of date. Try this: heal the network. Does n1 catch up?"
     button: Heal
     why: >-
       n1 cannot know whether its 4 is still the price. If it stays silent, it is never wrong, but it is not
@@ -64,6 +64,6 @@ script:
 expect:
   - whole returned 4
   - larger returned ok
-  - { expect: smaller is unknown, in: Raft }
-  - { expect: smaller returned 4, in: Ring }
+  - { expect: smaller is unknown, in: The careful store }
+  - { expect: smaller returned 4, in: The eager store }
 until: 5s

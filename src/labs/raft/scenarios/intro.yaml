@@ -6,26 +6,25 @@ question: How can five servers keep the same data when the network breaks?
 about: A leader commits a write, is cut off, and accepts another that it cannot commit. The majority goes on without it.
 topic: replication
 # The words name the winner of this seed.
-seed: 47
+seed: 352
 fixedSeed: true
 servers: 5
-speed: 0.06
+speed: 0.07
 # The client of the old leader gives up before the cut heals, so it does not send its write again.
+# Slow heartbeats leave quiet moments for the stops.
 setup:
-  config: { clientTimeout: 240ms }
+  config: { clientTimeout: 300ms, heartbeatInterval: 100ms }
 
 script:
-  - at: 0ms
-    title: Five servers elect a leader. It will take Ada’s write.
-    say: The leader copies each write to the other four, its followers.
-    do: { timeout: n1 }
+  - { at: 0ms, do: { timeout: n1 } }
 
-  - when: n1 is leader
-    delay: 30ms
+  - at: 130ms
+    title: Ada asks the leader, n1, to save x = 3.
+    say: The leader copies each write to the other four servers, its followers.
     do: { write: x = 3, via: n1, as: first }
 
   - when: entry 2 is committed everywhere
-    delay: 35ms
+    delay: 38ms
     pause: true
     title: The leader, n1, has copied Ada’s write into every server’s log.
     say: Once a majority (3 of 5) has a write, it is safe, or “committed”. Only then does Ada hear “ok”.
@@ -46,7 +45,7 @@ script:
       - { write: x = 5, via: n1, as: second }
 
   - when: n1 holds 3 entries
-    delay: 78ms
+    delay: 70ms
     pause: true
     title: n1 can reach only n2. Two of five are no majority, so Ada waits.
     say: The other three no longer hear the leader’s regular “I am still here”, its heartbeat.
@@ -63,7 +62,7 @@ script:
     say: It needs three, including its own.
 
   - when: n3 has committed 3 entries and n5 has committed 3 entries
-    delay: 35ms
+    delay: 38ms
     pause: true
     title: The other three are a majority. They have elected n4 as leader.
     say: Each election starts a new “term”. n4 leads term 2, in green. n1 has not heard of it.
@@ -82,7 +81,7 @@ script:
     do: { write: x = 7, via: n4, as: third }
 
   - when: key x is 7 on n3 and key x is 7 on n5
-    delay: 35ms
+    delay: 38ms
     pause: true
     title: Ben’s write is committed, Ada’s is not. Only one side has a majority.
     say: "The logs now differ. Try this: heal the network. What happens to x = 5?"
@@ -96,7 +95,7 @@ script:
 answers:
   - after: { heal: all }
     when: entry 4 is committed everywhere
-    delay: 35ms
+    delay: 38ms
     title: All five logs match again. The newer term wins, and x = 5 is erased.
     say: Ada never heard “ok” for x = 5, so no promise is broken. Every committed write survived.
     why: >-

@@ -71,6 +71,10 @@ function hintOf({ servers, leader, lastIndex }: RaftView, { cuts }: WorldView): 
       : `click ${old.id} and write there.`
     return `${old.id} is cut off and still thinks it leads. Try this: ${attempt}`
   }
+  if (cuts.length === 0 && old !== undefined) return `${old.id} steps down as soon as it hears of the newer term.`
+  const newest = servers.find(({ id }) => id === leader)?.lastTerm
+  if (cuts.length === 0 && down === undefined && lastIndex > 1 && newest !== undefined && servers.some((one) => one.lastIndex > 0 && one.lastTerm < newest))
+    return 'The leader finds the last entry on which two logs agree, and replaces what follows.'
   if (leader === null && down === undefined)
     return 'Each server picks its timeout at random, so that one usually goes first.'
   if (cuts.length > 0) return 'Try this: click a server on each side of the cut and write there. Then heal the network.'

@@ -1,7 +1,7 @@
 import type { Status } from '../../../kernel/types.ts'
 import { distance, type Point } from '../geometry.ts'
 import { bent, type Route } from '../scene/plan.ts'
-import { Crown, StatusBadge } from '../scene/shapes.tsx'
+import { StatusBadge } from '../scene/shapes.tsx'
 
 export type Face = 'calm' | 'happy' | 'worried' | 'calling'
 
@@ -9,63 +9,58 @@ interface MachineProps {
   /** The height of its body, which is centred on the origin. The crown or aerial adds `AERIAL` times as much. */
   size: number
   color: string
-  /** Written on its front. */
+  /** Written on its plate. */
   text: string
   fontSize?: number
   face: Face
   status: Status
   crowned?: boolean
+  /** In the full colour instead of a light tone of it. */
   filled?: boolean
 }
 
 export const AERIAL = 0.24
 
-const EYES = 'M-14,-24v3M14,-24v3'
+const EYES = 'M-13,-26v4M13,-26v4'
 const FACES: Record<Face | Exclude<Status, 'up'>, readonly [eyes: string, mouth: string]> = {
-  calm: [EYES, 'M-6,-10q6,5 12,0'],
-  happy: [EYES, 'M-9,-12q9,11 18,0'],
-  worried: ['M-14,-22v2M14,-22v2', 'M-6,-7q6,-6 12,0M-21,-29l10,-4M21,-29l-10,-4'],
-  calling: [EYES, 'M0,-14a5,5 0 1 0 .1,0'],
-  down: ['', 'M-19,-28l10,10m0,-10l-10,10M9,-28l10,10m0,-10l-10,10M-6,-7h12'],
-  paused: ['', 'M-20,-22q6,6 12,0M8,-22q6,6 12,0M-3,-8h6'],
-  stalled: ['', 'M-20,-21h12M8,-21h12M-3,-8h6'],
+  calm: [EYES, 'M-6,-12q6,5 12,0'],
+  happy: [EYES, 'M-9,-14q9,10 18,0'],
+  worried: ['M-13,-23v2M13,-23v2', 'M-6,-9q6,-6 12,0M-20,-30l10,-4M20,-30l-10,-4'],
+  calling: [EYES, 'M0,-16a4.5,4.5 0 1 0 .1,0'],
+  down: ['', 'M-18,-29l9,9m0,-9l-9,9M9,-29l9,9m0,-9l-9,9M-6,-10h12'],
+  paused: ['', 'M-19,-24q6,6 12,0M7,-24q6,6 12,0M-3,-10h6'],
+  stalled: ['', 'M-19,-23h12M7,-23h12M-3,-10h6'],
 }
 
-/** A server with a face. */
+/** A server with a face. Its screen and crown look the same in both themes. */
 export function Machine({ size, color: own, text, fontSize, face, status, crowned, filled }: MachineProps) {
-  const scale = size / 100
   const color = status === 'down' ? 'var(--dim)' : own
-  const tint = status === 'down' ? 'var(--grey-soft)' : `color-mix(in srgb, ${color} 16%, var(--panel))`
+  const tone = (share: number, base = 'var(--panel)') => `color-mix(in oklch, ${color} ${share}%, ${base})`
+  const [body, limbs] = filled ? [color, tone(72, 'black')] : [`oklch(from ${color} 0.78 calc(c * 0.72) h)`, color]
   const [eyes, mouth] = FACES[status === 'up' ? face : status]
-  const font = fontSize ?? Math.max(14, Math.round(size * 0.22))
+  const font = fontSize ?? Math.max(14, Math.round(size * 0.19))
+  const half = text.length < 3 && size > 56 ? 21 : 37
   return (
     <>
-      <g
-        transform={`scale(${scale})`}
-        strokeWidth={Math.max(2.4, 1.6 / scale)}
-        strokeLinecap="round"
-        strokeLinejoin="round"
-        style={{ stroke: color, fill: color }}
-      >
-        <path d="M-31,43v6h16v-6M31,43v6h-16v-6M-46,-27h-4v18h4M46,-27h4v18h-4" />
-        {crowned ? <Crown y={-54} color={color} /> : <path d="M0,-50v-11a4,4 0 1 1 .1,0" />}
-        <rect x={-46} y={-50} width={92} height={93} rx={17} style={{ fill: filled ? color : tint }} />
-        <rect x={-36} y={-40} width={72} height={42} rx={11} style={{ fill: 'var(--panel)' }} />
-        <path d={eyes} strokeWidth={7} />
-        <path d={mouth} fill="none" />
-        {text.length < 3 && size > 64 && (
-          <path
-            d="M-35,17h8m-8,6h8m-8,6h8M27,17h8m-8,6h8m-8,6h8"
-            opacity={0.45}
-            style={{ stroke: filled ? 'var(--panel)' : color }}
-          />
+      <g transform={`scale(${size / 100})`} strokeLinecap="round" strokeLinejoin="round">
+        <ellipse cy={50} rx={42} ry={3.5} opacity={0.12} />
+        <path d="M-23,40v5M23,40v5" strokeWidth={11} style={{ stroke: limbs }} />
+        <path d="M-46,-28v13M46,-28v13" strokeWidth={10} style={{ stroke: limbs }} />
+        {crowned ? (
+          <path d="M-16,-52l-3,-18 11,8 8,-13 8,13 11,-8 -3,18z" fill="#f0b429" stroke="#f0b429" strokeWidth={4} />
+        ) : (
+          <path d="M0,-48v-13a3,3 0 1 1 .1,0" strokeWidth={3.5} style={{ stroke: limbs, fill: limbs }} />
         )}
+        <rect x={-45} y={-50} width={90} height={92} rx={20} style={{ fill: body }} />
+        <rect x={-35} y={-41} width={70} height={40} rx={13} fill="#1d2536" />
+        <g fill="none" stroke={status === 'down' ? '#9aa3b2' : '#eaf6ff'}>
+          <path d={eyes} strokeWidth={7} />
+          <path d={mouth} strokeWidth={3} />
+        </g>
+        <rect x={-half} y={6} width={2 * half} height={29} rx={9} style={{ fill: 'var(--panel)' }} />
+        {half < 30 && <path d="M-35,15h7m-7,6h7m-7,6h7M28,15h7m-7,6h7m-7,6h7" strokeWidth={2.4} style={{ stroke: limbs }} opacity={0.6} />}
       </g>
-      <text
-        className="name mid"
-        y={size * 0.225 + font * 0.36}
-        style={{ fontSize: font, fill: filled ? 'var(--on-strong)' : undefined }}
-      >
+      <text className="name mid" y={size * 0.205 + font * 0.36} style={{ fontSize: font }}>
         {text}
       </text>
       <StatusBadge status={status} x={size * 0.43} y={size * -0.47} r={Math.max(8, size * 0.12)} />
@@ -76,3 +71,11 @@ export function Machine({ size, color: own, text, fontSize, face, status, crowne
 /** A path that rises by `height` above the straight line, whichever way it runs. */
 export const arcOver = (a: Point, b: Point, height: number): Route =>
   bent(a, b, (Math.sign(b.x - a.x) * height) / Math.max(1, distance(a, b)))
+
+/** A glow that rises from the middle of a shape's lower edge. Style its stops. */
+export const Glow = ({ id }: { id: string }) => (
+  <radialGradient id={id} cy={1} r={1} gradientTransform="matrix(.52 0 0 1 .24 0)">
+    <stop offset={0.35} stopOpacity={0.8} />
+    <stop offset={1} stopOpacity={0} />
+  </radialGradient>
+)

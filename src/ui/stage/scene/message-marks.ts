@@ -172,15 +172,15 @@ export class MessageMarks {
     const width = look.text ? pillWidth(look.text, fontSize) : 0
     dress(parts, flight, look, width, fontSize)
     parts.body.setAttribute('tabindex', speed === 0 ? '0' : '-1')
+    const stop = isDoomed(flight) ? crossingShare(route(0), route(1), lines) : null
     // Pills lie over dots.
     if (width === 0) this.#root.prepend(parts.all)
     else {
       this.#root.append(parts.all)
-      parts.wire.setAttribute('d', pathOf(route))
+      parts.wire.setAttribute('d', pathOf(route, 0, stop ?? 1))
       this.#wires.append(parts.wire)
     }
     const length = Math.max(1, distance(route(0), route(0.5)) + distance(route(0.5), route(1)))
-    const stop = isDoomed(flight) ? crossingShare(route(0), route(1), lines) : null
     return { flight, parts, route, length, width, stop, state: null }
   }
 

@@ -70,14 +70,17 @@ function scripted({ plan, sides }: Props): Told | null {
 }
 
 /** The outcome of the read that was repeated after healing, if both stores now give the same good answer. */
-function afterHealing({ situation: { latest, network } }: Props): Caption | null {
+function afterHealing({ situation: { latest, network } }: Props): Told | null {
   const [a, b] = latest?.said ?? []
   if (a === undefined || b === undefined || network !== 'whole') return null
   if (a.kind === 'waiting' || b.kind === 'waiting')
     return { text: 'The servers have caught up, and the read is repeated.' }
   if (a.text !== b.text || (a.broken ?? b.broken) !== null) return null
-  const hint = 'Only during a cut (a partition) must a store choose: be consistent, or be available. That is CAP.'
-  return { text: `The cut is healed, and both stores now answer ${a.text}.`, hint }
+  return {
+    text: 'CAP: during a Partition, a store cannot be both Consistent and Available.',
+    hint: `A partition is a network cut. Now that it is healed, both stores answer ${a.text} again.`,
+    why: 'Once messages get through, the cut-off server catches up, and neither store has to choose.\nWhich choice is better depends on the data: a bank would rather give no balance than a wrong one, while a news feed would rather be a little old than blank.',
+  }
 }
 
 function standing({ sides, situation }: Props): Caption {

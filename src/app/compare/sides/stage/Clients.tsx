@@ -3,7 +3,7 @@ import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { type Exchange, hueOf, type Said } from '../answers.ts'
 import type { Situation } from '../use-situation.ts'
-import { clientPlace, type Sizes } from './seating.ts'
+import { clientPlace, type Seating, type Sizes } from './seating.ts'
 
 interface Words {
   title: string
@@ -15,47 +15,50 @@ interface Words {
 }
 
 /** A client at each end of the shelf, with this store's answer to the latest request on that side. */
-export function Clients(props: { name: string; side: 0 | 1; situation: Situation; sizes: Sizes }) {
+export function Clients(props: { name: string; side: 0 | 1; situation: Situation } & Pick<Seating, 'sizes' | 'row'>) {
   const { name, side, situation, sizes } = props
-  const { latest, opposite, apart, network, isJustHealed } = situation
-  return ([0, 1] as const).map((end) => {
+  const { latest, opposite, apart, isJustHealed } = situation
+  const clients = ([0, 1] as const).map((end) => {
     const exchange = [latest, opposite].find((one) => one && apart.includes(one.via ?? '') === (end === 0))
-    const words = exchange && wordsOf(exchange, exchange.said[side], end === 0 && network === 'split')
+    const words = exchange && wordsOf(exchange, exchange.said[side])
     const label = exchange !== undefined && exchange === latest ? `${name} answers` : undefined
-    const past = words && isJustHealed ? { ...words, text: 'That was before healing.', broken: null } : words
+    const past = words && isJustHealed ? { ...words, text: 'That was before.', broken: null } : words
     if (sizes.strip > 0) return <SmallClient key={end} {...{ end, sizes, label }} words={label ? past : undefined} />
     return <Client key={end} {...{ end, sizes, label }} words={past} />
   })
+  return (
+    <>
+      {clients}
+      <Reply {...props} />
+    </>
+  )
 }
 
-function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said, isCutOff: boolean): Words {
+/** Over a cut-off server that was asked: what it answered, or how few servers it reaches. */
+function Reply({ side, situation, sizes, row }: { side: 0 | 1; situation: Situation } & Pick<Seating, 'sizes' | 'row'>) {
+  const { latest, apart, servers, network } = situation
+  const { floor, size, font, gap, left } = sizes
+  const asked = row.find(({ id }) => id === latest?.via && apart.includes(id))
+  const said = latest?.said[side]
+  if (asked === undefined || said === undefined || network !== 'split' || !situation.isAskedSinceCut) return null
+  if (said.kind === 'waiting' || gap - left - sizes.side < font * 10.5 || floor - size * 1.25 < font * 5) return null
+  const words =
+    said.kind === 'none'
+      ? { title: 'I can’t be sure', text: `I reach ${apart.length} of ${servers.length}.` }
+      : { title: said.kind === 'ok' ? 'Saved!' : `It is ${said.values.join(' and ') || 'empty'}!`, text: 'As far as I know.' }
+  const within = { x: left + sizes.side - 16, y: 0, width: gap - left - sizes.side, height: floor }
+  return <Bubble to={{ x: asked.x, y: floor - size * 1.22 }} {...words} size={font} within={within} />
+}
+
+function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said): Words {
   const server = via ?? 'the store'
   const key = /^read (.*)/.exec(request)?.[1]
   const what = key === undefined ? request.replace(/^write /, '') : key.length > 2 ? `the ${key}` : key
-  const asked = key === undefined ? `I asked ${server} to save ${what}.` : `I asked ${server} for ${what}.`
   if (kind === 'waiting')
-    return {
-      title: key === undefined ? `Save ${what}` : `What is ${what}?`,
-      text: `I am waiting for ${server}.`,
-      mood: 'calm',
-    }
-  if (kind === 'none')
-    return {
-      title: text === 'no answer' ? 'No answer' : text,
-      text: isCutOff ? `${server} cannot reach enough servers to be sure.` : asked,
-      mood: 'worried',
-      broken,
-    }
+    return { title: key === undefined ? `Save ${what}` : `What is ${what}?`, text: `I am asking ${server}.`, mood: 'calm' }
+  if (kind === 'none') return { title: text === 'no answer' ? 'No answer' : text, text: 'I give up.', mood: 'worried', broken }
   if (kind === 'ok') return { title: `Saved: ${what}`, text: `${server} said “${text}”.`, mood: 'happy' }
-  const doubt = broken === null ? '' : values.length > 1 ? '\nIt is a conflict.' : '\nIt is out of date!'
-  const hue = values.length === 1 ? hueOf(values[0]) : null
-  return {
-    title: text,
-    text: `That is ${server}’s answer.${doubt}`,
-    mood: broken === null ? 'happy' : 'calm',
-    hue,
-    broken,
-  }
+  return { title: text, text: `Thanks, ${server}!`, mood: 'happy', hue: values.length === 1 ? hueOf(values[0]) : null, broken }
 }
 
 interface ClientProps {
@@ -81,7 +84,7 @@ const SmallClient = memoByValue(function SmallClient({ end, sizes, words, label 
           to={{ x: x + (end === 0 ? 17 : -17), y: y - 33 }}
           side={LOOKS[end].facing}
           title={words.title}
-          text={words.broken ? `This store is ${words.broken}.` : words.text.replace('\n', ' ')}
+          text={words.broken ? `This store is ${words.broken}.` : words.text}
           hue={words.hue}
           bad={Boolean(words.broken)}
           size={sizes.font}
@@ -91,40 +94,25 @@ const SmallClient = memoByValue(function SmallClient({ end, sizes, words, label 
   )
 })
 
-const Client = memoByValue(function Client(props: ClientProps) {
-  const { end, sizes, words, label } = props
-  const { size, font, side, shelf, width, floor } = sizes
+const Client = memoByValue(function Client({ end, sizes, words, label }: ClientProps) {
+  const { size, font, side, shelf, width, left, floor } = sizes
   const { x, y } = clientPlace(sizes, end)
-  const way = end === 0 ? -1 : 1
-  const baseline = floor + shelf / 2 + font * 0.33
+  const height = Math.min(Math.max(size * 1.08, 90), floor - font * 5.4)
   return (
     <g role={label && 'group'} aria-label={label}>
-      <Person {...{ x, y }} size={size * 1.05} {...LOOKS[end]} mood={words?.mood ?? 'calm'} />
+      <Person {...{ x, y }} {...LOOKS[end]} size={height} mood={words?.mood ?? 'calm'} />
       {words !== undefined && (
         <Bubble
-          to={{ x: x + way * size * 0.28, y: y - size * 0.66 }}
-          side={end === 0 ? 'left' : 'right'}
+          to={{ x, y: y - height - 6 }}
           title={words.title}
           text={words.text}
           hue={words.hue}
           size={font}
-          maxWidth={side - size * 0.68 - font - 10}
-          within={{ x: 0, y: 0, width, height: floor - 6 }}
+          maxWidth={side + 30}
+          within={{ x: left, y: 0, width: width - left, height: floor }}
         />
       )}
-      {words?.broken && (
-        <text
-          className="sides-broken name"
-          x={end === 0 ? 18 : width - 18}
-          y={baseline}
-          textAnchor={end === 0 ? 'start' : 'end'}
-          style={{ fontSize: font }}
-        >
-          {side > 380 && <tspan>{words.broken === 'not available' ? 'Consistent' : 'Available'}, but </tspan>}
-          {words.broken}
-        </text>
-      )}
-      <text className="sides-name mid" x={x} y={baseline} style={{ fontSize: Math.min(18, font) }}>
+      <text className="sides-name mid" x={x} y={floor + shelf / 2 + font * 0.33} style={{ fontSize: font }}>
         {end === 0 ? 'Ada' : 'Ben'}
       </text>
     </g>

@@ -2,7 +2,7 @@ import { memo, useCallback, useId } from 'react'
 import type { Status } from '../../../../kernel/types.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps, Replicas } from '../../../../ui/lab-view.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
+import { Glow, Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
@@ -13,6 +13,7 @@ import { hueOf } from '../answers.ts'
 import type { Situation } from '../use-situation.ts'
 import { Clients } from './Clients.tsx'
 import { seat, type Seating, type Sizes } from './seating.ts'
+import { Verdict } from './Verdict.tsx'
 
 interface ClusterProps extends LabProps<unknown> {
   name: string
@@ -25,8 +26,9 @@ interface ClusterProps extends LabProps<unknown> {
 const least = () => ({ width: 120, height: 140 })
 const noIsland = () => null
 
-/** Only requests, their answers and copies of a value are shown. */
+/** Only requests, their answers, copies of a value, and a cut-off server's calls for votes are shown. */
 const message: LookOf = ({ from, to, payload }, { spots }) => {
+  if (payload?.endsWith('vote?')) return { text: 'anyone?', color: hueColor(null) }
   const value = /= (\S+)/.exec(payload ?? '')?.[1]
   const isClients = !spots.has(from) || !spots.has(to)
   if (value === undefined && !isClients) return null
@@ -66,7 +68,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     <Scene {...props} {...{ plan, message, under, least }} label={name} mostPills={isSlim ? 2 : 6} island={noIsland}>
       {({ row, sizes }) => (
         <>
-          <Title name={name} rule={replicas.rule} sizes={sizes} />
+          <Verdict name={name} rule={replicas.rule} breaches={situation.breaches?.[side] ?? null} sizes={sizes} />
           {row.map(({ id }) => (
             <Replica
               key={id}
@@ -79,7 +81,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
               leads={replicas.leaders?.[id] === id}
             />
           ))}
-          {!isSlim && <Clients {...{ name, side, situation, sizes }} />}
+          {!isSlim && <Clients {...{ name, side, situation, sizes, row }} />}
         </>
       )}
     </Scene>
@@ -97,54 +99,21 @@ function linksOf({ row }: Seating, { leaders }: Replicas): (readonly [string, st
   )
 }
 
-/** The two stores of the CAP theorem, by name and rule: what each does during a cut. */
-const CHOICES: Readonly<Record<string, readonly [string, string]>> = {
-  'Raft: a majority must agree': ['The careful store', 'answers only if a majority agrees (Raft)'],
-  'Ring: any server may answer': ['The eager store', 'any server answers at once (Dynamo-style ring)'],
-}
-
-const Title = memo(function Title({ name, rule, sizes }: { name: string; rule: string; sizes: Sizes }) {
-  const { side, width, font, strip } = sizes
-  const isCentred = side === 0 && strip === 0
-  const [title, note] = CHOICES[`${name}: ${rule}`] ?? [name, rule]
-  const size = side === 0 ? 18 : font * 1.35
-  return (
-    <g
-      transform={`translate(${isCentred ? width / 2 : side === 0 ? 8 : 20} ${size + 8})`}
-      textAnchor={isCentred ? 'middle' : 'start'}
-    >
-      <text className="name" style={{ fontSize: size }}>
-        {title}
-      </text>
-      <text
-        className="note"
-        {...(strip > 0 ? { x: width - 16, textAnchor: 'end' } : { y: font * 1.35 })}
-        style={{ fontSize: Math.min(font, 17) }}
-      >
-        {side === 0 ? rule : note}
-      </text>
-    </g>
-  )
-})
-
 /** The shelf with a glow, in the colour of the value that its servers agree on. A cut breaks it in two. */
 const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: readonly (number | null)[] }) {
-  const { width, floor, shelf, gap, side } = sizes
+  const { width, floor, shelf, gap, side, left } = sizes
   const glow = useId()
   const half = side === 0 ? 4 : 14
   const parts =
     hues.length > 1
       ? [
-          { x: 0, width: gap - half },
+          { x: left, width: gap - half - left },
           { x: gap + half, width: width - gap - half },
         ]
-      : [{ x: 0, width }]
+      : [{ x: left, width: width - left }]
   return parts.map((part, i) => (
     <g key={part.x} className="sides-shelf" style={{ color: hueColor(hues[i] ?? null) }}>
-      <linearGradient id={glow + i} x2={0} y2={1}>
-        <stop stopOpacity={0} />
-        <stop offset={1} stopOpacity={0.55} />
-      </linearGradient>
+      <Glow id={glow + i} />
       <rect x={part.x + 6} width={Math.max(0, part.width - 12)} height={floor} fill={`url(#${glow}${i})`} />
       <rect className="sides-plank" {...part} y={floor} height={shelf} rx={shelf / 4} />
     </g>
@@ -169,7 +138,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const all = values === '' ? [] : values.split(' ')
   const texts =
     all.length === 0 ? ['empty', '–'] : all.length === 1 ? [`${name} = ${values}`, values] : [all.join(' & ')]
-  const room = (text: string) => Math.min(size * 0.24, (size * 0.8) / textWidth(text, 1))
+  const room = (text: string) => Math.min(size * 0.21, (size * 0.68) / textWidth(text, 1))
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (
@@ -180,7 +149,6 @@ const Replica = memo(function Replica(props: ReplicaProps) {
         fontSize={Math.max(14, room(text))}
         face={isApart ? 'worried' : 'calm'}
         crowned={leads}
-        filled={all.length === 1}
       />
       <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.33} style={{ fontSize: Math.min(18, font) }}>
         {leads && size > 76 ? `${id}, leader` : id}

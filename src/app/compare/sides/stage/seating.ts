@@ -6,6 +6,8 @@ import type { Plan, Room, Spot } from '../../../../ui/stage/scene/plan.ts'
 /** The measures of one store's picture. */
 export interface Sizes {
   width: number
+  /** The room for the store's name and verdict, left of the shelf; 0 if the name is above it. */
+  left: number
   /** The height of a server. */
   size: number
   /** The top of the shelf, and its height. */
@@ -32,9 +34,9 @@ export const rowOf = (servers: readonly ProcessId[], apart: readonly ProcessId[]
 ]
 
 /** The ground under the client on the left (0) or right (1). */
-export function clientPlace({ width, side, strip, size, floor, shelf }: Sizes, end: 0 | 1): Point {
-  const x = strip > 0 ? 22 : side - size * 0.4
-  return { x: end === 0 ? x : width - x, y: strip > 0 ? floor + shelf + strip - 8 : floor }
+export function clientPlace({ width, left, side, strip, floor, shelf }: Sizes, end: 0 | 1): Point {
+  const x = strip > 0 ? 22 : side / 2
+  return { x: end === 0 ? left + x : width - x, y: strip > 0 ? floor + shelf + strip - 8 : floor }
 }
 
 /** Stands the servers in a row on a shelf, with a client at each end. */
@@ -44,20 +46,21 @@ export function seat(
 ): Seating {
   const isNarrow = isSlim || width < 660
   const strip = isNarrow && !isSlim ? 78 : 0
-  const font = isNarrow ? 14 : width > 1200 && height > 230 ? 19 : 15
-  const side = isNarrow ? 0 : Math.min(420, width * 0.28)
-  const step = (width - 2 * side) / servers.length
-  const shelf = Math.round(font * 2.1)
+  const font = isNarrow ? 14 : width > 1200 && height > 230 ? 17 : 14
+  const left = isNarrow ? 0 : font * 15.5
+  const side = isNarrow ? 0 : Math.min(250, (width - left) * (servers.length > 3 ? 0.2 : 0.22))
+  const step = (width - left - 2 * side) / servers.length
+  const shelf = Math.round(font * 2.3)
   const size = Math.round(
     Math.min(
       step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68),
-      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.52),
+      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.5),
       170,
     ),
   )
   const floor = height - shelf - strip - 2
-  const row = rowOf(servers, apart).map((id, i) => ({ id, x: side + (i + 0.5) * step, y: floor - size / 2 }))
-  const sizes = { width, size, floor, shelf, side, strip, font, gap: side + apart.length * step }
+  const row = rowOf(servers, apart).map((id, i) => ({ id, x: left + side + (i + 0.5) * step, y: floor - size / 2 }))
+  const sizes = { width, size, floor, shelf, side, strip, font, left, gap: left + side + apart.length * step }
   const spots = new Map<ProcessId, Spot>(row.map(({ id, x, y }) => [id, { x, y, width: size, height: size }]))
   const top = isSlim ? 52 : isNarrow ? 30 : 0
   const sky = clamp(floor - size * 1.15 - top - 40, 14, Math.min(90, step * 0.6))
@@ -65,7 +68,7 @@ export function seat(
     const spot = spots.get(id)
     if (spot !== undefined) return { x: spot.x, y: floor - size * 1.15 }
     const { x } = clientPlace(sizes, apart.includes(id.replace('c', 'n')) ? 0 : 1)
-    return isNarrow ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x, y: floor - size * 1.05 }
+    return isNarrow ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x: x + (x < width / 2 ? 0.3 : -0.3) * size, y: floor - size * 0.7 }
   }
   const route = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [endOf(from), endOf(to)]

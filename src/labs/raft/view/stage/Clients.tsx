@@ -89,7 +89,7 @@ const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; 
       <Person {...{ x, y, facing }} size={person} hue={side === 0 ? 4 : 2} hair={number} mood={words?.mood ?? 'calm'} />
       {sizes.side > 0 && (
         <g transform={`translate(${x} 0)`}>
-          <Plate top={y} sizes={sizes} text={name} sub={`client ${id}`} strong />
+          <Plate top={y} sizes={sizes} text={name} sub="client" strong />
         </g>
       )}
       {words !== null && (

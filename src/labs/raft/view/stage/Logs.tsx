@@ -13,7 +13,7 @@ export const HEART = 'M0 10C-19 -3 -7 -16 0 -6C7 -16 19 -3 0 10z'
 
 function gridOf({ first, step, floor, shelf, below, font }: Sizes, rows: number): Grid {
   const foot = footOf(below, font)
-  const rowStep = Math.min(64, (below - foot - 16) / rows)
+  const rowStep = Math.min(54, (below - foot - 16) / rows)
   const paper = step - clamp(step * 0.16, 4, 34)
   const width = paper - clamp(paper * 0.12, 4, 20)
   const height = rowStep - clamp((rowStep - 18) * 0.22, 2, 9)
@@ -21,7 +21,7 @@ function gridOf({ first, step, floor, shelf, below, font }: Sizes, rows: number)
 }
 
 /** The room for the words under a log: two lines, or one on a low stage. */
-const footOf = (below: number, font: number): number => font * (below > 260 ? 4.2 : below > 200 ? 3.5 : 1.6)
+const footOf = (below: number, font: number): number => font * (below > 260 ? 4.4 : below > 200 ? 3.5 : 1.6)
 
 /** The end of every server's log, as a paper tape that hangs below it. Entries of one index are level. */
 export function Logs(props: { view: RaftView; world: WorldView; sizes: Sizes; isFast: boolean }) {
@@ -51,7 +51,7 @@ export function Logs(props: { view: RaftView; world: WorldView; sizes: Sizes; is
       </clipPath>
       <g clipPath={`url(#${clip})`}>
         <Move x={0} y={(1 - first) * grid.rowStep}>
-          {grid.left - grid.paper / 2 > 30 && <Indexes first={first} last={lastIndex} grid={grid} />}
+          {grid.left - grid.paper / 2 > 30 && <Indexes first={first} last={servers[0]?.role === 'leader' ? servers[0].lastIndex : lastIndex} grid={grid} />}
           <Marks label="Log entries" ids={ids}>
             {servers.map((server, column) => cellsOf(server, column, first, grid, servers))}
           </Marks>
@@ -103,7 +103,7 @@ const Key = memo(function Key({ sizes: { width, margin, side, first, font } }: {
       <text className="name" x={margin + 12} style={{ fontSize: font + 3 }}>
         Logs
       </text>
-      {['each server’s list', 'of writes, in order'].map((line, i) => (
+      {['each server’s list', 'of events, in order'].map((line, i) => (
         <text key={line} className="note" x={margin + 12} y={font * 1.35 * (i + 1)} style={style}>
           {line}
         </text>

@@ -15,7 +15,7 @@ import { HEART, Logs } from './Logs.tsx'
 import { planBare, planFull, type RaftPlan } from './plan.ts'
 import { markOf, RaftMark } from './RaftMark.tsx'
 import { partsOf, Shelf } from './Shelf.tsx'
-import { Complaint, Timers } from './Timers.tsx'
+import { Complaint, Speech, Timers } from './Timers.tsx'
 import './raft-stage.css'
 
 const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks.tsx')).VersionMarks)
@@ -53,7 +53,7 @@ export function RaftStage(props: LabProps<RaftView>) {
             (showsLogs ? (
               <Logs {...{ view, world, sizes, isFast }} />
             ) : (
-              <Timers {...{ view, world, sizes, at, playing, bare }} />
+              <Timers {...{ view, world, sizes, at, playing }} />
             ))}
           {view.servers.map((server) => (
             <RaftMark
@@ -66,6 +66,7 @@ export function RaftStage(props: LabProps<RaftView>) {
               timeout={showsLogs || sizes.below === 0 ? view.settings.electionTimeoutMax : null}
             />
           ))}
+          {bare && !showsLogs && <Speech view={view} sizes={sizes} />}
           {showsLogs && !isFast && <Complaint {...{ view, world, sizes }} />}
           {showsLogs && <Clients {...{ view, world, sizes, isFast }} />}
           {view.versions.length > 0 && (

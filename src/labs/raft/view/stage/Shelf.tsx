@@ -1,6 +1,7 @@
 import { useId } from 'react'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
+import { Glow } from '../../../../ui/stage/figures/Machine.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { termHue } from '../../view-model/term-hue.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
@@ -37,10 +38,7 @@ export const Shelf = memoByValue(function Shelf(props: { parts: readonly Part[];
     const right = i === parts.length - 1 ? width - end : first + to * step + reach
     return (
       <g key={from} className="raft-shelf" style={{ color: hueColor(termHue(term)) }}>
-        <linearGradient id={name + i} x2={0} y2={1}>
-          <stop stopOpacity={0} />
-          <stop offset={1} stopOpacity={0.55} />
-        </linearGradient>
+        <Glow id={name + i} />
         <rect x={x + 8} width={right - x - 16} height={floor} fill={`url(#${name}${i})`} />
         <rect className="raft-plank" x={x} y={floor} width={right - x} height={shelf} rx={Math.min(14, shelf / 4)} />
       </g>

@@ -96,7 +96,7 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
     dropped.length > 0
       ? [
           [lost, 'write'],
-          [`erased from entry ${dropped[0]?.index}`, 'lost'],
+          ['erased', 'lost'],
         ]
       : props.note
   return (

@@ -25,8 +25,7 @@ export function Timers({
   sizes,
   at,
   playing,
-  bare,
-}: Props & { at: Micros; playing: boolean; bare: boolean }) {
+}: Props & { at: Micros; playing: boolean }) {
   const leftOf = (server: string) => {
     const timers = world.processes.find(({ id }) => id === server)?.timers
     const due = timers?.find(({ timer }) => timer === 'election')?.dueAt
@@ -42,7 +41,7 @@ export function Timers({
           left={playing ? '' : leftOf(id)}
         />
       ))}
-      {!bare && <Explanation sizes={sizes} isLater={view.servers.some(({ term }) => term > 1)} />}
+      <Explanation sizes={sizes} isLater={view.servers.some(({ term }) => term > 1)} />
     </g>
   )
 }
@@ -134,6 +133,26 @@ export function Complaint({ view, world, sizes }: Props) {
       text="If my timer runs out, I call an election."
       size={font}
       within={{ x: first - step / 2, y: 0, width: step * view.servers.length, height: floor }}
+    />
+  )
+}
+
+/** Where nothing fits below the shelf, a leader or a lone candidate speaks from above. */
+export function Speech({ view: { servers }, sizes }: Omit<Props, 'world'>) {
+  const { first, step, floor, size, font, width } = sizes
+  const speakers = servers.filter((one) => campaigns(one) || (one.role === 'leader' && one.status === 'up'))
+  const [speaker] = speakers
+  if (speaker === undefined || speakers.length > 1 || floor - size * 1.3 < font * 4) return null
+  const place = servers.indexOf(speaker)
+  return (
+    <Bubble
+      to={{ x: first + place * step, y: floor - size * 1.29 }}
+      title={campaigns(speaker) ? 'Vote for me!' : speaker.term > 1 ? 'I lead now!' : 'I am still here!'}
+      hue={termHue(speaker.term)}
+      size={font}
+      tail={font * 1.2}
+      shift={place === 0 ? -size * 0.2 : 0}
+      within={{ x: 8, y: 0, width: width - 16, height: floor }}
     />
   )
 }

@@ -79,20 +79,17 @@ function measure(
 ): { sizes: Sizes; sky: number; corners: number } {
   const margin = narrow ? 8 : 28
   const side = bare || width < 880 ? 0 : Math.round(clamp(width * 0.14, 150, 220))
-  const step = Math.min(bare ? 250 : 230, (width - 2 * (margin + side)) / count)
-  const isLow = bare && height < 330
-  const size = Math.round(Math.min(step * (narrow ? 0.84 : 0.64), height * (bare ? 0.3 : 0.19), 150))
+  const step = Math.min(bare ? 260 : 230, (width - 2 * (margin + side)) / count)
+  const size = Math.round(Math.min(step * (narrow ? 0.84 : 0.64), height * (bare ? 0.36 : 0.19), 170))
   const font = narrow ? 13 : step >= 180 && height >= 420 ? 17 : 14
-  const shelf = Math.round(font * (bare && !narrow ? 2.5 : 3.2))
+  const shelf = Math.round(font * 3.2)
   const corners = side === 0 && !bare && height > 440 ? 54 : 0
-  const sky = Math.round(clamp((height - (bare ? 0 : 170)) * 0.21, 30, Math.min(150, width * 0.16)))
+  const sky = Math.round(clamp((height - (bare ? 0 : 170)) * (bare ? 0.25 : 0.21), 30, Math.min(150, width * 0.16)))
   const top = corners + (narrow || corners > 0 || height < 420 ? 18 : 40) + sky + Math.round(size * (1 + AERIAL - 0.09))
-  const floor = isLow
-    ? Math.round((height + top - shelf) / 2)
-    : top + (bare && narrow ? Math.max(0, height - top - shelf - 110) / 2 : 0)
+  const floor = bare ? Math.min(height - shelf - 4, Math.round((height + top - shelf) / 2)) : top
   const person = side === 0 ? 54 : Math.min(size * 1.15, floor - font * 5)
   const first = width / 2 - ((count - 1) * step) / 2
-  const below = isLow ? 0 : height - floor - shelf
+  const below = bare ? 0 : height - floor - shelf
   return { sky, corners, sizes: { width, margin, size, step, first, floor, shelf, below, side, person, font } }
 }
 
