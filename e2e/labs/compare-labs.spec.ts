@@ -23,13 +23,17 @@ test('two labs answer the same requests under the same cut, live, and the compar
   await expect(raft).toContainText('No answer')
   await expect(ring).toContainText('price = 4')
   await expect(view.getByRole('group', { name: 'The careful store keeps' })).toHaveText(/Consistent.*Not available/)
-  await expect(view.getByRole('group', { name: 'The eager store keeps' })).toHaveText(/Not consistent.*said 4 when it was 9.*Available/)
+  await expect(view.getByRole('group', { name: 'The eager store keeps' })).toHaveText(
+    /Not consistent.*said 4 when it was 9.*Available/,
+  )
   await expect(view.getByRole('button', { name: /^n3, price = 9/ })).toHaveCount(2)
 
   // An action goes to both at the same instant, runs at once, and is undone on both.
   await view.getByRole('button', { name: /^n1, / }).first().click()
   await view.getByRole('button', { name: 'Write price = 10' }).click()
-  await expect(caption).toContainText('The careful store gives no answer. The eager store answers ok.', { timeout: 20_000 })
+  await expect(caption).toContainText('The careful store gives no answer. The eager store answers ok.', {
+    timeout: 20_000,
+  })
   await view.getByRole('slider', { name: 'Moment' }).press('End')
   await expect(view.getByRole('button', { name: 'Play' })).toBeVisible()
   await view.getByRole('button', { name: 'Inspect' }).click()

@@ -46,7 +46,8 @@ export const Caption = memo(function Caption() {
         onWhy={(why ?? seq) === null || welcome || embedded ? undefined : explain}
         hint={
           welcome
-            ? (part?.say ?? 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.')
+            ? (part?.say ??
+              'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.')
             : hint
         }
       />

@@ -11,7 +11,10 @@ import { isByUser, welcomePart } from '../time/next-stop.ts'
 import './welcome.css'
 
 const STEPS = {
-  before: { label: 'Crash the leader', act: () => void import('./welcome-story.ts').then(({ crashLeader }) => crashLeader()) },
+  before: {
+    label: 'Crash the leader',
+    act: () => void import('./welcome-story.ts').then(({ crashLeader }) => crashLeader()),
+  },
   story: { label: 'Count the votes', act: () => actions.play() },
   after: { label: 'Next: break the network', act: () => void openBuiltIn('raft/intro') },
 }
@@ -22,7 +25,9 @@ export function Welcome() {
   const course = useCourse(true)
   useEffect(() => useStore.subscribe((state, before) => hasActed(state, before) && actions.endWelcome()), [])
   const playing = useStore((s) => s.playing)
-  const phase = useStore((s) => (s.script.length === 0 ? 'before' : welcomePart(s) < s.script.length - 1 ? 'story' : 'after'))
+  const phase = useStore((s) =>
+    s.script.length === 0 ? 'before' : welcomePart(s) < s.script.length - 1 ? 'story' : 'after',
+  )
   const { label, act } = STEPS[phase]
   return (
     <section className="welcome" aria-label="Welcome">
@@ -37,7 +42,13 @@ export function Welcome() {
       <div className="welcome-actions">
         <Tool
           className="button primary"
-          disabled={phase === 'before' && leader === null ? 'the servers are electing one' : phase === 'story' && playing ? 'the election is under way' : null}
+          disabled={
+            phase === 'before' && leader === null
+              ? 'the servers are electing one'
+              : phase === 'story' && playing
+                ? 'the election is under way'
+                : null
+          }
           onClick={act}
         >
           {label}

@@ -69,11 +69,19 @@ const MOST_JUDGED = 24
 /** What each side has broken up to an instant; null if neither has broken anything. */
 export function breachesOf(sides: Pair<SideShown>, at: Micros): Pair<Breaches> | null {
   const of = (side: SideShown): Breaches => {
-    const answers = side.operations.filter(({ call }) => call <= at).slice(-MOST_JUDGED).map(({ id }) => judged(side, id, at))
+    const answers = side.operations
+      .filter(({ call }) => call <= at)
+      .slice(-MOST_JUDGED)
+      .map(({ id }) => judged(side, id, at))
     const wrong = answers.findLast(({ broken }) => broken === 'not consistent')
     const missed = wrong?.why.replace(/^stale: misses (\S+ = )?/, '')
     return {
-      consistent: wrong === undefined ? null : missed === wrong.why ? wrong.why : `said ${wrong.values.join(', ') || 'nothing'} when it was ${missed}`,
+      consistent:
+        wrong === undefined
+          ? null
+          : missed === wrong.why
+            ? wrong.why
+            : `said ${wrong.values.join(', ') || 'nothing'} when it was ${missed}`,
       available: answers.some(({ broken }) => broken === 'not available') ? 'left a client unanswered' : null,
     }
   }

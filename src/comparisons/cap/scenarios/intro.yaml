@@ -8,7 +8,7 @@ seed: 1
 # The story needs Raft’s leader on the larger side.
 fixedSeed: true
 servers: 3
-speed: 0.15
+speed: 0.17
 sides:
   - name: The careful store
     lab: raft

@@ -73,7 +73,13 @@ function hintOf({ servers, leader, lastIndex }: RaftView, { cuts }: WorldView): 
   }
   if (cuts.length === 0 && old !== undefined) return `${old.id} steps down as soon as it hears of the newer term.`
   const newest = servers.find(({ id }) => id === leader)?.lastTerm
-  if (cuts.length === 0 && down === undefined && lastIndex > 1 && newest !== undefined && servers.some((one) => one.lastIndex > 0 && one.lastTerm < newest))
+  if (
+    cuts.length === 0 &&
+    down === undefined &&
+    lastIndex > 1 &&
+    newest !== undefined &&
+    servers.some((one) => one.lastIndex > 0 && one.lastTerm < newest)
+  )
     return 'The leader finds the last entry on which two logs agree, and replaces what follows.'
   if (leader === null && down === undefined)
     return 'Each server picks its timeout at random, so that one usually goes first.'

@@ -58,7 +58,14 @@ export function Machine({ size, color: own, text, fontSize, face, status, crowne
           <path d={mouth} strokeWidth={3} />
         </g>
         <rect x={-half} y={6} width={2 * half} height={29} rx={9} style={{ fill: 'var(--panel)' }} />
-        {half < 30 && <path d="M-35,15h7m-7,6h7m-7,6h7M28,15h7m-7,6h7m-7,6h7" strokeWidth={2.4} style={{ stroke: limbs }} opacity={0.6} />}
+        {half < 30 && (
+          <path
+            d="M-35,15h7m-7,6h7m-7,6h7M28,15h7m-7,6h7m-7,6h7"
+            strokeWidth={2.4}
+            style={{ stroke: limbs }}
+            opacity={0.6}
+          />
+        )}
       </g>
       <text className="name mid" y={size * 0.205 + font * 0.36} style={{ fontSize: font }}>
         {text}

@@ -35,7 +35,12 @@ export function Clients(props: { name: string; side: 0 | 1; situation: Situation
 }
 
 /** Over a cut-off server that was asked: what it answered, or how few servers it reaches. */
-function Reply({ side, situation, sizes, row }: { side: 0 | 1; situation: Situation } & Pick<Seating, 'sizes' | 'row'>) {
+function Reply({
+  side,
+  situation,
+  sizes,
+  row,
+}: { side: 0 | 1; situation: Situation } & Pick<Seating, 'sizes' | 'row'>) {
   const { latest, apart, servers, network } = situation
   const { floor, size, font, gap, left } = sizes
   const asked = row.find(({ id }) => id === latest?.via && apart.includes(id))
@@ -45,8 +50,11 @@ function Reply({ side, situation, sizes, row }: { side: 0 | 1; situation: Situat
   const words =
     said.kind === 'none'
       ? { title: 'I can’t be sure', text: `I reach ${apart.length} of ${servers.length}.` }
-      : { title: said.kind === 'ok' ? 'Saved!' : `It is ${said.values.join(' and ') || 'empty'}!`, text: 'As far as I know.' }
-  const within = { x: left + sizes.side - 16, y: 0, width: gap - left - sizes.side, height: floor }
+      : {
+          title: said.kind === 'ok' ? 'Saved!' : `It is ${said.values.join(' and ') || 'empty'}!`,
+          text: 'As far as I know.',
+        }
+  const within = { x: left, y: 0, width: gap - left - 58, height: floor }
   return <Bubble to={{ x: asked.x, y: floor - size * 1.22 }} {...words} size={font} within={within} />
 }
 
@@ -55,10 +63,21 @@ function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken 
   const key = /^read (.*)/.exec(request)?.[1]
   const what = key === undefined ? request.replace(/^write /, '') : key.length > 2 ? `the ${key}` : key
   if (kind === 'waiting')
-    return { title: key === undefined ? `Save ${what}` : `What is ${what}?`, text: `I am asking ${server}.`, mood: 'calm' }
-  if (kind === 'none') return { title: text === 'no answer' ? 'No answer' : text, text: 'I give up.', mood: 'worried', broken }
+    return {
+      title: key === undefined ? `Save ${what}` : `What is ${what}?`,
+      text: `I am asking ${server}.`,
+      mood: 'calm',
+    }
+  if (kind === 'none')
+    return { title: text === 'no answer' ? 'No answer' : text, text: 'I give up.', mood: 'worried', broken }
   if (kind === 'ok') return { title: `Saved: ${what}`, text: `${server} said “${text}”.`, mood: 'happy' }
-  return { title: text, text: `Thanks, ${server}!`, mood: 'happy', hue: values.length === 1 ? hueOf(values[0]) : null, broken }
+  return {
+    title: text,
+    text: `Thanks, ${server}!`,
+    mood: 'happy',
+    hue: values.length === 1 ? hueOf(values[0]) : null,
+    broken,
+  }
 }
 
 interface ClientProps {

@@ -138,7 +138,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const all = values === '' ? [] : values.split(' ')
   const texts =
     all.length === 0 ? ['empty', '–'] : all.length === 1 ? [`${name} = ${values}`, values] : [all.join(' & ')]
-  const room = (text: string) => Math.min(size * 0.21, (size * 0.68) / textWidth(text, 1))
+  const room = (text: string) => Math.min(size * 0.21, (size * 0.6) / textWidth(text, 1))
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (

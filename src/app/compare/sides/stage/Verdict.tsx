@@ -35,9 +35,14 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, size
   const rules = linesOf(rule, font, left - 10)
   const row = font * (floor > 150 ? 3.3 : 1.7)
   const head = font * (1.9 + 1.3 * rules.length)
-  const top = floor + shelf - head - (breaches === null ? row : 2 * row + font * 0.2)
+  const top = floor + shelf - head - 2 * row - font * 0.2
   return (
-    <g className="sides-verdict" role="group" aria-label={`${name} keeps`} transform={`translate(4 ${Math.max(0, top)})`}>
+    <g
+      className="sides-verdict"
+      role="group"
+      aria-label={`${name} keeps`}
+      transform={`translate(4 ${Math.max(0, top)})`}
+    >
       <text className="name" y={font * 1.2} style={{ fontSize: font * 1.5 }}>
         {name}
       </text>
@@ -48,7 +53,11 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, size
       ))}
       {breaches !== null &&
         GUARANTEES.map(({ id, title, broken, kept }, i) => (
-          <g key={id} data-broken={breaches[id] !== null || undefined} transform={`translate(0 ${head + font * 1.5 + i * row})`}>
+          <g
+            key={id}
+            data-broken={breaches[id] !== null || undefined}
+            transform={`translate(0 ${head + font * 1.5 + i * row})`}
+          >
             <g transform={`translate(${font * 0.7} 0) scale(${font / 17})`}>
               <circle r={12} />
               <path d={breaches[id] === null ? 'M-5 0l3.5 4 7 -8' : 'M-4 -4 4 4M4 -4 -4 4'} />

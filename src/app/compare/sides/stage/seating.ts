@@ -68,7 +68,9 @@ export function seat(
     const spot = spots.get(id)
     if (spot !== undefined) return { x: spot.x, y: floor - size * 1.15 }
     const { x } = clientPlace(sizes, apart.includes(id.replace('c', 'n')) ? 0 : 1)
-    return isNarrow ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 } : { x: x + (x < width / 2 ? 0.3 : -0.3) * size, y: floor - size * 0.7 }
+    return isNarrow
+      ? { x: spots.get(id.replace('c', 'n'))?.x ?? x, y: top + 14 }
+      : { x: x + (x < width / 2 ? 0.3 : -0.3) * size, y: floor - size * 0.7 }
   }
   const route = (from: ProcessId, to: ProcessId) => {
     const [a, b] = [endOf(from), endOf(to)]

@@ -98,7 +98,8 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
 /** The write that stood in this place before a later leader's entry replaced it. */
 function useErased(term: number, text: string): string | null {
   const [shown, setShown] = useState({ term, text, erased: null as string | null })
-  if (shown.term !== term) setShown({ term, text, erased: term > shown.term && shown.text !== 'no-op' ? plainText(shown.text) : null })
+  if (shown.term !== term)
+    setShown({ term, text, erased: term > shown.term && shown.text !== 'no-op' ? plainText(shown.text) : null })
   return shown.erased
 }
 

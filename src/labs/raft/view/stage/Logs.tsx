@@ -51,7 +51,13 @@ export function Logs(props: { view: RaftView; world: WorldView; sizes: Sizes; is
       </clipPath>
       <g clipPath={`url(#${clip})`}>
         <Move x={0} y={(1 - first) * grid.rowStep}>
-          {grid.left - grid.paper / 2 > 30 && <Indexes first={first} last={servers[0]?.role === 'leader' ? servers[0].lastIndex : lastIndex} grid={grid} />}
+          {grid.left - grid.paper / 2 > 30 && (
+            <Indexes
+              first={first}
+              last={servers[0]?.role === 'leader' ? servers[0].lastIndex : lastIndex}
+              grid={grid}
+            />
+          )}
           <Marks label="Log entries" ids={ids}>
             {servers.map((server, column) => cellsOf(server, column, first, grid, servers))}
           </Marks>

@@ -59,17 +59,24 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
     'data-stale': stale || undefined,
   }
   const face = isLeader ? 'happy' : votes !== '' ? 'calling' : lonely ? 'worried' : 'calm'
-  const sub = votes !== '' && sizes.below === 0 ? `${votes.split('g').length - 1} of ${votes.length} votes` : showsTerm ? `${step < 52 ? 't' : 'term '}${term}` : ''
+  const sub =
+    votes !== '' && sizes.below === 0
+      ? `${votes.split('g').length - 1} of ${votes.length} votes`
+      : showsTerm
+        ? `${step < 52 ? 't' : 'term '}${term}`
+        : ''
   return (
     <Server id={id} label={label} status={status} data={data}>
       <g className="raft-mark" data-voteless={props.voteless || undefined}>
         <Machine {...{ size, color, face, status }} text={id} crowned={isLeader} filled={isLeader} />
-        {(lonely || (sizes.below === 0 && status === 'up' && !isLeader)) && timeout !== null && (
+        {(sizes.below === 0 ? status === 'up' && !isLeader && votes === '' : lonely) && timeout !== null && (
           <g transform={`translate(${size * 0.44} ${size * -0.5})`}>
             <Stopwatch id={id} r={size * 0.19} full={timeout} color={color} />
           </g>
         )}
-        {votes !== '' && sizes.below > 0 && <Votes votes={votes} y={size * -0.72 - 9} size={Math.max(4, size * 0.06)} color={color} />}
+        {votes !== '' && sizes.below > 0 && (
+          <Votes votes={votes} y={size * -0.72 - 9} size={Math.max(4, size * 0.06)} color={color} />
+        )}
         <Plate top={size / 2} sizes={sizes} text={word} sub={sub} strong={isLeader || votes !== ''} />
       </g>
     </Server>

@@ -95,8 +95,8 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
   const note: Note | null =
     dropped.length > 0
       ? [
-          [lost, 'write'],
-          ['erased', 'lost'],
+          [`${lost} erased`, lost, 'write'],
+          ['by the new leader', 'erased', 'lost'],
         ]
       : props.note
   return (

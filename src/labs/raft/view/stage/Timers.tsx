@@ -19,13 +19,7 @@ const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its s
 const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
-export function Timers({
-  view,
-  world,
-  sizes,
-  at,
-  playing,
-}: Props & { at: Micros; playing: boolean }) {
+export function Timers({ view, world, sizes, at, playing }: Props & { at: Micros; playing: boolean }) {
   const leftOf = (server: string) => {
     const timers = world.processes.find(({ id }) => id === server)?.timers
     const due = timers?.find(({ timer }) => timer === 'election')?.dueAt
@@ -150,7 +144,7 @@ export function Speech({ view: { servers }, sizes }: Omit<Props, 'world'>) {
       title={campaigns(speaker) ? 'Vote for me!' : speaker.term > 1 ? 'I lead now!' : 'I am still here!'}
       hue={termHue(speaker.term)}
       size={font}
-      tail={font * 1.2}
+      tail={font * (campaigns(speaker) ? 3 : 1.2)}
       shift={place === 0 ? -size * 0.2 : 0}
       within={{ x: 8, y: 0, width: width - 16, height: floor }}
     />
