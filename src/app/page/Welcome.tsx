@@ -16,7 +16,7 @@ const STEPS = {
     act: () => void import('./welcome-story.ts').then(({ crashLeader }) => crashLeader()),
   },
   story: { label: 'Count the votes', act: () => actions.play() },
-  after: { label: 'Next: break the network', act: () => void openBuiltIn('raft/intro') },
+  after: { label: 'Next: break the network', act: () => openBuiltIn('raft/intro') },
 }
 
 /** A first visit: what the site is, and one action on the Raft cluster below it. */
