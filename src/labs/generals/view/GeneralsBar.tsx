@@ -134,23 +134,19 @@ function CouncilTools(props: Props) {
   const generals = world.processes.length
   const isSigned = view.problem === 'signed'
   const fixed = begin === undefined ? FIXED : null
-  const size = (className: string) => (
-    <div className={className}>
-      <Count
-        label="Generals"
-        value={generals}
-        min={3}
-        max={!isSigned && traitors > 2 ? 10 : 13}
-        onChange={begin && ((servers) => begin({ servers }))}
-      />
-    </div>
-  )
   return (
     <>
       <SplitButton label={traitorText(view)} optionsLabel="Traitor and rules">
         {() => (
           <>
             <WhoLies {...props} />
+            <Count
+              label="Generals"
+              value={generals}
+              min={3}
+              max={!isSigned && traitors > 2 ? 10 : 13}
+              onChange={begin && ((servers) => begin({ servers }))}
+            />
             <Count
               label="Traitors to withstand"
               value={traitors}
@@ -170,12 +166,10 @@ function CouncilTools(props: Props) {
             >
               Signatures: {isSigned ? 'on' : 'off'}
             </Tool>
-            {size('generals-narrow')}
           </>
         )}
       </SplitButton>
       {begin !== undefined && <Accomplice {...props} />}
-      {size('generals-wide')}
     </>
   )
 }

@@ -107,7 +107,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
     }
   if (!outcome.good) {
     const hint = isTooFew
-      ? 'Three generals cannot survive a traitor. Try this: add a fourth, or switch on signatures under Traitor.'
+      ? 'Three generals cannot survive a traitor. Try this: under Traitor, add a fourth or switch on signatures.'
       : (promise?.says ?? '')
     return { text: `${outcome.says}.`, hint, tone: 'bad' }
   }
