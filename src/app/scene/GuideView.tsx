@@ -10,7 +10,9 @@ interface GuideViewProps extends Omit<Progress, 'part'> {
 }
 
 /** A scene's progress and its one next step, on both sides of the caption. */
-export function GuideView({ phase, stops, reached, isAtStop, label, playing, onPlay, onward }: GuideViewProps) {
+export function GuideView(props: GuideViewProps) {
+  const { phase, stops, reached, turns = 1, answered = 0, isAtStop, label, playing, onPlay, onward } = props
+  const parts = stops + turns
   const suggested = useSuggested(phase !== 'free', phase === 'turn' ? label : undefined)
   const isStory = phase === 'story' && stops > 1
   const wasPressed = useRef(false)
@@ -32,7 +34,7 @@ export function GuideView({ phase, stops, reached, isAtStop, label, playing, onP
         data-suggests={phase === 'turn' ? label : undefined}
         data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}
       >
-        {stops > 1 && phase !== 'free' && <Dots count={stops + 1} reached={phase === 'end' ? stops + 1 : reached} />}
+        {stops > 1 && phase !== 'free' && <Dots count={parts} reached={phase === 'end' ? parts : reached + answered} />}
       </span>
       {isStory && (
         <button type="button" className="button primary scene-next" data-playing={playing || undefined} onClick={play}>
@@ -64,7 +66,7 @@ function Shortcut({ to, label }: { to: HTMLButtonElement; label: string | undefi
   )
 }
 
-/** One dot for each stop, and one for the ending. */
+/** One dot for each stop, and one for each suggested action. */
 function Dots({ count, reached }: { count: number; reached: number }) {
   return (
     <span role="img" aria-label={`Part ${Math.max(1, reached)} of ${count}`}>

@@ -1,3 +1,4 @@
+import type { SceneAnswer } from '../../lab/scenario/answers.ts'
 import { keyPart } from '../../lab/script/script.ts'
 import type { PageState } from '../state.ts'
 import { isByUser } from '../time/next-stop.ts'
@@ -10,6 +11,9 @@ export interface Progress {
   /** The pauses up to the key moment, and how many of them are reached. */
   stops: number
   reached: number
+  /** The actions that the scene suggests in a row, and how many of them are answered. Defaults to 1 and 0. */
+  turns?: number
+  answered?: number
   /** The script part of the last stop reached, or 0. */
   part: number
   /** Whether the run stands at that stop. */
@@ -29,7 +33,8 @@ export function progressOf(known: Known): Progress {
   const last = past.at(-1)
   const part = last && script[last.index]
   const stops = script.filter((_, index) => isStop(index)).length
-  const common = { stops, reached: past.length, part: last?.index ?? 0, isAtStop: last?.at === now }
+  const turns = turnsAfter(known.scenario?.answers?.[0], known.scenario?.answers ?? [])
+  const common = { stops, turns, reached: past.length, part: last?.index ?? 0, isAtStop: last?.at === now }
   if (run?.commands.some((one) => isByUser(one) && one.at <= now)) return { ...common, ...afterAction(known, now) }
   if (past.length < stops) return { ...common, phase: 'story', label: part?.next }
   // A button of the lab began the run again, up to its outcome.
@@ -38,13 +43,19 @@ export function progressOf(known: Known): Progress {
   return { ...common, phase: isCurrent && part?.button !== undefined ? 'turn' : 'free', label: part?.button }
 }
 
-function afterAction(known: Known, now: number): Pick<Progress, 'phase' | 'label' | 'isAtStop'> {
+function afterAction(known: Known, now: number): Pick<Progress, 'phase' | 'label' | 'isAtStop' | 'answered'> {
   const answer = expectedAnswer(known)
   const none = { label: undefined, isAtStop: false }
   if (answer === undefined) return { ...none, phase: 'free' }
-  if (now < (foundAnswer(known)?.at ?? Infinity)) return { ...none, phase: 'turn' }
-  if (answer.button !== undefined) return { ...none, phase: 'turn', label: answer.button }
-  const sofar = `${answer.gestures.join()},`
-  const goesOn = known.scenario?.answers?.some(({ gestures }) => gestures.join().startsWith(sofar))
-  return { ...none, phase: goesOn ? 'free' : 'end' }
+  const answered = answer.gestures.length
+  if (now < (foundAnswer(known)?.at ?? Infinity)) return { ...none, phase: 'turn', answered: answered - 1 }
+  if (answer.button !== undefined) return { ...none, phase: 'turn', label: answer.button, answered }
+  return { ...none, phase: sequelOf(answer, known.scenario?.answers ?? []) ? 'free' : 'end' }
 }
+
+/** The first answer to this answer's actions and one more. */
+const sequelOf = (answer: SceneAnswer, all: readonly SceneAnswer[]): SceneAnswer | undefined =>
+  all.find(({ gestures }) => gestures.slice(0, -1).join() === answer.gestures.join())
+
+const turnsAfter = (answer: SceneAnswer | undefined, all: readonly SceneAnswer[]): number =>
+  answer?.button === undefined ? 1 : 1 + turnsAfter(sequelOf(answer, all), all)

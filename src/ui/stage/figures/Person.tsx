@@ -34,11 +34,11 @@ const LOOKS = [
   { fringe: PARTED, back: 'M-19,-128q-18,-3 -16,18q1,12 -4,20q17,0 18,-20z', hair: '#c99a45', skin: '#f6d2b4' },
 ] as const
 
-/** `hand` is the elbow and the hand of the arm that gestures. */
+/** `hand` is the elbow and the hand of the arm that can wave. */
 const MOODS = {
-  calm: { face: 'M-4,-97q4,3 8,0', hand: [27, -60, 28, -44] },
-  happy: { face: 'M-7,-98q7,8 14,0', hand: [34, -64, 35, -84] },
-  worried: { face: 'M-4,-94q4,-3.5 8,0M-13,-114l6,-2.5M13,-114l-6,-2.5', hand: [34, -58, 20, -86] },
+  calm: { face: 'M-4,-97q4,3 8,0', hand: [24, -60, 26, -42] },
+  happy: { face: 'M-7,-98q7,8 14,0', hand: [30, -64, 37, -82] },
+  worried: { face: 'M-4,-94q4,-3.5 8,0M-13,-114l6,-2.5M13,-114l-6,-2.5', hand: [24, -60, 26, -42] },
 } as const
 
 const FEATURES = '#33262a'
@@ -59,8 +59,8 @@ export const Person = memo(function Person(props: PersonProps) {
       aria-hidden="true"
     >
       {back !== '' && <path d={back} fill={hair} />}
-      <Body color={color} skin={skin} />
-      <path d="M-7,-88h14v7a7,6 0 0 1 -14,0z" fill={skin} />
+      <Body color={color} skin={skin} mood={mood} />
+      <path d="M-12,-85a12,7 0 0 0 24,0z" fill="#000" opacity={0.2} />
       <path d="M-23,-107h0m46,0h0" stroke={skin} strokeWidth={9} />
       <ellipse cy={-110} rx={23} ry={24.5} fill={skin} />
       <path d={fringe} fill={hair} />
@@ -69,7 +69,6 @@ export const Person = memo(function Person(props: PersonProps) {
         <path d="M-8.5,-108.5v1.5m17,0v-1.5" strokeWidth={4.2} />
         <path d={MOODS[mood].face} strokeWidth={1.9} />
       </g>
-      <Arm to={MOODS[mood].hand} color={color} skin={skin} />
       <g strokeWidth={2.2} style={{ stroke: color, fill: 'var(--panel)' }}>
         {children}
       </g>
@@ -82,26 +81,28 @@ interface Tones {
   skin: string
 }
 
-function Body({ color, skin }: Tones) {
+function Body({ color, skin, mood }: Tones & { mood: Mood }) {
   return (
     <>
       <ellipse cy={-1} rx={30} ry={4.5} opacity={0.1} style={{ fill: 'var(--ink)' }} />
       <path d="M-18,-44h36l-2,38h-13l-3,-26l-3,26h-13z" fill={TROUSERS} />
       <path d="M-18,-4h11m14,0h11" stroke="#394054" strokeWidth={7} />
-      <path d="M-20,-70q0,-14 14,-14h12q14,0 14,14v28q0,4 -4,4h-32q-4,0 -4,-4z" style={{ fill: color }} />
       <g transform="scale(-1 1)">
         <Arm to={MOODS.calm.hand} color={color} skin={skin} />
       </g>
+      <Arm to={MOODS[mood].hand} color={color} skin={skin} />
+      <path d="M-19,-74q0,-13 13,-13h12q13,0 13,13l1,32q0,4 -4,4h-32q-4,0 -4,-4z" style={{ fill: color }} />
     </>
   )
 }
 
 function Arm({ to: [elbowX, elbowY, x, y], color, skin }: Tones & { to: readonly [number, number, number, number] }) {
-  const cuff = `${elbowX + 0.6 * (x - elbowX)},${elbowY + 0.6 * (y - elbowY)}`
+  const sleeve = `M17,-78L${elbowX},${elbowY}L${elbowX + 0.65 * (x - elbowX)},${elbowY + 0.65 * (y - elbowY)}`
   return (
-    <>
-      <circle cx={x} cy={y} r={5.5} fill={skin} />
-      <path d={`M15,-77Q${elbowX},${elbowY - 4} ${cuff}`} fill="none" strokeWidth={10.5} style={{ stroke: color }} />
-    </>
+    <g fill="none" strokeWidth={9.5}>
+      <path d={sleeve} style={{ stroke: color }} />
+      <path d={sleeve} stroke="#000" opacity={0.14} />
+      <circle cx={x} cy={y} r={5.2} fill={skin} />
+    </g>
   )
 }
