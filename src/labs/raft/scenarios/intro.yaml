@@ -94,6 +94,7 @@ script:
 
 answers:
   - after: { heal: all }
+    meanwhile: The cut is healed. n1 hears of term 2, steps down, and takes n4’s log.
     when: entry 4 is committed everywhere
     delay: 38ms
     title: All five logs match again. The newer term wins, and x = 5 is erased.
@@ -105,6 +106,7 @@ answers:
       Only uncommitted entries can be replaced like this, because a server without every committed entry cannot
       win an election.
   - after: { crash: n4 }
+    meanwhile: n4 has crashed. The timers of n3 and n5 run down.
     when: there is a candidate
     delay: 70ms
     title: No side has three running servers, so nothing commits.

@@ -76,6 +76,7 @@ const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; 
   const { id, side, words, sizes } = props
   const { x, y } = clientPlace(sizes, side)
   const { person, font, width } = sizes
+  const isTight = width < 600
   const number = Number(id.slice(1)) || 1
   const name = NAMES[number - 1] ?? id
   const facing = side === 0 ? 'right' : 'left'
@@ -95,7 +96,8 @@ const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; 
       {words !== null && (
         <Bubble
           {...place}
-          title={words.title}
+          title={isTight ? words.title.replace(/^Saved?:? (?=.{6})/, '') : words.title}
+ maxWidth={isTight ? width / 2 - 52 : Infinity}
           text={words.text}
           size={font}
           within={{ x: 8, y: 2, width: width - 16, height: y }}

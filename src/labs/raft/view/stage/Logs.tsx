@@ -109,7 +109,7 @@ const Key = memo(function Key({ sizes: { width, margin, side, first, font } }: {
       <text className="name" x={margin + 12} style={{ fontSize: font + 3 }}>
         Logs
       </text>
-      {['each server’s list', 'of events, in order'].map((line, i) => (
+      {['each server’s', 'list of events'].map((line, i) => (
         <text key={line} className="note" x={margin + 12} y={font * 1.35 * (i + 1)} style={style}>
           {line}
         </text>
