@@ -97,7 +97,7 @@ const Client = memoByValue(function Client(props: { id: ProcessId; side: 0 | 1; 
         <Bubble
           {...place}
           title={isTight ? words.title.replace(/^Saved?:? (?=.{6})/, '') : words.title}
- maxWidth={isTight ? width / 2 - 52 : Infinity}
+          maxWidth={isTight ? width / 2 - 52 : Infinity}
           text={words.text}
           size={font}
           within={{ x: 8, y: 2, width: width - 16, height: y }}

@@ -63,7 +63,7 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
     votes !== '' && sizes.below === 0
       ? `${votes.split('g').length - 1} of ${votes.length} votes`
       : showsTerm
-        ? `${step < 52 ? 't' : 'term '}${term}`
+        ? `${step < 44 + 8 * String(term).length ? 't' : 'term '}${term}`
         : ''
   return (
     <Server id={id} label={label} status={status} data={data}>
