@@ -58,3 +58,15 @@ test('acting before the key moment drops the rest of the story, and leads back t
   await expect(page.getByRole('button', { name: 'Now crash a2' })).toBeVisible()
   await expect(lab.server('a3')).toHaveAttribute('data-status', 'up')
 })
+
+test('a link to a scene’s key moment keeps its question and its answer', async ({ lab, page }) => {
+  await lab.open('?scenario=ping/intro')
+  await lab.playScene({ speed: 1 })
+  const link = await page.evaluate(() => window.netsplit.link())
+  await page.goto('about:blank')
+  await lab.open(link.slice(link.indexOf('#')))
+  await expect(page.getByRole('heading', { name: /^How does one server know/ })).toBeVisible()
+  await lab.choose('a2', /^Crash$|^Crash C/)
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(lab.caption).toContainText('Nobody tells a1.')
+})

@@ -24,6 +24,7 @@ async function planOfToday(id: string): Promise<SharedPlan | null> {
   }
   const read = await readScenario(engineLoaders, file)
   if (!read.ok) return null
-  const { title, about, until, script, steps, recap, challenge, expectations } = read.value.scenario
-  return { id, title, about, until, script, expectations, steps, recap, challenge }
+  const { title, about, until, script, steps, recap, challenge, expectations, question, answers } = read.value.scenario
+  const scene = { answers, ...(question !== undefined && { question }) }
+  return { id, title, about, until, script, expectations, steps, recap, challenge, scene }
 }

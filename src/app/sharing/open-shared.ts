@@ -57,6 +57,7 @@ export async function openShared(read: ReadRun, owner: RunOwner | null = null): 
       steps: plan.steps ?? [],
       recap: plan.recap ?? [],
       challenge: plan.challenge ?? null,
+      ...plan.scene,
     },
     selected: view.selected,
     dialog: null,

@@ -11,6 +11,7 @@ import { labAt } from '../definition/rules.ts'
 import type { Expectation, Fired, Script } from '../script/script.ts'
 import { defaultSetup, serverCount } from '../definition/setup.ts'
 import type { Together } from '../comparison/sides.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import type { Step } from '../scenario/steps.ts'
 import { isSwitches } from '../definition/switches.ts'
 import type { SharedData } from './shape.ts'
@@ -71,6 +72,8 @@ export interface SharedPlan {
   /** Lesson steps of a built-in scenario. Not serialised. */
   steps?: readonly Step[]
   recap?: readonly string[]
+  /** The question and answers of a built-in scene. Not serialised. */
+  scene?: Pick<Scenario, 'question' | 'answers'>
   /** The challenge of a built-in scenario. */
   challenge?: Challenge | null
   /** Expectations across both sides of a built-in comparison. */
@@ -191,7 +194,7 @@ export function digestOf({ script, expectations, until }: SharedPlan): string {
 }
 
 function planData(plan: SharedPlan, whole: boolean): SharedData['scenario'] {
-  const { id, steps: _, recap: _recap, challenge: __, together: ___, ...own } = plan
+  const { id, steps: _, recap: _recap, scene: _scene, challenge: __, together: ___, ...own } = plan
   return id !== '' && !whole ? { id, digest: digestOf(plan) } : (own as never)
 }
 
