@@ -106,35 +106,30 @@ test('two doctors both go home, and the replay at serializable refuses one and s
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-/** Plays until the opening scene waits, so that it plays on after the user's action. */
-async function playToKeyMoment(lab: LabPage, caption: string): Promise<void> {
-  await lab.page.evaluate(() => window.netsplit.play())
-  await expect(lab.caption).toContainText(caption)
-}
-
 test('the coffee shop blocks when its coordinator crashes after the votes', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-two-phase')
-  await playToKeyMoment(lab, 'All four vote yes')
+  await lab.playScene()
   await page.getByRole('button', { name: 'Crash after votes' }).click()
   await expect(lab.caption).toContainText('all four are blocked', { timeout: 20_000 })
-  await expect(page.getByRole('img', { name: /^Ada’s order.*Blocked$/ })).toContainText('Blocked for')
+  await expect(page.getByRole('img', { name: /^Ben’s order.*Blocked$/ })).toContainText('Blocked for')
   await page.getByRole('button', { name: 'Restart the desk' }).click()
-  await expect(lab.caption).toContainText('presumed abort', { timeout: 20_000 })
-  await expect(page.getByRole('img', { name: /^Ada’s order. till: voted yes, aborted/ })).toBeVisible()
+  await expect(lab.caption).toContainText('all four abort', { timeout: 20_000 })
+  await expect(page.getByRole('img', { name: /^Ben’s order. till: voted yes, aborted/ })).toBeVisible()
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
 test('a saga refunds once, although its orchestrator crashes on the way', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-sagas')
-  await playToKeyMoment(lab, 'the refund is on its way')
+  await lab.playScene()
   await expect(
     page.getByRole('img', { name: /till: paid, refunding; stock: beans taken, beans returned/ }),
   ).toBeVisible()
   await page.getByRole('button', { name: 'Crash the desk' }).click()
-  await expect(lab.caption).toContainText('the till refunds Ada. But the desk crashed')
-  await expect(page.getByText('This reply is lost.')).toBeVisible()
+  await expect(lab.caption).toContainText('The till refunds Ada. But the desk crashed')
+  await expect(page.getByText('The reply is lost.')).toBeVisible()
   await page.getByRole('button', { name: 'Restart the desk' }).click()
   await expect(page.getByRole('button', { name: /^Ada \(c1\), a customer, orders nothing, 40 coins/ })).toBeVisible()
+  await expect(page.getByText('Already refunded.')).toBeVisible()
   await page.getByRole('button', { name: 'Repair machines' }).click()
   await expect((await lab.inspect('Events')).getByText('You repaired both machines')).toHaveCount(1)
 })

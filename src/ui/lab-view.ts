@@ -50,6 +50,8 @@ export interface Caption {
   why?: string | undefined
   /** It answers a scene's suggestion that is no command, such as a change of view. The page then offers the next topic. */
   concludes?: true
+  /** The label of the dock control that it suggests. In a scene, the page repeats that control beside the caption. */
+  button?: string
 }
 
 export interface Replicas {

@@ -12,7 +12,9 @@ import { progressOf } from './progress.ts'
 /** Leads through the stops of the page's scene. */
 export function SceneGuide() {
   const played = useStore(useShallow(progressOf))
-  const progress = useConcluded(played.phase === 'turn') ? { ...played, phase: 'end' as const } : played
+  const label = useLabButton(played.phase === 'free')
+  const led = label === undefined ? played : { ...played, phase: 'turn' as const, label }
+  const progress = useConcluded(played.phase === 'turn') ? { ...played, phase: 'end' as const } : led
   const playing = useStore((s) => s.playing)
   const embedded = useStore((s) => s.embedded)
   const { topics, current, choose } = useTopics()
@@ -41,6 +43,15 @@ function useConcluded(isTurn: boolean): boolean {
   return useSyncExternalStore(
     view?.subscribe ?? never,
     () => frame !== null && view?.caption?.(frame.view, frame.world)?.concludes === true,
+  )
+}
+
+/** The control that the lab's own caption suggests. */
+function useLabButton(isFree: boolean): string | undefined {
+  const view = useStore((s) => s.lab?.view)
+  const frame = useStore((s) => (isFree && !s.playing && s.run?.lab === s.lab?.engine.id ? s.frame : null))
+  return useSyncExternalStore(view?.subscribe ?? never, () =>
+    frame === null ? undefined : view?.caption?.(frame.view, frame.world)?.button,
   )
 }
 

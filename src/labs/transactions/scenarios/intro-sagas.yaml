@@ -5,18 +5,33 @@ topic: sagas
 about: The payment and the beans are committed before the machines fail. The saga undoes both, last one first.
 question: How do you cancel an order when its first steps are already final?
 seed: 1
-speed: 0.13
+speed: 0.09
 setup:
   network: { latency: 40ms }
   config: { layout: shop, commit: saga, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, remakes: 1, customerPatience: 60s }
 script:
   - at: 1ms
-    title: A saga commits one step at a time, each in its own database.
-    say: Ada pays, and the stock gives beans. But both milk frothers are broken.
-    do: [{ break: b1 }, { break: b2 }, { order: latte, client: c1, as: latte }]
+    title: Ada orders a latte. Each step commits at once, in its own database.
+    do: { order: latte, client: c1, as: latte }
   - when: the order of c1 is at make
-    title: Ada has paid, but the machines cannot make her latte.
-    say: The first two steps are committed. No rollback can take them back.
+    delay: 42ms
+    pause: true
+    next: Now the machines break
+    title: Ada has paid, and the beans are taken. Both steps are already final.
+    say: Such a chain of separate commits is a saga. It holds no locks, but others can see a half-done order.
+    why: |-
+      Two-phase commit keeps every change pending and locked until all services agree, so one crash can block them all.
+      A saga lets each service commit its step at once and go on to the next order. The price is that a later failure cannot simply be rolled back.
+  - when: the order of c1 is at make
+    delay: 2ms
+    title: Both milk frothers break, while the bar tries to make the latte.
+    do: [{ break: b1 }, { break: b2 }]
+  - at: 578ms
+    pause: true
+    next: Undo the steps
+    title: The bar reports that the latte has failed. But Ada has already paid.
+    say: A committed step cannot be rolled back. It needs a new step that does the opposite, a compensation.
+    why: The till and the stock have committed and moved on, and other orders may have used their databases since. Restoring the old values would erase that work. So the saga adds the beans and the coins back, in new transactions.
   - when: the stock has 10 beans
     delay: 66ms
     pause: true
@@ -24,20 +39,22 @@ script:
     why: |-
       The till and the stock have their own databases, and each has already committed its step. No rollback can reach them.
       So each step has a compensation: a new transaction that does the opposite, such as a refund. The desk, called the orchestrator, runs them in reverse order and logs its progress on disk.
-    title: The latte failed, so the saga undoes its steps, last one first.
+    title: The saga compensates its steps, last one first.
     say: "The beans are back and the refund is on its way. Try this: crash the desk. Is Ada still refunded?"
 answers:
   - after: { crash: desk }
     when: c1 has 40 coins
     delay: 60ms
+    meanwhile: The desk is down, but its refund is still on the way.
     button: Restart the desk
     why: The refund was already on its way, so the till carried it out. Its reply reached a crashed desk and was lost. The desk’s log still says that the refund is pending, so after a restart it cannot know whether Ada has her coins.
-    title: Yes, the till refunds Ada. But the desk crashed before it heard that.
-    say: "Try this: restart the desk. It will send the refund again. Is Ada paid twice?"
+    title: The till refunds Ada. But the desk crashed before it heard that.
+    say: "Try this: restart the desk. It will send the refund again. Is Ada refunded twice?"
   - after: [{ crash: desk }, { restart: desk }]
+    meanwhile: The desk reads its log, and sends the refund again.
     when: latte was refused
     delay: 10ms
-    title: No. The till recognises the repeated refund, and Ada keeps her 40 coins.
+    title: The desk repeats the refund, but the till ignores it. Ada keeps her 40 coins.
     say: "Every step of a saga must be idempotent: safe to repeat."
     why: Each command carries a key that names its order and its step. The till saved that key in the same transaction as the refund. When the key comes again, the till only repeats its answer and moves no coins.
 expect:

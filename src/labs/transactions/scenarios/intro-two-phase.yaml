@@ -5,44 +5,68 @@ topic: two-phase commit
 about: Each service does its part under a lock and votes. The coordinator commits only if all four say yes.
 question: How can four databases all commit one order, or all drop it?
 seed: 1
-speed: 0.12
+speed: 0.13
 setup:
   network: { latency: 40ms }
   config: { layout: shop, commit: twoPhase, guests: 0, beans: 10, payTime: 10ms, makeTime: 90ms, voteTimeout: 150ms, retryAfter: 2s, customerPatience: 10s }
 script:
   - at: 1ms
-    title: Ada’s latte must commit in four databases, or in none.
-    say: Each service does its part and locks what it has changed.
+    title: One latte changes four databases. All must keep their change, or none.
+    say: The order desk asks each service in turn to do its part.
     do: { order: latte, client: c1, as: latte }
-  - { at: 300ms, do: { order: espresso, client: c2 } }
-  - { at: 380ms, do: { order: latte, client: c3 } }
   - when: the order of c1 is at deliver
-    delay: 80ms
-    title: "Phase 1: the coordinator asks each service whether it can commit."
+    delay: 79ms
+    pause: true
+    next: Ask for the votes
+    title: One latte changes four databases. So far, each change is only pending.
+    say: Each service has locked what Ada needs. If one of them failed now, the others would have to back out.
+    why: |-
+      The till, the stock, the bar and the shelf each have a database of their own. If each committed alone, Ada could be charged for a drink that nobody makes.
+      So each does its part without committing, and holds a lock that keeps other orders away. The desk, called the coordinator, will make one decision for all.
+  - when: everything is locked
+    delay: 18ms
+    pause: true
+    next: Let the desk decide
+    title: "Phase 1: the desk asks “can you commit?”, and all four answer yes."
+    say: A yes is a promise. From now on, that service may not back out on its own.
+    why: Before it votes yes, a service saves its pending change on disk, so that it can commit even after a crash. It is then called prepared. A single no, or a missing vote, would make the desk abort the order everywhere.
+  - when: the desk has decided to commit
+    title: "Phase 2: the desk logs “commit”, and tells all four."
+  - when: latte was served
+    delay: 45ms
+    pause: true
+    next: Now Ben orders
+    title: "Phase 2: the desk logged “commit”, all four committed, and Ada has her latte."
+    say: First all vote, then one decides. This is two-phase commit. But it has a weak spot.
+    why: The order is committed at the moment when the desk’s log says so. The desk repeats its decision until every service has confirmed it, so a lost message or a crashed service only delays the result.
+  - when: latte was served
+    delay: 5ms
+    title: Ben’s order takes the same steps, up to the votes.
+    do: { order: latte, client: c2, as: second }
   - when: everything is locked
     delay: 18ms
     pause: true
     button: Crash after votes
-    why: |-
-      In phase 1, the coordinator asks every service whether it can commit. A yes is a promise, saved on disk: the service keeps its locks and will do whatever it is told.
-      In phase 2, the coordinator logs one decision and sends it to all. It commits only if every vote was yes.
-    title: All four vote yes. Now only the coordinator may decide.
-    say: "Try this: crash the desk before it announces its decision. Can the four finish alone?"
+    title: Four yes votes for Ben are on their way. Only the desk may decide now.
+    say: "Try this: crash the desk as the votes arrive. Can the four finish without it?"
+    why: Each service has promised to do whatever the desk decides, and none of them hears the others’ votes. Between its vote and the decision, a service depends entirely on the desk.
 answers:
   - after: { crashAfterVotes: desk }
     when: desk is down
-    delay: 300ms
+    delay: 130ms
+    meanwhile: The votes arrive, and the desk crashes.
     button: Restart the desk
+    title: Without the desk, all four are blocked. They cannot know what it decided.
+    say: "A guess could contradict its log, so they keep their locks. Try this: restart the desk."
     why: A service that has voted yes cannot know what the desk did before it crashed. The desk may have logged a commit, or given up waiting and aborted. Either guess could contradict that, so the service must wait. This is why two-phase commit is called a blocking protocol.
-    title: No. The desk may have decided either way, so all four are blocked.
-    say: "A guess could be wrong, so they keep their locks. Try this: restart the desk. Does Ada get her latte?"
   - after: [{ crashAfterVotes: desk }, { restart: desk }]
     when: till has aborted and stock has aborted and bar has aborted and shelf has aborted
     delay: 10ms
-    title: No. The desk’s log has no decision, so Ada’s order is aborted everywhere.
-    say: This rule is called presumed abort. Only now are the locks free.
-    why: The desk writes a commit to its log before it tells anybody. Its log holds none, so no service can have committed, and aborting is safe. Each service undoes its part and releases its locks.
+    meanwhile: The desk is back, and the services ask it what it decided.
+    title: The desk’s log has no decision, so all four abort and free their locks.
+    say: Ben gets no latte and pays nothing. All or nothing holds, but one crash made everybody wait.
+    why: The desk writes a commit to its log before it tells anybody. Its log holds none, so no service can have committed, and aborting is safe. This rule is called presumed abort.
 expect:
-  - latte was served
+  - latte was served and second was served
   - always no violation
-until: 2600ms
+until: 2s

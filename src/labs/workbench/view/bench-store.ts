@@ -12,6 +12,10 @@ interface BenchStore {
   replay: Replay | null
   /** The running program has passed all tests. */
   isSolved: boolean
+  /** The stage plays the first exercise's crash, which has its own captions. */
+  showsCrash: boolean
+  /** The stage shows a failure of the program as it was before an edit. */
+  isEdited: boolean
   /** The hint on display, and the exercise that it belongs to. */
   hint: { title: string; index: number } | null
   showsReference: boolean
@@ -37,16 +41,18 @@ export const useBench = create<BenchStore>(() => ({
   verdict: null,
   replay: null,
   isSolved: false,
+  showsCrash: false,
+  isEdited: false,
   hint: null,
   showsReference: false,
 }))
 
 /** The tests give the only verdict. Once the user acts on the cluster, its events take over. */
 export function caption(view: WorkbenchView): Caption {
-  const { verdict, tools } = useBench.getState()
-  if (verdict !== null && tools?.hasActed() === false) {
-    const { text = '', hint = '', tone = 'plain' } = verdict
-    return { text: spell(text, view), hint: spell(hint, view), tone, overrides: true }
+  const { verdict, tools, showsCrash } = useBench.getState()
+  if (verdict !== null && !showsCrash && tools?.hasActed() === false) {
+    const { text = '', hint = '', } = verdict
+    return { ...verdict, text: spell(text, view), hint: spell(hint, view), overrides: true }
   }
   return { hint: 'Edit the program and run the tests, or click a server to send it a request.' }
 }

@@ -100,6 +100,8 @@ export interface ServiceState {
   /** Its last yes votes and, at the bar, when the last drinks were made. Kept only for the stage and for predicates. */
   votes: readonly { readonly order: string; readonly at: Micros }[]
   madeAt: readonly Micros[]
+  /** The last order that it was asked to undo a second time. Kept only for the stage. */
+  repeatedUndo?: string
 }
 
 export interface BaristaState {

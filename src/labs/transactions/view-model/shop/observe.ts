@@ -44,6 +44,7 @@ function viewShop(world: World<Shop>): ShopView {
     queue: Object.values(bar?.cups ?? {})
       .filter(({ order, state }) => state === 'waits' && !Object.values(bar?.assigned ?? {}).includes(order))
       .map(({ order }) => order),
+    repeatedRefund: serviceOf(world, 'till')?.repeatedUndo ?? null,
     throughput: throughputOf(world),
   }
 }

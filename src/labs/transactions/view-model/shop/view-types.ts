@@ -19,6 +19,8 @@ export interface ShopView {
   readonly disks: readonly { readonly id: ProcessId; readonly lines: readonly string[] }[]
   /** The orders whose cups wait for a barista. */
   readonly queue: readonly string[]
+  /** The last order whose refund the till was asked for twice. */
+  readonly repeatedRefund: string | null
   /** Drinks per second; null until it can be measured. */
   readonly throughput: number | null
 }

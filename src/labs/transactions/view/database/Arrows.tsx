@@ -22,10 +22,10 @@ export function Arrows({ database, plan }: PartProps) {
   const { ring, graph, doctors } = database
   const { arrows: box, narrow, size, small } = plan
   const edges = shownEdges(database)
-  const shown = edges.slice(0, narrow ? 2 : Math.floor(box.height / 36))
+  const shown = edges.slice(0, narrow ? 2 : Math.floor(box.height / 33))
   const [width, pitch] = narrow
     ? [box.width / 2 - 6, 0]
-    : [box.width - size(24, 0), Math.min(size(78, 50), box.height / shown.length)]
+    : [box.width - size(24, 0), Math.min(size(68, 50), box.height / shown.length)]
   const name = (id: string) => nameIn(database, ring.nodes.find((node) => node.id === id)?.name ?? id)
   const isAborted = ring.prevented !== null && ring.nodes.some(({ state }) => state === 'aborted')
   const isTall = pitch >= 50

@@ -36,6 +36,11 @@ export function DatabaseStage(props: DatabaseProps) {
   )
 }
 
+const MEANINGS: Readonly<Record<string, string>> = {
+  'repeatable read': ' (each sees a snapshot)',
+  serializable: ' (as if they took turns)',
+}
+
 const Ground = memo(Backdrop)
 
 /** Every frame brings a new view, so `state` says whether it has changed. */
@@ -49,6 +54,7 @@ const Picture = memo(
         <Table {...props} />
         <Label x={width / 2} y={ground + size(30, narrow ? 19 : 21)} size={size(17, small)} tone="dim">
           Isolation level: <tspan className="tx-strong">{database.level}</tspan>
+{!narrow && database.method === 'versions' && MEANINGS[database.level]}
         </Label>
         {plan.seats.map((seat) => (
           <Session key={seat.id} seat={seat} {...props} />

@@ -1,3 +1,4 @@
+import { Move } from '../../../../ui/motion/Move.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import type { Mood } from '../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
@@ -40,10 +41,8 @@ export const Bag = () => (
   </g>
 )
 
-/** Roofs and trees, as distances from the outer edge in a room 720 units wide. */
+/** Roofs, as distances from the outer edge in a room 720 units wide. */
 const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h120V0z'
-const WINDOWS = 'M26,-74h0m36,0h0M134,-128h0m32,0h0m-32,36h0m32,0h0M238,-88h0m30,0h0'
-const STARS = 'M70,-372h0M212,-398h0M330,-340h0M380,-404h0M456,-292h0'
 
 /** The ground, and for the doctors a town at dusk. */
 export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) {
@@ -65,9 +64,7 @@ export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) 
         !narrow &&
         [1, -1].map((way) => (
           <g key={way} transform={`translate(${way === 1 ? 0 : width} ${ground}) scale(${way * scale} ${scale})`}>
-            <path d={TOWN} fill={paint('violet')} opacity={0.09} />
-            <path d={WINDOWS} stroke={paint('panel')} strokeWidth={15} strokeLinecap="square" opacity={0.8} />
-            <path className="tx-line-art" d={STARS} stroke="#fff" strokeWidth={5} />
+            <path d={TOWN} fill={paint('violet')} opacity={0.07} />
             {way === -1 && <path d="M440,-386a26,26 0 1 0 26,38a29,29 0 0 1 -26,-38z" fill="#f3d571" />}
           </g>
         ))}
@@ -98,7 +95,8 @@ export function Hospital({ database, plan }: PartProps) {
   const wall: Box = { ...house, y: house.y + roof * 0.62, height: house.height - roof * 0.62 }
   const unit = ward / 124
   const [middle, sign] = [house.x + house.width / 2, size(196, 150)]
-  const bed = house.x + 26 * unit
+  const isQuiet = text.startsWith('2')
+  const bed = house.x + (isQuiet ? house.width / 2 + 70 * unit : 162 * unit)
   return (
     <g className="tx-row">
       <g fill={paint('teal')}>
@@ -113,9 +111,11 @@ export function Hospital({ database, plan }: PartProps) {
           strokeWidth={8}
           strokeLinecap="square"
         />
-        <g transform={`translate(${bed} ${ground}) scale(${unit})`}>
-          <Patient isWorried={isBad} />
-        </g>
+        <Move x={bed} y={ground}>
+          <g transform={`scale(${-unit} ${unit})`}>
+            <Patient isWorried={isBad} />
+          </g>
+        </Move>
       </g>
       <Label
         x={middle + sign * 0.1}
@@ -126,14 +126,14 @@ export function Hospital({ database, plan }: PartProps) {
       >
         Hospital
       </Label>
-      <Bubble
-        to={{ x: bed + 142 * unit, y: ground - 64 * unit }}
+      {!isQuiet && <Bubble
+        to={{ x: bed + 6 * unit, y: ground - 72 * unit }}
         side="right"
         {...(isBad ? { title: text } : { text })}
         bad={isBad}
         size={size(17, small)}
         within={{ ...house, width: house.width - 8 }}
-      />
+      />}
     </g>
   )
 }
@@ -141,9 +141,10 @@ export function Hospital({ database, plan }: PartProps) {
 function Patient({ isWorried }: { isWorried: boolean }) {
   return (
     <g strokeLinecap="round">
-      <rect x={4} y={-60} width={46} height={24} rx={11} fill={CLOTH} />
+      <rect x={2} y={-72} width={26} height={40} rx={12} fill={CLOTH} />
+      <path d="M18,-36q0,-20 20,-20q22,0 26,20z" fill="#8fa6d6" />
       <circle cx={36} cy={-70} r={22} fill="#f3cdae" />
-      <path d="M14,-68c-4,-26 30,-32 41,-14q-22,-6 -31,4q-3,9 -10,10z" fill="#eceef2" />
+      <path d="M14,-68c-4,-26 30,-32 41,-14q-22,-6 -31,4q-3,9 -10,10z" fill="#a9adb8" />
       <g fill="none" stroke="#33262a" strokeWidth={2}>
         {isWorried ? (
           <>
@@ -154,9 +155,11 @@ function Patient({ isWorried }: { isWorried: boolean }) {
           <path d="M29,-68q4,4 8,0m6,0q4,4 8,0M36,-58q4,3 8,0" />
         )}
       </g>
-      <path d="M40,-36q4,-20 28,-20q26,0 40,6q10,-8 20,-4t8,18z" fill="#e9c462" />
+      <path d="M36,-36q6,-16 26,-20q30,-2 46,6q10,-8 20,-4t8,18z" fill="#e9c462" />
+      <path d="M42,-43l26,-3" stroke="#8fa6d6" strokeWidth={9} />
+      <circle cx={74} cy={-47} r={5} fill="#f3cdae" />
       <rect y={-38} width={140} height={15} rx={5} fill={CLOTH} />
-      <path d="M0,-8v-70M140,-8v-46M0,-21h140" stroke="#6f7a91" strokeWidth={5} />
+      <path d="M0,-8v-54M140,-8v-46M0,-21h140" stroke="#6f7a91" strokeWidth={5} />
     </g>
   )
 }

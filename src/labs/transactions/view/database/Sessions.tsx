@@ -85,12 +85,13 @@ function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: 
     const version = row.versions.findLast(
       ({ by, seenBy, readBy }) => by === id || readBy?.includes(id) || (hasSnapshot && seenBy.includes(id)),
     )
-    return version === undefined ? [] : [{ row: row.id, version }]
+    const isStale = version?.committed === true && version !== row.versions.findLast((one) => one.committed)
+    return version === undefined ? [] : [{ row: row.id, version, isStale }]
   })
   if (seen.length === 0) return null
   const [head, pad] = [size(46, narrow ? 22 : 26), size(16, narrow ? 6 : 9)]
   const count = Math.min(seen.length, Math.floor((box.height - head - 2) / size(32, 24)))
-  const pitch = Math.min(size(48, 26), (box.height - head - 2) / count)
+  const pitch = Math.min(size(56, 26), (box.height - head - 2) / count)
   const { width } = box
   const name = nameIn(database, session)
   const title = `${name}’s ${hasSnapshot ? 'snapshot' : state === 'running' ? 'view' : 'last view'}`
@@ -112,13 +113,13 @@ function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: 
         <Label x={pad} y={head * 0.66} size={font} weight={680} tone={toneOf(session)} anchor="start">
           {count < seen.length ? `${name}: ${count} of ${seen.length} rows` : title}
         </Label>
-        {seen.slice(0, count).map(({ row, version }, i) => (
+        {seen.slice(0, count).map(({ row, version, isStale }, i) => (
           <g key={row} transform={`translate(0 ${head + i * pitch})`}>
             <Label x={pad} y={pitch * 0.42 + font * 0.35} size={font} weight={560} anchor="start">
               {fit(row, (first - pad) / (font * 0.55))}
             </Label>
             <g transform={`translate(${first} 0)`}>
-              <Value {...{ version, database, plan, font }} width={width - pad - first} height={pitch * 0.84} />
+              <Value {...{ version, database, plan, font, isStale }} width={width - pad - first} height={pitch * 0.84} />
             </g>
           </g>
         ))}

@@ -1,4 +1,3 @@
-import type { Box } from '../../../../ui/stage/geometry.ts'
 import { Mark, Marks } from '../../../../ui/stage/Mark.tsx'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import { Label, paint } from '../Label.tsx'
@@ -7,13 +6,12 @@ import { entriesOf, type Entry, heightOf } from './entries.ts'
 import type { DatabaseProps, PartProps } from './props.ts'
 import { type RoomPlan, sideOf, toneOf } from './room-plan.ts'
 import { runNext } from './run-next.ts'
-import { nameIn } from './speech.ts'
 
 function metricsOf({ size, small, narrow }: RoomPlan) {
   return {
     font: size(16, small),
     lead: size(28, narrow ? 17 : 20),
-    head: narrow ? 5 : size(44, 26),
+    head: narrow ? 5 : size(11, 6),
     indent: size(48, narrow ? 24 : 34),
   }
 }
@@ -32,7 +30,7 @@ export function Statements({ database, plan, dispatch }: PartProps & Pick<Databa
     <Marks label="Statements" ids={ids.map(({ session }) => `next ${session}`)}>
       {sides.map(({ box, side, entries }) => (
         <g key={side} transform={`translate(${box.x} ${box.y})`}>
-          <Sheet {...{ database, plan, box, side }} />
+          {plan.seats.some(({ id }) => sideOf(id) === side) && <Card x={0} y={0} width={box.width} height={box.height} rx={plan.size(16, 10)} />}
           {entries.map((entry, i) => {
             const { key, session: id, text, says, state } = entry
             const at = { x: 0, y: head + lead * entries.slice(0, i).reduce((sum, one) => sum + heightOf(one), 0) }
@@ -66,30 +64,6 @@ export function Statements({ database, plan, dispatch }: PartProps & Pick<Databa
         </g>
       ))}
     </Marks>
-  )
-}
-
-function Sheet({ database, plan, box, side }: PartProps & { box: Box; side: number }) {
-  const { size, small, narrow, seats } = plan
-  const ids = seats.map(({ id }) => id).filter((id) => sideOf(id) === side)
-  const names = ids.map((id) => nameIn(database, id)).join(' and ')
-  if (ids.length === 0) return null
-  return (
-    <g aria-hidden="true">
-      <Card x={0} y={0} width={box.width} height={box.height} rx={size(16, 10)} />
-      {!narrow && (
-        <Label
-          x={size(16, 10)}
-          y={size(30, 19)}
-          size={size(17, small)}
-          weight={680}
-          tone={ids.length > 1 ? 'ink' : toneOf(ids[0] ?? '')}
-          anchor="start"
-        >
-          {database.doctors === null ? `Statements of ${names}` : `${names}’s transaction`}
-        </Label>
-      )}
-    </g>
   )
 }
 

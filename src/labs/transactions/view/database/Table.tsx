@@ -8,6 +8,7 @@ import { fit, Label, Padlock, paint } from '../Label.tsx'
 import { floorsOf, onCallText } from './Hospital.tsx'
 import type { PartProps } from './props.ts'
 import { toneOf } from './room-plan.ts'
+import { nameIn } from './speech.ts'
 
 /** If not all rows fit, those that transactions have touched come first. */
 function gridOf({ database: { rows, doctors }, plan }: PartProps) {
@@ -94,7 +95,7 @@ function Heading({ database: { status, tables, doctors }, plan, grid }: PartProp
   const { pad, head, box } = grid
   const [table] = tables.length === 1 && tables[0]?.name !== 't' && status === 'up' ? tables : []
   const columns = table?.columns.filter((name) => !table.keys.includes(name)).join(', ')
-  const about = table && (doctors === null ? `${table.name}: ${columns}` : 'table of doctors')
+  const about = table && (doctors === null ? `${table.name}: ${columns}` : 'rule: one must be on call')
   const [font, y] = [size(16, small), head * 0.62]
   return (
     <>
@@ -141,8 +142,9 @@ function Row({ row, grid: { pad, first, gap, cell }, database, plan }: PartProps
   const shown = row.versions.slice(doctors !== null && row.versions.at(-1)?.committed ? -1 : -2)
   const locks = doctors === null || sessions.some(({ waitsFor }) => waitsFor.length > 0) ? row.locks : []
   const middle = cell.height / 2
+  const isRefused = database.ring.prevented !== null && database.ring.nodes.some((node) => node.state === 'aborted' && nameIn(database, node.session) === row.id)
   const font = Math.max(plan.small, Math.min(plan.size(21, 16), (first - pad - 6) / (row.id.length * 0.56)))
-  const width = shown.length > 1 ? cell.width : 2 * cell.width + gap
+  const width = shown.length > 1 || isRefused ? cell.width : 2 * cell.width + gap
   return (
     <>
       <Label x={pad} y={middle + font * 0.35} size={font} weight={660} anchor="start">
@@ -162,6 +164,11 @@ function Row({ row, grid: { pad, first, gap, cell }, database, plan }: PartProps
             <Value {...{ version, database, plan, width }} height={cell.height} font={plan.size(20, 15)} isNoted />
           </Appear>
         ))}
+        {isRefused && (
+          <Appear key="refused" x={first + cell.width + gap} y={0}>
+            <Refused {...cell} plan={plan} />
+          </Appear>
+        )}
         {locks.slice(0, 3).map(({ by, writes }, i) => (
           <Appear key={`lock ${by} ${writes}`} x={first + 2 * cell.width + gap - 2 - i * 18} y={7}>
             <g transform={`scale(${plan.size(38, 26) / (writes ? 100 : 125)})`} opacity={writes ? 1 : 0.7}>
@@ -174,6 +181,24 @@ function Row({ row, grid: { pad, first, gap, cell }, database, plan }: PartProps
   )
 }
 
+/** A doctor's change that the database has thrown away. */
+function Refused({ width, height, plan }: { width: number; height: number; plan: PartProps['plan'] }) {
+  const font = plan.size(19, 15)
+  return (
+    <g transform={`rotate(-5 ${width / 2} ${height / 2})`}>
+      <rect {...{ width, height }} rx={plan.size(11, 7)} fill={paint('bad-soft')} stroke={paint('bad')} strokeWidth={2.5} />
+      {height >= 38 && (
+        <Label x={width / 2} y={height / 2 - 5} size={plan.size(16, plan.small)} tone="bad">
+          <tspan textDecoration="line-through">off call</tspan>
+        </Label>
+      )}
+      <Label x={width / 2} y={height / 2 + font * (height >= 38 ? 0.88 : 0.35)} size={font} weight={700} tone="bad">
+        refused
+      </Label>
+    </g>
+  )
+}
+
 interface ValueProps extends PartProps {
   version: VersionView
   width: number
@@ -181,6 +206,8 @@ interface ValueProps extends PartProps {
   font: number
   /** Adds who wrote it, if there is room. */
   isNoted?: boolean
+  /** Another transaction has since committed a newer version. */
+  isStale?: boolean
 }
 
 const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off call' }
@@ -189,12 +216,13 @@ const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off ca
 export function Value({ version: { value, by, committed }, database, plan, width, height, ...props }: ValueProps) {
   const duty = database.doctors === null ? undefined : DUTY[String(value)]
   const text = duty ?? String(value ?? 'deleted')
-  const isOn = duty !== undefined && value === 'true' && committed
-  const tone = duty !== undefined && committed ? 'grey' : toneOf(by)
+  const isOn = duty !== undefined && value === 'true' && committed && !props.isStale
+  const tone = props.isStale ? 'gold' : duty !== undefined && committed ? 'grey' : toneOf(by)
   const font = Math.max(plan.small, Math.min(props.font, (width - 10) / (text.length * 0.58)))
   const writer = by === 'start' || duty !== undefined ? '' : `by ${by.slice(0, 2)}`
   const pending = width > plan.small * 7.4 ? 'not committed' : 'pending'
-  const note = props.isNoted && height >= 38 ? (committed ? writer : pending) : ''
+  const about = props.isStale ? 'out of date' : props.isNoted ? (committed ? writer : pending) : ''
+  const note = height >= 38 ? about : ''
   return (
     <>
       <m.rect
@@ -204,9 +232,9 @@ export function Value({ version: { value, by, committed }, database, plan, width
         height={height}
         rx={plan.size(11, 7)}
         fill={paint(isOn ? 'green' : `${tone}-soft`)}
-        stroke={committed ? 'none' : paint(tone)}
+        stroke={committed && !props.isStale ? 'none' : paint(tone)}
         strokeWidth={2}
-        strokeDasharray="5 4"
+        strokeDasharray={committed ? undefined : '5 4'}
       />
       <Label
         x={width / 2}
@@ -218,7 +246,7 @@ export function Value({ version: { value, by, committed }, database, plan, width
         {fit(text, (width - 6) / (font * 0.56))}
       </Label>
       {note !== '' && (
-        <Label x={width / 2} y={height / 2 + plan.size(17, 14)} size={plan.small} tone="dim">
+        <Label x={width / 2} y={height / 2 + plan.size(17, 14)} size={plan.small} tone={props.isStale ? 'warn' : 'dim'} weight={props.isStale ? 640 : 450}>
           {note}
         </Label>
       )}

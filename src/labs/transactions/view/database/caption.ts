@@ -33,7 +33,8 @@ export function databaseCaption(database: DatabaseView, config: TransactionsConf
   if (prevented !== null && refused !== undefined && database.doctors !== null)
     return {
       text: `The database refuses ${refused}’s commit, so one doctor stays on call.`,
-      hint: `Serializable allows only results that taking turns could give. On a retry, ${refused} would count one.`,
+      hint: `It noticed that each had missed the other’s change. If ${refused} tries again, the count is 1.`,
+      why: 'At serializable, PostgreSQL records which rows each transaction has read. Here each read a row that the other changed, so neither can count as the first. The database lets the first commit through and aborts the other. The application must then run that transaction again, and this time its check fails.',
       tone: 'good',
     }
   if (prevented !== null)

@@ -74,11 +74,11 @@ type Size = RoomPlan['size']
 
 function abreast({ width, height }: Room, size: Size) {
   const edge = Math.max(size(24, 10), (width - 1800) / 2)
-  const log = { height: size(166, 112), width: (width - size(212, 190)) / 2 - edge }
-  const top = height - log.height - size(14, 4)
+  const log = { height: size(134, 100), width: (width - size(212, 190)) / 2 - edge }
+  const top = height - log.height - size(22, 4)
   const ground = top - size(48, 30)
   const wide = size(420, 290)
-  const roof = Math.max(size(14, 2), ground - size(430, 0) - 40)
+  const roof = Math.max(size(24, 2), ground - size(430, 0) - 40)
   const side = { y: 4, width: (width - wide) / 2 - edge, height: ground - 4 }
   return {
     ground,
@@ -121,6 +121,6 @@ function seatIn(side: Box, id: ProcessId, mates: readonly ProcessId[], narrow: b
   const x = from(narrow ? 22 : side.width - gap - width - tall * 0.29 - size(14, 8))
   const left = inward === 1 ? side.x + side.width - gap - width : side.x + gap
   const rise = narrow ? 0 : size(8, 0)
-  const copy = { x: left, y: y - tall + rise, width, height: narrow ? tall - 2 : Math.max(84, tall * 0.7) }
+  const copy = { x: left, y: y - tall + rise, width, height: narrow ? tall - 2 : Math.max(84, tall * 0.78) }
   return { id, inward, area: side, tall, x, y, copy }
 }

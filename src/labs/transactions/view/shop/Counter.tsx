@@ -1,16 +1,15 @@
 import { capitalize } from '../../../../kit/text.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
-import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
-import { Person } from '../../../../ui/stage/figures/Person.tsx'
+import { Bubble, wordsWidth } from '../../../../ui/stage/figures/Bubble.tsx'
+import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { distance } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
-import { nameOf } from '../../narration/shop/labels.ts'
 import type { Service } from '../../protocol/shop/config.ts'
-import type { CustomerView, MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
+import type { MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { Label, Padlock, paint, Sign } from '../Label.tsx'
-import { Bean, Clipboard, Coins, Cup, Machine, Sack, Shelf, Till, toneOf } from './art.tsx'
+import { Bean, Brewer, Coins, Cup, Cylinder, Sack, Shelf, Till, toneOf } from './art.tsx'
 import { describeInShop } from './describe.ts'
 import type { FloorPlan } from './floor-plan.ts'
 import { holdingOf } from './words.ts'
@@ -23,21 +22,6 @@ export interface PartProps {
 }
 
 const statusOf = ({ services }: ShopView, id: string) => services.find((one) => one.id === id)?.status ?? 'up'
-
-export function CounterTop({ plan: { narrow, foot, pitch, front, size } }: { plan: FloorPlan }) {
-  if (narrow)
-    return [0, 1, 2, 3].map((i) => (
-      <rect key={i} x={6} y={foot(i).y} width={114} height={5} rx={2.5} fill={paint('line-strong')} />
-    ))
-  const { x, y } = foot(-0.5)
-  const board = size(16, 8)
-  return (
-    <>
-      <rect x={x} y={y + 2} width={4 * pitch} height={front - 2} rx={12} fill={paint('grey-soft')} />
-      <rect x={x - 14} y={y} width={4 * pitch + 28} height={board} rx={board / 2} fill={paint('line-strong')} />
-    </>
-  )
-}
 
 /** Joins the desk to each participant that waits for its decision. A cross shows that nobody is there to give it. */
 export function Waits({ shop, ticket, plan }: PartProps) {
@@ -67,23 +51,39 @@ export function Waits({ shop, ticket, plan }: PartProps) {
 export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
   const route = plan.route?.('desk', 'till')
   if (!route) return null
-  const at = route(0.5)
+  const at = route(0.3)
   return (
     <g aria-hidden="true">
       <path className="wire" data-dashed d={pathOf(route, 0.14)} style={{ color: paint('bad'), strokeOpacity: 0.8 }} />
       <Sign name="cross" tone="bad" {...route(0.08)} scale={plan.size(15, 9) / 10} />
       {!plan.narrow && (
         <Bubble
-          to={{ x: at.x - 14, y: at.y }}
-          side="left"
-          title="“Refund done”"
-          text="This reply is lost."
-          size={plan.size(17, plan.small)}
-          within={{ x: 4, y: 4, width: at.x, height: 2 * at.y + 80 }}
+          to={{ x: at.x - 4, y: at.y }}
+          side="above"
+          title="The reply is lost."
+          size={plan.size(16, plan.small)}
+          within={{ x: 4, y: 2, width: plan.desk.x - plan.desk.width / 2 - 16, height: at.y }}
           bad
         />
       )}
     </g>
+  )
+}
+
+/** The till has been asked for a refund that it has already paid. */
+export function Repeat({ plan }: Pick<PartProps, 'plan'>) {
+  const { narrow, size, small, services, foot, art } = plan
+  const { x, y } = foot(services.indexOf('till'))
+  return (
+    <Bubble
+      to={{ x: x + (narrow ? 40 : -20 * art), y: y - (narrow ? 100 : 140) * art }}
+      side={narrow ? 'right' : 'above'}
+      shift={narrow ? -30 : size(30, 0)}
+      title="Already refunded."
+      text={narrow ? undefined : 'I ignore the repeat.'}
+      size={size(18, small)}
+      hue={7}
+    />
   )
 }
 
@@ -93,14 +93,16 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
   const { width, height } = desk
   const box = { x: -width / 2, y: -height / 2, width, height, rx: size(20, 14) }
   const x = box.x + size(96, 52)
-  const log = { width: size(152, 116), height: height - size(30, 10) }
+  const log = { width: size(166, 120), height: height - size(30, 10) }
   const tone = ticket === undefined || ticket.log === 'no decision' ? 'grey' : toneOf(ticket.customer)
+  // The participants of two-phase commit cannot read the log of a crashed coordinator.
+  const logged = isDown && shop.commit === 'twoPhase' ? 'out of reach' : (ticket?.log ?? 'empty')
   const role = shop.commit === 'saga' ? 'orchestrator' : 'coordinator'
   return (
     <Server id="desk" label={`${describeInShop(shop, 'desk')}, the ${role}`} status={status}>
       {isDown ? <rect {...box} fill={paint('bad-soft')} stroke={paint('bad')} strokeWidth={2.5} /> : <Card {...box} />}
-      <g transform={`translate(${box.x + size(52, 27)} 1) scale(${size(100, 58) / 100})`}>
-        <Clipboard isDown={isDown} />
+      <g transform={`translate(${box.x + size(52, 27)} ${size(7, 4)})`}>
+        <Machine size={size(68, 38)} color="var(--teal)" text="" face="calm" status={status} />
       </g>
       <Label x={x} y={narrow ? -11 : -3} size={size(24, narrow ? 18 : 20)} weight={700} anchor="start">
         Order desk
@@ -117,7 +119,7 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
       </Label>
       {narrow && (
         <Label x={x} y={24} size={small} weight={660} anchor="start">
-          {`log: ${ticket?.log ?? 'empty'}`}
+          {`log: ${logged}`}
         </Label>
       )}
       {!narrow && (
@@ -133,7 +135,7 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
             log on disk
           </Label>
           <Label y={size(17, 14)} size={size(17, small)} weight={660}>
-            {ticket?.log ?? 'empty'}
+            {logged}
           </Label>
         </g>
       )}
@@ -165,7 +167,12 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
             {capitalize(id)}
           </Label>
           {!narrow && (
-            <Label y={front * 0.83} size={size(16, small)} tone={isBad ? 'bad' : 'dim'} weight={isBad ? 620 : 450}>
+            <g transform={`translate(${-wordsWidth(id, size(24, 20), true) / 2 - 18} ${front * 0.52 - size(8, 7)})`}>
+              <Cylinder />
+            </g>
+          )}
+          {!narrow && (
+            <Label y={front * 0.83} size={size(16, small)} tone={isBad ? 'bad' : 'ink'} weight={isBad ? 620 : 450}>
               {text}
             </Label>
           )}
@@ -193,7 +200,7 @@ function Barista({
   return (
     <Server id={id} label={`${describeInShop(shop, id)}${isOnDuty ? '' : ', off duty'}`} status={status}>
       <g transform={`translate(0 ${70 * art - 1}) scale(${art})`} opacity={status === 'down' || !isOnDuty ? 0.22 : 1}>
-        <Machine isBroken={!works} pours={makes === null ? null : toneOf(makes)} />
+        <Brewer isBroken={!works} pours={makes === null ? null : toneOf(makes)} />
       </g>
       <StatusBadge status={status} x={0} y={0} />
     </Server>
@@ -201,7 +208,7 @@ function Barista({
 }
 
 const THINGS = {
-  till: { x: 100, y: 1, Thing: Coins },
+  till: { x: 98, y: 1, Thing: Coins },
   stock: { x: 92, y: 0, Thing: Bean },
   shelf: { x: 6, y: -14, Thing: Cup },
 }
@@ -234,55 +241,5 @@ function Belongings({ id, shop, ticket, plan }: PartProps & { id: Service }) {
         </Appear>
       )}
     </Presence>
-  )
-}
-
-export function Customer({ customer, shop, ticket, plan }: PartProps & { customer: CustomerView }) {
-  const { id, status, place, coins } = customer
-  const { size, narrow, small, person, queue, front, foot } = plan
-  const top = plan.spots.get(id)?.y ?? 0
-  const isRoomy = person.pitch >= 62
-  const isLone = !plan.spots.has('c2')
-  const isBlocked = place === 'line' && ticket?.blockedSince != null
-  const isRefunded =
-    isLone &&
-    shop.commit === 'saga' &&
-    ticket?.cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second === 'undone')
-  const wait = isBlocked && isRoomy ? 'blocked' : 'waits'
-  const note = place === 'away' || isLone ? `${coins} coins${isRefunded ? ' again' : ''}` : wait
-  return (
-    <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
-      <g transform={`translate(0 ${queue.ground - top}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
-        <Person
-          hue={Number(id[1])}
-          hair={Number(id[1])}
-          facing="right"
-          mood={isBlocked ? 'worried' : isRefunded ? 'happy' : 'calm'}
-        />
-        {isBlocked && !narrow && <Sign name="hourglass" tone="warn" y={-162} />}
-        {isRefunded && (
-          <g transform="translate(64 0)">
-            <Coins tone={toneOf(id)} isOpen={false} />
-          </g>
-        )}
-      </g>
-      <Label
-        y={(narrow ? queue.ground + 16 : foot(0).y + front * 0.52) - top}
-        size={isRoomy && !narrow ? size(22, 18) : small}
-        weight={700}
-      >
-        {nameOf(id)}
-      </Label>
-      {!narrow && (isRoomy || note === 'waits') && (
-        <Label
-          y={foot(0).y + front * 0.83 - top}
-          size={isRoomy ? size(16, small) : small}
-          tone={isBlocked ? 'warn' : 'dim'}
-        >
-          {note}
-        </Label>
-      )}
-      <StatusBadge status={status} x={0} y={0} />
-    </Server>
   )
 }

@@ -60,21 +60,21 @@ export function SagaRoad({ ticket: { cells, customer, why, state }, plan }: { ti
         : null
   return (
     <>
-      {isBack && <Road d={bendAt(plan, far)} tone={tone} plan={plan} />}
+      {isBack && <Road d={bendAt(plan, far)} tone="violet" plan={plan} />}
       {[0, 1, 2].map((i) => (
         <g key={i}>
           {i < far && <Road d={between(plan, i, i + 1, 0)} tone={tone} plan={plan} />}
           {i < far && <Sign name="chevron" tone={tone} {...plan.cell(i + 0.5, 0)} turn={turn} />}
-          {isBack && i < far && i >= near && <Road d={between(plan, i + 1, i, 1)} tone={tone} plan={plan} />}
+          {isBack && i < far && i >= near && <Road d={between(plan, i + 1, i, 1)} tone="violet" plan={plan} />}
           {isBack && i < far && i >= near && (
-            <Sign name="chevron" tone={tone} {...plan.cell(i + 0.5, 1)} turn={turn + 180} />
+            <Sign name="chevron" tone="violet" {...plan.cell(i + 0.5, 1)} turn={turn + 180} />
           )}
         </g>
       ))}
       <Presence>
         {tag !== null && (
           <Appear {...plan.cell(tag.i, tag.row)}>
-            <Tag name={nameOf(customer)} tone={tone} isBack={tag.row === 1} plan={plan} />
+            <Tag name={nameOf(customer)} tone={tag.row === 1 ? 'violet' : tone} isBack={tag.row === 1} plan={plan} />
           </Appear>
         )}
       </Presence>

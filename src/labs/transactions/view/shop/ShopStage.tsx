@@ -7,12 +7,13 @@ import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import type { ShopConfig } from '../../protocol/shop/config.ts'
 import { SERVICE_OF, stepsOf } from '../../protocol/shop/steps.ts'
 import type { ShopView } from '../../view-model/shop/view-types.ts'
-import { CounterTop, Customer, Desk, LostReply, type PartProps, Station, Waits } from './Counter.tsx'
+import { Desk, LostReply, type PartProps, Repeat, Station, Waits } from './Counter.tsx'
+import { Customer } from './Customer.tsx'
 import { floorPlan, type FloorPlan } from './floor-plan.ts'
 import { focusOf, isRefundUnheard } from './focus.ts'
+import { Room as Cafe } from './Room.tsx'
 import { Track } from './Track.tsx'
 import { COMMANDS } from './words.ts'
-import './shop.css'
 
 const least = (narrow: boolean) => (narrow ? { width: 370, height: 400 } : { width: 860, height: 360 })
 
@@ -38,7 +39,7 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
     !world.flights.some(({ to }) => to === 'desk')
   const state = JSON.stringify([{ ...shop, disks: null, tickets: null }, ticket, blocked, isLost])
   return (
-    <Scene {...props} label="The coffee shop" plan={layOut} least={least} cuts="none" message={lookOf} mostPills={8}>
+    <Scene {...props} label="The coffee shop" plan={layOut} least={least} cuts="none" message={lookOf} mostPills={8} under={(plan) => <Cafe plan={plan} />}>
       {(plan) => <Picture {...{ shop, ticket, plan, blocked, isLost, state }} />}
     </Scene>
   )
@@ -51,10 +52,9 @@ const Picture = memo(
     isLost,
     ...props
   }: PartProps & { blocked: string | null; isLost: boolean; state: string }) {
-    const { shop, plan } = props
+    const { shop, ticket, plan } = props
     return (
       <>
-        <CounterTop plan={plan} />
         <Waits {...props} />
         {isLost && <LostReply plan={plan} />}
         <Desk {...props} />
@@ -64,6 +64,7 @@ const Picture = memo(
         {shop.customers.map((customer) => (
           <Customer key={customer.id} customer={customer} {...props} />
         ))}
+        {ticket !== undefined && ticket.order === shop.repeatedRefund && <Repeat plan={plan} />}
         <Track {...props} blocked={blocked} />
       </>
     )
@@ -79,7 +80,7 @@ const lookOf: LookOf = ({ type, label, from, to }, plan) => {
     case 'Command':
       return { text: COMMANDS[to]?.[label.startsWith('undo') ? 'undo' : 'do'][Number(narrow)] }
     case 'Prepare':
-      return { text: 'prepare?' }
+      return { text: narrow ? 'prepare?' : 'can you commit?' }
     case 'Inquire':
       return { text: narrow ? (from === 'till' ? 'decision?' : '?') : 'commit or abort?' }
     case 'Done':

@@ -77,14 +77,14 @@ const FIRST: Readonly<Record<CellView['first'], (tone: string) => Look>> = {
   open: () => ({ tone: 'field' }),
   waits: () => ({ tone: 'warn', sign: 'hourglass' }),
   works: (tone) => ({ tone, sign: 'dots' }),
-  ready: (tone) => ({ tone, sign: 'tick' }),
+  ready: (tone) => ({ tone, sign: 'dots' }),
   done: (tone) => ({ tone, sign: 'tick', isSolid: true }),
   failed: () => ({ tone: 'bad', sign: 'cross', isSolid: true }),
   silent: () => ({ tone: 'bad', sign: 'hourglass', isSolid: true }),
 }
 
 function secondLook({ second }: CellView, tone: string, isSaga: boolean): Look {
-  if (isSaga) return { tone, sign: 'undo', isSolid: second === 'undone' }
+  if (isSaga) return { tone: 'violet', sign: 'undo', isSolid: second === 'undone' }
   if (second === 'due') return { tone, sign: 'hourglass' }
   return FIRST[({ none: 'open', committed: 'done', undone: 'failed' } as const)[second]](tone)
 }
@@ -141,7 +141,7 @@ function Headings({ ticket, plan, isSaga, isBack }: Omit<PartProps, 'shop'> & { 
           ]}
         />
       ) : (
-        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', 'a yes is a promise']} />
+        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', ticket ? `${nameOf(ticket.customer)}’s order: all vote` : 'all vote']} />
       )}
       {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
       {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
@@ -159,7 +159,7 @@ function Heading({
   row: number
   names: readonly string[]
 }) {
-  const { narrow, size, queue, small } = plan
+  const { narrow, size, pitch, small } = plan
   const { x, y } = plan.cell(0, row)
   if (narrow)
     return (
@@ -175,11 +175,11 @@ function Heading({
       </Label>
     )
   return (
-    <g transform={`translate(${queue.left + size(30, 4)} ${y})`}>
-      <Label y={3} size={size(22, 18)} weight={700} anchor="start">
+    <g transform={`translate(${x - pitch / 2 - size(4, 0)} ${y})`}>
+      <Label y={3} size={size(22, 18)} weight={700} anchor="end">
         {name}
       </Label>
-      <Label y={size(27, 22)} size={size(16, small)} tone="dim" anchor="start">
+      <Label y={size(27, 22)} size={size(16, small)} tone="dim" anchor="end">
         {note}
       </Label>
     </g>
@@ -205,9 +205,9 @@ function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
         strokeWidth={2.5}
         strokeDasharray="8 7"
       />
-      <Sign name="hourglass" tone="warn" x={narrow ? 0 : -font * 11.4} y={narrow ? -52 : 0} scale={font / 21} />
+      <Sign name="hourglass" tone="warn" x={narrow ? 0 : -font * 13.4} y={narrow ? -52 : 0} scale={font / 21} />
       <Label
-        x={narrow ? 0 : -font * 10.3}
+        x={narrow ? 0 : -font * 12.3}
         y={narrow ? -8 : font * 0.35}
         size={font}
         tone="warn"
@@ -216,11 +216,11 @@ function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
       >
         {narrow ? 'Blocked' : `Blocked for ${seconds} s`}
       </Label>
-      {(narrow ? [`for ${seconds} s`, 'none may', 'decide alone'] : ['no prepared service may decide alone']).map(
+      {(narrow ? [`for ${seconds} s`, 'none may', 'decide alone'] : ['Did the desk commit, or abort? None can tell.']).map(
         (line, n) => (
           <Label
             key={line}
-            x={narrow ? 0 : -font * 0.6}
+            x={narrow ? 0 : -font * 2.6}
             y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6}
             size={size(17, small)}
             tone="dim"

@@ -1,11 +1,17 @@
 import { paint, Sign } from '../Label.tsx'
 
-/* The shop's drawings. Each stands on the origin. */
+/* The shop's drawings. Each stands on the origin, and has the same colours in both themes. */
 
 const ORDER_TONES = ['blue', 'orange', 'green', 'pink', 'gold']
 
 /** The colour of a customer, and of their orders. */
 export const toneOf = (id: string): string => ORDER_TONES[Number(id[1]) - 1] ?? 'grey'
+
+const DARK = '#39425a'
+const STEEL = '#aab4c4'
+const CREAM = '#fffaf0'
+const COFFEE = '#6b4428'
+export const WOOD = '#b9834f'
 
 /** What belongs to an order has its colour: pale and dashed until it is committed. */
 export interface Owned {
@@ -15,134 +21,135 @@ export interface Owned {
 
 const owned = ({ tone, isOpen }: Owned) => ({
   fill: paint(isOpen ? `${tone}-soft` : tone),
-  stroke: paint(isOpen ? tone : 'stage'),
+  stroke: isOpen ? paint(tone) : 'none',
   strokeWidth: 2,
-  strokeDasharray: isOpen ? '5 4' : undefined,
+  strokeDasharray: '5 4',
 })
 
 export function Coins(owner: Owned) {
   return [0, 1, 2, 3].map((i) => (
-    <rect key={i} x={-21 + (i % 2) * 4} y={-12 - i * 11} width={40} height={11} rx={5} {...owned(owner)} />
+    <g key={i} transform={`translate(${(i % 2) * 3} ${-9 - i * 9})`}>
+      <path d="M-19,-3v5a19,7 0 0 0 38,0v-5z" {...(owner.isOpen ? owned(owner) : { fill: '#cf9416' })} />
+      <ellipse cy={-3} rx={19} ry={7} {...(owner.isOpen ? owned(owner) : { fill: '#f6c944' })} />
+    </g>
   ))
 }
 
-export function Bean({ transform = 'translate(0 -16) rotate(70)', ...owner }: Owned & { transform?: string }) {
+const CREASE = 'M1,-18c-9,12 7,24 -2,36'
+
+export function Bean(owner: Owned) {
   return (
-    <g transform={transform}>
-      <ellipse rx={15} ry={21} {...owned(owner)} />
-      <path
-        className="tx-line-art"
-        d="M1,-18c-9,12 7,24 -2,36"
-        stroke={paint(owner.isOpen ? owner.tone : 'stage')}
-        strokeWidth={2.5}
-      />
+    <g transform="translate(0 -16) rotate(70)">
+      <ellipse rx={15} ry={21} {...(owner.isOpen ? owned(owner) : { fill: COFFEE })} />
+      <path className="tx-line-art" d={CREASE} stroke={owner.isOpen ? paint(owner.tone) : CREAM} strokeWidth={2.5} />
     </g>
   )
 }
 
 export const Cup = (owner: Owned) => (
-  <path d="M-15,-1l-5,-46h40l-5,46zM-23,-47v-7h4l2,-6h34l2,6h4v7z" {...owned(owner)} />
+  <>
+    <path d="M-15,-1l-5,-46h40l-5,46z" {...owned(owner)} />
+    <path d="M-23,-47v-7h4l2,-6h34l2,6h4v7z" {...(owner.isOpen ? owned(owner) : { fill: DARK })} />
+    {!owner.isOpen && <path d="M-18.5,-33h37l-1.9,17h-33.2z" fill={CREAM} />}
+  </>
 )
 
 export function Till() {
   return (
-    <g className="shop-art">
-      <path d="M-42,-94v-40l7,5 7,-5 7,5 7,-5v40M26,-94v-18" />
-      <rect x={-2} y={-144} width={58} height={32} rx={7} fill={paint('grey-soft')} />
-      <path d="M24,-128h2m8,0h10M-64,-34l11,-54q2,-8 10,-8h86q8,0 10,8l11,54z" />
-      <rect x={-74} y={-34} width={148} height={34} rx={7} fill={paint('grey-soft')} />
-      <path d="M-14,-17h28" />
+    <>
+      <path d="M-42,-90v-44l7,5 7,-5 7,5 7,-5v44z" fill={CREAM} stroke={STEEL} />
+      <path d="M-36,-118h16m-16,8h16" stroke={STEEL} strokeWidth={2} />
+      <path d="M26,-90v-24" stroke={DARK} strokeWidth={7} />
+      <rect x={-2} y={-144} width={58} height={32} rx={7} fill={DARK} />
+      <path className="tx-line-art" d="M20,-128h2m9,0h14" stroke="#9fe6cd" strokeWidth={4} />
+      <path d="M-64,-32l11,-56q2,-8 10,-8h86q8,0 10,8l11,56z" fill="#5fa8a8" />
+      <rect x={-74} y={-34} width={148} height={34} rx={7} fill="#3f8488" />
+      <rect x={-16} y={-20} width={32} height={6} rx={3} fill={CREAM} />
       {[0, 1, 2, 3, 4, 5, 6, 7].map((i) => (
-        <rect
-          key={i}
-          x={-41 + (i % 4) * 22}
-          y={-81 + (i >> 2) * 19}
-          width={16}
-          height={12}
-          rx={4}
-          fill={paint(i === 7 ? 'dim' : 'line-strong')}
-          stroke="none"
-        />
+        <rect key={i} x={-41 + (i % 4) * 22} y={-81 + (i >> 2) * 19} width={16} height={12} rx={4} fill={i === 7 ? '#f6c944' : CREAM} />
       ))}
-    </g>
+    </>
   )
 }
 
-const HEAP = ['translate(-26 -124) rotate(-60)', 'translate(26 -124) rotate(50)', 'translate(0 -133) rotate(80)']
+const HEAP = ['translate(-28 -112) rotate(-20)', 'translate(28 -112) rotate(-70)', 'translate(0 -120)']
 
 export function Sack({ isEmpty }: { isEmpty: boolean }) {
+  const bean = <Bean tone="" isOpen={false} />
   return (
-    <g className="shop-art">
+    <>
       {!isEmpty &&
-        HEAP.map((place) => <Bean key={place} tone="dim" isOpen={false} transform={`${place} scale(0.8)`} />)}
-      <path
-        d="M-48,-100c-14,30 -20,62 -14,86q4,14 20,14h84q16,0 20,-14c6,-24 0,-56 -14,-86z"
-        fill={paint('gold-soft')}
-      />
-      <rect x={-56} y={-120} width={112} height={22} rx={11} fill={paint('gold-soft')} />
-      <Bean tone="dim" isOpen={false} transform="translate(0 -48) rotate(30) scale(1.2)" />
-    </g>
+        HEAP.map((place) => (
+          <g key={place} transform={`${place} scale(0.85)`}>
+            {bean}
+          </g>
+        ))}
+      <path d="M-48,-100c-14,30 -20,62 -14,86q4,14 20,14h84q16,0 20,-14c6,-24 0,-56 -14,-86z" fill="#dcb677" />
+      <path d="M48,-100c14,30 20,62 14,86q-4,14 -20,14h-14c22,-20 18,-70 8,-100z" fill="#cda260" />
+      <rect x={-56} y={-120} width={112} height={22} rx={11} fill="#c49655" />
+      <circle cy={-48} r={30} fill={CREAM} />
+      <g transform="translate(-10 -36) rotate(40)">{bean}</g>
+    </>
   )
 }
 
 /** `pours` is the colour of the order that it is making. */
-export function Machine({ isBroken, pours }: { isBroken: boolean; pours: string | null }) {
+export function Brewer({ isBroken, pours }: { isBroken: boolean; pours: string | null }) {
   return (
-    <g className="shop-art">
-      <rect x={-38} y={-92} width={76} height={82} fill={paint('grey-soft')} />
-      <rect x={-48} y={-138} width={96} height={50} rx={10} />
-      <rect x={-48} y={-14} width={96} height={14} rx={5} />
-      {pours !== null && <path d="M0,-68v28" stroke={paint(pours)} strokeWidth={5} />}
-      <path d="M-16,-88v10q0,9 9,9h14q9,0 9,-9v-10z" />
-      <path d="M-17,-78h-27" strokeWidth={7} />
-      <circle cx={-22} cy={-113} r={12} />
-      <path d={`M-22,-113l${isBroken ? '-6,5' : '5,-6'}`} />
-      <path d="M14,-36q11,0 9,7t-11,5" fill="none" />
-      <path className="tx-fades" d="M-14,-40h28v10q0,15 -14,15t-14,-15z" fill={paint(pours ?? 'panel')} />
-      {isBroken ? (
+    <>
+      <rect x={-38} y={-92} width={76} height={82} fill="#6f7a91" />
+      <rect x={-48} y={-138} width={96} height={50} rx={10} fill={STEEL} />
+      <rect x={-48} y={-14} width={96} height={14} rx={5} fill={DARK} />
+      {pours !== null && <path d="M0,-70v32" stroke={COFFEE} strokeWidth={5} />}
+      <path d="M-16,-88v10q0,9 9,9h14q9,0 9,-9v-10z" fill={DARK} />
+      <circle cx={-22} cy={-113} r={13} fill={CREAM} />
+      <g className="tx-line-art" stroke={DARK} strokeWidth={3}>
+        <path d="M-17,-78h-27" strokeWidth={7} />
+        <path d={`M-22,-113l${isBroken ? '-6,5' : '5,-6'}`} />
+        <path d="M14,-36q11,0 9,7t-11,5" stroke={CREAM} />
+        {!isBroken && <path d="M10,-113h0m18,0h0" strokeWidth={10} />}
+        {isBroken && <path d="M26,-138l-12,17 16,9 -13,24" stroke={paint('bad')} strokeWidth={4} />}
+      </g>
+      <path d="M-14,-40h28v10q0,15 -14,15t-14,-15z" fill={CREAM} />
+      {pours !== null && <path d="M-14,-36h28v7h-28z" fill={paint(pours)} />}
+      {isBroken && (
         <>
-          <path d="M26,-138l-12,17 16,9 -13,24" fill="none" stroke={paint('bad')} strokeWidth={4} />
-          <circle cx={36} cy={-138} r={15} fill={paint('bad')} stroke={paint('stage')} />
-          <Sign name="cross" tone="on-strong" x={36} y={-138} scale={0.9} />
+          <circle cx={36} cy={-136} r={14} fill={paint('bad')} />
+          <Sign name="cross" tone="on-strong" x={36} y={-136} scale={0.9} />
         </>
-      ) : (
-        <path d="M10,-113h0m18,0h0" strokeWidth={10} />
       )}
-    </g>
+    </>
   )
 }
 
+/** The finished drink waits in the lower compartment. */
 export function Shelf() {
   return (
-    <g className="shop-art">
-      <rect x={-66} y={-112} width={132} height={102} fill={paint('grey-soft')} />
-      <rect x={-78} y={-14} width={156} height={14} rx={5} />
-      {[0, 1, 2, 3, 4].map((i) => (
-        <path
-          key={i}
-          d={`M${-65 + i * 26},-142h26L${-48 + i * 32},-110a16,14 0 0 1 -32,0z`}
-          fill={paint(i % 2 === 0 ? 'gold-soft' : 'panel')}
-        />
+    <>
+      <rect x={-68} y={-140} width={136} height={140} rx={8} fill={WOOD} />
+      <rect x={-58} y={-130} width={116} height={38} rx={3} fill="#ecd5b3" />
+      <rect x={-58} y={-84} width={116} height={70} rx={3} fill="#ecd5b3" />
+      {[-34, 0, 34].map((x) => (
+        <path key={x} d={`M${x - 12},-92v-10q0,-13 12,-13t12,13v10z`} fill={CREAM} />
       ))}
-    </g>
+    </>
   )
 }
 
-/** The desk's sign, centred on the origin: a clipboard, or a bolt after a crash. */
-export function Clipboard({ isDown }: { isDown: boolean }) {
-  if (isDown)
-    return (
-      <path
-        className="shop-art"
-        d="M7,-34l-28,39h18l-5,29 29,-41h-19z"
-        style={{ fill: paint('bad'), stroke: paint('bad') }}
-      />
-    )
-  return (
-    <g className="shop-art">
-      <rect x={-24} y={-29} width={48} height={62} rx={7} />
-      <rect x={-11} y={-35} width={22} height={12} rx={4} fill={paint('dim')} />
-      <path d="M-12,-8h24m-24,13h24m-24,13h14" />
-    </g>
-  )
-}
+/** A small database, centred on the origin. */
+export const Cylinder = () => (
+  <g className="tx-art" strokeWidth={1.8}>
+    <path d="M-9,-7v14a9,3.8 0 0 0 18,0v-14M-9,0a9,3.8 0 0 0 18,0" />
+    <ellipse cy={-7} rx={9} ry={3.8} />
+  </g>
+)
+
+export const Plant = () => (
+  <>
+    {[-42, -20, 0, 22, 44].map((turn, i) => (
+      <path key={turn} d="M0,0c-17,-30 -14,-66 0,-92c14,26 17,62 0,92z" transform={`translate(0 -48) rotate(${turn})`} fill={i % 2 === 0 ? '#5f9f78' : '#7bb791'} />
+    ))}
+    <path d="M-30,-56h60l-8,56h-44z" fill="#c9835f" />
+    <rect x={-34} y={-62} width={68} height={13} rx={4} fill="#b8714e" />
+  </>
+)

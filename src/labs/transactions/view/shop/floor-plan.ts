@@ -36,13 +36,15 @@ function wideFloor({ width, height }: Room): Floor {
   const zoom = Math.min(1.25, width / 1380, height / 690)
   const size = (full: number, least: number): number => Math.max(least, Math.round(full * zoom))
   const span = Math.min(width, 1800)
-  const left = (width - span) / 2 + span * 0.225
-  const pitch = (span * 0.775 - 28) / 4
-  const [rowHeight, front, deskHeight] = [size(104, 62), size(94, 56), size(100, 54)]
+  // A wide room has the counter in its middle.
+  const [before, after] = span >= 1300 ? [span * 0.17, span * 0.17] : [span * 0.225, 28]
+  const left = (width - span) / 2 + before
+  const pitch = (span - before - after) / 4
+  const [rowHeight, front, deskHeight] = [size(98, 60), size(94, 56), size(100, 54)]
   const spare = Math.max(0, height - 700 * Math.max(zoom, 0.56))
   const counter = height - spare * 0.3 - 2 * rowHeight - size(20, 6) - front
-  const deskTop = size(12, 3) + spare * 0.2
-  const art = Math.min(zoom * 1.2, pitch / 250, (counter - deskTop - deskHeight - size(100, 58)) / ART)
+  const deskTop = size(18, 3) + spare * 0.2
+  const art = Math.min(zoom * 1.2, pitch / 236, (counter - deskTop - deskHeight - size(100, 58)) / ART)
   const foot = (i: number): Point => ({ x: left + pitch * (i + 0.5), y: counter })
   return {
     narrow: false,
@@ -53,9 +55,9 @@ function wideFloor({ width, height }: Room): Floor {
     foot,
     pitch,
     front,
-    desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: Math.max(350, pitch * 1.7), height: deskHeight },
-    cell: (i, row) => ({ x: foot(i).x, y: counter + front + size(44, 24) + row * rowHeight }),
-    queue: { left: (width - span) / 2 + 16, right: left - 22, ground: counter + size(16, 8), scale: art * 1.08 },
+    desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: Math.max(350, pitch * 1.7, size(470, 0)), height: deskHeight },
+    cell: (i, row) => ({ x: foot(i).x, y: counter + front + size(48, 26) + row * rowHeight }),
+    queue: { left: (width - span) / 2 + 16, right: left - 16, ground: counter + front, scale: (ART * art * 0.7 + front) / PERSON },
   }
 }
 
@@ -95,7 +97,7 @@ export function floorPlan(room: Room, services: readonly Service[], customers: n
       spots.set(barista, { x: x + (n - 0.5) * 112 * art, y: y - 70 * art, width: 96 * art, height: 136 * art })
   }
   const pitch = Math.min((queue.right - queue.left) / customers, 100 * queue.scale + 14)
-  const scale = Math.min(queue.scale, pitch / 74)
+  const scale = Math.min(queue.scale, pitch / 78)
   for (const [i, id] of CUSTOMERS.slice(0, customers).entries()) {
     const x = (queue.left + queue.right) / 2 + ((customers - 1) / 2 - i) * pitch
     spots.set(id, { x, y: queue.ground - (PERSON * scale) / 2, width: 64 * scale, height: PERSON * scale })
@@ -138,7 +140,7 @@ function routeOf(plan: FloorPlan, from: ProcessId, to: ProcessId): Route | undef
   return around(
     { x: desk.x - desk.width / 2, y },
     { x: spot.x, y },
-    { x: spot.x, y: queue.ground - PERSON * person.scale - 6 },
+    { x: spot.x, y: queue.ground - PERSON * person.scale - 62 },
   )
 }
 

@@ -1,11 +1,12 @@
 import type { ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 
 /** The order that the stage follows: the selected customer's, or else the one that most needs attention. */
-export function focusOf({ tickets }: ShopView, selected: string | null = null): TicketView | undefined {
+export function focusOf({ tickets, customers }: ShopView, selected: string | null = null): TicketView | undefined {
   return (
     tickets.findLast(({ customer }) => customer === selected) ??
     tickets.find(({ state, cells }) => state === 'undoing' || cells.some(({ second }) => second === 'due')) ??
     tickets.find(({ state }) => state === 'open') ??
+    tickets.find(({ order, state }) => state === 'failed' && customers.some((one) => one.order === order)) ??
     tickets.findLast(({ state, cells }) => state !== 'lost' && cells.some(({ first }) => first !== 'open')) ??
     tickets.find(({ state }) => state === 'lost') ??
     tickets.at(-1)

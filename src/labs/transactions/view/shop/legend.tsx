@@ -2,7 +2,6 @@ import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Sign as LegendSign } from '../../../../ui/lab-view.ts'
 import { paint, Sign, type SignName } from '../Label.tsx'
 import { Coins } from './art.tsx'
-import './shop.css'
 
 const stamp = (name: SignName) => (
   <>

@@ -49,7 +49,7 @@ const VOTES = {
   open: '',
   waits: 'Waits for|the lock',
   works: 'Working',
-  ready: 'Not voted|yet',
+  ready: 'Pending',
   done: 'Voted|yes',
   silent: '',
 }
@@ -85,6 +85,13 @@ export function ticketText(ticket: TicketView, isSaga: boolean): string {
   return `${nameOf(ticket.customer)}’s order. ${cells.join('; ')}${ticket.blockedSince === null ? '' : '. Blocked'}`
 }
 
+const HELD: Readonly<Record<Service, string>> = {
+  till: `${PRICE} coins locked`,
+  stock: 'beans locked',
+  bar: 'machine locked',
+  shelf: 'space locked',
+}
+
 /** What a service holds, below its name. */
 export function holdingOf(
   id: Service,
@@ -96,12 +103,12 @@ export function holdingOf(
   if (id === 'bar' && broken > 0)
     return { text: broken === 1 ? 'one frother broken' : 'cannot froth milk', isBad: true }
   if (lockedFor !== null)
-    return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `locked for ${nameOf(lockedFor)}` }
+    return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `${HELD[id]} for ${nameOf(lockedFor)}` }
   if (id === 'till') return { text: `holds ${plural(books.drawer, 'coin')}` }
   if (id === 'stock') return { text: `beans for ${plural(books.beans, 'drink')}` }
   if (id === 'bar')
     return {
-      text: `${plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'barista')}${queue.length > 0 ? `, ${queue.length} queued` : ''}`,
+      text: `${plural(machines.filter(({ isOnDuty }) => isOnDuty).length, 'machine')}${queue.length > 0 ? `, ${queue.length} queued` : ''}`,
     }
   return {
     text: customers.some(({ place }) => place === 'shelf') ? 'a drink is ready' : `${books.fetched} handed over`,

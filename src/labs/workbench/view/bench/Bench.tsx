@@ -64,10 +64,11 @@ const Card = memo(function Card(props: CardProps) {
   return workspace === null ? <div className="bench" /> : <Desk {...props} workspace={workspace} />
 })
 
-const EDITED = { text: 'The program has changed.', hint: 'Run the tests again. Does the same run pass now?' }
+const EDITED = { text: 'The program has changed.', hint: 'Run the tests again. Does the same run pass now?', button: 'Run tests' }
 const FILLED = {
   text: 'The new line replies to the request m with the value that it carries.',
   hint: 'Try this: run the tests again. Does the client get its 7 back?',
+  button: 'Run tests',
 }
 const NONE: readonly never[] = []
 /** The editor marks them all. */
@@ -106,7 +107,7 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
           text={text}
           problems={marked}
           handler={isFilled ? 'echo' : (running === text && handler) || null}
-          note={isFilled ? 'now it replies' : (handled ?? '')}
+          note={isFilled ? 'the reply is new' : (handled ?? '')}
           onChange={workspace.edit}
           onRun={() => void workspace.run('here')}
         />
@@ -137,7 +138,7 @@ function useVerdict({ text, running, tests, replay }: Workspace): boolean {
   useEffect(() => {
     const own = tests?.code === running ? tests : null
     const isSolved = own !== null && scoreOf(own).tone === 'good'
-    useBench.setState({ verdict: isFilled ? FILLED : isEdited ? EDITED : verdictOf(own, replay), isSolved })
+    useBench.setState({ verdict: isFilled ? FILLED : isEdited ? EDITED : verdictOf(own, replay), isSolved, isEdited })
   }, [tests, replay, running, isEdited, isFilled])
   return isFilled
 }

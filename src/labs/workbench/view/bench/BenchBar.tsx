@@ -7,6 +7,7 @@ import { AskBar } from '../AskBar.tsx'
 import { useBench } from '../bench-store.ts'
 import { exercises } from '../exercise-files.ts'
 import { filledIn } from './first-steps.ts'
+import { showCrash } from './replay.ts'
 import { openExercise, useWorkspace, type Workspace } from './use-workspace.ts'
 
 /** Runs the tests, gives one hint at a time, and opens the reference. Without an editor, it sends requests. */
@@ -54,7 +55,9 @@ function nextStep(workspace: Workspace, isSolved: boolean, mayLead: boolean): { 
   const { tools, exercise, text, running, replay, edit } = workspace
   if (!mayLead || text !== running) return null
   const following = exercises.includes(exercise) ? exercises[exercises.indexOf(exercise) + 1] : undefined
-  if (isSolved && following && replay?.failure !== '')
+  if (isSolved && replay?.isSimplest)
+    return replay.failure === '' ? null : { label: 'Watch a crash', run: () => showCrash(tools, text) }
+  if (isSolved && following)
     return { label: 'Go to the next exercise', run: () => openExercise(tools, following) }
   const filled = replay?.isSimplest && replay.failure ? filledIn(text) : null
   return filled === null ? null : { label: 'Fill in the reply', run: () => edit(filled) }

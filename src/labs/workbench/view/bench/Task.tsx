@@ -7,6 +7,7 @@ import { Tool } from '../../../../ui/Tool.tsx'
 import { useBench } from '../bench-store.ts'
 import { exercises } from '../exercise-files.ts'
 import { usePrograms } from '../program-store.ts'
+import { isFirst } from './first-steps.ts'
 import { openExercise } from './use-workspace.ts'
 
 /** In a task, a blank line starts a paragraph and a leading dash a list item. `request → reply` is a row of a table. */
@@ -29,7 +30,8 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
               .join('\n'),
           )}
         </p>
-        {parts.some(isRow) && (
+        {/* In the first exercise, the picture shows the request and its reply. */}
+{parts.some(isRow) && !isFirst(exercise) && (
           <dl>
             {parts.filter(isRow).map((row) => {
               const [request = '', ...reply] = row.slice(2).split(' → ')

@@ -24,6 +24,34 @@ export const SIMPLEST_RUN: ScenarioFile = {
   until: '300ms',
 }
 
+/** What the test with crashes asks of a correct echo. */
+export const CRASH_RUN: ScenarioFile = {
+  ...SIMPLEST_RUN,
+  title: 'Echo: a crash',
+  script: [
+    { at: '10ms', title: 'The client sends 7 again.', do: { ask: 'echo echo=7', client: 'c0' } },
+    { at: '70ms', do: { crash: 'n0' } },
+    {
+      at: '280ms',
+      pause: true,
+      next: 'Restart the server',
+      title: 'This time the server crashes, so the request is lost.',
+      say: 'No program could answer that. Test 2 only demands that the server works again afterwards.',
+      why: 'A crash erases a server’s memory, and messages that reach it meanwhile are lost. Only what the program has saved on its disk is still there after a restart.',
+    },
+    { at: '290ms', title: 'The server restarts, and the client asks again.', do: { restart: 'n0' } },
+    { at: '330ms', do: { ask: 'echo echo=7', client: 'c0' } },
+    {
+      at: '540ms',
+      pause: true,
+      button: 'Go to the next exercise',
+      title: 'After the restart, your server answers as before.',
+      say: 'Echo has nothing to remember, so a crash costs it nothing. The next exercise is not so lucky.',
+    },
+  ],
+  until: '560ms',
+}
+
 export const NO_ANSWER = 'The client gets no answer, because the program sends no reply'
 
 /** Why that run fails: null if it passes, and empty while the client still waits. */

@@ -1,6 +1,7 @@
 import type { ScenarioFile } from '../../../../lab/scenario/scenario-schema.ts'
 import type { ProgramTools } from '../../../../ui/lab-view.ts'
 import { type Replay, useBench } from '../bench-store.ts'
+import { CRASH_RUN } from './first-steps.ts'
 import { leaveFullScreen } from './FullScreen.tsx'
 
 /** Plays the run of a failed test with this program, and finds out whether it still fails. */
@@ -17,6 +18,12 @@ export async function showReplay(tools: ProgramTools, replay: Omit<Replay, 'fail
       ? { replay: { ...shown, failure: tools.violations()[0]?.text ?? null } }
       : {},
   )
+}
+
+/** Plays a crash and a restart with a program that has solved the first exercise. */
+export function showCrash(tools: ProgramTools, code: string): void {
+  useBench.setState({ replay: null, showsCrash: true, showsReference: false })
+  void tools.play({ ...CRASH_RUN, setup: { ...CRASH_RUN.setup, config: { ...CRASH_RUN.setup?.config, code } } })
 }
 
 /** The page waits at the last crash, which a shrunk run needs in order to fail. */

@@ -32,7 +32,7 @@ export interface Workspace extends Draft {
 /** Opens an exercise with the program that was last run for it. */
 export function openExercise(tools: ProgramTools, next: Exercise): void {
   choose(next.title)
-  useBench.setState({ replay: null })
+  useBench.setState({ replay: null, showsCrash: false })
   tools.begin(next, usePrograms.getState().drafts[next.title]?.ran[0] || next.starter)
 }
 
@@ -72,6 +72,7 @@ export function useWorkspace(
     async run(how) {
       if ((await problemsOf(text)).length > 0) return
       store(title, { text, ran: [text, running] })
+      useBench.setState({ showsCrash: false })
       const simplest = isFirst(exercise)
         ? { title, test: '', index: -1, scenario: SIMPLEST_RUN, isSimplest: true }
         : null

@@ -28,15 +28,17 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
     return {
       text: `Solved! Your program passes ${runs === 1 ? 'its run' : `all ${runs} test runs`}.`,
       hint: replay?.isSimplest
-        ? 'In later exercises, servers must keep their data through crashes and agree with each other.'
+        ? 'In the runs of test 2, servers crashed. Try this: watch a crash. How does your server survive it?'
         : `${run}Go on to the next exercise, or click a server and crash it.`,
       tone: 'good',
+      ...(replay?.isSimplest && { button: 'Watch a crash' }),
     }
   }
   if (replay?.failure === NO_ANSWER)
     return {
       text: `${NO_ANSWER}.`,
-      hint: 'Its function echo lacks one line: reply(m, { echo: m.echo }). Try this: fill it in.',
+      hint: 'The request reaches the function echo, which is empty. Type the reply there, or have it filled in.',
+      button: 'Fill in the reply',
       tone: 'bad',
     }
   if (replay?.failure === null) {

@@ -24,7 +24,7 @@ import { Pair } from './Pair.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
 
-type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean }
+type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean; isEdited: boolean }
 
 /** The servers that run the program. `replay` is the test's run that this is, if any. */
 export function Cluster(props: ClusterProps) {
@@ -45,6 +45,7 @@ export function Cluster(props: ClusterProps) {
       message={lookOf}
       under={({ servers, r, isRow, pair }, { width, height }) => (
         <>
+{pair?.speaks && <circle className="workbench-halo" cx={width / 2} cy={pair.ground} r={Math.min(width * 0.47, pair.ground - 96)} />}
           {pair && <rect className="workbench-floor" y={pair.ground} width={width} height={height - pair.ground} />}
           {!isRow && servers.length > 1 && world.cuts.length === 0 && (
             <path
@@ -98,10 +99,11 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
   )
 }
 
-function headingOf({ view: { servers }, world, replay }: ClusterProps): { title: string; note: string } {
+function headingOf({ view: { servers }, world, replay, isEdited }: ClusterProps): { title: string; note: string } {
   const { length } = servers
   const isExample = (world.config as WorkbenchConfig).code === ''
-  if (replay?.isSimplest) return { title: 'Your program’s last run', note: 'with one server and one request' }
+  if (isEdited) return { title: 'Before your edit', note: 'the new program has not run yet' }
+  if (replay?.isSimplest) return { title: 'What your program does', note: 'with one server and one request' }
   if (replay !== null)
     return {
       title: replay.failure === null ? 'The run that had failed' : 'Where your program fails',

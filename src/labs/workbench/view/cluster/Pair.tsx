@@ -45,7 +45,8 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         <Machine
           size={190 * unit}
           color="var(--blue)"
-          text=""
+          text={status === 'down' ? 'crashed' : 'running'}
+fontSize={Math.max(14, 24 * unit)}
           status={status}
           face={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'}
         />

@@ -90,10 +90,10 @@ function around(a: Spot, b: Spot, servers: readonly Point[], r: number): Route {
 function pairPlan({ width, height }: Room, processes: readonly Standing[]): ClusterPlan {
   const isRow = height < 300
   const unit = clamp(Math.min(width / 660, isRow ? (height - 38) / 236 : (height - 110) / 490), 0.38, 1.15)
-  const font = Math.max(14, Math.round(19 * unit))
+  const font = Math.max(14, Math.round(20 * unit))
   const reach = Math.min(width / 2 - 138 * unit, 260 * unit)
   const [client, server] = [width / 2 - reach - 30 * unit, width / 2 + reach]
-  const ground = isRow ? height - 32 : Math.min(height - 86 - font * 2, height * 0.5 + 165 * unit)
+  const ground = isRow ? height - 32 : Math.min(height - 80 - font * 2, height * 0.5 + 185 * unit)
   const [from, to] = [client + 80 * unit, server - 108 * unit]
   const lanes = [ground - Math.max(76, 150 * unit), ground - Math.max(20, 52 * unit)] as const
   const machine = { x: server, y: ground - 95 * unit, width: 190 * unit, height: 190 * unit }
@@ -109,7 +109,7 @@ function pairPlan({ width, height }: Room, processes: readonly Standing[]): Clus
     r: 0,
     servers: [machine],
     client: within,
-    inside: { x: Math.min(server - 160, width - 330), y: ground + font * 2 + 16, width: 320, height: 58 },
+    inside: { x: Math.min(server - 160, width - 330), y: ground + font * 2 + 12, width: 320, height: 58 },
     pair: { client, server, ground, unit, font, from, to, lanes, within, speaks: !isRow },
   }
 }

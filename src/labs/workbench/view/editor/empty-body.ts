@@ -16,6 +16,6 @@ export const emptyBody = [
   }),
   EditorView.theme({
     '.cm-line.cm-empty-body': { background: 'var(--blue-soft)' },
-    '.cm-empty-body::after': { content: '"type your code here"', color: 'var(--ink)', fontStyle: 'italic' },
+    '.cm-empty-body::after': { content: '"Your JavaScript goes here"', color: 'var(--blue)', font: '500 max(13px, 0.85em) var(--font-sans)' },
   }),
 ]

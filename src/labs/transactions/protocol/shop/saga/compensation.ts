@@ -18,7 +18,8 @@ export function onUndo(self: ServiceState, command: Command, env: Env<Shop>): vo
   const known = lookUp(self.books.answers, key)?.answer
   const isOver = known === 'undone' || known === 'poured'
   const answer = isOver ? known : step === 'make' && (known === 'done' || isBegun(self, order)) ? 'poured' : 'undone'
-  if (!isOver) {
+  if (isOver) self.repeatedUndo = order
+  else {
     const isSeen = known !== undefined || taskOf(self, order) !== undefined || self.cups[order] !== undefined
     drop(self, order)
     env.cancelTimer(`work ${order}`)

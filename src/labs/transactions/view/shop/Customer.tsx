@@ -1,0 +1,74 @@
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
+import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
+import { Server } from '../../../../ui/stage/scene/Server.tsx'
+import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import { nameOf } from '../../narration/shop/labels.ts'
+import type { CustomerView, TicketView } from '../../view-model/shop/view-types.ts'
+import { Label } from '../Label.tsx'
+import { Coins, Cup, toneOf } from './art.tsx'
+import type { PartProps } from './Counter.tsx'
+import { describeInShop } from './describe.ts'
+
+/** What a customer says about their order. */
+function speechOf({ state, cells, drink, blockedSince }: TicketView, isSaga: boolean): { text: string; mood: Mood } {
+  const till = cells.find(({ service }) => service === 'till')
+  const hasPaid = isSaga && till?.first === 'done'
+  const wish = drink ?? 'drink'
+  if (blockedSince !== null) return { text: 'What is taking so long?', mood: 'worried' }
+  if (hasPaid && till.second === 'undone') return { text: 'I have my coins back.', mood: 'happy' }
+  if (state === 'done' || state === 'writtenOff') return { text: 'Thank you!', mood: 'happy' }
+  if (hasPaid && (state === 'undoing' || cells.some(({ first }) => first === 'failed')))
+    return { text: `No ${wish}? But I have paid!`, mood: 'worried' }
+  if (state === 'failed') return { text: `No ${wish}, but no charge either.`, mood: 'calm' }
+  return { text: hasPaid ? 'I have paid.' : `One ${wish}, please.`, mood: 'calm' }
+}
+
+export function Customer({ customer, shop, ticket, plan }: PartProps & { customer: CustomerView }) {
+  const { id, status, place, coins, cups } = customer
+  const { size, narrow, small, person, queue } = plan
+  const spot = plan.spots.get(id)
+  if (spot === undefined) return null
+  const tall = 140 * person.scale
+  const isRoomy = person.pitch >= 84 && !narrow
+  const speech = ticket?.customer === id && status === 'up' ? speechOf(ticket, shop.commit === 'saga') : null
+  const isBlocked = place === 'line' && ticket?.blockedSince != null
+  const head = queue.ground - tall - size(12, 8)
+  const top = head - (isRoomy ? size(24, 19) : 0)
+  return (
+    <>
+      <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
+        <g transform={`translate(0 ${queue.ground - spot.y}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
+          <Person hue={Number(id[1])} hair={Number(id[1])} facing="right" mood={isBlocked ? 'worried' : (speech?.mood ?? 'calm')} />
+          {cups > 0 && place === 'away' && (
+            <g transform="translate(-30 -34) scale(0.42)">
+              <Cup tone={toneOf(id)} isOpen={false} />
+            </g>
+          )}
+          {speech?.text.includes('coins') && (
+            <g transform="translate(36 -88) scale(0.5)">
+              <Coins tone={toneOf(id)} isOpen={false} />
+            </g>
+          )}
+        </g>
+        <Label y={(narrow ? queue.ground + 16 : top) - spot.y} size={isRoomy ? size(22, 18) : small} weight={700} tone={toneOf(id)}>
+          {nameOf(id)}
+        </Label>
+        {isRoomy && (
+          <Label y={head - spot.y} size={size(19, small)} weight={600}>
+            {`${coins} coins`}
+          </Label>
+        )}
+        <StatusBadge status={status} x={0} y={0} />
+      </Server>
+      {speech !== null && isRoomy && top > 110 && (
+        <Bubble
+          to={{ x: spot.x, y: top - size(26, 21) }}
+          text={speech.text}
+          hue={Number(id[1])}
+          size={size(18, small)}
+          within={{ x: queue.left, y: 0, width: queue.right - queue.left + 30, height: top }}
+        />
+      )}
+    </>
+  )
+}
