@@ -54,8 +54,8 @@ answers:
     meanwhile: The desk reads its log, and sends the refund again.
     when: latte was refused
     delay: 10ms
-    title: The desk repeats the refund, but the till ignores it. Ada keeps her 40 coins.
-    say: "Every step of a saga must be idempotent: safe to repeat."
+    title: The desk sends the refund again, but Ada is refunded only once.
+    say: "The till recognises the repeat. Every step of a saga must be idempotent: safe to repeat."
     why: Each command carries a key that names its order and its step. The till saved that key in the same transaction as the refund. When the key comes again, the till only repeats its answer and moves no coins.
 expect:
   - latte was refused and c1 has 40 coins and the stock has 10 beans

@@ -35,25 +35,25 @@ script:
   - when: latte was served
     delay: 45ms
     pause: true
-    next: Now Ben orders
-    title: "Phase 2: the desk logged “commit”, all four committed, and Ada has her latte."
+    next: Now Cleo orders
+    title: "Phase 2: the desk says “commit”, all four do, and Ada has her latte."
     say: First all vote, then one decides. This is two-phase commit. But it has a weak spot.
     why: The order is committed at the moment when the desk’s log says so. The desk repeats its decision until every service has confirmed it, so a lost message or a crashed service only delays the result.
   - when: latte was served
     delay: 5ms
-    title: Ben’s order takes the same steps, up to the votes.
-    do: { order: latte, client: c2, as: second }
+    title: Cleo’s order takes the same steps, up to the votes.
+    do: { order: latte, client: c3, as: second }
   - when: everything is locked
     delay: 18ms
     pause: true
     button: Crash after votes
-    title: Four yes votes for Ben are on their way. Only the desk may decide now.
+    title: Four yes votes for Cleo are on their way. Only the desk may decide now.
     say: "Try this: crash the desk as the votes arrive. Can the four finish without it?"
     why: Each service has promised to do whatever the desk decides, and none of them hears the others’ votes. Between its vote and the decision, a service depends entirely on the desk.
 answers:
   - after: { crashAfterVotes: desk }
     when: desk is down
-    delay: 130ms
+    delay: 117ms
     meanwhile: The votes arrive, and the desk crashes.
     button: Restart the desk
     title: Without the desk, all four are blocked. They cannot know what it decided.
@@ -64,7 +64,7 @@ answers:
     delay: 10ms
     meanwhile: The desk is back, and the services ask it what it decided.
     title: The desk’s log has no decision, so all four abort and free their locks.
-    say: Ben gets no latte and pays nothing. All or nothing holds, but one crash made everybody wait.
+    say: Cleo gets no latte and pays nothing. All or nothing holds, but one crash made everybody wait.
     why: The desk writes a commit to its log before it tells anybody. Its log holds none, so no service can have committed, and aborting is safe. This rule is called presumed abort.
 expect:
   - latte was served and second was served

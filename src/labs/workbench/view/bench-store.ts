@@ -51,7 +51,7 @@ export const useBench = create<BenchStore>(() => ({
 export function caption(view: WorkbenchView): Caption {
   const { verdict, tools, showsCrash } = useBench.getState()
   if (verdict !== null && !showsCrash && tools?.hasActed() === false) {
-    const { text = '', hint = '', } = verdict
+    const { text = '', hint = '' } = verdict
     return { ...verdict, text: spell(text, view), hint: spell(hint, view), overrides: true }
   }
   return { hint: 'Edit the program and run the tests, or click a server to send it a request.' }

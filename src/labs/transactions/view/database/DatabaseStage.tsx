@@ -54,7 +54,7 @@ const Picture = memo(
         <Table {...props} />
         <Label x={width / 2} y={ground + size(30, narrow ? 19 : 21)} size={size(17, small)} tone="dim">
           Isolation level: <tspan className="tx-strong">{database.level}</tspan>
-{!narrow && database.method === 'versions' && MEANINGS[database.level]}
+          {!narrow && database.method === 'versions' && MEANINGS[database.level]}
         </Label>
         {plan.seats.map((seat) => (
           <Session key={seat.id} seat={seat} {...props} />

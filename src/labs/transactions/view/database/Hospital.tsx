@@ -126,14 +126,16 @@ export function Hospital({ database, plan }: PartProps) {
       >
         Hospital
       </Label>
-      {!isQuiet && <Bubble
-        to={{ x: bed + 6 * unit, y: ground - 72 * unit }}
-        side="right"
-        {...(isBad ? { title: text } : { text })}
-        bad={isBad}
-        size={size(17, small)}
-        within={{ ...house, width: house.width - 8 }}
-      />}
+      {!isQuiet && (
+        <Bubble
+          to={{ x: bed + 6 * unit, y: ground - 72 * unit }}
+          side="right"
+          {...(isBad ? { title: text } : { text })}
+          bad={isBad}
+          size={size(17, small)}
+          within={{ ...house, width: house.width - 8 }}
+        />
+      )}
     </g>
   )
 }

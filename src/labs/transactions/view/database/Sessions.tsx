@@ -119,7 +119,11 @@ function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: 
               {fit(row, (first - pad) / (font * 0.55))}
             </Label>
             <g transform={`translate(${first} 0)`}>
-              <Value {...{ version, database, plan, font, isStale }} width={width - pad - first} height={pitch * 0.84} />
+              <Value
+                {...{ version, database, plan, font, isStale }}
+                width={width - pad - first}
+                height={pitch * 0.84}
+              />
             </g>
           </g>
         ))}

@@ -30,7 +30,9 @@ export function Statements({ database, plan, dispatch }: PartProps & Pick<Databa
     <Marks label="Statements" ids={ids.map(({ session }) => `next ${session}`)}>
       {sides.map(({ box, side, entries }) => (
         <g key={side} transform={`translate(${box.x} ${box.y})`}>
-          {plan.seats.some(({ id }) => sideOf(id) === side) && <Card x={0} y={0} width={box.width} height={box.height} rx={plan.size(16, 10)} />}
+          {plan.seats.some(({ id }) => sideOf(id) === side) && (
+            <Card x={0} y={0} width={box.width} height={box.height} rx={plan.size(16, 10)} />
+          )}
           {entries.map((entry, i) => {
             const { key, session: id, text, says, state } = entry
             const at = { x: 0, y: head + lead * entries.slice(0, i).reduce((sum, one) => sum + heightOf(one), 0) }

@@ -142,7 +142,9 @@ function Row({ row, grid: { pad, first, gap, cell }, database, plan }: PartProps
   const shown = row.versions.slice(doctors !== null && row.versions.at(-1)?.committed ? -1 : -2)
   const locks = doctors === null || sessions.some(({ waitsFor }) => waitsFor.length > 0) ? row.locks : []
   const middle = cell.height / 2
-  const isRefused = database.ring.prevented !== null && database.ring.nodes.some((node) => node.state === 'aborted' && nameIn(database, node.session) === row.id)
+  const isRefused =
+    database.ring.prevented !== null &&
+    database.ring.nodes.some((node) => node.state === 'aborted' && nameIn(database, node.session) === row.id)
   const font = Math.max(plan.small, Math.min(plan.size(21, 16), (first - pad - 6) / (row.id.length * 0.56)))
   const width = shown.length > 1 || isRefused ? cell.width : 2 * cell.width + gap
   return (
@@ -186,7 +188,13 @@ function Refused({ width, height, plan }: { width: number; height: number; plan:
   const font = plan.size(19, 15)
   return (
     <g transform={`rotate(-5 ${width / 2} ${height / 2})`}>
-      <rect {...{ width, height }} rx={plan.size(11, 7)} fill={paint('bad-soft')} stroke={paint('bad')} strokeWidth={2.5} />
+      <rect
+        {...{ width, height }}
+        rx={plan.size(11, 7)}
+        fill={paint('bad-soft')}
+        stroke={paint('bad')}
+        strokeWidth={2.5}
+      />
       {height >= 38 && (
         <Label x={width / 2} y={height / 2 - 5} size={plan.size(16, plan.small)} tone="bad">
           <tspan textDecoration="line-through">off call</tspan>
@@ -246,7 +254,13 @@ export function Value({ version: { value, by, committed }, database, plan, width
         {fit(text, (width - 6) / (font * 0.56))}
       </Label>
       {note !== '' && (
-        <Label x={width / 2} y={height / 2 + plan.size(17, 14)} size={plan.small} tone={props.isStale ? 'warn' : 'dim'} weight={props.isStale ? 640 : 450}>
+        <Label
+          x={width / 2}
+          y={height / 2 + plan.size(17, 14)}
+          size={plan.small}
+          tone={props.isStale ? 'warn' : 'dim'}
+          weight={props.isStale ? 640 : 450}
+        >
           {note}
         </Label>
       )}

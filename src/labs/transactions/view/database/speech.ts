@@ -55,7 +55,8 @@ function doctorSpeech(database: DatabaseView, id: string, own: readonly LineView
   const last = own.at(-1)
   if (last === undefined || /^begin$/i.test(last.text))
     return { title: 'I’d like to go home.', text: 'Is anybody else on call?', mood: 'calm' }
-  if (last.answer?.includes('40001')) return { title: 'My commit failed.', text: 'So I am still on call.', mood: 'worried' }
+  if (last.answer?.includes('40001'))
+    return { title: 'My commit failed.', text: 'So I am still on call.', mood: 'worried' }
   if (last.state !== 'done') return null
   const counted = own.findLast(({ text }) => text.endsWith('FROM doctors WHERE on_call = true'))
   const isCovered = counted?.answer === 'count = 2'

@@ -51,18 +51,19 @@ export function Waits({ shop, ticket, plan }: PartProps) {
 export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
   const route = plan.route?.('desk', 'till')
   if (!route) return null
-  const at = route(0.3)
+  const at = route(0.2)
   return (
     <g aria-hidden="true">
       <path className="wire" data-dashed d={pathOf(route, 0.14)} style={{ color: paint('bad'), strokeOpacity: 0.8 }} />
       <Sign name="cross" tone="bad" {...route(0.08)} scale={plan.size(15, 9) / 10} />
       {!plan.narrow && (
         <Bubble
-          to={{ x: at.x - 4, y: at.y }}
-          side="above"
+          to={{ x: at.x, y: at.y + 8 }}
+          side="below"
+          shift={plan.size(56, 30)}
           title="The reply is lost."
           size={plan.size(16, plan.small)}
-          within={{ x: 4, y: 2, width: plan.desk.x - plan.desk.width / 2 - 16, height: at.y }}
+          tail={plan.size(40, 24)}
           bad
         />
       )}
@@ -209,7 +210,7 @@ function Barista({
 
 const THINGS = {
   till: { x: 98, y: 1, Thing: Coins },
-  stock: { x: 92, y: 0, Thing: Bean },
+  stock: { x: 88, y: 0, Thing: Bean },
   shelf: { x: 6, y: -14, Thing: Cup },
 }
 
@@ -236,7 +237,7 @@ function Belongings({ id, shop, ticket, plan }: PartProps & { id: Service }) {
         </Appear>
       ))}
       {lockedFor !== null && (
-        <Appear key={`lock ${lockedFor}`} x={id === 'bar' && !plan.narrow ? -100 : -72} y={-30}>
+        <Appear key={`lock ${lockedFor}`} x={id === 'bar' ? 0 : -66} y={-30}>
           <Padlock tone={toneOf(lockedFor)} />
         </Appear>
       )}

@@ -37,20 +37,33 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
   return (
     <>
       <Server id={id} label={describeInShop(shop, id)} status={status} data={{ 'data-place': place }}>
-        <g transform={`translate(0 ${queue.ground - spot.y}) scale(${person.scale})`} opacity={status === 'down' ? 0.3 : 1}>
-          <Person hue={Number(id[1])} hair={Number(id[1])} facing="right" mood={isBlocked ? 'worried' : (speech?.mood ?? 'calm')} />
+        <g
+          transform={`translate(0 ${queue.ground - spot.y}) scale(${person.scale})`}
+          opacity={status === 'down' ? 0.3 : 1}
+        >
+          <Person
+            hue={Number(id[1])}
+            hair={Number(id[1])}
+            facing="right"
+            mood={isBlocked ? 'worried' : (speech?.mood ?? 'calm')}
+          />
           {cups > 0 && place === 'away' && (
             <g transform="translate(-30 -34) scale(0.42)">
               <Cup tone={toneOf(id)} isOpen={false} />
             </g>
           )}
           {speech?.text.includes('coins') && (
-            <g transform="translate(36 -88) scale(0.5)">
+            <g transform="translate(39 -88) scale(0.42)">
               <Coins tone={toneOf(id)} isOpen={false} />
             </g>
           )}
         </g>
-        <Label y={(narrow ? queue.ground + 16 : top) - spot.y} size={isRoomy ? size(22, 18) : small} weight={700} tone={toneOf(id)}>
+        <Label
+          y={(narrow ? queue.ground + 16 : top) - spot.y}
+          size={isRoomy ? size(22, 18) : small}
+          weight={700}
+          tone={toneOf(id)}
+        >
           {nameOf(id)}
         </Label>
         {isRoomy && (

@@ -27,7 +27,13 @@ export const Room = memo(function Room({ plan }: { plan: FloorPlan }) {
         const route = plan.route?.('desk', id)
         return route && <path key={id} className="wire" d={pathOf(route)} style={{ color: paint('dim') }} />
       })}
-      <rect x={x} y={y} width={4 * pitch} height={front} style={{ fill: `color-mix(in srgb, ${WOOD} 20%, var(--panel))` }} />
+      <rect
+        x={x}
+        y={y}
+        width={4 * pitch}
+        height={front}
+        style={{ fill: `color-mix(in srgb, ${WOOD} 20%, var(--panel))` }}
+      />
       {[1, 2, 3].map((i) => (
         <path key={i} d={`M${x + i * pitch},${y}v${front}`} stroke={WOOD} strokeWidth={2} opacity={0.35} />
       ))}
@@ -42,7 +48,13 @@ function Corner({ x, floor, scale }: { x: number; floor: number; scale: number }
     <>
       <rect x={x - 72} y={top} width={144} height={104} rx={8} fill="#33413f" stroke={WOOD} strokeWidth={7} />
       {['Latte', `${PRICE} coins`].map((line, i) => (
-        <text key={line} className="mid" x={x} y={top + 46 + i * 30} style={{ fill: '#fffaf0', fontSize: 24 - 6 * i, fontWeight: 640 - 190 * i }}>
+        <text
+          key={line}
+          className="mid"
+          x={x}
+          y={top + 46 + i * 30}
+          style={{ fill: '#fffaf0', fontSize: 24 - 6 * i, fontWeight: 640 - 190 * i }}
+        >
           {line}
         </text>
       ))}

@@ -21,13 +21,13 @@ const least = (narrow: boolean) => (narrow ? { width: 370, height: 400 } : { wid
 export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   const { shop, world, selected, at } = props
   const { payFirst } = world.config as ShopConfig
-  const customers = Math.max(1, shop.customers.findLastIndex(({ hasOrdered }) => hasOrdered) + 1)
+  const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : [])).join()
   const layOut = useCallback(
     (room: Room) =>
       floorPlan(
         room,
         stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
-        customers,
+        customers.split(','),
       ),
     [payFirst, customers],
   )
@@ -39,7 +39,16 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
     !world.flights.some(({ to }) => to === 'desk')
   const state = JSON.stringify([{ ...shop, disks: null, tickets: null }, ticket, blocked, isLost])
   return (
-    <Scene {...props} label="The coffee shop" plan={layOut} least={least} cuts="none" message={lookOf} mostPills={8} under={(plan) => <Cafe plan={plan} />}>
+    <Scene
+      {...props}
+      label="The coffee shop"
+      plan={layOut}
+      least={least}
+      cuts="none"
+      message={lookOf}
+      mostPills={8}
+      under={(plan) => <Cafe plan={plan} />}
+    >
       {(plan) => <Picture {...{ shop, ticket, plan, blocked, isLost, state }} />}
     </Scene>
   )

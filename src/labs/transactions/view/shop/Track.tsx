@@ -135,13 +135,23 @@ function Headings({ ticket, plan, isSaga, isBack }: Omit<PartProps, 'shop'> & { 
           plan={plan}
           row={0}
           names={[
-            ticket !== undefined && plan.spots.has('c2') ? `${nameOf(ticket.customer)}’s steps` : 'Steps',
+            ticket !== undefined && [...plan.spots.keys()].some((id) => /^c[2-9]/.test(id))
+              ? `${nameOf(ticket.customer)}’s steps`
+              : 'Steps',
             'Steps',
             'each commits on its own',
           ]}
         />
       ) : (
-        <Heading plan={plan} row={0} names={['Phase 1: prepare', '1: prepare', ticket ? `${nameOf(ticket.customer)}’s order: all vote` : 'all vote']} />
+        <Heading
+          plan={plan}
+          row={0}
+          names={[
+            'Phase 1: prepare',
+            '1: prepare',
+            ticket ? `${nameOf(ticket.customer)}’s order: all vote` : 'all vote',
+          ]}
+        />
       )}
       {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
       {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
@@ -216,20 +226,21 @@ function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
       >
         {narrow ? 'Blocked' : `Blocked for ${seconds} s`}
       </Label>
-      {(narrow ? [`for ${seconds} s`, 'none may', 'decide alone'] : ['Did the desk commit, or abort? None can tell.']).map(
-        (line, n) => (
-          <Label
-            key={line}
-            x={narrow ? 0 : -font * 2.6}
-            y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6}
-            size={size(17, small)}
-            tone="dim"
-            anchor={narrow ? 'middle' : 'start'}
-          >
-            {line}
-          </Label>
-        ),
-      )}
+      {(narrow
+        ? [`for ${seconds} s`, 'none may', 'decide alone']
+        : ['Did the desk commit, or abort? None can tell.']
+      ).map((line, n) => (
+        <Label
+          key={line}
+          x={narrow ? 0 : -font * 2.6}
+          y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6}
+          size={size(17, small)}
+          tone="dim"
+          anchor={narrow ? 'middle' : 'start'}
+        >
+          {line}
+        </Label>
+      ))}
     </Appear>
   )
 }

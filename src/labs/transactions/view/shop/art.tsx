@@ -66,7 +66,15 @@ export function Till() {
       <rect x={-74} y={-34} width={148} height={34} rx={7} fill="#3f8488" />
       <rect x={-16} y={-20} width={32} height={6} rx={3} fill={CREAM} />
       {[0, 1, 2, 3, 4, 5, 6, 7].map((i) => (
-        <rect key={i} x={-41 + (i % 4) * 22} y={-81 + (i >> 2) * 19} width={16} height={12} rx={4} fill={i === 7 ? '#f6c944' : CREAM} />
+        <rect
+          key={i}
+          x={-41 + (i % 4) * 22}
+          y={-81 + (i >> 2) * 19}
+          width={16}
+          height={12}
+          rx={4}
+          fill={i === 7 ? '#f6c944' : CREAM}
+        />
       ))}
     </>
   )
@@ -147,7 +155,12 @@ export const Cylinder = () => (
 export const Plant = () => (
   <>
     {[-42, -20, 0, 22, 44].map((turn, i) => (
-      <path key={turn} d="M0,0c-17,-30 -14,-66 0,-92c14,26 17,62 0,92z" transform={`translate(0 -48) rotate(${turn})`} fill={i % 2 === 0 ? '#5f9f78' : '#7bb791'} />
+      <path
+        key={turn}
+        d="M0,0c-17,-30 -14,-66 0,-92c14,26 17,62 0,92z"
+        transform={`translate(0 -48) rotate(${turn})`}
+        fill={i % 2 === 0 ? '#5f9f78' : '#7bb791'}
+      />
     ))}
     <path d="M-30,-56h60l-8,56h-44z" fill="#c9835f" />
     <rect x={-34} y={-62} width={68} height={13} rx={4} fill="#b8714e" />

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Point } from '../../../../ui/stage/geometry.ts'
 import { bent, type Plan, type Room, type Route, type Spot, straight } from '../../../../ui/stage/scene/plan.ts'
-import { CUSTOMERS, isBarista, type Service } from '../../protocol/shop/config.ts'
+import { isBarista, type Service } from '../../protocol/shop/config.ts'
 
 /** The height of a service's drawing and of a customer, at scale 1. */
 const ART = 146
@@ -55,9 +55,19 @@ function wideFloor({ width, height }: Room): Floor {
     foot,
     pitch,
     front,
-    desk: { x: left + 2 * pitch, y: deskTop + deskHeight / 2, width: Math.max(350, pitch * 1.7, size(470, 0)), height: deskHeight },
+    desk: {
+      x: left + 2 * pitch,
+      y: deskTop + deskHeight / 2,
+      width: Math.max(350, pitch * 1.7, size(470, 0)),
+      height: deskHeight,
+    },
     cell: (i, row) => ({ x: foot(i).x, y: counter + front + size(48, 26) + row * rowHeight }),
-    queue: { left: (width - span) / 2 + 16, right: left - 16, ground: counter + front, scale: (ART * art * 0.7 + front) / PERSON },
+    queue: {
+      left: (width - span) / 2 + size(24, 12),
+      right: left - 16,
+      ground: counter + front,
+      scale: (ART * art * 0.7 + front) / PERSON,
+    },
   }
 }
 
@@ -82,7 +92,7 @@ function narrowFloor({ width, height }: Room): Floor {
 }
 
 /** Customers on the left, the desk on top, and the services along the counter. On a phone the counter runs downwards. */
-export function floorPlan(room: Room, services: readonly Service[], customers: number): FloorPlan {
+export function floorPlan(room: Room, services: readonly Service[], ids: readonly ProcessId[]): FloorPlan {
   const floor = room.narrow ? narrowFloor(room) : wideFloor(room)
   const { desk, art, foot, front, queue } = floor
   const spots = new Map<ProcessId, Spot>([['desk', desk]])
@@ -96,9 +106,10 @@ export function floorPlan(room: Room, services: readonly Service[], customers: n
     for (const [n, barista] of ['b1', 'b2'].entries())
       spots.set(barista, { x: x + (n - 0.5) * 112 * art, y: y - 70 * art, width: 96 * art, height: 136 * art })
   }
+  const customers = ids.length
   const pitch = Math.min((queue.right - queue.left) / customers, 100 * queue.scale + 14)
   const scale = Math.min(queue.scale, pitch / 78)
-  for (const [i, id] of CUSTOMERS.slice(0, customers).entries()) {
+  for (const [i, id] of ids.entries()) {
     const x = (queue.left + queue.right) / 2 + ((customers - 1) / 2 - i) * pitch
     spots.set(id, { x, y: queue.ground - (PERSON * scale) / 2, width: 64 * scale, height: PERSON * scale })
   }

@@ -49,7 +49,7 @@ const VOTES = {
   open: '',
   waits: 'Waits for|the lock',
   works: 'Working',
-  ready: 'Pending',
+  ready: 'Not asked|yet',
   done: 'Voted|yes',
   silent: '',
 }
@@ -103,7 +103,9 @@ export function holdingOf(
   if (id === 'bar' && broken > 0)
     return { text: broken === 1 ? 'one frother broken' : 'cannot froth milk', isBad: true }
   if (lockedFor !== null)
-    return { text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `${HELD[id]} for ${nameOf(lockedFor)}` }
+    return {
+      text: waiting > 0 ? `${nameOf(lockedFor)}’s lock, ${waiting} waiting` : `${HELD[id]} for ${nameOf(lockedFor)}`,
+    }
   if (id === 'till') return { text: `holds ${plural(books.drawer, 'coin')}` }
   if (id === 'stock') return { text: `beans for ${plural(books.beans, 'drink')}` }
   if (id === 'bar')

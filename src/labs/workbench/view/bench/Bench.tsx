@@ -64,7 +64,11 @@ const Card = memo(function Card(props: CardProps) {
   return workspace === null ? <div className="bench" /> : <Desk {...props} workspace={workspace} />
 })
 
-const EDITED = { text: 'The program has changed.', hint: 'Run the tests again. Does the same run pass now?', button: 'Run tests' }
+const EDITED = {
+  text: 'The program has changed.',
+  hint: 'Run the tests again. Does the same run pass now?',
+  button: 'Run tests',
+}
 const FILLED = {
   text: 'The new line replies to the request m with the value that it carries.',
   hint: 'Try this: run the tests again. Does the client get its 7 back?',

@@ -31,7 +31,7 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
           )}
         </p>
         {/* In the first exercise, the picture shows the request and its reply. */}
-{parts.some(isRow) && !isFirst(exercise) && (
+        {parts.some(isRow) && !isFirst(exercise) && (
           <dl>
             {parts.filter(isRow).map((row) => {
               const [request = '', ...reply] = row.slice(2).split(' → ')

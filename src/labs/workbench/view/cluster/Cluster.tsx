@@ -45,7 +45,14 @@ export function Cluster(props: ClusterProps) {
       message={lookOf}
       under={({ servers, r, isRow, pair }, { width, height }) => (
         <>
-{pair?.speaks && <circle className="workbench-halo" cx={width / 2} cy={pair.ground} r={Math.min(width * 0.47, pair.ground - 96)} />}
+          {pair?.speaks && (
+            <circle
+              className="workbench-halo"
+              cx={width / 2}
+              cy={pair.ground}
+              r={Math.min(width * 0.47, pair.ground - 96)}
+            />
+          )}
           {pair && <rect className="workbench-floor" y={pair.ground} width={width} height={height - pair.ground} />}
           {!isRow && servers.length > 1 && world.cuts.length === 0 && (
             <path

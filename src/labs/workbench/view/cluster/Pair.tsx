@@ -46,7 +46,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
           size={190 * unit}
           color="var(--blue)"
           text={status === 'down' ? 'crashed' : 'running'}
-fontSize={Math.max(14, 24 * unit)}
+          fontSize={Math.max(14, 24 * unit)}
           status={status}
           face={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'}
         />

@@ -16,6 +16,10 @@ export const emptyBody = [
   }),
   EditorView.theme({
     '.cm-line.cm-empty-body': { background: 'var(--blue-soft)' },
-    '.cm-empty-body::after': { content: '"Your JavaScript goes here"', color: 'var(--blue)', font: '500 max(13px, 0.85em) var(--font-sans)' },
+    '.cm-empty-body::after': {
+      content: '"Your JavaScript goes here"',
+      color: 'var(--blue)',
+      font: '500 max(13px, 0.85em) var(--font-sans)',
+    },
   }),
 ]
