@@ -32,7 +32,7 @@ script:
     why: |-
       A transaction is a group of statements that take effect together or not at all. The isolation level says what it may see of others that run at the same time.
       At repeatable read, PostgreSQL gives each transaction a snapshot at its first query. Nothing that others change afterwards shows in it.
-    title: Alice and Bob both check that another doctor is on call.
+    title: One doctor must stay on call, so Alice and Bob both check first.
     say: "Each works in a transaction, which sees a snapshot: the data as it was when it first looked."
   - { at: 110ms, do: { T1: "UPDATE doctors SET on_call = false WHERE name = 'Alice'" } }
   - { at: 140ms, do: { T2: "UPDATE doctors SET on_call = false WHERE name = 'Bob'" } }

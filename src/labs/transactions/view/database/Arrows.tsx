@@ -17,6 +17,8 @@ function reasonOf({ kinds: [kind = ''] }: EdgeView, first: string, second: strin
   return kind.startsWith('ww') ? `${second} overwrote ${first}` : `${second} saw ${first}’s change`
 }
 
+const LOOP = [['Each missed'], ['', 'the other’s change']]
+
 /** The dependencies, between the lists of statements. An arrow points to the transaction that must come later. */
 export function Arrows({ database, plan }: PartProps) {
   const { ring, graph, doctors } = database
@@ -28,6 +30,8 @@ export function Arrows({ database, plan }: PartProps) {
     : [box.width - size(24, 0), Math.min(size(68, 50), box.height / shown.length)]
   const name = (id: string) => nameIn(database, ring.nodes.find((node) => node.id === id)?.name ?? id)
   const isAborted = ring.prevented !== null && ring.nodes.some(({ state }) => state === 'aborted')
+  // The doctors' two arrows share one label.
+  const isLoop = doctors !== null && !narrow && shown.length === 2
   const isTall = pitch >= 50
   return (
     <g role="img" aria-label={`Dependencies: ${edges.flatMap(({ says }) => says).join('; ') || 'none'}`}>
@@ -35,10 +39,13 @@ export function Arrows({ database, plan }: PartProps) {
         const isBad = edge.inCycle && ring.prevented === null && graph.anomaly?.final === true
         const tone = isBad ? 'bad' : 'dim'
         const x = narrow ? box.x + (i + 0.5) * (box.width / 2) : box.x + box.width / 2
-        const y = box.y + box.height / 2 + (narrow ? 10 : (i - (shown.length - 1) / 2) * pitch + (isTall ? 0 : 10))
+        const y =
+          box.y +
+          box.height / 2 +
+          (narrow ? 10 : (i - (shown.length - 1) / 2) * (isLoop ? 20 : pitch) + (isTall || isLoop ? 0 : 10))
         const reason = reasonOf(edge, name(edge.from), name(edge.to))
         const order = `so ${name(edge.from)} must come first`
-        const [above, below] = !isTall ? [reason] : doctors === null ? [reason, order] : reason.split(/ (?=\S+’s)/)
+        const [above, below] = isLoop ? (LOOP[i] ?? []) : isTall && doctors === null ? [reason, order] : [reason]
         return (
           <Appear key={`${edge.from} ${edge.to}`} x={x} y={y}>
             <g className="tx-edge" data-in-cycle={edge.inCycle || undefined} data-closes={edge.closes || undefined}>
@@ -52,11 +59,11 @@ export function Arrows({ database, plan }: PartProps) {
                 <path d={`M${-width / 2},0h${width}`} strokeDasharray={isAborted && edge.inCycle ? '1 8' : undefined} />
                 <path d={`M${width / 2 - 9},-7l9,7 -9,7`} />
               </g>
-              <Label y={-11} size={size(16, small)} weight={600} tone={tone}>
+              <Label y={-14} size={size(16, small)} weight={600} tone={tone}>
                 {above}
               </Label>
               {below !== undefined && (
-                <Label y={22} size={size(16, small)} weight={600} tone={tone}>
+                <Label y={25} size={size(16, small)} weight={600} tone={tone}>
                   {below}
                 </Label>
               )}

@@ -95,7 +95,7 @@ function Heading({ database: { status, tables, doctors }, plan, grid }: PartProp
   const { pad, head, box } = grid
   const [table] = tables.length === 1 && tables[0]?.name !== 't' && status === 'up' ? tables : []
   const columns = table?.columns.filter((name) => !table.keys.includes(name)).join(', ')
-  const about = table && (doctors === null ? `${table.name}: ${columns}` : 'rule: one must be on call')
+  const about = table && (doctors === null ? `${table.name}: ${columns}` : 'table of doctors')
   const [font, y] = [size(16, small), head * 0.62]
   return (
     <>

@@ -215,7 +215,7 @@ const THINGS = {
 }
 
 /** The padlock of the order that holds the service, and that order's coins, beans or cup. */
-function Belongings({ id, shop, ticket, plan }: PartProps & { id: Service }) {
+function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
   const lockedFor = shop.services.find((one) => one.id === id)?.lockedFor ?? null
   const cell = ticket?.cells.find(({ service }) => service === id)
   const isKept = cell?.second !== 'undone' && (id === 'shelf' ? cell?.first === 'works' : cell?.first === 'done')

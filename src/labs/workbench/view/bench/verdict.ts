@@ -37,7 +37,7 @@ export function verdictOf(tests: Tests | null, replay: Replay | null): Caption |
   if (replay?.failure === NO_ANSWER)
     return {
       text: `${NO_ANSWER}.`,
-      hint: 'The request reaches the function echo, which is empty. Type the reply there, or have it filled in.',
+      hint: 'The request reaches the function echo. Type the reply there, or have it filled in.',
       button: 'Fill in the reply',
       tone: 'bad',
     }

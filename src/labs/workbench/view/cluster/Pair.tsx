@@ -45,7 +45,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
         <Machine
           size={190 * unit}
           color="var(--blue)"
-          text={status === 'down' ? 'crashed' : 'running'}
+          text={status === 'down' ? 'crashed' : status === 'up' ? 'running' : status}
           fontSize={Math.max(14, 24 * unit)}
           status={status}
           face={isSilent || bad ? 'worried' : exchange?.verdict === 'ok' ? 'happy' : 'calm'}
@@ -123,7 +123,7 @@ function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan
 
 const CONFETTI = [-0.62, -0.4, -0.2, 0.2, 0.4, 0.62].flatMap((angle, i) =>
   [0, 1].map((row) => ({
-    ...polar({ x: 0, y: 0 }, angle * (1.1 - row * 0.35) - Math.PI / 2, 190, 212 + row * 36 + (i % 2) * 12),
+    ...polar({ x: 0, y: 0 }, angle * (1.1 - row * 0.35) - Math.PI / 2, 190, 236 + row * 30 + (i % 2) * 12),
     color: `var(--term-${[3, 2, 1, 4][(i + 2 * row) % 4]})`,
     turn: i * 67 + row * 31,
   })),
