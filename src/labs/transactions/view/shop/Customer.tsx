@@ -9,13 +9,19 @@ import { Coins, Cup, toneOf } from './art.tsx'
 import type { PartProps } from './Counter.tsx'
 import { describeInShop } from './describe.ts'
 
+interface Speech {
+  text: string
+  mood: Mood
+  isRefunded?: true
+}
+
 /** What a customer says about their order. */
-function speechOf({ state, cells, drink, blockedSince }: TicketView, isSaga: boolean): { text: string; mood: Mood } {
+function speechOf({ state, cells, drink, blockedSince }: TicketView, isSaga: boolean): Speech {
   const till = cells.find(({ service }) => service === 'till')
   const hasPaid = isSaga && till?.first === 'done'
   const wish = drink ?? 'drink'
   if (blockedSince !== null) return { text: 'What is taking so long?', mood: 'worried' }
-  if (hasPaid && till.second === 'undone') return { text: 'I have my coins back.', mood: 'happy' }
+  if (hasPaid && till.second === 'undone') return { text: 'I have my coins back.', mood: 'happy', isRefunded: true }
   if (state === 'done' || state === 'writtenOff') return { text: 'Thank you!', mood: 'happy' }
   if (hasPaid && (state === 'undoing' || cells.some(({ first }) => first === 'failed')))
     return { text: `No ${wish}? But I have paid!`, mood: 'worried' }
@@ -47,16 +53,7 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
             facing="right"
             mood={isBlocked ? 'worried' : (speech?.mood ?? 'calm')}
           />
-          {cups > 0 && place === 'away' && (
-            <g transform="translate(-30 -34) scale(0.42)">
-              <Cup tone={toneOf(id)} isOpen={false} />
-            </g>
-          )}
-          {speech?.text.includes('coins') && (
-            <g transform="translate(39 -88) scale(0.42)">
-              <Coins tone={toneOf(id)} isOpen={false} />
-            </g>
-          )}
+          <Carried tone={toneOf(id)} hasCup={cups > 0 && place === 'away'} hasCoins={speech?.isRefunded === true} />
         </g>
         <Label
           y={(narrow ? queue.ground + 16 : top) - spot.y}
@@ -81,6 +78,23 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
           size={size(18, small)}
           within={{ x: queue.left, y: 0, width: queue.right - queue.left + 30, height: top }}
         />
+      )}
+    </>
+  )
+}
+
+function Carried({ tone, hasCup, hasCoins }: { tone: string; hasCup: boolean; hasCoins: boolean }) {
+  return (
+    <>
+      {hasCup && (
+        <g transform="translate(-30 -34) scale(0.42)">
+          <Cup tone={tone} isOpen={false} />
+        </g>
+      )}
+      {hasCoins && (
+        <g transform="translate(39 -88) scale(0.42)">
+          <Coins tone={tone} isOpen={false} />
+        </g>
       )}
     </>
   )
