@@ -54,7 +54,6 @@ export function Petitioner({ view, frame }: Pick<SceneProps, 'view' | 'frame'>) 
       {isThere && (
         <Appear x={clientX(frame)} y={footY}>
           <g role="img" aria-label={`Clients: ${wish || 'no open request'}`}>
-            <ellipse className="paxos-shade" rx={size * 0.25} ry={size * 0.035} />
             <Person size={size * 0.76} hue={null} hair={1} facing="right" mood={wish === '' ? 'happy' : 'calm'} />
             <text className="title mid" y={font.normal + 8} style={{ fontSize: font.normal }}>
               A client
