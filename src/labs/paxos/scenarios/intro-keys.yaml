@@ -1,7 +1,7 @@
 format: 1
 lab: paxos
 title: One name, two claims
-about: Ann and Bob claim the same username through different servers. The key runs its own Paxos, and only one insert is applied.
+about: Ann and Bob claim the same username through different servers. The key runs its own Paxos, and Bob’s claim wins although his server crashes.
 question: Two people sign up with the same username. Who gets it?
 topic: keys
 seed: 1
@@ -16,7 +16,7 @@ script:
   - { at: 34ms, do: { insertIfAbsent: neo = bob, via: n2, as: bob } }
   - at: 45ms
     title: Ann and Bob both want “neo”. Ann asked first, and is one step ahead.
-    say: Server n1 carries her flag through four steps. At each one, 2 of the 3 servers must say yes.
+    say: Server n1 carries her flag through four steps. At each one, a majority (2 of 3 servers) must say yes.
     why: >-
       Checking that a name is free and then saving it is not enough: two servers could both see “free”. So the servers run Paxos for this one name, or key. In the database Cassandra, the four steps are called prepare, read, propose and commit.
     pause: true
@@ -24,32 +24,40 @@ script:
   - at: 47ms
     title: Bob’s server starts a newer round, and asks for promises too.
   - at: 90ms
-    title: The servers have promised Bob’s newer round, so they refuse to vote for Ann.
+    title: The servers promised Bob’s newer round, so they refuse Ann.
     say: Ann had no votes yet, so a newer round could block her. Asking first is no guarantee.
     why: >-
       A promise says “I will not vote in an older round”. Ann saw that the name was free, but Bob’s round 2 began before she asked for votes. What she saw may soon be out of date, so the servers refuse her. Paxos picks one winner, not always the first to ask.
     pause: true
-    next: Let Bob get his votes
+    next: Let Bob go on
   - at: 97ms
     title: Bob’s server asks for votes.
   - at: 114ms
-    title: The servers voted for Bob. “neo” is reserved for him, but not yet saved.
-    say: "Try this: crash Bob’s server, n2, before step 4. Can Ann get the name after all?"
+    title: The servers voted for Bob. That reserves “neo” for him.
+    say: Step 4 would make it official. But what if Bob’s server crashes before that?
     why: >-
       No newer round began while Bob was running, so his promises held and the servers voted for him. The votes are on their disks. His server has not counted them yet, and nobody has saved the name. Meanwhile Ann’s server waits for a short random time before it tries again.
     pause: true
-    button: Crash n2
-  - when: bob succeeded and ann was declined
-    title: Bob gets “neo”. On her next try, Ann finds it taken.
+    next: Crash Bob’s server
+  - at: 115ms
+    title: Bob’s server crashes. Ann’s server tries again, in round 3.
+    do: { crash: n2 }
+  - at: 158ms
+    title: Ann’s server hears of the votes for Bob, so it must take up his flag.
+    say: "Promises block a claim without votes, but never erase votes. Try this: restart n2. Who gets “neo”?"
+    why: >-
+      Round 3 began with promises, and each promise reports that server’s last vote. They reported votes for Bob, so his claim may already have won. As with the flag’s colour, n1 must finish that claim before it may try Ann’s.
+    pause: true
+    button: Restart n2
 answers:
-  - after: { crash: n2 }
+  - after: { restart: n2 }
     when: ann was declined
     delay: 2ms
-    title: "No: Ann’s next round found the votes for Bob, and saved the name for him."
-    say: Votes survive a crash. Databases such as Cassandra run one Paxos like this for each name, or key.
+    title: "Bob does: n1 saved the name for him. Ann’s next round found it taken."
+    say: One name, one owner, despite the crash. The database Cassandra does this for each name, or key.
     why: >-
-      The promises in round 3 reported the votes for Bob. As with the flag, Ann’s server had to finish that claim first. Then it tried her own in round 4, and found the name taken. Bob owns it, although he got no answer: after a crash, a client must check what happened.
+      n1 finished Bob’s claim in round 3. Then it tried Ann’s in round 4, and the check found the name taken. Bob owns it, although his own server never answered: after a crash, a client must ask what happened. Writing only if a condition holds is called compare-and-set.
 expect:
-  - bob succeeded and ann was declined
+  - key neo is bob on n1 and ann was declined
   - always no violation
 until: 2s

@@ -9,7 +9,7 @@ fixedSeed: true
 servers: 3
 speed: 0.028
 setup:
-  config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 175ms }
+  config: { mode: log, electionTimeoutMin: 70ms, electionTimeoutMax: 110ms, heartbeatInterval: 30ms, clientRetry: 165ms }
   network: { latency: 15ms }
   disk: { sync: 1ms }
 script:
@@ -20,12 +20,12 @@ script:
     do: { write: lamp = on, via: n2, client: c1, as: first }
   - { at: 35ms, title: "The others promise, so n2 leads. It asks for votes on a command." }
   - at: 85ms
-    title: Three servers run a smart home. Each keeps the list of commands, the log.
-    say: All three logs need the same order. So the servers promised to let one leader, n2, fill the slots.
+    title: Three servers run a smart home. Each logs its commands.
+    say: Order matters: “on, off” ends dark, “off, on” ends lit. So one leader fills the slots.
     why: >-
       Order matters: “on, then off” leaves the lamp dark, and “off, then on” leaves it lit. So each slot is decided by its own run of Paxos: first promises, then votes. A promise says “I will ignore older rounds”. It does not depend on the command, so n2 collects it once, for all slots.
     pause: true
-    next: Send a second command
+    next: Open the door
   - at: 86ms
     title: The client asks the leader to open the door.
     do: { write: door = open, via: n2, client: c2, as: second }
@@ -35,28 +35,31 @@ script:
     why: >-
       The leader already has its promises, so a command needs only the votes: one round trip. Two of three votes choose it, and the leader tells the others. Every server runs the chosen commands in slot order, so all of them agree on the state of the lamp and the door.
     pause: true
-    next: Send a third command
+    next: Switch the lamp off
   - at: 150ms
     title: The leader asks for votes on lamp = off.
     do: { write: lamp = off, via: n2, client: c3, as: third }
   - { at: 175ms, do: { drop: Accept n2 > n3 } }
   - at: 189ms
     title: n1 and n2 voted for lamp = off, but n3 never got the request.
-    say: "Try this: crash the leader before it counts the votes. Does the command survive?"
+    say: Two of three are a majority, so it is chosen. But what if the leader crashes before it counts the votes?
     why: >-
       Orange marks a vote, and green a command that is known to be chosen. n1 and n2 have their votes for slot 3 on disk, but the reply of n1 is still travelling. So no server knows the result yet, and n3 has never heard of the command.
     pause: true
-    button: Crash the leader
-answers:
-  - after: { crash: n2 }
-    when: n3 is leader
-    delay: 8ms
-    title: "Yes: n3 takes over, and n1’s promise tells it what belongs in slot 3."
-    say: "n3 must propose that command again. Try this: restart n2. Do all three logs end up the same?"
-    button: Restart n2
+    next: Crash the leader
+  - at: 190ms
+    title: The leader is silent, so n3 offers to take over and asks for promises.
+    do: { crash: n2 }
+  - when: n1 has promised 2.3
+    delay: 9ms
+    title: n3 offers to lead. n1 promises, and reports its vote in slot 3.
+    say: "So n3 must put the same command in its empty slot. Try this: restart n2. Do all logs end up the same?"
     why: >-
-      n3 heard nothing from the leader, so it started round 2. The promise of n1 reported its vote in slot 3. That command might already be chosen, so n3 had to propose it again in the same slot. A new leader never overwrites a chosen command.
-  - after: [{ crash: n2 }, { restart: n2 }]
+      n3 heard nothing from the leader, so it started round 2. It needs promises from a majority, and any majority includes a server that voted in slot 3. That command might already be chosen, so n3 has to propose it again in the same slot. A new leader never overwrites a chosen command.
+    pause: true
+    button: Restart n2
+answers:
+  - after: { restart: n2 }
     when: 3 slots are executed everywhere and third succeeded
     delay: 30ms
     title: "Yes: n3 finished slot 3, n2 caught up, and the lamp is off."

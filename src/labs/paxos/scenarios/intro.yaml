@@ -13,8 +13,8 @@ script:
     title: Three servers must pick the flag’s colour. n1 wants blue.
     do: { begin: n1, value: blue }
   - at: 33ms
-    title: Any server may propose a colour, but only one may win. n1 proposes blue.
-    say: Rivals could get in each other’s way. So n1 numbers its attempt, round 1, and collects promises first.
+    title: Only one colour may win. n1 proposes blue.
+    say: Rivals could split the votes. So attempts are numbered rounds, and promises shut out older ones.
     why: >-
       Any server may start a round, so two attempts can overlap. Numbering them settles which one counts: a server that has promised round 2 no longer votes in round 1. Textbooks call a round a ballot, the server that starts it the proposer, and those that answer the acceptors.
     pause: true
@@ -24,7 +24,7 @@ script:
   - { at: 56ms, do: { drop: Accept n1 > n3 } }
   - { at: 72ms, do: { crash: n1 } }
   - at: 90ms
-    title: Two of three voted blue, so it is chosen. But n1 crashed before counting.
+    title: Two of three voted blue: it is chosen. But n1 crashed before counting.
     say: We can see the result, but no server can. What stops n3 from getting another colour chosen?
     why: >-
       A colour is chosen as soon as a majority has voted for it in one round, even if nobody has counted the votes. Votes are on disk, so they survive a crash. n2 knows only its own vote, and the request to n3 was lost. Neither can tell whether blue has won.
@@ -33,15 +33,15 @@ script:
   - at: 100ms
     title: n3 wants orange. It starts round 2, and collects promises.
     do: { begin: n3, value: orange }
-  - at: 153ms
+  - at: 142.5ms
     title: n3 collects promises, hears of n2’s vote for blue, and drops orange.
     say: Any two majorities share a server. So a new round always hears of a chosen colour, and must adopt it.
     why: >-
       n3 needs promises from a majority, and any two majorities share a server. Here that server is n2. n3 cannot ask the crashed n1, so it cannot rule out that blue has already won. The only safe choice is to propose blue itself.
     pause: true
     next: Finish round 2
-  - at: 164ms
-    title: n2 and n3 vote for blue.
+  - at: 144ms
+    title: n3 asks for votes for blue.
   - at: 208ms
     title: Round 2 chose blue again, without n1. This time n2 and n3 know it.
     say: "Try this: have a client propose purple in a new round. Can the colour still change?"

@@ -97,12 +97,12 @@ function viewRounds(world: World<Paxos>, id: ProcessId): Pick<ServerView, 'round
     answers,
     needed,
     proposes,
-    earlier,
+    finished,
   }: Round) => ({
     client,
     text: operationText(what),
     key: what.key,
-    hue: 'value' in what ? hueOf(what.value) : null,
+    hue: isForeign && proposes !== null ? hueOf(proposes) : 'value' in what ? hueOf(what.value) : null,
     ballot: ballotText(ballot),
     phase,
     count: answers.filter(({ message }) => message.type !== 'KeyReject').length,
@@ -110,7 +110,7 @@ function viewRounds(world: World<Paxos>, id: ProcessId): Pick<ServerView, 'round
     isWaiting: timers.some(({ timer }) => timer === `pause ${round}`),
     isForeign,
     changesNothing: phase === 'propose' && proposes === null,
-    earlier: earlier.map((past) => ({ ballot: ballotText(past.ballot), phase: past.phase, finished: past.finished })),
+    adopted: rowView(isForeign ? { ballot, value: proposes } : finished),
   })
   return { rounds: [...state.rounds.values()].map(viewRound), answered: state.answered.map(viewRound) }
 }

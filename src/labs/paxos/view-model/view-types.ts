@@ -66,7 +66,7 @@ export interface RoundView {
   client: ProcessId
   text: string
   key: string
-  /** The colour of the value that it wants. */
+  /** The colour of the value that it is working for. */
   hue: number | null
   ballot: string
   phase: Phase
@@ -79,8 +79,8 @@ export interface RoundView {
   isForeign: boolean
   /** It asks for votes on an empty update, after a read or a false condition. */
   changesNothing: boolean
-  /** Its latest earlier ballots: where each ended, and the value of another's write that it finished. */
-  earlier: readonly { ballot: string; phase: Phase; finished: string | null }[]
+  /** The write of another coordinator that it is finishing, or has finished. */
+  adopted: { ballot: string; value: string | null } | null
 }
 
 export interface ClientView {

@@ -20,7 +20,7 @@ export function onKeyRequest(
   const id = `${client}#${serial}`
   if (!('key' in what) || self.rounds.has(id)) return
   const fresh = { ballot: 0, phase: 'prepare', steps: 0, answers: [], needed: 0, proposes: null } as const
-  const round: Round = { id, client, serial, what, ...fresh, isForeign: false, row: null, earlier: [] }
+  const round: Round = { id, client, serial, what, ...fresh, isForeign: false, row: null, finished: null }
   env.setTimer(`cas ${id}`, env.config.casTimeout, { types: ANSWERS, asked: REQUESTS })
   if (what.type === 'write' && env.config.mistakes.plainWrite) return writePlainly(self, round, what.value, env)
   prepare(self, round, env)
@@ -43,10 +43,7 @@ export function prepare(self: ReplicaState, round: Round, env: Env<Keys>): void 
   const ballot = ballotOf(roundOf(highest) + 1, placeAmong(env))
   self.seen = ballot
   env.note({ type: 'began', ballot, value: null })
-  const finished = round.isForeign && round.phase === 'commit' ? round.proposes : null
-  const past = { ballot: round.ballot, phase: round.phase, finished }
-  const earlier = round.steps === 0 ? [] : [...round.earlier.slice(-2), past]
-  ask(self, { ...round, ballot, earlier, isForeign: false, proposes: null, row: null }, 'prepare', env, (step) => ({
+  ask(self, { ...round, ballot, isForeign: false, proposes: null, row: null }, 'prepare', env, (step) => ({
     type: 'KeyPrepare',
     step,
     key,
@@ -129,7 +126,8 @@ function proceed(self: ReplicaState, round: Round, env: Env<Keys>): void {
     case 'propose':
       return round.proposes === null ? answerRow(self, round, env) : commit(self, round, env)
     case 'commit':
-      if (round.isForeign) return prepare(self, round, env)
+      if (round.isForeign)
+        return prepare(self, { ...round, finished: { ballot: round.ballot, value: round.proposes } }, env)
       return finish(self, round, { type: round.what.type === 'write' ? 'written' : 'applied' }, env)
   }
 }

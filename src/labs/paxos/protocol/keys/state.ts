@@ -38,8 +38,8 @@ export interface Round {
   readonly isForeign: boolean
   /** The newest row that it has seen. */
   readonly row: Row | null
-  /** Its latest earlier ballots: where each ended, and the value of another's write that it finished. Only the page reads them. */
-  readonly earlier: readonly { readonly ballot: Ballot; readonly phase: Phase; readonly finished: string | null }[]
+  /** The write of another coordinator that it has finished on its way. Only the page reads it. */
+  readonly finished: Proposal | null
 }
 
 export interface ReplicaState {

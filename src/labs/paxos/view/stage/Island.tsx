@@ -4,7 +4,7 @@ import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { Frame } from './frame.ts'
 
 /** The backdrop: a terrace above the sea on Paxos, the island of Lamport's paper. */
-export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
+export const Island = memoByValue(function Island({ frame, hasTemple }: { frame: Frame; hasTemple: boolean }) {
   const { width, height, footY, size, side, isNarrow } = frame
   const id = useId()
   const shore = footY - size * 0.14
@@ -23,7 +23,7 @@ export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
       <rect width={width} height={horizon} fill={`url(#${id}sky)`} />
       {!isNarrow && (
         <>
-          <Headland x={0} y={horizon} scale={scale} />
+          <Headland y={horizon} scale={scale} hasTemple={hasTemple} />
           <path
             className="paxos-far"
             transform={`translate(${width} ${horizon}) scale(${scale})`}
@@ -45,16 +45,18 @@ export const Island = memoByValue(function Island({ frame }: { frame: Frame }) {
   )
 })
 
-function Headland({ x, y, scale }: { x: number; y: number; scale: number }) {
+function Headland({ y, scale, hasTemple }: { y: number; scale: number; hasTemple: boolean }) {
   return (
-    <g transform={`translate(${x} ${y}) scale(${scale})`}>
+    <g transform={`translate(0 ${y}) scale(${scale})`}>
       <path className="paxos-far" d="M0 0V-38H120C170 -38 190 -22 230 -12S290 -2 320 0z" />
-      <g className="paxos-temple" transform="translate(74 -37) scale(0.85)">
-        <path d="M-46 0v-6h92v6zM-42 -44v-6l42 -18 42 18v6z" />
-        {range(5).map((i) => (
-          <rect key={i} x={-37 + i * 16.5} y={-44} width={8} height={38} />
-        ))}
-      </g>
+      {hasTemple && (
+        <g className="paxos-temple" transform="translate(66 -37) scale(0.7)">
+          <path d="M-46 0v-6h92v6zM-42 -44v-6l42 -18 42 18v6z" />
+          {range(5).map((i) => (
+            <rect key={i} x={-37 + i * 16.5} y={-44} width={8} height={38} />
+          ))}
+        </g>
+      )}
       <path className="paxos-cypress" d="M16 -35c-10 -12 -5 -34 2 -50c7 16 12 38 2 50z" />
     </g>
   )

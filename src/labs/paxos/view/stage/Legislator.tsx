@@ -5,7 +5,7 @@ import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Crown, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { ValueView } from '../../view-model/view-types.ts'
-import { fits } from './frame.ts'
+import { fit, fits } from './frame.ts'
 
 /** How a server stands on the stage. */
 export interface Pose {
@@ -87,7 +87,7 @@ export function Figure(props: FigureProps) {
           </Appear>
         )}
         {dropped !== null && !isDown && size >= 100 && (
-          <Appear key="dropped" x={-66 * scale} y={88 * scale}>
+          <Appear key="dropped" x={-86 * scale} y={86 * scale}>
             <DroppedFlag value={dropped} scale={scale} />
           </Appear>
         )}
@@ -139,26 +139,24 @@ function HeldFlag({ value: { text, hue }, scale }: { value: ValueView; scale: nu
   )
 }
 
-/** A flag that has been put aside, and leans away from its owner. */
+/** A flag that lies on the sand. */
 function DroppedFlag({ value: { text, hue }, scale }: { value: ValueView; scale: number }) {
   const fontSize = Math.max(14, Math.round(19 * scale))
   return (
-    <g className="paxos-dropped" transform="rotate(-17)">
-      <g transform={`scale(${scale})`}>
+    <g className="paxos-dropped">
+      <g transform={`scale(${scale}) skewX(28)`}>
         <path
-          transform="translate(-86 -86)"
-          d={clothPath(84, 44)}
+          transform="translate(-122 -16)"
+          d={clothPath(120, 34)}
           fill={hueSoft(hue)}
           stroke={hueColor(hue)}
           strokeWidth={2.5}
         />
-        <path className="paxos-pole" d="M0 0V-92" />
+        <path className="paxos-pole" d="M0 -19V40" />
       </g>
-      {fits(text, 84 * scale, fontSize) && (
-        <text className="title mid" x={-44 * scale} y={-64 * scale + fontSize * 0.3} style={{ fontSize }}>
-          {text}
-        </text>
-      )}
+      <text className="title mid" x={-62 * scale} y={fontSize * 0.36} style={{ fontSize }}>
+        {fit([`✕ ${text}`, text], 104 * scale, fontSize)}
+      </text>
     </g>
   )
 }

@@ -44,7 +44,7 @@ export function PaxosStage(props: LabProps<PaxosView>) {
       least={least}
       island={noIsland}
       message={(flight, laid) => messageOf(view, flight, (laid as PaxosPlan).frame)}
-      under={({ frame }) => <Island frame={frame} />}
+      under={({ frame }) => <Island frame={frame} hasTemple={mode !== 'log'} />}
     >
       {(laid) => (
         <>
@@ -82,7 +82,8 @@ function messageOf({ mode, servers }: PaxosView, flight: Flying, frame: Frame): 
   const { type } = flight
   if (type === 'Heartbeat' || servers.some(({ id, status }) => id === flight.to && status === 'down')) return null
   if (mode === 'value') return lookOf(flight, frame, flight.hue)
-  if (mode === 'log') return lookOf(flight, frame, LOG_HUES[type] ?? null)
+  if (mode === 'log')
+    return lookOf(flight, frame, type === 'Promise' && flight.payload ? OPEN_HUE : (LOG_HUES[type] ?? null))
   if (type === 'Request' || type === 'Answer') return null
   return lookOf(flight, frame, servers.find(({ id }) => id === askerOf(flight))?.rounds[0]?.hue ?? null)
 }

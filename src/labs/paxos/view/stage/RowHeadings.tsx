@@ -13,7 +13,7 @@ interface RowHeadingsProps {
 export function RowHeadings({ frame, pitch, title, note, verdict, count }: RowHeadingsProps) {
   const { isNarrow, isTight, margin, width, font, side } = frame
   const x = margin + (isTight ? 10 : side >= 240 ? 28 : 16)
-  const hasNotes = !isNarrow && pitch >= 40
+  const hasNotes = !isNarrow && pitch >= (isTight ? 44 : 56)
   const yOf = (second: string) => (isNarrow ? 23 - pitch / 2 : hasNotes && second !== '' ? -3 : 7)
   const below = font.small + (isTight || pitch < 64 ? -1 : 5)
   const large = side >= 240 && pitch >= 56 ? font.large - 2 : 17

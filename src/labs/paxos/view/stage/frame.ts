@@ -40,7 +40,7 @@ export function frameOf({ width, height, narrow: isNarrow }: Room, columns: numb
   const speechY = (isTight ? 6 : 16) + (mode === 'keys' ? 0 : isTight ? 68 : 88)
   const headY = Math.round(speechY + 6 + (mode === 'log' ? size * 0.19 : 0))
   const footY = headY + size
-  const wireY = footY + (mode !== 'keys' ? 4 : isTight ? 32 : 42)
+  const wireY = footY + (mode !== 'keys' ? 4 : isTight ? 34 : 46)
   return {
     width,
     height,
@@ -55,7 +55,7 @@ export function frameOf({ width, height, narrow: isNarrow }: Room, columns: numb
     footY,
     wireY,
     groundY: wireY + Math.round(clamp(height * (mode === 'value' ? 0.125 : 0.108), 44, 84)),
-    bottomY: height - (isTight ? 4 : 12),
+    bottomY: height - (isTight ? 4 : 14),
     margin: isNarrow ? 8 : isTight ? 16 : 32,
     font: isTight ? { large: 17, normal: isNarrow ? 14 : 15, small: 14 } : { large: 22, normal: 18, small: 16 },
   }

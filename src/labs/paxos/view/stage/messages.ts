@@ -4,9 +4,10 @@ import { hueColor, hueInk } from '../../../../ui/hue.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import type { Route } from '../../../../ui/stage/scene/plan.ts'
 import { columnX, fit, type Frame } from './frame.ts'
+import { ownerOf } from './keys/race.ts'
 
 /** Where a client stands, beside the servers. */
-export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 88))
+export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 70))
 
 /** An arc across the floor. The further it goes, the deeper it swings, so that two arcs from one server stay apart. */
 export function floorRoute(frame: Frame, ids: readonly ProcessId[], from: ProcessId, to: ProcessId): Route {
@@ -38,7 +39,7 @@ function wordsOf({ type, payload = null }: Flying): string {
     case 'Accept':
       return `Vote ${payload}?`
     case 'KeyPropose':
-      return payload === 'no change' ? 'No change?' : 'Vote?'
+      return payload === 'no change' ? 'No change?' : `Vote ${ownerOf(payload ?? '').text}?`
     case 'Accepted':
     case 'KeyAccepted':
       return 'Voted'

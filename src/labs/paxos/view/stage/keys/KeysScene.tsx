@@ -5,12 +5,13 @@ import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../../ui/stage/scene/shapes.tsx'
 import { Assembly, type SceneProps } from '../Assembly.tsx'
 import { columnX, fit, type Frame } from '../frame.ts'
+import { quorumName } from '../value/rounds.ts'
 import { Lanes } from './Lanes.tsx'
-import { type Plaque, plaqueOf, runnersOf, type Tag, tagOf } from './race.ts'
+import { ownerOf, type Plaque, plaqueOf, runnersOf, type Tag, tagOf } from './race.ts'
 
 /** A Paxos for each key: the requests for one key race towards its name tag. */
 export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
-  const { servers, keys, clients, prepareQuorum, acceptQuorum } = view
+  const { servers, keys, clients } = view
   const asked = clients.flatMap(({ request }) => (request !== null && 'key' in request.what ? request.what.key : []))
   const key = picked ?? view.latestKey ?? asked[0] ?? null
   const replicas = keys.find((one) => one.key === key)?.replicas
@@ -23,20 +24,16 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
       ))}
       <Assembly
         {...{ view, world, frame }}
-        poses={servers.map(({ id }) => {
-          const runner = runners.find(
-            ({ server, round, state }) => server === id && round !== null && state === 'running',
-          )
-          return { flag: runner ? { text: runner.name, hue: runner.hue ?? 0 } : null }
+        poses={servers.map(({ id, rounds }) => {
+          const own = rounds.find((one) => one.key === key && !one.isWaiting)
+          const runner = runners.find((one) => one.id === own?.client && one.server === id)
+          const adopted = own?.isForeign ? (own.adopted?.value ?? null) : null
+          return {
+            flag: adopted !== null ? ownerOf(adopted) : runner ? { text: runner.name, hue: runner.hue ?? 0 } : null,
+          }
         })}
       />
-      <Lanes
-        servers={servers.length}
-        needed={[prepareQuorum, acceptQuorum, acceptQuorum, prepareQuorum]}
-        frame={frame}
-        box={lanes}
-        runners={runners}
-      />
+      <Lanes quorum={quorumName(view)} frame={frame} box={lanes} runners={runners} />
       {key !== null && <NameTag frame={frame} box={tag} tag={tagOf(view, key)} />}
       {keys.length > 1 && !frame.isNarrow && (
         <KeyTabs box={tag} keys={keys.map((one) => one.key)} current={key} onPick={onPick} />
@@ -47,24 +44,24 @@ export function KeysScene({ view, world, frame, picked, onPick }: SceneProps) {
 
 /** The tag stands behind the finish line; on a phone, above the lanes. */
 function boxesOf({ width, margin, groundY, bottomY, isNarrow, isTight }: Frame): { lanes: Box; tag: Box } {
-  const y = groundY + (isNarrow ? 62 : isTight ? 22 : 34)
-  const all = { x: margin, y, width: width - 2 * margin, height: bottomY - y }
-  if (isNarrow) return { tag: { ...all, y: groundY - 4, height: 38 }, lanes: { ...all, width: width - margin } }
+  const y = groundY + (isNarrow ? 64 : isTight ? 26 : 40)
+  const all = { x: margin, y, width: width - 2 * margin, height: bottomY - y - (isTight ? 6 : 12) }
+  if (isNarrow) return { tag: { ...all, y: groundY - 4, height: 38 }, lanes: { ...all, width: all.width - 4 } }
   const tagWidth = Math.min(224, width * 0.18)
   const height = Math.min(tagWidth * 0.8, all.height - 20)
   return {
-    lanes: { ...all, width: all.width - tagWidth - margin },
-    tag: { x: width - margin - tagWidth, y: y + (all.height - height) / 2, width: tagWidth, height },
+    lanes: { ...all, width: all.width - tagWidth - 1.5 * margin },
+    tag: { x: width - 1.75 * margin - tagWidth, y: y + (all.height - height) / 2, width: tagWidth, height },
   }
 }
 
 const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column: number; plaque: Plaque }) {
   const { frame, column, plaque } = props
   const { texts, hue, isSolid } = plaque
-  const [width, height] = [Math.min(264, frame.step - 6), frame.wireY - frame.footY - 4]
+  const [width, height] = [Math.min(264, frame.step - 6), frame.wireY - frame.footY - 7]
   const fontSize = frame.step < 180 ? frame.font.small : frame.font.normal
   return (
-    <g transform={`translate(${columnX(frame, column)} ${frame.footY + height / 2})`}>
+    <g transform={`translate(${columnX(frame, column)} ${frame.footY + 3 + height / 2})`}>
       <rect className="card paxos-plinth" x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
       {hue !== null && (
         <rect

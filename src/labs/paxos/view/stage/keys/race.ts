@@ -5,21 +5,19 @@ import { hueOf } from '../../../protocol/value.ts'
 import type { ClientView, KeyView, PaxosView, RoundView, ValueView } from '../../../view-model/view-types.ts'
 import { compareBallots, ownerIn, roundIn } from '../frame.ts'
 
-/** One round of a client's request, as a run over four hurdles: Cassandra's round trips. */
+/** A client's request, as a run over four hurdles: Cassandra's round trips. */
 export interface Runner extends Progress {
   id: string
   name: string
   hue: number | null
   server: string
   round: number | null
-  /** The client has gone on to a later round. */
-  isPast: boolean
 }
 
 interface Progress {
   /** The hurdles that it has passed; −1 before its server has the request. */
   passed: number
-  state: 'running' | 'refused' | 'declined' | 'unknown' | 'done'
+  state: 'running' | 'held' | 'refused' | 'declined' | 'unknown' | 'done'
   says: string
 }
 
@@ -33,7 +31,7 @@ const PASSED: Readonly<Record<RoundView['phase'], number>> = {
 }
 
 /** A value that is a word stands for the person who claims the key. */
-const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
+export const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
   const name = claimantOf({ type: 'cas', key: '', expected: null, value })
   return { text: name ?? value, hue: hueOf(value), isPerson: name !== null }
 }
@@ -41,28 +39,32 @@ const ownerOf = (value: string): ValueView & { isPerson: boolean } => {
 const isAbout = (key: string | null, { request }: ClientView) =>
   request !== null && 'key' in request.what && request.what.key === key
 
-/** The rounds of each client's latest request for this key, oldest first. */
+/** Each client's latest request, if it is for this key. */
 export function runnersOf(view: PaxosView, key: string | null, flights: readonly Flying[]): Runner[] {
-  const all = view.clients.flatMap((client): Runner[] => {
+  return view.clients.flatMap((client): Runner | [] => {
     const { id, request } = client
     const column = view.servers.findIndex((one) => one.id === request?.server)
     const server = view.servers[column]
     if (request === null || server === undefined || !isAbout(key, client)) return []
     const { what, outcome } = request
-    const who = { name: claimantOf(what) ?? id, hue: 'value' in what ? hueOf(what.value) : null, server: server.id }
-    const reply = flights.find(({ type, to }) => type === 'Answer' && to === id)?.payload ?? null
-    const isAnswered = outcome !== null || reply !== null
+    const isAnswered = outcome !== null || flights.some(({ type, to }) => type === 'Answer' && to === id)
     const own = (isAnswered ? [...server.rounds, ...server.answered] : server.rounds).find((one) => one.client === id)
-    const earlier = (own?.earlier ?? []).map((past, i): Runner => {
-      return { ...who, id: `${id} ${i}`, round: roundIn(past.ballot), isPast: true, ...pastOf(past) }
-    })
-    const last = { ...who, id: `${id} ${earlier.length}`, round: own ? roundIn(own.ballot) : null, isPast: false }
-    if (outcome !== null) return [...earlier, { ...last, ...resultOf(what, outcome, own) }]
-    if (own !== undefined) return [...earlier, { ...last, ...progressOf(view, what, own), ...(isAnswered && ANSWERED) }]
-    if (server.status !== 'down') return [{ ...last, passed: -1, state: 'running', says: wishOf(what) }]
-    return [{ ...last, ...strandedAt(view.keys.find((one) => one.key === key)?.replicas[column], column) }]
+    const hue = 'value' in what ? hueOf(what.value) : null
+    const who = { id, name: claimantOf(what) ?? id, hue, server: server.id, round: own ? roundIn(own.ballot) : null }
+    if (outcome !== null && outcome.type !== 'unknown') return { ...who, ...resultOf(what, outcome) }
+    if (outcome === null && own !== undefined)
+      return { ...who, ...progressOf(view, what, own), ...(isAnswered && ANSWERED) }
+    if (flights.some(({ type, from }) => type === 'Request' && from === id))
+      return { ...who, passed: -1, state: 'running', says: wishOf(what) }
+    const says =
+      outcome !== null
+        ? 'Did it work? That is unknown.'
+        : server.status === 'down'
+          ? 'My server crashed!'
+          : 'I have no answer yet.'
+    const replica = view.keys.find((one) => one.key === key)?.replicas[column]
+    return { ...who, state: 'unknown', says, ...strandedAt(replica, column), ...rescueOf(view, what) }
   })
-  return all.toSorted((a, b) => (a.round ?? Infinity) - (b.round ?? Infinity) || 0)
 }
 
 const ANSWERED = { says: 'Here comes the answer…' }
@@ -70,18 +72,29 @@ const ANSWERED = { says: 'Here comes the answer…' }
 const wishOf = (what: Operation): string =>
   what.type === 'cas' && claimantOf(what) !== null ? `I want “${what.key}”!` : operationText(what)
 
-function pastOf({ phase, finished }: RoundView['earlier'][number]): Progress {
-  if (finished === null) return { passed: PASSED[phase], state: 'refused', says: '' }
-  return { passed: 1, state: 'done', says: `found votes for ${ownerOf(finished).text}, and finished that claim first` }
+/** A crash erases a coordinator's rounds. Its disk still shows how far its last one got. */
+function strandedAt(
+  replica: KeyView['replicas'][number] | undefined,
+  column: number,
+): { passed: number; round?: number } {
+  const { promised = null, accepted = null, committed = null } = replica ?? {}
+  if (promised === null || ownerIn(promised) !== column) return { passed: -1 }
+  return {
+    round: roundIn(promised),
+    passed: committed?.ballot === promised ? 3 : accepted?.ballot === promised ? 2 : 0,
+  }
 }
 
-/** A crash erases a coordinator's rounds. Its disk still shows how far its last one got. */
-function strandedAt(replica: KeyView['replicas'][number] | undefined, column: number) {
-  const { promised = null, accepted = null, committed = null } = replica ?? {}
-  const says = 'My server crashed. Did it work?'
-  if (promised === null || ownerIn(promised) !== column) return { passed: -1, state: 'unknown', says } as const
-  const passed = committed?.ballot === promised ? 3 : accepted?.ballot === promised ? 2 : 0
-  return { round: roundIn(promised), passed, state: 'unknown', says } as const
+/** Another coordinator may take up a write whose votes it finds. */
+function rescueOf({ servers }: PaxosView, what: Operation): Partial<Runner> {
+  for (const { id: server, rounds, answered } of servers)
+    for (const { key, adopted, isForeign, phase } of [...rounds, ...answered]) {
+      if (!('key' in what && 'value' in what) || key !== what.key || adopted?.value !== what.value) continue
+      const by = { server, round: roundIn(adopted.ballot) }
+      if (!isForeign) return { ...by, passed: 4, state: 'done', says: `${server} saved it for me!` }
+      return { ...by, passed: phase === 'commit' ? 3 : 2, state: 'running', says: `${server} carries on for me.` }
+    }
+  return {}
 }
 
 function progressOf(view: PaxosView, what: Operation, round: RoundView): Progress {
@@ -96,18 +109,18 @@ function progressOf(view: PaxosView, what: Operation, round: RoundView): Progres
       says: rival.hue === null ? 'I must start again.' : `${rival.text}’s round is newer. I must start again.`,
     }
   }
-  if (isForeign) return { passed, state: 'running', says: 'An earlier claim has votes. It goes first.' }
+  if (isForeign)
+    return { passed, state: 'held', says: `${ownerOf(round.adopted?.value ?? '').text} has votes, so I must wait.` }
   // A failed check still takes a vote, on an update that changes nothing.
   if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken…' }
-  const claims = ['', 'Is it still free?', 'It’s free. Vote for me!', 'I have the votes!']
+  const claims = ['', 'Is it still free?', 'It’s free. Do I have the votes?', 'I have the votes!']
   return { passed, state: 'running', says: (claimantOf(what) !== null && claims[passed]) || wishOf(what) }
 }
 
-function resultOf(what: Operation, outcome: Outcome, round: RoundView | undefined): Progress {
+function resultOf(what: Operation, outcome: Outcome): Progress {
   const { text, verdict } = outcomeText(outcome)
   const isClaim = claimantOf(what) !== null
-  if (verdict !== 'ok')
-    return { passed: round ? PASSED[round.phase] : -1, state: 'unknown', says: `Did it work? Result: ${text}` }
+  if (verdict !== 'ok') return { passed: -1, state: 'unknown', says: `${operationText(what)}: ${text}` }
   if (outcome.type === 'notApplied')
     return {
       passed: 1,
@@ -174,7 +187,7 @@ export function tagOf(view: PaxosView, key: string): Tag {
     rows.flatMap((row) => row ?? []).toSorted((a, b) => compareBallots(b.ballot, a.ballot))[0]
   const saved = newest(replicas.map(({ committed }) => committed))?.value ?? null
   const vote = newest(replicas.map(({ accepted }) => accepted))
-  const votes = replicas.filter(({ accepted }) => accepted?.ballot === vote?.ballot).length
+  const votes = replicas.filter(({ accepted }) => accepted?.value === vote?.value).length
   const value = saved ?? (votes >= view.acceptQuorum ? (vote?.value ?? null) : null)
   if (value === null) {
     const isClaimed = view.clients.some(

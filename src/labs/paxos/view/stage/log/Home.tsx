@@ -42,7 +42,7 @@ export const Home = memoByValue(function Home({
       aria-label={`The home: ${state}`}
       transform={`translate(${width - margin - Math.max(66, 88 * scale)} ${footY})`}
     >
-      <g className="paxos-pictogram" transform={`scale(${scale})`} strokeWidth={2.6}>
+      <g className="paxos-pictogram" transform={`scale(${scale})`} style={{ strokeWidth: 2 }}>
         <ellipse className="paxos-shade" rx={88} ry={7} stroke="none" />
         <path d="M36 -118v-30h18v42" fill="var(--panel)" />
         <path d="M-70 0v-96h140v96z" fill="var(--panel)" />

@@ -3,17 +3,20 @@ import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import type { SlotView } from '../../../view-model/view-types.ts'
 import { Assembly, Petitioner, type SceneProps } from '../Assembly.tsx'
-import { columnX, fit, fits, type Frame, ownerIn } from '../frame.ts'
+import { columnX, fit, type Frame, ownerIn } from '../frame.ts'
+import { Ribbon } from '../Ribbon.tsx'
 import { RowHeadings } from '../RowHeadings.tsx'
+import { Slab } from '../Slab.tsx'
+import { quorumName } from '../value/rounds.ts'
 import { hasPictogram, Home, Pictogram } from './Home.tsx'
 import { CHOSEN_HUE, OPEN_HUE, type Slot, slotsOf, speechOf, verdictOf } from './slots.ts'
 
-/** Multi-Paxos: below each server hangs its own copy of the log, and equal slots line up. */
+/** Multi-Paxos: below each server is its own copy of the log, and equal slots line up. */
 export function LogScene({ view, world, frame, isFast }: SceneProps) {
   const { servers } = view
   const { groundY, bottomY, isNarrow, isTight } = frame
-  const top = groundY + (isTight ? 22 : 32)
-  const height = bottomY - top - (isTight ? 12 : 20)
+  const heading = isTight ? 24 : 38
+  const height = bottomY - groundY - heading - (isTight ? 8 : 16)
   const slots = slotsOf(view, 3, Math.max(3, Math.min(6, Math.floor(height / (isTight ? 30 : 40)))))
   const pitch = Math.min(100, height / slots.length)
   const { data = [], executed = 0 } = servers.toSorted((a, b) => b.executed - a.executed)[0] ?? {}
@@ -33,23 +36,22 @@ export function LogScene({ view, world, frame, isFast }: SceneProps) {
         }))}
         speeches={!isFast && servers.map((server, i) => speechOf(view, server, i, slots))}
       />
-      <g role="group" aria-label="Log" transform={`translate(0 ${top})`}>
+      <g role="group" aria-label="Log" transform={`translate(0 ${groundY + heading})`}>
+        <Table
+          frame={frame}
+          heading={heading}
+          height={pitch * slots.length}
+          ids={servers.map(({ id }) => id)}
+          leader={view.leader}
+        />
         {slots.map((slot, i) => (
           <SlotRow
             key={slot.slot}
-            frame={frame}
-            y={(i + 0.5) * pitch}
-            pitch={pitch}
-            slot={slot}
+            {...{ frame, pitch, slot }}
             {...verdictOf(view, slot)}
-          />
-        ))}
-        {servers.map(({ id, status }, column) => (
-          <Scroll
-            key={id}
-            {...{ frame, id, column, pitch }}
-            isDown={status === 'down'}
-            entries={slots.map(({ slot, copies }) => ({ slot, ...copies[column] }))}
+            y={(i + 0.5) * pitch}
+            quorum={quorumName(view)}
+            down={servers.map(({ status }) => status === 'down')}
           />
         ))}
       </g>
@@ -57,109 +59,116 @@ export function LogScene({ view, world, frame, isFast }: SceneProps) {
   )
 }
 
+interface TableProps {
+  frame: Frame
+  heading: number
+  height: number
+  ids: readonly string[]
+  leader: string | null
+}
+
+/** The columns' names, and a bracket around the slots that the leader's promises cover: all of them. */
+const Table = memoByValue(function Table({ frame, heading, height, ids, leader }: TableProps) {
+  const { margin, width, font, step, side, isTight } = frame
+  const y = isTight ? -6 : -10
+  return (
+    <>
+      <Slab
+        x={margin}
+        y={-heading}
+        width={width - 2 * margin}
+        height={heading + height + (isTight ? 3 : 6)}
+        edge={isTight ? 4 : 7}
+      />
+      {ids.map((id, column) => (
+        <text key={id} className="title mid" x={columnX(frame, column)} y={y} style={{ fontSize: font.normal }}>
+          {fit([`${id}’s log`, id], step - 6, font.normal)}
+        </text>
+      ))}
+      {leader !== null && side >= 240 && !isTight && (
+        <g className="paxos-bracket" transform={`translate(${margin + 98} 0)`}>
+          <path d={`M0 14q10 0 10 10V${height / 2 - 10}q0 10 10 10q-10 0 -10 10V${height - 24}q0 10 -10 10`} />
+          {['all slots', 'promised', `to ${leader}`].map((line, i) => (
+            <text key={line} className="title" x={28} y={height / 2 - 15 + i * 20} style={{ fontSize: font.small }}>
+              {line}
+            </text>
+          ))}
+        </g>
+      )}
+    </>
+  )
+})
+
 interface SlotRowProps extends ReturnType<typeof verdictOf> {
   frame: Frame
   y: number
   pitch: number
   slot: Slot
+  /** What a quorum is called. */
+  quorum: string
+  down: readonly boolean[]
 }
 
 const SlotRow = memoByValue(function SlotRow({
   frame,
   y,
   pitch,
-  slot: { slot, text },
+  slot,
   state,
   verdict,
   count,
+  quorum,
+  down,
 }: SlotRowProps) {
-  const { margin, width, isNarrow } = frame
-  const title = `Slot ${slot}`
+  const { step, isNarrow } = frame
+  const title = `Slot ${slot.slot}`
+  const size = { width: Math.min(232, step - (step > 100 ? 16 : 5)), height: pitch - (pitch > 50 ? 12 : 5) }
   return (
     <g
       transform={`translate(0 ${y})`}
       data-row={title}
       data-state={state}
       role="img"
-      aria-label={`${title}: ${text || 'empty'} ${verdict}`}
+      aria-label={`${title}: ${slot.text || 'empty'} ${verdict}`}
     >
-      <rect className="paxos-slot" x={margin} y={2 - pitch / 2} width={width - 2 * margin} height={pitch - 4} rx={8} />
       {!isNarrow && <RowHeadings {...{ frame, pitch, title, verdict, count }} note="" />}
-    </g>
-  )
-})
-
-type Entry = Pick<SlotView, 'slot'> & Partial<Pick<SlotView, 'kind' | 'text'>>
-
-interface ScrollProps {
-  frame: Frame
-  id: string
-  column: number
-  pitch: number
-  isDown: boolean
-  entries: readonly Entry[]
-}
-
-const Scroll = memoByValue(function Scroll({ frame, id, column, pitch, isDown, entries }: ScrollProps) {
-  const { step, isTight, font } = frame
-  const width = Math.min(272, step - (step > 200 ? 36 : step > 100 ? 14 : 6))
-  const [roll, height] = [isTight ? 20 : 28, pitch * entries.length]
-  const lip = Math.min(6, width / 20)
-  return (
-    <g
-      className="paxos-scroll-mark"
-      data-down={isDown || undefined}
-      transform={`translate(${columnX(frame, column)} 0)`}
-    >
-      <rect className="paxos-sheet" x={-width / 2} y={-8} width={width} height={height + 14} />
-      <rect
-        className="paxos-roll"
-        x={-width / 2 - lip}
-        y={-roll - 2}
-        width={width + 2 * lip}
-        height={roll}
-        rx={roll / 2}
-      />
-      <rect
-        className="paxos-roll"
-        x={-width / 2 - lip}
-        y={height + 2}
-        width={width + 2 * lip}
-        height={roll / 2}
-        rx={roll / 4}
-      />
-      <text className="title mid" y={font.small * 0.34 - roll / 2 - 2} style={{ fontSize: font.small }}>
-        {fit([`${id}’s log`, id], width, font.small)}
-      </text>
+      {slot.state === 'open' && <Ribbon frame={frame} columns={slot.quorum} name={quorum} hue={OPEN_HUE} {...size} />}
       <Presence>
-        {entries.map((entry, i) => (
-          <Appear key={`${entry.slot} ${entry.text ?? ''}`} x={0} y={(i + 0.5) * pitch}>
-            <EntryMark
-              entry={entry}
-              isDown={isDown}
-              width={width - (width > 150 ? 20 : 6)}
-              height={pitch - (pitch > 50 ? 12 : 5)}
-              frame={frame}
-            />
-          </Appear>
-        ))}
+        {down.map((isDown, column) => {
+          const { kind = 'empty', text = '' } = slot.copies[column] ?? {}
+          // A crash erases what a server knew to be chosen. Its entry keeps the tick if the others know.
+          const isTicked = isDown ? slot.state === 'chosen' && text === slot.text : kind !== 'voted'
+          return (
+            // An entry is identified by its column.
+            // oxlint-disable-next-line react/no-array-index-key
+            <Appear key={`${column} ${text}`} x={columnX(frame, column)} y={0}>
+              <Entry {...{ frame, kind, text, isDown, isTicked }} {...size} slot={slot.slot} />
+            </Appear>
+          )
+        })}
       </Presence>
     </g>
   )
 })
 
-function EntryMark(props: { entry: Entry; isDown: boolean; width: number; height: number; frame: Frame }) {
-  const { entry, isDown, width, height, frame } = props
-  const { slot, kind = 'empty', text = '' } = entry
-  const hue = isDown ? null : kind === 'voted' ? OPEN_HUE : CHOSEN_HUE
-  const size = width >= 200 && height >= 40 ? 20 : frame.font.small
-  const icon = hasPictogram(text) && width >= 200 ? Math.min(38, height - 12) : 0
-  const mark = isDown ? '' : kind === 'voted' ? 'voted' : '✓'
-  const hasMark = kind !== 'empty' && width >= 230 && fits(`${text} ${mark}`, width - icon - 16, size - 1)
+interface EntryProps extends Pick<SlotView, 'slot' | 'kind' | 'text'> {
+  frame: Frame
+  isDown: boolean
+  isTicked: boolean
+  width: number
+  height: number
+}
+
+function Entry({ frame, slot, kind, text, isDown, isTicked, width, height }: EntryProps) {
+  const hue = isDown ? null : isTicked ? CHOSEN_HUE : OPEN_HUE
+  const isWide = width >= 200 && kind !== 'empty'
+  const size = isWide && height >= 36 ? 18 : frame.font.small
+  const icon = hasPictogram(text) && isWide ? Math.min(38, height - 8) : 0
+  const left = icon > 0 ? 56 : 14
   const texts =
     kind === 'empty'
       ? [frame.isNarrow ? `slot ${slot}` : '', '']
-      : [...(hasMark || mark !== '✓' ? [] : [`${text} ✓`]), text, text.replaceAll(' ', '')]
+      : [...(isTicked && !isWide ? [`${text} ✓`] : []), text, text.replaceAll(' ', '')]
   return (
     <g className="paxos-entry" data-kind={kind}>
       <title>{`Slot ${slot}: ${text} ${kind}`}</title>
@@ -171,23 +180,23 @@ function EntryMark(props: { entry: Entry; isDown: boolean; width: number; height
         rx={8}
         style={kind === 'empty' ? undefined : { fill: hueSoft(hue), stroke: hueColor(hue) }}
       />
-      {icon > 0 && <Pictogram command={text} x={30 - width / 2} size={icon} />}
+      {icon > 0 && <Pictogram command={text} x={29 - width / 2} size={icon} />}
       <text
-        className={kind === 'empty' ? 'note mid' : icon > 0 || hasMark ? 'title' : 'title mid'}
-        x={icon > 0 ? 60 - width / 2 : hasMark ? 14 - width / 2 : 0}
+        className={kind === 'empty' ? 'note mid' : isWide ? 'title' : 'title mid'}
+        x={isWide ? left - width / 2 : 0}
         y={size * 0.34}
         style={{ fontSize: size }}
       >
-        {fit(texts, width - icon - 4, size)}
+        {fit(texts, isWide ? width - left - (isTicked ? 26 : 50) : width - 4, size)}
       </text>
-      {hasMark && (
+      {isWide && (
         <text
-          className="note end"
-          x={width / 2 - 12}
+          className="end"
+          x={width / 2 - 10}
           y={6}
-          style={mark === '✓' ? { fontSize: 20, fill: hueColor(hue) } : { fontSize: 16 }}
+          style={isTicked ? { fontSize: 18, fill: hueColor(hue) } : { fontSize: 16 }}
         >
-          {mark}
+          {isTicked ? '✓' : 'voted'}
         </text>
       )}
     </g>

@@ -16,8 +16,8 @@ export interface Slot {
   voters: readonly string[]
   /** Whether the leader took the command from a vote that a promise reported. */
   isRecovered: boolean
-  /** Whether a quorum holds votes from one ballot, be it the newest or not. */
-  hasQuorum: boolean
+  /** The columns of a quorum that holds votes from one ballot, be it the newest or not; otherwise none. */
+  quorum: readonly number[]
   /** What each server holds. */
   copies: readonly Pick<SlotView, 'kind' | 'text'>[]
 }
@@ -31,22 +31,22 @@ export function slotsOf({ log, servers, leader, acceptQuorum }: PaxosView, least
     const known = cells.find(({ kind }) => kind === 'chosen' || kind === 'executed')
     const round = Math.max(0, ...cells.map((cell) => cell.round ?? 0))
     const newest = cells.find((cell) => cell.round === round)
+    const groups = cells.map((one) =>
+      cells.flatMap((cell, k) => (one.by !== null && cell.round === one.round && cell.by === one.by ? k : [])),
+    )
     return {
       slot,
       state: known ? 'chosen' : newest ? 'open' : 'empty',
       text: (known ?? newest)?.text ?? '',
       voters: rows.filter((_, k) => cells[k]?.round === round && cells[k].by === newest?.by).map(({ id }) => id),
-      hasQuorum: cells.some(
-        ({ round: r, by }) =>
-          by !== null && cells.filter((one) => one.round === r && one.by === by).length >= acceptQuorum,
-      ),
+      quorum: groups.find((group) => group.length >= acceptQuorum) ?? [],
       isRecovered: reports.some((report) => report.slot === slot),
       copies: cells.map(({ kind, text }) => ({ kind, text })),
     }
   })
   const next = (used.at(-1)?.slot ?? 0) + 1
   const blanks = Array.from({ length: Math.max(0, least - used.length) }, (_, i): Slot => {
-    return { slot: next + i, state: 'empty', text: '', voters: [], isRecovered: false, hasQuorum: false, copies: [] }
+    return { slot: next + i, state: 'empty', text: '', voters: [], isRecovered: false, quorum: [], copies: [] }
   })
   const gap = used.findIndex(({ copies }) => copies.every(({ kind }) => kind !== 'executed'))
   const first = Math.max(0, Math.min(used.length - most, gap < 0 ? used.length : gap))
@@ -54,15 +54,11 @@ export function slotsOf({ log, servers, leader, acceptQuorum }: PaxosView, least
 }
 
 /** As with one value, a quorum of votes chooses a command before any server knows it. */
-export function verdictOf(
-  { acceptQuorum, leader, servers }: PaxosView,
-  { state, voters, isRecovered, hasQuorum }: Slot,
-) {
-  if (state === 'empty')
-    return { state: 'over', verdict: 'Empty', count: leader === null ? '' : `promised to ${leader}` }
+export function verdictOf({ acceptQuorum, leader, servers }: PaxosView, { state, voters, isRecovered, quorum }: Slot) {
+  if (state === 'empty') return { state: 'over', verdict: 'Empty', count: '' }
   const count = `${voters.length} of ${servers.length} voted`
   if (state === 'chosen') return { state, verdict: '✓ Chosen', count: isRecovered ? `finished by ${leader}` : '' }
-  if (hasQuorum) return { state: 'chosen', verdict: '✓ Chosen', count: 'no server knows yet' }
+  if (quorum.length > 0) return { state: 'chosen', verdict: '✓ Chosen', count: 'no server knows yet' }
   return { state, verdict: `Needs ${acceptQuorum} votes`, count }
 }
 
@@ -85,7 +81,7 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
   const last = slots.findLast(({ state }) => state !== 'empty')
   const vote = owner.role === 'candidate' && open?.copies[column]?.kind === 'voted' ? open : told
   if (vote !== undefined && vote.slot === open?.slot)
-    return { title: `I told ${owner.id} of my vote:`, text: `${vote.text} in slot ${vote.slot}.` }
+    return { title: `I promise, ${owner.id}.`, text: `In slot ${vote.slot} I voted ${vote.text}.`, hue: OPEN_HUE }
   if (owner.role === 'candidate' || last === undefined)
     return { title: 'I promise.', text: `I follow ${owner.id} in every slot.` }
   if (open === undefined) return server.executed === last.slot ? { title: 'Done.', text: `I ran ${last.text}.` } : null

@@ -1,11 +1,14 @@
-import { hueColor, hueInk, hueSoft } from '../../../../../ui/hue.ts'
+import { sum } from 'd3'
+import { hueColor, hueInk } from '../../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../../ui/motion/Appear.tsx'
 import { wordsWidth } from '../../../../../ui/stage/figures/Bubble.tsx'
 import { Mark, Marks } from '../../../../../ui/stage/Mark.tsx'
 import { memoByValue } from '../../../../../ui/stage/memo-by-value.ts'
 import type { ValueView } from '../../../view-model/view-types.ts'
 import { columnX, fit, fits, type Frame } from '../frame.ts'
+import { Ribbon } from '../Ribbon.tsx'
 import { RowHeadings } from '../RowHeadings.tsx'
+import { Slab } from '../Slab.tsx'
 import type { Round, Token } from './rounds.ts'
 
 interface StairsProps {
@@ -18,36 +21,49 @@ interface StairsProps {
 /** A marble step for each round. What a server has put on its disk lies on the step below it. */
 export const Stairs = memoByValue(function Stairs({ frame, rounds, onPick }: StairsProps) {
   const { groundY, bottomY, width, margin, isTight } = frame
-  const pitch = Math.min(184, (bottomY - groundY) / Math.max(1, rounds.length))
-  const top = groundY + (bottomY - groundY - pitch * rounds.length) * 0.35
-  const riser = isTight ? 4 : 9
-  const face = { x: margin, y: (riser + 4 - pitch) / 2, width: width - 2 * margin, height: pitch - riser - 4, rx: 8 }
+  const pitches = pitchesOf(frame, rounds)
+  const top = groundY + (bottomY - groundY - sum(pitches)) * 0.35
+  const edge = isTight ? 4 : 7
   return (
     <Marks label="Ballots" ids={rounds.map(({ id }) => id)}>
       <Presence>
-        {rounds.map((round, i) => (
-          <Appear key={round.id} x={width / 2} y={top + (i + 0.5) * pitch - riser / 2}>
-            <g transform={`translate(${-width / 2} 0)`} data-row={round.id} data-state={round.state}>
-              <Mark id={round.id} label={round.label} onPress={() => onPick(round.id)}>
-                <rect className="paxos-riser" {...face} y={face.y + riser} />
-                <rect className="paxos-row" {...face} />
-                <RowHeadings
-                  frame={frame}
-                  pitch={pitch}
-                  title={round.title}
-                  note={round.note}
-                  verdict={round.verdict}
-                  count={round.count}
-                />
-                <Tokens frame={frame} round={round} pitch={pitch} />
-              </Mark>
-            </g>
-          </Appear>
-        ))}
+        {rounds.map((round, i) => {
+          const pitch = pitches[i] ?? 0
+          const face = pitch - 2 * edge
+          return (
+            <Appear key={round.id} x={width / 2} y={top + sum(pitches.slice(0, i)) + face / 2}>
+              <g transform={`translate(${-width / 2} 0)`} data-row={round.id} data-state={round.state}>
+                <Mark id={round.id} label={round.label} onPress={() => onPick(round.id)}>
+                  <Slab x={margin} y={-face / 2} width={width - 2 * margin} height={face} edge={edge} />
+                  <RowHeadings
+                    frame={frame}
+                    pitch={pitch}
+                    title={round.title}
+                    note={round.note}
+                    verdict={round.verdict}
+                    count={round.count}
+                  />
+                  <Tokens frame={frame} round={round} pitch={pitch} />
+                </Mark>
+              </g>
+            </Appear>
+          )
+        })}
       </Presence>
     </Marks>
   )
 })
+
+const LOW = 50
+
+/** Where an arrow joins two rounds, the others make room for it. */
+function pitchesOf({ groundY, bottomY, isTight }: Frame, rounds: readonly Round[]): number[] {
+  const height = bottomY - groundY
+  const joined = isTight ? -1 : rounds.findIndex(({ witness }) => witness !== null)
+  if (joined < 0) return rounds.map(() => Math.min(184, height / rounds.length))
+  const tall = Math.min(184, (height - (rounds.length - 2) * LOW) / 2)
+  return rounds.map((_, i) => (i === joined || i === joined - 1 ? tall : LOW))
+}
 
 interface RowProps {
   frame: Frame
@@ -55,34 +71,15 @@ interface RowProps {
   pitch: number
 }
 
-/** A ribbon ties together the servers of a quorum. */
 function Tokens({ frame, round, pitch }: RowProps) {
   const { tokens, value, quorum, witness } = round
   const { isNarrow, isTight, step, font } = frame
-  const height = Math.min(88, isNarrow ? pitch - 42 : isTight ? pitch - 18 : pitch * 0.52)
+  const height = Math.min(88, isNarrow ? pitch - 42 : isTight ? pitch - 18 : pitch * 0.5)
   const width = Math.min(180, step - (step > 100 ? 22 : 5))
-  const xs = quorum?.columns.map((column) => columnX(frame, column)) ?? []
   const hue = quorum?.of === 'votes' ? (value?.hue ?? null) : null
-  const thickness = Math.min(32, height * 0.7)
   return (
     <g transform={`translate(0 ${isNarrow ? 11 : 0})`}>
-      {quorum !== null && (
-        <g className="paxos-ribbon">
-          <rect
-            x={xs[0]}
-            y={-thickness / 2}
-            width={(xs.at(-1) ?? 0) - (xs[0] ?? 0)}
-            height={thickness}
-            fill={hueSoft(hue)}
-            stroke={hueColor(hue)}
-          />
-          {fits(quorum.name, step - width - 8, font.small) && xs.length > 1 && (
-            <text className="title mid" x={(xs[0] ?? 0) + step / 2} y={5} style={{ fontSize: font.small }}>
-              {quorum.name}
-            </text>
-          )}
-        </g>
-      )}
+      {quorum !== null && <Ribbon {...{ frame, hue, width, height }} columns={quorum.columns} name={quorum.name} />}
       <Presence>
         {tokens.map((token, i) => (
           // A token is identified by its column.

@@ -51,7 +51,7 @@ export function roundsOf(view: PaxosView, focus: BallotView | undefined, most: n
   }))
 }
 
-const quorumName = ({ acceptQuorum, prepareQuorum, servers }: PaxosView): string =>
+export const quorumName = ({ acceptQuorum, prepareQuorum, servers }: PaxosView): string =>
   2 * Math.min(acceptQuorum, prepareQuorum) > servers.length ? 'majority' : 'quorum'
 
 function quorumOf(view: PaxosView, { fate, cells, reports, isOpen, boundBy }: BallotView): Round['quorum'] {
@@ -60,14 +60,23 @@ function quorumOf(view: PaxosView, { fate, cells, reports, isOpen, boundBy }: Ba
     return { of: 'votes', name, columns: cells.flatMap(({ kind }, i) => (kind === 'voted' ? i : [])) }
   if (!isOpen || boundBy === null) return null
   const columns = view.servers.flatMap(({ id }, i) => (reports.some(({ from }) => from === id) ? i : []))
-  return { of: 'promises', name, columns }
+  return { of: 'promises', name: `${columns.length} promises`, columns }
 }
 
 function witnessOf(view: PaxosView, { reports }: BallotView, reported: BallotView): Round['witness'] {
-  const id = reports.find(({ vote }) => vote?.ballot === reported.ballot)?.from
+  const ids = reports.flatMap(({ from, vote }) => (vote?.ballot === reported.ballot ? from : []))
+  const [id] = ids
   const column = view.servers.findIndex((server) => server.id === id)
   const both = quorumName(view) === 'majority' ? 'majorities' : 'quorums'
-  return { column, text: reported.fate === 'chosen' ? `${id} is in both ${both}` : `${id} reported this vote` }
+  return {
+    column,
+    text:
+      reported.fate === 'chosen'
+        ? ids.length > 1
+          ? `the ${both} overlap`
+          : `${id} is in both ${both}`
+        : `${id} reported this vote`,
+  }
 }
 
 function tallyOf(row: BallotView, view: PaxosView, isConflict: boolean): Pick<Round, 'state' | 'verdict' | 'count'> {

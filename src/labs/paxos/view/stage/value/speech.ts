@@ -61,6 +61,6 @@ function acceptorSpeech({ ballots, servers }: PaxosView, row: BallotView, column
   if (last === row)
     return { title: `I voted ${text}.`, text: row.isOpen ? undefined : 'Did it win? I don’t know.', hue }
   if (last !== undefined) return { title: 'I promise.', text: `But I already voted ${text}.`, hue }
-  if (isOrphaned) return { title: 'Hello?', text: 'No request has reached me.' }
+  if (isOrphaned) return { title: 'Hello?', text: 'No vote request came.' }
   return { title: 'I promise.', text: 'I will ignore older rounds.' }
 }
