@@ -25,8 +25,8 @@ interface LanesProps extends Pick<LabProps<KafkaView>, 'view' | 'world' | 'setWi
 export function Lanes({ view, world, setWindow, group, shares, plan }: LanesProps) {
   // Under a steady load, the committed offset matters only once a reader stops or falls out of step with it.
   const flagged = shares.filter(
-    ({ readers, read, saved }) =>
-      world.workload === null || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
+    ({ partition, readers, read, saved }, i) =>
+      (world.workload === null && (partition.end > 0 || i === 0)) || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
   )
   return (
     <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
@@ -89,7 +89,7 @@ interface LaneProps {
 const Lane = memoByValue(function Lane(props: LaneProps) {
   const { id, belt, parcels, read, waiting, hue, isPaused, flag, namesFlag } = props
   const { box, y, gate, size, pitch, thick, isTitled } = belt
-  const font = size > 50 ? 22 : size > 30 ? 17 : 15
+  const font = size > 50 ? 22 : size > 30 ? 17 : 14
   const line = isTitled ? gate.y + font * 0.3 : y
   const ahead = parcels.filter(({ isDone }) => !isDone).length
   const knob = Math.max(7, size * (isPaused ? 0.34 : 0.2))

@@ -123,7 +123,7 @@ const Member = memoByValue(function Member({ id, status, label, box, narrow, say
   const text = height < 84 ? short : got !== '' && height > 116 ? `${says}\nDone: ${got.slice(-26)}` : says
   return (
     <Appear {...middleOf(box)}>
-      <Server id={id} status={status} label={label} spot={{ x: 0, y: 0, width, height }}>
+      <Server id={id} status={status} label={label} spot={{ x: 0, y: 0, width: width - 8, height: height - 10 }}>
         <Person {...{ x, y, size, hue, mood }} hair={consumerHue(id)} facing="left" />
         <StatusBadge status={status} x={x + size * 0.2} y={y - size * 0.9} />
         {narrow ? (
@@ -146,7 +146,7 @@ export function Coordinator({ view, world, group, shares, plan }: Shown) {
   const { coordinator: box, narrow, members } = plan
   const broker = view.controller.brokers.find((one) => one.id === group.coordinator)
   if (broker === undefined || (members.size === 1 && broker.status === 'up' && world.cuts.length === 0)) return null
-  const doing = isRebalancing(group, shares) ? 'is rebalancing' : 'shares them out'
+  const doing = isRebalancing(group, shares) ? 'is rebalancing' : 'assigns the work'
   const x = narrow ? 0 : 24 - box.width / 2
   return (
     <>
@@ -155,9 +155,9 @@ export function Coordinator({ view, world, group, shares, plan }: Shown) {
         {cutOff(world).includes(broker.id) && <Fence {...box} x={-box.width / 2} y={-box.height / 2} />}
         <g className="kafka-controller" data-busy="">
           {!narrow && <Machine x={x} size={0.62} />}
-          <text className={narrow ? 'mid' : ''} x={narrow ? 0 : x + 26} y={6} style={{ fontSize: narrow ? 13 : 17 }}>
+          <text className={narrow ? 'mid' : ''} x={narrow ? 0 : x + 26} y={6} style={{ fontSize: narrow ? 13 : box.width > 350 ? 17 : 15 }}>
             <tspan fontWeight={680}>Coordinator</tspan>
-            {!narrow && ` ${box.width > 350 && doing !== 'is rebalancing' ? 'shares out the partitions' : doing}`}
+            {!narrow && ` ${doing}`}
           </text>
           <StatusBadge status={broker.status} x={x + 14} y={-13} r={9} />
         </g>

@@ -64,7 +64,7 @@ export function groupPlan(room: Room, partitions: number, ids: readonly ProcessI
 
 function beltIn(box: Box, narrow: boolean): Belt {
   const isTitled = box.height >= 84
-  const size = Math.round(clamp(box.height * (isTitled ? 0.34 : 0.46), 17, narrow ? 28 : 64))
+  const size = Math.round(clamp(box.height * (isTitled ? 0.34 : 0.4), 17, narrow ? 28 : 64))
   const pitch = Math.max(narrow ? 36 : 42, Math.round(size * 1.2))
   const y = Math.round(middleOf(box).y + size * (isTitled ? 0.62 : 0.3))
   const done = Math.max(2, Math.floor((box.width * 0.3) / pitch))
@@ -78,7 +78,7 @@ export function figureIn(box: Box, narrow: boolean): Point & { size: number } {
   const middle = middleOf(box)
   return narrow
     ? { x: middle.x, y: middle.y + size / 2 - 17, size }
-    : { x: box.x + box.width * 0.16, y: middle.y + size / 2, size }
+    : { x: box.x + Math.max(box.width * 0.16, size * 0.42), y: middle.y + size / 2, size }
 }
 
 /** From a partition's gate to its consumer. `seat` of `seats` keeps the cables of one consumer apart. */

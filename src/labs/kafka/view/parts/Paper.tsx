@@ -142,7 +142,7 @@ const Frame = ({ width, height }: { width: number; height: number }) => (
 )
 
 function Strip({ id, name, heading, lines, box: { width, height } }: PaperProps) {
-  const count = Math.max(1, Math.floor((width - 8) / 60))
+  const count = Math.max(1, Math.floor((width - 8) / (lines.some(({ word }) => word.includes(' ')) ? 74 : 60)))
   const pitch = (width - 8) / count
   return (
     <>

@@ -4,7 +4,7 @@ import { type RecordLook, RecordShape } from '../parts/RecordShape.tsx'
 /** A record. If it is large and its value is an amount, such as `Ann −10`, it shows coins. */
 export function Slip(props: RecordLook & Size) {
   const { word, width, height, state } = props
-  if (width < 200 || height < 70 || !/^\S{1,4} [−+]\d{1,2}$/.test(word)) return <RecordShape {...props} />
+  if (width < 196 || height < 70 || !/^\S{1,4} [−+]\d{1,2}$/.test(word)) return <RecordShape {...props} />
   return (
     <>
       <RecordShape {...props} word="" />

@@ -117,15 +117,16 @@ interface StableProps {
 }
 
 /** The last stable offset: a line before the first record of an open transaction. The log is locked from there on. */
-function Stable({ slot, card, plan: { narrow, foot, rows, area }, isStrict, isNamed, free }: StableProps) {
+function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, free }: StableProps) {
   if (narrow)
     return (
       <Appear x={card.x} y={slot.y - 4} className="kafka-stable">
         {isStrict && <rect width={card.width} height={Math.max(0, card.y + card.height - slot.y + 4)} rx={4} />}
         <path d={`M-3 0h${card.width + 6}`} />
-        {isNamed && card.width > 100 && (
-          <text className="mid" x={card.width / 2} y={foot - slot.y + 2} style={{ fontSize: 13 }}>
-            last stable offset
+        {isStrict && free && <Lock x={card.width / 2} y={free.y - slot.y - 14} size={0.7} />}
+        {isNamed && free && card.width > 100 && (
+          <text className="mid" x={card.width / 2} y={middleOf(free).y - slot.y + 9} style={{ fontSize: 13 }}>
+            {isStrict ? 'hidden' : 'still open'}
           </text>
         )}
       </Appear>

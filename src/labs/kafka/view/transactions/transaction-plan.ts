@@ -20,7 +20,7 @@ export function transactionPlan(
   const x = margin + side + gap
   const area = { x, y: top, width: width - 2 * x, height: height - top - (height - tabs < 450 ? 32 : 40) }
   const tall = Math.min(136, area.height / (count + (count - 1) * (count > 3 ? 0.2 : 0.5)))
-  const head = area.width >= 600 ? 228 : 136
+  const head = area.width >= 600 ? 228 : 144
   const places = isShort ? 2 : clamp(Math.floor((area.width - head) / 96), 3, 8)
   const inner = Math.min(88, tall * 0.68)
   const rows = divide(area, count, 'y', (area.height - count * tall) / Math.max(1, count - 1)).map((box) => {
