@@ -6,10 +6,10 @@ about: One of thirty servers hears a rumour. Each server that knows it tells thr
 question: How can news reach 30 servers when nobody is in charge?
 topic: rumours
 # The stops depend on whom the servers pick.
-seed: 1520
+seed: 1817
 fixedSeed: true
 servers: 30
-speed: 0.04
+speed: 0.035
 setup:
   network: { latency: { uniform: [55ms, 56ms] } }
 
@@ -19,23 +19,23 @@ script:
     say: The other 29 have not heard it yet.
     do: { tell: deploy, to: g1 }
 
-  - at: 136ms
+  - at: 85ms
     pause: true
     title: g1 tells just three servers, picked at random.
-    say: Telling all the others would be a lot of work for one server. So its listeners help.
+    say: Telling everyone is too much for one server. (We draw each listener next to its teller.)
     why: >-
       If g1 told everyone itself, its work would grow with the cluster, and a crash halfway would leave the rest in
       the dark. Three messages are cheap, however many servers there are. That number is called the fan-out. On the
       stage, each listener is seated next to its teller, so that the arrows are easy to follow.
     next: Let them pass it on
 
-  - at: 137ms
+  - at: 86ms
     title: Each server that knows does the same.
     say: It tells three others, picked at random.
 
-  - at: 214ms
+  - at: 203ms
     pause: true
-    title: Each of the three has told three more. This is called gossip.
+    title: Every round, everyone who knows tells three more. This is gossip.
     say: "Try this: crash g1, where it all began. Does the news still reach everyone?"
     why: >-
       Every 200 ms, each server that knows tells three more, so the number who know multiplies: 1, 4, 13. Later, more
@@ -47,8 +47,9 @@ answers:
   - after: { crash: g1 }
     when: rumour deploy has reached everyone
     delay: 1ms
+    meanwhile: g1 is gone, but everyone else who knows keeps telling.
     title: Yes. All 29 others have heard it, in under half a second.
-    say: Everyone who knows keeps telling, so gossip depends on no single server.
+    say: Gossip depends on no single server. Many were told twice; an arrow shows who told them first.
     why: >-
       After its first messages, g1 was no more important than any other server that knew. Each of them kept picking
       listeners at random, so every server had many chances to hear. The time grows only with the logarithm of the

@@ -32,7 +32,7 @@ script:
     say: A worker that reads them is a consumer.
   - at: 850ms
     title: One consumer reads all three queues, and the orders pile up.
-    say: Kafka calls each queue a partition, and a worker a consumer. A tick marks a packed order.
+    say: Kafka calls each queue a partition, and a worker a consumer. Packed orders turn blue.
     why: >-
       About 33 orders arrive each second, and one consumer can pack only 20. Kafka keeps the rest waiting, so nothing
       is lost, but the delay keeps growing. This backlog is called lag. The orders are split into partitions so that
@@ -66,22 +66,24 @@ script:
       time to spare. Consumer 1 has two, which bring 22 orders a second. Consumer 2 cannot help out, because a
       partition is never shared.
     pause: true
-    button: + Consumer
+    button: Add a consumer
 answers:
   - after: { subscribe: c3 }
     when: c3 reads 1 partitions
     delay: 900ms
+    meanwhile: Consumer 3 takes a partition off Consumer 1, and the queues shrink.
     title: Yes. With one partition each, all three keep up.
     say: "Try this: add a fourth consumer. Does it get even faster?"
     why: >-
       The coordinator moved one partition from Consumer 1 to Consumer 3, in another rebalance. Now each consumer gets
       about 11 orders a second and can pack 20, so the backlog melts away. The producers of the orders did not have to
       change anything.
-    button: + Consumer
+    button: Add a consumer
   - after: [{ subscribe: c3 }, { subscribe: c4 }]
     when: the group is in generation 4
-    delay: 250ms
-    title: No. Consumer 4 stays idle, because a partition has only one reader.
+    delay: 90ms
+    meanwhile: Consumer 4 asks the coordinator for a share.
+    title: No. Consumer 4 stays idle. Each partition has one reader per group.
     say: That keeps each partition in order. To put more consumers to work, you need more partitions.
     why: >-
       If two consumers took turns on one partition, a cancellation could be handled before its order. So Kafka gives

@@ -200,8 +200,8 @@ it('the opening scene waits at a moment at which a crash of the leader loses “
   const { stories } = await playScenario(
     scene
       .replace(
-        /\n {4}why: [^]*?button: .*/,
-        '\n    do: { crash: b1 }\n  - { at: 1850ms, do: { restart: b1 }, pause: true }',
+        /\n {4}why: .*(\n {6}.*)*\s+pause: true\s+button: .*/,
+        '\n    do: { crash: b1 }\n  - { at: 2300ms, do: { restart: b1 }, pause: true }',
       )
       .replace(/until: .*/, 'until: 4s'),
   )

@@ -1,8 +1,8 @@
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { LeaderEpoch } from '../protocol/record.ts'
 
-/** Orange comes last, because it is hard to tell from the red of a lost record. */
-const HUES = [1, 3, 7, 6, 4, 5, 2]
+/** Green and orange come last: the one looks like success, and the other like the red of a lost record. */
+const HUES = [1, 7, 6, 4, 5, 3, 2]
 
 export const epochHue = (epoch: LeaderEpoch): number => HUES[Math.max(0, epoch) % HUES.length] as number
 

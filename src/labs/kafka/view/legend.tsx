@@ -19,7 +19,7 @@ export const legend: readonly Sign[] = [
   { sign: <Crown y={10} color={hueColor(1)} />, says: 'The broker that leads the partition. Writes go to it.' },
   {
     sign: (
-      <g className="kafka-band" style={{ color: hueColor(1) }}>
+      <g className="kafka-band">
         <rect x={-26} y={-16} width={52} height={32} rx={10} />
       </g>
     ),

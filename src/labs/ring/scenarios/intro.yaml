@@ -17,30 +17,17 @@ script:
   - at: 0ms
     title: A client stores a piece of data under the key “thyme”.
     say: A hash function turns any key into a number, here from 0 to 99.
-    do: { write: thyme = green }
+    do: { write: thyme = 2kg, as: thyme }
   - at: 60ms
     title: The hash of “thyme” is 5, and the next server clockwise is n2.
-    say: A hash turns any key (the name of some data) into a number. Servers are placed by their hashes too.
+    say: A key is the name of a piece of data. The four servers got their places by hashing too.
     why: >-
       A hash function always turns the same name into the same number, and scatters different names evenly. Bend the
       range of numbers into a circle, and both keys and servers get a place on it. Any client can then work out where
       a key lives, without asking a directory. The dial shows the range as 0 to 99.
     pause: true
-    next: Keep copies too
-  - at: 61ms
-    title: One server may crash, so the walk goes on.
-    say: The client stores “thyme” again, this time with three copies.
-    do: [{ configure: { n: 3, r: 2, w: 2 } }, { write: thyme = green, as: thyme }]
-  - at: 130ms
-    title: The next two servers, n3 and n4, keep copies of “thyme”.
-    say: If n2 crashes, the key is still there. These copies are called replicas.
-    why: >-
-      The same walk that finds the owner also finds the servers for the copies, so they need no directory either. If
-      n2 leaves the ring, the next server clockwise becomes the owner. That is n3, which already has a copy. The
-      number of copies is called the replication factor, and is three here.
-    pause: true
     next: Store more keys
-  - at: 131ms
+  - at: 61ms
     title: Eleven more keys are hashed onto the ring.
     say: Each takes the colour of its owner, the next server clockwise.
     do:
@@ -55,13 +42,13 @@ script:
       - write: bean = 1
       - write: fig = 2
       - write: corn = 3
-  - at: 200ms
+  - at: 130ms
     title: Each server owns the arc before it, with all the keys on that arc.
     say: "Try this: add a fifth server. How many of the 12 keys change owner?"
     why: >-
-      Every key between two servers walks clockwise to the same one, so a server owns the whole arc before it. Each
-      key also has two copies further on, which are not drawn here. The arcs differ in length because the servers’
-      places are random. Real systems give each server many places (virtual nodes) to even that out.
+      Every key between two servers walks clockwise to the same one, so a server owns the whole arc before it. The
+      arcs differ in length because the servers’ places are random. Real systems give each server many places (virtual
+      nodes) to even that out, and keep copies of each key on the next servers clockwise.
     pause: true
     button: Add a server
 
@@ -69,15 +56,16 @@ answers:
   - after: { join: n5 }
     when: n5 is in the ring
     delay: 5ms
+    meanwhile: n5 is hashed onto the ring, and fetches the keys on its arc.
     title: "Only two: n5 takes mango and thyme from n2. The other ten stay."
-    say: A new server takes over just one arc. This is called consistent hashing.
+    say: The ring is called consistent hashing. Dealing keys out by remainder (mod) would move most of them.
     why: >-
-      n5 lands between n1 and n2. Only the keys between n1 and n5 now meet another server first. If keys were dealt
-      out by the remainder of their hash (hash mod 4, then hash mod 5), about four in five would move. On the ring,
-      about one in five does. n5 also takes over some copies from its neighbours.
+      n5 lands between n1 and n2. Only the keys between n1 and n5 now meet another server first. The obvious way,
+      without a ring, is to divide a key’s hash by the number of servers and take the remainder (mod). Going from four
+      servers to five then changes about four remainders in five.
 
 expect:
   - { text: The write succeeds, expect: thyme was written }
-  - { text: The third server has a copy, expect: n4 holds thyme = green }
+  - { text: The next server clockwise has it, expect: n2 holds thyme = 2kg }
   - always no violation
 until: 500ms

@@ -4,6 +4,7 @@ import type { ProcessId } from '../../../../kernel/types.ts'
 import { add, distance, unit } from '../../../../ui/stage/geometry.ts'
 import type { ColourName } from '../../../../ui/stage/paint-dots.ts'
 import { type Route, routeIn } from '../../../../ui/stage/scene/plan.ts'
+import { tintOf } from './Generations.tsx'
 import type { GossipPlan } from './plan.ts'
 import type { Telling } from './seating.ts'
 
@@ -11,19 +12,20 @@ interface BranchesProps {
   tellings: readonly Telling[]
   plan: GossipPlan
   colour: ColourName
+  generations: ReadonlyMap<ProcessId, number>
 }
 
 /** Who told whom, as a tree. A branch is thicker the more servers have heard through it. */
 export const Branches = memo(
-  function Branches({ tellings, plan, colour }: BranchesProps) {
+  function Branches({ tellings, plan, colour, generations }: BranchesProps) {
     const sizes = new Map<ProcessId, number>()
     for (const [from, to] of tellings.toReversed()) sizes.set(from, (sizes.get(from) ?? 1) + (sizes.get(to) ?? 1))
     const scale = Math.min(1, plan.r / 26)
     return (
-      <g className="gossip-branches" style={{ color: `var(${colour})` }} aria-hidden="true">
+      <g className="gossip-branches" aria-hidden="true">
         {tellings.map(([from, to]) => {
           const route = routeIn(plan, from, to)
-          return route && <path key={to} d={branchPath(route, Math.sqrt(sizes.get(to) ?? 1), scale)} />
+          return route && <path key={to} style={{ color: tintOf(colour, generations.get(to)) }} d={branchPath(route, Math.sqrt(sizes.get(to) ?? 1), scale)} />
         })}
       </g>
     )
@@ -33,7 +35,7 @@ export const Branches = memo(
 
 /** An arrow that tapers from its root to its head. */
 export function branchPath(route: Route, girth: number, scale = 1): string {
-  const [root, tip] = [(2.6 + 2.6 * girth) * scale, (0.5 + 1.1 * girth) * scale]
+  const [root, tip] = [(1.6 + 1.6 * girth) * scale, (0.7 + 0.8 * girth) * scale]
   const neck = Math.max(0.3, 1 - (11 * scale + 2 * tip) / distance(route(0), route(1)))
   const edge = (share: number, half: number) => {
     const way = unit(route(share - 0.01), route(share + 0.01))

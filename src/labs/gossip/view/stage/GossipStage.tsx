@@ -13,6 +13,7 @@ import { describeServer } from '../describe.ts'
 import { NEWS_COLOURS, rumourColour, type Subject, subjectOf } from '../subject.ts'
 import { Branches } from './Branches.tsx'
 import { CrowdStage } from './CrowdStage.tsx'
+import { countsOf, generationsOf } from './Generations.tsx'
 import { type GossipPlan, planOf } from './plan.ts'
 import { SeatMark } from './Seat.tsx'
 import { MOST_ON_RING, tellingsOf, useSeating } from './seating.ts'
@@ -32,9 +33,13 @@ export function GossipStage(props: LabProps<GossipView>) {
   return <Picture {...props} subject={subject} />
 }
 
+const NO_GENERATIONS: ReadonlyMap<ProcessId, number> = new Map()
+
 function Cluster(props: LabProps<GossipView> & { subject: Subject | null }) {
   const { view, world, at, selected, subject } = props
   const order = useSeating(view, world, selected)
+  const isTree = subject?.news === null && order.length > MOST_ON_RING
+  const generations = isTree ? generationsOf(view) : NO_GENERATIONS
   const planFor = useCallback((room: Room) => planOf(room, order), [order])
   return (
     <Scene
@@ -44,14 +49,14 @@ function Cluster(props: LabProps<GossipView> & { subject: Subject | null }) {
       least={least}
       message={(flight) => lookOf(flight, view, world, subject)}
       under={(plan) =>
-        subject?.news === null && <Branches tellings={tellingsOf(view.servers)} plan={plan} colour={subject.colour} />
+        subject?.news === null && <Branches tellings={tellingsOf(view.servers)} plan={plan} colour={subject.colour} generations={generations} />
       }
     >
       {(plan, room) => (
         <>
-          <Seats {...props} subject={subject} plan={plan} room={room} />
+          <Seats {...props} {...{ subject, plan, room, generations }} />
           {!room.narrow && <FirstWords view={view} subject={subject} plan={plan} />}
-          <SpreadCard view={view} subject={subject} now={at} box={plan.card} narrow={room.narrow} />
+          <SpreadCard view={view} subject={subject} now={at} box={plan.card} narrow={room.narrow} counts={isTree && !room.narrow ? countsOf(generations, view) : undefined} />
         </>
       )}
     </Scene>
@@ -71,14 +76,16 @@ function FirstWords({ view, subject, plan }: { view: GossipView; subject: Subjec
   return <Bubble to={to} side="left" title={`“${subject.words.slice(0, 10)}”`} text="Pass it on!" size={r * 0.68} />
 }
 
-function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: GossipPlan; room: Room }) {
-  const { view, selected, subject, plan, room } = props
+function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: GossipPlan; room: Room; generations: typeof NO_GENERATIONS }) {
+  const { view, selected, subject, plan, room, generations } = props
   const isRing = view.servers.length <= MOST_ON_RING
   const notes = view.servers.map((server) => noteOf(server, view, subject, isRing && !room.narrow))
   const isNoted = (isRing && !room.narrow) || notes.filter((note) => note !== '').length <= MOST_NAMED
   return view.servers.map((server, i) => {
     const { id, status, phase } = server
-    const note = isNoted ? (notes[i] ?? '') : ''
+    const said = isNoted ? (notes[i] ?? '') : ''
+    const showsFace = !isRing && said === 'crashed'
+    const note = showsFace ? `${id} crashed` : said
     const isNamed = isRing || note !== '' || id === selected || (id === view.origin && subject?.news === null)
     const r = isNamed ? plan.named : plan.r
     const { x, y } = plan.spots.get(id) ?? plan.centre
@@ -91,7 +98,8 @@ function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: Go
         {...{ id, status, phase, r, note }}
         {...suspicionOf(server, view)}
         label={describeServer(view, id)}
-        name={isNamed ? id : null}
+        name={isNamed && !showsFace ? id : null}
+        generation={generations.get(id)}
         believed={beliefOf(server, view.focus)}
         heard={heardBy(server, subject)}
         colour={subject?.colour ?? '--violet'}

@@ -6,6 +6,7 @@ import type { ColourName } from '../../../../ui/stage/paint-dots.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { ServerView } from '../../view-model/view-types.ts'
+import { tintOf } from './Generations.tsx'
 
 export interface Face {
   r: number
@@ -16,6 +17,8 @@ export interface Face {
   /** What it has heard of the stage's subject, which has this colour. */
   heard: 'rumour' | 'news' | null
   colour: ColourName
+  /** Through how many tellers it has heard the rumour. */
+  generation?: number | undefined
 }
 
 /** Plain values only, so that a mark is redrawn only when it changes. */
@@ -50,21 +53,23 @@ export const SeatMark = memo(function SeatMark(props: SeatMarkProps) {
 
 const BUBBLE = 'M-5 -8h10a5 5 0 0 1 5 5v4a5 5 0 0 1 -5 5h-6l-6 5v-5.4a5 5 0 0 1 -3 -4.6v-4a5 5 0 0 1 5 -5z'
 const ASLEEP = 'M-12 -4q4 4 8 0M4 -4q4 4 8 0M-2.5 6h5'
+const DEAD = 'M-11 -8l7 7m0 -7l-7 7M4 -8l7 7m0 -7l-7 7M-4 8h8'
 const AWAKE = 'M-7 -6.5v3M7 -6.5v3M-8 3.5q8 9 16 0'
 
 /** A server: awake and filled once it has heard the rumour, orange while suspected, and dashed when believed dead. */
-export function Seat({ r, name, status, believed, heard, colour }: Face) {
+export function Seat({ r, name, status, believed, heard, colour, generation }: Face) {
   const [half, badge] = [r * 0.94, r * 0.78]
   return (
     <g
       className="gossip-seat"
       data-believed={believed}
       data-heard={heard ?? undefined}
-      style={{ color: `var(${colour})` }}
+      data-down={(status === 'down' && name === null) || undefined}
+      style={{ color: tintOf(colour, generation) }}
     >
       <rect className="gossip-body" x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.52} />
       {name === null ? (
-        <path className="gossip-face" d={heard === null ? ASLEEP : AWAKE} transform={`scale(${r / 22})`} />
+        <path className="gossip-face" d={status === 'down' ? DEAD : heard === null ? ASLEEP : AWAKE} transform={`scale(${r / 22})`} />
       ) : (
         <text
           className="name mid"

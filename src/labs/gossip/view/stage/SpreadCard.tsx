@@ -8,6 +8,7 @@ import type { GossipView, SpreadView } from '../../view-model/view-types.ts'
 import type { Subject } from '../subject.ts'
 import { type Pace, paceOf } from '../theory.ts'
 import { branchPath } from './Branches.tsx'
+import { Generations } from './Generations.tsx'
 import { Seat } from './Seat.tsx'
 import { type Crash, useCrash } from './use-crash.ts'
 
@@ -19,12 +20,14 @@ interface SpreadCardProps {
   narrow: boolean
   /** The number of cut links, if the stage cannot draw them. */
   cuts?: number
+  /** The servers of each generation. They take the place of the curve. */
+  counts?: number[] | undefined
 }
 
 const count = (n: number): string => n.toLocaleString('en')
 
 /** How many servers have heard the latest rumour or news, now and over time. */
-export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: SpreadCardProps) {
+export function SpreadCard({ view, subject, now, box, narrow, cuts = 0, counts }: SpreadCardProps) {
   const { width, height } = box
   const running = view.servers.filter(({ status }) => status !== 'down').length
   const spread = subject?.spread ?? { text: '', at: [], of: running }
@@ -43,7 +46,7 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
   const words =
     subject === null
       ? ['servers are running', 'No rumour yet']
-      : [narrow ? 'have heard' : 'servers have heard', `“${subject.words.slice(0, 20)}”`]
+      : [narrow ? 'have heard' : `${of < view.servers.length && width > 300 ? 'running ' : ''}servers have heard`, `“${subject.words.slice(0, 20)}”`]
   const foot = cuts > 0 ? `${count(cuts)} one-way links are cut` : beliefsText(view)
   return (
     <g
@@ -52,20 +55,12 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
       style={{ color: `var(${subject?.colour ?? '--ink'})` }}
     >
       <Frame width={width} height={height} />
-      <text className="name" x={pad} y={top} style={{ fontSize: Math.round(size) }}>
-        <tspan className="gossip-count">{count(heard)}</tspan> of {count(of)}
-      </text>
-      {words.map((text, i) => (
-        <text
-          key={text}
-          className={i === 0 ? 'gossip-says' : subject === null ? 'note' : 'gossip-says gossip-count'}
-          x={pad}
-          y={top + (i + 1) * (narrow ? 20 : 25) + 4}
-        >
-          {text}
-        </text>
-      ))}
-      <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} crash={crash} />
+      <Headline {...{ heard, of, pad, top, size, words, narrow }} isQuiet={subject === null} />
+      {counts && subject ? (
+        <Generations counts={counts} colour={subject.colour} box={{ x: pad, y: top + 70, width: width - 2 * pad, height: height - top - 132 }} />
+      ) : (
+        <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} crash={crash} />
+      )}
       {cuts === 0 && view.focus === null && subject?.news === null && view.matrix !== null ? (
         <Key colour={subject.colour} x={pad} y={height - pad - 4} width={width} both={!narrow} />
       ) : (
@@ -79,6 +74,22 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0 }: Spread
         </text>
       )}
     </g>
+  )
+}
+
+function Headline(props: Record<'heard' | 'of' | 'pad' | 'top' | 'size', number> & { words: string[]; narrow: boolean; isQuiet: boolean }) {
+  const { heard, of, pad, top, size, words, narrow, isQuiet } = props
+  return (
+    <>
+      <text className="name" x={pad} y={top} style={{ fontSize: Math.round(size) }}>
+        <tspan className="gossip-count">{count(heard)}</tspan> of {count(of)}
+      </text>
+      {words.map((text, i) => (
+        <text key={text} className={i === 0 ? 'gossip-says' : isQuiet ? 'note' : 'gossip-says gossip-count'} x={pad} y={top + (i + 1) * (narrow ? 20 : 25) + 4}>
+          {text}
+        </text>
+      ))}
+    </>
   )
 }
 

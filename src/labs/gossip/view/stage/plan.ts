@@ -25,7 +25,7 @@ export interface GossipPlan extends Plan {
 
 export function areasOf(room: Room): { main: Box; card: Box } {
   const { main, aside } = split(room, clamp(376 / room.width, 0.27, 0.33), Math.min(0.3, 170 / room.height))
-  const height = Math.min(aside.height, 420)
+  const height = Math.min(aside.height, 500)
   return { main, card: { ...aside, y: aside.y + (aside.height - height) / 2, height } }
 }
 

@@ -27,7 +27,7 @@ export function GroupControls(props: Props) {
         disabled={newcomer ? null : 'Every running consumer is a member. Settings can add more'}
         onClick={() => newcomer && act(newcomer.id, { type: 'subscribe' })}
       >
-        + Consumer
+        Add a consumer
       </Tool>
       <Tool
         uses="act"
@@ -35,7 +35,7 @@ export function GroupControls(props: Props) {
         disabled={member ? null : 'The group is empty'}
         onClick={() => member && act(member.id, { type: 'unsubscribe' })}
       >
-        − Consumer
+        Remove one
       </Tool>
       {begin && (
         <Segments

@@ -17,7 +17,7 @@ import { Tabs } from '../parts/Tabs.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { type GroupPlan, cable, groupPlan, toMember } from './group-plan.ts'
 import { Lanes } from './Lanes.tsx'
-import { Cable, Coordinator, GroupBox, Members } from './Members.tsx'
+import { Cable, Coordinator, GroupName, Members } from './Members.tsx'
 import { seated, type Share, sharesOf, showsValues } from './shares.ts'
 import './groups.css'
 
@@ -53,7 +53,7 @@ export function GroupStage(props: LabProps<KafkaView>) {
       message={(flight, laid) => lookOf(view, shares, flight, laid as GroupPlan)}
       under={(laid) => (
         <>
-          <GroupBox box={laid.group} narrow={laid.narrow} />
+          <GroupName box={laid.group} narrow={laid.narrow} />
           <Cables world={world} shares={shares} plan={laid} />
         </>
       )}

@@ -95,7 +95,7 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
   const knob = Math.max(7, size * (isPaused ? 0.34 : 0.2))
   const drop = Math.min(30, size * 0.5)
   return (
-    <g className="kafka-lane" data-paused={isPaused || undefined} style={{ color: hueColor(hue) }}>
+    <g className="kafka-lane" data-paused={isPaused || undefined} data-long={waiting > 3 || undefined} style={{ color: hueColor(hue) }}>
       <rect {...box} fill="transparent" />
       <text className="name" x={box.x + 2} y={line} style={{ fontSize: font }}>
         {isTitled ? partitionName(id) : id}
@@ -162,30 +162,24 @@ interface ParcelProps {
   belt: Pick<Belt, 'size' | 'pitch'>
 }
 
-const HEIGHTS = [1, 0.78, 0.9, 0.7, 0.96, 0.82, 0.74]
-
-/** A record. It shows its value if that is short, and otherwise tape or, once it is done, a tick. */
+/** A record, with its value if that is short, or else its offset. Its box is open until it is processed. */
 export function Parcel({ offset, value, isDone, hue, belt: { size, pitch } }: ParcelProps) {
-  const width = pitch - Math.max(7, pitch * 0.17)
-  const isNamed = value !== null && textWidth(value, 14) < width + 2
-  const height = size * (isNamed ? 1 : (HEIGHTS[offset % HEIGHTS.length] ?? 1))
-  const unit = size / 64
+  const width = pitch - Math.max(7, pitch * 0.2)
+  const text = value !== null && textWidth(value, 14) < width + 2 ? value : String(offset)
+  const [height, flap] = [Math.max(17, size * 0.84), size * 0.2]
+  const font = size > 50 && text.length < 3 ? 20 : 14
+  const wing = (side: number) => `M${(side * width) / 2} ${-height}l${side * flap * 0.3} ${-flap}h${-side * width * 0.38}l${-side * flap * 0.5} ${flap}z`
   return (
     <g
       className="kafka-parcel"
       transform={`translate(${-(offset + 0.5) * pitch} 0)`}
       style={isDone ? ({ color: hueColor(hue), '--soft': hueSoft(hue) } as object) : undefined}
     >
-      <rect x={-width / 2} y={-height} width={width} height={height} rx={Math.max(3, 7 * unit)} />
-      {isNamed ? (
-        <text y={5 - height / 2} style={{ fontSize: size > 50 && value.length < 4 ? 20 : 14 }}>
-          {value}
-        </text>
-      ) : isDone ? (
-        <path d="M-11 0l8 9 14 -17" transform={`translate(0 ${-height / 2}) scale(${unit})`} />
-      ) : (
-        <path data-tape d={`M-7 ${-height / unit}v19l7 -4 7 4v-19zM10 -11h12v2h-12z`} transform={`scale(${unit})`} />
-      )}
+      <rect x={-width / 2} y={-height} width={width} height={height} rx={isDone ? size / 10 : 2} />
+      {size > 26 && <path d={isDone ? `M${-flap / 2} ${-height}v${flap}h${flap}v${-flap}z` : wing(1) + wing(-1)} />}
+      <text y={font * 0.36 - height * (size > 26 ? 0.42 : 0.5)} style={{ fontSize: font }}>
+        {textWidth(text, font) < width + 2 && text}
+      </text>
     </g>
   )
 }

@@ -1,8 +1,9 @@
 import { m } from 'framer-motion'
+import { SECOND } from '../../../../base/units.ts'
 import type { ProcessId, Status } from '../../../../kernel/types.ts'
 import { listOf } from '../../../../kit/text.ts'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
-import { hueColor } from '../../../../ui/hue.ts'
+import { hueColor, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
@@ -10,6 +11,7 @@ import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
 import { middleOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
+import type { KafkaConfig } from '../../protocol/config.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import type { ConsumerView, GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
@@ -30,17 +32,13 @@ interface Shown {
   plan: GroupPlan
 }
 
-export const GroupBox = memoByValue(function GroupBox({ box, narrow }: { box: Box; narrow: boolean }) {
-  const { x, y, width, height } = box
+export function GroupName({ box: { x, y, width }, narrow }: { box: Box; narrow: boolean }) {
   return (
-    <m.g initial={false} animate={{ x, y }}>
-      <m.rect className="kafka-group" width={width} rx={narrow ? 16 : 26} initial={false} animate={{ height }} />
-      <text className="name mid" x={width / 2} y={narrow ? 22 : 28} style={{ fontSize: narrow ? 15 : 18 }}>
-        {narrow ? 'Group' : 'Consumer group'}
-      </text>
-    </m.g>
+    <text className={narrow ? 'name mid' : 'name'} x={x + (narrow ? width / 2 : 16)} y={y + 22} style={{ fontSize: narrow ? 15 : 22 }}>
+      {narrow ? 'Group' : 'Consumer group'}
+    </text>
   )
-})
+}
 
 /** A dotted cable shows where a paused partition will go. */
 export const Cable = memoByValue(function Cable(props: { d: string; hue: number; isPaused: boolean; width: number }) {
@@ -65,7 +63,7 @@ export function Members({ view, world, group, shares, plan }: Shown) {
         if (box === undefined) return []
         const got = showsValues(view) ? recent.slice(-5).map(({ value }) => wordOf(value)) : []
         const card = { id, status, box, label: describe(view, world, id), narrow: plan.narrow }
-        return <Member key={id} {...card} {...speechOf(consumer, group, shares)} got={got.join(' ')} />
+        return <Member key={id} {...card} {...speechOf(consumer, group, shares, world)} got={got.join(' ')} />
       })}
     </Presence>
   )
@@ -81,7 +79,7 @@ interface Speech {
 /** With this many records waiting for it, a consumer is behind. */
 const BEHIND = 8
 
-function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares: readonly Share[]): Speech {
+function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares: readonly Share[], world: WorldView): Speech {
   const word = status === 'down' ? 'crashed' : status
   if (status !== 'up') return { says: word, short: word, mood: 'worried' }
   if (state === 'lost') return { says: 'I was expelled.', short: 'expelled', mood: 'worried' }
@@ -97,6 +95,12 @@ function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares:
     return state === 'joining' || isRebalancing(group, shares)
       ? { says: 'I’m waiting for my share.', short: 'joining', mood: 'calm' }
       : { says: 'No partition is left for me.', short: 'idle', mood: 'worried' }
+  const { workTime } = world.config as KafkaConfig
+  if (world.workload !== null && workTime > 0) {
+    const [gets, does] = [Math.round((world.workload.rate * own.length) / shares.length), Math.round(SECOND / workTime)]
+    if (gets > does) return { says: `About ${gets} come per second,\nand I can do only ${does}!`, short: 'behind', mood: 'worried' }
+    return { says: `About ${gets} per second. Easy!`, short: 'reads', mood: 'happy' }
+  }
   const waiting = own.reduce((sum, { partition, read }) => sum + partition.highWatermark - read, 0)
   return waiting >= BEHIND
     ? { says: `I can’t keep up with ${named(own)}!`, short: 'behind', mood: 'worried' }
@@ -117,13 +121,14 @@ const Member = memoByValue(function Member({ id, status, label, box, narrow, say
   const { width, height } = box
   const { x, y, size } = figureIn({ ...box, x: -width / 2, y: -height / 2 }, narrow)
   const hue = status === 'down' ? null : consumerHue(id)
-  const font = clamp(Math.floor(Math.min(height / 7, width / 20)), 14, 20)
+  const font = clamp(Math.floor(Math.min(height / 6.4, width / 25)), 14, 19)
   const to = { x: x + Math.max(22, size * 0.27), y: y - size * 0.62 }
   const within = { x: to.x + 12, y: -height / 2, width: width / 2 - to.x - 20, height }
   const text = height < 84 ? short : got !== '' && height > 116 ? `${says}\nDone: ${got.slice(-26)}` : says
   return (
     <Appear {...middleOf(box)}>
       <Server id={id} status={status} label={label} spot={{ x: 0, y: 0, width: width - 8, height: height - 10 }}>
+        {!narrow && <Desk x={x} y={y} size={size} hue={hue} />}
         <Person {...{ x, y, size, hue, mood }} hair={consumerHue(id)} facing="left" />
         <StatusBadge status={status} x={x + size * 0.2} y={y - size * 0.9} />
         {narrow ? (
@@ -140,6 +145,17 @@ const Member = memoByValue(function Member({ id, status, label, box, narrow, say
     </Appear>
   )
 })
+
+/** A desk with a laptop, to the left of a figure. The cables end at the laptop. */
+function Desk({ x, y, size, hue }: { x: number; y: number; size: number; hue: number | null }) {
+  return (
+    <g className="kafka-desk" transform={`translate(${x} ${y}) scale(${size / 140})`}>
+      <path d="M-124 -44h84M-114 -44v41M-50 -44v41" />
+      <rect x={-113} y={-92} width={62} height={40} rx={5} style={{ fill: hueSoft(hue), stroke: hueColor(hue) }} />
+      <path d="M-117 -50h70" style={{ stroke: hueColor(hue), strokeWidth: 5 }} />
+    </g>
+  )
+}
 
 /** The broker that shares out the partitions. A single member that reaches it has no need to see it. */
 export function Coordinator({ view, world, group, shares, plan }: Shown) {

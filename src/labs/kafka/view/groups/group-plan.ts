@@ -33,16 +33,16 @@ export function groupPlan(room: Room, partitions: number, ids: readonly ProcessI
   const margin = narrow ? 8 : width < 1100 ? 24 : 40
   const edge = height - top < 480 || narrow ? 4 : 16
   const all = { x: margin, y: top + edge, width: width - 2 * margin, height: height - top - 2 * edge }
-  const wide = narrow ? 96 : clamp(width * 0.3, 310, 430)
+  const wide = narrow ? 96 : clamp(width * 0.335, 350, 490)
   const tall = Math.min(all.height - 26, partitions * 200)
   const lanes = {
     ...all,
     y: middleOf(all).y - tall / 2 - 8,
-    width: all.width - wide - (narrow ? 26 : width * 0.08),
+    width: all.width - wide - (narrow ? 26 : width * 0.055),
     height: tall,
   }
-  const [head, foot] = narrow || all.height < 450 ? [32, 40] : [54, 56]
-  const seats = Math.min(all.height - head - foot, Math.max(1, ids.length) * (narrow ? 130 : 200))
+  const [head, foot] = narrow || all.height < 450 ? [30, 40] : [36, 48]
+  const seats = all.height - head - foot
   const group = {
     x: width - margin - wide,
     y: middleOf(all).y - (seats + head + foot) / 2,
@@ -64,29 +64,29 @@ export function groupPlan(room: Room, partitions: number, ids: readonly ProcessI
 
 function beltIn(box: Box, narrow: boolean): Belt {
   const isTitled = box.height >= 84
-  const size = Math.round(clamp(box.height * (isTitled ? 0.34 : 0.4), 17, narrow ? 28 : 64))
-  const pitch = Math.max(narrow ? 36 : 42, Math.round(size * 1.2))
+  const size = Math.round(clamp(box.height * (isTitled ? 0.34 : 0.4), 17, narrow ? 28 : 56))
+  const pitch = Math.max(narrow ? 36 : 42, Math.round(size * 1.04))
   const y = Math.round(middleOf(box).y + size * (isTitled ? 0.62 : 0.3))
-  const done = Math.max(2, Math.floor((box.width * 0.3) / pitch))
-  const gate = { x: box.x + box.width - done * pitch - 12, y: y - size * (isTitled ? 1.42 : 1.2) }
+  const done = Math.max(2, Math.floor((box.width * (isTitled ? 0.22 : 0.3)) / pitch))
+  const gate = { x: box.x + box.width - done * pitch - 12, y: y - size * (isTitled ? 1.55 : 1.2) }
   return { box, y, left: box.x + (isTitled ? 0 : 34), thick: Math.round(size * 0.34), gate, size, pitch, isTitled }
 }
 
 /** The height of a member's figure, and the middle of the ground that it stands on. */
 export function figureIn(box: Box, narrow: boolean): Point & { size: number } {
-  const size = narrow ? Math.max(16, Math.min(84, box.height - 38)) : Math.min(176, box.height - 10)
+  const size = narrow ? Math.max(16, Math.min(84, box.height - 38)) : Math.min(132, box.height - 16)
   const middle = middleOf(box)
   return narrow
     ? { x: middle.x, y: middle.y + size / 2 - 17, size }
-    : { x: box.x + Math.max(box.width * 0.16, size * 0.42), y: middle.y + size / 2, size }
+    : { x: box.x + size * 0.95, y: middle.y + size / 2, size }
 }
 
 /** From a partition's gate to its consumer. `seat` of `seats` keeps the cables of one consumer apart. */
 export function cable({ narrow }: GroupPlan, { gate, box }: Belt, member: Box, seat: number, seats: number): Route {
   const { x, y, size } = figureIn(member, narrow)
-  const shift = (seat - (seats - 1) / 2) * Math.min(12, (size * 0.22) / seats)
+  const shift = (seat - (seats - 1) / 2) * Math.min(10, (size * 0.2) / seats)
   const bend = { x: box.x + box.width + (narrow ? 0 : 8), y: gate.y }
-  const curve = curved(bend, { x: x - size * 0.1, y: y - size * 0.42 + shift })
+  const curve = curved(bend, { x: x - size * (narrow ? 0.1 : 0.8), y: y - size * (narrow ? 0.42 : 0.5) + shift })
   return (share) =>
     share < 0.25 ? { x: gate.x + (bend.x - gate.x) * share * 4, y: gate.y } : curve((share - 0.25) / 0.75)
 }

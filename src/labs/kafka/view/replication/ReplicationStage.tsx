@@ -15,6 +15,7 @@ import { clientRoute, idsOf, type LogPlan, logPlan, reversed, spotOf, TABS_HEIGH
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
 import { Brokers, Controller } from './Brokers.tsx'
+import { CopyArrows } from './CopyArrows.tsx'
 import { InSyncBand, Offsets, Watermark, withRoomForWatermark } from './Watermark.tsx'
 
 /** One partition: its copy on each broker, between the producers' receipts and what the consumers have read. */
@@ -36,6 +37,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
         <>
           <InSyncBand view={view} plan={laid} />
           <ClientWires {...props} />
+          {!laid.narrow && <CopyArrows view={view} plan={laid} />}
         </>
       )}
     >

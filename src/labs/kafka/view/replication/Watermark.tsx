@@ -1,10 +1,8 @@
 import { m } from 'framer-motion'
-import { hueColor } from '../../../../ui/hue.ts'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { type Box, clamp } from '../../../../ui/stage/geometry.ts'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
 import { inset, middleOf } from '../../../../ui/stage/scene/plan.ts'
-import { epochHue } from '../../view-model/hues.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { chosenPartition, replicaOn } from '../chosen.ts'
 import { nameOf, partitionName } from '../names.ts'
@@ -18,19 +16,14 @@ interface Shown {
 }
 
 /** The partition's name and the offset of each slot. */
-export function Offsets({ view, plan: { rows, area, narrow, corner } }: Shown) {
-  const { id, first, leaderEpoch } = chosenPartition(view)
+export function Offsets({ view, plan: { rows, area, narrow } }: Shown) {
+  const { id, first } = chosenPartition(view)
   const y = area.y - (area.y < 50 ? 15 : 24)
   return (
     <g aria-hidden="true">
       {!narrow && view.partitions.length === 1 && (
         <text className="title" x={area.x + 16} y={y}>
           {partitionName(id)}
-        </text>
-      )}
-      {!narrow && leaderEpoch > 0 && (
-        <text className="note" x={corner.width > 160 ? 62 : 16} y={corner.y + 26}>
-          one colour per leader
         </text>
       )}
       {rows[0]?.slots.map((slot, i) => (
@@ -48,7 +41,7 @@ export function Offsets({ view, plan: { rows, area, narrow, corner } }: Shown) {
 
 /** A band behind each run of in-sync brokers. The last one reaches down to its label. */
 export function InSyncBand({ view, plan: { rows, area, foot, narrow } }: Shown) {
-  const { isr, leaderEpoch } = chosenPartition(view)
+  const { isr } = chosenPartition(view)
   const isIn = view.controller.brokers.map(({ id }) => isr.includes(id))
   const pad = narrow ? 5 : clamp(((rows[1]?.box.y ?? Infinity) - area.y - (rows[0]?.box.height ?? 0)) / 2 - 2, 3, 15)
   const runs = rows.flatMap(({ box }, i) => {
@@ -63,20 +56,19 @@ export function InSyncBand({ view, plan: { rows, area, foot, narrow } }: Shown) 
   const hasLabel = narrow ? (runs.at(-1)?.width ?? 0) > 110 : isIn.at(-1)
   const text = hasLabel ? 'in-sync replicas' : `in sync: ${isr.length}`
   return (
-    <Band runs={runs} hue={epochHue(leaderEpoch)} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
+    <Band runs={runs} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
   )
 }
 
 const Band = memoByValue(function Band(props: {
   runs: readonly Box[]
-  hue: number
   at: { x: number; y: number }
   text: string
   size: number
 }) {
-  const { runs, hue, at, text, size } = props
+  const { runs, at, text, size } = props
   return (
-    <g className="kafka-band" style={{ color: hueColor(hue) }}>
+    <g className="kafka-band">
       {runs.map(({ x, y, width, height }, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a band grows and shrinks in place
         <m.rect key={i} rx={22} initial={false} animate={{ x, y, width, height }} />
@@ -100,7 +92,7 @@ export function Watermark({ view, plan: { rows, area, foot, narrow } }: Shown) {
   const pitch = second.x - first.x
   const place = first.x + before * pitch - (pitch - first.width) / 2
   const [slow, ...others] = leader?.followers.filter(({ holdsBack }) => holdsBack) ?? []
-  const waits = slow !== undefined && others.length === 0 ? `waits for ${nameOf(slow.id)}` : 'not committed'
+  const waits = slow !== undefined && others.length === 0 ? `waits for ${nameOf(slow.id)}` : 'not copied yet'
   const top = rows[view.controller.brokers.findIndex(({ id }) => partition.isr.includes(id))]?.box ?? area
   const note = (leader?.end ?? 0) > offset ? waits : null
   const last = slots[before - 1]
@@ -139,8 +131,8 @@ const Down = memoByValue(function Down(props: LineProps & { x: number; top: numb
           {x - area.x > size * 30 && <tspan fontWeight={450}>: consumers stop here</tspan>}
         </text>
       </Mark>
-      {note !== null && room > note.length * 7.4 && (
-        <text className="note" x={isLeft ? 12 : 16 + size * 8.4} y={foot}>
+      {note !== null && room > note.length * size * 0.52 && (
+        <text className="note" x={isLeft ? 12 : 16 + size * 8.4} y={foot} style={{ fontSize: size }}>
           {note}
         </text>
       )}

@@ -1,26 +1,36 @@
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Size } from '../../../../ui/use-size.ts'
 import { type RecordLook, RecordShape } from '../parts/RecordShape.tsx'
+import { amountOf, looksOf, signed } from './amounts.ts'
 
-/** A record. If it is large and its value is an amount, such as `Ann −10`, it shows coins. */
+/** A record. With enough room, a marker is a round seal, and an amount such as `Ann −10` shows its account's holder. */
 export function Slip(props: RecordLook & Size) {
   const { word, width, height, state } = props
-  if (width < 196 || height < 70 || !/^\S{1,4} [−+]\d{1,2}$/.test(word)) return <RecordShape {...props} />
-  return (
-    <>
-      <RecordShape {...props} word="" />
-      <g className="kafka-record" data-state={state}>
-        <text x={30} y={10} style={{ fontSize: 29 }}>
+  const amount = amountOf(word)
+  if (height < 76 || width < 90) return <RecordShape {...props} />
+  if (state === 'marker')
+    return (
+      <g className="kafka-seal" data-marker={word}>
+        <circle r={height / 2} />
+        <path d={word === 'commit' ? 'M-12 -12l8 9 16 -18' : 'M-9 -22l18 18m0 -18l-18 18'} />
+        <text className="title mid on" y={21}>
           {word}
         </text>
-        <g className="kafka-coins" transform={`translate(${42 - width / 2} 0)`}>
-          {[14, 4, -6, -16].map((y, i) => (
-            <g key={y} transform={`translate(${i % 2 === 0 ? 0 : 3} ${y})`}>
-              <path d="M-22 0v8a22 8 0 0 0 44 0v-8" />
-              <ellipse rx={22} ry={8} />
-            </g>
-          ))}
-        </g>
       </g>
-    </>
+    )
+  if (amount === null || width < 136) return <RecordShape {...props} />
+  return (
+    <g className="kafka-slip">
+      <RecordShape {...props} word="" />
+      <Person x={-width / 4} y={height / 2 - 8} size={height - 16} {...looksOf(amount.name)} />
+      <g className="kafka-record" data-state={state}>
+        <text x={width / 6} y={-10} style={{ fontSize: 20 }}>
+          {amount.name}
+        </text>
+        <text x={width / 6} y={24} style={{ fontSize: 32 }}>
+          {signed(amount.change)}
+        </text>
+      </g>
+    </g>
   )
 }

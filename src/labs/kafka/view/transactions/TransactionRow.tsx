@@ -78,7 +78,7 @@ export function TransactionRow({ view, world, setWindow, partition, plan, index 
           offset: cell.offset,
           epoch: cell.epoch,
           label: labelOf(cell),
-          ...lookOf(cell, cell.offset < highWatermark, (row.slots[0]?.width ?? 0) > 160),
+          ...lookOf(cell, cell.offset < highWatermark),
         }))}
       />
     </g>
@@ -91,10 +91,10 @@ const labelOf = (cell: CellView): string =>
 /** Green, as the coordinator's decision. */
 const COMMITTED = 3
 
-function lookOf(cell: CellView, isReplicated: boolean, isWide: boolean): RecordLook {
+function lookOf(cell: CellView, isReplicated: boolean): RecordLook {
   const { value, marker, transaction, transactionName } = cell
   if (marker !== null)
-    return { word: isWide ? `${marker} marker` : marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
+    return { word: marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
   const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
 }
@@ -121,7 +121,7 @@ function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, f
   if (narrow)
     return (
       <Appear x={card.x} y={slot.y - 4} className="kafka-stable">
-        {isStrict && <rect width={card.width} height={Math.max(0, card.y + card.height - slot.y + 4)} rx={4} />}
+        {isStrict && <rect className="kafka-cover" width={card.width} height={Math.max(0, card.y + card.height - slot.y + 4)} rx={4} />}
         <path d={`M-3 0h${card.width + 6}`} />
         {isStrict && free && <Lock x={card.width / 2} y={free.y - slot.y - 14} size={0.7} />}
         {isNamed && free && card.width > 100 && (
@@ -131,25 +131,28 @@ function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, f
         )}
       </Appear>
     )
-  const width = Math.max(0, card.x + card.width - slot.x + 8)
+  const width = Math.max(0, card.x + card.width - slot.x + 11)
   const isLarge = card.height > 90
   const above = card.y === area.y ? Infinity : (rows[1]?.box.y ?? 0) - area.y - card.height
   return (
-    <Appear x={slot.x - 8} y={card.y} className="kafka-stable">
-      {isStrict && <rect x={0} y={4} width={Math.max(0, width - 4)} height={card.height - 8} rx={12} />}
-      <path d={`M0 -6V${card.height + 6}`} />
+    <Appear x={slot.x - 11} y={card.y} className="kafka-stable">
+      {isStrict && width > 16 && (
+        <g>
+          <path className="kafka-cover" d={`M0 0H${width - 16}q16 0 16 16V${card.height - 16}q0 16 -16 16H0z`} />
+        </g>
+      )}
+      <path d={`M0 0V${card.height}`} />
       {isStrict && free && (
-        <Lock x={middleOf(free).x - slot.x + 8} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />
+        <Lock x={middleOf(free).x - slot.x + 11} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />
       )}
       {isNamed && above >= 22 && (
         <text
           className={width < 300 ? 'end' : ''}
-          x={width < 300 ? width : 10}
+          x={width < 300 ? width : 0}
           y={-12}
           style={{ fontSize: isLarge ? 18 : 14 }}
         >
-          {isStrict && 'hidden from here on '}
-          <tspan className="kafka-term">{isStrict ? '(last stable offset)' : 'last stable offset'}</tspan>
+          {isStrict && slot.width > 136 ? 'hidden from the consumer' : 'last stable offset'}
         </text>
       )}
     </Appear>

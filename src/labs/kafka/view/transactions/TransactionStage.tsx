@@ -1,6 +1,7 @@
 import { useCallback } from 'react'
 import type { Flying } from '../../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
+import type { Box } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { pathOf, type Room } from '../../../../ui/stage/scene/plan.ts'
@@ -14,7 +15,7 @@ import { type LogPlan, reversed, TABS_HEIGHT } from '../parts/log-plan.ts'
 import { recordsLook } from '../parts/look.ts'
 import { Tabs } from '../parts/Tabs.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
-import { Coordinator, markerRoute } from './Coordinator.tsx'
+import { Coordinator, markerRoute, placeIn } from './Coordinator.tsx'
 import { Parties } from './Parties.tsx'
 import { partyRoute, transactionPlan } from './transaction-plan.ts'
 import { TransactionRow } from './TransactionRow.tsx'
@@ -28,7 +29,7 @@ export function TransactionStage(props: LabProps<KafkaView>) {
   const rows = rowsOf(view)
   const count = rows.length
   const top = view.groups.length > 0 || count < view.partitions.length ? TABS_HEIGHT : 0
-  const isShort = count <= 3 && rows.every(({ id, end }) => id === TXNS || end <= 2)
+  const isShort = count <= 3 && rows.every(({ id, end }) => id === TXNS || end <= 3)
   const plan = useCallback(
     (room: Room, all: readonly Standing[]) => transactionPlan(room, all, count, top, isShort),
     [count, top, isShort],
@@ -89,16 +90,16 @@ function Wires({
     )
     const readers = view.consumers.filter(({ readings }) => readings.some(({ partition }) => partition === id))
     return [...writers, ...readers].map((client) => {
-      const route = plan.rows[i] && partyRoute(plan, client.id, plan.rows[i].box)
+      const route = plan.rows[i] && partyRoute(plan, client.id, targetOf(plan, plan.rows[i], id))
       if (route && isCut(world, client.id, leader)) return <CutLink key={id + client.id} route={route} />
-      const isHeld = 'readings' in client && view.transactions?.blocked.some(({ partition }) => partition === id)
-      return (
-        route && (
-          <path key={id + client.id} className="wire kafka-path" data-dashed={isHeld || undefined} d={pathOf(route)} />
-        )
-      )
+      return route && <path key={id + client.id} className="wire kafka-path" d={pathOf(route)} />
     })
   })
+}
+
+/** Where a client's link ends: at a partition's card, or at the coordinator's figure. */
+function targetOf(plan: LogPlan, row: LogPlan['rows'][number], id: string): Box {
+  return id === TXNS && !plan.narrow ? { ...row.box, x: placeIn(plan, row).x } : row.box
 }
 
 function lookOf(view: KafkaView, rows: readonly PartitionView[], flight: Flying, plan: LogPlan): Look | null {
@@ -112,7 +113,8 @@ function lookOf(view: KafkaView, rows: readonly PartitionView[], flight: Flying,
     const { end, first } = rows[index] as PartitionView
     return { ...request, route: markerRoute(plan, rows, index, end - first) }
   }
-  const back = partyRoute(plan, flight.to, row.box)
-  const route = back === undefined ? partyRoute(plan, flight.from, row.box) : reversed(back)
+  const target = targetOf(plan, row, rows[index]?.id ?? '')
+  const back = partyRoute(plan, flight.to, target)
+  const route = back === undefined ? partyRoute(plan, flight.from, target) : reversed(back)
   return route === undefined ? null : { ...(traffic.type === 'end' ? request : recordsLook(view, traffic)), route }
 }

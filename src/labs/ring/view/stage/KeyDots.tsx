@@ -18,6 +18,8 @@ interface KeyDotsProps {
   names: string
   byLetters: boolean
   marksDisputes: boolean
+  /** Whether a moved key says from where to where. */
+  namesMoves: boolean
   geometry: Geometry
   /** The followed key, which has a larger name of its own. */
   followed: string | null
@@ -35,6 +37,7 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
   const size = small ? 14 : 18
   // The band of letters has no room for dots.
   const orbit = byLetters ? ring + band * 0.8 : ring
+  const hasGlyph = geometry.isSimple && band > 24 && keys.length <= MAX_NAMED
   const labelOf = labelPlacer(props, orbit, size)
   return (
     <Marks className="ring-dots" label="Keys" ids={keys.map(({ key }) => key)}>
@@ -46,7 +49,7 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
         const fill = ownerColor(Math.max(0, servers.indexOf(owners[0] ?? '')))
         const isStranded = !copies.some((copy) => owners.includes(copy.server))
         const stays = moves.size > 0 && !moves.has(key)
-        const r = band * (keys.length > MAX_NAMED ? 0.2 : 0.3)
+        const r = band * (keys.length > MAX_NAMED ? 0.2 : hasGlyph ? 0.47 : 0.3)
         return (
           <Mark
             key={key}
@@ -60,20 +63,21 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
             onPress={() => choose(key, key === picked)}
           >
             <circle r={Math.max(12, band / 2)} fill="transparent" />
-            {moves.has(key) && <circle r={r + 5} fill="var(--panel)" stroke={fill} strokeWidth={3} />}
+            {moves.has(key) && <circle r={r + 4} fill="var(--panel)" stroke={fill} strokeWidth={3} />}
             {!agreed && marksDisputes && key !== followed && <circle className="ring-key-disputed" r={r + 4} />}
             {isStranded ? (
               <path className="ring-key-stranded" d={`M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`} />
             ) : (
               <circle className="ring-key-dot" r={r} style={{ fill }} />
             )}
+            {hasGlyph && !isStranded && <KeyGlyph />}
             {label !== null && (
               <Name
                 x={label.x + label.width / 2 - at.x}
                 y={label.y + size - at.y}
                 {...{ one, size }}
                 fill={stays ? 'var(--dim)' : fill}
-                from={moves.get(key)}
+                from={props.namesMoves ? moves.get(key) : undefined}
               />
             )}
           </Mark>
@@ -83,16 +87,18 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
   )
 })
 
+export const KeyGlyph = () => <path className="ring-glyph" d="M-1 0a3.6 3.6 0 1 0 0 .1M-1 0h9.5v4M5 0v3" />
+
 /** Gives each name the first free place beside its key. */
-function labelPlacer({ keys, geometry, followed, taken, moves }: KeyDotsProps, orbit: number, size: number) {
+function labelPlacer({ keys, geometry, followed, taken, moves, namesMoves }: KeyDotsProps, orbit: number, size: number) {
   const { band, server, seats } = geometry
   const used = [...taken, ...Array.from(seats.values(), (seat) => boxAround(seat, server * 0.85, server * 0.85))]
   return (key: string, place: number): Box | null => {
     if (keys.length > MAX_NAMED || key === followed) return null
-    const [letters, lines] = moves.has(key) ? [Math.max(8, key.length), 2] : [key.length, 1]
+    const [letters, lines] = namesMoves && moves.has(key) ? [Math.max(8, key.length), 2] : [key.length, 1]
     const boxAt = (where: number, radius: number) =>
       boxOutside(geometry, where, radius, letters * size * 0.56 + 2, size * 1.25 * lines)
-    const out = orbit + band / 2 + 4
+    const out = orbit + band / 2 + 7
     // Seen from the opposite place, a negative radius puts the name inside the band.
     const inside = moves.has(key) ? [boxAt(place + CIRCLE / 2, band / 2 + 4 - orbit)] : []
     const box = [boxAt(place, out), boxAt(place, out + size * 0.6), boxAt(place - CIRCLE * 0.012, out), ...inside].find(

@@ -1,25 +1,41 @@
 import { plural } from '../../../../kit/text.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
+import { ownerColor } from '../colours.ts'
 import { type Focus, isBurst, partOf } from '../focus.ts'
 import { dialOf } from './Dial.tsx'
 import type { Geometry } from './geometry.ts'
 
-/** The clients, drawn as one laptop, and the count that matters now. */
+/** The clients, drawn as one laptop, and the count that matters now. A simple ring shows the followed key's hash. */
 export function Middle(props: { view: RingLabView; focus: Focus | null; geometry: Geometry; moved: number }) {
   const { view, focus, geometry, moved } = props
   const { client, small, ring } = geometry
-  const { big, text, note, isBad } =
-    geometry.onBand && focus?.key.owners.length === 1 ? hashOf(focus) : countOf(view, focus, moved)
-  const [size, top] = small ? [24, 52] : [44, 96]
+  const { big, text, note, isBad } = countOf(view, focus, moved)
+  const [size, below] = small ? [24, 52] : [44, 96]
+  const top = geometry.isSimple ? 4 : below
+  if (geometry.isSimple && focus !== null) {
+    const color = ownerColor(Math.max(0, view.servers.findIndex(({ id }) => id === focus.key.owners[0])))
+    return (
+      <g className="ring-middle" transform={`translate(${client.x} ${client.y})`} aria-hidden="true">
+        <circle className="ring-hub" r={small ? 26 : 42} style={{ color }} />
+        <text className="name mid" y={size * 0.32} style={{ fontSize: size * 0.9 }}>
+          {dialOf(focus.key.place)}
+        </text>
+      </g>
+    )
+  }
   return (
     <g className="ring-middle" transform={`translate(${client.x} ${client.y})`} aria-hidden="true">
-      <g className="ring-client" transform={`scale(${small ? 0.66 : 1})`}>
-        <rect x={-42} y={-32} width={84} height={54} rx={8} />
-        <path d="M-52 30h104" />
-      </g>
-      <text className="title mid" y={small ? 2 : 1} style={{ fontSize: small ? 14 : 17 }}>
-        client
-      </text>
+      {!geometry.isSimple && (
+        <>
+          <g className="ring-client" transform={`scale(${small ? 0.66 : 1})`}>
+            <rect x={-42} y={-32} width={84} height={54} rx={8} />
+            <path d="M-52 30h104" />
+          </g>
+          <text className="title mid" y={small ? 2 : 1} style={{ fontSize: small ? 14 : 17 }}>
+            client
+          </text>
+        </>
+      )}
       {ring >= 90 && (
         <g data-bad={isBad || undefined}>
           <text className="name mid" y={top} style={{ fontSize: size }}>
@@ -44,11 +60,6 @@ interface Count {
   isBad?: boolean
 }
 
-const hashOf = ({ key: { key, place } }: Focus): Count => ({
-  big: String(dialOf(place)),
-  text: `is the hash of ${key.length > 6 ? 'the key' : `“${key}”`}`,
-})
-
 function countOf(view: RingLabView, focus: Focus | null, moved: number): Count {
   const { keyCount, disputed, stranded, needs } = view
   if (focus === null && view.search !== null) {
@@ -67,7 +78,7 @@ function countOf(view: RingLabView, focus: Focus | null, moved: number): Count {
   }
   if (stranded > 0 && view.requests.length === 0)
     return { big: `${stranded} of ${keyCount}`, text: 'keys are on', note: 'the wrong server', isBad: true }
-  if (focus === null && moved > 0) return { big: `${moved} of ${view.keys.length}`, text: 'keys change owner' }
+  if (focus === null && moved > 0) return { big: `${moved} of ${view.keys.length}`, text: 'keys move' }
   if (focus !== null && focus.key.owners.length > 1) {
     const { owners, key } = focus.key
     const current = owners.filter((id) => partOf(focus, id, view)?.sign === 'done').length

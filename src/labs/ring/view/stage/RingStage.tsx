@@ -2,6 +2,7 @@ import { memo, useCallback, useEffect, useMemo } from 'react'
 import { formatDuration } from '../../../../base/units.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
+import { onDemand } from '../../../../ui/later.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { bent, edgeOf, type Plan, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
@@ -23,11 +24,15 @@ import { LoadCard } from './LoadCard.tsx'
 import { Middle } from './Middle.tsx'
 import { RingMark, type RingMarkProps } from './RingMark.tsx'
 import { Shares } from './Shares.tsx'
-import { Steps } from './Steps.tsx'
 import { type Moves, useMoves } from './use-moves.ts'
 import { Ghost, useTokenDrag } from './use-token-drag.tsx'
 import { walkOf } from './walk.ts'
 import './ring-stage.css'
+
+const Aside = onDemand(async () => (await import('./Aside.tsx')).Aside)
+
+/** With at most this many keys, the aside of a simple ring names them all. */
+const FEW_KEYS = 12
 
 type RingPlan = Plan & { geometry: Geometry }
 
@@ -81,7 +86,7 @@ export function RingStage(props: LabProps<RingLabView>) {
 
 /** The first key on a simple ring is explained step by step, before ranges and shares matter. */
 const isFirstKey = (view: RingLabView, focus: Focus | null): boolean =>
-  focus !== null && view.keyCount <= 1 && view.coming === null && seatsOf(view).onBand
+  focus !== null && view.keyCount <= 1 && view.coming === null && seatsOf(view).isSimple
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 620, height: 330 })
 
@@ -127,6 +132,7 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
   const walk = focus === null || !hasBand ? null : walkOf(focus.key, view, geometry)
   const reserved = JSON.stringify(walk?.taken ?? [])
   const taken = useMemo(() => JSON.parse(reserved) as NonNullable<typeof walk>['taken'], [reserved])
+  const hasAside = geometry.isSimple && view.keyCount <= FEW_KEYS && servers.length <= 8 && geometry.card.width >= 330 && geometry.card.x > geometry.centre.x && geometry.area.height >= 440
   const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
@@ -136,6 +142,7 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
       {hasBand && (
         <KeyDots
           byLetters={layout === 'ranges'}
+          namesMoves={!hasAside}
           marksDisputes={!isBurst(view)}
           followed={focus?.key.key ?? null}
           {...{ keys, names, geometry, taken, moves }}
@@ -149,8 +156,8 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
           keys={server.keys}
         />
       ))}
-      {focus !== null && isFirstKey(view, focus) ? (
-        <Steps box={geometry.card} of={focus.key} color="var(--ink)" />
+      {hasAside ? (
+        <Aside box={{ ...geometry.card, y: 12, height: geometry.area.height - 24 }} view={view} moves={moves} />
       ) : view.showsLoad ? (
         <LoadCard box={geometry.card} servers={servers} />
       ) : (
@@ -185,7 +192,7 @@ function markOf(
     token: geometry.onBand ? view.circle?.at[view.circle.owner.indexOf(index)] : undefined,
     tag: unusual ?? value ?? rack ?? undefined,
     isBad: status === 'down' || part?.sign === 'bad',
-    sign: part?.sign,
+    sign: geometry.isSimple && part?.sign !== 'bad' ? undefined : part?.sign,
     // Outside the band, it is clear of the arrows.
     angle: geometry.onBand ? angleOf(geometry.seats.get(id)?.place ?? 0) : undefined,
     hints: hintCount(server),

@@ -9,6 +9,8 @@ export interface Seats {
   /** With one token each, servers sit on the band at their tokens. Otherwise they are evenly spaced inside it. */
   onBand: boolean
   hasBand: boolean
+  /** Each key has one server, and that has one token. The picture is then about hashing, not about requests. */
+  isSimple: boolean
   places: readonly (readonly [ProcessId, number])[]
 }
 
@@ -22,6 +24,7 @@ export interface Geometry {
   /** The radius of the line that leads from a key to its owners. */
   walk: number
   onBand: boolean
+  isSimple: boolean
   /** Whether the ring is small, as on a phone. */
   small: boolean
   /** Whether there is room for words beside the owners. */
@@ -36,21 +39,22 @@ export interface Geometry {
 
 const MAX_ON_BAND = 12
 
-export function seatsOf({ servers, circle, layout }: RingLabView): Seats {
+export function seatsOf({ servers, circle, layout, n }: RingLabView): Seats {
   const onBand = circle !== null && circle.at.length <= servers.length && servers.length <= MAX_ON_BAND
   const even = (index: number) => ((index + (layout === 'ranges' ? 0.5 : 0)) / servers.length) * CIRCLE
   return {
     onBand,
+    isSimple: onBand && n === 1,
     hasBand: layout === 'ring' || layout === 'ranges',
     places: servers.map(({ id, token }, i) => [id, (onBand ? token : null) ?? even(i)]),
   }
 }
 
-export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geometry {
+export function geometryOf({ onBand, hasBand, isSimple, places }: Seats, room: Size): Geometry {
   const { area, card } = divide(room, places.length)
   const half = Math.min(area.width, area.height) / 2
   const small = half < (onBand ? 250 : 280)
-  const ring = Math.max(50, half - (!hasBand ? clamp(half * 0.27, 48, 76) : small ? 54 : onBand ? 64 : 62))
+  const ring = Math.max(50, half - (!hasBand ? clamp(half * 0.27, 48, 76) : small ? 54 : onBand ? 68 : 62))
   const band = clamp(ring * 0.125, 14, 32)
   const largest = clamp(ring * (onBand || !hasBand ? 0.17 : 0.14), 19, 44)
   const server = clamp(Math.min(largest, (ring * 2.1) / places.length), 3, 44)
@@ -66,11 +70,12 @@ export function geometryOf({ onBand, hasBand, places }: Seats, room: Size): Geom
     server,
     walk,
     onBand,
+    isSimple,
     small,
-    labelled: onBand && area.width / 2 - ring - server >= 140,
+    labelled: onBand && !isSimple && area.width / 2 - ring - server >= 140,
     area,
     card,
-    client: { x: centre.x, y: centre.y - clamp(ring * 0.2, 24, 52) },
+    client: isSimple ? centre : { x: centre.x, y: centre.y - clamp(ring * 0.2, 24, 52) },
     seats: new Map(spaced.map(([id, place]) => [id, { ...polar(centre, angleOf(place), orbit), place }])),
   }
 }
