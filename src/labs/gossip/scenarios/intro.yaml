@@ -6,10 +6,10 @@ about: One of thirty servers hears a rumour. Each server that knows it tells thr
 question: How can news reach 30 servers when nobody is in charge?
 topic: rumours
 # The stops depend on whom the servers pick.
-seed: 1817
+seed: 1520
 fixedSeed: true
 servers: 30
-speed: 0.035
+speed: 0.04
 setup:
   network: { latency: { uniform: [55ms, 56ms] } }
 
@@ -19,7 +19,7 @@ script:
     say: The other 29 have not heard it yet.
     do: { tell: deploy, to: g1 }
 
-  - at: 85ms
+  - at: 136ms
     pause: true
     title: g1 tells just three servers, picked at random.
     say: Telling everyone is too much for one server. (We draw each listener next to its teller.)
@@ -29,13 +29,13 @@ script:
       stage, each listener is seated next to its teller, so that the arrows are easy to follow.
     next: Let them pass it on
 
-  - at: 86ms
+  - at: 137ms
     title: Each server that knows does the same.
     say: It tells three others, picked at random.
 
-  - at: 203ms
+  - at: 214ms
     pause: true
-    title: Every round, everyone who knows tells three more. This is gossip.
+    title: Each of the three has told three more, and g1 goes on too. This is gossip.
     say: "Try this: crash g1, where it all began. Does the news still reach everyone?"
     why: >-
       Every 200 ms, each server that knows tells three more, so the number who know multiplies: 1, 4, 13. Later, more

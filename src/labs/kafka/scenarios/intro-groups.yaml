@@ -81,7 +81,7 @@ answers:
     button: Add a consumer
   - after: [{ subscribe: c3 }, { subscribe: c4 }]
     when: the group is in generation 4
-    delay: 90ms
+    delay: 140ms
     meanwhile: Consumer 4 asks the coordinator for a share.
     title: No. Consumer 4 stays idle. Each partition has one reader per group.
     say: That keeps each partition in order. To put more consumers to work, you need more partitions.

@@ -18,21 +18,21 @@ script:
   - when: c1 has read 1 records
     delay: 50ms
     title: Ann has paid, but Bob’s +10 is not written yet. 10 coins are missing.
-    say: The bank’s screen has already read Ann’s half. If the app crashed now, it would stay that way.
+    say: The consumer has already read Ann’s half. If the producer crashed now, it would stay that way.
     why: >-
       The payment app is a producer, and the bank’s screen is a consumer. Ann’s and Bob’s records go to different logs
       (partitions) on different servers (brokers), so they cannot be written in one step. Without a transaction, each
       record counts as soon as it is stored, whether or not the other one ever follows.
     pause: true
-    next: Pay with a transaction
+    next: Now use a transaction
   - when: c1 has read 1 records
     delay: 1ms
     title: Bob’s +10 arrives late. Ann then pays 20 more, this time in a transaction.
     say: The app tells a coordinator which records belong together.
     do: [{ send: Bob +10, to: p1 }, { begin: w1 }, { send: Ann −20, to: p0, as: debit }]
   - when: debit succeeded
-    title: In a transaction, Ann’s −20 is stored but hidden. Nothing is missing.
-    say: If the app crashed now, the coordinator would cancel the transaction, and −20 would never count.
+    title: Bob got his 10. Ann’s next payment is a transaction, so its half is hidden.
+    say: Nothing looks missing. If the producer crashed now, the coordinator would cancel the −20.
     why: >-
       A transaction ties records together. A broker called the coordinator keeps track of it. While it is open, this
       consumer (read_committed) must stop before its first record, at the last stable offset. If the producer falls

@@ -31,7 +31,7 @@ script:
     say: This setting is called acks=1. The copies follow a moment later.
     do: { send: quick, as: quick }
   - { when: quick succeeded, delay: 5ms, do: { send: brown, as: brown } }
-  - { when: brown succeeded, delay: 30ms, do: { send: fox, as: fox } }
+  - { when: brown succeeded, delay: 185ms, do: { send: fox, as: fox } }
   - when: fox succeeded
     title: The producer has a receipt for “fox”, but only Broker 1 has the word.
     say: "Try this: crash the leader. Is “fox” lost?"
@@ -54,7 +54,7 @@ answers:
       consumer never saw it.
     button: Restart Broker 1
   - after: [{ crash: b1 }, { restart: b1 }]
-    when: all replicas are in sync
+    when: all replicas are in sync and not fox is on b1
     delay: 20ms
     meanwhile: Broker 1 compares its log with the new leader’s.
     title: No. Broker 1 drops “fox” to match the new leader’s log.

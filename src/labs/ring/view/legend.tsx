@@ -14,7 +14,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: <circle r={8} fill={ownerColor(1)} />,
-    says: 'A key at its hash, in the colour of its first owner. A red ring: its replicas differ. A red cross: no owner has it.',
+    says: 'A key at its hash, in the colour of its owner, the next server clockwise. A red ring: its replicas differ. A red cross: no owner has it.',
   },
   { sign: <Verdict sign="done" size={14} />, says: 'This owner has confirmed, or holds the newest value.' },
   { sign: <Verdict sign="waiting" size={14} />, says: 'The coordinator still waits for this owner.' },

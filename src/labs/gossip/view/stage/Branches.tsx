@@ -25,7 +25,15 @@ export const Branches = memo(
       <g className="gossip-branches" aria-hidden="true">
         {tellings.map(([from, to]) => {
           const route = routeIn(plan, from, to)
-          return route && <path key={to} style={{ color: tintOf(colour, generations.get(to)) }} d={branchPath(route, Math.sqrt(sizes.get(to) ?? 1), scale)} />
+          return (
+            route && (
+              <path
+                key={to}
+                style={{ color: tintOf(colour, generations.get(to)) }}
+                d={branchPath(route, Math.sqrt(sizes.get(to) ?? 1), scale)}
+              />
+            )
+          )
         })}
       </g>
     )

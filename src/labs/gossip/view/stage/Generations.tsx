@@ -21,7 +21,7 @@ export function generationsOf({ servers, origin }: GossipView): ReadonlyMap<Proc
 /** The rumour's colour, turned a little further round the colour wheel with each generation. */
 export const tintOf = (colour: ColourName, generation: number | undefined): string =>
   generation
-    ? `oklch(from var(${colour}) calc(l + ${generation * 0.035}) c calc(h + ${generation * 27}))`
+    ? `oklch(from var(${colour}) calc(l + ${generation * 0.035}) calc(c * ${1 - generation * 0.08}) calc(h - ${generation * 33}))`
     : `var(${colour})`
 
 /** One row for each generation, with a square for each of its servers. */
@@ -38,7 +38,7 @@ export const Generations = memoByValue(function Generations(props: { counts: num
       <text className="title end" x={box.width} y={step * 0.36} style={{ fontSize: step > 46 ? 18 : 14 }}>
         {counts[i] || ''}
       </text>
-      <path className="gossip-axis" d={`M0 ${step * 0.5 + size / 2}h${box.width}`} />
+      <rect className="gossip-track" y={step * 0.5} width={box.width} height={size} rx={size / 3.4} />
       {range(counts[i] ?? 0).map((k) => (
         <rect key={k} x={k * pitch} y={step * 0.5} width={Math.min(size, pitch * 0.85)} height={size} rx={size / 3.4} />
       ))}

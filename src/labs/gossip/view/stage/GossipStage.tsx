@@ -49,14 +49,23 @@ function Cluster(props: LabProps<GossipView> & { subject: Subject | null }) {
       least={least}
       message={(flight) => lookOf(flight, view, world, subject)}
       under={(plan) =>
-        subject?.news === null && <Branches tellings={tellingsOf(view.servers)} plan={plan} colour={subject.colour} generations={generations} />
+        subject?.news === null && (
+          <Branches tellings={tellingsOf(view.servers)} plan={plan} colour={subject.colour} generations={generations} />
+        )
       }
     >
       {(plan, room) => (
         <>
           <Seats {...props} {...{ subject, plan, room, generations }} />
           {!room.narrow && <FirstWords view={view} subject={subject} plan={plan} />}
-          <SpreadCard view={view} subject={subject} now={at} box={plan.card} narrow={room.narrow} counts={isTree && !room.narrow ? countsOf(generations, view) : undefined} />
+          <SpreadCard
+            view={view}
+            subject={subject}
+            now={at}
+            box={plan.card}
+            narrow={room.narrow}
+            counts={isTree && !room.narrow ? countsOf(generations, view) : undefined}
+          />
         </>
       )}
     </Scene>
@@ -76,7 +85,14 @@ function FirstWords({ view, subject, plan }: { view: GossipView; subject: Subjec
   return <Bubble to={to} side="left" title={`“${subject.words.slice(0, 10)}”`} text="Pass it on!" size={r * 0.68} />
 }
 
-function Seats(props: LabProps<GossipView> & { subject: Subject | null; plan: GossipPlan; room: Room; generations: typeof NO_GENERATIONS }) {
+function Seats(
+  props: LabProps<GossipView> & {
+    subject: Subject | null
+    plan: GossipPlan
+    room: Room
+    generations: typeof NO_GENERATIONS
+  },
+) {
   const { view, selected, subject, plan, room, generations } = props
   const isRing = view.servers.length <= MOST_ON_RING
   const notes = view.servers.map((server) => noteOf(server, view, subject, isRing && !room.narrow))

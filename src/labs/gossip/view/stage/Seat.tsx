@@ -69,7 +69,11 @@ export function Seat({ r, name, status, believed, heard, colour, generation }: F
     >
       <rect className="gossip-body" x={-half} y={-half} width={2 * half} height={2 * half} rx={r * 0.52} />
       {name === null ? (
-        <path className="gossip-face" d={status === 'down' ? DEAD : heard === null ? ASLEEP : AWAKE} transform={`scale(${r / 22})`} />
+        <path
+          className="gossip-face"
+          d={status === 'down' ? DEAD : heard === null ? ASLEEP : AWAKE}
+          transform={`scale(${r / 22})`}
+        />
       ) : (
         <text
           className="name mid"

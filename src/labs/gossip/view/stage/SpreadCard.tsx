@@ -46,7 +46,10 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0, counts }
   const words =
     subject === null
       ? ['servers are running', 'No rumour yet']
-      : [narrow ? 'have heard' : `${of < view.servers.length && width > 300 ? 'running ' : ''}servers have heard`, `“${subject.words.slice(0, 20)}”`]
+      : [
+          narrow ? 'have heard' : `${of < view.servers.length && width > 300 ? 'running ' : ''}servers have heard`,
+          `“${subject.words.slice(0, 20)}”`,
+        ]
   const foot = cuts > 0 ? `${count(cuts)} one-way links are cut` : beliefsText(view)
   return (
     <g
@@ -57,7 +60,11 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0, counts }
       <Frame width={width} height={height} />
       <Headline {...{ heard, of, pad, top, size, words, narrow }} isQuiet={subject === null} />
       {counts && subject ? (
-        <Generations counts={counts} colour={subject.colour} box={{ x: pad, y: top + 70, width: width - 2 * pad, height: height - top - 132 }} />
+        <Generations
+          counts={counts}
+          colour={subject.colour}
+          box={{ x: pad, y: top + 78, width: width - 2 * pad, height: height - top - 140 }}
+        />
       ) : (
         <Curve spread={spread} pace={paceOf(view.settings)} now={now} box={chart} crash={crash} />
       )}
@@ -77,7 +84,13 @@ export function SpreadCard({ view, subject, now, box, narrow, cuts = 0, counts }
   )
 }
 
-function Headline(props: Record<'heard' | 'of' | 'pad' | 'top' | 'size', number> & { words: string[]; narrow: boolean; isQuiet: boolean }) {
+function Headline(
+  props: Record<'heard' | 'of' | 'pad' | 'top' | 'size', number> & {
+    words: string[]
+    narrow: boolean
+    isQuiet: boolean
+  },
+) {
   const { heard, of, pad, top, size, words, narrow, isQuiet } = props
   return (
     <>
@@ -85,7 +98,12 @@ function Headline(props: Record<'heard' | 'of' | 'pad' | 'top' | 'size', number>
         <tspan className="gossip-count">{count(heard)}</tspan> of {count(of)}
       </text>
       {words.map((text, i) => (
-        <text key={text} className={i === 0 ? 'gossip-says' : isQuiet ? 'note' : 'gossip-says gossip-count'} x={pad} y={top + (i + 1) * (narrow ? 20 : 25) + 4}>
+        <text
+          key={text}
+          className={i === 0 ? 'gossip-says' : isQuiet ? 'note' : 'gossip-says gossip-count'}
+          x={pad}
+          y={top + (i + 1) * (narrow ? 20 : 25) + 4}
+        >
           {text}
         </text>
       ))}

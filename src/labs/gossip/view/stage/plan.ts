@@ -73,7 +73,7 @@ function clearestRoute(spots: Plan['spots'], from: ProcessId, to: ProcessId, r: 
   }
   const bend =
     greatest(
-      BENDS.filter((one) => Math.abs(one) * distance(a, b) < r * 2.6),
+      BENDS.filter((one) => Math.abs(one) * distance(a, b) < r * 2.2),
       room,
     ) ?? 0
   const path = bent(a, b, bend)

@@ -26,7 +26,9 @@ export function Lanes({ view, world, setWindow, group, shares, plan }: LanesProp
   // Under a steady load, the committed offset matters only once a reader stops or falls out of step with it.
   const flagged = shares.filter(
     ({ partition, readers, read, saved }, i) =>
-      (world.workload === null && (partition.end > 0 || i === 0)) || (readers.length === 0 && read > 0) || Math.abs(read - saved) > 4,
+      (world.workload === null && (partition.end > 0 || i === 0)) ||
+      (readers.length === 0 && read > 0) ||
+      Math.abs(read - saved) > 4,
   )
   return (
     <Marks label="Partitions" ids={shares.map(({ partition }) => partition.id)}>
@@ -95,7 +97,12 @@ const Lane = memoByValue(function Lane(props: LaneProps) {
   const knob = Math.max(7, size * (isPaused ? 0.34 : 0.2))
   const drop = Math.min(30, size * 0.5)
   return (
-    <g className="kafka-lane" data-paused={isPaused || undefined} data-long={waiting > 3 || undefined} style={{ color: hueColor(hue) }}>
+    <g
+      className="kafka-lane"
+      data-paused={isPaused || undefined}
+      data-long={waiting > 3 || undefined}
+      style={{ color: hueColor(hue) }}
+    >
       <rect {...box} fill="transparent" />
       <text className="name" x={box.x + 2} y={line} style={{ fontSize: font }}>
         {isTitled ? partitionName(id) : id}
@@ -168,7 +175,8 @@ export function Parcel({ offset, value, isDone, hue, belt: { size, pitch } }: Pa
   const text = value !== null && textWidth(value, 14) < width + 2 ? value : String(offset)
   const [height, flap] = [Math.max(17, size * 0.84), size * 0.2]
   const font = size > 50 && text.length < 3 ? 20 : 14
-  const wing = (side: number) => `M${(side * width) / 2} ${-height}l${side * flap * 0.3} ${-flap}h${-side * width * 0.38}l${-side * flap * 0.5} ${flap}z`
+  const wing = (side: number) =>
+    `M${(side * width) / 2} ${-height}l${side * flap * 0.3} ${-flap}h${-side * width * 0.38}l${-side * flap * 0.5} ${flap}z`
   return (
     <g
       className="kafka-parcel"

@@ -34,7 +34,12 @@ interface Shown {
 
 export function GroupName({ box: { x, y, width }, narrow }: { box: Box; narrow: boolean }) {
   return (
-    <text className={narrow ? 'name mid' : 'name'} x={x + (narrow ? width / 2 : 16)} y={y + 22} style={{ fontSize: narrow ? 15 : 22 }}>
+    <text
+      className={narrow ? 'name mid' : 'name'}
+      x={x + (narrow ? width / 2 : 16)}
+      y={y + 22}
+      style={{ fontSize: narrow ? 15 : 22 }}
+    >
       {narrow ? 'Group' : 'Consumer group'}
     </text>
   )
@@ -79,7 +84,12 @@ interface Speech {
 /** With this many records waiting for it, a consumer is behind. */
 const BEHIND = 8
 
-function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares: readonly Share[], world: WorldView): Speech {
+function speechOf(
+  { id, status, state }: ConsumerView,
+  group: GroupView,
+  shares: readonly Share[],
+  world: WorldView,
+): Speech {
   const word = status === 'down' ? 'crashed' : status
   if (status !== 'up') return { says: word, short: word, mood: 'worried' }
   if (state === 'lost') return { says: 'I was expelled.', short: 'expelled', mood: 'worried' }
@@ -98,7 +108,8 @@ function speechOf({ id, status, state }: ConsumerView, group: GroupView, shares:
   const { workTime } = world.config as KafkaConfig
   if (world.workload !== null && workTime > 0) {
     const [gets, does] = [Math.round((world.workload.rate * own.length) / shares.length), Math.round(SECOND / workTime)]
-    if (gets > does) return { says: `About ${gets} come per second,\nand I can do only ${does}!`, short: 'behind', mood: 'worried' }
+    if (gets > does)
+      return { says: `About ${gets} come per second,\nand I can do only ${does}!`, short: 'behind', mood: 'worried' }
     return { says: `About ${gets} per second. Easy!`, short: 'reads', mood: 'happy' }
   }
   const waiting = own.reduce((sum, { partition, read }) => sum + partition.highWatermark - read, 0)
@@ -171,7 +182,12 @@ export function Coordinator({ view, world, group, shares, plan }: Shown) {
         {cutOff(world).includes(broker.id) && <Fence {...box} x={-box.width / 2} y={-box.height / 2} />}
         <g className="kafka-controller" data-busy="">
           {!narrow && <Machine x={x} size={0.62} />}
-          <text className={narrow ? 'mid' : ''} x={narrow ? 0 : x + 26} y={6} style={{ fontSize: narrow ? 13 : box.width > 350 ? 17 : 15 }}>
+          <text
+            className={narrow ? 'mid' : ''}
+            x={narrow ? 0 : x + 26}
+            y={6}
+            style={{ fontSize: narrow ? 13 : box.width > 350 ? 17 : 15 }}
+          >
             <tspan fontWeight={680}>Coordinator</tspan>
             {!narrow && ` ${doing}`}
           </text>

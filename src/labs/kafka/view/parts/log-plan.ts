@@ -56,7 +56,12 @@ function sideBySide({ width, height }: Room, count: number, tabs: number) {
   const slots = clamp(Math.floor((area.width - head) / (isRoomy ? 104 : 72)), 3, 8)
   const inner = Math.min(80, rowHeight - Math.max(10, rowHeight * 0.33))
   const rows = divide(area, count, 'y', apart).map((box) => {
-    const strip = { x: x + head, y: box.y + (rowHeight - inner) / 2, width: area.width - head - 16, height: inner }
+    const strip = {
+      x: x + head,
+      y: box.y + (rowHeight - inner) / 2,
+      width: area.width - head - (isRoomy ? 24 : 16),
+      height: inner,
+    }
     return { box, slots: divide(strip, slots, 'x', isRoomy ? 20 : 10) }
   })
   const paper = { y: top, height: height - top - (isLow ? 56 : 84) }

@@ -127,7 +127,14 @@ export function Controller({ view, world, plan: { corner, narrow } }: Shown) {
   const { id, status } = view.controller
   const partition = chosenPartition(view)
   const isElecting = replicaOn(partition, partition.leader)?.status !== 'up'
-  const doing = status !== 'up' ? status : isElecting ? 'electing…' : partition.leaderEpoch > 0 ? `chose ${nameOf(partition.leader ?? '')}` : 'elects leaders'
+  const doing =
+    status !== 'up'
+      ? status
+      : isElecting
+        ? 'electing…'
+        : partition.leaderEpoch > 0
+          ? `chose ${nameOf(partition.leader ?? '')}`
+          : 'elects leaders'
   const left = narrow ? 6 - corner.width / 2 : -64
   return (
     <Server id={id} status={status} label={describe(view, world, id)}>

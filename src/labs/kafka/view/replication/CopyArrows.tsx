@@ -16,7 +16,13 @@ export function CopyArrows({ view, plan: { rows } }: { view: KafkaView; plan: Lo
     const gap = Math.abs(to.y - from.y) - from.height
     const [start, end] = [from.y + from.height * (0.5 + way * 0.3), to.y + to.height / 2]
     if (Math.abs(i - leads) > 1)
-      return <path key={id} className="kafka-copy" d={`M${from.x} ${start}h-14q-18 0 -18 ${18 * way}V${end - 18 * way}q0 ${18 * way} 18 ${18 * way}h10m-7 -7l7 7 -7 7`} />
+      return (
+        <path
+          key={id}
+          className="kafka-copy"
+          d={`M${from.x} ${start}h-14q-18 0 -18 ${18 * way}V${end - 18 * way}q0 ${18 * way} 18 ${18 * way}h10m-7 -7l7 7 -7 7`}
+        />
+      )
     const y = way > 0 ? from.y + from.height : from.y
     return (
       gap > 30 && (

@@ -55,9 +55,7 @@ export function InSyncBand({ view, plan: { rows, area, foot, narrow } }: Shown) 
   const at = { x: narrow ? (runs.at(-1)?.x ?? area.x) + 8 : area.x + 16, y: foot }
   const hasLabel = narrow ? (runs.at(-1)?.width ?? 0) > 110 : isIn.at(-1)
   const text = hasLabel ? 'in-sync replicas' : `in sync: ${isr.length}`
-  return (
-    <Band runs={runs} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
-  )
+  return <Band runs={runs} at={at} text={text} size={narrow || area.width < 660 ? 14 : 17} />
 }
 
 const Band = memoByValue(function Band(props: {

@@ -10,6 +10,7 @@ import { TXNS } from '../../protocol/cluster.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../chosen.ts'
 import { describe } from '../describe.ts'
+import { nameOf } from '../names.ts'
 import { cutOff } from '../parts/cut-sides.ts'
 import { Fence } from '../parts/Cuts.tsx'
 import { fitText } from '../parts/fit-text.ts'
@@ -27,7 +28,9 @@ const Figure = memoByValue(Machine)
 /** The coordinator stands in its row, level with the third slot, where the first marker often lands. */
 export function placeIn({ narrow }: LogPlan, { box, slots }: LogPlan['rows'][number]) {
   const { x, y } = middleOf(narrow ? box : (slots[2] ?? box))
-  return narrow ? { x, y: box.y + 44, size: Math.min(56, box.width - 8) } : { x, y, size: Math.min(92, box.height * 0.8) }
+  return narrow
+    ? { x, y: box.y + 44, size: Math.min(56, box.width - 8) }
+    : { x, y, size: Math.min(92, box.height * 0.8) }
 }
 
 /** The coordinator with the newest entry of its log, and an arrow to the marker that ends each partition. */
@@ -43,7 +46,8 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
   if (isUnused && status === 'up' && world.cuts.length === 0) return null
   const { x, y, size } = placeIn(plan, row)
   const [phase, outcome] = (entry ?? '').split(' ')
-  const said = phase === 'Ongoing' ? 'No decision yet.' : outcome ? `Decision saved: ${outcome.toLowerCase()}.` : 'Ready.'
+  const said =
+    phase === 'Ongoing' ? 'No decision yet.' : outcome ? `Decision saved: ${outcome.toLowerCase()}.` : 'Ready.'
   const text = status === 'up' ? said : status
   const face = outcome === 'Commit' ? 'happy' : 'calm'
   return (
@@ -54,7 +58,14 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
         return route && !plan.narrow && <Arrow key={one.id} route={route} marker={last.marker} />
       })}
       <Server id={id} status={status} label={describe(view, world, id)} spot={{ x, y, width: size, height: size }}>
-        <Figure size={size} color="var(--violet)" text={size > 50 ? id : ''} face={face} status={status} />
+        <Figure
+          size={size}
+          color="var(--violet)"
+          fontSize={14}
+          text={size > 84 ? nameOf(id) : size > 50 ? id : ''}
+          face={face}
+          status={status}
+        />
       </Server>
       {plan.narrow ? (
         ['Coordinator', ...fitText(text, row.box.width, 14, 3).lines].map((line, i) => (
@@ -63,7 +74,12 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
           </text>
         ))
       ) : (
-        <Bubble to={{ x: x - size * 0.58, y }} side="left" hue={7} {...(size > 70 ? { title: 'Coordinator', text, size: 19 } : { text: `Coordinator: ${text}`, size: 14 })} />
+        <Bubble
+          to={{ x: x - size * 0.58, y }}
+          side="left"
+          hue={7}
+          {...(size > 70 ? { title: 'Coordinator', text, size: 19 } : { text: `Coordinator: ${text}`, size: 14 })}
+        />
       )}
       {cutOff(world).includes(id) && <Fence {...boxAround({ x, y }, size * 0.6, size * 0.6)} />}
     </>
@@ -71,7 +87,12 @@ export function Coordinator({ view, world, rows, plan }: CoordinatorProps) {
 }
 
 /** From the coordinator to a slot of a row. */
-export function markerRoute(plan: LogPlan, rows: readonly PartitionView[], index: number, place: number): Route | undefined {
+export function markerRoute(
+  plan: LogPlan,
+  rows: readonly PartitionView[],
+  index: number,
+  place: number,
+): Route | undefined {
   const [own, row] = [plan.rows[rows.findIndex(({ id }) => id === TXNS)], plan.rows[index]]
   const slot = row?.slots[Math.min(place, row.slots.length - 1)]
   if (own === undefined || slot === undefined) return undefined

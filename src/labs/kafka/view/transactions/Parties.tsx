@@ -50,7 +50,11 @@ function written({ transactions }: KafkaView, { id, isFenced, requests }: Produc
   const current = requests.at(-1)?.transaction === null && last?.state !== 'open' ? undefined : last
   const lines = requests
     .filter(({ transaction }) => transaction === (current?.name ?? null))
-    .map(({ value, state }) => ({ text: wordOf(value), isStored: state === 'ok', note: state === 'failed' || state === 'unknown' ? '?' : '…' }))
+    .map(({ value, state }) => ({
+      text: wordOf(value),
+      isStored: state === 'ok',
+      note: state === 'failed' || state === 'unknown' ? '?' : '…',
+    }))
   if (isFenced) return { heading: 'Sent', lines, verdict: 'fenced', tone: 'bad' }
   if (current === undefined) return { heading: 'Sent', lines, verdict: 'no transaction', tone: 'plain' }
   const { state } = current
@@ -63,7 +67,12 @@ function read({ producers }: KafkaView, { recent, processed }: ConsumerView): Di
   const amounts = recent.flatMap(({ value }) => amountOf(value) ?? [])
   if (amounts.length < processed || processed === 0) {
     const lines = recent.map(({ value }) => ({ text: wordOf(value) }))
-    return { heading: 'Has read', lines, verdict: processed === 0 ? 'nothing yet' : `${processed} in all`, tone: 'plain' }
+    return {
+      heading: 'Has read',
+      lines,
+      verdict: processed === 0 ? 'nothing yet' : `${processed} in all`,
+      tone: 'plain',
+    }
   }
   const known = producers.flatMap(({ requests }) => requests.flatMap(({ value }) => amountOf(value) ?? []))
   const accounts = rollups(
@@ -73,7 +82,7 @@ function read({ producers }: KafkaView, { recent, processed }: ConsumerView): Di
   )
   const total = sum(amounts, ({ change }) => change)
   return {
-    heading: 'Has read in all',
+    heading: 'Sum of what it read',
     lines: accounts.map(([text, change]) => ({ text, change })),
     verdict: total === 0 ? 'adds up' : `${Math.abs(total)} coins ${total < 0 ? 'missing' : 'too many'}`,
     tone: total === 0 ? 'good' : 'bad',
@@ -88,7 +97,17 @@ interface DeviceProps extends Display {
   name: string
 }
 
-const Device = memoByValue(function Device({ id, status, label, box, name, heading, lines, verdict, tone }: DeviceProps) {
+const Device = memoByValue(function Device({
+  id,
+  status,
+  label,
+  box,
+  name,
+  heading,
+  lines,
+  verdict,
+  tone,
+}: DeviceProps) {
   const isPhone = id.startsWith('w')
   const screen = screenIn({ ...box, x: -box.width / 2, y: -box.height / 2 }, isPhone)
   const { x, y, width, height } = screen
@@ -123,19 +142,38 @@ const Device = memoByValue(function Device({ id, status, label, box, name, headi
   )
 })
 
-function Case({ screen, stand, isPhone, children }: { screen: Box; stand: number; isPhone: boolean; children: ReactNode }) {
+function Case({
+  screen,
+  stand,
+  isPhone,
+  children,
+}: {
+  screen: Box
+  stand: number
+  isPhone: boolean
+  children: ReactNode
+}) {
   const { y, height, width } = screen
   return (
     <g className="kafka-device">
       {stand > 0 && <path d={`M-18 ${y + height}h36l6 ${stand - 8}h22a4 4 0 0 1 0 8h-92a4 4 0 0 1 0 -8h22z`} />}
       <rect {...screen} rx={isPhone ? Math.min(30, height / 8) : 16} />
-      {isPhone && height > 240 && <path d={`M${-width / 7} ${y + 12}h${width / 3.5}a5 5 0 0 1 0 10h${-width / 3.5}a5 5 0 0 1 0 -10`} />}
+      {isPhone && height > 240 && (
+        <path d={`M${-width / 7} ${y + 12}h${width / 3.5}a5 5 0 0 1 0 10h${-width / 3.5}a5 5 0 0 1 0 -10`} />
+      )}
       {children}
     </g>
   )
 }
 
-function Line({ text, isStored, note, change, width, height }: Display['lines'][number] & { width: number; height: number }) {
+function Line({
+  text,
+  isStored,
+  note,
+  change,
+  width,
+  height,
+}: Display['lines'][number] & { width: number; height: number }) {
   const figure = change !== undefined && height > 40 ? height - 10 : 0
   const { lines, size } = fitText(text, width - 28, height > 40 ? 24 : 17)
   return (

@@ -93,8 +93,7 @@ const COMMITTED = 3
 
 function lookOf(cell: CellView, isReplicated: boolean): RecordLook {
   const { value, marker, transaction, transactionName } = cell
-  if (marker !== null)
-    return { word: marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
+  if (marker !== null) return { word: marker, hue: marker === 'commit' ? COMMITTED : null, state: 'marker' }
   const state = transaction === 'aborted' ? 'aborted' : transaction === 'open' || !isReplicated ? 'open' : 'solid'
   return { word: wordOf(value), hue: transactionName === null ? null : transactionHue(transactionName), state }
 }
@@ -121,7 +120,14 @@ function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, f
   if (narrow)
     return (
       <Appear x={card.x} y={slot.y - 4} className="kafka-stable">
-        {isStrict && <rect className="kafka-cover" width={card.width} height={Math.max(0, card.y + card.height - slot.y + 4)} rx={4} />}
+        {isStrict && (
+          <rect
+            className="kafka-cover"
+            width={card.width}
+            height={Math.max(0, card.y + card.height - slot.y + 4)}
+            rx={4}
+          />
+        )}
         <path d={`M-3 0h${card.width + 6}`} />
         {isStrict && free && <Lock x={card.width / 2} y={free.y - slot.y - 14} size={0.7} />}
         {isNamed && free && card.width > 100 && (

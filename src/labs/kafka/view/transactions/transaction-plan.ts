@@ -19,7 +19,12 @@ export function transactionPlan(
   const top = tabs + (height - tabs < 450 ? 30 : 52)
   const phone = Math.min(side, 208)
   const x = margin + phone + gap
-  const area = { x, y: top, width: width - x - gap - side - margin, height: height - top - (height - tabs < 450 ? 32 : 40) }
+  const area = {
+    x,
+    y: top,
+    width: width - x - gap - side - margin,
+    height: height - top - (height - tabs < 450 ? 32 : 40),
+  }
   const tall = Math.min(136, area.height / (count + (count - 1) * (count > 3 ? 0.2 : 0.5)))
   const head = area.width >= 600 ? 226 : 144
   const places = isShort ? 3 : clamp(Math.floor((area.width - head) / 96), 3, 8)
@@ -30,7 +35,12 @@ export function transactionPlan(
   })
   const share = (left: number, letter: string) => {
     const ids = idsOf(processes, letter)
-    const boxes = divide({ x: left, y: top - 16, width: letter === 'w' ? phone : side, height: area.height + 32 }, ids.length, 'y', 12)
+    const boxes = divide(
+      { x: left, y: top - 16, width: letter === 'w' ? phone : side, height: area.height + 32 },
+      ids.length,
+      'y',
+      12,
+    )
     return boxes.map((box, i) => [ids[i] as ProcessId, box] as const)
   }
   const papers = new Map([...share(margin, 'w'), ...share(width - margin - side, 'c')])
@@ -42,7 +52,7 @@ export function transactionPlan(
 export const hasScreen = ({ narrow }: LogPlan, { height }: Box): boolean => !narrow && height >= 190
 
 export function screenIn(box: Box, isPhone: boolean): Box {
-  const height = Math.min(isPhone ? 330 : 290, box.height - (box.height > 300 ? 140 : 52))
+  const height = Math.min(isPhone ? 300 : 290, box.height - (box.height > 300 ? 140 : 52))
   return { x: box.x + 4, y: middleOf(box).y - height / 2 - (box.height > 300 ? 0 : 14), width: box.width - 8, height }
 }
 

@@ -44,7 +44,13 @@ function Tag(props: { x: number; y: number; text: string; owner: number | null; 
   const color = owner === null ? 'var(--dim)' : ownerColor(owner)
   return (
     <g transform={`translate(${x} ${y})`}>
-      <rect x={-width / 2} y={-18} {...{ width, height: 36, rx: 10 }} style={{ fill: color }} opacity={isSolid ? 1 : 0.14} />
+      <rect
+        x={-width / 2}
+        y={-18}
+        {...{ width, height: 36, rx: 10 }}
+        style={{ fill: color }}
+        opacity={isSolid ? 1 : 0.14}
+      />
       <text className="mid" y={6} style={{ fontSize: 18, fontWeight: 580, fill: isSolid ? 'var(--on-strong)' : color }}>
         {text.length > 6 ? `${text.slice(0, 5)}…` : text}
       </text>
@@ -111,7 +117,8 @@ const Shelves = memoByValue(function Shelves({ keys, servers }: { keys: readonly
       {servers.map((id, i) => {
         const own = keys.filter(({ owner }) => owner === i)
         const y = 76 + (i + 0.5) * step
-        const shown = own.length > 4 ? [...own.slice(0, 3).map(({ key }) => key), `+${own.length - 3}`] : own.map(({ key }) => key)
+        const shown =
+          own.length > 4 ? [...own.slice(0, 3).map(({ key }) => key), `+${own.length - 3}`] : own.map(({ key }) => key)
         return (
           <g key={id}>
             <ServerDisc x={50} y={y} r={Math.min(26, step / 2 - 2)} id={id} index={i} />
@@ -126,7 +133,12 @@ const Shelves = memoByValue(function Shelves({ keys, servers }: { keys: readonly
 })
 
 /** The keys that moved, and those that would have if a key's server were its hash modulo the number of servers. */
-const Moved = memoByValue(function Moved(props: { keys: readonly Key[]; moved: string[]; before: number; after: number }) {
+const Moved = memoByValue(function Moved(props: {
+  keys: readonly Key[]
+  moved: string[]
+  before: number
+  after: number
+}) {
   const { keys, moved, before, after } = props
   const dealt = keys.filter(({ place }) => place % before !== place % after).map(({ key }) => key)
   const card = (y: number, title: string, text: string, which: string[], isReal: boolean) => (
@@ -153,7 +165,13 @@ const Moved = memoByValue(function Moved(props: { keys: readonly Key[]; moved: s
   return (
     <>
       {card(0, `With the ring: ${moved.length} move`, 'only those on one arc', moved, true)}
-      {card(270, `Without it: ${dealt.length} would move`, `from hash mod ${before} to hash mod ${after}`, dealt, false)}
+      {card(
+        270,
+        `Without it: ${dealt.length} would move`,
+        `if the server were hash mod ${before}, then mod ${after}`,
+        dealt,
+        false,
+      )}
     </>
   )
 })

@@ -90,7 +90,11 @@ export const KeyDots = memo(function KeyDots(props: KeyDotsProps) {
 export const KeyGlyph = () => <path className="ring-glyph" d="M-1 0a3.6 3.6 0 1 0 0 .1M-1 0h9.5v4M5 0v3" />
 
 /** Gives each name the first free place beside its key. */
-function labelPlacer({ keys, geometry, followed, taken, moves, namesMoves }: KeyDotsProps, orbit: number, size: number) {
+function labelPlacer(
+  { keys, geometry, followed, taken, moves, namesMoves }: KeyDotsProps,
+  orbit: number,
+  size: number,
+) {
   const { band, server, seats } = geometry
   const used = [...taken, ...Array.from(seats.values(), (seat) => boxAround(seat, server * 0.85, server * 0.85))]
   return (key: string, place: number): Box | null => {

@@ -55,7 +55,9 @@ function OnBand({ walk: { stops, place }, geometry }: WayProps) {
   const turn = (to: number) => `rotate(${(to / CIRCLE) * 360})`
   return (
     <g className="ring-walk-line" transform={`translate(${centre.x} ${centre.y})`} style={{ strokeWidth: band / 6 }}>
-      {geometry.isSimple && <path transform={turn(place)} d={`M0 ${small ? -26 : -42}V${-ring}`} strokeWidth={small ? 2 : 4} />}
+      {geometry.isSimple && (
+        <path transform={turn(place)} d={`M0 ${small ? -26 : -42}V${-ring}`} strokeWidth={small ? 2 : 4} />
+      )}
       {stops.map((stop, i) => {
         const from = stops[i - 1]?.place ?? place
         if (ahead(from, stop.place) < clear * (i === 0 ? 1.6 : 2.4)) return null

@@ -13,7 +13,12 @@ export function Middle(props: { view: RingLabView; focus: Focus | null; geometry
   const [size, below] = small ? [24, 52] : [44, 96]
   const top = geometry.isSimple ? 4 : below
   if (geometry.isSimple && focus !== null) {
-    const color = ownerColor(Math.max(0, view.servers.findIndex(({ id }) => id === focus.key.owners[0])))
+    const color = ownerColor(
+      Math.max(
+        0,
+        view.servers.findIndex(({ id }) => id === focus.key.owners[0]),
+      ),
+    )
     return (
       <g className="ring-middle" transform={`translate(${client.x} ${client.y})`} aria-hidden="true">
         <circle className="ring-hub" r={small ? 26 : 42} style={{ color }} />

@@ -132,7 +132,13 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
   const walk = focus === null || !hasBand ? null : walkOf(focus.key, view, geometry)
   const reserved = JSON.stringify(walk?.taken ?? [])
   const taken = useMemo(() => JSON.parse(reserved) as NonNullable<typeof walk>['taken'], [reserved])
-  const hasAside = geometry.isSimple && view.keyCount <= FEW_KEYS && servers.length <= 8 && geometry.card.width >= 330 && geometry.card.x > geometry.centre.x && geometry.area.height >= 440
+  const hasAside =
+    geometry.isSimple &&
+    view.keyCount <= FEW_KEYS &&
+    servers.length <= 8 &&
+    geometry.card.width >= 330 &&
+    geometry.card.x > geometry.centre.x &&
+    geometry.area.height >= 440
   const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
