@@ -51,7 +51,7 @@ export const Landscape = memo(function Landscape(props: { terrain: Terrain; dawn
         style={{ fill: tint('green', 11) }}
       />
       <path d={land(width, (x) => groundAt(terrain, x), bottom)} fill={`url(#${id}grass)`} />
-      {!narrow &&
+      {width >= 1300 &&
         [-0.455, -0.42, -0.385, 0.4, 0.445].map((share, i) => (
           <Tree
             key={share}
@@ -81,7 +81,7 @@ function Night({ terrain: { width, floor, speechHeight, size }, isOver }: { terr
       <rect width={width} height={floor} fill={`url(#${id})`} />
       <path d={range(1, 40).map(star).join('')} stroke="#fff" strokeWidth={3.5} strokeLinecap="round" />
       <path
-        transform={`translate(${width / 2 + 130 * size} ${speechHeight + 26 * size}) scale(${size})`}
+        transform={`translate(${width / 2 + 130 * size} ${speechHeight + (width < 1300 ? 48 : 26 * size)}) scale(${size})`}
         d="M8 -25a26 26 0 1 0 17 33a22 22 0 0 1 -17 -33z"
         fill="#fff6d6"
       />

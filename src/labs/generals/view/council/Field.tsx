@@ -36,7 +36,7 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
           <Cloud x={width * 0.93} y={top * 0.5} size={size * 0.8} />
           {tree(0.04, 1)}
           {tree(0.07, 0.75)}
-          <g transform={`translate(${width - 118 * size} ${plain - 2}) scale(${size * 0.72})`}>
+          <g display={width < 1300 ? 'none' : undefined} transform={`translate(${width - 118 * size} ${plain - 2}) scale(${size * 0.72})`}>
             <Castle />
           </g>
         </>

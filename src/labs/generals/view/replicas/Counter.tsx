@@ -108,14 +108,17 @@ interface BookProps {
   lines: readonly { number: number; digest: string | null }[]
   /** The number at which this replica differs from another loyal one. */
   split: number | null
+  /** The number in focus, which is the only one shown if there is no room for a book. */
+  line: number
 }
 
 /** The end of a replica's log. */
-export const Book = memoByValue(function Book({ office, id, lines, split }: BookProps) {
+export const Book = memoByValue(function Book(props: BookProps) {
+  const { office, id, lines, split, line } = props
   const written = lines.flatMap(({ number, digest }) => (digest === null ? [] : [{ number, digest }]))
   const label = `${id} has executed ${written.map(({ digest }) => short(digest)).join(', ') || 'nothing'}`
-  const last = written.at(-1)
-  if (office.hasBooks) return <Page {...{ office, id, lines, split, label }} />
+  const last = written.find(({ number }) => number === line)
+  if (office.hasBooks) return <Page {...props} label={label} />
   const { x, y } = cellAt(office, id, 3)
   return (
     <g role="img" aria-label={label} transform={`translate(${x} ${y})`}>

@@ -22,7 +22,7 @@ export const Headings = memoByValue(function Headings(props: {
     ['Told', `for line ${number} (pre-prepare)`],
     ['Compare', `${quorum} must match (prepare)`],
     ['Confirm', `${quorum} must be ready (commit)`],
-    ['Book', 'last line written'],
+    ['Book', `line ${number}`],
   ].slice(0, phase === 2 && !hasBooks ? 4 : phase + 1)
   const [band, margin] = [rows[phase], narrow ? 2 : 24]
   return (

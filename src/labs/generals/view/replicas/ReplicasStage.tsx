@@ -52,7 +52,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
     >
       {({ office }) => (
         <>
-          <Replicas {...{ office, view, log, all }} />
+          <Replicas {...{ office, view, log, all, line }} />
           {all.map((of) => (
             <Column key={of.id} {...{ office, of, phase, quorum }} />
           ))}
@@ -72,17 +72,8 @@ function useLook(line: number, lastRow: number): LookOf {
   )
 }
 
-function Replicas({
-  office,
-  view,
-  log,
-  all,
-}: {
-  office: Office
-  view: GeneralsView
-  log: LogView
-  all: readonly Progress[]
-}) {
+function Replicas(props: { office: Office; view: GeneralsView; log: LogView; all: readonly Progress[]; line: number }) {
+  const { office, view, log, all, line } = props
   const { split, quorum } = log
   return log.replicas.map(({ id, leads, active, view: number }, i) => {
     const { status, traitor } = personOf(view, id) as PersonView
@@ -91,7 +82,7 @@ function Replicas({
     const mood = isSplit ? 'worried' : moodOf(all[i], quorum)
     return (
       <g key={id}>
-        <Book {...{ office, id }} lines={linesOf(log, i)} split={isSplit ? split.number : null} />
+        <Book {...{ office, id, line }} lines={linesOf(log, i)} split={isSplit ? split.number : null} />
         <Clerk {...{ office, id, status, traitor, role, mood }} label={describe(view, id)} />
       </g>
     )
@@ -144,6 +135,11 @@ const Clients = memoByValue(function Clients({ office, clients }: { office: Offi
             y={y + size * 0.11}
             style={{ fontSize: size > 170 ? 19 : 14, fill: hueInk(i + 1) }}
           >
+            {clientName(id)}
+          </text>
+        )}
+        {size <= 120 && (
+          <text className="title mid" x={narrow ? x + (i === 0 ? 42 : -42) : x} y={narrow ? y + size * 0.42 : y + size / 2 + 12} style={{ fontSize: 14 }}>
             {clientName(id)}
           </text>
         )}

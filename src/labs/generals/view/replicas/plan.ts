@@ -12,7 +12,7 @@ export interface Office extends Room {
   /** Where the first column begins, and the width of each. */
   left: number
   step: number
-  /** Without room for books on the counter, a fourth row shows the end of each log. */
+  /** Without room for books on the counter, a fourth row shows one line of each log. */
   hasBooks: boolean
   /** The height of a replica's figure above the counter, and that of a client's. */
   size: number
