@@ -26,6 +26,7 @@ test('one more acknowledgement leaves an army alone as well', async ({ lab, page
 
 test('a user plays the traitor by keyboard: what it says to whom, and a message on its way', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
+  await lab.playScene()
   const toL2 = page.getByRole('button', { name: /^C tells L2: retreat/ })
   await toL2.focus()
   await page.keyboard.press('Enter')
@@ -85,6 +86,8 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
 test('the monitors disagree across a cut, and agree again when it is healed', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
   await lab.playScene()
+  await page.getByRole('button', { name: 'Cut the cable' }).click()
+  await expect(lab.caption).toContainText('Nothing has crashed')
   await expect(page.locator('.generals-tile[data-verdict="down"]')).toHaveCount(4)
   await page.getByRole('button', { name: /^Heal the cut/ }).press('Enter')
   await lab.advance(500)
@@ -94,6 +97,8 @@ test('the monitors disagree across a cut, and agree again when it is healed', as
 test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
   await lab.playScene()
+  await page.getByRole('button', { name: 'Cut the cable' }).click()
+  await expect(lab.caption).toContainText('Nothing has crashed')
   const screen = page.locator('[data-server="m1"]')
   const before = await screen.locator('.title').allTextContents()
   expect(before).toEqual(['✓ up', '✓ up', '✕ down', '✕ down'])
@@ -108,10 +113,10 @@ test('PBFT survives one lying replica, and a second one splits the loyal ones', 
   await lab.playScene()
   const r2 = page.getByRole('img', { name: /^r2 was told ticket = Ben, and has 2 matching/ })
   await expect(r2).toContainText('only 2 say Ben')
-  await expect(r2).toContainText('3 equal copies')
-  await expect(page.getByRole('img', { name: 'r2 has executed ticket = Ada, ticket = Ben' })).toBeVisible()
+  await expect(r2).toContainText('equal copies from')
+  await expect(page.getByRole('img', { name: 'r2 has executed ticket = Ada' })).toBeVisible()
   expect((await viewOf(lab)).log?.split).toBeNull()
-  await page.getByRole('button', { name: 'Let r1 lie' }).click()
-  await expect(lab.caption).toContainText('Two liars win')
-  expect((await viewOf(lab)).log?.split).toEqual({ number: 3, ids: ['r2', 'r3'] })
+  await page.getByRole('button', { name: 'Replay with two liars' }).click()
+  await expect(lab.caption).toContainText('r2 and r3 are honest, but wrote “Ben” and “Ada” on line 1')
+  expect((await viewOf(lab)).log?.split).toEqual({ number: 1, ids: ['r2', 'r3'] })
 })

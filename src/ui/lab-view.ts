@@ -120,6 +120,8 @@ export interface LabProps<V> {
     replay?: boolean
     paused?: boolean
     rewind?: boolean
+    /** Applied at the first moment that the page shows. Not together with `replay`. */
+    commands?: readonly Command<LabTypes>[]
     until?: string
   }): void
   /** Starts a study in a separate engine. Returns a function that cancels it and silences the listener. */

@@ -34,7 +34,7 @@ export function startAfresh(
 
 /** Starts a fresh run with the current settings and these overrides. */
 export const beginWith: PageActions['beginWith'] = (change) => {
-  const { config, servers, replay = false, paused = false, rewind = false, until } = change
+  const { config, servers, replay = false, paused = false, rewind = false, commands = [], until } = change
   const { lab, run, frame } = get()
   if (lab === null || run === null || frame === null) return
   const now = setupNow(lab.engine, run.setup, frame.world)
@@ -44,7 +44,8 @@ export const beginWith: PageActions['beginWith'] = (change) => {
   const done = run.commands
     .filter(({ at }) => replay && at <= frame.moment.at)
     .map(({ at, command }) => ({ at, command }))
-  startAfresh(setup, done, done.length === 0 || rewind ? 0 : frame.moment.at, until)
+  const added = commands.map((command) => ({ at: lab.engine.defaults.opensAt, command }))
+  startAfresh(setup, replay ? done : added, done.length === 0 || rewind ? 0 : frame.moment.at, until)
   if (paused) set({ playing: false })
 }
 

@@ -20,7 +20,7 @@ setup:
 steps:
   - title: Four replicas
     words: |
-      In Practical Byzantine Fault Tolerance (PBFT), four **replicas** must write the same requests in their books, in the same order. The **primary**, r0, gives each request a line number. Unlike in Raft, any replica may be a **traitor**, even the primary.
+      In Practical Byzantine Fault Tolerance (PBFT), four **replicas** must write the same requests in their books, in the same order. The head clerk or **primary**, r0, gives each request a line number. Unlike in Raft, any replica may be a **traitor**, even the primary.
     notes: |
       Ask how many replicas Raft needs to survive one crash: three. Here it will be four for one liar.
     highlight: [r0]

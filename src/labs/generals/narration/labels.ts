@@ -85,6 +85,9 @@ export function requestHue(digest: string): number | null {
 /** A request without its client and timestamp. */
 export const short = (digest: string): string => digest.replace(/^\S+ /, '')
 
+/** A request as the stage writes it. Of one that writes a name, only the name. */
+export const wordsOf = (digest: string): string => (isName(digest) ? digest.replace(/^.* = /, '') : short(digest))
+
 /** Each order and status has its own colour. A message of PBFT has the colour of its request, or else of its view. */
 export function hue(message: Message): number | null {
   if (message.type === 'Say' || message.type === 'Signed') return message.value === 'attack' ? 2 : 1

@@ -19,8 +19,8 @@ script:
     next: Let them compare orders
     why: "A traitor is worse than a general who falls silent: it can tell each listener something different. A computer that does this has a Byzantine fault.\nThe loyal lieutenants do not know who the traitor is. Attack or retreat would both do, as long as they all choose the same."
   - at: 255ms
-    title: Each lieutenant tells the other two what it heard.
-    say: The arrows show the copies that reach L2. All three now hold the same three letters.
+    title: Each lieutenant sends the other two a copy of its order.
+    say: L2, for example, gets copies from L1 and L3. All three now hold the same three letters.
     pause: true
     next: Follow the majority
     why: "Loyal lieutenants pass on exactly what the commander told them. So whatever it said to each, all three end up with the same three letters.\nNone of them can tell whether the commander lied or another lieutenant did. They do not need to know."

@@ -27,29 +27,21 @@ script:
     why: "These reports are called prepare messages. A clerk is ready when three match, counting the primary’s word and its own.\nTwo groups of three among four clerks share two of them. At most one of those lies, and the honest one reports only one name. Such a group is called a quorum."
   - at: 84500us
     title: r1 and r3 hear that three clerks are ready, and write “Ada” on line 1.
-    say: This second round makes sure that enough clerks remember the choice, even if r0 is replaced.
+    say: Messages can get lost, so a clerk could be the only one that is ready. Now each knows that it is not.
     pause: true
     next: Let r2 catch up
-    why: "“I am ready” is the commit message. A new primary must ask three clerks what they were ready for. If only one was ready, it may miss that one and give line 1 to Ben.\nOf three ready clerks at least two are honest, so any three include one who remembers. Ben’s request got line 2 in the same way."
+    why: "“I am ready” is the commit message. A new primary must ask three clerks what they were ready for. If only one was ready, it may miss that one and give line 1 to Ben.\nOf three ready clerks at least two are honest, so any three include one who remembers. Ben gets line 2 in the same way."
   - at: 87ms
     title: r2 sees that the others went ahead, and asks them for copies.
     say: One copy could be a lie. Two equal ones cannot both be.
     do: { fire: r2 fetch }
   - when: r2 has executed 2 requests
     delay: 500us
-    title: "r2 copies what the others agree on. All books match: Ada, then Ben."
-    say: "This is Practical Byzantine Fault Tolerance (PBFT). Try this: let r1 lie too. Does it still hold?"
+    title: "r2 copies what the others agree on. Every book now says “Ada”."
+    say: "This is Practical Byzantine Fault Tolerance (PBFT). Try this: what if r1 lies too?"
     pause: true
-    button: Let r1 lie
+    button: Replay with two liars
     why: "With at most one liar, two equal copies include an honest one. So r2 can trust them.\nA Byzantine fault is a server that may say anything. PBFT survives one among four replicas. In general, f liars take 3f + 1 replicas."
-answers:
-  - after: { traitor: r1 split }
-    also: [{ write: ticket = Ben, client: c2 }]
-    when: two loyal replicas differ
-    delay: 500us
-    title: "Two liars win: on the next line, r2 writes “Ada” and r3 writes “Ben”."
-    say: Both liars backed both names, so each name got three. Four clerks survive only one liar.
-    why: "Ben asked for another ticket. r0 passed that on to r3, but gave r2 Ada’s old request. r0 and r1 then told each what it wanted to hear.\nThe two groups of three share only the two liars, so nothing keeps them consistent. Two liars would take seven replicas."
 expect:
   - ada succeeded and ben succeeded
   - request "ticket = Ada" has number 1 on r2

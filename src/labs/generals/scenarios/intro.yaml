@@ -12,9 +12,15 @@ script:
   - at: 0ms
     title: Two armies must attack together at dawn. Alone, either loses.
     say: They can only talk by messenger, and the road passes the enemy.
+  - at: 60ms
+    title: Two armies must attack together at dawn. Alone, either loses.
+    say: A1 will send the order, and A2 will reply. But the only road passes the enemy.
+    pause: true
+    next: Send the order
+    why: "The armies cannot see or hear each other. A general knows only which messages have reached it.\nComputers are in the same position: any message on a network may be lost, and the sender is not told."
   - at: 190ms
     title: A1’s order got past the enemy, and A2 sends a reply.
-    say: They win only if both attack at dawn. So A1 will go only if the reply arrives.
+    say: A2 will now attack. A1 cannot know that yet, so it will go only if the reply arrives.
     pause: true
     next: Follow the reply
     why: "Each army attacks at dawn only if it has received every message that it expects. A1 expects a reply, which is called an acknowledgement.\nA2 expects only the order, so it is now bound to attack."

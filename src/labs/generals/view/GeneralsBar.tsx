@@ -1,12 +1,15 @@
+import type { Command } from '../../../kernel/command.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
 import { Option, SplitButton } from '../../../ui/controls/SplitButton.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { isName } from '../narration/labels.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { GeneralsView } from '../view-model/view-types.ts'
 import { actOn } from './act-on.ts'
 import { Count, FIXED } from './Count.tsx'
-import { canLie, personOf } from './describe.ts'
+import { canLie, clientName, personOf } from './describe.ts'
 import { lie } from './lie.ts'
 import { untilOutcome } from './outcome.ts'
 
@@ -85,6 +88,7 @@ function MonitorTools(props: Props) {
   return (
     <>
       <CrashEast {...props} />
+      {world.cuts.length === 0 && <CutCable {...props} />}
       <SplitButton label="Monitors" optionsLabel="Monitors">
         {() => (
           <>
@@ -106,6 +110,23 @@ function MonitorTools(props: Props) {
         )}
       </SplitButton>
     </>
+  )
+}
+
+function CutCable({ view, dispatch }: Props) {
+  const { monitors = [], machines = [] } = view.wall ?? {}
+  const west = [...monitors.slice(0, 1), ...machines.filter(({ zone }) => zone === 'west').map(({ id }) => id)]
+  const east = view.people.map(({ id }) => id).filter((id) => !west.includes(id))
+  const links = west.flatMap((a) =>
+    east.flatMap((b) => [
+      { from: a, to: b },
+      { from: b, to: a },
+    ]),
+  )
+  return (
+    <Tool uses="cut" onClick={() => dispatch({ type: 'cut', links })}>
+      Cut the cable
+    </Tool>
   )
 }
 
@@ -229,23 +250,15 @@ function ReplicaTools(props: Props) {
   const ask = (client: string, operation: Operation) => ({ type: 'invoke', client, operation }) as const
   // Another value each time, so that two requests differ.
   const write = (client: string, offset = 1) => ask(client, { type: 'write', key: 'x', value: String(asked + offset) })
-  const loyal = view.people.filter(
-    ({ role, traitor, status }) => role === 'replica' && traitor === null && status === 'up',
-  )
-  const next = loyal.find(({ id }) => replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
-  // A lying primary needs two requests that it can tell apart. After the second client's, it can reuse an old one.
-  const [, key, value] = /^c2:\d+ (\S+) = (\S+)$/.exec(proposed.at(-1) ?? '') ?? []
-  const requests =
-    key && value && asked > 1 ? [ask('c2', { type: 'write', key, value })] : [write('c1'), write('c2', 2)]
-  const betray = (id: string) => dispatch(actOn(id, { type: 'traitor', plan: 'split' }), requests)
+  const isBoxOffice = proposed.some(isName)
   return (
     <>
       <SplitButton
         primary={asked === 0}
         uses="ask"
-        label={`Write x = ${asked + 1}`}
+        label={isBoxOffice ? 'Ada asks again' : `Write x = ${asked + 1}`}
         optionsLabel="Requests and replicas"
-        onPress={() => dispatch(write('c1'))}
+        onPress={() => dispatch(isBoxOffice ? ticketFor('c1') : write('c1'))}
       >
         {() => (
           <>
@@ -268,15 +281,35 @@ function ReplicaTools(props: Props) {
           </>
         )}
       </SplitButton>
-      {next !== undefined && (
-        <Tool
-          uses="act"
-          title={`${next.id} becomes a traitor, and gets a request to lie about`}
-          onClick={() => betray(next.id)}
-        >
-          Let {next.id} lie
-        </Tool>
-      )}
+      <NextLiar {...props} requests={isBoxOffice ? null : [write('c1'), write('c2', 2)]} />
     </>
+  )
+}
+
+/** The request of the opening scene. */
+const ticketFor = (client: string) =>
+  ({ type: 'invoke', client, operation: { type: 'write', key: 'ticket', value: clientName(client) } }) as const
+
+/** Makes one more replica lie about two requests. Without `requests`, the opening scene is played again with it. */
+function NextLiar({ view, begin, dispatch, requests }: Props & { requests: readonly Command<LabTypes>[] | null }) {
+  const replicas = view.people.filter(({ role }) => role === 'replica')
+  const loyal = replicas.filter(({ traitor, status }) => traitor === null && status === 'up')
+  const next = loyal.find(({ id }) => view.log?.replicas.some((one) => one.id === id && one.leads)) ?? loyal[0]
+  if (next === undefined) return null
+  const betray = ({ id }: { id: string }) => actOn(id, { type: 'traitor', plan: 'split' })
+  const liars = replicas.filter(({ traitor }) => traitor !== null)
+  const tickets = [ticketFor('c1'), ticketFor('c2')]
+  if (requests === null && begin !== undefined && liars.length === 1) {
+    const commands = [...liars, next].map(betray).concat(tickets)
+    return <Tool onClick={() => begin({ commands, until: 'two loyal replicas differ' })}>Replay with two liars</Tool>
+  }
+  return (
+    <Tool
+      uses="act"
+      title={`${next.id} becomes a traitor, and both clients write`}
+      onClick={() => dispatch(betray(next), requests ?? tickets)}
+    >
+      Let {next.id} lie
+    </Tool>
   )
 }

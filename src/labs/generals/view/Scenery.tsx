@@ -89,11 +89,11 @@ export function Mask({ x, y, size = 1 }: Point & { size?: number }) {
 
 /** An arrow along a route. It takes its stroke width from its parent. */
 export function Arrow({ route, color }: { route: Route; color: string }) {
-  const [tip, before] = [route(1), route(0.94)]
+  const [tip, before] = [route(1), route(0.985)]
   const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
     <g className="generals-line" style={{ stroke: color }}>
-      <path d={pathOf(route, 0, 1, 40)} />
+      <path d={pathOf(route, 0, 1, 140)} />
       <path d="M-9 -7 0 0 -9 7" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
     </g>
   )

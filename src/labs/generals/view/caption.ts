@@ -1,7 +1,7 @@
 import { listOf } from '../../../kit/text.ts'
 import type { WorldView } from '../../../lab/narration/world-view.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
-import { short } from '../narration/labels.ts'
+import { wordsOf } from '../narration/labels.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import type { ArmiesView, CouncilView, GeneralsView, LogView, WallView } from '../view-model/view-types.ts'
 import { personOf } from './describe.ts'
@@ -25,7 +25,7 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
   const hint =
     words < 3
       ? 'Try this: add one more message. Does it help?'
-      : 'Another message only moves the risk: whoever sends the last one never knows whether it arrived.'
+      : 'No number of messages is enough: whoever sends the last one never knows whether it arrived.'
   if (attackers.length === 2)
     return {
       text: 'Both armies attack at dawn, and win.',
@@ -102,7 +102,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
   )
     return {
       text: `The traitors win: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
-      hint: `${liars.at(-1)} lies about what it heard, so each sees a different majority. ${people.length} generals cannot outvote ${liars.length} traitors.`,
+      hint: `${liars.at(-1)} lies about its order, so the majorities differ. To survive ${liars.length} traitors, it takes ${3 * liars.length + 1} generals, not ${people.length}.`,
       tone: 'bad',
     }
   if (!outcome.good) {
@@ -126,20 +126,28 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
   }
 }
 
-function logCaption({ people, promise }: GeneralsView, { split, asked, clients }: LogView): Caption {
-  if (split !== null)
+function logCaption({ people, promise }: GeneralsView, { split, asked, clients, numbers, replicas }: LogView): Caption {
+  if (split !== null) {
+    const cells = numbers.find(({ number }) => number === split.number)?.cells
+    const [a, b] = split.ids.map((id) => cells?.[replicas.findIndex((one) => one.id === id)]?.digest ?? '')
+    const liars = people.filter(({ traitor }) => traitor !== null).length
+    const what = a && b ? `wrote “${wordsOf(a)}” and “${wordsOf(b)}”` : 'wrote different requests'
     return {
-      text: `${listOf(split.ids)} are loyal, but executed different requests at number ${split.number}.`,
-      hint: promise?.says ?? '',
+      text: `${listOf(split.ids)} are honest, but ${what} on line ${split.number}.`,
+      hint:
+        promise !== null && liars > promise.most
+          ? `The liars backed both, so both got enough votes. To survive ${liars} liars, it takes ${3 * liars + 1} clerks.`
+          : (promise?.says ?? ''),
       tone: 'bad',
     }
+  }
   if (asked === 0)
     return { text: 'The replicas must execute the same requests in the same order.', hint: 'Try this: write a value.' }
   const waiting = clients.find(({ waitsFor }) => waitsFor !== null)
   if (waiting?.waitsFor)
     return {
-      text: `${waiting.id} asks for ${short(waiting.waitsFor)}.`,
-      hint: 'The replicas compare what they are told, and then confirm it.',
+      text: `${waiting.id} waits for an answer.`,
+      hint: 'The clerks compare what they are told, and then confirm it.',
     }
   const hasLiar = people.some(({ traitor }) => traitor !== null)
   return {

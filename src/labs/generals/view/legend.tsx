@@ -21,10 +21,6 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: <Slip width={50} height={46} digest={REQUEST} from="r1" />,
-    says: 'PBFT: a prepare, with its sender and the value that it was told. It is dashed if that is another request.',
-  },
-  {
-    sign: <Slip width={50} height={46} digest={REQUEST} from="r1" isReady />,
-    says: 'PBFT: a commit. Its sender has seen a quorum of matching prepares.',
+    says: 'PBFT: a prepare, with its sender and the value that it was told.',
   },
 ]

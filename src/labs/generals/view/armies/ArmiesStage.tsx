@@ -4,6 +4,7 @@ import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../ui/motion/Move.tsx'
+import { clamp } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
@@ -101,7 +102,7 @@ const Enemy = memoByValue(function Enemy({
         <Castle />
       </g>
       {!narrow && (
-        <text className="title mid" y={-92 * size} style={{ fill: 'var(--dim)', fontSize: isShort ? 15 : 20 }}>
+        <text className="title mid" y={-92 * size} style={{ fontSize: isShort ? 15 : 20 }}>
           the enemy
         </text>
       )}
@@ -151,7 +152,7 @@ const Army = memoByValue(function Army(props: ArmyProps) {
           </g>
           {range(narrow ? 3 : width < 1200 ? 5 : 6).map((rank) => (
             <Move key={rank} {...at(front + (rank === 0 ? 0 : (rank + 0.4) * gap))}>
-              <g transform={`${scale(rank === 0 ? 1.35 : 1)}${isBeaten && rank > 0 ? ' scale(-1 1)' : ''}`}>
+              <g transform={scale(rank === 0 ? 1.35 : 1)}>
                 {rank === 0 ? <General marches={marches} /> : <Soldier marches={marches} />}
               </g>
             </Move>
@@ -177,7 +178,7 @@ function thoughtsOf({ id, words, spare, arrived, standing }: ArmyProps): [string
       : [`I needed message ${needs}.`, 'It never came.']
   if (last === words) return ['I have the last', 'message.']
   if (last <= 0) return ['Will my order', 'get through?']
-  return [`I have message ${last}.`, `Did my reply arrive?`]
+  return [`I have message ${last},`, 'so I must attack.']
 }
 
 /** The enemy's arrows, on their way to an army that attacks alone. */
@@ -186,7 +187,7 @@ function Volley({ terrain: { width, peak, floor, size }, side }: { terrain: Terr
     <path
       key={i}
       className="generals-spark"
-      transform={`translate(${width / 2 + side * (112 * size + peak * (0.07 + 0.075 * i))} ${floor - size * (168 + 16 * i - 30 * (i % 2))}) scale(${side * size} ${size}) rotate(${i * 6 - 8})`}
+      transform={`translate(${width / 2 + side * (112 * size + peak * (0.07 + 0.075 * i))} ${floor - size * (206 + 4 * i - 26 * (i % 2))}) scale(${side * size} ${size}) rotate(${i * 7})`}
       d="M-18 0H18l-7 -4m7 4l-7 4M-13 0l-6 -4m6 4l-6 4"
     />
   ))
@@ -197,6 +198,8 @@ function Speech(props: ArmyProps & { side: number }) {
   const { narrow, isShort, speechHeight: height } = terrain
   const width = narrow ? terrain.width / 2 - 12 : isShort ? 330 : 380
   const x = terrain.width / 2 + side * (narrow ? width / 2 + 4 : terrain.peak * 0.85) - width / 2
+  const general = terrain.width / 2 + side * terrain.peak * (standing === 'attacks' ? 0.44 : 0.73)
+  const tail = narrow ? width / 2 : clamp(general - x, 30, width - 30)
   const [first, second] = thoughtsOf(props)
   const pad = narrow || isShort ? 14 : 24
   const lines =
@@ -208,7 +211,7 @@ function Speech(props: ArmyProps & { side: number }) {
   return (
     <g transform={`translate(${x} ${isShort ? 4 : 10})`} aria-hidden="true">
       <Card x={0} y={0} width={width} height={height} rx={16} />
-      <path className="card" d={`M${width / 2 - 11} ${height - 1}l11 12 11 -12`} />
+      <path className="card" d={`M${tail - 11} ${height - 1}l11 16 11 -16`} />
       <text
         className="name"
         x={pad}
@@ -250,15 +253,15 @@ function Mail({ terrain, side, arrived }: ArmyProps & { side: number }) {
   return (
     <Presence>
       {n !== undefined && (
-        <Appear key={n} x={width / 2 + side * peak * (narrow ? 0.88 : 1.04)} y={floor + (isTight ? 26 : -40)}>
+        <Appear
+          key={n}
+          x={width / 2 + side * peak * (narrow ? 0.88 : 1.14)}
+          y={narrow ? floor + 26 : terrain.crest + (earlier > 0 && !isTight ? 76 : 38)}
+        >
           {earlier > 0 && !isTight && <Pill y={-38} text={letterOf(n - 2, narrow)} color={color} />}
           <Pill text={letterOf(n, narrow)} color={color} />
           <text className="mid" y={36} style={{ fontSize: narrow ? 13 : 16 }}>
-            {earlier > 0 && isTight
-              ? `and ${earlier} before`
-              : narrow
-                ? 'arrived'
-                : `✓ arrived from ${side < 0 ? 'A2' : 'A1'}`}
+            {earlier > 0 && isTight ? `and ${earlier} before` : narrow ? 'arrived' : '✓ received'}
           </text>
         </Appear>
       )}
@@ -273,6 +276,7 @@ const Capture = memoByValue(function Capture({
 }: { terrain: Terrain } & Pick<ArmiesView, 'lost' | 'captives'>) {
   const { width, size, narrow } = terrain
   const color = hueColor(lost === null ? null : 2 - (lost % 2))
+  const away = lost !== null && lost % 2 === 1 ? 1 : -1
   const trail = lost === null ? null : roadBetween(terrain, lost % 2 === 1 ? 'A1' : 'A2', 'B')
   return (
     <>
@@ -291,7 +295,7 @@ const Capture = memoByValue(function Capture({
             <g
               className="figure"
               style={{ color: 'var(--dim)' }}
-              transform={`translate(${-68 * size} 0) scale(${size * 0.9})`}
+              transform={`translate(${away * 68 * size} 0) scale(${-away * size * 0.9} ${size * 0.9})`}
             >
               <Soldier />
             </g>

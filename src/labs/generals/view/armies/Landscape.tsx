@@ -50,6 +50,10 @@ export const Landscape = memo(function Landscape(props: { terrain: Terrain; dawn
         d={land(width, (x) => floor - size * (62 + 8 * Math.cos((x - width / 2) / 120 / size)), floor + 1)}
         style={{ fill: tint('green', 11) }}
       />
+      <path
+        d={land(width, (x) => floor + 2 - 46 * size * Math.exp(-(((x - width / 2) / (190 * size)) ** 6)), floor + 4)}
+        fill={`url(#${id}grass)`}
+      />
       <path d={land(width, (x) => groundAt(terrain, x), bottom)} fill={`url(#${id}grass)`} />
       {width >= 1300 &&
         [-0.455, -0.42, -0.385, 0.4, 0.445].map((share, i) => (

@@ -14,12 +14,12 @@ export const Outcomes = memoByValue(function Outcomes(props: {
 }) {
   const { terrain, rows, current } = props
   const { narrow, isShort, bottom } = terrain
-  const width = Math.min(terrain.width - 16, Math.max(940, 228 + rows.length * 60))
-  const height = terrain.height - bottom - (isShort || narrow ? 8 : 22)
-  const left = narrow ? 40 : 196
+  const width = Math.min(terrain.width - 16, Math.max(rows.length > 3 ? 940 : 820, 228 + rows.length * 60))
+  const height = terrain.height - bottom - (isShort || narrow ? 8 : 18)
+  const left = narrow ? 40 : 204
   const step = (width - left - 10) / rows.length
-  const top = narrow ? 22 : 6
-  const pitch = (height - top - (narrow || isShort ? 24 : 34)) / 3
+  const top = narrow ? 22 : isShort ? 6 : 10
+  const pitch = (height - top - (narrow || isShort ? 24 : 42)) / 3
   const fontSize = narrow || isShort ? 14 : 16
   const y = (line: number) => top + (line + 0.5) * pitch
   const now = rows.find(({ arrived }) => arrived === current)
@@ -35,17 +35,17 @@ export const Outcomes = memoByValue(function Outcomes(props: {
           {narrow ? '' : ' at dawn'}
         </text>
       ))}
+      {now !== undefined && (
+        <Move x={left + now.arrived * step} y={top}>
+          <rect width={step} height={3 * pitch + 3} rx={10} style={{ fill: 'var(--gold-soft)' }} />
+        </Move>
+      )}
       {rows.map((row) => (
         <g key={row.arrived} transform={`translate(${left + (row.arrived + 0.5) * step} ${top})`}>
           <Column {...{ row, step, pitch, fontSize }} words={rows.length - 1} isCurrent={row === now} />
         </g>
       ))}
-      {now !== undefined && (
-        <Move x={left + now.arrived * step} y={top + 1}>
-          <rect width={step} height={3 * pitch + 2} rx={10} fill="none" stroke="var(--ink)" strokeWidth={1.5} />
-        </Move>
-      )}
-      <Doubt {...{ rows, left, step, width, fontSize }} y={top + 3 * pitch + 6} />
+      <Doubt {...{ rows, left, step, width, fontSize }} y={top + 3 * pitch + (narrow || isShort ? 6 : 10)} />
     </g>
   )
 })

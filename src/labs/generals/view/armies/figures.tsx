@@ -5,7 +5,8 @@ function Body({ strides = false }: { strides?: boolean }) {
     <>
       <path className="line" strokeWidth={5} d={strides ? 'M-2 -18-10 -1M2 -18 9 -1' : 'M-4 -18V-1M4 -18V-1'} />
       <path d="M-10 -15l2 -22q8 -6 16 0l2 22z" />
-      <circle className="pale" cy={-48} r={7.5} />
+      <circle className="skin" cy={-48} r={8.5} />
+      <circle className="face" cx={4} cy={-46.5} r={1.2} />
     </>
   )
 }

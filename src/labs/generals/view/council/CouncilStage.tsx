@@ -62,15 +62,20 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
               ),
           )}
           {view.people.map(
-            (liar) => liar.traitor !== null && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
+            (liar) => hasSwitches(props, grid, liar) && <Lies key={liar.id} {...props} grid={grid} liar={liar} />,
           )}
           {thought !== null && <Thought grid={grid} column={j} text={thought} />}
-          <Verdict grid={grid} outcome={council.outcome} />
+          {(grid.slots !== 'row' || commander.traitor === null) && <Verdict grid={grid} outcome={council.outcome} />}
         </>
       )}
     </Scene>
   )
 }
+
+/** A switch on a commander's arrow starts the run again, so it waits for the outcome. In a challenge it acts at once. */
+const hasSwitches = ({ view, begin }: LabProps<GeneralsView>, grid: Grid, { traitor, role }: PersonView): boolean =>
+  traitor !== null &&
+  (role !== 'commander' || grid.slots !== 'row' || begin === undefined || view.council?.outcome !== null)
 
 function Officers({ grid, view, council }: { grid: Grid; view: GeneralsView; council: CouncilView }) {
   return view.people.map(({ id, role, status, traitor }, i) => {
@@ -168,7 +173,7 @@ const Verdict = memoByValue(function Verdict({ grid, outcome }: { grid: Grid; ou
   return (
     <Presence>
       {outcome !== null && (
-        <Appear x={grid.width / 2} y={grid.height - (grid.isShort ? 6 : 14)}>
+        <Appear x={grid.width / 2} y={grid.height - (grid.slots === 'row' || grid.isShort ? 6 : 14)}>
           <text className="title mid" style={style}>
             {outcome.good ? '✓ All loyal lieutenants agree' : `✕ ${outcome.says}`}
           </text>

@@ -36,7 +36,10 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
           <Cloud x={width * 0.93} y={top * 0.5} size={size * 0.8} />
           {tree(0.04, 1)}
           {tree(0.07, 0.75)}
-          <g display={width < 1300 ? 'none' : undefined} transform={`translate(${width - 118 * size} ${plain - 2}) scale(${size * 0.72})`}>
+          <g
+            display={width < 1000 ? 'none' : undefined}
+            transform={`translate(${width - 118 * size} ${plain - 2}) scale(${size * 0.72})`}
+          >
             <Castle />
           </g>
         </>
@@ -49,7 +52,7 @@ export interface PathsProps {
   grid: Grid
   orders: readonly (string | null)[]
   /** The reports that get an arrow, from column `i` to column `j`. */
-  reports: readonly { i: number; j: number; value: string }[]
+  reports: readonly { i: number; j: number; value: string; isTraitor: boolean }[]
 }
 
 /** A path takes the colour of the order that has arrived on it. */
@@ -68,8 +71,8 @@ export const Paths = memoByValue(function Paths({ grid, orders, reports }: Paths
           />
         )
       })}
-      {reports.map(({ i, j, value }) => (
-        <Arrow key={`${i} ${j}`} route={reportRoute(grid, i, j)} color={hueColor(hueOfOrder(value))} />
+      {reports.map(({ i, j, value, isTraitor }) => (
+        <Arrow key={`${i} ${j}`} route={reportRoute(grid, i, j, isTraitor)} color={hueColor(hueOfOrder(value))} />
       ))}
     </g>
   )

@@ -1,11 +1,11 @@
-import { hueColor, hueSoft } from '../../../../ui/hue.ts'
+import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { Value } from '../../protocol/config.ts'
 import type { LieutenantView } from '../../view-model/view-types.ts'
 import { hueOfOrder } from './Figure.tsx'
-import { columnX, type Grid, slotX } from './plan.ts'
+import { columnX, type Grid, letterSize, slotX } from './plan.ts'
 
 const VALUES = ['attack', 'retreat'] as const
 
@@ -62,32 +62,22 @@ export const Reports = memoByValue(function Reports(props: ReportsProps) {
 
 /** Each letter appears when it arrives. A single one lies in the middle. */
 function Letters({ grid, of: { reports, decided }, isSigned, liars }: ReportsProps) {
-  const { cardWidth, isShort, count } = grid
-  const [width, height] = [Math.min(116, cardWidth / Math.max(2, count) - 8), isShort ? 46 : 64]
+  const { width, height } = letterSize(grid)
   const shown = reports.filter(({ value }) => value !== null || decided !== null)
-  const [left, top, fold] = [-width / 2, -height / 2, height * 0.2]
   return (
     <Presence>
       {shown.map((report) => {
         const { from, value } = report
-        const hue = hueOfOrder(value)
         const x = shown.length === 1 ? 0 : slotX({ ...grid, count: reports.length }, reports.indexOf(report))
         return (
           <Appear key={isSigned ? value : from} x={x} y={height / 2}>
-            <path
-              d={`M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}zM${-left - fold} ${top}v${fold}h${fold}`}
-              strokeWidth={2}
-              strokeLinejoin="round"
-              style={{ fill: hueSoft(hue), stroke: hueColor(hue) }}
+            <Letter
+              {...{ width, height, value }}
+              heading={isSigned ? `${from} signed` : from === 'C' ? 'from C' : `${from} says`}
+              isOriginal={from === 'C'}
             />
-            <text className="mid" y={-height * 0.11} style={{ fontSize: isShort || width < 100 ? 14 : 16 }}>
-              {isSigned ? `${from} signed` : from === 'C' ? 'from C' : `${from} says`}
-            </text>
-            <text className="name mid" y={height * 0.3} style={{ fontSize: isShort || width < 100 ? 17 : 21 }}>
-              {value ?? 'nothing'}
-            </text>
             {liars.includes(from) && (
-              <g transform={`translate(${-left - 20} ${top - 5})`}>
+              <g transform={`translate(${width / 2 - 20} ${-height / 2 - 5})`}>
                 <rect x={-24} y={-11} width={48} height={22} rx={11} style={{ fill: 'var(--bad)' }} />
                 <text className="title mid on" y={5} style={{ fontSize: 14 }}>
                   a lie
@@ -98,6 +88,35 @@ function Letters({ grid, of: { reports, decided }, isSigned, liars }: ReportsPro
         )
       })}
     </Presence>
+  )
+}
+
+/** An order on paper. The commander's own is filled, and a copy is pale. */
+export function Letter(props: {
+  width: number
+  height: number
+  heading: string
+  value: Value | null
+  isOriginal: boolean
+}) {
+  const { width, height, heading, value, isOriginal } = props
+  const [left, top, fold, hue] = [-width / 2, -height / 2, height * 0.2, hueOfOrder(value)]
+  const [isSmall, fill] = [height < 50 || width < 100, isOriginal ? hueInk(hue) : undefined]
+  return (
+    <>
+      <path
+        d={`M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}z`}
+        strokeWidth={2}
+        strokeLinejoin="round"
+        style={{ fill: isOriginal ? hueColor(hue) : hueSoft(hue), stroke: hueColor(hue) }}
+      />
+      <text className="mid" y={-height * 0.11} style={{ fontSize: isSmall ? 14 : 16, fill }}>
+        {heading}
+      </text>
+      <text className="name mid" y={height * 0.3} style={{ fontSize: isSmall ? 17 : 21, fill }}>
+        {value ?? 'nothing'}
+      </text>
+    </>
   )
 }
 

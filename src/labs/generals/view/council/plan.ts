@@ -1,7 +1,9 @@
+import { range } from 'd3'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import { curved, type Plan, type Room, type Route, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { along } from '../along.ts'
 
 /** The commander on a hill, then a column per lieutenant: its order, itself, and the reports that it counts. */
 export interface Grid extends Room {
@@ -34,8 +36,8 @@ export function planCouncil(room: Room, processes: readonly Standing[]): Council
   const stacked = count * 28 + 62
   const slots = count <= 3 && step >= 240 ? 'row' : step >= 112 && stacked <= height * 0.36 ? 'stack' : 'tally'
   const cardHeight = slots === 'row' ? (isShort ? 46 : 64) : slots === 'stack' ? stacked : 118
-  const cardY = height - cardHeight - (slots === 'row' ? (isShort ? 58 : 92) : isShort ? 30 : 50)
-  const commanderSize = Math.min(narrow ? 90 : 170, cardY * (slots === 'row' ? 0.33 : 0.29))
+  const cardY = height - cardHeight - (slots === 'row' ? (isShort ? 58 : 78) : isShort ? 30 : 50)
+  const commanderSize = Math.min(narrow ? 90 : 170, cardY * (slots === 'row' ? 0.31 : 0.29))
   const size = Math.min(commanderSize, step * (narrow ? 0.72 : 0.9))
   const commanderY = commanderSize + (isShort ? 8 : 20)
   const lieutenantY = cardY - (slots === 'row' ? 14 : clamp(cardY * 0.1, 24, 52))
@@ -69,16 +71,29 @@ export function orderRoute(grid: Grid, to: number): Route {
   return curved(start, { x: columnX(grid, to), y: grid.orderY - 14 }, 'y')
 }
 
-export function reportRoute(grid: Grid, from: number, to: number): Route {
+export const letterSize = ({ cardWidth, count, cardHeight }: Grid) => ({
+  width: Math.min(116, cardWidth / Math.max(2, count) - 8),
+  height: cardHeight,
+})
+
+/** A loyal lieutenant's report leaves from its own letter, and a traitor's from its switch for that receiver. */
+export function reportRoute(grid: Grid, from: number, to: number, isTraitor = false): Route {
   if (grid.slots === 'row') {
-    // From the sender's own letter, below the others, to the receiver's.
-    const [a, b] = [columnX(grid, from) + slotX(grid, from), columnX(grid, to) + slotX(grid, from)]
-    const depth = (grid.isShort ? 22 : 34) * (Math.abs(to - from) > 1 ? 1.4 : 1)
-    return (t) => ({
-      x: a + ((b - a) * (1 - Math.cos(Math.PI * t))) / 2,
-      y: grid.cardY + grid.cardHeight + 6 + depth * Math.sin(Math.PI * t),
-    })
+    const [a, b] = [columnX(grid, from) + slotX(grid, isTraitor ? to : from), columnX(grid, to) + slotX(grid, from)]
+    const depth = (grid.isShort ? 20 : 30) * (Math.abs(to - from) > 1 ? 1.55 : 1)
+    return underpass(a, b, grid.cardY + grid.cardHeight + 4, depth)
   }
   const start: Point = { x: columnX(grid, from) + Math.sign(to - from) * grid.size * 0.2, y: grid.lieutenantY + 2 }
   return curved(start, { x: columnX(grid, to) + slotX(grid, from), y: grid.cardY - (grid.step > 200 ? 22 : 10) }, 'y')
+}
+
+/** Down, across and up again, with round corners. */
+function underpass(from: number, to: number, y: number, depth: number): Route {
+  const [r, way] = [Math.min(16, depth / 2), Math.sign(to - from)]
+  const corner = (x: number, side: number) =>
+    range(6).map((i) => ({
+      x: x + side * r * (1 - Math.cos((i * Math.PI) / 10)),
+      y: y + depth - r + r * Math.sin((i * Math.PI) / 10),
+    }))
+  return along([{ x: from, y }, ...corner(from, way), ...corner(to, -way).toReversed(), { x: to, y }])
 }

@@ -1,6 +1,7 @@
 import { range } from 'd3'
-import { useLayoutEffect, useRef } from 'react'
+import { type CSSProperties, useLayoutEffect, useRef } from 'react'
 import { formatDuration, type Micros } from '../../../../base/units.ts'
+import { hueColor } from '../../../../ui/hue.ts'
 import { clamp } from '../../../../ui/stage/geometry.ts'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
@@ -12,7 +13,12 @@ import type { PersonView } from '../../view-model/view-types.ts'
 import { Mask } from '../Scenery.tsx'
 
 type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label: string }
-export type Tiles = readonly { id: string; verdict: Verdict }[]
+/** `isWrong` if the monitor believes that a running server is down. */
+export type Tiles = readonly { id: string; verdict: Verdict; isWrong: boolean }[]
+
+/** A server's lights, its heartbeats and its bars have one colour. */
+export const colorOf = (id: string): string => hueColor([5, 1, 7, 3][Number(id.slice(1)) % 4] ?? null)
+const tinted = (id: string) => ({ '--server': colorOf(id) }) as CSSProperties
 
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }
 
@@ -38,7 +44,7 @@ export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: 
         {status !== 'down' && (
           <g transform={`translate(${pad - width / 2} ${heading - height / 2})`}>
             {isLarge && (
-              <text className="note" x={44} y={-5} style={{ fontSize: 15 }}>
+              <text className="note" x={44} y={-6} style={{ fontSize: 15 }}>
                 time since last heartbeat (limit {formatDuration(timeout)})
               </text>
             )}
@@ -54,18 +60,18 @@ export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: 
         )}
       </g>
       {traitor !== null && <Mask x={30 - width / 2} y={16 - height / 2} size={1.3} />}
-      <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} />
+      {status === 'paused' && <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} />}
     </Server>
   )
 })
 
 function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: number; isLarge: boolean }) {
-  const { id, verdict, monitor, timeout, width, isLarge } = props
+  const { id, verdict, isWrong, monitor, timeout, width, isLarge } = props
   const [start, end] = isLarge ? [44, width - 92] : [28, width - 64]
   const hasBar = end - start > 24
   const fontSize = isLarge ? 19 : 14
   return (
-    <g className="generals-tile" data-verdict={verdict}>
+    <g className="generals-tile" data-verdict={verdict} style={tinted(id)}>
       <text className="name" y={fontSize * 0.36} style={{ fontSize }}>
         {id}
       </text>
@@ -75,6 +81,11 @@ function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: n
       <text className="title" x={hasBar ? end + fontSize * 0.6 : start} y={fontSize * 0.36} style={{ fontSize }}>
         {SIGNS[verdict]} {hasBar ? verdict : ''}
       </text>
+      {isWrong && isLarge && (
+        <text className="mid on" x={(start + end) / 2} y={5.5} style={{ fontSize: 16, fontWeight: 600 }}>
+          wrong: still running
+        </text>
+      )}
     </g>
   )
 }
@@ -102,9 +113,8 @@ function Silence(props: Size & { monitor: string; about: string; timeout: Micros
   )
 }
 
-/** A server rack. Its lights and its plate show what is true. `doubters` are monitors that wrongly believe it to be down. */
-export const Rack = memoByValue(function Rack(props: MarkProps & { doubters: readonly string[] }) {
-  const { id, status, traitor, width, height, label, doubters } = props
+/** A server rack. Its lights and its plate show what is true. */
+export const Rack = memoByValue(function Rack({ id, status, traitor, width, height, label }: MarkProps) {
   const truth = status === 'down' ? 'crashed' : status !== 'up' ? status : traitor === null ? 'running' : 'lying'
   const [isWide, hasWord] = [width > 130, width > 58]
   const plate = isWide ? 40 : hasWord ? 42 : 24
@@ -112,7 +122,7 @@ export const Rack = memoByValue(function Rack(props: MarkProps & { doubters: rea
   const [pitch, inner] = [(height - plate - 6) / count, width - Math.min(20, width * 0.2)]
   return (
     <Server id={id} label={label} status={status}>
-      <g className="generals-rack" data-is={status}>
+      <g className="generals-rack" data-is={status} style={tinted(id)}>
         <rect className="case" x={-width / 2} y={-height / 2} width={width} height={height} rx={8} />
         <text className="name mid" y={(isWide ? 27 : 18) - height / 2} style={{ fontSize: isWide ? 21 : 14 }}>
           {id}
@@ -131,16 +141,8 @@ export const Rack = memoByValue(function Rack(props: MarkProps & { doubters: rea
           </g>
         ))}
       </g>
-      {isWide && doubters.length > 0 && (
-        <g transform={`translate(0 ${height / 2 + 26})`}>
-          <rect x={-70} y={-14} width={140} height={28} rx={14} style={{ fill: 'var(--bad-soft)' }} />
-          <text className="title mid" y={5.5} style={{ fontSize: 16, fill: 'var(--bad)' }}>
-            {doubters.length > 1 ? `${doubters.length} are` : `${doubters[0]} is`} wrong
-          </text>
-        </g>
-      )}
       {traitor !== null && <Mask x={0} y={height * 0.15} size={Math.min(2.6, width / 44)} />}
-      <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} r={hasWord ? 12 : 8} />
+      {status === 'paused' && <StatusBadge status={status} x={width / 2 - 4} y={4 - height / 2} r={hasWord ? 12 : 8} />}
     </Server>
   )
 })

@@ -1,7 +1,6 @@
 import { useCallback } from 'react'
 import type { WorldView } from '../../../../lab/narration/world-view.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
-import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Mark } from '../../../../ui/stage/Mark.tsx'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
@@ -10,7 +9,7 @@ import type { GeneralsConfig } from '../../protocol/config.ts'
 import type { GeneralsView, WallView } from '../../view-model/view-types.ts'
 import { describe, personOf } from '../describe.ts'
 import { Doubt } from './Doubt.tsx'
-import { Monitor, Rack } from './Equipment.tsx'
+import { colorOf, Monitor, Rack } from './Equipment.tsx'
 import { type MonitorsPlan, planMonitors, routeOf } from './plan.ts'
 import { Building, Cable, Valley } from './Sites.tsx'
 
@@ -27,6 +26,7 @@ export function MonitorsStage(props: Props) {
     ({ from, to, type, payload, arrivesAt, endsAt }, plan) => ({
       text: payload ?? undefined,
       hollow: type === 'Heard',
+      color: type === 'Report' && !payload ? colorOf(from) : undefined,
       route: routeOf(plan as MonitorsPlan, from, to, isSnapped && endsAt < arrivesAt) ?? undefined,
     }),
     [isSnapped],
@@ -66,14 +66,11 @@ function Equipment({ view, wall, world, plan }: Props & { plan: MonitorsPlan }) 
   return view.people.map(({ id, status, traitor }) => {
     const { width = 0, height = 0 } = plan.spots.get(id) ?? {}
     const common = { id, status, traitor, width, height, label: describe(view, id) }
-    const machine = wall.machines.find((one) => one.id === id)
-    if (machine !== undefined) {
-      const isWrong = (monitor: string, i: number) =>
-        machine.up && machine.verdicts[i] === 'down' && personOf(view, monitor)?.status !== 'down'
-      return <Rack key={id} {...common} doubters={wall.monitors.filter(isWrong)} />
-    }
-    const place = wall.monitors.indexOf(id)
-    const tiles = wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))
+    if (!wall.monitors.includes(id)) return <Rack key={id} {...common} />
+    const tiles = wall.machines.map(({ id: about, up, verdicts }) => {
+      const verdict = verdicts[wall.monitors.indexOf(id)] ?? 'unclear'
+      return { id: about, verdict, isWrong: up && verdict === 'down' }
+    })
     return <Monitor key={id} {...common} tiles={tiles} timeout={(world.config as GeneralsConfig).freshness} />
   })
 }
@@ -91,21 +88,14 @@ function Between({ wall, world, dispatch, plan, isSnapped }: Props & { plan: Mon
   const [id = ''] = wall.monitors
   const [screen, poleY] = [plan.spots.get(id), plan.sites[0]?.pole.y ?? 0]
   const east = wall.machines.filter(({ zone }) => zone === 'east')
-  const truth = east.every(({ up }) => !up) ? 'crash' : isSnapped ? 'cut' : null
-  const isQuiet = truth === null && world.cuts.length === 0 && east.every(({ verdicts }) => verdicts[0] === 'up')
+  const isFooled = isSnapped && east.every(({ up, verdicts }) => up && verdicts[0] === 'down')
   return (
     <>
-      {screen !== undefined && east.every(({ verdicts }) => verdicts[0] === 'down') && truth !== null && (
-        <Doubt {...{ screen, id, truth }} />
-      )}
-      {isQuiet && !narrow && (
-        <Bubble
-          to={{ x: width / 2, y: poleY + 18 * plan.size }}
-          tail={36 * plan.size}
-          title="“I am up”"
-          text="Each dot is one heartbeat."
-          size={plan.size > 0.85 ? 18 : 14}
-        />
+      {screen !== undefined && isFooled && <Doubt {...{ screen, id }} />}
+      {!isSnapped && !narrow && (
+        <text className="mid" x={width / 2} y={poleY - 22 * plan.size} style={{ fontSize: plan.size > 0.85 ? 18 : 14 }}>
+          Each dot is a heartbeat: “I am up”
+        </text>
       )}
       {isSnapped && (
         <Mark

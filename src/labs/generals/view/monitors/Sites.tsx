@@ -1,14 +1,13 @@
-import { memo, useId } from 'react'
+import { memo } from 'react'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { useScene } from '../../../../ui/stage/scene/scene-context.ts'
-import { Cloud, Country, Fade, tint, Tree } from '../Scenery.tsx'
+import { Cloud, Country, Tree } from '../Scenery.tsx'
 import { cableHalf, type MonitorsPlan, type Site } from './plan.ts'
 
 /** The country between the datacentres. */
 export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: MonitorsPlan }) {
   const { width, height, narrow } = useScene().room
-  const id = useId()
   const at = (x: number, y: number, times: number) => ({
     x: width / 2 + x * size,
     y: ground - y * size,
@@ -24,16 +23,10 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
       />
       {!narrow && (
         <>
-          <path
-            d={`M${width / 2 - 14 * size} ${ground}q${-50 * size} ${24 * size} ${-6 * size} ${44 * size}T${width / 2 - 70 * size} ${height}H${width / 2 + 90 * size}q${40 * size} ${-36 * size} ${-40 * size} ${-58 * size}T${width / 2 + 14 * size} ${ground}z`}
-            fill={`url(#${id})`}
-          />
-          <Fade id={id} from={ground} to={height} colors={[30, 20, 0].map((share) => tint('blue', share))} />
-          <Cloud {...at(70, 400, 1.1)} />
-          <Cloud {...at(-80, 330, 0.8)} />
-          <Tree {...at(-92, -40, 0.6)} />
-          <Tree {...at(-128, -72, 0.8)} />
-          <Tree {...at(116, -52, 0.7)} />
+          <Cloud {...at(60, 440, 1.2)} />
+          <Cloud {...at(-70, 370, 0.85)} />
+          <Tree {...at(-696, -3, 2)} />
+          <Tree {...at(696, -3, 1.7)} />
         </>
       )}
     </g>
@@ -43,7 +36,7 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
 /** A building with its inner lines. It is dark if everything in it has crashed. */
 export const Building = memo(function Building(props: { plan: MonitorsPlan; site: Site; isDark: boolean }) {
   const { plan, site, isDark } = props
-  const { box, exit, pole, name, side } = site
+  const { box, exit, pole, name, side, floor } = site
   const { roof, spots, ground, size } = plan
   const { narrow } = useScene().room
   const [screens, racks] = [site.monitors, site.machines].map((ids) => ids.flatMap((id) => spots.get(id) ?? [])) as [
@@ -53,7 +46,7 @@ export const Building = memo(function Building(props: { plan: MonitorsPlan; site
   const far = side * Math.max(...[...screens, ...racks].map(({ x }) => side * x))
   const [eaves, wall] = narrow ? [3, 5] : [12, 12 * size]
   const wires = [
-    ...screens.map(({ x }) => `M${x} ${box.y}V${exit.y}`),
+    ...screens.map(({ x, y }) => `M${x} ${y}V${exit.y}`),
     ...racks.map(({ x, y }) => `M${x} ${y}V${exit.y}`),
   ]
   return (
@@ -65,21 +58,19 @@ export const Building = memo(function Building(props: { plan: MonitorsPlan; site
           d={`M${pole.x} ${ground + 4}V${pole.y - 12 * size}M${pole.x - 14 * size} ${pole.y + 6 * size}h${28 * size}`}
         />
       )}
-      {screens.map(({ x, y, height }) => (
-        <path
-          key={`${x} ${y}`}
-          className="stand"
-          d={`M${x - 14} ${y + height / 2}h28L${x + 24} ${box.y - roof + 1}h-48z`}
-        />
-      ))}
       <rect className="walls" {...box} />
       <rect className="hall" x={box.x + wall} y={box.y} width={box.width - 2 * wall} height={box.height - 5} />
-      <rect className="roof" x={box.x - eaves} y={box.y - roof} width={box.width + 2 * eaves} height={roof} rx={8} />
+      <rect className="walls" x={box.x} y={floor} width={box.width} height={wall} />
+      <path
+        className="roof"
+        strokeWidth={8}
+        d={`M${box.x - eaves} ${box.y - 2}v${-roof * 0.14}L${box.x + box.width / 2} ${box.y - roof}L${box.x + box.width + eaves} ${box.y - roof * 0.14 - 2}v${roof * 0.14}z`}
+      />
       <text
         className="name mid"
         x={box.x + box.width / 2}
-        y={box.y - roof * 0.29}
-        style={{ fontSize: roof > 30 ? 20 : 15, fill: '#fff' }}
+        y={box.y - roof * 0.17}
+        style={{ fontSize: roof > 30 ? 21 : 15, fill: '#fff' }}
       >
         {name}
         {isDark ? (narrow ? ': crashed' : ' has crashed') : narrow ? '' : ' datacentre'}

@@ -1,11 +1,11 @@
-import { scaleLinear } from 'd3'
 import type { ProcessId } from '../../../../kernel/types.ts'
-import { type Box, clamp, distance, type Point } from '../../../../ui/stage/geometry.ts'
+import { type Box, clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Plan, Room, Route } from '../../../../ui/stage/scene/plan.ts'
 import { isMonitor } from '../../protocol/monitoring.ts'
+import { along } from '../along.ts'
 
-/** A datacentre: racks in a hall, screens on the roof, and one line under the ceiling that joins them all. */
+/** A datacentre: screens upstairs, racks downstairs, and one line under the ceiling that joins them all. */
 export interface Site {
   name: string
   /** −1 for the West, 1 for the East. */
@@ -13,6 +13,8 @@ export interface Site {
   box: Box
   monitors: readonly ProcessId[]
   machines: readonly ProcessId[]
+  /** The floor of the upper storey. */
+  floor: number
   /** Where the cable leaves the wall, and the top of the pole that carries it. */
   exit: Point
   pole: Point
@@ -22,7 +24,7 @@ export interface MonitorsPlan extends Plan {
   sites: readonly Site[]
   spots: ReadonlyMap<ProcessId, Box>
   ground: number
-  /** The thickness of a roof, which bears the building's name. */
+  /** The height of a roof, which bears the building's name. */
   roof: number
   /** Scales the scenery. */
   size: number
@@ -33,24 +35,26 @@ export function planMonitors({ width, height, narrow }: Room, processes: readonl
   const [monitors, machines] = [ids.filter(isMonitor), ids.filter((id) => !isMonitor(id))]
   const half = Math.ceil(machines.length / 2)
   const size = clamp(Math.min(width / 1440, height / 640), 0.4, 1.15)
-  const [roof, ground] = [height < 480 || narrow ? 24 : 34, height - (narrow ? 40 : 96 * size)]
-  const top = ground - (ground - 8) * (narrow ? 0.36 : 0.38)
-  const wide = narrow ? width / 2 - 30 : Math.min(440, width * 0.3)
+  const [roof, ground] = [height < 480 || narrow ? 30 : 62, height - (narrow ? 40 : 52 * size)]
+  const top = roof + (height < 480 || narrow ? 6 : 18)
+  const wide = narrow ? width / 2 - 30 : Math.min(450, width * 0.315)
   const margin = narrow ? 8 : Math.max(24, (width - 1440) / 2 + 60 * size)
   const spots = new Map<ProcessId, Box>()
   const sites = [-1, 1].map((side): Site => {
     const box = { x: side < 0 ? margin : width - margin - wide, y: top, width: wide, height: ground - top }
-    const exit = { x: side < 0 ? box.x + wide : box.x, y: top + box.height * 0.14 }
+    const floor = top + box.height * 0.58
+    const exit = { x: side < 0 ? box.x + wide : box.x, y: floor + box.height * 0.075 }
     const site = {
       name: side < 0 ? 'West' : 'East',
       side,
       box,
       monitors: side < 0 ? monitors.slice(0, 1) : monitors.slice(1),
       machines: side < 0 ? machines.slice(0, half) : machines.slice(half),
+      floor,
       exit,
-      pole: narrow ? exit : { x: exit.x - side * 70 * size, y: exit.y + 4 * size },
+      pole: narrow ? exit : { x: exit.x - side * 56 * size, y: exit.y + 4 * size },
     }
-    furnish(site, spots, { from: height < 480 || narrow ? 8 : 22, to: top - roof - 26 * size }, narrow)
+    furnish(site, spots, { from: top + box.height * 0.04, to: floor - box.height * 0.04 }, narrow)
     return site
   })
   const plan = { spots, sites, ground, roof, size }
@@ -66,7 +70,7 @@ function furnish(
   const all = {
     x: box.x + box.width / 2,
     y: (sky.from + sky.to) / 2,
-    width: box.width + (narrow ? 4 : 0),
+    width: box.width * (narrow ? 0.9 : 0.88),
     height: sky.to - sky.from,
   }
   for (const [i, id] of monitors.entries()) {
@@ -79,7 +83,7 @@ function furnish(
     )
   }
   const pad = box.width * 0.05
-  const [step, height] = [(box.width - 2 * pad) / machines.length, box.height * 0.7]
+  const [step, height] = [(box.width - 2 * pad) / machines.length, box.height * 0.28]
   for (const [i, id] of machines.entries())
     spots.set(id, {
       x: box.x + pad + (i + 0.5) * step,
@@ -105,7 +109,7 @@ export function routeOf(plan: MonitorsPlan, from: ProcessId, to: ProcessId, isSn
   const [a, b] = [from, to].map((id) => {
     const [site, spot] = [sites.find((one) => [...one.monitors, ...one.machines].includes(id)), spots.get(id)]
     if (site === undefined || spot === undefined) return undefined
-    const port = { x: spot.x, y: isMonitor(id) ? site.box.y + 4 : spot.y - spot.height / 2 }
+    const port = { x: spot.x, y: spot.y + (isMonitor(id) ? spot.height + 16 : -spot.height) / 2 }
     return { site, points: [port, { x: spot.x, y: site.exit.y }] }
   })
   if (a === undefined || b === undefined) return null
@@ -116,17 +120,4 @@ export function routeOf(plan: MonitorsPlan, from: ProcessId, to: ProcessId, isSn
   }
   const [there, back] = [outward(a), outward(b)]
   return (t) => (t <= 0.501 ? there(2 * t) : back(2 - 2 * t))
-}
-
-/** A route through the points, at an even speed. */
-function along(points: readonly Point[]): Route {
-  let length = 0
-  const lengths = points.map((point, i) => (length += distance(points[i - 1] ?? point, point) + 0.01))
-  const [x, y] = (['x', 'y'] as const).map((axis) =>
-    scaleLinear(
-      lengths,
-      points.map((point) => point[axis]),
-    ).clamp(true),
-  )
-  return (t) => ({ x: x?.(t * length) ?? 0, y: y?.(t * length) ?? 0 })
 }

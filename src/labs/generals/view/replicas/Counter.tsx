@@ -17,8 +17,8 @@ const WOOD = (share: number) => `color-mix(in srgb, #b9803f ${share}%, var(--sta
 export const Windows = memoByValue(function Windows({ office }: { office: Office }) {
   const { ids, left, step, size, counterY, narrow } = office
   const length = step * ids.length
-  const [top, drop] = narrow ? [counterY - size * 1.7, 16] : [counterY > 280 ? 14 : 2, counterY > 280 ? 30 : 12]
-  const stripes = narrow ? 13 : 25
+  const [top, drop] = narrow ? [counterY - size * 1.7, 16] : [counterY > 280 ? 26 : 2, counterY > 280 ? 20 : 12]
+  const stripes = narrow ? 13 : 33
   const [x, stripe] = narrow ? [left - 4, (length + 8) / stripes] : [left - 10, (length + 20) / stripes]
   return (
     <g aria-hidden="true">
@@ -67,8 +67,9 @@ interface ClerkProps extends Pick<PersonView, 'id' | 'status' | 'traitor'> {
 export const Clerk = memoByValue(function Clerk({ office, id, status, traitor, role, label, mood }: ClerkProps) {
   const { size, step, counterY, counterHeight, ids } = office
   const fontSize = step < 60 ? 13 : counterHeight > 40 && step > 200 ? 23 : 16
-  const word = traitor === null ? role : role === 'primary' ? 'lying primary' : role === 'backup' ? 'liar' : role
-  const said = step > 140 ? word : step > 84 ? word.replace(/^(lying|wants) /, '') : ''
+  const job = role === 'primary' ? 'head clerk' : role === 'backup' ? 'clerk' : null
+  const word = job === null ? role : `${traitor === null ? 'honest' : 'lying'} ${job}`
+  const said = step > 160 ? word : step > 84 ? word.replace(/^(honest|lying|wants) | clerk$/g, '') : ''
   return (
     <>
       <Server id={id} label={label} status={status} data={{ 'data-role': role }}>
@@ -104,7 +105,7 @@ export const Clerk = memoByValue(function Clerk({ office, id, status, traitor, r
 interface BookProps {
   office: Office
   id: ProcessId
-  /** The last three numbers that anybody has executed. The digest is null if this replica has not. */
+  /** The last three numbers up to the one in focus. The digest is null if this replica has not. */
   lines: readonly { number: number; digest: string | null }[]
   /** The number at which this replica differs from another loyal one. */
   split: number | null

@@ -3,12 +3,13 @@ import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { textWidth } from '../../../../ui/stage/scene/plan.ts'
-import { isName, requestHue, short } from '../../narration/labels.ts'
+import { Card } from '../../../../ui/stage/scene/shapes.tsx'
+import { requestHue, short, wordsOf } from '../../narration/labels.ts'
 import { Arrow } from '../Scenery.tsx'
-import { cellAt, type Office, proposalRoute, valueOf } from './plan.ts'
+import { cellAt, columnX, type Office, proposalRoute, valueOf } from './plan.ts'
 import type { Progress } from './progress.ts'
 
-/** The heading of each row that has been reached, and a band behind the last. */
+/** The heading of each row that has been reached, and without room for sheets a band behind the last. */
 export const Headings = memoByValue(function Headings(props: {
   office: Office
   phase: number
@@ -19,22 +20,22 @@ export const Headings = memoByValue(function Headings(props: {
   const { rows, width, narrow, left, hasBooks } = office
   const isLarge = left > 230 && (rows[0]?.height ?? 0) > 56
   const headings = [
-    ['Told', `for line ${number} (pre-prepare)`],
-    ['Compare', `${quorum} must match (prepare)`],
-    ['Confirm', `${quorum} must be ready (commit)`],
+    ['1. Announce', `line ${number} (pre-prepare)`],
+    ['2. Compare', `${quorum} must match (prepare)`],
+    ['3. Confirm', `${quorum} must be ready (commit)`],
     ['Book', `line ${number}`],
   ].slice(0, phase === 2 && !hasBooks ? 4 : phase + 1)
   const [band, margin] = [rows[phase], narrow ? 2 : 24]
   return (
     <g aria-hidden="true">
-      {band !== undefined && (
+      {band !== undefined && !hasBooks && (
         <Move x={margin} y={band.top}>
           <rect className="generals-phase" width={width - 2 * margin} height={band.height} rx={14} />
         </Move>
       )}
       {headings.map(([title, note], i) => {
         const { top = 0, height = 0 } = rows[i] ?? {}
-        const [x, y] = narrow ? [10, top + 17] : [margin + 14, top + height / 2 - 3]
+        const [x, y] = narrow ? [10, top + 17] : [margin + 8, top + height / 2 - 3]
         return (
           <g key={title}>
             <text className="name" x={x} y={y} style={{ fontSize: narrow ? 14 : isLarge ? 21 : 16 }}>
@@ -53,6 +54,24 @@ export const Headings = memoByValue(function Headings(props: {
       })}
     </g>
   )
+})
+
+/** A sheet of paper below each replica, long enough for the rows that have been reached. */
+export const Sheets = memoByValue(function Sheets({ office, phase }: { office: Office; phase: number }) {
+  const { ids, step, rows, counterY, hasBooks } = office
+  const row = rows[phase]
+  if (!hasBooks || row === undefined) return null
+  const width = step - Math.min(20, step * 0.05)
+  return ids.map((id) => (
+    <Card
+      key={id}
+      x={columnX(office, id) - width / 2}
+      y={counterY + 10}
+      width={width}
+      height={row.top + row.height - counterY - 12}
+      rx={12}
+    />
+  ))
 })
 
 /** An arrow for each pre-prepare that has arrived. */
@@ -79,8 +98,11 @@ interface CellProps {
   quorum: number
 }
 
+/** What a traitor does in each row. What it counts does not matter. */
+const LIARS = ['tells two stories', 'agrees with everyone', 'says “ready” to all']
+
 /** One replica's column: what it was told, the prepares that it holds, and the commits or the copies that it fetched. */
-export const Column = memoByValue(function Column(props: CellProps & { phase: number }) {
+export const Column = memoByValue(function Column(props: CellProps & { phase: number; isTwoFaced: boolean }) {
   const { office, of, phase } = props
   const { id, told, matching, ready, isLoyal } = of
   return (
@@ -96,10 +118,12 @@ export const Column = memoByValue(function Column(props: CellProps & { phase: nu
               // The three phases.
               // oxlint-disable-next-line react/no-array-index-key
               <Appear key={row} {...cellAt(office, id, row)}>
-                {isLoyal || row === 0 ? (
-                  <Cell {...props} />
+                {isLoyal || (row === 0 && !props.isTwoFaced) ? (
+                  <g className="generals-row" opacity={row === 1 && phase === 2 && matching >= props.quorum ? 0.6 : 1}>
+                    <Cell {...props} />
+                  </g>
                 ) : (
-                  row === 1 && <Note office={office} text={office.hasBooks ? 'backs any story' : '–'} />
+                  <Note office={office} text={office.hasBooks ? (LIARS[row] ?? '') : '–'} />
                 )}
               </Appear>
             ),
@@ -121,7 +145,7 @@ function Note({ office, text }: { office: Office; text: string }) {
 
 /** The size of a chip that fills a replica's place in a row. */
 export const chipSize = ({ step, rows, narrow }: Office) => ({
-  width: Math.min(130, step * 0.66 + (step < 140 ? step * 0.26 : 0)),
+  width: Math.min(120, step * 0.66 + (step < 140 ? step * 0.26 : 0)),
   height: narrow ? 26 : Math.min(40, (rows[0]?.height ?? 0) - 12),
 })
 
@@ -150,61 +174,52 @@ function Heard({ office, of: { heard, matching, told }, quorum }: CellProps) {
   if (!office.hasBooks) return <Count office={office} count={matching} word="match" isEnough={isEnough} digest={told} />
   const count = `${matching} ${matching === 1 ? 'says' : 'say'} ${valueOf(short(told))}`
   const verdict = isEnough ? `✓ ${count}: ready` : heard.length > matching ? `✕ only ${count}` : count
-  return <Slips office={office} slips={heard} digest={told} verdict={verdict} />
+  return <Slips office={office} slips={heard} verdict={verdict} />
 }
 
-/** The senders of its commits. A replica that has fetched the request shows the copies instead. */
+/** The senders of its commits. A replica that has fetched the request names the senders of the copies instead. */
 function Ready({ office, of: { ready, told, copies, executed }, quorum }: CellProps) {
-  if (executed !== null && copies.length > 0)
-    return office.hasBooks ? (
-      <Slips office={office} slips={copies} digest={executed} verdict={`${copies.length} equal copies: writes`} />
-    ) : (
-      <Note office={office} text={office.step > 60 ? 'copied' : '✓'} />
-    )
-  if (ready.length === 0)
-    return <Note office={office} text={office.hasBooks ? 'not ready' : office.step > 60 ? 'waits' : '–'} />
-  const isEnough = ready.length >= quorum
+  const isCopied = executed !== null && copies.length > 0
+  const senders = isCopied ? copies.map(({ from }) => from) : ready
+  if (senders.length === 0) return <Note office={office} text={office.step > 60 ? 'not ready' : '–'} />
   if (!office.hasBooks)
-    return <Count office={office} count={ready.length} word="ready" isEnough={isEnough} digest={told} />
-  const verdict = `${isEnough ? '✓ ' : ''}${ready.length} ready${executed === null ? '' : ': writes'}`
+    return isCopied ? (
+      <Note office={office} text={office.step > 60 ? 'copied' : '✓'} />
+    ) : (
+      <Count office={office} count={ready.length} word="ready" isEnough={ready.length >= quorum} digest={told} />
+    )
+  const who = senders.length > 4 ? senders.length : senders.join(', ')
+  const fontSize = fontOf(office)
   return (
-    <Slips
-      office={office}
-      slips={ready.map((from) => ({ from, digest: told }))}
-      digest={told}
-      verdict={verdict}
-      isReady
-    />
+    <>
+      <text className="mid" y={-fontSize * 0.55} style={{ fontSize }}>
+        {isCopied ? `equal copies from ${who}` : `${who} ${senders.length === 1 ? 'is' : 'are'} ready`}
+      </text>
+      {executed !== null && (
+        <text className="name mid" y={fontSize * 1.05} style={{ fontSize: fontSize * 1.2 }}>
+          ✓ writes “{valueOf(short(executed))}”
+        </text>
+      )}
+    </>
   )
 }
 
 /** Without room for the slips, only the verdict is shown. */
-function Slips(props: {
-  office: Office
-  slips: Progress['heard']
-  digest: string
-  verdict: string
-  isReady?: boolean
-}) {
-  const { office, slips, digest, verdict, isReady = false } = props
+function Slips({ office, slips, verdict }: { office: Office; slips: Progress['heard']; verdict: string }) {
   const { step, ids, rows } = office
-  const pitch = Math.min(62, (step - 12) / ids.length)
+  const pitch = Math.min(60, (step - 28) / ids.length)
   const isTall = (rows[1]?.height ?? 0) > 66
-  const size = { width: pitch - 6, height: isTall ? Math.min(46, (rows[1]?.height ?? 0) - 32) : 24 }
+  const size = { width: pitch - 6, height: isTall ? Math.min(50, (rows[1]?.height ?? 0) - 34) : 24 }
   const hasSlips = pitch >= 34
   return (
     <>
       {hasSlips &&
         slips.map((slip, i) => (
-          <g key={slip.from} transform={`translate(${(i - (slips.length - 1) / 2) * pitch} ${isTall ? -12 : -9})`}>
-            <Slip {...size} {...slip} isOther={slip.digest !== digest} isReady={isReady} />
+          <g key={slip.from} transform={`translate(${(i - (slips.length - 1) / 2) * pitch} ${isTall ? -15 : -9})`}>
+            <Slip {...size} {...slip} />
           </g>
         ))}
-      <text
-        className="title mid"
-        y={hasSlips ? size.height / 2 + (isTall ? 8 : 6) : 6}
-        style={{ fontSize: fontOf(office) }}
-      >
+      <text className="title mid" y={hasSlips ? size.height / 2 + 7 : 6} style={{ fontSize: fontOf(office) }}>
         {verdict}
       </text>
     </>
@@ -236,43 +251,30 @@ interface ChipProps {
   digest: string
 }
 
-/** A vote: who sent it, and its value or a tick for a commit. One for another request has a dashed outline. */
-export function Slip(props: ChipProps & { from: string; isOther?: boolean; isReady?: boolean }) {
-  const { width, height, digest, from, isOther = false, isReady = false } = props
-  const hue = requestHue(digest)
-  const [hasName, left, top, fold] = [height > 36, -width / 2, -height / 2, height * 0.2]
+/** A prepare: who sent it, and the value that it was told. */
+export function Slip({ width, height, digest, from }: ChipProps & { from: string }) {
+  const hasName = height > 36
   return (
     <>
-      <path
-        d={`M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}z`}
-        strokeWidth={1.5}
-        strokeLinejoin="round"
-        strokeDasharray={isOther ? '5 4' : undefined}
-        style={{ fill: isOther ? 'var(--panel)' : hueSoft(hue), stroke: hueColor(hue) }}
+      <rect
+        {...{ x: -width / 2, y: -height / 2, width, height, rx: 7 }}
+        style={{ fill: `color-mix(in srgb, ${hueColor(requestHue(digest))} 24%, var(--panel))` }}
       />
       {hasName && (
-        <text className="note mid" y={-height * 0.12} style={{ fontSize: 14 }}>
-          {from}
+        <text className="mid" y={-height * 0.12} style={{ fontSize: 14 }}>
+          {from}:
         </text>
       )}
-      {isReady ? (
-        <path
-          className="generals-tick"
-          d={`M-8 ${hasName ? height * 0.2 : 0}l5 5 10 -11`}
-          style={{ stroke: hueColor(hue) }}
-        />
-      ) : (
-        <text className="title mid" y={hasName ? height * 0.32 : 5} style={{ fontSize: height > 44 ? 18 : 14 }}>
-          {valueOf(short(digest)).slice(0, Math.floor(width / 9))}
-        </text>
-      )}
+      <text className="title mid" y={hasName ? height * 0.3 : 5} style={{ fontSize: height > 44 ? 18 : 14 }}>
+        {valueOf(short(digest)).slice(0, Math.floor(width / 9))}
+      </text>
     </>
   )
 }
 
 /** A request, or only its value if the whole does not fit. */
 export function Chip({ width, height, digest }: ChipProps) {
-  const [hue, text] = [requestHue(digest), isName(digest) ? valueOf(digest) : short(digest)]
+  const [hue, text] = [requestHue(digest), wordsOf(digest)]
   const fontSize = height > 34 && width > 120 ? 19 : height > 26 && width > 90 ? 17 : 14
   return (
     <>

@@ -11,7 +11,7 @@ import { short } from '../../narration/labels.ts'
 import type { GeneralsView, LogView, PersonView } from '../../view-model/view-types.ts'
 import { clientName, describe, personOf } from '../describe.ts'
 import { Book, Clerk, Counter, Windows } from './Counter.tsx'
-import { Column, Headings, Proposals } from './Phases.tsx'
+import { Column, Headings, Proposals, Sheets } from './Phases.tsx'
 import { figureX, lookOf, type Office, planReplicas, ROW_OF } from './plan.ts'
 import { focusOf, phaseOf, type Progress, progressOf, type Remark, remarksOf } from './progress.ts'
 
@@ -30,7 +30,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const phase = Math.max(phaseOf(all), ...landing)
   const primary = log.replicas.find(({ leads }) => leads)
   const line = focus?.number ?? 1
-  const look = useLook(line, props.playing ? 2 : Math.max(0, phase))
+  const look = useLook(line, props.playing ? 2 : Math.max(0, phase), props.playing ? Infinity : at)
   const remarks = remarksOf(all, log, line, phase).filter(({ id }) => personOf(view, id)?.status === 'up')
   return (
     <Scene
@@ -43,6 +43,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
       island={noIsland}
       under={({ office }) => (
         <>
+          <Sheets office={office} phase={phase} />
           <Windows office={office} />
           <Counter office={office} />
           <Headings office={office} phase={phase} quorum={quorum} number={line} />
@@ -54,7 +55,11 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
         <>
           <Replicas {...{ office, view, log, all, line }} />
           {all.map((of) => (
-            <Column key={of.id} {...{ office, of, phase, quorum }} />
+            <Column
+              key={of.id}
+              {...{ office, of, phase, quorum }}
+              isTwoFaced={of.id === primary?.id && all.some(({ isFooled }) => isFooled)}
+            />
           ))}
           <Clients office={office} clients={log.clients} />
           <Remarks office={office} remarks={remarks} />
@@ -64,11 +69,17 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   )
 }
 
-/** A traitor votes early. A still picture hides votes for a row after `lastRow`, which is not drawn yet. */
-function useLook(line: number, lastRow: number): LookOf {
+/**
+ * A still picture hides a traitor's early votes, for rows after `lastRow`, and the replies and commits that leave `now`,
+ * which would lie on their senders' marks.
+ */
+function useLook(line: number, lastRow: number, now: number): LookOf {
   return useCallback(
-    (flight, plan) => ((ROW_OF[flight.type] ?? 0) > lastRow ? null : lookOf(flight, plan, line)),
-    [line, lastRow],
+    (flight, plan) =>
+      (ROW_OF[flight.type] ?? 0) > lastRow || (['Reply', 'Commit'].includes(flight.type) && flight.sentAt === now)
+        ? null
+        : lookOf(flight, plan, line),
+    [line, lastRow, now],
   )
 }
 
@@ -82,7 +93,7 @@ function Replicas(props: { office: Office; view: GeneralsView; log: LogView; all
     const mood = isSplit ? 'worried' : moodOf(all[i], quorum)
     return (
       <g key={id}>
-        <Book {...{ office, id, line }} lines={linesOf(log, i)} split={isSplit ? split.number : null} />
+        <Book {...{ office, id, line }} lines={linesOf(log, i, line)} split={isSplit ? split.number : null} />
         <Clerk {...{ office, id, status, traitor, role, mood }} label={describe(view, id)} />
       </g>
     )
@@ -95,11 +106,9 @@ function moodOf(progress: Progress | undefined, quorum: number): 'calm' | 'happy
   return executed !== null || !isLoyal ? 'happy' : matching < quorum && heard.length > matching ? 'worried' : 'calm'
 }
 
-const linesOf = ({ numbers, split }: LogView, replica: number) =>
+const linesOf = ({ numbers }: LogView, replica: number, line: number) =>
   numbers
-    .filter(
-      ({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= (split?.number ?? number),
-    )
+    .filter(({ number, cells }) => cells.some(({ state }) => state === 'executed') && number <= line)
     .slice(-3)
     .map(({ number, cells }) => ({
       number,
@@ -139,7 +148,12 @@ const Clients = memoByValue(function Clients({ office, clients }: { office: Offi
           </text>
         )}
         {size <= 120 && (
-          <text className="title mid" x={narrow ? x + (i === 0 ? 42 : -42) : x} y={narrow ? y + size * 0.42 : y + size / 2 + 12} style={{ fontSize: 14 }}>
+          <text
+            className="title mid"
+            x={narrow ? x + (i === 0 ? 42 : -42) : x}
+            y={narrow ? y + size * 0.42 : y + size / 2 + 12}
+            style={{ fontSize: 14 }}
+          >
             {clientName(id)}
           </text>
         )}

@@ -5,6 +5,7 @@ import { clamp, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { bent, curved, type Plan, type Room, type Route, type Spot } from '../../../../ui/stage/scene/plan.ts'
+import { isName } from '../../narration/labels.ts'
 
 /** The replicas stand behind a counter, each with its log. Below the counter is a row for each phase. */
 export interface Office extends Room {
@@ -32,21 +33,23 @@ export const HEADING = 20
 export function planReplicas(room: Room, processes: readonly Standing[]): ReplicasPlan {
   const { width, height, narrow } = room
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const left = narrow ? 6 : clamp(width * 0.185, 196, 270)
+  const left = narrow ? 6 : clamp(width * 0.2, 200, 290)
   const step = (width - left - (narrow ? 6 : 32)) / ids.length
   const hasBooks = step >= 160
   const pitch = narrow ? clamp(height * 0.115, 52, 66) : clamp(height * (hasBooks ? 0.145 : 0.1), 42, 92)
-  const heights = hasBooks ? [Math.max(42, pitch * 0.7), pitch, pitch] : [pitch, pitch, pitch, pitch]
+  const heights = hasBooks
+    ? [Math.max(42, pitch * 0.74), pitch * 1.1, Math.max(42, pitch * 0.84)]
+    : [pitch, pitch, pitch, pitch]
   const topOf = (row: number) =>
     height - (height > 560 ? 18 : 6) - heights.slice(row).reduce((sum, one) => sum + one, 0)
   const rows = heights.map((tall, row) => ({ top: topOf(row), height: tall }))
   const counterHeight = narrow || height < 480 ? 36 : 54
   const counterY = topOf(0) - counterHeight - 8
-  const size = Math.min(150, counterY * (narrow ? 0.34 : 0.45), step * (hasBooks ? 0.52 : 1.3))
-  const clientSize = narrow ? counterY * 0.3 : Math.min(200, counterY * 0.62, left * 0.74)
+  const size = Math.min(140, counterY * (narrow ? 0.34 : 0.45), step * (hasBooks ? 0.52 : 1.3))
+  const clientSize = narrow ? counterY * 0.3 : Math.min(185, counterY * 0.62, left * 0.66)
   const office = { ...room, ids, left, step, hasBooks, size, clientSize, counterY, counterHeight, rows }
   const clients = ['c1', 'c2'].map((id, i): [ProcessId, Spot] => {
-    const x = narrow ? 28 + i * (width - 56) : left * (0.7 - 0.41 * i)
+    const x = narrow ? 28 + i * (width - 56) : left * (0.73 - 0.39 * i)
     const ground = narrow ? clientSize + 6 : counterY + counterHeight
     return [id, { x, y: ground - clientSize / 2, width: clientSize / 2, height: clientSize }]
   })
@@ -76,7 +79,7 @@ export function proposalRoute(office: Office, from: ProcessId, to: ProcessId): R
   const start = a.x + Math.sign(b.x - a.x) * office.step * 0.2 * (0.66 - far)
   return (t) => ({
     x: start + ((b.x - start) * (1 - Math.cos(Math.PI * t))) / 2,
-    y: top - 4 + height * (0.2 + 1.2 * far) * Math.sin(Math.PI * t),
+    y: top - 8 + height * (0.25 + 1.05 * far) * Math.sin(Math.PI * t),
   })
 }
 
@@ -93,14 +96,16 @@ export function lookOf({ type, from, to, label, payload, hue }: Flying, plan: Pl
   // Messages about other numbers are dots.
   const text = row === undefined || Number(/\d+/.exec(label)?.[0]) === number ? (payload ?? undefined) : undefined
   const [a = { x: 0, y: 0 }, b = a] = [spots.get(from), spots.get(to)]
-  if (row === 0) return { text, ink, route: proposalRoute(office, from, to) }
+  if (row === 0) return { text: text && nameOr(text), ink, route: proposalRoute(office, from, to) }
   if (row !== undefined) {
     const route = curved({ x: columnX(office, from), y: office.rows[row]?.top ?? 0 }, cellAt(office, to, row), 'y')
     return { text: text && (row === 1 ? valueOf(text) : 'ready'), ink, route }
   }
   const route = bent(a, b, a.x < b.x ? 0.16 : -0.16)
-  if (type === 'Request') return { text, ink, route }
+  if (type === 'Request') return { text: text && nameOr(text), ink, route }
   return { text: WORDS[type] ?? text, hollow: true, color: 'var(--dim)', route }
 }
+
+const nameOr = (request: string): string => (isName(request) ? valueOf(request) : request)
 
 const WORDS: Readonly<Record<string, string>> = { Fetch: 'what did I miss?', CatchUp: 'a copy' }

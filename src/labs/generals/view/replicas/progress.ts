@@ -132,8 +132,8 @@ function thoughtOf({ told, executed, heard, matching, copies }: Progress, primar
     return copies.length > 0
       ? `Their copies agree,\nso I write “${value}” too.`
       : `Enough are ready.\nI write “${value}”.`
-  if (matching >= quorum) return `I am ready for “${value}”.\nAre the others?`
+  if (matching >= quorum) return `I am ready for “${value}”.\nAm I the only one?`
   return heard.length > matching
-    ? `Too few say “${value}”.\nI write nothing.`
+    ? `Too few say “${value}”\nso far. I wait.`
     : `Did ${primary} tell the others\nthe same?`
 }
