@@ -51,6 +51,7 @@ script:
     button: Restart n2
 answers:
   - after: { restart: n2 }
+    meanwhile: n1 finishes Bob’s claim. Then it tries Ann’s again, in round 4.
     when: ann was declined
     delay: 2ms
     title: "Bob does: n1 saved the name for him. Ann’s next round found it taken."

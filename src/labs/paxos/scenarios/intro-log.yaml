@@ -21,7 +21,7 @@ script:
   - { at: 35ms, title: "The others promise, so n2 leads. It asks for votes on a command." }
   - at: 85ms
     title: Three servers run a smart home. Each logs its commands.
-    say: Order matters: “on, off” ends dark, “off, on” ends lit. So one leader fills the slots.
+    say: "Order matters: “on, off” ends dark, “off, on” ends lit. So one leader fills the slots."
     why: >-
       Order matters: “on, then off” leaves the lamp dark, and “off, then on” leaves it lit. So each slot is decided by its own run of Paxos: first promises, then votes. A promise says “I will ignore older rounds”. It does not depend on the command, so n2 collects it once, for all slots.
     pause: true
@@ -60,6 +60,7 @@ script:
     button: Restart n2
 answers:
   - after: { restart: n2 }
+    meanwhile: n3 now leads, and asks for votes on lamp = off again.
     when: 3 slots are executed everywhere and third succeeded
     delay: 30ms
     title: "Yes: n3 finished slot 3, n2 caught up, and the lamp is off."

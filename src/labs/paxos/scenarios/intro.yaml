@@ -24,7 +24,7 @@ script:
   - { at: 56ms, do: { drop: Accept n1 > n3 } }
   - { at: 72ms, do: { crash: n1 } }
   - at: 90ms
-    title: Two of three voted blue: it is chosen. But n1 crashed before counting.
+    title: "Two of three voted blue: it is chosen. But n1 crashed before counting."
     say: We can see the result, but no server can. What stops n3 from getting another colour chosen?
     why: >-
       A colour is chosen as soon as a majority has voted for it in one round, even if nobody has counted the votes. Votes are on disk, so they survive a crash. n2 knows only its own vote, and the request to n3 was lost. Neither can tell whether blue has won.
@@ -51,6 +51,7 @@ script:
     button: Propose purple
 answers:
   - after: { propose: purple, via: n2, client: c2 }
+    meanwhile: n2 starts round 3 for purple, and collects promises.
     when: c2#1 succeeded
     delay: 2ms
     title: "No: the promises reported votes for blue, so n2 had to drop purple."
