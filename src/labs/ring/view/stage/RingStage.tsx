@@ -20,15 +20,15 @@ import { Dial } from './Dial.tsx'
 import { type Geometry, geometryOf, type Seats, seatsOf } from './geometry.ts'
 import { KeyDots } from './KeyDots.tsx'
 import { KeyWalk } from './KeyWalk.tsx'
-import { LoadCard } from './LoadCard.tsx'
 import { Middle } from './Middle.tsx'
 import { RingMark, type RingMarkProps } from './RingMark.tsx'
-import { Shares } from './Shares.tsx'
 import { type Moves, useMoves } from './use-moves.ts'
 import { Ghost, useTokenDrag } from './use-token-drag.tsx'
 import { walkOf } from './walk.ts'
 import './ring-stage.css'
 
+const LoadCard = onDemand(async () => (await import('./LoadCard.tsx')).LoadCard)
+const Shares = onDemand(async () => (await import('./Shares.tsx')).Shares)
 const Aside = onDemand(async () => (await import('./Aside.tsx')).Aside)
 
 /** With at most this many keys, the aside of a simple ring names them all. */
