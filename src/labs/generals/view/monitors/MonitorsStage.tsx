@@ -15,6 +15,8 @@ import { Building, Cable, Valley } from './Sites.tsx'
 
 type Props = LabProps<GeneralsView> & { wall: WallView }
 
+const HEART = 'M0 10C-15 0 -11 -10 -5 -10Q-1.5 -10 0 -6Q1.5 -10 5 -10C11 -10 15 0 0 10z'
+
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 800, height: 340 })
 const noIsland = () => null
 
@@ -26,6 +28,7 @@ export function MonitorsStage(props: Props) {
     ({ from, to, type, payload, arrivesAt, endsAt }, plan) => ({
       text: payload ?? undefined,
       hollow: type === 'Heard',
+      icon: type === 'Report' && !payload ? HEART : undefined,
       color: type === 'Report' && !payload ? colorOf(from) : undefined,
       route: routeOf(plan as MonitorsPlan, from, to, isSnapped && endsAt < arrivesAt) ?? undefined,
     }),
@@ -94,7 +97,7 @@ function Between({ wall, world, dispatch, plan, isSnapped }: Props & { plan: Mon
       {screen !== undefined && isFooled && <Doubt {...{ screen, id }} />}
       {!isSnapped && !narrow && (
         <text className="mid" x={width / 2} y={poleY - 22 * plan.size} style={{ fontSize: plan.size > 0.85 ? 18 : 14 }}>
-          Each dot is a heartbeat: “I am up”
+          Each heart says “I am up”
         </text>
       )}
       {isSnapped && (
