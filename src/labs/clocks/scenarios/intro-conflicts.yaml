@@ -45,6 +45,7 @@ script:
 answers:
   - after: { configure: { stamp: lamport } }
     also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
+    meanwhile: Plans now carry a step number. Alice tries Sunday again.
     when: ben holds only Sunday
     delay: 10ms
     title: Now Sunday wins. Alice’s counter jumped past Ben’s when she read his letter.

@@ -32,6 +32,7 @@ script:
 answers:
   - after: { latency: alice > ntp1 8s }
     also: [{ askTime: alice }, { latency: alice > ntp1 2s }]
+    meanwhile: This time the question is held up on its way. Alice can only wait.
     when: alice measured a round trip of 10000 ms
     delay: 100ms
     title: Alice guesses 5 s for the way back, but it took 2. Her clock ends 3 s fast.
@@ -39,6 +40,7 @@ answers:
     button: Ask for the time
     why: "Alice measures only the whole round trip. To her, 8 seconds there and 2 back look the same as 5 and 5. Her error is half the difference between the two ways, so it is never more than half the round trip. A quick answer leaves little room for error."
   - after: [{ latency: alice > ntp1 8s }, { askTime: alice }]
+    meanwhile: Alice asks again, and nothing is held up.
     when: alice measured a round trip of 4000 ms
     delay: 100ms
     title: A quick round trip leaves little room for error. Her clock is right again.

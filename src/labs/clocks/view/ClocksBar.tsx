@@ -114,32 +114,24 @@ function Requests(props: Props) {
       <ServerSelect label="Who" value={by} servers={friends} describe={capitalize} onChange={setBy} />
     </Option>
   )
+  const letters = (close: () => void) => (
+    <div className="clocks-options">
+      {friends.filter((to) => to !== by).map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
+      {button('tells you', { type: 'ask', key }, close)}
+    </div>
+  )
+  const isPair = friends.length <= 2
+ const rest = isPair ? 'or tell' : 'a day'
   return (
     <>
-      <SplitButton label={<Words verb="Propose" rest="a day" />} optionsLabel="Propose a day">
-        {(close) => (
-          <>
-            {who}
-            <div className="clocks-options">
-              {DAYS.map((value) => button(value, { type: 'decide', key, value }, close))}
-            </div>
-            <ConflictRule {...props} />
-          </>
-        )}
+      <SplitButton label={<Words verb="Propose" rest={rest} />} optionsLabel={`Propose ${rest}`}>
+        {(close) => (<>{who}<div className="clocks-options">{DAYS.map((value) => button(value, { type: 'decide', key, value }, close))}</div>{isPair && letters(close)}<ConflictRule {...props} /></>)}
       </SplitButton>
-      <SplitButton label={<Words verb="Tell" rest="a friend" />} optionsLabel="Tell a friend">
-        {(close) => (
-          <>
-            {who}
-            <div className="clocks-options">
-              {friends
-                .filter((to) => to !== by)
-                .map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
-              {button('tells you', { type: 'ask', key }, close)}
-            </div>
-          </>
-        )}
-      </SplitButton>
+      {!isPair && (
+        <SplitButton label={<Words verb="Tell" rest="a friend" />} optionsLabel="Tell a friend">
+          {(close) => (<>{who}{letters(close)}</>)}
+        </SplitButton>
+      )}
     </>
   )
 }

@@ -1,15 +1,17 @@
 import { useEffect } from 'react'
 import type { LabProps } from '../../../ui/lab-view.ts'
+import { onDemand } from '../../../ui/later.ts'
 import { type ClocksConfig, isChained, isLastWrite } from '../protocol/config.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
-import { ConflictStage } from './conflict/ConflictStage.tsx'
 import { Diagram } from './diagram/Diagram.tsx'
-import { NtpStage } from './ntp/NtpStage.tsx'
-import { StrataStage } from './ntp/StrataStage.tsx'
-import { PairStage } from './pair/PairStage.tsx'
 import { select } from './selection.ts'
 import { showsNtp } from './subject.ts'
 import './stage.css'
+
+const ConflictStage = onDemand(async () => (await import('./conflict/ConflictStage.tsx')).ConflictStage)
+const NtpStage = onDemand(async () => (await import('./ntp/NtpStage.tsx')).NtpStage)
+const StrataStage = onDemand(async () => (await import('./ntp/StrataStage.tsx')).StrataStage)
+const PairStage = onDemand(async () => (await import('./pair/PairStage.tsx')).PairStage)
 
 export function ClocksStage(props: LabProps<ClocksView>) {
   const isEmpty = props.view.friends.every(({ events }) => events.length === 0)

@@ -9,13 +9,13 @@ import { eventsOf, eventText, idOf, orderBy, readingOf } from './order.ts'
 import { CLOCK_NAMES, useSelection } from './selection.ts'
 import { showsNtp, situationOf, type Subject, subjectOf } from './subject.ts'
 import { winnerOf } from './diagram/verdict.ts'
-import { isRetrying, plansOf, verdictOn } from './conflict/plans.ts'
+import { plansOf, verdictOn } from './conflict/plans.ts'
 import { tripsOf } from './ntp/trips.ts'
 
 export function caption(view: ClocksView, world: WorldView): Caption {
   if (showsNtp(view, world)) return ntpCaption(view)
   const config = world.config as ClocksConfig
-  const contest = view.friends.length === 2 && isLastWrite(config) ? conflictCaption(view, world, config) : null
+  const contest = view.friends.length === 2 && isLastWrite(config) ? conflictCaption(view, config) : null
   if (contest !== null) return contest
   const selection = useSelection.getState()
   const subject = subjectOf(eventsOf(view), config, selection, view.friends.length)
@@ -39,25 +39,9 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
 }
 
-/** Two friends under last write wins. While a lost plan is tried again, the caption follows it. */
-function conflictCaption(view: ClocksView, world: WorldView, { stamp }: ClocksConfig): Caption | null {
-  const plans = plansOf(view)
-  const last = plans.at(-1)?.event
-  const verdict = verdictOn(plans, stamp, view.dial)
-  const wasLost = eventsOf(view).some(({ lost }) => lost.some(({ value }) => value === last?.values[0]))
-  const isPosted = wasLost && plans[0]?.fate === 'kept' && plans[1]?.fate === 'kept' && world.flights.length > 0
-  if (last !== undefined && (isPosted || (isRetrying(plans, stamp) && world.flights.length > 0)))
-    return {
-      text: `${capitalize(last.friend)} tries ${nounOf(last)} again.`,
-      hint: `This time the ${CLOCK_NAMES[stamp]} clock picks the winner.`,
-      overrides: true,
-    }
-  return (
-    verdict && {
-      text: `${verdict.title}. ${verdict.why}`,
-      hint: 'Try this: set a clock wrong, then propose another day.',
-    }
-  )
+function conflictCaption(view: ClocksView, { stamp }: ClocksConfig): Caption | null {
+  const verdict = verdictOn(plansOf(view), stamp, view.dial)
+  return verdict && { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
 }
 
 /** Under last write wins: which of two plans the timestamps keep. */

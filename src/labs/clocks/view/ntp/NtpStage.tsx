@@ -65,7 +65,7 @@ function planOf(room: Room, processes: readonly Standing[], housed: readonly (st
   const others = processes.filter(({ id, beside }) => beside === null && !housed.includes(id))
   const street = streetIn(room, rowsOf(others.length, narrow))
   const [row, columns] = [rowsOf(1, narrow), Math.min(others.length, narrow ? 5 : 7)]
-  const cell = Math.min(220, (width - 8) / columns)
+  const cell = Math.min(220, (width - 16) / columns)
   const top = (room.height - leastStreet(narrow).height - rowsOf(others.length, narrow)) / 2
   const spots = new Map<string, Spot>()
   for (const [i, id] of housed.entries()) if (id !== undefined) spots.set(id, street.houses[i] as Spot)
@@ -176,7 +176,7 @@ const Racks = memo(function Racks({ narrow }: { narrow: boolean }) {
 
 function SmallClock(props: Props & { owner: Owner; name: string; trouble: string | null }) {
   const { owner, name, trouble, at, view, street, size } = props
-  const [x, r] = street.narrow ? [-30, 10] : [-58, 23]
+  const [x, r] = street.narrow ? [-36, 10] : [-58, 23]
   const error = errorText(owner.ahead, view.dial)
   return (
     <g transform={`translate(${x} 0)`}>
@@ -186,7 +186,7 @@ function SmallClock(props: Props & { owner: Owner; name: string; trouble: string
         {name}
       </text>
       <text className="clocks-label" x={r * 1.4} y={size * 0.95}>
-        {trouble ?? (street.narrow ? error.replace(/(.*) fast/, '+$1').replace(/(.*) slow/, '−$1') : error)}
+        {trouble ?? (street.narrow ? error.replace(/(.*) (.*) fast/, '+$1$2').replace(/(.*) (.*) slow/, '−$1$2') : error)}
       </text>
     </g>
   )

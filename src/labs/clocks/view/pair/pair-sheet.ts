@@ -10,7 +10,8 @@ export function pairSheetOf({ width, height, narrow }: Room, processes: readonly
   const all = Math.min(width, narrow ? 440 : 1440)
   const left = (width - all) / 2
   const top = narrow ? 0 : (height - 620) / 2
-  const pitch = narrow ? 96 : 314
+  const aside = all < 1380 ? 420 : 450
+ const pitch = narrow ? 96 : 314
   const frame = narrow
     ? { x: left, y: 84, width: all, height: height - 84 - 142 }
     : { x: left + 156, y: top, width: all - 190, height: 620 }
@@ -28,11 +29,11 @@ export function pairSheetOf({ width, height, narrow }: Room, processes: readonly
     frame,
     card: narrow
       ? { x: left + 10, y: height - 136, width: all - 20, height: 130 }
-      : { x: left + all - 40 - 450, y: top + 212, width: 450, height: 194 },
+      : { x: left + all - 34 - aside, y: top + 212, width: aside, height: 194 },
     length: narrow ? frame.height : frame.width - 64,
     pitch,
     radius: narrow ? 15 : 28,
-    zooms: narrow ? [0.8, 1] : [2.4, 3.3],
+    zooms: narrow ? [0.8, 1] : [2.4, Math.max(2.4, (frame.width - 88) / 350)],
     edges: narrow ? [0.5 - all / 2 / pitch, 0.5 + all / 2 / pitch] : [-152 / pitch, 468 / pitch],
     at,
     spots: new Map(friends.map((id, lane) => [id, spot(lane)])),
