@@ -6,7 +6,7 @@ test('one counter hides a clash between two plans, and vectors show it', async (
   await lab.playScene()
   await expect(page.getByRole('img', { name: /Friday 3, Tuesday 4.*Ben never heard of Friday/ })).toBeVisible()
   await page.getByRole('button', { name: 'Vector', exact: true }).click()
-  await expect(page.getByRole('img', { name: /\[3,0\].*\[2,2\].*Each is ahead in one row/ })).toBeVisible()
+  await expect(page.getByRole('img', { name: /\[3,0\].*\[2,2\].*a clash, so keep both/ })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Next: Conflicts' })).toBeVisible()
 })
 
@@ -16,8 +16,8 @@ test('a fast wall clock loses a later plan, and Lamport clocks keep it', async (
   await expect(page.getByRole('img', { name: '12:00:32 beats 12:00:17. The newer Sunday is lost.' })).toBeVisible()
   await expect(lab.server('ben')).toHaveAccessibleName(/20 s ahead/)
   await page.getByRole('button', { name: 'Lamport', exact: true }).click()
-  await expect(lab.caption).toContainText('Now Sunday wins')
-  await expect(page.getByRole('img', { name: '11 beats 7. Sunday replaces Friday.' })).toBeVisible()
+  await expect(lab.caption).toContainText('now Sunday wins')
+  await expect(page.getByRole('img', { name: '10 beats 7. Sunday replaces Friday.' })).toBeVisible()
   await expect(lab.server('ben')).toHaveAccessibleName(/holds Sunday/)
 })
 

@@ -14,7 +14,7 @@ export function SceneGuide() {
   const played = useStore(useShallow(progressOf))
   const label = useLabButton(played.phase === 'free')
   const led = label === undefined ? played : { ...played, phase: 'turn' as const, label }
-  const progress = useConcluded(played.phase === 'turn') ? { ...played, phase: 'end' as const } : led
+  const progress = useConcluded(played.phase !== 'story') ? { ...played, phase: 'end' as const } : led
   const playing = useStore((s) => s.playing)
   const embedded = useStore((s) => s.embedded)
   const { topics, current, choose } = useTopics()
@@ -37,9 +37,9 @@ export function SceneGuide() {
 const never = () => () => undefined
 
 /** Whether the lab's own caption has answered what the scene suggests. */
-function useConcluded(isTurn: boolean): boolean {
+function useConcluded(mayEnd: boolean): boolean {
   const view = useStore((s) => s.lab?.view)
-  const frame = useStore((s) => (isTurn && s.run?.lab === s.lab?.engine.id ? s.frame : null))
+  const frame = useStore((s) => (mayEnd && !s.playing && s.run?.lab === s.lab?.engine.id ? s.frame : null))
   return useSyncExternalStore(
     view?.subscribe ?? never,
     () => frame !== null && view?.caption?.(frame.view, frame.world)?.concludes === true,

@@ -30,27 +30,19 @@ script:
   - { at: 10s, do: { decide: Friday, by: ben } }
   - { at: 10500ms, do: { tell: alice, by: ben } }
   - at: 15s
-    title: Ben’s clock is 20 seconds fast, so his Friday gets a stamp from the future.
+    title: Ben’s clock is 20 seconds fast, so Friday is stamped in the future.
     say: Friday really is the newest plan, so nothing looks wrong yet.
     pause: true
     next: Alice proposes Sunday
     why: "Ben proposed Friday at 12:00:12, but his clock showed 12:00:32. Nobody can tell from the stamp that it is wrong. Until Alice’s clock reaches 12:00:32, every plan that she makes will look older than Friday. Such a difference between clocks is called clock skew."
-  - { at: 15200ms, title: "Alice has seen Friday, and proposes Sunday instead.", do: { decide: Sunday, by: alice, as: last } }
+  - { at: 15200ms, title: "Alice has seen Friday, and proposes Sunday instead.", say: Each calendar keeps only the plan with the higher stamp., do: { decide: Sunday, by: alice, as: last } }
+  - { at: 15400ms, do: { tell: ben, by: alice } }
   - at: 19500ms
-    title: Alice’s Sunday is newer, but its stamp is lower. It is silently lost.
-    say: "Try this: switch to Lamport, which stamps plans with a counter. Alice then tries Sunday again."
+    title: Sunday is newer but stamped lower, so even Alice keeps Friday.
+    say: "Nobody gets an error. Try this: switch to Lamport, to rerun the story with step numbers as stamps."
     pause: true
     button: Lamport
     why: "Alice proposed Sunday five seconds after Ben proposed Friday. But her correct clock stamped it 12:00:17, and Friday carries 12:00:32. The rule compares only the stamps, so even her own calendar keeps Friday. She gets no error message."
-answers:
-  - after: { configure: { stamp: lamport } }
-    also: [{ decide: Sunday, by: alice }, { tell: ben, by: alice }]
-    meanwhile: Plans now carry a step number. Alice tries Sunday again.
-    when: ben holds only Sunday
-    delay: 10ms
-    title: Now Sunday wins. Alice’s counter jumped past Ben’s when she read his letter.
-    say: With a Lamport clock, a plan beats every plan that its writer has seen, however wrong the wall clocks are.
-    why: "Both friends have counted their steps all along. Friday was step 7, and Ben’s letter about it was 8. Alice read it at 9, made the lost attempt at 10, and tried again at 11.\nLast write wins can still drop one of two plans whose writers had not heard of each other."
 expect:
   - { text: Alice’s decision is acknowledged, expect: last succeeded }
   - { text: Alice still holds Friday, expect: alice holds only Friday, after: 19s }

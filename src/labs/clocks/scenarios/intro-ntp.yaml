@@ -19,33 +19,25 @@ script:
     do: { clock: alice +20s }
   - at: 4090ms
     title: The answer says 12:00:02, but by now it is 12:00:04.
-    say: Alice cannot just copy it to fix her clock. She must work out how long it has travelled.
+    say: Alice asked a time server, to fix her fast clock. She cannot just copy an answer that is already old.
     pause: true
     next: Let Alice work it out
     why: "The time server has a very exact clock, set by GPS. It read 12:00:02 when it answered, and has gone on ticking while the answer travelled. Alice cannot measure that trip alone: it starts on the server’s clock and ends on hers, and the two disagree."
   - at: 4400ms
-    title: Alice adds half of her 4-second wait to the answer. Her clock is now right.
+    title: Alice adds half of her wait to the answer. Her clock is now right.
     say: "That is the Network Time Protocol, NTP. Try this: send a slow request. Is half still a good guess?"
     pause: true
     button: Slow request
     why: "Even a wrong clock can time a wait. Alice asked at 12:00:20 by her clock and had the answer at 12:00:24, so the round trip took 4 seconds. She assumes that both ways took equally long, and adds 2 seconds to the answer. The 20 seconds by which she then corrects her clock are called its offset."
 answers:
   - after: { latency: alice > ntp1 8s }
-    also: [{ askTime: alice }, { latency: alice > ntp1 2s }]
-    meanwhile: This time the question is held up on its way. Alice can only wait.
+    also: { askTime: alice }
+    meanwhile: This time the question is held up. Alice can only wait.
     when: alice measured a round trip of 10000 ms
     delay: 100ms
-    title: Alice guesses 5 s for the way back, but it took 2. Her clock ends 3 s fast.
-    say: "She cannot see which way was slow, only that it took long. Try this: ask for the time once more."
-    button: Ask for the time
+    title: Alice guesses 5 s for a way back of 2 s. Her clock ends 3 s fast.
+    say: She cannot see which way was slow. So real NTP asks several times, and trusts the quickest answer.
     why: "Alice measures only the whole round trip. To her, 8 seconds there and 2 back look the same as 5 and 5. Her error is half the difference between the two ways, so it is never more than half the round trip. A quick answer leaves little room for error."
-  - after: [{ latency: alice > ntp1 8s }, { askTime: alice }]
-    meanwhile: Alice asks again, and nothing is held up.
-    when: alice measured a round trip of 4000 ms
-    delay: 100ms
-    title: A quick round trip leaves little room for error. Her clock is right again.
-    say: That is why real NTP asks several times, and trusts the quickest answer.
-    why: "The way back cannot take less than nothing, or more than the whole round trip. So after 10 seconds Alice may be 5 seconds wrong, and after 4 seconds only 2. NTP keeps its last eight answers from each server and uses the one with the shortest round trip."
 expect:
   - { text: The round trip takes 4 s, expect: alice measured a round trip of 4000 ms }
   - { text: Her clock is right, expect: alice is off by at most 1 ms, after: 4200ms }

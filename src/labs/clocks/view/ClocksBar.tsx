@@ -10,7 +10,7 @@ import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import type { Request } from '../protocol/operations.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
 import { clockSettings } from './actions.ts'
-import { plansOf } from './conflict/plans.ts'
+
 import { chosenFriend } from './FriendChoice.tsx'
 import { eventsOf } from './order.ts'
 import { CLOCK_NAMES, CLOCKS, select, useSelection } from './selection.ts'
@@ -41,12 +41,8 @@ export function ClocksBar(props: Props) {
   )
 }
 
-/**
- * Chooses the clock that labels the events. Under last write wins it also picks the winner: two friends try a lost plan
- * again, and with more friends the whole run is repeated.
- */
-function ClockSwitch(props: Props) {
-  const { view, world, begin, playing, dispatch } = props
+/** Chooses the clock that labels the events. Under last write wins it also picks the winner, so the run is repeated. */
+function ClockSwitch({ view, world, begin, playing }: Props) {
   const config = world.config as ClocksConfig
   const chosen = useSelection(({ clock }) => clock)
   const options = CLOCKS.map((value) => ({ value, label: CLOCK_NAMES[value] }))
@@ -68,26 +64,11 @@ function ClockSwitch(props: Props) {
       options={options.filter(({ value }) => value !== 'vector')}
       value={config.stamp}
       onChange={(stamp) => {
-        if (view.friends.length === 2) return dispatch({ type: 'configure', config: { stamp } }, retryOf(props))
         select({ askedIn: situationOf(view, world) })
         begin({ config: { stamp }, replay: true, paused: !playing })
       }}
     />
   )
-}
-
-/** If the latest plan was lost, its writer proposes it again and tells the other friend. */
-function retryOf({ view, world }: Props) {
-  const plans = plansOf(view)
-  const last = plans.at(-1)
-  const client = clientOf(world, last?.event.friend ?? '')
-  if (last?.fate !== 'lost' || client === null) return []
-  const { friend: via, key, values } = last.event
-  const requests: Request[] = [
-    { type: 'decide', key, value: values.join() },
-    { type: 'tell', key },
-  ]
-  return requests.map((request) => ({ type: 'invoke', client, operation: { ...request, via } }) as const)
 }
 
 function Requests(props: Props) {
@@ -116,20 +97,36 @@ function Requests(props: Props) {
   )
   const letters = (close: () => void) => (
     <div className="clocks-options">
-      {friends.filter((to) => to !== by).map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
+      {friends
+        .filter((to) => to !== by)
+        .map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
       {button('tells you', { type: 'ask', key }, close)}
     </div>
   )
   const isPair = friends.length <= 2
- const rest = isPair ? 'or tell' : 'a day'
+  const rest = isPair ? 'or tell' : 'a day'
   return (
     <>
       <SplitButton label={<Words verb="Propose" rest={rest} />} optionsLabel={`Propose ${rest}`}>
-        {(close) => (<>{who}<div className="clocks-options">{DAYS.map((value) => button(value, { type: 'decide', key, value }, close))}</div>{isPair && letters(close)}<ConflictRule {...props} /></>)}
+        {(close) => (
+          <>
+            {who}
+            <div className="clocks-options">
+              {DAYS.map((value) => button(value, { type: 'decide', key, value }, close))}
+            </div>
+            {isPair && letters(close)}
+            <ConflictRule {...props} />
+          </>
+        )}
       </SplitButton>
       {!isPair && (
         <SplitButton label={<Words verb="Tell" rest="a friend" />} optionsLabel="Tell a friend">
-          {(close) => (<>{who}{letters(close)}</>)}
+          {(close) => (
+            <>
+              {who}
+              {letters(close)}
+            </>
+          )}
         </SplitButton>
       )}
     </>

@@ -1,17 +1,16 @@
 import { useEffect } from 'react'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { onDemand } from '../../../ui/later.ts'
-import { type ClocksConfig, isChained, isLastWrite } from '../protocol/config.ts'
+import { type ClocksConfig, isChained } from '../protocol/config.ts'
 import type { ClocksView } from '../view-model/view-types.ts'
 import { Diagram } from './diagram/Diagram.tsx'
 import { select } from './selection.ts'
 import { showsNtp } from './subject.ts'
 import './stage.css'
 
-const ConflictStage = onDemand(async () => (await import('./conflict/ConflictStage.tsx')).ConflictStage)
 const NtpStage = onDemand(async () => (await import('./ntp/NtpStage.tsx')).NtpStage)
 const StrataStage = onDemand(async () => (await import('./ntp/StrataStage.tsx')).StrataStage)
-const PairStage = onDemand(async () => (await import('./pair/PairStage.tsx')).PairStage)
+const TwoFriends = onDemand(async () => (await import('./TwoFriends.tsx')).TwoFriends)
 
 export function ClocksStage(props: LabProps<ClocksView>) {
   const isEmpty = props.view.friends.every(({ events }) => events.length === 0)
@@ -22,6 +21,5 @@ export function ClocksStage(props: LabProps<ClocksView>) {
   useEffect(() => () => select({ events: [], clock: null, askedIn: null }), [])
   const config = props.world.config as ClocksConfig
   if (showsNtp(props.view, props.world)) return isChained(config) ? <StrataStage {...props} /> : <NtpStage {...props} />
-  if (props.view.friends.length !== 2) return <Diagram {...props} />
-  return isLastWrite(config) ? <ConflictStage {...props} /> : <PairStage {...props} />
+  return props.view.friends.length === 2 ? <TwoFriends {...props} /> : <Diagram {...props} />
 }

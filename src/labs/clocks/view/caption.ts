@@ -9,13 +9,13 @@ import { eventsOf, eventText, idOf, orderBy, readingOf } from './order.ts'
 import { CLOCK_NAMES, useSelection } from './selection.ts'
 import { showsNtp, situationOf, type Subject, subjectOf } from './subject.ts'
 import { winnerOf } from './diagram/verdict.ts'
-import { plansOf, verdictOn } from './conflict/plans.ts'
+import { linkOf, plansOf, verdictOn } from './conflict/plans.ts'
 import { tripsOf } from './ntp/trips.ts'
 
 export function caption(view: ClocksView, world: WorldView): Caption {
   if (showsNtp(view, world)) return ntpCaption(view)
   const config = world.config as ClocksConfig
-  const contest = view.friends.length === 2 && isLastWrite(config) ? conflictCaption(view, config) : null
+  const contest = view.friends.length === 2 && isLastWrite(config) ? conflictCaption(view, world, config) : null
   if (contest !== null) return contest
   const selection = useSelection.getState()
   const subject = subjectOf(eventsOf(view), config, selection, view.friends.length)
@@ -39,9 +39,22 @@ export function caption(view: ClocksView, world: WorldView): Caption {
   return isAnswer ? { hint, ...words, overrides: true } : { hint, ...words }
 }
 
-function conflictCaption(view: ClocksView, { stamp }: ClocksConfig): Caption | null {
-  const verdict = verdictOn(plansOf(view), stamp, view.dial)
-  return verdict && { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
+function conflictCaption(view: ClocksView, world: WorldView, { stamp }: ClocksConfig): Caption | null {
+  const plans = plansOf(view)
+  const verdict = verdictOn(plans, stamp, view.dial)
+  if (verdict === null) return null
+  const isAnswer = useSelection.getState().askedIn === situationOf(view, world)
+  const [sent, heard] = linkOf(plans, view)
+  const newer = plans[1]?.event
+  if (!isAnswer || stamp !== 'lamport' || verdict.isBad || !sent || !heard || !newer)
+    return { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
+  return {
+    text: `The same story, stamped with step numbers: now ${nounOf(newer)} wins.`,
+    hint: `${capitalize(sent.friend)}’s letter carried ${sent.lamport}, so ${capitalize(heard.friend)} counted on from there. A wrong wall clock no longer matters.`,
+    why: 'With a Lamport clock, each friend counts steps: making a plan, sending a letter, reading one. The reader of a letter jumps past the number that it carries. So a plan beats every plan that its writer has seen.\nLast write wins can still drop one of two plans whose writers had not heard of each other.',
+    overrides: true,
+    concludes: true,
+  }
 }
 
 /** Under last write wins: which of two plans the timestamps keep. */
@@ -68,10 +81,10 @@ function orderOf(first: EventView, second: EventView, subject: Subject, friends:
   if (order !== 'neither') return { text: `${nameOf(a)} happened before ${nameOf(b)}.` }
   const concurrent = `${nameOf(a)} and ${nameOf(b)} are concurrent`
   const [low, high] = (orderBy(clock, a, b) === 'after' ? [b, a] : [a, b]).map((one) => readingOf(clock, one, friends))
-  if (clock === 'vector' && isAnswer)
+  if (clock === 'vector' && isAnswer && friends.length === 2)
     return {
-      text: 'Now each friend keeps everybody’s count, and the clash shows.',
-      hint: `That is a vector clock. ${concurrent}: neither knew of the other.`,
+      text: 'With one count for each friend, the numbers reveal the clash.',
+      hint: `This is a vector clock. ${concurrent}: neither knew of the other.`,
       why: 'Each friend raises only its own count, and copies higher counts from the letters that it reads. So a timestamp says how many of each friend’s steps were known.\nIf one plan knew of another, none of its counts is lower. Here each plan has a count that is higher, so each missed a step of the other. A database would keep both, and let somebody choose.',
       concludes: true,
     }

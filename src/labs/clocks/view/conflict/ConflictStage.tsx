@@ -2,6 +2,7 @@ import { memo } from 'react'
 import { capitalize } from '../../../../kit/text.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Standing } from '../../../../ui/stage/layout.ts'
 import { bent, pathOf, type Room, type Spot } from '../../../../ui/stage/scene/plan.ts'
@@ -17,12 +18,12 @@ import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
-import { stampOf } from '../figures/times.ts'
+import { stampOf, timeOfDay } from '../figures/times.ts'
 import { eventsOf } from '../order.ts'
 import { describeFriend, hairOf, hidden, hueOf, isNote, keyOf, troubleOf } from '../words.ts'
-import { Counter } from './Counter.tsx'
+
 import { Plans } from './Plans.tsx'
-import { plansOf } from './plans.ts'
+import { linkOf, plansOf } from './plans.ts'
 
 type Props = LabProps<ClocksView> & { street: Street }
 
@@ -64,7 +65,16 @@ function Neighbours(props: Props) {
           hasLost={plans.some(({ event, fate }) => fate === 'lost' && event.friend === friend.id)}
         />
       ))}
-      <Plans {...{ plans, view, street }} clock={(world.config as ClocksConfig).stamp} />
+      {plans.length === 0 ? (
+        <Quarrel {...props} />
+      ) : (
+        <Plans
+          {...{ plans, street }}
+          link={linkOf(plans, view)}
+          dial={view.dial}
+          clock={(world.config as ClocksConfig).stamp}
+        />
+      )}
       <Mail {...props} size={size} />
     </Labels>
   )
@@ -83,15 +93,10 @@ function Home({
   const { ground, half } = partsOf(narrow)
   const way = id === view.friends[0]?.id ? -1 : 1
   const hue = hueOf(id)
-  const clock = (world.config as ClocksConfig).stamp
   return (
     <Server id={id} label={describeFriend(friend, world)} status={status}>
       <House name={capitalize(id)} trouble={troubleOf(friend, world)} hue={hue} narrow={narrow} />
-      {clock === 'lamport' ? (
-        <Counter friend={friend} narrow={narrow} />
-      ) : (
-        <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
-      )}
+      <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
       <Person
         x={way * half * (narrow ? 0.72 : 0.62)}
         y={ground}
@@ -103,23 +108,33 @@ function Home({
       />
       <Calendar
         x={-way * half * (narrow ? 0.27 : 0.33)}
-        {...(narrow ? { y: 44, width: 100, height: 56 } : { y: 116, width: 168, height: 128 })}
+        {...(narrow ? { y: 44, width: 100, height: 56 } : { y: 124, width: 160, height: 112 })}
         day={plan?.value.slice(0, 10) ?? '?'}
         color={hueColor(plan === undefined ? null : hueOf(plan.writer))}
-        note={
-          plan === undefined || narrow
-            ? undefined
-            : `${clock === 'lamport' ? 'step ' : ''}${stampOf(plan.stamps, clock, view.dial)}`
-        }
       />
     </Server>
   )
 }
 
+/** Before the first plan: what each friend takes for the time. */
+function Quarrel({ view: { friends, dial }, at, street: { middle, narrow } }: Props) {
+  const times = friends.map(({ ahead }) => timeOfDay(at + ahead, dial))
+  return friends.map(({ id }, i) => (
+    <Bubble
+      key={id}
+      to={{ x: middle.x + (i === 0 ? 20 : middle.width - 20), y: middle.y + (narrow ? 84 + i * 90 : 190 + i * 130) }}
+      side={i === 0 ? 'right' : 'left'}
+      title={`${i === 0 ? 'It' : times[0] === times[1] ? 'Yes, it' : 'No, it'} is ${times[i]}.`}
+      size={narrow ? 18 : 30}
+      hue={hueOf(id)}
+    />
+  ))
+}
+
 /** The way of a letter from the left house to the right one. */
 function routeOf({ middle: { x, y, width }, ground, narrow }: Street) {
   if (narrow) return bent({ x: x + 70, y: y + 18 }, { x: x + width - 70, y: y + 18 }, 0)
-  return bent({ x: x + 70, y: ground - 86 }, { x: x + width - 70, y: ground - 86 }, 0.06)
+  return bent({ x: x + 70, y: ground - 74 }, { x: x + width - 70, y: ground - 74 }, 0.03)
 }
 
 const Postboxes = memo(function Postboxes({ street }: { street: Street }) {

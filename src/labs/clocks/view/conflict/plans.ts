@@ -41,12 +41,16 @@ export function verdictOn([older, newer]: readonly ShownPlan[], clock: ClocksCon
       ? `${won} will win.`
       : `${won} replaces ${lost}.`
   const title = high === low ? 'A tie' : `${high} beats ${low}`
-  // Within one minute, the seconds say it all.
-  const minute = /^\d\d:\d\d:/.exec(high ?? '')?.[0]
-  const brief = minute !== undefined && low?.startsWith(minute) ? title.replaceAll(minute, ':') : title
-  return { title, brief, why: high === low && !isBad ? '' : why, isBad }
+  return { title, why: high === low && !isBad ? '' : why, isBad }
 }
 
-/** Whether the latest plan was lost under another clock, and would win under this one. */
-export const isRetrying = ([older, newer]: readonly ShownPlan[], clock: ClocksConfig['stamp']): boolean =>
-  older !== undefined && newer?.fate === 'lost' && orderBy(clock, newer.event, older.event) === 'after'
+/** The sending and reading of the letter by which the newer plan's writer last heard from the older one's, in between. */
+export function linkOf([older, newer]: readonly ShownPlan[], { friends }: ClocksView): EventView[] {
+  if (older === undefined || newer === undefined) return []
+  const eventsBy = ({ event }: ShownPlan) => friends.find(({ id }) => id === event.friend)?.events ?? []
+  const heard = eventsBy(newer).findLast(({ kind, number }) => kind === 'heard' && number < newer.event.number)
+  const sent = eventsBy(older).find(
+    ({ friend, number }) => friend === heard?.other?.friend && number === heard.other.number,
+  )
+  return heard !== undefined && sent !== undefined && sent.number > older.event.number ? [sent, heard] : []
+}

@@ -9,16 +9,14 @@ interface CalendarProps {
   height: number
   color: string
   day: string
-  /** A line below the day. */
-  note?: string | undefined
 }
 
 /** A plan for dinner, as a calendar's page. */
-export const Calendar = memo(function Calendar({ x = 0, y, width, height, color, day, note }: CalendarProps) {
+export const Calendar = memo(function Calendar({ x = 0, y, width, height, color, day }: CalendarProps) {
   const isSmall = width < 120
   const head = isSmall ? 20 : height < 100 ? 30 : 40
   const [r, half] = [head / 3, width / 2]
-  const middle = (head + height) / 2 - (note === undefined ? 0 : 13)
+  const middle = (head + height) / 2
   return (
     <g transform={`translate(${x} ${y})`} pointerEvents="none">
       <Card x={-half} y={0} width={width} height={height} rx={r} />
@@ -41,9 +39,6 @@ export const Calendar = memo(function Calendar({ x = 0, y, width, height, color,
         style={{ fontSize: isSmall ? 16 : Math.min(27, (width * 1.5) / day.length), fill: color }}
       >
         {day}
-      </text>
-      <text className="clocks-label mid" y={middle + 35}>
-        {note}
       </text>
     </g>
   )

@@ -30,9 +30,9 @@ export function Watch({ r, now, ahead, color, isSlow = false }: WatchProps) {
         />
         <path
           className="clocks-hand"
-          d={`M${-r * 0.14} 0H${r * (isSlow && r > 70 ? 0.52 : 0.72)}`}
+          d={`M${-r * 0.14} 0H${r * 0.8}`}
           stroke={color}
-          strokeWidth={Math.max(3.5, r * 0.07)}
+          strokeWidth={Math.max(3, r * 0.045)}
           style={{ transform: `rotate(${error}deg)` }}
         />
       </g>

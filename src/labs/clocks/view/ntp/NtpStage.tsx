@@ -17,9 +17,9 @@ import { errorText, isOff, spanText, timeOfDay } from '../figures/times.ts'
 import { Watch } from '../figures/Watch.tsx'
 import { chosenFriend } from '../FriendChoice.tsx'
 import { describeFriend, hairOf, hidden, troubleOf } from '../words.ts'
-import { Letters } from './Exchange.tsx'
+import { Exchange, heightOf, legsOf } from './Exchange.tsx'
 import { disagree, Intervals } from './Intervals.tsx'
-import { RoundTrip } from './RoundTrip.tsx'
+
 import { readingsText, Sum } from './Sum.tsx'
 import { FRIEND, SERVER } from './trips.ts'
 
@@ -133,7 +133,7 @@ function Asker(props: Props) {
   return (
     <>
       <Person
-        x={street.narrow ? 0 : -half * 0.66}
+        x={street.narrow ? 0 : -half * 0.62}
         y={ground}
         size={street.narrow ? 68 : 176}
         hue={friend.status === 'up' ? 1 : null}
@@ -143,11 +143,11 @@ function Asker(props: Props) {
       />
       {!street.narrow && friend.status === 'up' && (
         <Bubble
-          to={{ x: -58, y: 150 }}
+          to={{ x: -52, y: 150 }}
           side="right"
           text={text}
           size={size}
-          maxWidth={size > 19 ? 220 : 210}
+          maxWidth={size > 19 ? 214 : 200}
           shift={size > 19 ? 24 : 8}
         />
       )}
@@ -186,7 +186,8 @@ function SmallClock(props: Props & { owner: Owner; name: string; trouble: string
         {name}
       </text>
       <text className="clocks-label" x={r * 1.4} y={size * 0.95}>
-        {trouble ?? (street.narrow ? error.replace(/(.*) (.*) fast/, '+$1$2').replace(/(.*) (.*) slow/, '−$1$2') : error)}
+        {trouble ??
+          (street.narrow ? error.replace(/(.*) (.*) fast/, '+$1$2').replace(/(.*) (.*) slow/, '−$1$2') : error)}
       </text>
     </g>
   )
@@ -206,17 +207,20 @@ function Middle(props: Props) {
   const name = capitalize(friend.id)
   const shared = { narrow, name, readings, dial: view.dial }
   const width = Math.min(box.width - (narrow ? 8 : 24), 540)
-  const card = {
-    x: box.x + (box.width - width) / 2,
-    width,
-    ...(narrow ? { y: box.y + 162, height: 100 } : { y: box.y + 360, height: 168 }),
-  }
+  const { latency } = world.network
+  const legs = legsOf(readings, flight, at, latency.type === 'constant' ? latency.value : Infinity)
+  const height = heightOf(legs.whole, view.dial, narrow)
+  const x = box.x + (box.width - width) / 2
+  const y = box.y + (narrow ? 20 : 24 + (270 - height) / 2)
+  const slopes = narrow
+    ? { x, y, width, height }
+    : { x: x + 78, y, width: width - 78 - (view.dial.isSlow ? 56 : 76), height }
+  const card = { x, width, ...(narrow ? { y: box.y + 162, height: 100 } : { y: y + height + 62, height: 164 }) }
   const { estimate } = friend
   const isAtDoor = flight?.type === 'TimeReply' && flight.arrivesAt - at < (flight.arrivesAt - flight.sentAt) / 10
   return (
     <>
-      <Letters {...shared} {...{ box, size, flight, at }} />
-      <RoundTrip {...shared} {...{ box, size, flight, at }} />
+      <Exchange {...shared} {...{ size, flight, at, legs }} box={slopes} />
       {estimate !== null && disagree(estimate) ? (
         <>
           <Card {...card} rx={20} />

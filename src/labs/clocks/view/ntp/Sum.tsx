@@ -23,7 +23,11 @@ export const Sum = memoByValue(function Sum({ box, narrow, size, name, readings,
     { words: 'The answer says', value: timeOfDay(said, dial), color: SERVER },
     guess === null
       ? { words: 'Its way back', value: '+ ?', color: 'var(--ink)' }
-      : { words: 'Guessed way back', value: `+ ${spanText(guess - said, dial)}`, color: 'var(--ink)' },
+      : {
+          words: guess === said ? 'Its way back' : `Half the wait: ${spanText(2 * (guess - said), dial)} ÷ 2`,
+          value: `+ ${spanText(guess - said, dial)}`,
+          color: 'var(--ink)',
+        },
     guess === null
       ? { words: 'The time now', value: '?', color: FRIEND }
       : { words: `So ${name} thinks it is`, value: timeOfDay(guess, dial), color: isFooled ? 'var(--warn)' : FRIEND },

@@ -69,7 +69,7 @@ function Start({ sheet, clock, id, lane }: { sheet: Sheet; clock: ClockName; id:
           key={owner}
           className="clocks-label clocks-strong"
           x={isVector ? 12 * i - 6 : 0}
-          y={lane === 0 ? 68 : -56}
+          y={lane === 0 ? -56 : 68}
           textAnchor={isVector ? (i === 0 ? 'end' : 'start') : 'middle'}
           style={{ fill: hueColor(hueOf(owner)) }}
         >

@@ -2,142 +2,190 @@ import { memo } from 'react'
 import { capitalize } from '../../../../kit/text.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { linesOf } from '../../../../ui/stage/figures/Bubble.tsx'
+import type { Box } from '../../../../ui/stage/geometry.ts'
 import { Card } from '../../../../ui/stage/scene/shapes.tsx'
 import type { EventView } from '../../view-model/view-types.ts'
 import { nounOf } from '../caption.ts'
 import { type Placed, pointOf } from '../diagram/Lanes.tsx'
-import type { Sheet } from '../diagram/sheet.ts'
-import { idOf, orderBy, readingOf } from '../order.ts'
+import { idOf, orderBy, readingOf, relationsTo } from '../order.ts'
 import type { ClockName } from '../selection.ts'
 import type { Subject } from '../subject.ts'
 import { hueOf } from '../words.ts'
 import { Count } from './Count.tsx'
 
-/** What the clock says about two events, the lower one first, and whether it is true. */
-function conclusionOf(low: EventView, high: EventView, { clock, first, relations }: Subject): string {
-  const order = relations.get(idOf(low === first ? high : low))
-  const [a = '', b = ''] = [low, high].map((event) =>
-    event.kind === 'decided' ? nounOf(event).slice(0, 10) : `the ${nounOf(event)}`,
-  )
+type Pair = readonly [low: EventView, high: EventView]
+
+/** What the clock says about two events, and whether it is true. */
+function conclusionOf([low, high]: Pair, clock: ClockName, events: readonly EventView[]) {
+  const order = relationsTo(idOf(low), events).get(idOf(high))
+  const [a = '', b = ''] = [low, high].map((event) => nounOf(event).slice(0, 10))
   const areDays = low.kind === 'decided' && high.kind === 'decided' && low.key === high.key && a !== b
   const name = capitalize(high.friend)
-  if (order === (low === first ? 'after' : 'before'))
-    return `${name} knew of ${a}, so ${b} ${areDays ? 'replaces' : 'follows'} it.`
-  if (clock === 'vector') return 'Each is ahead in one row: a clash.'
-  if (order === 'neither') return `But ${name} never heard of ${a}!`
-  return `But ${a} followed from ${b}!`
+  const wins = `${b} ${areDays ? 'replaces' : 'follows'} ${a}`
+  if (order === 'after')
+    return { text: `${clock === 'vector' ? 'No count is lower' : `${name} knew of ${a}`}:\n${wins}.`, isClash: false }
+  if (clock === 'vector')
+    return {
+      text: `Each is higher somewhere:\n${areDays ? 'a clash, so keep both' : 'they are concurrent'}.`,
+      isClash: true,
+    }
+  return {
+    text: `${capitalize(b)} is higher, but\n${order === 'neither' ? `${name} never heard of ${a}` : `it led to ${a}`}.`,
+    isClash: true,
+  }
 }
 
-/** The timestamps of the two compared events, and what follows from them. It keeps clear of the latest letter. */
+/**
+ * Compares the timestamps of two events, between the lanes. Beside two concurrent events, and if there is room, it also
+ * compares an ordered pair.
+ */
 export const Conclusion = memo(function Conclusion(props: { placed: Placed; subject: Subject; size: number }) {
   const { placed, subject, size } = props
   const { first, second, clock } = subject
   if (first === undefined || second === undefined) return null
-  const { sheet, events } = placed
-  const { card, narrow, friends, frame } = sheet
-  const [low, high] = orderBy(clock, first, second) === 'after' ? [second, first] : [first, second]
-  const text = conclusionOf(low, high, subject)
-  const readings = [low, high].map((event) => `${nounOf(event)} ${readingOf(clock, event, friends)}`).join(', ')
-  const lines = linesOf(text, size, card.width - 30)
-  const letter = events.findLast(({ kind }) => kind === 'told')
-  const x = !narrow && letter !== undefined && pointOf(placed, letter).x > card.x - 180 ? frame.x + 140 : card.x
+  const { sheet, events, along } = placed
+  const pair: Pair = orderBy(clock, first, second) === 'after' ? [second, first] : [first, second]
+  const shared = { placed, clock, size }
+  if (sheet.narrow) return <Comparison {...shared} pair={pair} box={sheet.card} />
+  const left = { ...sheet.card, x: sheet.frame.x + 30 }
+  const letters = events
+    .filter((event) => event.kind !== 'decided' && along(event) > 0)
+    .map((event) => pointOf(placed, event).x)
+  const isFree = ({ x, width }: Box) => letters.every((at) => at < x - 20 || at > x + width + 20)
+  const isOrdered = subject.relations.get(idOf(second)) !== 'neither'
+  const box = isFree(left) && (isOrdered || !isFree(sheet.card)) ? left : sheet.card
+  const later = pair.find(({ friend }) => friend !== sheet.friends[0]) ?? pair[1]
+  const past = relationsTo(idOf(later), events)
+  const cause = events.findLast((event) => event.kind === 'decided' && past.get(idOf(event)) === 'before')
+  const hasExample =
+    !isOrdered && box !== left && isFree(left) && cause !== undefined && orderBy(clock, cause, later) === 'before'
   return (
-    <g role="img" aria-label={`${readings}. ${text}`} transform={`translate(${x} ${card.y})`}>
-      <Card x={0} y={0} width={card.width} height={card.height} rx={20} />
-      <g transform={`translate(${card.width / 2} ${narrow ? 46 : 74})`}>
-        {clock === 'vector' ? <Table {...{ low, high, sheet }} /> : <Inequality {...{ low, high, sheet, clock }} />}
+    <>
+      {hasExample && <Comparison {...shared} pair={[cause, later]} box={left} />}
+      <Comparison {...shared} pair={pair} box={box} />
+    </>
+  )
+})
+
+function Comparison(props: { placed: Placed; pair: Pair; box: Box; clock: ClockName; size: number }) {
+  const { placed, pair, box, clock, size } = props
+  const { friends, narrow, radius } = placed.sheet
+  const { text, isClash } = conclusionOf(pair, clock, placed.events)
+  const lines = text.split('\n').flatMap((line) => linesOf(line, size, box.width - 8))
+  const readings = pair.map((event) => `${nounOf(event)} ${readingOf(clock, event, friends)}`).join(', ')
+  const foot = narrow ? 46 : 68
+  const [x, bottom] = [box.x + box.width / 2, box.y + box.height]
+  return (
+    <g role="img" aria-label={`${readings}. ${lines.join(' ')}`}>
+      {pair.map((event) => {
+        const from = pointOf(placed, event)
+        const way = from.y < box.y ? 1 : -1
+        const isNear = !narrow && Math.abs(from.x - x) < box.width / 2 - 12
+        return (
+          isNear && (
+            <path
+              key={idOf(event)}
+              d={`M${from.x} ${from.y + way * (radius + 7)}V${box.y + box.height / 2}`}
+              stroke={hueColor(hueOf(event.friend))}
+              strokeWidth={2.5}
+            />
+          )
+        )
+      })}
+      <Card {...box} rx={18} />
+      <path
+        d={`M${box.x} ${bottom - foot}h${box.width}v${foot - 18}q0 18-18 18h${36 - box.width}q-18 0-18-18z`}
+        fill={isClash ? 'var(--gold-soft)' : 'var(--grey-soft)'}
+      />
+      <g transform={`translate(${x} ${box.y + (box.height - foot) / 2})`}>
+        {clock === 'vector' ? (
+          <Table {...{ pair, friends, narrow }} />
+        ) : (
+          <Inequality {...{ pair, friends, narrow, clock }} />
+        )}
       </g>
       {lines.map((line, i) => (
         <text
           key={line}
           className="clocks-label clocks-strong mid"
-          x={card.width / 2}
-          y={card.height - (narrow ? 20 : 24) + (i - (lines.length - 1) * 0.6) * size * 1.15}
+          x={x}
+          y={bottom - foot / 2 + (i - (lines.length - 1) / 2) * size * 1.25}
+          dy="0.34em"
         >
           {line}
         </text>
       ))}
     </g>
   )
-})
-
-interface SidesProps {
-  low: EventView
-  high: EventView
-  sheet: Sheet
 }
 
-function Inequality({ low, high, sheet: { friends, narrow }, clock }: SidesProps & { clock: ClockName }) {
-  const isTie = readingOf(clock, low, friends) === readingOf(clock, high, friends)
-  const apart = narrow ? 76 : 104
+interface SidesProps {
+  pair: Pair
+  friends: readonly string[]
+  narrow: boolean
+}
+
+function Inequality({ pair, friends, narrow, clock }: SidesProps & { clock: ClockName }) {
+  const [low, high] = pair.map((event) => readingOf(clock, event, friends))
   return (
     <>
-      <text className="clocks-figure mid" y={narrow ? 16 : 28} style={{ fontSize: narrow ? 22 : 34 }}>
-        {isTie ? '=' : '<'}
+      <text className="clocks-figure mid" y={narrow ? 19 : 26} style={{ fontSize: narrow ? 22 : 30 }}>
+        {low === high ? '=' : '<'}
       </text>
-      {[low, high].map((event, i) => (
-        <g key={idOf(event)} transform={`translate(${(2 * i - 1) * apart} ${narrow ? 10 : 16})`}>
-          <text className="clocks-label clocks-strong mid" y={narrow ? -24 : -44}>
+      {pair.map((event, i) => (
+        <g key={idOf(event)} transform={`translate(${(2 * i - 1) * 80} ${narrow ? 12 : 16})`}>
+          <text className="clocks-label clocks-strong mid" y={narrow ? -24 : -37}>
             {nounOf(event).slice(0, 10)}
           </text>
-          <Count {...{ event, clock, friends }} r={narrow ? 15 : 28} />
+          <Count {...{ event, clock, friends }} r={narrow ? 15 : 24} />
         </g>
       ))}
     </>
   )
 }
 
-/** One row for each friend's count. The higher number of a row is filled. */
-function Table({ low, high, sheet: { friends, narrow } }: SidesProps) {
-  const [left, right, row] = narrow ? [10, 116, 26] : [10, 144, 40]
+/** The two vectors, one above the other. The higher number of each column is filled. */
+function Table({ pair, friends, narrow }: SidesProps) {
+  const rows = pair.toSorted((a, b) => friends.indexOf(a.friend) - friends.indexOf(b.friend))
+  const row = narrow ? 25 : 37
+  const column = (lane: number) => 34 + lane * 68
   return (
     <>
-      {[low, high].map((event, i) => (
+      {friends.map((id, lane) => (
         <text
-          key={idOf(event)}
-          className="clocks-label clocks-strong mid"
-          x={i === 0 ? left : right}
-          y={narrow ? -21 : -36}
+          key={id}
+          className="clocks-label mid"
+          x={column(lane)}
+          y={-row}
+          dy="0.4em"
+          style={{ fill: hueColor(hueOf(id)) }}
         >
-          {nounOf(event).slice(0, 10)}
+          {capitalize(id)}
         </text>
       ))}
-      {friends.map((id, lane) => {
-        const [a = 0, b = 0] = [low.vector[id], high.vector[id]]
-        const color = hueColor(hueOf(id))
-        return (
-          <g key={id} transform={`translate(0 ${lane * row - (narrow ? 1 : 2)})`}>
-            <text className="clocks-label clocks-strong" x={narrow ? -160 : -194} dy="0.34em" style={{ fill: color }}>
-              {capitalize(id)}’s steps
-            </text>
-            <text
-              className="clocks-figure mid"
-              x={(left + right) / 2}
-              dy="0.32em"
-              style={{ fontSize: narrow ? 18 : 28 }}
-            >
-              {a > b ? '>' : a < b ? '<' : '='}
-            </text>
-            {[a, b].map((count, i) => {
-              const isAhead = count > (i === 0 ? b : a)
-              return (
-                <g key={i === 0 ? 'low' : 'high'} transform={`translate(${i === 0 ? left : right} 0)`}>
-                  {isAhead && (
-                    <rect x={2 - row / 2} y={2 - row / 2} width={row - 4} height={row - 4} rx={row / 2} fill={color} />
-                  )}
-                  <text
-                    className="clocks-figure mid"
-                    dy="0.36em"
-                    style={{ fontSize: narrow ? 15 : 23, fill: isAhead ? 'var(--on-strong)' : color }}
-                  >
-                    {count}
-                  </text>
-                </g>
-              )
-            })}
-          </g>
-        )
-      })}
+      {rows.map((event, i) => (
+        <g key={idOf(event)} transform={`translate(0 ${i * row - 2})`}>
+          <text className="clocks-label clocks-strong" x={-122} dy="0.34em">
+            {nounOf(event).slice(0, 10)}
+          </text>
+          {friends.map((id, lane) => {
+            const [count = 0, other = 0] = [event.vector[id], rows[1 - i]?.vector[id]]
+            const color = hueColor(hueOf(id))
+            return (
+              <g key={id} transform={`translate(${column(lane)} 0)`}>
+                {count > other && <circle r={row / 2 - 1.5} fill={color} />}
+                <text
+                  className="clocks-figure mid"
+                  dy="0.36em"
+                  style={{ fontSize: narrow ? 15 : 22, fill: count > other ? 'var(--on-strong)' : color }}
+                >
+                  {count}
+                </text>
+              </g>
+            )
+          })}
+        </g>
+      ))}
     </>
   )
 }

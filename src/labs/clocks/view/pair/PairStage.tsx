@@ -17,7 +17,7 @@ import { describeFriend, hairOf, hidden, hueOf, troubleOf } from '../words.ts'
 import { Conclusion } from './Conclusion.tsx'
 import { leastPair, pairSheetOf } from './pair-sheet.ts'
 import { Bands } from './Bands.tsx'
-import { Delivered, Post, Rule, Steps } from './Steps.tsx'
+import { Delivered, Post, Steps } from './Steps.tsx'
 
 /** The space-time diagram of two friends, drawn large: their steps, their letters, and one comparison. */
 export function PairStage(props: LabProps<ClocksView>) {
@@ -54,8 +54,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
         <Delivered {...parts} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />
-      <Steps placed={placed} subject={subject} />
-      <Rule {...parts} />
+      <Steps {...parts} />
       <g aria-hidden="true">
         <UnderWay
           {...{ placed, world, at }}

@@ -10,7 +10,7 @@ import { Arrow, type Placed, pointOf } from '../diagram/Lanes.tsx'
 import type { Sheet } from '../diagram/sheet.ts'
 import { Calendar } from '../figures/Calendar.tsx'
 import { Letter } from '../figures/Letter.tsx'
-import { idOf } from '../order.ts'
+import { idOf, orderBy } from '../order.ts'
 import { selectEvent } from '../selection.ts'
 import { describeEvent, type Subject } from '../subject.ts'
 import { hueOf, shortPlan } from '../words.ts'
@@ -26,13 +26,14 @@ interface Props {
 /** A letter with the plan and the timestamp that it carries. */
 export function Post(props: { sent: EventView; at: Point; sheet: Sheet; subject: Subject; size: number }) {
   const { sent, at, sheet, subject, size } = props
+  const isBrief = subject.second !== undefined
   const count = { event: sent, clock: subject.clock, friends: sheet.friends, r: size * 0.92 }
   const plans =
     sent.values.length > 1 ? sent.values.map(shortPlan).join(' ') : (sent.values[0]?.slice(0, 10) ?? 'no plan')
   return (
     <Letter
       {...at}
-      text={sheet.narrow ? '' : plans}
+      text={sheet.narrow || isBrief ? '' : `${plans}${subject.clock === 'lamport' ? ', sent at step' : ''}`}
       color={hueColor(hueOf(sent.friend))}
       size={sheet.narrow ? 11 : size + 2}
       {...(!sheet.narrow && { stamp: { width: countWidth(count), mark: <Count {...count} /> } })}
@@ -65,7 +66,8 @@ export const Delivered = memo(function Delivered({ placed, subject, size }: Prop
 })
 
 /** Every event is a step with its timestamp. A decision has a calendar's page. */
-export const Steps = memo(function Steps({ placed, subject }: Omit<Props, 'size'>) {
+export const Steps = memo(function Steps({ placed, subject, size }: Props) {
+  const rule = ruleOf(placed, subject.clock)
   const { sheet, events, along } = placed
   const { friends, radius: r } = sheet
   const shown = events.filter((event) => along(event) >= r)
@@ -106,7 +108,14 @@ export const Steps = memo(function Steps({ placed, subject }: Omit<Props, 'size'
                 )}
                 <Count {...count} />
               </Mark>
-              <Deed {...{ event, sheet, half }} isFaint={!isCompared && subject.second !== undefined} />
+              <Deed
+                {...{ event, sheet, half, size }}
+                rule={rule?.event === event ? rule.text : null}
+                isFaint={
+                  event.kind === 'decided' &&
+                  shown.some((one) => one.kind === 'decided' && orderBy('vector', event, one) === 'before')
+                }
+              />
             </Appear>
           )
         })}
@@ -116,7 +125,15 @@ export const Steps = memo(function Steps({ placed, subject }: Omit<Props, 'size'
 })
 
 /** What the friend did, on the outer side of the lane. */
-function Deed({ event, sheet, half, isFaint }: { event: EventView; sheet: Sheet; half: number; isFaint: boolean }) {
+function Deed(props: {
+  event: EventView
+  sheet: Sheet
+  half: number
+  size: number
+  rule: string | null
+  isFaint: boolean
+}) {
+  const { event, sheet, half, size, rule, isFaint } = props
   const { narrow, radius } = sheet
   const way = event.friend === sheet.friends[0] ? -1 : 1
   if (event.kind === 'decided') {
@@ -129,6 +146,18 @@ function Deed({ event, sheet, half, isFaint }: { event: EventView; sheet: Sheet;
       </>
     )
   }
+  if (rule !== null)
+    return (
+      <Bubble
+        to={{ x: 0, y: way * (radius + 6) }}
+        side={way < 0 ? 'above' : 'below'}
+        tail={22}
+        shift={-size * 4}
+        text={rule}
+        size={size}
+        hue={hueOf(event.friend)}
+      />
+    )
   const text = event.kind === 'told' ? 'sends' : event.holds.length > 1 ? `keeps ${event.holds.length} plans` : 'reads'
   const at = narrow ? { x: way * (half + 12), y: 0 } : { x: 0, y: way * (radius + 36) }
   return (
@@ -140,8 +169,7 @@ function Deed({ event, sheet, half, isFaint }: { event: EventView; sheet: Sheet;
 }
 
 /** How the reader of the latest letter got its timestamp, if there is room beside the lane. */
-export const Rule = memo(function Rule({ placed, subject: { clock }, size }: Props) {
-  const { sheet, events, along } = placed
+function ruleOf({ sheet, events, along }: Placed, clock: Subject['clock']) {
   const heard = events.findLast(({ kind }) => kind === 'heard')
   const sent = events.find((one) => heard?.other && idOf(one) === idOf(heard.other))
   if (sheet.narrow || heard === undefined || sent === undefined || (clock !== 'lamport' && clock !== 'vector'))
@@ -154,17 +182,6 @@ export const Rule = memo(function Rule({ placed, subject: { clock }, size }: Pro
   const text =
     clock === 'vector'
       ? `I copy ${capitalize(sent.friend)}’s ${sent.vector[sent.friend] ?? 0} from the letter,\nand add 1 to my own count.`
-      : `I take the higher of my ${own} and\nthe letter’s ${sent.lamport}, and add 1.`
-  const { x, y } = pointOf(placed, heard)
-  const way = heard.friend === sheet.friends[0] ? -1 : 1
-  return (
-    <Bubble
-      to={{ x: x - 84, y: y + way * 26 }}
-      side={way < 0 ? 'above' : 'below'}
-      tail={30}
-      shift={-size * 6}
-      {...{ text, size }}
-      hue={hueOf(heard.friend)}
-    />
-  )
-})
+      : `I read it. I take the higher of my ${own}\nand the letter’s ${sent.lamport}, and add 1.`
+  return { event: heard, text }
+}

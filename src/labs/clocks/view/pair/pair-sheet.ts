@@ -10,11 +10,11 @@ export function pairSheetOf({ width, height, narrow }: Room, processes: readonly
   const all = Math.min(width, narrow ? 440 : 1440)
   const left = (width - all) / 2
   const top = narrow ? 0 : (height - 620) / 2
-  const aside = all < 1380 ? 420 : 450
- const pitch = narrow ? 96 : 314
+  const pitch = narrow ? 96 : 314
   const frame = narrow
     ? { x: left, y: 84, width: all, height: height - 84 - 142 }
     : { x: left + 156, y: top, width: all - 190, height: 620 }
+  const zoom = Math.max(2.4, (frame.width - 88) / 350)
   const at = (along: number, lane: number) =>
     narrow
       ? { x: width / 2 + (lane - 0.5) * pitch, y: frame.y + along }
@@ -23,17 +23,18 @@ export function pairSheetOf({ width, height, narrow }: Room, processes: readonly
     narrow
       ? { x: at(0, lane).x, y: 42, width: 70, height: 72 }
       : { x: left + 92, y: at(0, lane).y, width: 100, height: 220 }
+  // The card is as wide as the gaps before and after a first letter.
   return {
     narrow,
     friends,
     frame,
     card: narrow
       ? { x: left + 10, y: height - 136, width: all - 20, height: 130 }
-      : { x: left + all - 34 - aside, y: top + 212, width: aside, height: 194 },
+      : { x: frame.x + 80 + 199 * zoom, y: top + 213, width: 110 * zoom - 12, height: 192 },
     length: narrow ? frame.height : frame.width - 64,
     pitch,
     radius: narrow ? 15 : 28,
-    zooms: narrow ? [0.8, 1] : [2.4, Math.max(2.4, (frame.width - 88) / 350)],
+    zooms: narrow ? [0.8, 1] : [2.4, zoom],
     edges: narrow ? [0.5 - all / 2 / pitch, 0.5 + all / 2 / pitch] : [-152 / pitch, 468 / pitch],
     at,
     spots: new Map(friends.map((id, lane) => [id, spot(lane)])),
