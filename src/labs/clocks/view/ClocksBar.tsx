@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { ms } from '../../../base/units.ts'
 import { capitalize } from '../../../kit/text.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
@@ -95,13 +95,16 @@ function Requests(props: Props) {
       <ServerSelect label="Who" value={by} servers={friends} describe={capitalize} onChange={setBy} />
     </Option>
   )
-  const letters = (close: () => void) => (
-    <div className="clocks-options">
-      {friends
-        .filter((to) => to !== by)
-        .map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
-      {button('tells you', { type: 'ask', key }, close)}
-    </div>
+  const letters = (close: () => void, head?: ReactNode) => (
+    <>
+      {head}
+      <div className="clocks-options">
+        {friends
+          .filter((to) => to !== by)
+          .map((to) => button(`tells ${capitalize(to)}`, { type: 'tell', key, to }, close))}
+        {button('tells you', { type: 'ask', key }, close)}
+      </div>
+    </>
   )
   const isPair = friends.length <= 2
   const rest = isPair ? 'or tell' : 'a day'
@@ -121,12 +124,7 @@ function Requests(props: Props) {
       </SplitButton>
       {!isPair && (
         <SplitButton label={<Words verb="Tell" rest="a friend" />} optionsLabel="Tell a friend">
-          {(close) => (
-            <>
-              {who}
-              {letters(close)}
-            </>
-          )}
+          {(close) => letters(close, who)}
         </SplitButton>
       )}
     </>
