@@ -7,7 +7,8 @@ import { columnX, fit, type Frame } from './frame.ts'
 import { ownerOf } from './keys/race.ts'
 
 /** Where a client stands, beside the servers. */
-export const clientX = ({ side, isNarrow }: Frame): number => (isNarrow ? 4 : Math.max(side / 2, side - 70))
+export const clientX = ({ side, step, size, isNarrow }: Frame): number =>
+  isNarrow ? 4 : Math.max(side / 2, Math.min(side - 70, side + step / 2 - size * 1.25 - 36))
 
 /** An arc across the floor. The further it goes, the deeper it swings, so that two arcs from one server stay apart. */
 export function floorRoute(frame: Frame, ids: readonly ProcessId[], from: ProcessId, to: ProcessId): Route {
@@ -74,6 +75,6 @@ export const askerOf = ({ type, from, to }: Flying): ProcessId => (REPLIES.has(t
 /** Requests are filled and replies are outlined. */
 export function lookOf(flight: Flying, frame: Frame, hue: number | null): Look {
   const hollow = REPLIES.has(flight.type)
-  const text = fit(wordsOf(flight), frame.isNarrow ? 130 : 220, 15)
+  const text = fit(wordsOf(flight), frame.isNarrow ? 170 : 220, 15)
   return { text, hollow, color: hueColor(hue), ink: hollow ? 'var(--ink)' : hueInk(hue) }
 }

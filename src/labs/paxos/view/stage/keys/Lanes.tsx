@@ -170,7 +170,7 @@ interface HurdleProps {
   quorum: string
 }
 
-const BUSY: Readonly<Record<string, string>> = { running: 'asking…', held: 'on hold' }
+const BUSY: Readonly<Record<string, string>> = { running: 'asking', held: 'on hold' }
 const STOPS: Readonly<Record<string, string>> = { refused: 'refused', declined: 'taken' }
 
 /** A step, which is passed once a quorum has said yes. */

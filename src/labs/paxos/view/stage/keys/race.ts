@@ -67,7 +67,7 @@ export function runnersOf(view: PaxosView, key: string | null, flights: readonly
   })
 }
 
-const ANSWERED = { says: 'Here comes the answer…' }
+const ANSWERED = { says: 'Here comes the answer.' }
 
 const wishOf = (what: Operation): string =>
   what.type === 'cas' && claimantOf(what) !== null ? `I want “${what.key}”!` : operationText(what)
@@ -112,7 +112,7 @@ function progressOf(view: PaxosView, what: Operation, round: RoundView): Progres
   if (isForeign)
     return { passed, state: 'held', says: `${ownerOf(round.adopted?.value ?? '').text} has votes, so I must wait.` }
   // A failed check still takes a vote, on an update that changes nothing.
-  if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken…' }
+  if (changesNothing && what.type === 'cas') return { passed: 1, state: 'running', says: 'It looks taken.' }
   const claims = ['', 'Is it still free?', 'It’s free. Do I have the votes?', 'I have the votes!']
   return { passed, state: 'running', says: (claimantOf(what) !== null && claims[passed]) || wishOf(what) }
 }

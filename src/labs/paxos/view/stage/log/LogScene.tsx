@@ -19,10 +19,9 @@ export function LogScene({ view, world, frame, isFast }: SceneProps) {
   const height = bottomY - groundY - heading - (isTight ? 8 : 16)
   const slots = slotsOf(view, 3, Math.max(3, Math.min(6, Math.floor(height / (isTight ? 30 : 40)))))
   const pitch = Math.min(100, height / slots.length)
-  const { data = [], executed = 0 } = servers.toSorted((a, b) => b.executed - a.executed)[0] ?? {}
+  const { data = [] } = servers.toSorted((a, b) => b.executed - a.executed)[0] ?? {}
   const held = (name: string) => data.find(({ key }) => key === name)?.value
-  const isHome =
-    executed === 0 ? slots.every(({ text }) => text === '' || hasPictogram(text)) : held('lamp') !== undefined
+  const isHome = held('lamp') !== undefined || view.clients.some(({ text }) => hasPictogram(text ?? ''))
   return (
     <>
       <Petitioner view={view} frame={frame} />

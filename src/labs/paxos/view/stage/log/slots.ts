@@ -75,7 +75,7 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
     }
   const owner = promised === null ? undefined : view.servers[ownerIn(promised)]
   if (owner === undefined || owner === server) return null
-  if (owner.status === 'down') return { title: `${owner.id} has gone quiet…` }
+  if (owner.status === 'down') return { title: `${owner.id} has gone quiet.` }
   const told = owner.attempt?.reports.findLast(({ from }) => from === server.id)
   const open = slots.find(({ state }) => state === 'open')
   const last = slots.findLast(({ state }) => state !== 'empty')
