@@ -11,7 +11,7 @@ export const Doubt = memoByValue(function Doubt({ screen, id }: { screen: Box; i
   const width = room.width - 2 * (screen.x + screen.width / 2) - 140
   const height = Math.min(250, screen.height)
   if (width < 270 || height < 170) return null
-  const [size, fontSize] = [Math.min(width / 380, height / 250), width > 360 ? 18 : 15]
+  const [size, fontSize] = [Math.min(width / 380, height / 250), width > 320 ? 17 : 15]
   return (
     <g transform={`translate(${room.width / 2} ${screen.y - screen.height / 2})`}>
       <Card x={-width / 2} y={0} width={width} height={height} />

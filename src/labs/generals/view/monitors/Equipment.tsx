@@ -17,7 +17,7 @@ type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label:
 export type Tiles = readonly { id: string; verdict: Verdict; isWrong: boolean }[]
 
 /** A server's lights, its heartbeats and its bars have one colour. */
-export const colorOf = (id: string): string => hueColor([5, 1, 7, 3][Number(id.slice(1)) % 4] ?? null)
+export const colorOf = (id: string): string => hueColor([2, 1, 7, 3][Number(id.slice(1)) % 4] ?? null)
 const tinted = (id: string) => ({ '--server': colorOf(id) }) as CSSProperties
 
 const SIGNS: Readonly<Record<Verdict, string>> = { up: '✓', down: '✕', unclear: '?' }

@@ -39,7 +39,7 @@ export function MonitorsStage(props: Props) {
     <Scene
       {...props}
       label="Two datacentres with their monitors and servers"
-      className="generals generals-sites"
+      className="generals generals-amber generals-sites"
       plan={planMonitors}
       least={least}
       message={look}

@@ -23,7 +23,7 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
       />
       {!narrow && (
         <>
-          <Cloud {...at(60, 440, 1.2)} />
+          <Cloud {...at(60, 420, 1.2)} />
           <Cloud {...at(-70, 370, 0.85)} />
           <Tree {...at(-696, -3, 2)} />
           <Tree {...at(696, -3, 1.7)} />
