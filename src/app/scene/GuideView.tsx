@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import type { Progress } from './progress.ts'
 import { useSuggested } from './use-suggested.ts'
 
@@ -12,7 +12,9 @@ interface GuideViewProps extends Omit<Progress, 'part'> {
 /** A scene's progress and its one next step, on both sides of the caption. */
 export function GuideView(props: GuideViewProps) {
   const { phase, stops, reached, turns = 1, answered = 0, isAtStop, label, playing, onPlay, onward } = props
-  const parts = stops + turns
+  // A lab's button may begin the run again, without the scene's stops.
+  const [parts, setParts] = useState(0)
+  if (stops > 1 && parts !== stops + turns) setParts(stops + turns)
   const suggested = useSuggested(phase !== 'free', phase === 'turn' ? label : undefined)
   const isStory = phase === 'story' && stops > 1
   const wasPressed = useRef(false)
@@ -34,7 +36,9 @@ export function GuideView(props: GuideViewProps) {
         data-suggests={phase === 'turn' ? label : undefined}
         data-stop={isAtStop ? (phase === 'story' ? 'next' : 'key') : undefined}
       >
-        {stops > 1 && phase !== 'free' && <Dots count={parts} reached={phase === 'end' ? parts : reached + answered} />}
+        {(stops > 1 ? phase !== 'free' : phase === 'end' && parts > 0) && (
+          <Dots count={parts} reached={phase === 'end' ? parts : reached + answered} />
+        )}
       </span>
       {isStory && (
         <button type="button" className="button primary scene-next" data-playing={playing || undefined} onClick={play}>

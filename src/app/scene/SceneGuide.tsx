@@ -16,6 +16,7 @@ export function SceneGuide() {
   const led = label === undefined ? played : { ...played, phase: 'turn' as const, label }
   const progress = useConcluded(played.phase !== 'story') ? { ...played, phase: 'end' as const } : led
   const playing = useStore((s) => s.playing)
+  const question = useStore((s) => s.question)
   const embedded = useStore((s) => s.embedded)
   const { topics, current, choose } = useTopics()
   const following = topics[topics.findIndex((topic) => topic === current) + 1]
@@ -31,7 +32,15 @@ export function SceneGuide() {
       if (client.beforeCommand === leaveStory) client.beforeCommand = null
     }
   }, [isStory])
-  return <GuideView {...progress} playing={playing} onPlay={actions.play} onward={embedded ? undefined : onward} />
+  return (
+    <GuideView
+      key={question}
+      {...progress}
+      playing={playing}
+      onPlay={actions.play}
+      onward={embedded ? undefined : onward}
+    />
+  )
 }
 
 const never = () => () => undefined
