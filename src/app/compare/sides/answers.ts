@@ -74,12 +74,12 @@ export function breachesOf(sides: Pair<SideShown>, at: Micros): Pair<Breaches> |
       .slice(-MOST_JUDGED)
       .map(({ id }) => judged(side, id, at))
     const wrong = answers.findLast(({ broken }) => broken === 'not consistent')
-    const missed = wrong?.why.replace(/^stale: misses (\S+ = )?/, '')
+    const missed = wrong && missedValue(wrong)
     return {
       consistent:
         wrong === undefined
           ? null
-          : missed === wrong.why
+          : missed === undefined
             ? wrong.why
             : `said ${wrong.values.join(', ') || 'nothing'} when it was ${missed}`,
       available: answers.some(({ broken }) => broken === 'not available') ? 'left a client unanswered' : null,
@@ -88,6 +88,9 @@ export function breachesOf(sides: Pair<SideShown>, at: Micros): Pair<Breaches> |
   const both = [of(sides[0]), of(sides[1])] as const
   return both.some(({ consistent, available }) => (consistent ?? available) !== null) ? both : null
 }
+
+/** The newer value that a stale answer has missed. */
+export const missedValue = ({ why }: Said): string | undefined => /^stale: misses (?:\S+ = )?(.*)/.exec(why)?.[1]
 
 function otherRequest({ lab, operations }: SideShown, id: string, first: string): string | null {
   const record = operations.find((one) => one.id === id)

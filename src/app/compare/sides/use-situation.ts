@@ -18,10 +18,11 @@ export interface Situation {
   via: ProcessId
   /** The latest request. */
   latest: Exchange | undefined
-  /** The latest request on the other side of `apart`, unless the network has changed since. A write stays beside a read. */
+  /** The latest request on the other side of `apart`, as long as the network has never been cut. */
   opposite: Exchange | undefined
   /** The guarantees that each side has broken so far; null if there are none. */
   breaches: Pair<Breaches> | null
+  wasCut: boolean
   /** Whether the latest request came after the latest cut or healing. */
   isAskedSinceCut: boolean
   /** Whether the network was healed after it. */
@@ -35,8 +36,10 @@ export function useSituation(sides: Pair<SideShown>): Situation {
   // Between two answers nothing changes, however much time passes.
   // oxlint-disable-next-line react/exhaustive-deps
   const latest = useMemo(() => latestExchange(sides, at), [a.operations, b.operations, moment])
+  // A request counts once both sides have ended it.
+  const isOpen = latest !== undefined && latest.said.some(({ kind }) => kind === 'waiting')
   // oxlint-disable-next-line react/exhaustive-deps
-  const breaches = useMemo(() => breachesOf(sides, at), [latest])
+  const breaches = useMemo(() => breachesOf(sides, isOpen ? latest.call - 1 : at), [latest])
   const names = serversOf(a.frame?.world.processes ?? []).join(' ')
   const cuts = a.frame?.world.cuts
   const planned = useSides((s) => s.apart)
@@ -61,7 +64,6 @@ export function useSituation(sides: Pair<SideShown>): Situation {
     // oxlint-disable-next-line react/exhaustive-deps
     [latest, network],
   )
-  const isReadAfterWrite = latest?.text.startsWith('read') === true && opposite?.text.startsWith('write') === true
   return useMemo(
     () => ({
       ...network,
@@ -69,10 +71,11 @@ export function useSituation(sides: Pair<SideShown>): Situation {
       via: chosen ?? latest?.via ?? network.servers[0] ?? '',
       latest,
       breaches,
+      wasCut: changedAt >= 0,
       isAskedSinceCut: (latest?.call ?? -1) >= changedAt,
-      opposite: (opposite?.call ?? 0) >= changedAt || isReadAfterWrite ? opposite : undefined,
+      opposite: changedAt < 0 ? opposite : undefined,
       isJustHealed: network.network === 'whole' && healedAt > (latest?.call ?? 0),
     }),
-    [key, network, chosen, latest, breaches, opposite, healedAt, changedAt, isReadAfterWrite],
+    [key, network, chosen, latest, breaches, opposite, healedAt, changedAt],
   )
 }

@@ -25,7 +25,7 @@ script:
   - at: 1500ms
     pause: true
     title: Ben saves a price, and Ada reads it. Both stores get it right.
-    say: The same story plays in two kinds of store. As long as the network works, they agree.
+    say: Each server shows its copy of the price. While the network works, the two stores act alike.
     next: Now cut off n1
     why: >-
       Both stores keep a copy of the price on each of three servers. The careful store, Raft, answers only after
@@ -43,8 +43,8 @@ script:
     say: In both stores n1 still holds 4, and it is the only server that Ada can reach.
     next: Let Ada ask again
     why: >-
-      A cut, or partition, loses every message between its two sides. n2 and n3 are a majority, so both stores
-      accept Ben’s new price.
+      A cut, or partition, loses every message between its two sides. Both stores accept Ben’s new price: the eager
+      one needs only n3, and for the careful one n2 and n3 are a majority.
 
       n1 hears nothing. It cannot tell whether the price has changed or nothing has happened.
   - at: 2010ms

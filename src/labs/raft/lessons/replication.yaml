@@ -50,7 +50,7 @@ steps:
     title: The client hears before all followers do
     words: |
       Once two followers had stored `x = 5`, n1 committed it and answered. Dashed copies belong to followers that
-      do not know that yet. “Leader elected” is a new leader’s first entry, a **no-op** that changes nothing.
+      do not know that yet. “Election 1” is a new leader’s first entry, a **no-op** that changes nothing.
     notes: |
       Point at entry 2: solid in the log of n1, dashed in the others. Ask when the followers will learn of the commit:
       with the next `AppendEntries`, a heartbeat at the latest.

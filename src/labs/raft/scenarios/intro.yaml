@@ -26,7 +26,7 @@ script:
   - when: entry 2 is committed everywhere
     delay: 38ms
     pause: true
-    title: The leader, n1, has copied Ada’s write into every server’s log.
+    title: n1, the elected leader, has copied Ada’s write into every log.
     say: Once a majority (3 of 5) has a write, it is safe, or “committed”. Only then does Ada hear “ok”.
     next: Now cut the network
     why: >-
@@ -45,7 +45,7 @@ script:
       - { write: x = 5, via: n1, as: second }
 
   - when: n1 holds 3 entries
-    delay: 70ms
+    delay: 79ms
     pause: true
     title: n1 can reach only n2. Two of five are no majority, so Ada waits.
     say: The other three no longer hear the leader’s regular “I am still here”, its heartbeat.
@@ -60,6 +60,10 @@ script:
   - when: there is a candidate
     title: n4’s timer runs out first. It asks for votes.
     say: It needs three, including its own.
+
+  - when: n4 is leader
+    title: n4 has three votes, so it leads.
+    say: It notes the election in the logs of its side.
 
   - when: n3 has committed 3 entries and n5 has committed 3 entries
     delay: 38ms
@@ -97,8 +101,8 @@ answers:
     meanwhile: The cut is healed. n1 hears of term 2, steps down, and takes n4’s log.
     when: entry 4 is committed everywhere
     delay: 38ms
-    title: All five logs match again. The newer term wins, and x = 5 is erased.
-    say: Ada never heard “ok” for x = 5, so no promise is broken. Every committed write survived.
+    title: n1 has stepped down for the newer leader. All five logs match again.
+    say: x = 5 is erased, but Ada never heard “ok”, so no promise is broken. Committed writes survive.
     why: >-
       As soon as n1 hears of term 2, it steps down. n4 then finds the last entry on which their logs agree,
       entry 2, and replaces everything after it with its own entries.

@@ -88,6 +88,7 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
     leaderId: state?.leaderId ?? null,
     votesGranted: asksForVotes(state) ? state.votesGranted.slice() : [],
     votesRefused: asksForVotes(state) ? state.votesRefused.slice() : [],
+    wonWith: state?.role === 'leader' ? state.votesGranted.length : 0,
     commitIndex,
     lastApplied,
     lastIndex: lastIndex(log),

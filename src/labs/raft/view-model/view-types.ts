@@ -45,6 +45,8 @@ export interface ServerView {
   leaderId: ProcessId | null
   votesGranted: readonly ProcessId[]
   votesRefused: readonly ProcessId[]
+  /** As a leader: the number of votes with which it won. */
+  wonWith: number
   commitIndex: number
   lastApplied: number
   lastIndex: number

@@ -42,7 +42,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: <Pill text="x = 5" color={color} />,
-    says: 'AppendEntries with an entry. “Leader elected” in a log is a new leader’s no-op.',
+    says: 'AppendEntries with an entry. “Election 2” in a log is the no-op with which the leader of term 2 begins.',
   },
   { sign: <Pill text="yes" color={color} hollow />, says: 'A reply: a vote, or “stored” for an entry.' },
   { sign: <path d={HEART} fill={color} />, says: 'A heartbeat. Its reply is a hollow heart.' },

@@ -1,6 +1,6 @@
 import type { Status } from '../../../kernel/types.ts'
 import { distance, type Point } from '../geometry.ts'
-import { bent, type Route } from '../scene/plan.ts'
+import { bent, pathOf, type Route } from '../scene/plan.ts'
 import { StatusBadge } from '../scene/shapes.tsx'
 
 export type Face = 'calm' | 'happy' | 'worried' | 'calling'
@@ -86,3 +86,15 @@ export const Glow = ({ id }: { id: string }) => (
     <stop offset={1} stopOpacity={0} />
   </radialGradient>
 )
+
+/** A link that ends at a cut after this share of its way. */
+export function Blocked({ route, share }: { route: Route; share: number }) {
+  const { x, y } = route(share)
+  return (
+    <g fill="none" strokeLinecap="round" aria-hidden="true">
+      <path d={pathOf(route, 0, share)} strokeWidth={2} strokeDasharray="5 6" opacity={0.6} style={{ stroke: 'var(--dim)' }} />
+      <circle cx={x} cy={y} r={14} style={{ fill: 'var(--stage)' }} />
+      <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth={4} style={{ stroke: 'var(--bad)' }} />
+    </g>
+  )
+}

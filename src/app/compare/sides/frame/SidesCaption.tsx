@@ -32,7 +32,7 @@ export function SidesCaption({ onWhy, ...props }: Props & { onWhy(reason?: strin
     why,
   }: Told = problem === null
     ? ((hasActed && !hasHealedAtPause(props) ? null : scripted(props)) ??
-      (isReread ? afterHealing(props) : null) ??
+      afterHealing(props, isReread) ??
       standing(props))
     : { text: problem, tone: 'bad' }
   const isBroken =
@@ -70,11 +70,15 @@ function scripted({ plan, sides }: Props): Told | null {
 }
 
 /** The outcome of the read that was repeated after healing, if both stores now give the same good answer. */
-function afterHealing({ situation: { latest, network } }: Props): Told | null {
+function afterHealing({ plan, situation }: Props, isReread: boolean): Told | null {
+  const { latest, network, isJustHealed } = situation
   const [a, b] = latest?.said ?? []
   if (a === undefined || b === undefined || network !== 'whole') return null
-  if (a.kind === 'waiting' || b.kind === 'waiting')
-    return { text: 'The servers have caught up, and the read is repeated.' }
+  const isScene = plan.script.some(({ button }) => button !== undefined)
+  const isDue = isScene && isJustHealed && latest?.text.startsWith('read') === true && (a.broken ?? b.broken) !== null
+  if (isDue || (isReread && [a, b].some(({ kind, text }) => kind === 'waiting' || text === 'not asked')))
+    return { text: `The cut is healed. ${latest?.via} catches up, and is asked again.` }
+  if (!isReread) return null
   if (a.text !== b.text || (a.broken ?? b.broken) !== null) return null
   return {
     text: 'CAP: during a Partition, a store cannot be both Consistent and Available.',

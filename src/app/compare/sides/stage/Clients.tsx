@@ -1,7 +1,7 @@
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
 import { type Mood, Person } from '../../../../ui/stage/figures/Person.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
-import { type Exchange, hueOf, type Said } from '../answers.ts'
+import { type Exchange, hueOf, missedValue, type Said } from '../answers.ts'
 import type { Situation } from '../use-situation.ts'
 import { clientPlace, type Seating, type Sizes } from './seating.ts'
 
@@ -20,11 +20,10 @@ export function Clients(props: { name: string; side: 0 | 1; situation: Situation
   const { latest, opposite, apart, isJustHealed } = situation
   const clients = ([0, 1] as const).map((end) => {
     const exchange = [latest, opposite].find((one) => one && apart.includes(one.via ?? '') === (end === 0))
-    const words = exchange && wordsOf(exchange, exchange.said[side])
+    const words = isJustHealed ? undefined : exchange && wordsOf(exchange, exchange.said[side])
     const label = exchange !== undefined && exchange === latest ? `${name} answers` : undefined
-    const past = words && isJustHealed ? { ...words, text: 'That was before.', broken: null } : words
-    if (sizes.strip > 0) return <SmallClient key={end} {...{ end, sizes, label }} words={label ? past : undefined} />
-    return <Client key={end} {...{ end, sizes, label }} words={past} />
+    if (sizes.strip > 0) return <SmallClient key={end} {...{ end, sizes, label }} words={label ? words : undefined} />
+    return <Client key={end} {...{ end, sizes, label }} words={words} />
   })
   return (
     <>
@@ -34,7 +33,7 @@ export function Clients(props: { name: string; side: 0 | 1; situation: Situation
   )
 }
 
-/** Over a cut-off server that was asked: what it answered, or how few servers it reaches. */
+/** Over a cut-off server that was asked: how few servers it reaches, or that its answer is out of date. */
 function Reply({
   side,
   situation,
@@ -46,23 +45,31 @@ function Reply({
   const asked = row.find(({ id }) => id === latest?.via && apart.includes(id))
   const said = latest?.said[side]
   if (asked === undefined || said === undefined || network !== 'split' || !situation.isAskedSinceCut) return null
-  if (said.kind === 'waiting' || gap - left - sizes.side < font * 10.5 || floor - size * 1.25 < font * 5) return null
-  const words =
-    said.kind === 'none'
-      ? { title: 'I can’t be sure', text: `I reach ${apart.length} of ${servers.length}.` }
-      : {
-          title: said.kind === 'ok' ? 'Saved!' : `It is ${said.values.join(' and ') || 'empty'}!`,
-          text: 'As far as I know.',
-        }
-  const within = { x: left, y: 0, width: gap - left - 58, height: floor }
-  return <Bubble to={{ x: asked.x, y: floor - size * 1.22 }} {...words} size={font} within={within} />
+  if (said.kind === 'waiting' || gap - left - sizes.side < font * 10.5 || floor - size * 1.22 < font * 4.6) return null
+  const missed = missedValue(said)
+  if (missed !== undefined)
+    return (
+      <g className="sides-stale" transform={`translate(${asked.x - font} ${floor - size * 1.22 - font * 2.6})`}>
+        <text className="name mid" style={{ fontSize: font * 1.2 }}>
+          Out of date
+        </text>
+        <text className="mid" y={font * 1.4} style={{ fontSize: font }}>
+          it is really {missed}
+        </text>
+      </g>
+    )
+  if (said.broken !== 'not available') return null
+  const within = { x: left, y: 0, width: gap - left - 62, height: floor }
+  const text = `I reach ${apart.length} of ${servers.length}.`
+  return <Bubble to={{ x: asked.x - 8, y: floor - size * 1.22 }} title="I can’t be sure" text={text} size={font} within={within} />
 }
 
 function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said): Words {
   const server = via ?? 'the store'
   const key = /^read (.*)/.exec(request)?.[1]
   const what = key === undefined ? request.replace(/^write /, '') : key.length > 2 ? `the ${key}` : key
-  if (kind === 'waiting')
+  // One side's engine may report a new request a frame later than the other's.
+  if (kind === 'waiting' || text === 'not asked')
     return {
       title: key === undefined ? `Save ${what}` : `What is ${what}?`,
       text: `I am asking ${server}.`,

@@ -2,7 +2,7 @@ import { memo, useCallback, useId } from 'react'
 import type { Status } from '../../../../kernel/types.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps, Replicas } from '../../../../ui/lab-view.ts'
-import { Glow, Machine } from '../../../../ui/stage/figures/Machine.tsx'
+import { arcOver, Blocked, Glow, Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
@@ -68,7 +68,8 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     <Scene {...props} {...{ plan, message, under, least }} label={name} mostPills={isSlim ? 2 : 6} island={noIsland}>
       {({ row, sizes }) => (
         <>
-          <Verdict name={name} rule={replicas.rule} breaches={situation.breaches?.[side] ?? null} sizes={sizes} />
+          <Verdict wasCut={situation.wasCut} name={name} rule={replicas.rule} breaches={situation.breaches?.[side] ?? null} sizes={sizes} />
+          {network === 'split' && !isSlim && <DeadEnd sizes={sizes} x={row[situation.apart.length - 1]?.x ?? 0} />}
           {row.map(({ id }) => (
             <Replica
               key={id}
@@ -89,6 +90,12 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
 }
 
 const Link = memo(Wire)
+
+/** The link from the last cut-off server, at `x`, to the cut. */
+const DeadEnd = memo(function DeadEnd({ sizes: { floor, size, gap }, x }: { sizes: Sizes; x: number }) {
+  const y = floor - size * 1.15
+  return <Blocked route={arcOver({ x, y }, { x: 2 * gap - x, y }, size * 0.12)} share={0.5} />
+})
 
 /** From a leader to its followers. Without leaders, between all servers, or only neighbours if there are many. */
 function linksOf({ row }: Seating, { leaders }: Replicas): (readonly [string, string])[] {
@@ -137,9 +144,9 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const { size, shelf, font } = sizes
   const all = values === '' ? [] : values.split(' ')
   const texts =
-    all.length === 0 ? ['empty', '–'] : all.length === 1 ? [`${name} = ${values}`, values] : [all.join(' & ')]
-  const room = (text: string) => Math.min(size * 0.21, (size * 0.6) / textWidth(text, 1))
-  const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts[1] ?? ''))
+    all.length === 0 ? ['empty', '–'] : all.length === 1 ? [values] : [all.join(' & ')]
+  const room = (text: string) => Math.min(size * 0.25, (size * 0.6) / textWidth(text, 1))
+  const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts.at(-1) ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`
   return (
     <Server id={id} label={label} status={status}>

@@ -8,6 +8,7 @@ interface VerdictProps {
   rule: string
   /** Null until one of the two stores has broken a guarantee. */
   breaches: Breaches | null
+  wasCut: boolean
   sizes: Sizes
 }
 
@@ -17,7 +18,7 @@ const GUARANTEES = [
 ] as const
 
 /** The store's name and rule, and which of the two guarantees it has kept so far. */
-export const Verdict = memoByValue(function Verdict({ name, rule, breaches, sizes }: VerdictProps) {
+export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasCut, sizes }: VerdictProps) {
   const { left, width, font, strip, floor, shelf } = sizes
   if (left === 0) {
     const place = strip > 0 ? { x: width - 8, y: 26, textAnchor: 'end' as const } : { x: width / 2, y: 45 }
@@ -34,7 +35,8 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, size
   }
   const rules = linesOf(rule, font, left - 10)
   const row = font * (floor > 150 ? 3.3 : 1.7)
-  const head = font * (1.9 + 1.3 * rules.length)
+  const hasHeading = floor > font * 12
+  const head = font * (1.9 + 1.3 * rules.length + (hasHeading ? 2.8 : 0))
   const top = floor + shelf - head - 2 * row - font * 0.2
   return (
     <g
@@ -51,6 +53,11 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, size
           {line}
         </text>
       ))}
+      {breaches !== null && hasHeading && (
+        <text className="note sides-heading" y={head + font * 0.1}>
+          {wasCut ? 'During the cut' : 'So far'}
+        </text>
+      )}
       {breaches !== null &&
         GUARANTEES.map(({ id, title, broken, kept }, i) => (
           <g

@@ -54,7 +54,7 @@ export function seat(
   const size = Math.round(
     Math.min(
       step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68),
-      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.5),
+      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.48),
       170,
     ),
   )

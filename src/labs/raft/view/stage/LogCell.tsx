@@ -1,4 +1,4 @@
-import { memo, useContext, useState } from 'react'
+import { memo, useContext } from 'react'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { AskWhy } from '../../../../ui/ask-why.ts'
 import { hueColor } from '../../../../ui/hue.ts'
@@ -36,14 +36,14 @@ interface LogCellProps {
   down: boolean
 }
 
-/** An entry. It is dashed until it is committed. A new leader's no-op is only outlined. */
+/** An entry. It is dashed until it is committed. A new leader's no-op is slimmer. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { server, index, column, grid, term, text, committed, down } = props
-  const { width, height } = grid
-  const ask = useContext(AskWhy)
-  const label = `${server}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed. Why?`
-  const erased = useErased(term, text)
   const isNoOp = text === 'no-op'
+  const { width } = grid
+  const height = isNoOp ? Math.min(grid.height, Math.max(26, grid.height * 0.66)) : grid.height
+  const ask = useContext(AskWhy)
+  const label = `${server}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed. Show its causes`
   const data = {
     'data-entry': `${server}:${index}`,
     'data-term': term,
@@ -54,7 +54,6 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { lines, size } = isNoOp
     ? { lines: [noOpText(term, grid)], size: Math.min(16, grid.font) }
     : fitted(plainText(text), grid)
-  const showsErased = erased !== null && isNoOp && height >= 42 && textWidth(erased, size) < width - 12
   return (
     <g
       transform={`translate(${column * grid.step} ${(index - 0.5) * grid.rowStep})`}
@@ -75,16 +74,11 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           height={height - 2}
           rx={Math.min(11, height / 4)}
         />
-        {showsErased && (
-          <text className="raft-erased mid" y={-2} style={{ fontSize: size + 1 }}>
-            {erased}
-          </text>
-        )}
         {lines.map((line, i) => (
           <text
             key={line}
             className="mid"
-            y={size * (0.35 + 1.15 * (showsErased ? 0.55 : i - (lines.length - 1) / 2))}
+            y={size * (0.35 + 1.15 * (i - (lines.length - 1) / 2))}
             style={{ fontSize: size }}
           >
             {line}
@@ -95,16 +89,8 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   )
 })
 
-/** The write that stood in this place before a later leader's entry replaced it. */
-function useErased(term: number, text: string): string | null {
-  const [shown, setShown] = useState({ term, text, erased: null as string | null })
-  if (shown.term !== term)
-    setShown({ term, text, erased: term > shown.term && shown.text !== 'no-op' ? plainText(shown.text) : null })
-  return shown.erased
-}
-
 function noOpText(term: number, { width, font }: Grid): string {
-  const texts = ['leader elected', `term ${term}`]
+  const texts = [`election ${term}`, `term ${term}`]
   return texts.find((text) => textWidth(text, Math.min(16, font)) < width - 4) ?? `t${term}`
 }
 

@@ -24,6 +24,8 @@ interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'sta
   /** Whether no leader's heartbeats can reach it. */
   lonely: boolean
   votes: string
+  /** The votes that it has, or that it won a later term with: `3 of 5 votes`. May be empty. */
+  tally: string
   /** Whether it is a learner or not a member. */
   voteless: boolean
   /** The longest election timeout; null if the timers are drawn elsewhere. */
@@ -37,7 +39,12 @@ export function markOf(server: ServerView, sizes: Sizes) {
   const fits = full.length * sizes.font * 0.52 < sizes.step
   const word = fits ? full : condition === 'follower' ? '' : `${full.slice(0, 4).trim()}.`
   const voteless = condition === 'learner' || condition === 'not a member'
-  return { id, role, status, stale, term, sizes, word, votes: votesOf(server), voteless }
+  return { id, role, status, stale, term, sizes, word, votes: votesOf(server), voteless, tally: tallyOf(server) }
+}
+
+function tallyOf(server: ServerView): string {
+  const count = campaigns(server) ? server.votesGranted.length : server.term > 1 ? server.wonWith : 0
+  return count === 0 ? '' : `${count} of ${server.configuration?.voters.length} votes`
 }
 
 const WORDS: Readonly<Record<string, string>> = {
@@ -60,8 +67,7 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
   }
   const face = isLeader ? 'happy' : votes !== '' ? 'calling' : lonely ? 'worried' : 'calm'
   const sub =
-    votes !== '' && sizes.below === 0
-      ? `${votes.split('g').length - 1} of ${votes.length} votes`
+    props.tally !== '' && sizes.below === 0 ? props.tally.slice(0, step < 100 ? -6 : undefined)
       : showsTerm
         ? `${step < 44 + 8 * String(term).length ? 't' : 'term '}${term}`
         : ''
@@ -70,8 +76,8 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
       <g className="raft-mark" data-voteless={props.voteless || undefined}>
         <Machine {...{ size, color, face, status }} text={id} crowned={isLeader} filled={isLeader} />
         {(sizes.below === 0 ? status === 'up' && !isLeader && votes === '' : lonely) && timeout !== null && (
-          <g transform={`translate(${size * 0.44} ${size * -0.5})`}>
-            <Stopwatch id={id} r={size * 0.19} full={timeout} color={color} />
+          <g transform={`translate(${size * 0.47} ${size * -0.59})`}>
+            <Stopwatch id={id} r={size * 0.17} full={timeout} color={color} />
           </g>
         )}
         {votes !== '' && sizes.below > 0 && (

@@ -4,11 +4,13 @@ import type { Flying, WorldView } from '../../../../lab/narration/world-view.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { onDemand } from '../../../../ui/later.ts'
 import type { LabProps } from '../../../../ui/lab-view.ts'
+import { Blocked } from '../../../../ui/stage/figures/Machine.tsx'
 import type { Look } from '../../../../ui/stage/scene/message-marks.ts'
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Wire } from '../../../../ui/stage/scene/shapes.tsx'
 import { termHue } from '../../view-model/term-hue.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
+import { hasMajority } from '../caption.ts'
 import { describeServer, isCut, isLonely } from '../describe.ts'
 import { Clients, sideOf } from './Clients.tsx'
 import { HEART, Logs } from './Logs.tsx'
@@ -47,8 +49,9 @@ export function RaftStage(props: LabProps<RaftView>) {
         </g>
       )}
     >
-      {({ sizes, spots }) => (
+      {({ sizes, spots, route }) => (
         <>
+          <DeadEnds {...{ view, world, route }} />
           {sizes.below > 0 &&
             (showsLogs ? (
               <Logs {...{ view, world, sizes, isFast }} />
@@ -102,6 +105,20 @@ function Followings({ view: { servers }, world }: { view: RaftView; world: World
 
 const Following = memo(Wire)
 
+/** A leader without a majority has a link that ends at the nearest cut. */
+function DeadEnds({ view, world, route }: { view: RaftView; world: WorldView; route: RaftPlan['route'] | undefined }) {
+  const { servers } = view
+  if (world.cuts.length === 0) return null
+  const parts = partsOf(view, world)
+  return servers.map((server, place) => {
+    const part = parts.find(({ to }) => place <= to)
+    if (parts.length !== 2 || part === undefined || server.role !== 'leader' || hasMajority(server, servers, world)) return null
+    const beyond = part.from === 0 ? part.to + 1 : part.from - 1
+    const path = route?.(server.id, servers[beyond]?.id ?? '')
+    return path && <Blocked key={server.id} route={path} share={1 - 0.5 / Math.abs(beyond - place)} />
+  })
+}
+
 const LONGEST_PILL = 14
 
 /** Entries and votes are pills. Heartbeats are hearts. Replies are hollow. */
@@ -122,5 +139,5 @@ function lookOf({ type, from, to, payload = null }: Flying, view: RaftView, worl
   }
   if (type !== 'AppendEntriesReply' || text === 'no') return { text: text ?? undefined, hollow }
   const known = view.servers.find(({ id }) => id === to)?.followers.find(({ id }) => id === from)?.matchIndex
-  return known !== undefined && Number(text) > known ? { text: 'stored', hollow } : { icon: HEART, hollow }
+  return known !== undefined && Number(text) > known && plan.sizes.below > 0 ? { text: 'stored', hollow } : { icon: HEART, hollow }
 }

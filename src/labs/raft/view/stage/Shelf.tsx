@@ -8,7 +8,7 @@ import type { RaftView } from '../../view-model/view-types.ts'
 import { isCut } from '../describe.ts'
 import type { Sizes } from './plan.ts'
 
-/** Neighbours that can reach each other, by their places in the row, and their highest term. */
+/** Neighbours that can reach each other, by their places in the row, and the term of their leader, or else their lowest. */
 interface Part {
   from: number
   to: number
@@ -16,14 +16,16 @@ interface Part {
 }
 
 export function partsOf({ servers }: RaftView, world: WorldView): Part[] {
-  const parts: Part[] = []
-  for (const [i, { id, term }] of servers.entries()) {
-    const [last, neighbour] = [parts.at(-1), servers[i - 1]?.id ?? '']
-    if (last === undefined || (isCut(world, neighbour, id) && isCut(world, id, neighbour)))
-      parts.push({ from: i, to: i, term })
-    else Object.assign(last, { to: i, term: Math.max(last.term, term) })
-  }
-  return parts
+  const starts = servers.flatMap(({ id }, i) => {
+    const neighbour = servers[i - 1]?.id
+    return neighbour === undefined || (isCut(world, neighbour, id) && isCut(world, id, neighbour)) ? [i] : []
+  })
+  return starts.map((from, i) => {
+    const group = servers.slice(from, starts[i + 1])
+    const led = Math.max(0, ...group.map(({ role, term }) => (role === 'leader' ? term : 0)))
+    const running = group.filter(({ status }) => status !== 'down').map(({ term }) => term)
+    return { from, to: from + group.length - 1, term: led || (running.length === 0 ? 0 : Math.min(...running)) }
+  })
 }
 
 /** The shelf under the servers, with a glow in the colour of their term. A cut breaks it. */
@@ -32,7 +34,7 @@ export const Shelf = memoByValue(function Shelf(props: { parts: readonly Part[];
   const { width, margin, first, step, floor, shelf, side } = sizes
   const name = useId()
   const end = side === 0 || !hasClients ? Math.max(margin, first - step * 0.6) : margin
-  const reach = step / 2 - Math.min(14, step * 0.06)
+  const reach = step / 2 - Math.min(20, step * 0.1)
   return parts.map(({ from, to, term }, i) => {
     const x = i === 0 ? end : first + from * step - reach
     const right = i === parts.length - 1 ? width - end : first + to * step + reach
@@ -50,7 +52,7 @@ export const Shelf = memoByValue(function Shelf(props: { parts: readonly Part[];
 export function Plate(props: { top: number; sizes: Sizes; text: string; sub: string; strong: boolean }) {
   const { top, sizes, text, sub, strong } = props
   const { shelf, font } = sizes
-  const y = top + shelf / 2 + font * 0.35
+  const y = top + shelf / 2 + font * 0.4
   return (
     <>
       <text

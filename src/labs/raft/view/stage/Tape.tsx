@@ -48,14 +48,9 @@ export function noteOf(
     ]
   const last = recent.at(-1)
   if (role !== 'leader' || last === undefined || configuration === null) return null
-  if (last.text === 'no-op')
-    return last.term > 1
-      ? [
-          ['New leader', 'new'],
-          ['elected by a majority', 'leader'],
-        ]
-      : null
   const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
+  const votes = `${server.wonWith} of ${voters.length}`
+  if (last.text === 'no-op') return last.term > 1 ? [[`${votes} votes`, votes], ['a majority: elected', 'elected', 'won']] : null
   const holders = voters.filter((other) =>
     other.recent.some((one) => one.index === last.index && one.term === last.term),
   )
@@ -96,7 +91,7 @@ export const Tape = memoByValue(function Tape(props: TapeProps) {
     dropped.length > 0
       ? [
           [`${lost} erased`, lost, 'write'],
-          ['by the new leader', 'erased', 'lost'],
+          [`term ${props.lastTerm} beats term ${dropped[0]?.term}`, 'erased', 'lost'],
         ]
       : props.note
   return (

@@ -82,7 +82,7 @@ function measure(
   const step = Math.min(bare ? 260 : 230, (width - 2 * (margin + side)) / count)
   const size = Math.round(Math.min(step * (narrow ? 0.84 : 0.64), height * (bare ? 0.36 : 0.19), 170))
   const font = narrow ? 13 : step >= 180 && height >= 420 ? 17 : 14
-  const shelf = Math.round(font * 3.2)
+  const shelf = Math.round(font * (font > 14 ? 3.6 : 3.2))
   const corners = side === 0 && !bare && height > 440 ? 54 : 0
   const sky = Math.round(clamp((height - (bare ? 0 : 170)) * (bare ? 0.25 : 0.21), 30, Math.min(150, width * 0.16)))
   const top = corners + (narrow || corners > 0 || height < 420 ? 18 : 40) + sky + Math.round(size * (1 + AERIAL - 0.09))
