@@ -92,7 +92,13 @@ export function Blocked({ route, share }: { route: Route; share: number }) {
   const { x, y } = route(share)
   return (
     <g fill="none" strokeLinecap="round" aria-hidden="true">
-      <path d={pathOf(route, 0, share)} strokeWidth={2} strokeDasharray="5 6" opacity={0.6} style={{ stroke: 'var(--dim)' }} />
+      <path
+        d={pathOf(route, 0, share)}
+        strokeWidth={2}
+        strokeDasharray="5 6"
+        opacity={0.6}
+        style={{ stroke: 'var(--dim)' }}
+      />
       <circle cx={x} cy={y} r={14} style={{ fill: 'var(--stage)' }} />
       <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth={4} style={{ stroke: 'var(--bad)' }} />
     </g>

@@ -45,7 +45,7 @@ function Reply({
   const asked = row.find(({ id }) => id === latest?.via && apart.includes(id))
   const said = latest?.said[side]
   if (asked === undefined || said === undefined || network !== 'split' || !situation.isAskedSinceCut) return null
-  if (said.kind === 'waiting' || gap - left - sizes.side < font * 10.5 || floor - size * 1.22 < font * 4.6) return null
+  if (said.kind === 'waiting' || gap - left - sizes.side < font * 10.5 || floor - size * 1.22 < font * 4.4) return null
   const missed = missedValue(said)
   if (missed !== undefined)
     return (
@@ -61,7 +61,9 @@ function Reply({
   if (said.broken !== 'not available') return null
   const within = { x: left, y: 0, width: gap - left - 62, height: floor }
   const text = `I reach ${apart.length} of ${servers.length}.`
-  return <Bubble to={{ x: asked.x - 8, y: floor - size * 1.22 }} title="I can’t be sure" text={text} size={font} within={within} />
+  return (
+    <Bubble to={{ x: asked.x - 4, y: floor - size * 1.22 }} title="Not sure!" text={text} size={font} within={within} />
+  )
 }
 
 function wordsOf({ text: request, via }: Exchange, { kind, text, values, broken }: Said): Words {

@@ -68,7 +68,13 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     <Scene {...props} {...{ plan, message, under, least }} label={name} mostPills={isSlim ? 2 : 6} island={noIsland}>
       {({ row, sizes }) => (
         <>
-          <Verdict wasCut={situation.wasCut} name={name} rule={replicas.rule} breaches={situation.breaches?.[side] ?? null} sizes={sizes} />
+          <Verdict
+            wasCut={situation.wasCut}
+            name={name}
+            rule={replicas.rule}
+            breaches={situation.breaches?.[side] ?? null}
+            sizes={sizes}
+          />
           {network === 'split' && !isSlim && <DeadEnd sizes={sizes} x={row[situation.apart.length - 1]?.x ?? 0} />}
           {row.map(({ id }) => (
             <Replica
@@ -143,8 +149,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
   const { id, sizes, name, values, status, isAsked, isApart, leads } = props
   const { size, shelf, font } = sizes
   const all = values === '' ? [] : values.split(' ')
-  const texts =
-    all.length === 0 ? ['empty', '–'] : all.length === 1 ? [values] : [all.join(' & ')]
+  const texts = all.length === 0 ? ['empty', '–'] : all.length === 1 ? [values] : [all.join(' & ')]
   const room = (text: string) => Math.min(size * 0.25, (size * 0.6) / textWidth(text, 1))
   const text = texts.find((one) => room(one) >= 14) ?? (all.length > 1 ? all.join(',') : (texts.at(-1) ?? ''))
   const label = `${id}${leads ? ', leader' : ''}, ${all.length === 0 ? `has no ${name}` : `${name} = ${all.join(' and ')}`}${isAsked ? ', is asked' : ''}`

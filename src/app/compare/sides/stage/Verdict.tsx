@@ -37,7 +37,7 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasC
   const row = font * (floor > 150 ? 3.3 : 1.7)
   const hasHeading = floor > font * 12
   const head = font * (1.9 + 1.3 * rules.length + (hasHeading ? 2.8 : 0))
-  const top = floor + shelf - head - 2 * row - font * 0.2
+  const top = floor + shelf - head - 2 * row - font * 0.8
   return (
     <g
       className="sides-verdict"

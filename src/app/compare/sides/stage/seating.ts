@@ -35,7 +35,7 @@ export const rowOf = (servers: readonly ProcessId[], apart: readonly ProcessId[]
 
 /** The ground under the client on the left (0) or right (1). */
 export function clientPlace({ width, left, side, strip, floor, shelf }: Sizes, end: 0 | 1): Point {
-  const x = strip > 0 ? 22 : side / 2
+  const x = strip > 0 ? 22 : side * 0.42
   return { x: end === 0 ? left + x : width - x, y: strip > 0 ? floor + shelf + strip - 8 : floor }
 }
 
@@ -54,7 +54,7 @@ export function seat(
   const size = Math.round(
     Math.min(
       step * (isSlim ? 0.86 : servers.length > 3 ? 0.76 : 0.68),
-      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.48),
+      (height - shelf - strip) * (strip > 0 ? 0.46 : 0.47),
       170,
     ),
   )

@@ -13,7 +13,7 @@ export const HEART = 'M0 10C-19 -3 -7 -16 0 -6C7 -16 19 -3 0 10z'
 
 function gridOf({ first, step, floor, shelf, below, font }: Sizes, rows: number): Grid {
   const foot = footOf(below, font)
-  const rowStep = Math.min(54, (below - foot - 16) / rows)
+  const rowStep = Math.min(49, (below - foot - 16) / rows)
   const paper = step - clamp((step - 55) * 0.32, 4, 52)
   const width = paper - clamp(paper * 0.12, 4, 20)
   const height = rowStep - clamp((rowStep - 18) * 0.22, 2, 9)

@@ -67,7 +67,8 @@ export const RaftMark = memo(function RaftMark(props: RaftMarkProps) {
   }
   const face = isLeader ? 'happy' : votes !== '' ? 'calling' : lonely ? 'worried' : 'calm'
   const sub =
-    props.tally !== '' && sizes.below === 0 ? props.tally.slice(0, step < 100 ? -6 : undefined)
+    props.tally !== '' && sizes.below === 0
+      ? props.tally.slice(0, step < 100 ? -6 : undefined)
       : showsTerm
         ? `${step < 44 + 8 * String(term).length ? 't' : 'term '}${term}`
         : ''

@@ -112,7 +112,8 @@ function DeadEnds({ view, world, route }: { view: RaftView; world: WorldView; ro
   const parts = partsOf(view, world)
   return servers.map((server, place) => {
     const part = parts.find(({ to }) => place <= to)
-    if (parts.length !== 2 || part === undefined || server.role !== 'leader' || hasMajority(server, servers, world)) return null
+    if (parts.length !== 2 || part === undefined || server.role !== 'leader' || hasMajority(server, servers, world))
+      return null
     const beyond = part.from === 0 ? part.to + 1 : part.from - 1
     const path = route?.(server.id, servers[beyond]?.id ?? '')
     return path && <Blocked key={server.id} route={path} share={1 - 0.5 / Math.abs(beyond - place)} />
@@ -139,5 +140,7 @@ function lookOf({ type, from, to, payload = null }: Flying, view: RaftView, worl
   }
   if (type !== 'AppendEntriesReply' || text === 'no') return { text: text ?? undefined, hollow }
   const known = view.servers.find(({ id }) => id === to)?.followers.find(({ id }) => id === from)?.matchIndex
-  return known !== undefined && Number(text) > known && plan.sizes.below > 0 ? { text: 'stored', hollow } : { icon: HEART, hollow }
+  return known !== undefined && Number(text) > known && plan.sizes.below > 0
+    ? { text: 'stored', hollow }
+    : { icon: HEART, hollow }
 }

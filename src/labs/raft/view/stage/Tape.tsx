@@ -50,7 +50,13 @@ export function noteOf(
   if (role !== 'leader' || last === undefined || configuration === null) return null
   const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
   const votes = `${server.wonWith} of ${voters.length}`
-  if (last.text === 'no-op') return last.term > 1 ? [[`${votes} votes`, votes], ['a majority: elected', 'elected', 'won']] : null
+  if (last.text === 'no-op')
+    return last.term > 1
+      ? [
+          [`${votes} votes`, votes],
+          ['a majority: elected', 'elected', 'won'],
+        ]
+      : null
   const holders = voters.filter((other) =>
     other.recent.some((one) => one.index === last.index && one.term === last.term),
   )

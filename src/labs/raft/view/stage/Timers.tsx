@@ -119,10 +119,11 @@ export function Complaint({ view, world, sizes }: Props) {
     return isLonely(server, view, world) && !isAsked && server.term > 0 ? [place] : []
   })
   const place = places[Math.floor(places.length / 2)]
-  if (place === undefined || sizes.side === 0 || floor - size * 1.3 < font * 4.8) return null
+  if (place === undefined || sizes.side === 0 || floor - size * 1.3 < font * 5.4) return null
   return (
     <Bubble
       to={{ x: first + place * step, y: floor - size * 1.25 }}
+      tail={font * 1.5}
       title="No heartbeat from the leader"
       text="If my timer runs out, I call an election."
       size={font}
