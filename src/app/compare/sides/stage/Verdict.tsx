@@ -19,20 +19,8 @@ const GUARANTEES = [
 
 /** The store's name and rule, and which of the two guarantees it has kept so far. */
 export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasCut, sizes }: VerdictProps) {
-  const { left, width, font, strip, floor, shelf } = sizes
-  if (left === 0) {
-    const place = strip > 0 ? { x: width - 8, y: 26, textAnchor: 'end' as const } : { x: width / 2, y: 45 }
-    return (
-      <g textAnchor={strip > 0 ? 'start' : 'middle'}>
-        <text className="name" x={strip > 0 ? 8 : width / 2} y={26} style={{ fontSize: 18 }}>
-          {name}
-        </text>
-        <text className="note" {...place} style={{ fontSize: font }}>
-          {rule}
-        </text>
-      </g>
-    )
-  }
+  const { left, font, floor, shelf } = sizes
+  if (left === 0) return <Heading {...{ name, rule, sizes }} />
   const rules = linesOf(rule, font, left - 10)
   const row = font * (floor > 150 ? 3.3 : 1.7)
   const hasHeading = floor > font * 12
@@ -82,3 +70,18 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasC
     </g>
   )
 })
+
+/** On a phone, the name and rule are above the servers. */
+function Heading({ name, rule, sizes: { width, font, strip } }: Pick<VerdictProps, 'name' | 'rule' | 'sizes'>) {
+  const place = strip > 0 ? { x: width - 8, y: 26, textAnchor: 'end' as const } : { x: width / 2, y: 45 }
+  return (
+    <g textAnchor={strip > 0 ? 'start' : 'middle'}>
+      <text className="name" x={strip > 0 ? 8 : width / 2} y={26} style={{ fontSize: 18 }}>
+        {name}
+      </text>
+      <text className="note" {...place} style={{ fontSize: font }}>
+        {rule}
+      </text>
+    </g>
+  )
+}
