@@ -41,7 +41,7 @@ test('a write fills a slot of the log, and a second insert of a key is declined'
   await lab.open('?scenario=paxos/intro-keys')
   await lab.seek(400)
   await ask(/^Let Eve claim/)
-  await expect(page.getByRole('img', { name: 'Bob: n1 saved it for me!' })).toBeVisible()
+  await expect(page.getByRole('img', { name: 'neo is taken by Bob' })).toBeVisible()
   await expect(page.getByRole('img', { name: 'Eve: Already taken by Bob.' })).toBeVisible()
 })
 

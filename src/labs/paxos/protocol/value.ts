@@ -29,8 +29,8 @@ export const colourOf = (place: number): string => COLOURS[ORDER[(place - 1) % O
 export function hueOf(id: string): number {
   const known = COLOURS.indexOf(id as (typeof COLOURS)[number])
   if (known >= 0) return known
-  // Ann's hash would make her yellow, which is too pale for a line drawing.
-  if (id === 'ann') return COLOURS.indexOf('pink')
+  // Ann's hash would make her a pale yellow, and Eve's would equal Ann's purple.
+  if (id === 'ann' || id === 'eve') return COLOURS.indexOf(id === 'ann' ? 'purple' : 'orange')
   let sum = 0
   for (let i = 0; i < id.length; i++) sum = (sum * 2 + id.charCodeAt(i)) % 7
   return 1 + sum

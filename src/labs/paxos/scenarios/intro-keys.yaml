@@ -51,10 +51,10 @@ script:
     button: Restart n2
 answers:
   - after: { restart: n2 }
-    meanwhile: n1 finishes Bob’s claim. Then it tries Ann’s again, in round 4.
+    meanwhile: n1 saves the name for Bob, with or without n2. Then it retries for Ann.
     when: ann was declined
     delay: 2ms
-    title: "Bob does: n1 saved the name for him. Ann’s next round found it taken."
+    title: "Bob, though nobody has told him. Ann’s next round found it taken."
     say: One name, one owner, despite the crash. The database Cassandra does this for each name, or key.
     why: >-
       n1 finished Bob’s claim in round 3. Then it tried Ann’s in round 4, and the check found the name taken. Bob owns it, although his own server never answered: after a crash, a client must ask what happened. Writing only if a condition holds is called compare-and-set.

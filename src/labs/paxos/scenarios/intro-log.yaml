@@ -29,7 +29,7 @@ script:
   - at: 86ms
     title: The client asks the leader to open the door.
     do: { write: door = open, via: n2, client: c2, as: second }
-  - at: 125ms
+  - at: 140ms
     title: Each slot is decided by a majority vote, like the flag’s colour.
     say: But one promise covers every slot. So the leader skips that step, and goes straight to the votes.
     why: >-
@@ -60,7 +60,7 @@ script:
     button: Restart n2
 answers:
   - after: { restart: n2 }
-    meanwhile: n3 now leads, and asks for votes on lamp = off again.
+    meanwhile: n3 fills slot 3. n2 kept its votes, but must learn the results again.
     when: 3 slots are executed everywhere and third succeeded
     delay: 30ms
     title: "Yes: n3 finished slot 3, n2 caught up, and the lamp is off."

@@ -1,5 +1,5 @@
 import type { ProcessId, Status } from '../../../../kernel/types.ts'
-import { hueColor, hueInk, hueSoft } from '../../../../ui/hue.ts'
+import { hueColor, hueInk } from '../../../../ui/hue.ts'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
@@ -87,7 +87,7 @@ export function Figure(props: FigureProps) {
           </Appear>
         )}
         {dropped !== null && !isDown && size >= 100 && (
-          <Appear key="dropped" x={-86 * scale} y={86 * scale}>
+          <Appear key="dropped" x={-100 * scale} y={87 * scale}>
             <DroppedFlag value={dropped} scale={scale} />
           </Appear>
         )}
@@ -144,17 +144,11 @@ function DroppedFlag({ value: { text, hue }, scale }: { value: ValueView; scale:
   const fontSize = Math.max(14, Math.round(19 * scale))
   return (
     <g className="paxos-dropped">
-      <g transform={`scale(${scale}) skewX(28)`}>
-        <path
-          transform="translate(-122 -16)"
-          d={clothPath(120, 34)}
-          fill={hueSoft(hue)}
-          stroke={hueColor(hue)}
-          strokeWidth={2.5}
-        />
-        <path className="paxos-pole" d="M0 -19V40" />
+      <g transform={`scale(${scale}) skewX(20)`}>
+        <path transform="translate(-114 -14)" d={clothPath(112, 32)} fill={hueColor(hue)} />
+        <path className="paxos-pole" d="M0 -16V26" />
       </g>
-      <text className="title mid" x={-62 * scale} y={fontSize * 0.36} style={{ fontSize }}>
+      <text className="title mid" x={-58 * scale} y={fontSize * 0.42} style={{ fontSize, fill: hueInk(hue) }}>
         {fit([`✕ ${text}`, text], 104 * scale, fontSize)}
       </text>
     </g>

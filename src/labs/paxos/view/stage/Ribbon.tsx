@@ -26,9 +26,17 @@ export function Ribbon({ frame, columns, name, hue, width, height }: RibbonProps
         fill={hueSoft(hue)}
         stroke={hueColor(hue)}
       />
-      <text className="title mid" x={from + frame.step / 2} y={5} style={{ fontSize: frame.font.small }}>
-        {fit([name, ''], frame.step - width - 6, frame.font.small)}
-      </text>
+      {columns.slice(0, -1).map((column) => (
+        <text
+          key={column}
+          className="title mid"
+          x={columnX(frame, column + 0.5)}
+          y={5}
+          style={{ fontSize: frame.font.small }}
+        >
+          {fit([name, ''], frame.step - width - 6, frame.font.small)}
+        </text>
+      ))}
     </g>
   )
 }

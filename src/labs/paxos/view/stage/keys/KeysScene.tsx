@@ -57,8 +57,9 @@ function boxesOf({ width, margin, groundY, bottomY, isNarrow, isTight }: Frame):
 
 const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column: number; plaque: Plaque }) {
   const { frame, column, plaque } = props
-  const { texts, hue, isSolid } = plaque
-  const [width, height] = [Math.min(264, frame.step - 6), frame.wireY - frame.footY - 7]
+  const { texts, hue, kind } = plaque
+  const isSolid = kind !== 'promised'
+  const [width, height] = [Math.min(264, frame.step - (frame.step > 150 ? 20 : 6)), frame.wireY - frame.footY - 7]
   const fontSize = frame.step < 180 ? frame.font.small : frame.font.normal
   return (
     <g transform={`translate(${columnX(frame, column)} ${frame.footY + 3 + height / 2})`}>
@@ -70,7 +71,8 @@ const PlaqueMark = memoByValue(function PlaqueMark(props: { frame: Frame; column
           width={width}
           height={height}
           rx={8}
-          fill={isSolid ? hueColor(hue) : hueSoft(hue)}
+          fill={isSolid ? hueColor(hue) : 'var(--panel)'}
+          strokeDasharray={isSolid ? undefined : '7 5'}
           stroke={hueColor(hue)}
           strokeWidth={2}
         />

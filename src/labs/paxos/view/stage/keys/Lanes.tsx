@@ -136,13 +136,30 @@ function bubbleOf(props: LaneProps, x: number, ground: number, tall: number): Bu
   const gap = tall * 0.3 + size + 8
   const [behind, ahead] = [x - hurdleX(props, -1) - gap, box.x + box.width - x - gap - 16]
   const isBehind = behind > ahead && wordsWidth(text, size) + 2 * size > ahead
+  const within = { x: -frame.width, y: 4 - ground, width: 2 * frame.width, height }
   const to = { x: tall * (isBehind ? -0.3 : 0.3), y: -Math.min(tall * 0.74, ground - size * 1.3 - 6) }
-  return { text, size, to, maxWidth: isBehind ? behind : ahead, side: isBehind ? 'left' : 'right', hue: runner.hue }
+  return {
+    text,
+    size,
+    to,
+    within,
+    maxWidth: isBehind ? behind : ahead,
+    side: isBehind ? 'left' : 'right',
+    hue: runner.hue,
+  }
 }
 
-function Name({ frame: { font, isTight, isNarrow }, box, runner: { name, server, round }, height }: LaneProps) {
+function Name({
+  frame: { font, isTight, isNarrow },
+  box,
+  runner: { name, server, adoptedBy, round },
+  height,
+}: LaneProps) {
   const inRound = round === null ? '' : `round ${round}`
-  const notes = [inRound, isTight || height < 84 ? '' : `via server ${server}`].filter(Boolean)
+  const notes = [
+    inRound,
+    isTight || height < 84 ? '' : adoptedBy ? `taken over by ${adoptedBy}` : `via server ${server}`,
+  ].filter(Boolean)
   return (
     <g transform={`translate(${box.x + (isTight ? 11 : 26)} ${height / 2 + 7 - notes.length * (font.small / 2 + 3)})`}>
       <text className="name" style={{ fontSize: font.large }}>

@@ -11,6 +11,8 @@ export interface Runner extends Progress {
   name: string
   hue: number | null
   server: string
+  /** The server that has taken over its write. */
+  adoptedBy?: string
   round: number | null
 }
 
@@ -90,9 +92,9 @@ function rescueOf({ servers }: PaxosView, what: Operation): Partial<Runner> {
   for (const { id: server, rounds, answered } of servers)
     for (const { key, adopted, isForeign, phase } of [...rounds, ...answered]) {
       if (!('key' in what && 'value' in what) || key !== what.key || adopted?.value !== what.value) continue
-      const by = { server, round: roundIn(adopted.ballot) }
-      if (!isForeign) return { ...by, passed: 4, state: 'done', says: `${server} saved it for me!` }
-      return { ...by, passed: phase === 'commit' ? 3 : 2, state: 'running', says: `${server} carries on for me.` }
+      const by = { adoptedBy: server, round: roundIn(adopted.ballot) }
+      if (!isForeign) return { ...by, passed: 4, state: 'unknown', says: 'Still no answer. Did I get it?' }
+      return { ...by, passed: phase === 'commit' ? 3 : 2, state: 'running' }
     }
   return {}
 }
@@ -144,7 +146,7 @@ function nameOfBallot({ servers, clients }: PaxosView, ballot: string): { text: 
 export interface Plaque {
   texts: readonly string[]
   hue: number | null
-  isSolid: boolean
+  kind: 'promised' | 'voted' | 'saved'
 }
 
 export function plaqueOf(view: PaxosView, replica: KeyView['replicas'][number] | undefined): Plaque {
@@ -154,21 +156,21 @@ export function plaqueOf(view: PaxosView, replica: KeyView['replicas'][number] |
     return {
       texts: [`round ${roundIn(accepted.ballot)}: voted for ${text}`, `voted for ${text}`, text],
       hue,
-      isSolid: false,
+      kind: 'voted',
     }
   }
   if (committed?.value != null) {
     const { text, hue, isPerson } = ownerOf(committed.value)
-    return { texts: [`saved: ${isPerson ? `it is ${text}’s` : text}`, `saved: ${text}`, text], hue, isSolid: true }
+    return { texts: [`✓ saved: ${isPerson ? `it is ${text}’s` : text}`, `saved: ${text}`, text], hue, kind: 'saved' }
   }
-  if (promised === null) return { texts: ['nothing yet', '–'], hue: null, isSolid: false }
+  if (promised === null) return { texts: ['nothing yet', '–'], hue: null, kind: 'promised' }
   if (accepted?.ballot === promised)
-    return { texts: ['voted for no change', 'no change', '–'], hue: null, isSolid: false }
+    return { texts: ['voted for no change', 'no change', '–'], hue: null, kind: 'promised' }
   const { text, hue } = nameOfBallot(view, promised)
   return {
     texts: [`round ${roundIn(promised)}: promised to ${text}`, `promised to ${text}`, `for ${text}`, promised],
     hue,
-    isSolid: false,
+    kind: 'promised',
   }
 }
 

@@ -160,9 +160,9 @@ interface EntryProps extends Pick<SlotView, 'slot' | 'kind' | 'text'> {
 
 function Entry({ frame, slot, kind, text, isDown, isTicked, width, height }: EntryProps) {
   const hue = isDown ? null : isTicked ? CHOSEN_HUE : OPEN_HUE
-  const isWide = width >= 200 && kind !== 'empty'
+  const isWide = width >= 226 && kind !== 'empty'
   const size = isWide && height >= 36 ? 18 : frame.font.small
-  const icon = hasPictogram(text) && isWide ? Math.min(38, height - 8) : 0
+  const icon = hasPictogram(text) && isWide ? Math.min(34, height - 12) : 0
   const left = icon > 0 ? 56 : 14
   const texts =
     kind === 'empty'
@@ -177,7 +177,7 @@ function Entry({ frame, slot, kind, text, isDown, isTicked, width, height }: Ent
         width={width}
         height={height}
         rx={8}
-        style={kind === 'empty' ? undefined : { fill: hueSoft(hue), stroke: hueColor(hue) }}
+        style={kind === 'empty' ? undefined : { fill: hueSoft(hue), stroke: isTicked ? undefined : hueColor(hue) }}
       />
       {icon > 0 && <Pictogram command={text} x={29 - width / 2} size={icon} />}
       <text

@@ -84,7 +84,9 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
     return { title: `I promise, ${owner.id}.`, text: `In slot ${vote.slot} I voted ${vote.text}.`, hue: OPEN_HUE }
   if (owner.role === 'candidate' || last === undefined)
     return { title: 'I promise.', text: `I follow ${owner.id} in every slot.` }
-  if (open === undefined) return server.executed === last.slot ? { title: 'Done.', text: `I ran ${last.text}.` } : null
+  if (open === undefined && server.executed === last.slot) return { title: 'Done.', text: `I ran ${last.text}.` }
+  if (open === undefined)
+    return last.voters.includes(server.id) ? { title: `I voted for ${last.text}.`, hue: OPEN_HUE } : null
   return open.voters.includes(server.id)
     ? { title: `I vote for ${open.text}.`, hue: OPEN_HUE }
     : { title: `Nothing for slot ${open.slot} yet.` }
@@ -98,5 +100,7 @@ function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Spee
   if (slot.state === 'open')
     return { title: `Vote for ${slot.text}!`, text: reason ?? `Your promise covers slot ${slot.slot}.`, hue: OPEN_HUE }
   if (reason !== undefined) return { title: `I kept ${slot.text}.`, text: reason, hue: CHOSEN_HUE }
+  if (slot.slot > 1)
+    return { title: `Slot ${slot.slot} is chosen.`, text: 'I needed no new promises.', hue: CHOSEN_HUE }
   return { title: 'I am the leader.', text: `I put ${slot.text} in slot ${slot.slot}.` }
 }

@@ -75,7 +75,7 @@ function Tokens({ frame, round, pitch }: RowProps) {
   const { tokens, value, quorum, witness } = round
   const { isNarrow, isTight, step, font } = frame
   const height = Math.min(88, isNarrow ? pitch - 42 : isTight ? pitch - 18 : pitch * 0.5)
-  const width = Math.min(180, step - (step > 100 ? 22 : 5))
+  const width = Math.min(180, step - (step >= 200 ? 84 : step > 100 ? 22 : 5))
   const hue = quorum?.of === 'votes' ? (value?.hue ?? null) : null
   return (
     <g transform={`translate(0 ${isNarrow ? 11 : 0})`}>

@@ -38,7 +38,7 @@ const Flagpole = memoByValue(function Flagpole(props: { frame: Frame; chosen: Va
   const height = width * 0.6
   const top = isTight ? 14 : 30
   const x = frame.width - margin - width - 6
-  const note = chosen === null ? 'not chosen yet' : isKnown ? 'chosen for good' : 'no server knows yet'
+  const note = chosen === null ? 'not chosen yet' : isKnown ? 'the servers know it' : 'no server knows yet'
   return (
     <g
       role="img"

@@ -35,7 +35,13 @@ export function roundsOf(view: PaxosView, focus: BallotView | undefined, most: n
   const kept = [...new Set([ballots[0], focus, ...firstWinners, reported, ...matters, ...ballots])]
     .filter(Boolean)
     .slice(0, most)
-  const shown = ballots.filter((row) => kept.includes(row)).toReversed()
+  // Rounds that chose the same value even earlier add nothing.
+  const isRepeat = (row: BallotView) =>
+    row.fate === 'chosen' &&
+    reported?.fate === 'chosen' &&
+    firstWinners.length === 1 &&
+    ballots.indexOf(row) > ballots.indexOf(reported)
+  const shown = ballots.filter((row) => kept.includes(row) && !isRepeat(row)).toReversed()
   const isShared = ({ ballot }: BallotView) => shown.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1
   return shown.map((row, k) => ({
     id: row.ballot,
