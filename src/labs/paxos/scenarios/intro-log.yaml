@@ -29,7 +29,7 @@ script:
   - at: 86ms
     title: The client asks the leader to open the door.
     do: { write: door = open, via: n2, client: c2, as: second }
-  - at: 140ms
+  - at: 149ms
     title: Each slot is decided by a majority vote, like the flag’s colour.
     say: But one promise covers every slot. So the leader skips that step, and goes straight to the votes.
     why: >-
