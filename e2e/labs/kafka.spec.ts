@@ -27,14 +27,13 @@ test('with a dropped server.properties, the page says what a crash loses, and is
 
 test('a crash in the opening scene loses a word, and the loss stays on the stage', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro')
-  await lab.until('fox is on b1')
-  await lab.advance(71)
+  await lab.playScene()
   await page.getByRole('button', { name: 'Crash leader' }).click()
-  await lab.until('b2 leads p0')
-  await expect(lab.caption).toContainText('“fox” is lost: Broker 1 acknowledged it, then crashed')
+  await expect(lab.caption).toContainText('Yes, “fox” is lost')
   const copy = page.getByRole('button', { name: /^3: fox.*lost/ })
   await expect(copy).toBeVisible()
   await page.getByRole('button', { name: 'Restart Broker 1' }).click()
+  await expect(lab.caption).toContainText('Broker 1 drops “fox”')
   await lab.advance(2_000)
   await expect(copy).toBeHidden()
   await expect(lab.caption).toContainText('“fox” was acknowledged and is lost')
