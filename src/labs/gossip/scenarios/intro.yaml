@@ -38,9 +38,9 @@ script:
     title: Each of the three has told three more, and g1 goes on too. This is gossip.
     say: "Try this: crash g1, where it all began. Does the news still reach everyone?"
     why: >-
-      Every 200 ms, each server that knows tells three more, so the number who know multiplies: 1, 4, 13. Later, more
-      and more messages reach servers that already know. Only the first one to reach a server is drawn. Because it
-      spreads like an infection, gossip is also called an epidemic protocol.
+      Each server that knows tells three more every 200 ms, on a timer of its own. So each generation is about three
+      times as large: 1, 3, 9. Later, more and more messages reach servers that already know. Only the first one to reach
+      a server is drawn. Because it spreads like an infection, gossip is also called an epidemic protocol.
     button: Crash g1
 
 answers:

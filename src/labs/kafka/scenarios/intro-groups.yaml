@@ -32,9 +32,9 @@ script:
     say: A worker that reads them is a consumer.
   - at: 850ms
     title: One consumer reads all three queues, and the orders pile up.
-    say: Kafka calls each queue a partition, and a worker a consumer. Packed orders turn blue.
+    say: Kafka calls each queue a partition, and a worker a consumer. A packed order takes its packer’s colour.
     why: >-
-      About 33 orders arrive each second, and one consumer can pack only 20. Kafka keeps the rest waiting, so nothing
+      Orders arrive at random, about 33 a second, and one consumer can pack only 20. Kafka keeps the rest waiting, so nothing
       is lost, but the delay keeps growing. This backlog is called lag. The orders are split into partitions so that
       several consumers can work side by side.
     pause: true
@@ -81,7 +81,7 @@ answers:
     button: Add a consumer
   - after: [{ subscribe: c3 }, { subscribe: c4 }]
     when: the group is in generation 4
-    delay: 140ms
+    delay: 55ms
     meanwhile: Consumer 4 asks the coordinator for a share.
     title: No. Consumer 4 stays idle. Each partition has one reader per group.
     say: That keeps each partition in order. To put more consumers to work, you need more partitions.

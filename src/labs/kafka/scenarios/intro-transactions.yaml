@@ -31,8 +31,8 @@ script:
     say: The app tells a coordinator which records belong together.
     do: [{ send: Bob +10, to: p1 }, { begin: w1 }, { send: Ann −20, to: p0, as: debit }]
   - when: debit succeeded
-    title: Bob got his 10. Ann’s next payment is a transaction, so its half is hidden.
-    say: Nothing looks missing. If the producer crashed now, the coordinator would cancel the −20.
+    title: Bob got his +10. Now Ann pays 20 in a transaction, and her −20 is hidden.
+    say: Nothing looks missing. A coordinator tracks the transaction, and cancels it if the producer crashes.
     why: >-
       A transaction ties records together. A broker called the coordinator keeps track of it. While it is open, this
       consumer (read_committed) must stop before its first record, at the last stable offset. If the producer falls
@@ -57,7 +57,7 @@ answers:
   - after: { commit: w1 }
     when: c1 has read 4 records
     delay: 100ms
-    meanwhile: The coordinator saves the decision, and then tells each partition.
+    meanwhile: The coordinator saves the decision, and unlocks each partition in turn.
     title: The consumer gets both halves, and the coins add up.
     say: The coordinator saved one decision, and put a commit marker in each partition to unlock it.
     why: >-

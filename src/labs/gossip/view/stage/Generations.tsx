@@ -21,7 +21,7 @@ export function generationsOf({ servers, origin }: GossipView): ReadonlyMap<Proc
 /** The rumour's colour, turned a little further round the colour wheel with each generation. */
 export const tintOf = (colour: ColourName, generation: number | undefined): string =>
   generation
-    ? `oklch(from var(${colour}) calc(l + ${generation * 0.035}) calc(c * ${1 - generation * 0.08}) calc(h - ${generation * 33}))`
+    ? `oklch(from var(${colour}) calc(l + ${generation * 0.045}) calc(c * ${1 - generation * 0.08}) calc(h - ${generation * 40}))`
     : `var(${colour})`
 
 /** One row for each generation, with a square for each of its servers. */

@@ -165,8 +165,11 @@ const Across = memoByValue(function Across({
 
 const TAG_ROOM = 20
 
-const watermarkOf = (partition: PartitionView): number =>
-  replicaOn(partition, partition.leader)?.highWatermark ?? partition.highWatermark
+/** A crashed leader has only an old checkpoint, so the line then stays where the other brokers know it to be. */
+function watermarkOf(partition: PartitionView): number {
+  const leader = replicaOn(partition, partition.leader)
+  return leader === undefined || leader.status === 'down' ? partition.highWatermark : leader.highWatermark
+}
 
 /** In columns, the watermark's label lies between the records, so the slots make room for it. */
 export function withRoomForWatermark(view: KafkaView, plan: LogPlan): LogPlan {

@@ -63,7 +63,7 @@ function written({ transactions }: KafkaView, { id, isFenced, requests }: Produc
 }
 
 /** If all that it has read are amounts, it adds them up. */
-function read({ producers }: KafkaView, { recent, processed }: ConsumerView): Display {
+function read({ producers, transactions }: KafkaView, { recent, processed }: ConsumerView): Display {
   const amounts = recent.flatMap(({ value }) => amountOf(value) ?? [])
   if (amounts.length < processed || processed === 0) {
     const lines = recent.map(({ value }) => ({ text: wordOf(value) }))
@@ -81,9 +81,14 @@ function read({ producers }: KafkaView, { recent, processed }: ConsumerView): Di
     ({ name }) => name,
   )
   const total = sum(amounts, ({ change }) => change)
+  const sums = { heading: 'Sum of what it read', lines: accounts.map(([text, change]) => ({ text, change })) }
+  // Partitions are read separately, so the records of a committed transaction do not arrive in the same instant.
+  const last = transactions?.latest.at(-1)
+  const isCommitted = last?.state === 'committing' || last?.state === 'committed'
+  if (total !== 0 && isCommitted && last.values.some((value) => !recent.some((one) => one.value === value)))
+    return { ...sums, verdict: 'rest on its way', tone: 'open' }
   return {
-    heading: 'Sum of what it read',
-    lines: accounts.map(([text, change]) => ({ text, change })),
+    ...sums,
     verdict: total === 0 ? 'adds up' : `${Math.abs(total)} coins ${total < 0 ? 'missing' : 'too many'}`,
     tone: total === 0 ? 'good' : 'bad',
   }
@@ -174,7 +179,7 @@ function Line({
   width,
   height,
 }: Display['lines'][number] & { width: number; height: number }) {
-  const figure = change !== undefined && height > 40 ? height - 10 : 0
+  const figure = change !== undefined && height > 40 && width > 190 ? height - 10 : 0
   const { lines, size } = fitText(text, width - 28, height > 40 ? 24 : 17)
   return (
     <>

@@ -7,27 +7,29 @@ import { amountOf, looksOf, signed } from './amounts.ts'
 export function Slip(props: RecordLook & Size) {
   const { word, width, height, state } = props
   const amount = amountOf(word)
-  if (height < 76 || width < 90) return <RecordShape {...props} />
+  if (height < 76 || width < 76) return <RecordShape {...props} />
   if (state === 'marker')
     return (
       <g className="kafka-seal" data-marker={word}>
-        <circle r={height / 2} />
+        <circle r={Math.min(width, height) / 2} />
         <path d={word === 'commit' ? 'M-12 -12l8 9 16 -18' : 'M-9 -22l18 18m0 -18l-18 18'} />
         <text className="title mid on" y={21}>
           {word}
         </text>
       </g>
     )
-  if (amount === null || width < 136) return <RecordShape {...props} />
+  if (amount === null) return <RecordShape {...props} />
+  const hasFigure = width >= 136
+  const x = hasFigure ? width / 6 : 0
   return (
     <g className="kafka-slip">
       <RecordShape {...props} word="" />
-      <Person x={-width / 4} y={height / 2 - 8} size={height - 16} {...looksOf(amount.name)} />
+      {hasFigure && <Person x={-width / 4} y={height / 2 - 8} size={height - 16} {...looksOf(amount.name)} />}
       <g className="kafka-record" data-state={state}>
-        <text x={width / 6} y={-10} style={{ fontSize: 20 }}>
+        <text x={x} y={-10} style={{ fontSize: 20 }}>
           {amount.name}
         </text>
-        <text x={width / 6} y={24} style={{ fontSize: 32 }}>
+        <text x={x} y={24} style={{ fontSize: 32 }}>
           {signed(amount.change)}
         </text>
       </g>

@@ -153,8 +153,8 @@ function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, f
       )}
       {isNamed && above >= 22 && (
         <text
-          className={width < 300 ? 'end' : ''}
-          x={width < 300 ? width : 0}
+          className={width < 300 ? 'mid' : ''}
+          
           y={-12}
           style={{ fontSize: isLarge ? 18 : 14 }}
         >

@@ -132,7 +132,7 @@ const Shelves = memoByValue(function Shelves({ keys, servers }: { keys: readonly
   )
 })
 
-/** The keys that moved, and those that would have if a key's server were its hash modulo the number of servers. */
+/** The keys that moved, and those that would have if a key's server were its hash on the dial modulo the number of servers. */
 const Moved = memoByValue(function Moved(props: {
   keys: readonly Key[]
   moved: string[]
@@ -140,7 +140,7 @@ const Moved = memoByValue(function Moved(props: {
   after: number
 }) {
   const { keys, moved, before, after } = props
-  const dealt = keys.filter(({ place }) => place % before !== place % after).map(({ key }) => key)
+  const dealt = keys.filter(({ place }) => dialOf(place) % before !== dialOf(place) % after).map(({ key }) => key)
   const card = (y: number, title: string, text: string, which: string[], isReal: boolean) => (
     <g transform={`translate(0 ${y})`}>
       <Card x={0} y={0} width={WIDTH} height={250} />
@@ -168,7 +168,7 @@ const Moved = memoByValue(function Moved(props: {
       {card(
         270,
         `Without it: ${dealt.length} would move`,
-        `if the server were hash mod ${before}, then mod ${after}`,
+        `hash ÷ ${before} and hash ÷ ${after} differ in remainder`,
         dealt,
         false,
       )}

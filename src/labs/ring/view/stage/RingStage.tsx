@@ -136,9 +136,9 @@ function Picture(props: { view: RingLabView; focus: Focus | null; geometry: Geom
     geometry.isSimple &&
     view.keyCount <= FEW_KEYS &&
     servers.length <= 8 &&
-    geometry.card.width >= 330 &&
+    geometry.card.width >= 296 &&
     geometry.card.x > geometry.centre.x &&
-    geometry.area.height >= 440
+    geometry.area.height >= 420
   const amounts = servers.map(({ share, first, keys: stored }) => share ?? (hasBand ? first : stored)).join(' ')
   return (
     <>
