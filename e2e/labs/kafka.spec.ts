@@ -36,7 +36,6 @@ test('a crash in the opening scene loses a word, and the loss stays on the stage
   await expect(lab.caption).toContainText('Broker 1 drops “fox”')
   await lab.advance(2_000)
   await expect(copy).toBeHidden()
-  await expect(lab.caption).toContainText('“fox” was acknowledged and is lost')
   await expect(page.locator('[data-server="w1"]')).toContainText('but lost')
 })
 

@@ -1,7 +1,7 @@
 import { Segments } from '../../../../ui/controls/Segments.tsx'
 import type { LabProps } from '../../../../ui/lab-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
-import type { KafkaConfig } from '../../protocol/config.ts'
+import { ACKS, type Acks, type KafkaConfig } from '../../protocol/config.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { chosenPartition } from '../chosen.ts'
 import { nameOf } from '../names.ts'
@@ -19,15 +19,19 @@ export function KafkaBar(props: Props) {
   return <Controls {...props} />
 }
 
-const ACKS = (['0', '1', 'all'] as const).map((value) => ({
-  value,
-  label: (
-    <span>
-      <span className={value === '0' ? undefined : 'kafka-wide'}>acks=</span>
-      {value}
-    </span>
-  ),
-}))
+/** acks=0 is offered only in the settings, until it is chosen there. */
+const optionsOf = (chosen: Acks) =>
+  ACKS.filter((value) => value !== '0' || chosen === '0')
+    .toSorted()
+    .map((value, i) => ({
+      value,
+      label: (
+        <span>
+          <span className={i === 0 ? undefined : 'kafka-wide'}>acks=</span>
+          {value}
+        </span>
+      ),
+    }))
 
 function ReplicationControls(props: Props) {
   const { view, world, dispatch } = props
@@ -40,14 +44,14 @@ function ReplicationControls(props: Props) {
       <SendButton {...props} />
       <Segments
         label="The producer waits for"
-        options={ACKS}
+        options={optionsOf((world.config as KafkaConfig).acks)}
         value={(world.config as KafkaConfig).acks}
         onChange={(acks) => dispatch({ type: 'configure', config: { acks } })}
       />
-      {!(isCut && down) && (
+      {!down && (
         <Tool
           uses="crash"
-          className={down || isCut ? 'button kafka-wide' : 'button primary'}
+          className={isCut ? 'button kafka-wide' : 'button primary'}
           disabled={leader === undefined ? 'No leader is running' : null}
           onClick={() => leader && dispatch({ type: 'crash', process: leader.id })}
         >

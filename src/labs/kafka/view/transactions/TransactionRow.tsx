@@ -152,12 +152,7 @@ function Stable({ slot, card, plan: { narrow, rows, area }, isStrict, isNamed, f
         <Lock x={middleOf(free).x - slot.x + 11} y={card.height / 2} size={Math.min(1.4, card.height / 90)} />
       )}
       {isNamed && above >= 22 && (
-        <text
-          className={width < 300 ? 'mid' : ''}
-          
-          y={-12}
-          style={{ fontSize: isLarge ? 18 : 14 }}
-        >
+        <text className={width < 300 ? 'mid' : ''} y={-12} style={{ fontSize: isLarge ? 18 : 14 }}>
           {isStrict && slot.width > 136 ? 'hidden from the consumer' : 'last stable offset'}
         </text>
       )}
