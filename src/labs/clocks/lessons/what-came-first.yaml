@@ -65,7 +65,7 @@ steps:
   - delay: 100ms
     title: An asymmetric path
     words: |
-      Her guess for the way back is 10 ms too long, but Alice cannot see that. Her error is at most half the **round trip**, so the Network Time Protocol, **NTP**, prefers the quickest of its last 8 samples.
+      The server did not answer halfway, but Alice cannot see that. Her error is at most half the **round trip**, so the Network Time Protocol, **NTP**, prefers the quickest of its last 8 samples.
     notes: |
       If every request is slower than its reply, the filter cannot help. The scenario *An asymmetric path* shows that.
     highlight: [alice]

@@ -39,7 +39,7 @@ script:
   - { at: 15400ms, do: { tell: ben, by: alice } }
   - at: 19500ms
     title: Sunday is newer but stamped lower, so even Alice keeps Friday.
-    say: "Nobody gets an error. Try this: switch to Lamport, to rerun the story with step numbers as stamps."
+    say: "Nobody gets an error. Try this: switch to Lamport, to stamp the same plans with step numbers."
     pause: true
     button: Lamport
     why: "Alice proposed Sunday five seconds after Ben proposed Friday. But her correct clock stamped it 12:00:17, and Friday carries 12:00:32. The rule compares only the stamps, so even her own calendar keeps Friday. She gets no error message."

@@ -31,7 +31,7 @@ script:
   - { at: 4600ms, title: "Ben has read Monday, and prefers Tuesday.", do: { decide: Tuesday, by: ben } }
   - at: 6200ms
     title: Ben’s Tuesday is step 4. That beats Monday’s 1, so Ben drops Monday.
-    say: A plan made after reading another always gets the higher number.
+    say: Along the yellow path the count only rises. So a plan always beats the plans that led to it.
     pause: true
     next: Alice changes her mind
     why: "The count rises along each friend’s line and along each letter. So if one step could have influenced another, it has the lower number. Textbooks say that it happened before the other."

@@ -50,7 +50,7 @@ function conflictCaption(view: ClocksView, world: WorldView, { stamp }: ClocksCo
     return { text: `${verdict.title}. ${verdict.why}`, hint: 'Try this: set a clock wrong, then propose another day.' }
   return {
     text: `The same story, stamped with step numbers: now ${nounOf(newer)} wins.`,
-    hint: `${capitalize(sent.friend)}’s letter carried ${sent.lamport}, so ${capitalize(heard.friend)} counted on from there. A wrong wall clock no longer matters.`,
+    hint: `${capitalize(sent.friend)}’s letter was sent at step ${sent.lamport} and read at ${heard.lamport}, so ${capitalize(heard.friend)}’s next plan is higher. A wrong clock no longer matters.`,
     why: 'With a Lamport clock, each friend counts steps: making a plan, sending a letter, reading one. The reader of a letter jumps past the number that it carries. So a plan beats every plan that its writer has seen.\nLast write wins can still drop one of two plans whose writers had not heard of each other.',
     overrides: true,
     concludes: true,

@@ -37,6 +37,10 @@ export const legend: readonly Sign[] = [
     sign: <circle r={18} fill="var(--blue)" />,
     says: 'With two friends, each step is a disc with its timestamp, in the colour of the friend who counts.',
   },
+  {
+    sign: <path d="M-22-14h14l16 28h14" className="clocks-line" stroke="#f5b921" strokeWidth={9} />,
+    says: 'The steps and letters that lead from one compared event to the other.',
+  },
   { sign: <StatusBadge status="down" x={0} y={0} />, says: 'Last write wins has dropped this decision.' },
   {
     sign: <Watch r={22} now={0} ahead={200_000} color="var(--blue)" />,

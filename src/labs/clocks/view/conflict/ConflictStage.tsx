@@ -9,7 +9,7 @@ import { bent, pathOf, type Room, type Spot } from '../../../../ui/stage/scene/p
 import { Scene } from '../../../../ui/stage/scene/Scene.tsx'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 
-import type { ClocksConfig } from '../../protocol/config.ts'
+import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
 import { versionsOf } from '../../protocol/conflicts.ts'
 import type { ClocksView, FriendView } from '../../view-model/view-types.ts'
 import { friendsAmong } from '../diagram/sheet.ts'
@@ -18,7 +18,7 @@ import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
-import { stampOf, timeOfDay } from '../figures/times.ts'
+import { isOff, spanText, stampOf, timeOfDay } from '../figures/times.ts'
 import { eventsOf } from '../order.ts'
 import { describeFriend, hairOf, hidden, hueOf, isNote, keyOf, troubleOf } from '../words.ts'
 
@@ -55,7 +55,7 @@ function Neighbours(props: Props) {
   const plans = plansOf(view)
   return (
     <Labels size={size}>
-      {!street.narrow && <Postboxes street={street} />}
+      {!street.narrow && plans.length > 0 && <Postboxes street={street} />}
       <Ground street={street} />
       {view.friends.map((friend) => (
         <Home
@@ -66,7 +66,10 @@ function Neighbours(props: Props) {
         />
       ))}
       {plans.length === 0 ? (
-        <Quarrel {...props} />
+        <>
+          <Apart {...props} />
+          <Quarrel {...props} />
+        </>
       ) : (
         <Plans
           {...{ plans, street }}
@@ -93,12 +96,17 @@ function Home({
   const { ground, half } = partsOf(narrow)
   const way = id === view.friends[0]?.id ? -1 : 1
   const hue = hueOf(id)
+  const config = world.config as ClocksConfig
   return (
     <Server id={id} label={describeFriend(friend, world)} status={status}>
       <House name={capitalize(id)} trouble={troubleOf(friend, world)} hue={hue} narrow={narrow} />
-      <WallClock {...{ at, ahead, hue, narrow }} dial={view.dial} />
+      <WallClock
+        {...{ at, ahead, hue, narrow }}
+        dial={view.dial}
+        isUnused={config.stamp === 'lamport' && isLastWrite(config)}
+      />
       <Person
-        x={way * half * (narrow ? 0.72 : 0.62)}
+        x={-way * half * (narrow ? 0.72 : 0.6)}
         y={ground}
         size={narrow ? 64 : 176}
         hue={status === 'up' ? hue : null}
@@ -107,12 +115,33 @@ function Home({
         mood={hasLost ? 'worried' : plan === undefined ? 'calm' : 'happy'}
       />
       <Calendar
-        x={-way * half * (narrow ? 0.27 : 0.33)}
+        x={way * half * (narrow ? 0.27 : 0.38)}
         {...(narrow ? { y: 44, width: 100, height: 56 } : { y: 124, width: 160, height: 112 })}
         day={plan?.value.slice(0, 10) ?? '?'}
         color={hueColor(plan === undefined ? null : hueOf(plan.writer))}
       />
     </Server>
+  )
+}
+
+/** The difference between the two clocks, on a line from one to the other. */
+function Apart({ view: { friends, dial }, street: { middle, houses, narrow } }: Props) {
+  const apart = (friends[1]?.ahead ?? 0) - (friends[0]?.ahead ?? 0)
+  if (narrow || !isOff(apart, dial)) return null
+  const half = middle.width / 2 - 16
+  return (
+    <g transform={`translate(${middle.x + middle.width / 2} ${houses[0].y + partsOf(false).clock})`}>
+      <path
+        className="clocks-line"
+        d={`M${16 - half}-12l-16 12 16 12m-16-12H${half}m-16-12l16 12-16 12`}
+        stroke="#e9a908"
+        strokeWidth={5}
+      />
+      <rect x={-130} y={-34} width={260} height={68} rx={34} fill="var(--gold-soft)" />
+      <text className="clocks-figure mid" dy="0.36em" style={{ fontSize: 30 }}>
+        {spanText(apart, dial)} apart
+      </text>
+    </g>
   )
 }
 
@@ -122,10 +151,10 @@ function Quarrel({ view: { friends, dial }, at, street: { middle, narrow } }: Pr
   return friends.map(({ id }, i) => (
     <Bubble
       key={id}
-      to={{ x: middle.x + (i === 0 ? 20 : middle.width - 20), y: middle.y + (narrow ? 84 + i * 90 : 190 + i * 130) }}
+      to={{ x: middle.x + (i === 0 ? 0 : middle.width), y: middle.y + (narrow ? 84 + i * 90 : 420) }}
       side={i === 0 ? 'right' : 'left'}
       title={`${i === 0 ? 'It' : times[0] === times[1] ? 'Yes, it' : 'No, it'} is ${times[i]}.`}
-      size={narrow ? 18 : 30}
+      size={narrow ? 18 : middle.width > 600 ? 24 : 18}
       hue={hueOf(id)}
     />
   ))

@@ -11,7 +11,7 @@ import type { Dial, EventView } from '../../view-model/view-types.ts'
 import { Arrow } from '../diagram/Lanes.tsx'
 import { Reading } from '../figures/House.tsx'
 import type { Street } from '../figures/street.ts'
-import { isOff, stampOf, timeOfDay } from '../figures/times.ts'
+import { isOff, spanText, stampOf, timeOfDay } from '../figures/times.ts'
 import { idOf } from '../order.ts'
 import { hueOf } from '../words.ts'
 import { type ShownPlan, verdictOn } from './plans.ts'
@@ -31,9 +31,8 @@ export function Plans({ plans, link, dial, clock, street: { middle, narrow } }: 
   const placeOf = ({ wall, lamport, hybrid }: EventView) =>
     clock === 'wall' ? wall : clock === 'lamport' ? lamport : hybrid.l
   const places = plans.flatMap(({ event }) => (clock === 'wall' ? [event.wall, event.trueAt] : [placeOf(event)]))
-  const unit = clock === 'lamport' ? 1 : dial.isSlow ? 10 * SECOND : 100 * MS
-  const ends = [(Math.ceil(Math.min(...places) / unit) - 1) * unit, (Math.floor(Math.max(...places) / unit) + 1) * unit]
-  const half = Math.min(middle.width / 2 - (narrow ? 8 : 24), 290)
+  const ends = endsOf(places, clock, dial)
+  const half = Math.min(middle.width / 2 - (narrow ? 20 : 36), 280)
   const top = plans.toSorted((a, b) => placeOf(b.event) - placeOf(a.event))[0]
   const x = scaleLinear(ends, [-half, half])
   return (
@@ -44,13 +43,13 @@ export function Plans({ plans, link, dial, clock, street: { middle, narrow } }: 
     >
       <Scale
         half={half}
-        ticks={x.ticks(clock === 'lamport' ? 5 : 10).map(x)}
+        ticks={x.ticks(clock === 'lamport' ? 10 : 4).map((tick) => [x(tick), tickText(tick, clock, dial)])}
         narrow={narrow}
         labelSide={clock === 'lamport' ? 0 : top?.event.friend === 'alice' ? -1 : 1}
       />
       {clock === 'lamport' &&
         !narrow &&
-        (ends[1] ?? 0) - (ends[0] ?? 0) < 8 &&
+        (ends[1] ?? 0) - (ends[0] ?? 0) <= 12 &&
         link.map((event) => <Step key={idOf(event)} event={event} x={x(event.lamport)} />)}
       {plans.map(
         ({ event }, i) =>
@@ -65,7 +64,7 @@ export function Plans({ plans, link, dial, clock, street: { middle, narrow } }: 
           ),
       )}
       <Presence>
-        {plans.map(({ event, fate }, i) => (
+        {plans.map(({ event, number, fate }, i) => (
           <Appear key={idOf(event)} x={x(placeOf(event))} y={0}>
             <Flag
               {...{ fate, narrow }}
@@ -74,7 +73,7 @@ export function Plans({ plans, link, dial, clock, street: { middle, narrow } }: 
                 clamp(x(placeOf(event)), (narrow ? 76 : 104) - half, half - (narrow ? 76 : 104)) - x(placeOf(event))
               }
               friend={event.friend}
-              when={plans.length < 2 ? '' : i === 0 ? ', first' : ', later'}
+              number={number}
               day={event.values.join().slice(0, 10)}
               stamp={`${clock === 'lamport' ? 'step ' : ''}${stampOf(event, clock, dial)}`}
             />
@@ -86,26 +85,35 @@ export function Plans({ plans, link, dial, clock, street: { middle, narrow } }: 
   )
 }
 
-/** `labelSide` is −1 for above the scale, 1 for below it, and 0 for no label. */
-function Scale({
-  half,
-  ticks,
-  narrow,
-  labelSide,
-}: {
-  half: number
-  ticks: number[]
-  narrow: boolean
-  labelSide: number
-}) {
+/** The scale keeps its ends for as long as it can, so that a plan stays in its place. */
+function endsOf(places: readonly number[], clock: PlansProps['clock'], { isSlow }: Dial): number[] {
+  const [unit, least] = clock === 'lamport' ? [1, 12] : [isSlow ? 10 * SECOND : 200 * MS, 4]
+  const last = Math.max(least, Math.floor(Math.max(...places) / unit) + 1)
+  return [Math.min(last - least, Math.floor(Math.min(...places) / unit)) * unit, last * unit]
+}
+
+function tickText(tick: number, clock: PlansProps['clock'], dial: Dial): string {
+  return clock === 'lamport' ? String(tick) : timeOfDay(tick, dial).slice(dial.isSlow ? 5 : 6, 10)
+}
+
+/** `labelSide` is −1 for above the scale, 1 for below it, and 0 for no label. A tick has a place and a text. */
+function Scale(props: { half: number; ticks: (readonly [number, string])[]; narrow: boolean; labelSide: number }) {
+  const { half, ticks, narrow, labelSide } = props
   return (
     <>
-      <path className="clocks-line" d={`M${-half} 0H${half}`} stroke="var(--line)" strokeWidth={narrow ? 10 : 16} />
-      {ticks.map((tick) => (
-        <circle key={tick} cx={tick} r={2.5} fill="var(--line-strong)" />
+      <path
+        className="clocks-line"
+        d={`M${-half - 6} 0H${half + 6}`}
+        stroke="var(--grey-soft)"
+        strokeWidth={narrow ? 22 : 36}
+      />
+      {ticks.map(([x, text]) => (
+        <text key={x} className="clocks-label mid" x={x} dy="0.35em">
+          {text}
+        </text>
       ))}
       {!narrow && labelSide !== 0 && (
-        <text className="clocks-label end" x={half + 6} y={labelSide * 28} dy="0.34em">
+        <text className="clocks-label end" x={half + 20} y={labelSide * 38} dy="0.34em">
           higher stamp wins →
         </text>
       )}
@@ -123,21 +131,14 @@ const Verdict = ({ why, isBad, narrow }: { why: string; isBad: boolean; narrow: 
   </text>
 )
 
+/** Marks a step on the scale. */
 function Step({ event, x }: { event: EventView; x: number }) {
   const color = hueColor(hueOf(event.friend))
   return (
     <g transform={`translate(${x} 0)`}>
-      <circle r={18} fill="var(--panel)" stroke={color} strokeWidth={2.5} />
-      <text className="clocks-figure mid" dy="0.36em" style={{ fontSize: 19, fill: color }}>
-        {event.lamport}
-      </text>
-      <text
-        className="clocks-label mid"
-        x={event.kind === 'told' ? -30 : 30}
-        y={event.kind === 'told' ? 44 : -32}
-        style={{ fill: color }}
-      >
-        {capitalize(event.friend)} {event.kind === 'told' ? 'sends it' : 'reads it'}
+      <circle r={17} fill="none" stroke={color} strokeWidth={2.5} />
+      <text className="clocks-label mid" y={event.kind === 'told' ? 40 : -28} style={{ fill: color }}>
+        {event.kind === 'told' ? 'sent' : 'read'}
       </text>
     </g>
   )
@@ -154,35 +155,32 @@ function Skew(props: {
 }) {
   const { event, dial, x, way, narrow, isAlone } = props
   const [from, to] = [x(event.trueAt), x(event.wall)]
-  if (Math.abs(to - from) < 40) return null
+  const [y, half, reach] = narrow ? [way * 65, 42, 76] : [way * 113, 62, 100]
+  if (!isAlone || to - from < half + reach + 16) return null
+  const [left, right] = [from + half + 6, to - reach]
   return (
-    <>
-      <Arrow
-        from={{ x: from, y: 0 }}
-        to={{ x: to, y: 0 }}
-        color="#e9a908"
-        gap={narrow ? 13 : 20}
-        width={narrow ? 4 : 7}
-      />
-      <circle
-        cx={from}
-        r={narrow ? 6 : 10}
-        fill="var(--panel)"
-        stroke={hueColor(hueOf(event.friend))}
-        strokeWidth={3}
-      />
-      {isAlone && to - from > (narrow ? 140 : 230) && (
+    <g style={{ fontWeight: 600 }}>
+      <path d={`M${from} ${way * 12}V${y}`} stroke="var(--warn)" strokeWidth={2} strokeDasharray="5 5" />
+      <rect x={from - half} y={y - half * 0.58} width={2 * half} height={half * 1.16} rx={14} fill="var(--gold-soft)" />
+      {['really at', timeOfDay(event.trueAt, dial).slice(dial.isSlow ? 0 : 6)].map((line, i) => (
         <text
-          className="clocks-label"
-          x={from - 14}
-          y={way * (narrow ? 18 : 28)}
-          dy="0.34em"
-          style={{ fill: 'var(--warn)', fontWeight: 600 }}
+          key={line}
+          className="clocks-label mid"
+          x={from}
+          y={y}
+          dy={`${i * 1.2 - 0.25}em`}
+          style={{ fill: 'var(--warn)' }}
         >
-          really made at {timeOfDay(event.trueAt, dial)}
+          {line}
+        </text>
+      ))}
+      <Arrow from={{ x: left, y }} to={{ x: right, y }} color="#e9a908" gap={narrow ? 9 : 16} width={narrow ? 3 : 5} />
+      {right - left > 64 && (
+        <text className="clocks-label mid" x={(left + right) / 2 - 6} y={y - 16} style={{ fill: 'var(--warn)' }}>
+          +{spanText(event.wall - event.trueAt, dial)}
         </text>
       )}
-    </>
+    </g>
   )
 }
 
@@ -193,26 +191,25 @@ interface FlagProps {
   shift: number
   narrow: boolean
   friend: string
-  when: string
+  number: number
   day: string
   stamp: string
   fate: ShownPlan['fate']
 }
 
-const Flag = memoByValue(function Flag({ way, shift, narrow, friend, when, day, stamp, fate }: FlagProps) {
+const Flag = memoByValue(function Flag({ way, shift, narrow, friend, number, day, stamp, fate }: FlagProps) {
   const color = fate === 'lost' ? 'var(--bad)' : hueColor(fate === 'kept' ? hueOf(friend) : null)
   const [width, height, pole] = narrow ? [150, 70, 30] : [200, 118, 54]
   const box = { x: -width / 2, y: -height / 2, width, height, rx: narrow ? 12 : 18 }
   return (
     <>
-      <path d={`M0 0V${way * pole}`} stroke={color} strokeWidth={3} />
-      <circle r={narrow ? 7 : 12} fill={color} />
+      <path d={`M0 ${way * 20}V${way * pole}`} stroke={color} strokeWidth={3} />
+      <path d={`M0 ${way * 11}l-9 ${way * 15}h18z`} fill={color} />
       <g transform={`translate(${shift} ${way * (pole + height / 2)})`}>
         <Card {...box} />
         <rect {...box} fill="none" stroke={color} strokeWidth={2.5} />
         <text className="clocks-label mid" y={-height * 0.25}>
-          {capitalize(friend)}
-          {when}
+          Plan {number}, by {capitalize(friend)}
         </text>
         <text
           className="name mid"

@@ -7,6 +7,8 @@ import { keyOf } from '../words.ts'
 
 export interface ShownPlan {
   event: EventView
+  /** Its place among the decisions that the friends remember, from 1. */
+  number: number
   /** `lost` was dropped for a plan that did not know of it. `kept` is held by somebody. */
   fate: 'kept' | 'replaced' | 'lost'
 }
@@ -24,7 +26,11 @@ export function plansOf(view: ClocksView): ShownPlan[] {
     : undefined
   return [rival ?? decisions.findLast(({ values }) => values[0] !== last?.values[0]), last]
     .filter((event) => event !== undefined)
-    .map((event) => ({ event, fate: lost.has(idOf(event)) ? 'lost' : held.has(idOf(event)) ? 'kept' : 'replaced' }))
+    .map((event) => ({
+      event,
+      number: decisions.indexOf(event) + 1,
+      fate: lost.has(idOf(event)) ? 'lost' : held.has(idOf(event)) ? 'kept' : 'replaced',
+    }))
 }
 
 /** Which of the two plans wins, and why. Null without two plans, or if another clock has judged them. */

@@ -72,14 +72,21 @@ export function Reading({ x = 0, y, size, text }: { x?: number; y: number; size:
 }
 
 /** The clock on a house's wall, its reading and its error. */
-export function WallClock(props: { at: Micros; ahead: Micros; dial: Dial; hue: number; narrow: boolean }) {
-  const { at, ahead, dial, hue, narrow } = props
+export function WallClock(props: {
+  at: Micros
+  ahead: Micros
+  dial: Dial
+  hue: number
+  narrow: boolean
+  isUnused?: boolean
+}) {
+  const { at, ahead, dial, hue, narrow, isUnused } = props
   const { clock, r, reading, status, figure } = partsOf(narrow)
   const isWrong = isOff(ahead, dial)
   const half = dial.isSlow ? 56 : 76
   return (
     <>
-      <g transform={`translate(0 ${clock})`}>
+      <g transform={`translate(0 ${clock})`} opacity={isUnused ? 0.4 : 1}>
         <Watch r={r} now={at} ahead={ahead} color={hueColor(hue)} isSlow={dial.isSlow} />
       </g>
       <Reading y={reading} size={figure} text={timeOfDay(at + ahead, dial)} />

@@ -122,14 +122,11 @@ function Asker(props: Props) {
   const { ground, half } = partsOf(street.narrow)
   const { asking, done } = exchangeOf(props)
   const [asked = '', , , heard = ''] = ((done ?? asking)?.shown ?? []).map((time) =>
-    timeOfDay(time, view.dial).slice(view.dial.isSlow ? 5 : 8),
+    timeOfDay(time, view.dial).slice(5),
   )
-  const text =
-    done !== undefined
-      ? `I asked at ${asked} and heard at ${heard}, so I waited ${spanText(done.sample.delay, view.dial)}.`
-      : asking === undefined
-        ? 'Is my clock right?'
-        : `I asked at ${asked} by my clock.`
+  const waited = done && `I waited ${spanText(done.sample.delay, view.dial)}.`
+  const exact = waited ? `I asked at ${asked} and heard at ${heard}, so ${waited}` : `I asked at ${asked} by my clock.`
+  const text = view.dial.isSlow && asked !== '' ? exact : (waited ?? 'Is my clock right?')
   return (
     <>
       <Person
@@ -211,11 +208,9 @@ function Middle(props: Props) {
   const legs = legsOf(readings, flight, at, latency.type === 'constant' ? latency.value : Infinity)
   const height = heightOf(legs.whole, view.dial, narrow)
   const x = box.x + (box.width - width) / 2
-  const y = box.y + (narrow ? 20 : 24 + (270 - height) / 2)
-  const slopes = narrow
-    ? { x, y, width, height }
-    : { x: x + 78, y, width: width - 78 - (view.dial.isSlow ? 56 : 76), height }
-  const card = { x, width, ...(narrow ? { y: box.y + 162, height: 100 } : { y: y + height + 62, height: 164 }) }
+  const y = box.y + (narrow ? 20 : 36 + (270 - height) / 2)
+  const slopes = narrow ? { x, y, width, height } : { x: x + 78, y, width: width - 78 - 84, height }
+  const card = { x, width, ...(narrow ? { y: box.y + 162, height: 100 } : { y: y + height + 58, height: 160 }) }
   const { estimate } = friend
   const isAtDoor = flight?.type === 'TimeReply' && flight.arrivesAt - at < (flight.arrivesAt - flight.sentAt) / 10
   return (

@@ -23,10 +23,13 @@ function conclusionOf([low, high]: Pair, clock: ClockName, events: readonly Even
   const name = capitalize(high.friend)
   const wins = `${b} ${areDays ? 'replaces' : 'follows'} ${a}`
   if (order === 'after')
-    return { text: `${clock === 'vector' ? 'No count is lower' : `${name} knew of ${a}`}:\n${wins}.`, isClash: false }
+    return {
+      text: `${clock === 'vector' ? `${capitalize(b)} is never lower` : low.friend === high.friend ? 'It came later' : 'A letter links them'}:\n${wins}.`,
+      isClash: false,
+    }
   if (clock === 'vector')
     return {
-      text: `Each is higher somewhere:\n${areDays ? 'a clash, so keep both' : 'they are concurrent'}.`,
+      text: `Each is higher in one row:\n${areDays ? 'a clash, so keep both' : 'they are concurrent'}.`,
       isClash: true,
     }
   return {
@@ -35,10 +38,7 @@ function conclusionOf([low, high]: Pair, clock: ClockName, events: readonly Even
   }
 }
 
-/**
- * Compares the timestamps of two events, between the lanes. Beside two concurrent events, and if there is room, it also
- * compares an ordered pair.
- */
+/** Compares the timestamps of two events, between the lanes and clear of the latest letters. */
 export const Conclusion = memo(function Conclusion(props: { placed: Placed; subject: Subject; size: number }) {
   const { placed, subject, size } = props
   const { first, second, clock } = subject
@@ -51,20 +51,8 @@ export const Conclusion = memo(function Conclusion(props: { placed: Placed; subj
   const letters = events
     .filter((event) => event.kind !== 'decided' && along(event) > 0)
     .map((event) => pointOf(placed, event).x)
-  const isFree = ({ x, width }: Box) => letters.every((at) => at < x - 20 || at > x + width + 20)
-  const isOrdered = subject.relations.get(idOf(second)) !== 'neither'
-  const box = isFree(left) && (isOrdered || !isFree(sheet.card)) ? left : sheet.card
-  const later = pair.find(({ friend }) => friend !== sheet.friends[0]) ?? pair[1]
-  const past = relationsTo(idOf(later), events)
-  const cause = events.findLast((event) => event.kind === 'decided' && past.get(idOf(event)) === 'before')
-  const hasExample =
-    !isOrdered && box !== left && isFree(left) && cause !== undefined && orderBy(clock, cause, later) === 'before'
-  return (
-    <>
-      {hasExample && <Comparison {...shared} pair={[cause, later]} box={left} />}
-      <Comparison {...shared} pair={pair} box={box} />
-    </>
-  )
+  const isFree = letters.every((at) => at < sheet.card.x - 20)
+  return <Comparison {...shared} pair={pair} box={isFree ? sheet.card : left} />
 })
 
 function Comparison(props: { placed: Placed; pair: Pair; box: Box; clock: ClockName; size: number }) {
@@ -80,7 +68,7 @@ function Comparison(props: { placed: Placed; pair: Pair; box: Box; clock: ClockN
       {pair.map((event) => {
         const from = pointOf(placed, event)
         const way = from.y < box.y ? 1 : -1
-        const isNear = !narrow && Math.abs(from.x - x) < box.width / 2 - 12
+        const isNear = !narrow && pair.every((one) => Math.abs(pointOf(placed, one).x - x) < box.width / 2 - 12)
         return (
           isNear && (
             <path
@@ -95,7 +83,7 @@ function Comparison(props: { placed: Placed; pair: Pair; box: Box; clock: ClockN
       <Card {...box} rx={18} />
       <path
         d={`M${box.x} ${bottom - foot}h${box.width}v${foot - 18}q0 18-18 18h${36 - box.width}q-18 0-18-18z`}
-        fill={isClash ? 'var(--gold-soft)' : 'var(--grey-soft)'}
+        fill={isClash ? 'var(--bad-soft)' : 'var(--gold-soft)'}
       />
       <g transform={`translate(${x} ${box.y + (box.height - foot) / 2})`}>
         {clock === 'vector' ? (
@@ -144,48 +132,39 @@ function Inequality({ pair, friends, narrow, clock }: SidesProps & { clock: Cloc
   )
 }
 
-/** The two vectors, one above the other. The higher number of each column is filled. */
+/** One row for each friend's count. */
 function Table({ pair, friends, narrow }: SidesProps) {
-  const rows = pair.toSorted((a, b) => friends.indexOf(a.friend) - friends.indexOf(b.friend))
-  const row = narrow ? 25 : 37
-  const column = (lane: number) => 34 + lane * 68
+  const row = narrow ? 25 : 35
+  const columns = [4, 106]
   return (
     <>
-      {friends.map((id, lane) => (
-        <text
-          key={id}
-          className="clocks-label mid"
-          x={column(lane)}
-          y={-row}
-          dy="0.4em"
-          style={{ fill: hueColor(hueOf(id)) }}
-        >
-          {capitalize(id)}
+      {pair.map((event, i) => (
+        <text key={idOf(event)} className="clocks-label clocks-strong mid" x={columns[i]} y={-row} dy="0.4em">
+          {nounOf(event).slice(0, 10)}
         </text>
       ))}
-      {rows.map((event, i) => (
-        <g key={idOf(event)} transform={`translate(0 ${i * row - 2})`}>
-          <text className="clocks-label clocks-strong" x={-122} dy="0.34em">
-            {nounOf(event).slice(0, 10)}
-          </text>
-          {friends.map((id, lane) => {
-            const [count = 0, other = 0] = [event.vector[id], rows[1 - i]?.vector[id]]
-            const color = hueColor(hueOf(id))
-            return (
-              <g key={id} transform={`translate(${column(lane)} 0)`}>
-                {count > other && <circle r={row / 2 - 1.5} fill={color} />}
-                <text
-                  className="clocks-figure mid"
-                  dy="0.36em"
-                  style={{ fontSize: narrow ? 15 : 22, fill: count > other ? 'var(--on-strong)' : color }}
-                >
-                  {count}
-                </text>
-              </g>
-            )
-          })}
-        </g>
-      ))}
+      {friends.map((id, lane) => {
+        const [a = 0, b = 0] = pair.map(({ vector }) => vector[id] ?? 0)
+        const style = { fontSize: narrow ? 16 : 25, fill: hueColor(hueOf(id)) }
+        return (
+          <g key={id} transform={`translate(0 ${lane * row})`}>
+            <text className="clocks-label" x={-128} dy="0.34em" style={{ fill: style.fill }}>
+              {capitalize(id)}
+            </text>
+            {[a, a > b ? '>' : a < b ? '<' : '=', b].map((text, i) => (
+              <text
+                key={['low', 'sign', 'high'][i]}
+                className="clocks-figure mid"
+                x={4 + 51 * i}
+                dy="0.36em"
+                style={style}
+              >
+                {text}
+              </text>
+            ))}
+          </g>
+        )
+      })}
     </>
   )
 }

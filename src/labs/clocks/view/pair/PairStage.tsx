@@ -17,7 +17,7 @@ import { describeFriend, hairOf, hidden, hueOf, troubleOf } from '../words.ts'
 import { Conclusion } from './Conclusion.tsx'
 import { leastPair, pairSheetOf } from './pair-sheet.ts'
 import { Bands } from './Bands.tsx'
-import { Delivered, Post, Steps } from './Steps.tsx'
+import { Delivered, Post, Steps, Trail } from './Steps.tsx'
 
 /** The space-time diagram of two friends, drawn large: their steps, their letters, and one comparison. */
 export function PairStage(props: LabProps<ClocksView>) {
@@ -51,6 +51,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet }) {
       <g clipPath={`url(#${clip})`} aria-hidden="true">
         {subject.second === undefined && <Cones placed={placed} subject={subject} isBare />}
         <Bands placed={placed} clock={subject.clock} />
+        <Trail {...parts} />
         <Delivered {...parts} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />

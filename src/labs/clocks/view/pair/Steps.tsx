@@ -41,6 +41,25 @@ export function Post(props: { sent: EventView; at: Point; sheet: Sheet; subject:
   )
 }
 
+/** Highlights the steps and letters that lead from one compared event to the other. */
+export const Trail = memo(function Trail({ placed, subject: { first, second } }: Omit<Props, 'size'>) {
+  if (first === undefined || second === undefined) return null
+  const [from, to] = orderBy('vector', first, second) === 'before' ? [first, second] : [second, first]
+  const leads = (a: EventView, b: EventView) => a === b || orderBy('vector', a, b) === 'before'
+  const trail: EventView[] = []
+  for (const event of placed.events) if (leads(trail.at(-1) ?? from, event) && leads(event, to)) trail.push(event)
+  const points = trail.map((event) => pointOf(placed, event)).map(({ x, y }) => `${x},${y}`)
+  return (
+    <polyline
+      className="clocks-line"
+      points={points.join(' ')}
+      stroke="#f5b921"
+      opacity={0.6}
+      strokeWidth={placed.sheet.radius * 0.8}
+    />
+  )
+})
+
 /** An arrow for each letter that has arrived. The latest one still shows what it carried. */
 export const Delivered = memo(function Delivered({ placed, subject, size }: Props) {
   const { sheet, events, along } = placed
@@ -113,7 +132,12 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
                 rule={rule?.event === event ? rule.text : null}
                 isFaint={
                   event.kind === 'decided' &&
-                  shown.some((one) => one.kind === 'decided' && orderBy('vector', event, one) === 'before')
+                  shown.some(
+                    (one) =>
+                      one.friend === event.friend &&
+                      one.number > event.number &&
+                      !one.holds.includes(event.values.join()),
+                  )
                 }
               />
             </Appear>
