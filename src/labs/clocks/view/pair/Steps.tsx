@@ -130,15 +130,7 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
               <Deed
                 {...{ event, sheet, half, size }}
                 rule={rule?.event === event ? rule.text : null}
-                isFaint={
-                  event.kind === 'decided' &&
-                  shown.some(
-                    (one) =>
-                      one.friend === event.friend &&
-                      one.number > event.number &&
-                      !one.holds.includes(event.values.join()),
-                  )
-                }
+                isFaint={isDropped(event, shown)}
               />
             </Appear>
           )
@@ -147,6 +139,10 @@ export const Steps = memo(function Steps({ placed, subject, size }: Props) {
     </Marks>
   )
 })
+
+/** Whether its own friend has since given this plan up. */
+const isDropped = ({ friend, number, values }: EventView, events: readonly EventView[]): boolean =>
+  events.some((one) => one.friend === friend && one.number > number && !one.holds.includes(values.join()))
 
 /** What the friend did, on the outer side of the lane. */
 function Deed(props: {
