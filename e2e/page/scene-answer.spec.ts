@@ -38,6 +38,8 @@ test('a scene leads from stop to stop, highlights one action, answers it and off
   await expect(heal).toHaveAttribute('data-suggested')
   await expect(lab.caption.getByRole('img', { name: 'Part 2 of 3' })).toBeVisible()
   await expect(heal).toBeFocused()
+  await lab.caption.getByRole('button', { name: 'Why?' }).click()
+  await expect(why).toBeVisible()
   await heal.click()
   await expect(lab.caption).toContainText('a2 is still down.')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
