@@ -87,7 +87,7 @@ test('in a narrow window Inspect lies over the stage, which keeps its size', asy
   await lab.inspect()
   expect(await lab.place('n2')).toEqual(before)
   await expect(lab.caption).toBeInViewport({ ratio: 1 })
-  await lab.server('n5').click()
+  await lab.server('n2').click()
   await expect(page.getByRole('menuitem', { name: /^Crash/ })).toBeVisible()
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'Inspect' }).press('Enter')

@@ -54,7 +54,7 @@ script:
   - at: 2650ms
     pause: true
     title: Ada gets no answer, or an old one. No store can avoid both.
-    say: "Ada cannot tell that 4 is out of date. Try this: heal the network. Does n1 catch up?"
+    say: "That is the CAP theorem. Try this: heal the network. Does n1 catch up?"
     button: Heal
     why: >-
       n1 cannot know whether its 4 is still the price. If it stays silent, it is never wrong, but it is not

@@ -69,7 +69,7 @@ script:
     delay: 38ms
     pause: true
     title: The other three are a majority. They have elected n4 as leader.
-    say: Each election starts a new “term”. n4 leads term 2, in green. n1 has not heard of it.
+    say: Each election starts a new “term”. Term 2 is green, and the logs note it. n1 has not heard of it.
     next: Let Ben write x = 7
     why: >-
       A candidate needs votes from a majority, and each server votes once per term. So a term has at most one

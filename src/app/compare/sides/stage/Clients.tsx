@@ -51,7 +51,7 @@ function Reply({
     return (
       <g className="sides-stale" transform={`translate(${asked.x - font} ${floor - size * 1.22 - font * 2.6})`}>
         <text className="name mid" style={{ fontSize: font * 1.2 }}>
-          Out of date
+          Old answer
         </text>
         <text className="mid" y={font * 1.4} style={{ fontSize: font }}>
           it is really {missed}
@@ -60,9 +60,15 @@ function Reply({
     )
   if (said.broken !== 'not available') return null
   const within = { x: left, y: 0, width: gap - left - 62, height: floor }
-  const text = `I reach ${apart.length} of ${servers.length}.`
+  const text = apart.length === 1 ? 'I am alone.' : `Only ${apart.length} of ${servers.length}.`
   return (
-    <Bubble to={{ x: asked.x - 4, y: floor - size * 1.22 }} title="Not sure!" text={text} size={font} within={within} />
+    <Bubble
+      to={{ x: asked.x - 4, y: floor - size * 1.22 }}
+      title="I can’t tell"
+      text={text}
+      size={font}
+      within={within}
+    />
   )
 }
 

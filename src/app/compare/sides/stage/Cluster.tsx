@@ -1,8 +1,8 @@
-import { memo, useCallback, useId } from 'react'
+import { memo, useCallback } from 'react'
 import type { Status } from '../../../../kernel/types.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { LabProps, Replicas } from '../../../../ui/lab-view.ts'
-import { arcOver, Blocked, Glow, Machine } from '../../../../ui/stage/figures/Machine.tsx'
+import { arcOver, Blocked, Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import type { LookOf } from '../../../../ui/stage/scene/message-marks.ts'
 import { type Room, textWidth } from '../../../../ui/stage/scene/plan.ts'
@@ -55,6 +55,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
     const held = new Set(ids.flatMap((id) => replicas.values[id] ?? []))
     return held.size === 1 ? hueOf([...held][0]) : null
   }
+  const hasAnswered = situation.isAskedSinceCut && situation.latest?.said[side].kind === 'values'
   const under = (seating: Seating) => (
     <>
       <Shelf sizes={seating.sizes} hues={groups.map(hueOfGroup)} />
@@ -70,6 +71,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
         <>
           <Verdict
             wasCut={situation.wasCut}
+            isPast={situation.wasCut && network === 'whole'}
             name={name}
             rule={replicas.rule}
             breaches={situation.breaches?.[side] ?? null}
@@ -84,7 +86,7 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
               values={(replicas.values[id] ?? []).join(' ')}
               status={props.world.processes.find((one) => one.id === id)?.status ?? 'up'}
               isAsked={id === via}
-              isApart={network === 'split' && situation.apart.includes(id)}
+              isWorried={network === 'split' && situation.apart.includes(id) && !hasAnswered}
               leads={replicas.leaders?.[id] === id}
             />
           ))}
@@ -112,10 +114,9 @@ function linksOf({ row }: Seating, { leaders }: Replicas): (readonly [string, st
   )
 }
 
-/** The shelf with a glow, in the colour of the value that its servers agree on. A cut breaks it in two. */
+/** The shelf, in the colour of the value that its servers agree on. A cut breaks it in two. */
 const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: readonly (number | null)[] }) {
   const { width, floor, shelf, gap, side, left } = sizes
-  const glow = useId()
   const half = side === 0 ? 4 : 14
   const parts =
     hues.length > 1
@@ -126,8 +127,6 @@ const Shelf = memoByValue(function Shelf({ sizes, hues }: { sizes: Sizes; hues: 
       : [{ x: left, width: width - left }]
   return parts.map((part, i) => (
     <g key={part.x} className="sides-shelf" style={{ color: hueColor(hues[i] ?? null) }}>
-      <Glow id={glow + i} />
-      <rect x={part.x + 6} width={Math.max(0, part.width - 12)} height={floor} fill={`url(#${glow}${i})`} />
       <rect className="sides-plank" {...part} y={floor} height={shelf} rx={shelf / 4} />
     </g>
   ))
@@ -141,12 +140,12 @@ interface ReplicaProps {
   values: string
   status: Status
   isAsked: boolean
-  isApart: boolean
+  isWorried: boolean
   leads: boolean
 }
 
 const Replica = memo(function Replica(props: ReplicaProps) {
-  const { id, sizes, name, values, status, isAsked, isApart, leads } = props
+  const { id, sizes, name, values, status, isAsked, isWorried, leads } = props
   const { size, shelf, font } = sizes
   const all = values === '' ? [] : values.split(' ')
   const texts = all.length === 0 ? ['empty', '–'] : all.length === 1 ? [values] : [all.join(' & ')]
@@ -159,7 +158,7 @@ const Replica = memo(function Replica(props: ReplicaProps) {
         {...{ size, text, status }}
         color={hueColor(all.length === 1 ? hueOf(values) : null)}
         fontSize={Math.max(14, room(text))}
-        face={isApart ? 'worried' : 'calm'}
+        face={isWorried ? 'worried' : 'calm'}
         crowned={leads}
       />
       <text className="sides-name mid" y={(size + shelf) / 2 + font * 0.33} style={{ fontSize: Math.min(18, font) }}>

@@ -9,16 +9,18 @@ interface VerdictProps {
   /** Null until one of the two stores has broken a guarantee. */
   breaches: Breaches | null
   wasCut: boolean
+  /** Whether the cut has been healed. */
+  isPast: boolean
   sizes: Sizes
 }
 
 const GUARANTEES = [
-  { id: 'consistent', title: 'Consistent', broken: 'Not consistent', kept: 'never out of date' },
+  { id: 'consistent', title: 'Consistent', broken: 'Not consistent', kept: 'never gives an old answer' },
   { id: 'available', title: 'Available', broken: 'Not available', kept: 'always answers' },
 ] as const
 
 /** The store's name and rule, and which of the two guarantees it has kept so far. */
-export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasCut, sizes }: VerdictProps) {
+export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasCut, isPast, sizes }: VerdictProps) {
   const { left, font, floor, shelf } = sizes
   if (left === 0) return <Heading {...{ name, rule, sizes }} />
   const rules = linesOf(rule, font, left - 10)
@@ -29,6 +31,7 @@ export const Verdict = memoByValue(function Verdict({ name, rule, breaches, wasC
   return (
     <g
       className="sides-verdict"
+      data-past={isPast || undefined}
       role="group"
       aria-label={`${name} keeps`}
       transform={`translate(4 ${Math.max(0, top)})`}

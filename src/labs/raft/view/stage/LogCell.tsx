@@ -36,12 +36,11 @@ interface LogCellProps {
   down: boolean
 }
 
-/** An entry. It is dashed until it is committed. A new leader's no-op is slimmer. */
+/** An entry. It is dashed until it is committed. A new leader's no-op is paler. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { server, index, column, grid, term, text, committed, down } = props
   const isNoOp = text === 'no-op'
-  const { width } = grid
-  const height = isNoOp ? Math.min(grid.height, Math.max(26, grid.height * 0.66)) : grid.height
+  const { width, height } = grid
   const ask = useContext(AskWhy)
   const label = `${server}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed. Show its causes`
   const data = {

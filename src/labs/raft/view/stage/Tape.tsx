@@ -60,7 +60,11 @@ export function noteOf(
   const holders = voters.filter((other) =>
     other.recent.some((one) => one.index === last.index && one.term === last.term),
   )
-  const count = `${holders.length} of ${voters.length}`
+  // Until the commit, only the copies that the leader knows of count.
+  const confirmed = holders.filter(
+    ({ id }) => id === server.id || server.followers.some((one) => one.id === id && one.matchIndex >= last.index),
+  )
+  const count = `${(last.committed ? holders : confirmed).length} of ${voters.length}`
   const head = [`${count} copies`, count] as const
   if (last.committed) return [head, ['a majority: committed', 'committed', 'saved']]
   return [
