@@ -38,7 +38,7 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
   const isRoomy = person.pitch >= 84 && !narrow
   const speech = ticket?.customer === id && status === 'up' ? speechOf(ticket, shop.commit === 'saga') : null
   const isBlocked = place === 'line' && ticket?.blockedSince != null
-  const head = queue.ground - tall - size(12, 8)
+  const head = queue.ground - tall * 1.05 - size(8, 6)
   const top = head - (isRoomy ? size(24, 19) : 0)
   return (
     <>
