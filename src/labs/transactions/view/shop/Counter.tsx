@@ -77,9 +77,9 @@ export function Repeat({ plan }: Pick<PartProps, 'plan'>) {
   const { x, y } = foot(services.indexOf('till'))
   return (
     <Bubble
-      to={{ x: x + (narrow ? 40 : -20 * art), y: y - (narrow ? 100 : 140) * art }}
+      to={{ x: x + (narrow ? 40 : -20 * art), y: y - (narrow ? 16 : 140) * art }}
       side={narrow ? 'right' : 'above'}
-      shift={narrow ? -30 : size(30, 0)}
+      shift={narrow ? 20 : size(30, 0)}
       title="Already refunded."
       text={narrow ? undefined : 'I ignore the repeat.'}
       size={size(18, small)}
