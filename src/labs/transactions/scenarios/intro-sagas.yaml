@@ -14,11 +14,11 @@ script:
     title: Ada orders a latte. Each step commits at once, in its own database.
     do: { order: latte, client: c1, as: latte }
   - when: the order of c1 is at make
-    delay: 42ms
+    delay: 22ms
     pause: true
     next: Now the machines break
     title: Ada has paid, and the beans are taken. Both steps are already final.
-    say: Such a chain of separate commits is a saga. It holds no locks, but others can see a half-done order.
+    say: Such a chain of commits is a saga. Unlike two-phase commit, it holds no locks that could block other orders.
     why: |-
       Two-phase commit keeps every change pending and locked until all services agree, so one crash can block them all.
       A saga lets each service commit its step at once and go on to the next order. The price is that a later failure cannot simply be rolled back.
@@ -45,7 +45,6 @@ answers:
   - after: { crash: desk }
     when: c1 has 40 coins
     delay: 60ms
-    meanwhile: The desk is down, but its refund is still on the way.
     button: Restart the desk
     why: The refund was already on its way, so the till carried it out. Its reply reached a crashed desk and was lost. The desk’s log still says that the refund is pending, so after a restart it cannot know whether Ada has her coins.
     title: The till refunds Ada. But the desk crashed before it heard that.
@@ -55,7 +54,7 @@ answers:
     when: latte was refused
     delay: 10ms
     title: The desk sends the refund again, but Ada is refunded only once.
-    say: "The till recognises the repeat. Every step of a saga must be idempotent: safe to repeat."
+    say: "The till’s records show that this order is already refunded. Steps must be idempotent: safe to repeat."
     why: Each command carries a key that names its order and its step. The till saved that key in the same transaction as the refund. When the key comes again, the till only repeats its answer and moves no coins.
 expect:
   - latte was refused and c1 has 40 coins and the stock has 10 beans

@@ -15,7 +15,7 @@ script:
     say: The order desk asks each service in turn to do its part.
     do: { order: latte, client: c1, as: latte }
   - when: the order of c1 is at deliver
-    delay: 79ms
+    delay: 62ms
     pause: true
     next: Ask for the votes
     title: One latte changes four databases. So far, each change is only pending.
@@ -35,14 +35,27 @@ script:
   - when: latte was served
     delay: 45ms
     pause: true
-    next: Now Cleo orders
+    next: What if one says no?
     title: "Phase 2: the desk says “commit”, all four do, and Ada has her latte."
-    say: First all vote, then one decides. This is two-phase commit. But it has a weak spot.
+    say: First all vote, then one decides. This is two-phase commit.
     why: The order is committed at the moment when the desk’s log says so. The desk repeats its decision until every service has confirmed it, so a lost message or a crashed service only delays the result.
   - when: latte was served
     delay: 5ms
-    title: Cleo’s order takes the same steps, up to the votes.
+    title: Cleo orders too. But before the vote, the stock crashes and restarts.
     do: { order: latte, client: c3, as: second }
+  - { when: the order of c3 is at make, delay: 60ms, do: { crash: stock } }
+  - { when: the order of c3 is at deliver, do: { restart: stock } }
+  - when: second was refused
+    delay: 10ms
+    pause: true
+    next: Cleo tries again
+    title: The stock lost its pending change in a crash. It votes no, so all abort.
+    say: One no is enough. The other three undo their part, and Cleo pays nothing.
+    why: Until it votes yes, a service keeps its pending change only in memory, and may refuse for any reason. That is what the vote is for. Without it, the till would have taken Cleo’s coins while the stock had no record of her beans.
+  - when: second was refused
+    delay: 5ms
+    title: Cleo’s new order takes the same steps, up to the votes.
+    do: { order: latte, client: c3, as: third }
   - when: everything is locked
     delay: 18ms
     pause: true
@@ -53,20 +66,20 @@ script:
 answers:
   - after: { crashAfterVotes: desk }
     when: desk is down
-    delay: 117ms
+    delay: 126ms
     meanwhile: The votes arrive, and the desk crashes.
     button: Restart the desk
     title: Without the desk, all four are blocked. They cannot know what it decided.
     say: "A guess could contradict its log, so they keep their locks. Try this: restart the desk."
     why: A service that has voted yes cannot know what the desk did before it crashed. The desk may have logged a commit, or given up waiting and aborted. Either guess could contradict that, so the service must wait. This is why two-phase commit is called a blocking protocol.
   - after: [{ crashAfterVotes: desk }, { restart: desk }]
-    when: till has aborted and stock has aborted and bar has aborted and shelf has aborted
+    when: not (till has voted yes or stock has voted yes or bar has voted yes or shelf has voted yes)
     delay: 10ms
     meanwhile: The desk is back, and the services ask it what it decided.
-    title: The desk’s log has no decision, so all four abort and free their locks.
-    say: Cleo gets no latte and pays nothing. All or nothing holds, but one crash made everybody wait.
+    title: The desk crashed before it logged “commit”, so all four abort.
+    say: All or nothing still holds. But while the desk was down, the locks shut the whole shop.
     why: The desk writes a commit to its log before it tells anybody. Its log holds none, so no service can have committed, and aborting is safe. This rule is called presumed abort.
 expect:
-  - latte was served and second was served
+  - latte was served and second was refused and third was served
   - always no violation
-until: 2s
+until: 2600ms

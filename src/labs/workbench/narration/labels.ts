@@ -41,3 +41,9 @@ export function payload(message: ProgramMessage): string | null {
   if (reply !== undefined && type.endsWith('_ok')) return data || 'ok'
   return request === undefined && (data === '' || data === '[]') ? null : `${short(type, 14)} ${data}`.trim()
 }
+
+/** A message's own fields, as in `{ echo: 7 }`. */
+export function literal({ type: _, $via: __, ...fields }: Operation): string {
+  const parts = Object.entries(fields).map(([name, value]) => `${name}: ${asJson(value)}`)
+  return parts.length === 0 ? '{}' : `{ ${parts.join(', ')} }`
+}

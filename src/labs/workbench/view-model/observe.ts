@@ -6,7 +6,7 @@ import { IDS_PER_LIFE } from '../protocol/client.ts'
 import { savedIn } from '../protocol/server.ts'
 import type { Outcome, Request } from '../protocol/state.ts'
 import type { ClientView, Exchange, ServerView, WorkbenchView } from './view-types.ts'
-import { operationText, outcomeText } from '../narration/labels.ts'
+import { literal, operationText, outcomeText } from '../narration/labels.ts'
 
 export function observe(world: World<Workbench>): WorkbenchView {
   return {
@@ -23,8 +23,9 @@ function viewClient(world: World<Workbench>, id: ProcessId, beside: ProcessId | 
   const { open = null, finished = [], lastId = 0 } = state?.kind === 'client' ? state : {}
   const exchange = ({ what, to, at }: Request, outcome: Outcome | null): Exchange => {
     const told = outcome && outcomeText(outcome)
+    const bodies = [literal(what), outcome?.type === 'answered' ? literal(outcome.body) : null] as const
     const reply = told === null || outcome?.type === 'unknown' ? null : told.text
-    return { client: id, server: to, request: operationText(what), reply, at, verdict: told?.verdict ?? 'waiting' }
+    return { client: id, server: to, request: operationText(what), bodies, reply, at, verdict: told?.verdict ?? 'waiting' }
   }
   return {
     id,

@@ -38,6 +38,8 @@ export interface Exchange {
   client: ProcessId
   server: ProcessId
   request: string
+  /** The fields of the request and of its reply, as a program writes them. */
+  bodies: readonly [request: string, reply: string | null]
   /** The reply or the error in short; null if none has come. */
   reply: string | null
   at: Micros

@@ -19,11 +19,12 @@ export function WorkbenchStage(props: LabProps<WorkbenchView>) {
   const replay = useBench((bench) => (bench.replay?.code === code ? bench.replay : null))
   const isSolved = useBench((bench) => bench.isSolved) && programs !== undefined
   const isEdited = useBench((bench) => bench.isEdited) && programs !== undefined
+  const showsCrash = useBench((bench) => bench.showsCrash) && programs !== undefined
   return (
     <div className="workbench" data-reference={showsReference || undefined} style={{ '--zoom': scale } as object}>
       {programs !== undefined && <Bench {...props} />}
       <div className="workbench-side" data-old={isEdited || undefined}>
-        {showsReference ? <Reference /> : <Cluster {...props} {...{ replay, isSolved, isEdited }} />}
+        {showsReference ? <Reference /> : <Cluster {...props} {...{ replay, isSolved, isEdited, showsCrash }} />}
       </div>
     </div>
   )

@@ -14,6 +14,8 @@ interface PersonProps {
   /** Any whole number. Six styles take turns; the odd ones are long. */
   hair?: number
   facing?: 'left' | 'right' | 'front'
+  /** The colour of the sleeves, if a coat covers the shirt. */
+  sleeves?: string | undefined
   /** Clothes or a hat, drawn in the figure's colour, in units in which it is 140 high. */
   children?: ReactNode
 }
@@ -59,7 +61,7 @@ export const Person = memo(function Person(props: PersonProps) {
       aria-hidden="true"
     >
       {back !== '' && <path d={back} fill={hair} />}
-      <Body color={color} skin={skin} mood={mood} />
+      <Body color={color} skin={skin} mood={mood} sleeves={props.sleeves ?? color} />
       <path d="M-12,-85a12,7 0 0 0 24,0z" fill="#000" opacity={0.2} />
       <path d="M-23,-107h0m46,0h0" stroke={skin} strokeWidth={9} />
       <ellipse cy={-110} rx={23} ry={24.5} fill={skin} />
@@ -81,16 +83,16 @@ interface Tones {
   skin: string
 }
 
-function Body({ color, skin, mood }: Tones & { mood: Mood }) {
+function Body({ color, skin, mood, sleeves }: Tones & { mood: Mood; sleeves: string }) {
   return (
     <>
       <ellipse cy={-1} rx={30} ry={4.5} opacity={0.1} style={{ fill: 'var(--ink)' }} />
       <path d="M-18,-44h36l-2,38h-13l-3,-26l-3,26h-13z" fill={TROUSERS} />
       <path d="M-18,-4h11m14,0h11" stroke="#394054" strokeWidth={7} />
       <g transform="scale(-1 1)">
-        <Arm to={MOODS.calm.hand} color={color} skin={skin} />
+        <Arm to={MOODS.calm.hand} color={sleeves} skin={skin} />
       </g>
-      <Arm to={MOODS[mood].hand} color={color} skin={skin} />
+      <Arm to={MOODS[mood].hand} color={sleeves} skin={skin} />
       <path d="M-19,-74q0,-13 13,-13h12q13,0 13,13l1,32q0,4 -4,4h-32q-4,0 -4,-4z" style={{ fill: color }} />
     </>
   )

@@ -1,6 +1,6 @@
 import { Move } from '../../../../ui/motion/Move.tsx'
 import { Bubble } from '../../../../ui/stage/figures/Bubble.tsx'
-import type { Mood } from '../../../../ui/stage/figures/Person.tsx'
+import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import type { Box } from '../../../../ui/stage/geometry.ts'
 import type { DatabaseView } from '../../view-model/view-types.ts'
 import { Label, paint } from '../Label.tsx'
@@ -9,19 +9,15 @@ import type { RoomPlan } from './room-plan.ts'
 
 /* The setting of the doctors' story, and the floor of all others. */
 
-const SLEEVES: Record<Mood, string> = { calm: 'Q27,-64 27.5,-52', happy: 'Q34,-68 34.6,-76', worried: 'Q34,-62 26,-74' }
-const CLOTH = '#fff'
+export const CLOTH = '#fff'
 const SEAM = '#aab4c4'
 
-export function Coat({ mood }: { mood: Mood }) {
-  const sleeves = `M-15,-77Q-27,-64 -27.5,-52M15,-77${SLEEVES[mood]}`
+export function Coat() {
   return (
     <>
-      <path d={sleeves} fill="none" stroke={SEAM} strokeWidth={12.6} />
-      <path d={sleeves} fill="none" stroke={CLOTH} strokeWidth={10.8} />
       {[1, -1].map((way) => (
         <g key={way} transform={`scale(${way} 1)`} fill={CLOTH} stroke={SEAM} strokeWidth={0.9}>
-          <path d="M19,-68l3,42h-13l-2,-34l1,-24.5q7,0 11,3" />
+          <path d="M19.5,-74l2.5,48h-13l-2,-34l1,-27q11.5,0 11.5,13z" />
           <path d="M8,-84l6,11l-7,12M12,-42h7" fill="none" />
         </g>
       ))}
@@ -41,10 +37,10 @@ export const Bag = () => (
   </g>
 )
 
-/** Roofs, as distances from the outer edge in a room 720 units wide. */
-const TOWN = 'M0,0V-92l46,-40 46,40V-64h14V-150l44,-36 44,36V-70h22V-112h74V-58h18V-96l40,-34 40,34V-48h30V-124h120V0z'
+/** Hills, as distances from the outer edge in a room 720 units wide. */
+const HILL = 'M0,0V-130C110,-190 230,-150 330,-110S560,-110 720,-70V0z'
 
-/** The ground, and for the doctors a town at dusk. */
+/** The ground, and for the doctors hills. */
 export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) {
   const { width, height, ground, narrow, size } = plan
   const scale = size(100, 50) / 100
@@ -53,7 +49,7 @@ export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) 
       <linearGradient id="tx-sky" x2={0} y2={1}>
         <stop offset={0} stopColor={paint('blue-soft')} stopOpacity={0} />
         <stop offset={0.45} stopColor={paint('blue-soft')} stopOpacity={isTown ? 0.8 : 0.2} />
-        <stop offset={1} stopColor={paint(isTown ? 'orange-soft' : 'blue-soft')} stopOpacity={0.8} />
+        <stop offset={1} stopColor={paint('blue-soft')} stopOpacity={1} />
       </linearGradient>
       <linearGradient id="tx-ground" x2={0} y2={1}>
         <stop offset={0} stopColor={paint('grey-soft')} />
@@ -64,8 +60,7 @@ export function Backdrop({ plan, isTown }: { plan: RoomPlan; isTown: boolean }) 
         !narrow &&
         [1, -1].map((way) => (
           <g key={way} transform={`translate(${way === 1 ? 0 : width} ${ground}) scale(${way * scale} ${scale})`}>
-            <path d={TOWN} fill={paint('violet')} opacity={0.07} />
-            {way === -1 && <path d="M440,-386a26,26 0 1 0 26,38a29,29 0 0 1 -26,-38z" fill="#f3d571" />}
+            <path d={HILL} style={{ fill: 'color-mix(in srgb, var(--green) 34%, var(--gold-soft))' }} opacity={0.85} />
           </g>
         ))}
       <rect y={ground} width={width} height={height - ground} fill="url(#tx-ground)" />
@@ -96,7 +91,7 @@ export function Hospital({ database, plan }: PartProps) {
   const unit = ward / 124
   const [middle, sign] = [house.x + house.width / 2, size(196, 150)]
   const isQuiet = text.startsWith('2')
-  const bed = house.x + (isQuiet ? house.width / 2 + 70 * unit : 162 * unit)
+  const bed = house.x + (isQuiet ? house.width / 2 + 76 * unit : 172 * unit)
   return (
     <g className="tx-row">
       <g fill={paint('teal')}>
@@ -112,7 +107,7 @@ export function Hospital({ database, plan }: PartProps) {
           strokeLinecap="square"
         />
         <Move x={bed} y={ground}>
-          <g transform={`scale(${-unit} ${unit})`}>
+          <g transform={`scale(${unit})`}>
             <Patient isWorried={isBad} />
           </g>
         </Move>
@@ -140,28 +135,16 @@ export function Hospital({ database, plan }: PartProps) {
   )
 }
 
+/** Sits up in a bed whose head end is at the origin. */
 function Patient({ isWorried }: { isWorried: boolean }) {
   return (
     <g strokeLinecap="round">
-      <rect x={2} y={-72} width={26} height={40} rx={12} fill={CLOTH} />
-      <path d="M18,-36q0,-20 20,-20q22,0 26,20z" fill="#8fa6d6" />
-      <circle cx={36} cy={-70} r={22} fill="#f3cdae" />
-      <path d="M14,-68c-4,-26 30,-32 41,-14q-22,-6 -31,4q-3,9 -10,10z" fill="#a9adb8" />
-      <g fill="none" stroke="#33262a" strokeWidth={2}>
-        {isWorried ? (
-          <>
-            <path d="M33,-69v1m14,0v-1" strokeWidth={4.2} />
-            <ellipse cx={40} cy={-57} rx={2.5} ry={3} fill="#33262a" />
-          </>
-        ) : (
-          <path d="M29,-68q4,4 8,0m6,0q4,4 8,0M36,-58q4,3 8,0" />
-        )}
-      </g>
-      <path d="M36,-36q6,-16 26,-20q30,-2 46,6q10,-8 20,-4t8,18z" fill="#e9c462" />
-      <path d="M42,-43l26,-3" stroke="#8fa6d6" strokeWidth={9} />
-      <circle cx={74} cy={-47} r={5} fill="#f3cdae" />
-      <rect y={-38} width={140} height={15} rx={5} fill={CLOTH} />
-      <path d="M0,-8v-54M140,-8v-46M0,-21h140" stroke="#6f7a91" strokeWidth={5} />
+      <rect x={-30} y={-78} width={26} height={46} rx={11} fill={CLOTH} />
+      <Person x={-38} y={-6} size={98} hue={6} hair={2} facing="left" mood={isWorried ? 'worried' : 'calm'} />
+      <path d="M-8,-34v-8q-40,-8 -70,-6q-30,-10 -52,-2q-12,2 -14,16z" fill="#e9c462" />
+      <rect x={-150} y={-36} width={150} height={14} rx={5} fill={CLOTH} />
+      <rect x={-150} y={-23} width={150} height={20} fill="#8d98ad" />
+      <path d="M0,-4v-66M-150,-4v-46" stroke="#6f7a91" strokeWidth={6} />
     </g>
   )
 }

@@ -8,7 +8,7 @@ import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import type { NodeView } from '../../view-model/view-types.ts'
 import { describeSession } from '../describe.ts'
 import { fit, Label, paint } from '../Label.tsx'
-import { Bag, Coat } from './Hospital.tsx'
+import { Bag, CLOTH, Coat } from './Hospital.tsx'
 import type { PartProps } from './props.ts'
 import { hueOf, type Seat, toneOf } from './room-plan.ts'
 import { nameIn, speechOf } from './speech.ts'
@@ -53,9 +53,10 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
               hue={hueOf(id)}
               hair={[1, 0, 3, 4][Number(id[1]) - 1] ?? 0}
               mood={mood}
+              sleeves={name === id || hasLeft ? undefined : CLOTH}
               facing={(inward === 1) === hasLeft ? 'left' : 'right'}
             >
-              {name !== id && (hasLeft ? <Bag /> : <Coat mood={mood} />)}
+              {name !== id && (hasLeft ? <Bag /> : <Coat />)}
             </Person>
           </g>
           <StatusBadge status={status} x={0} y={0} />

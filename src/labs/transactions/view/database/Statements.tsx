@@ -11,7 +11,7 @@ function metricsOf({ size, small, narrow }: RoomPlan) {
   return {
     font: size(16, small),
     lead: size(28, narrow ? 17 : 20),
-    head: narrow ? 5 : size(11, 6),
+    head: narrow ? 5 : size(13, 6),
     indent: size(48, narrow ? 24 : 34),
   }
 }
@@ -23,7 +23,7 @@ export function Statements({ database, plan, dispatch }: PartProps & Pick<Databa
   const sides = plan.logs.map((log, side) => {
     const box = { ...log, height: log.height - spare }
     const length = (box.width - indent - 6) / (font * 0.6)
-    return { box, side, entries: entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead)) }
+    return { box, side, entries: entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead), !plan.narrow) }
   })
   const ids = sides.flatMap(({ entries }) => entries.filter(({ state }) => state === 'next'))
   return (

@@ -33,7 +33,7 @@ export function databaseCaption(database: DatabaseView, config: TransactionsConf
   if (prevented !== null && refused !== undefined && database.doctors !== null)
     return {
       text: `The database refuses ${refused}’s commit, so one doctor stays on call.`,
-      hint: `It noticed that each had missed the other’s change. If ${refused} tries again, the count is 1.`,
+      hint: `Each had read a row that the other changed. The first commit wins, and ${refused} must check again.`,
       why: 'At serializable, PostgreSQL records which rows each transaction has read. Here each read a row that the other changed, so neither can count as the first. The database lets the first commit through and aborts the other. The application must then run that transaction again, and this time its check fails.',
       tone: 'good',
     }

@@ -23,8 +23,11 @@ export interface Entry {
 export const heightOf = ({ rows, answerRow }: Entry): number => Math.max(rows.length, answerRow + 1)
 
 /** The statements of one side in `count` rows of `length` characters. The last planned ones give way, then the oldest. */
-export function entriesOf(database: DatabaseView, side: number, length: number, count: number): Entry[] {
+export function entriesOf(database: DatabaseView, side: number, length: number, count: number, mayCut: boolean): Entry[] {
   const entries = allOf(database, side, length, Math.max(1, Math.min(4, count - 1)))
+  // One row each is better than leaving statements out.
+  if (mayCut && entries.length <= count && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
+    return entries.map((entry) => oneRow(entry, length))
   while (entries.length > 1 && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
     entries.splice(
       Math.max(
@@ -34,6 +37,11 @@ export function entriesOf(database: DatabaseView, side: number, length: number, 
       1,
     )
   return entries
+}
+
+function oneRow(entry: Entry, length: number): Entry {
+  const answer = fit(entry.answer, length - 12)
+  return { ...entry, rows: [fit(entry.rows.join(' '), length - (answer === '' ? 0 : answer.length + 1))], answer, answerRow: 0 }
 }
 
 function allOf({ lines, sessions, ring }: DatabaseView, side: number, length: number, most: number): Entry[] {

@@ -61,7 +61,7 @@ export function roomPlan(room: Room, sessions: readonly ProcessId[]): RoomPlan {
   const route = (from: ProcessId, to: ProcessId) => {
     const seat = seats.find(({ id }) => id === from || id === to)
     if (seat === undefined) return null
-    const hand = { x: seat.x + seat.inward * seat.tall * 0.25, y: seat.y - size(34, 16) }
+    const hand = { x: seat.x + seat.inward * seat.tall * 0.25, y: seat.y - size(22, 16) }
     const door = narrow
       ? { x: hand.x, y: house.y + house.height }
       : { x: width / 2 - (seat.inward * house.width) / 2, y: clamp(hand.y, house.y, ground) }
@@ -74,7 +74,7 @@ type Size = RoomPlan['size']
 
 function abreast({ width, height }: Room, size: Size) {
   const edge = Math.max(size(24, 10), (width - 1800) / 2)
-  const log = { height: size(134, 100), width: (width - size(212, 190)) / 2 - edge }
+  const log = { height: size(138, 100), width: (width - size(212, 190)) / 2 - edge }
   const top = height - log.height - size(22, 4)
   const ground = top - size(48, 30)
   const wide = size(420, 290)

@@ -6,7 +6,8 @@ import { distance } from '../../../../ui/stage/geometry.ts'
 import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
-import type { Service } from '../../protocol/shop/config.ts'
+import { nameOf } from '../../narration/shop/labels.ts'
+import { PRICE, type Service } from '../../protocol/shop/config.ts'
 import type { MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { Label, Padlock, paint, Sign } from '../Label.tsx'
 import { Bean, Brewer, Coins, Cup, Cylinder, Sack, Shelf, Till, toneOf } from './art.tsx'
@@ -51,19 +52,19 @@ export function Waits({ shop, ticket, plan }: PartProps) {
 export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
   const route = plan.route?.('desk', 'till')
   if (!route) return null
-  const at = route(0.2)
+  const at = route(0.08)
   return (
     <g aria-hidden="true">
       <path className="wire" data-dashed d={pathOf(route, 0.14)} style={{ color: paint('bad'), strokeOpacity: 0.8 }} />
-      <Sign name="cross" tone="bad" {...route(0.08)} scale={plan.size(15, 9) / 10} />
+      <Sign name="cross" tone="bad" {...at} scale={plan.size(15, 9) / 10} />
       {!plan.narrow && (
         <Bubble
-          to={{ x: at.x, y: at.y + 8 }}
+          to={{ x: at.x, y: at.y + 16 }}
           side="below"
-          shift={plan.size(56, 30)}
+          shift={plan.size(22, 10)}
           title="The reply is lost."
           size={plan.size(16, plan.small)}
-          tail={plan.size(40, 24)}
+          tail={plan.size(30, 18)}
           bad
         />
       )}
@@ -72,17 +73,17 @@ export function LostReply({ plan }: Pick<PartProps, 'plan'>) {
 }
 
 /** The till has been asked for a refund that it has already paid. */
-export function Repeat({ plan }: Pick<PartProps, 'plan'>) {
+export function Repeat({ plan, order }: Pick<PartProps, 'plan'> & { order: string }) {
   const { narrow, size, small, services, foot, art } = plan
   const { x, y } = foot(services.indexOf('till'))
   return (
     <Bubble
-      to={{ x: x + (narrow ? 40 : -20 * art), y: y - (narrow ? 16 : 140) * art }}
+      to={{ x: x + (narrow ? 40 : 34 * art), y: y - (narrow ? 16 : 140) * art }}
       side={narrow ? 'right' : 'above'}
-      shift={narrow ? 20 : size(30, 0)}
-      title="Already refunded."
-      text={narrow ? undefined : 'I ignore the repeat.'}
-      size={size(18, small)}
+      shift={narrow ? 20 : size(78, 50)}
+      title={narrow ? 'Already refunded.' : 'Repeat ignored.'}
+      text={narrow ? undefined : `Order ${order.split('-')[1]}: +${PRICE}, then −${PRICE}.`}
+      size={size(17, small)}
       hue={7}
     />
   )
@@ -133,7 +134,7 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
             fill={paint(isDown ? 'panel' : `${tone}-soft`)}
           />
           <Label y={-size(7, 4)} size={small} tone="dim">
-            log on disk
+            {ticket === undefined || isDown ? 'log on disk' : `log: ${nameOf(ticket.customer)}’s order`}
           </Label>
           <Label y={size(17, 14)} size={size(17, small)} weight={660}>
             {logged}
@@ -168,7 +169,7 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
             {capitalize(id)}
           </Label>
           {!narrow && (
-            <g transform={`translate(${-wordsWidth(id, size(24, 20), true) / 2 - 18} ${front * 0.52 - size(8, 7)})`}>
+            <g transform={`translate(${-wordsWidth(capitalize(id), size(24, 20), true) / 2 - 20} ${front * 0.52 - size(8, 7)})`}>
               <Cylinder />
             </g>
           )}
@@ -220,7 +221,7 @@ function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
   const cell = ticket?.cells.find(({ service }) => service === id)
   const isKept = cell?.second !== 'undone' && (id === 'shelf' ? cell?.first === 'works' : cell?.first === 'done')
   const fetcher = id === 'shelf' ? shop.customers.find(({ place }) => place === 'shelf')?.order : undefined
-  const owner = fetcher ?? lockedFor ?? (isKept ? ticket?.order : undefined)
+  const owner = fetcher ?? lockedFor ?? (isKept ? ticket?.order : id === 'till' && shop.books.drawer > 0 ? 'paid' : undefined)
   const thing = id === 'bar' ? undefined : THINGS[id]
   return (
     <Presence>

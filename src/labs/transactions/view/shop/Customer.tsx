@@ -38,7 +38,7 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
   const isRoomy = person.pitch >= 84 && !narrow
   const speech = ticket?.customer === id && status === 'up' ? speechOf(ticket, shop.commit === 'saga') : null
   const isBlocked = place === 'line' && ticket?.blockedSince != null
-  const head = queue.ground - tall * 1.05 - size(8, 6)
+  const head = queue.ground - tall * 1.06 - size(8, 6)
   const top = head - (isRoomy ? size(24, 19) : 0)
   return (
     <>
@@ -49,9 +49,9 @@ export function Customer({ customer, shop, ticket, plan }: PartProps & { custome
         >
           <Person
             hue={Number(id[1])}
-            hair={Number(id[1])}
-            facing="right"
-            mood={isBlocked ? 'worried' : (speech?.mood ?? 'calm')}
+            hair={Number(id[1]) + 2}
+            facing={id === plan.aside ? 'left' : 'right'}
+            mood={isBlocked ? 'worried' : (speech?.mood ?? (id === plan.aside ? 'happy' : 'calm'))}
           />
           <Carried tone={toneOf(id)} hasCup={cups > 0 && place === 'away'} hasCoins={speech?.isRefunded === true} />
         </g>

@@ -25,26 +25,6 @@ function Road({ d, tone, plan }: { d: string; tone: string; plan: FloorPlan }) {
 export const between = (plan: FloorPlan, from: number, to: number, row: number): string =>
   `M${xy(plan.cell(from, row))}L${xy(plan.cell(to, row))}`
 
-/** Joins neighbours that have both voted yes, or have both learnt the decision. */
-export function PhaseRoads({ ticket: { cells, customer }, plan }: { ticket: TicketView; plan: FloorPlan }) {
-  return [0, 1, 2].map((i) => {
-    const pair = cells.slice(i, i + 2)
-    return (
-      <g key={i}>
-        {pair.every(({ first }) => first === 'done') && (
-          <Road d={between(plan, i, i + 1, 0)} tone={toneOf(customer)} plan={plan} />
-        )}
-        {pair.every(({ second }) => second === 'committed') && (
-          <Road d={between(plan, i, i + 1, 1)} tone={toneOf(customer)} plan={plan} />
-        )}
-        {pair.every(({ second }) => second === 'undone') && (
-          <Road d={between(plan, i, i + 1, 1)} tone="bad" plan={plan} />
-        )}
-      </g>
-    )
-  })
-}
-
 /** Forwards as far as the order came, round the bend, and back as far as it has been undone. */
 export function SagaRoad({ ticket: { cells, customer, why, state }, plan }: { ticket: TicketView; plan: FloorPlan }) {
   const tone = toneOf(customer)

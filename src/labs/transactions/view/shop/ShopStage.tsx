@@ -22,16 +22,19 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   const { shop, world, selected, at } = props
   const { payFirst } = world.config as ShopConfig
   const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : [])).join()
+  const ticket = focusOf(shop, selected)
+  const isPair = customers.split(',').length === 2
+  const served = shop.customers.find(({ id, place, cups }) => isPair && cups > 0 && place === 'away' && id !== ticket?.customer)?.id
   const layOut = useCallback(
     (room: Room) =>
       floorPlan(
         room,
         stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
         customers.split(','),
+ served,
       ),
-    [payFirst, customers],
+    [payFirst, customers, served],
   )
-  const ticket = focusOf(shop, selected)
   const blocked = ticket?.blockedSince == null ? null : (Math.max(0, at - ticket.blockedSince) / SECOND).toFixed(1)
   const isLost =
     isRefundUnheard(ticket) &&
@@ -73,7 +76,7 @@ const Picture = memo(
         {shop.customers.map((customer) => (
           <Customer key={customer.id} customer={customer} {...props} />
         ))}
-        {ticket !== undefined && ticket.order === shop.repeatedRefund && <Repeat plan={plan} />}
+        {ticket !== undefined && ticket.order === shop.repeatedRefund && <Repeat plan={plan} order={ticket.order} />}
         <Track {...props} blocked={blocked} />
       </>
     )
@@ -87,14 +90,18 @@ const lookOf: LookOf = ({ type, label, from, to }, plan) => {
   switch (type) {
     case 'Do':
     case 'Command':
-      return { text: COMMANDS[to]?.[label.startsWith('undo') ? 'undo' : 'do'][Number(narrow)] }
+      return label.startsWith('undo')
+ ? { text: COMMANDS[to]?.undo[Number(narrow)], color: 'var(--violet)' }
+ : { text: COMMANDS[to]?.do[Number(narrow)] }
     case 'Prepare':
       return { text: narrow ? 'prepare?' : 'can you commit?' }
     case 'Inquire':
       return { text: narrow ? (from === 'till' ? 'decision?' : '?') : 'commit or abort?' }
     case 'Done':
     case 'Event':
-      return { text: ['done', 'busy', 'undone', 'poured'].includes(label) ? undefined : 'failed', hollow: true }
+      return ['done', 'busy', 'undone', 'poured'].includes(label)
+ ? { text: label === 'done' && !narrow ? label : undefined, hollow: true }
+ : { text: 'failed', color: 'var(--bad)' }
     case 'Order':
     case 'Sorry':
     case 'Ready':

@@ -1,6 +1,7 @@
 import { scaleLinear } from 'd3'
 import { m } from 'framer-motion'
 import { Appear, Presence } from '../../../../ui/motion/Appear.tsx'
+import { wordsWidth } from '../../../../ui/stage/figures/Bubble.tsx'
 import { nameOf } from '../../narration/shop/labels.ts'
 import { MEASURED } from '../../protocol/shop/bar.ts'
 import type { CellView } from '../../view-model/shop/view-types.ts'
@@ -8,7 +9,7 @@ import { Label, paint, Sign, type SignName } from '../Label.tsx'
 import { toneOf } from './art.tsx'
 import type { PartProps } from './Counter.tsx'
 import type { FloorPlan } from './floor-plan.ts'
-import { between, PhaseRoads, SagaRoad } from './Roads.tsx'
+import { between, SagaRoad } from './Roads.tsx'
 import { firstLabel, secondLabel, ticketText } from './words.ts'
 
 const NO_ORDER = { first: 'open', second: 'none', failures: 0, isWasted: false } as const
@@ -29,32 +30,23 @@ export function Track({ shop, ticket, plan, blocked }: PartProps & { blocked: st
       className="shop-track"
       data-state={ticket?.state}
     >
-      <Headings {...{ ticket, plan, isSaga, isBack }} />
+      <Headings {...{ ticket, plan, isSaga, isBack, showsRate }} />
       {showsRate && <Throughput rate={shop.throughput} plan={plan} />}
-      <path
-        className="tx-line-art"
-        d={between(plan, 0, 3, 0)}
-        stroke={paint('line-strong')}
-        strokeWidth={3}
-        strokeDasharray="0 9"
-      />
-      {ticket !== undefined &&
-        (isSaga ? (
-          <SagaRoad key={ticket.order} ticket={ticket} plan={plan} />
-        ) : (
-          <PhaseRoads key={ticket.order} ticket={ticket} plan={plan} />
-        ))}
+      {(isSaga ? (isBack || showsRate ? [0] : [0, 1]) : []).map((row) => (
+        <path key={row} className="tx-line-art" d={between(plan, 0, 3 - row, row)} stroke={paint('line-strong')} strokeWidth={3} strokeDasharray="0 9" />
+      ))}
+      {isSaga && ticket !== undefined && <SagaRoad key={ticket.order} ticket={ticket} plan={plan} />}
       {cells.map((cell, i) => (
         <g key={cell.service}>
           <Stamp
-            {...{ plan, i }}
+            {...{ plan, i }} isCell={!isSaga}
             row={0}
             {...FIRST[cell.first](tone)}
             label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)}
           />
           {(isSaga ? cell.second !== 'none' : !isBand) && (
             <Stamp
-              {...{ plan, i }}
+              {...{ plan, i }} isCell={!isSaga}
               row={1}
               {...secondLook(cell, tone, isSaga)}
               label={blocked !== null && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)}
@@ -97,7 +89,9 @@ function Stamp({
   sign,
   isSolid = false,
   label,
-}: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
+  isCell,
+}: Look & { plan: FloorPlan; i: number; row: number; label: string; isCell: boolean }) {
+  if (isCell && !plan.narrow) return <Cell {...{ plan, i, row, tone, isSolid, label }} {...(sign && { sign })} />
   const { size, narrow } = plan
   const { x, y } = plan.cell(i, row)
   const r = size(22, narrow ? 17 : 14)
@@ -127,7 +121,25 @@ function Stamp({
   )
 }
 
-function Headings({ ticket, plan, isSaga, isBack }: Omit<PartProps, 'shop'> & { isSaga: boolean; isBack: boolean }) {
+/** A vote or an outcome, as one cell of a table under the counter. */
+function Cell({ plan, i, row, tone, sign, isSolid, label }: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
+  const { size, pitch } = plan
+  const { x, y } = plan.cell(i, row)
+  const [width, height, font] = [pitch - size(16, 8), size(62, 40), size(19, 14)]
+  const text = label.replace('|', ' ')
+  const left = -(wordsWidth(text, font) + font * 1.7) / 2
+  return (
+    <g transform={`translate(${x} ${y + size(10, 8)})`}>
+      <rect className="tx-fades" x={-width / 2} y={-height / 2} {...{ width, height }} rx={size(14, 10)} fill={paint(isSolid ? `${tone}-soft` : 'stage')} stroke={isSolid ? 'none' : paint('line-strong')} strokeWidth={1.5} strokeDasharray="5 5" />
+      {sign !== undefined && <Sign name={sign} tone={tone} x={left + font * 0.5} scale={font / (sign === 'hourglass' ? 26 : 17)} />}
+      <Label x={left + font * 1.7} y={font * 0.35} size={font} weight={isSolid ? 620 : 450} tone={isSolid ? (tone === 'bad' ? 'bad' : 'ink') : 'dim'} anchor="start">
+        {text}
+      </Label>
+    </g>
+  )
+}
+
+function Headings({ ticket, plan, isSaga, isBack, showsRate }: Omit<PartProps, 'shop'> & Record<'isSaga' | 'isBack' | 'showsRate', boolean>) {
   return (
     <>
       {isSaga ? (
@@ -153,7 +165,7 @@ function Headings({ ticket, plan, isSaga, isBack }: Omit<PartProps, 'shop'> & { 
           ]}
         />
       )}
-      {isBack && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', 'in reverse order']} />}
+      {isSaga && !showsRate && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', isBack ? 'in reverse order' : 'only if a step fails']} />}
       {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
     </>
   )
@@ -185,7 +197,7 @@ function Heading({
       </Label>
     )
   return (
-    <g transform={`translate(${x - pitch / 2 - size(4, 0)} ${y})`}>
+    <g transform={`translate(${x - pitch / 2 - size(10, 2)} ${y})`}>
       <Label y={3} size={size(22, 18)} weight={700} anchor="end">
         {name}
       </Label>
@@ -200,7 +212,7 @@ function Heading({
 function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
   const { narrow, size, small } = plan
   const [a, b] = [plan.cell(0, 1), plan.cell(3, 1)]
-  const [width, height] = narrow ? [108, b.y - a.y + 40] : [b.x - a.x + size(144, 110), size(64, 44)]
+  const [width, height] = narrow ? [108, b.y - a.y + 40] : [b.x - a.x + plan.pitch - size(16, 8), size(62, 40)]
   const font = size(24, 19)
   return (
     <Appear x={narrow ? a.x - 34 : (a.x + b.x) / 2} y={narrow ? (a.y + b.y) / 2 : a.y + size(10, 8)}>
@@ -209,30 +221,29 @@ function Blocked({ plan, seconds }: { plan: FloorPlan; seconds: string }) {
         y={-height / 2}
         width={width}
         height={height}
-        rx={narrow ? 22 : height / 2}
-        fill={paint('panel')}
+        rx={narrow ? 22 : size(14, 10)}
+        fill={paint('gold-soft')}
         stroke={paint('warn')}
-        strokeWidth={2.5}
-        strokeDasharray="8 7"
+        strokeWidth={1.5}
       />
-      <Sign name="hourglass" tone="warn" x={narrow ? 0 : -font * 13.4} y={narrow ? -52 : 0} scale={font / 21} />
+      <Sign name="hourglass" tone="warn" x={narrow ? 0 : -font * 14.6} y={narrow ? -52 : 0} scale={font / 21} />
       <Label
-        x={narrow ? 0 : -font * 12.3}
+        x={narrow ? 0 : -font * 13.5}
         y={narrow ? -8 : font * 0.35}
         size={font}
         tone="warn"
         weight={700}
         anchor={narrow ? 'middle' : 'start'}
       >
-        {narrow ? 'Blocked' : `Blocked for ${seconds} s`}
+        {narrow ? 'Blocked' : 'All blocked'}
       </Label>
       {(narrow
         ? [`for ${seconds} s`, 'none may', 'decide alone']
-        : ['Did the desk commit, or abort? None can tell.']
+        : ['If the desk logged “commit”, they must commit. If not, abort.']
       ).map((line, n) => (
         <Label
           key={line}
-          x={narrow ? 0 : -font * 2.6}
+          x={narrow ? 0 : -font * 6.8}
           y={narrow ? 13 + n * 18 + Math.min(n, 1) * 10 : 6}
           size={size(17, small)}
           tone="dim"

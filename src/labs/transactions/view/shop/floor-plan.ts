@@ -28,6 +28,7 @@ interface Floor {
 
 export interface FloorPlan extends Floor, Plan {
   services: readonly Service[]
+  aside: ProcessId | undefined
   /** The scale of a customer, and the distance between two. */
   person: { scale: number; pitch: number }
 }
@@ -42,7 +43,7 @@ function wideFloor({ width, height }: Room): Floor {
   const pitch = (span - before - after) / 4
   const [rowHeight, front, deskHeight] = [size(98, 60), size(94, 56), size(100, 54)]
   const spare = Math.max(0, height - 700 * Math.max(zoom, 0.56))
-  const counter = height - spare * 0.3 - 2 * rowHeight - size(20, 6) - front
+  const counter = height - spare * 0.3 - 2 * rowHeight - size(26, 6) - front
   const deskTop = size(18, 3) + spare * 0.2
   const art = Math.min(zoom * 1.2, pitch / 236, (counter - deskTop - deskHeight - size(100, 58)) / ART)
   const foot = (i: number): Point => ({ x: left + pitch * (i + 0.5), y: counter })
@@ -92,7 +93,7 @@ function narrowFloor({ width, height }: Room): Floor {
 }
 
 /** Customers on the left, the desk on top, and the services along the counter. On a phone the counter runs downwards. */
-export function floorPlan(room: Room, services: readonly Service[], ids: readonly ProcessId[]): FloorPlan {
+export function floorPlan(room: Room, services: readonly Service[], all: readonly ProcessId[], served: ProcessId | undefined): FloorPlan {
   const floor = room.narrow ? narrowFloor(room) : wideFloor(room)
   const { desk, art, foot, front, queue } = floor
   const spots = new Map<ProcessId, Spot>([['desk', desk]])
@@ -106,6 +107,10 @@ export function floorPlan(room: Room, services: readonly Service[], ids: readonl
     for (const [n, barista] of ['b1', 'b2'].entries())
       spots.set(barista, { x: x + (n - 0.5) * 112 * art, y: y - 70 * art, width: 96 * art, height: 136 * art })
   }
+  // A customer who has been served steps to the far end of the counter, if there is room.
+  const end = foot(3.5).x
+  const aside = !room.narrow && room.width - end > 190 ? served : undefined
+  const ids = all.filter((id) => id !== aside)
   const customers = ids.length
   const pitch = Math.min((queue.right - queue.left) / customers, 100 * queue.scale + 14)
   const scale = Math.min(queue.scale, pitch / 78)
@@ -113,7 +118,9 @@ export function floorPlan(room: Room, services: readonly Service[], ids: readonl
     const x = (queue.left + queue.right) / 2 + ((customers - 1) / 2 - i) * pitch
     spots.set(id, { x, y: queue.ground - (PERSON * scale) / 2, width: 64 * scale, height: PERSON * scale })
   }
-  const plan = { ...floor, services, spots, person: { scale, pitch } }
+  const first = spots.get(ids[0] ?? '')
+  if (aside !== undefined && first !== undefined) spots.set(aside, { ...first, x: (end + room.width) / 2 })
+  const plan = { ...floor, aside, services, spots, person: { scale, pitch } }
   return { ...plan, route: (from, to) => routeOf(plan, from, to) ?? reversed(routeOf(plan, to, from)) }
 }
 
@@ -134,7 +141,7 @@ function routeOf(plan: FloorPlan, from: ProcessId, to: ProcessId): Route | undef
   const [i, j] = [from, to].map((id) => services.indexOf(id as Service)) as [number, number]
   const door = (n: number): Point => ({
     x: foot(n).x + (narrow ? 62 : 0),
-    y: foot(n).y - ART * art * (narrow ? 0.6 : 1) - 6,
+    y: foot(n).y - ART * art * (narrow ? 0.6 : 1) + (narrow ? -6 : 6),
   })
   const spot = spots.get(to)
   if (spot === undefined) return undefined

@@ -14,7 +14,7 @@ export const shopLegend: readonly LegendSign[] = [
   {
     sign: (
       <g transform="translate(0 27) scale(0.4)">
-        <Person hue={1} hair={1} />
+        <Person hue={1} hair={3} />
       </g>
     ),
     says: 'A customer. Their order’s messages, locks and stamps have their colour. Click one to follow that order.',

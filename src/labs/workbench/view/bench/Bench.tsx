@@ -111,7 +111,7 @@ function Desk({ workspace, warning, handler, handled }: CardProps & { workspace:
           text={text}
           problems={marked}
           handler={isFilled ? 'echo' : (running === text && handler) || null}
-          note={isFilled ? 'the reply is new' : (handled ?? '')}
+          note={isFilled ? 'new in line 4' : (handled ?? '')}
           onChange={workspace.edit}
           onRun={() => void workspace.run('here')}
         />

@@ -38,7 +38,7 @@ export function BenchBar(props: LabProps<WorkbenchView>) {
       >
         Run tests
       </Tool>
-      {allowsHints && step === null && hints.length > 0 && (
+      {allowsHints && !isSolved && hints.length > 0 && (
         <Tool onClick={() => useBench.setState({ hint: isOver ? null : { title, index } })}>
           {isOver ? 'Hide hint' : `Hint ${index + 1} of ${hints.length}`}
         </Tool>

@@ -46,7 +46,7 @@ export const CRASH_RUN: ScenarioFile = {
       pause: true,
       button: 'Go to the next exercise',
       title: 'After the restart, your server answers as before.',
-      say: 'Echo has nothing to remember, so a crash costs it nothing. The next exercise is not so lucky.',
+      say: 'The crash emptied its memory, but an echo needs none. In the next exercise, that matters.',
     },
   ],
   until: '560ms',

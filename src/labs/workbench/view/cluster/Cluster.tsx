@@ -24,7 +24,7 @@ import { Pair } from './Pair.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
 
-type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean; isEdited: boolean }
+type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean; isEdited: boolean; showsCrash: boolean }
 
 /** The servers that run the program. `replay` is the test's run that this is, if any. */
 export function Cluster(props: ClusterProps) {
@@ -45,14 +45,7 @@ export function Cluster(props: ClusterProps) {
       message={lookOf}
       under={({ servers, r, isRow, pair }, { width, height }) => (
         <>
-          {pair?.speaks && (
-            <circle
-              className="workbench-halo"
-              cx={width / 2}
-              cy={pair.ground}
-              r={Math.min(width * 0.47, pair.ground - 96)}
-            />
-          )}
+          {pair?.speaks && <Landscape width={width} ground={pair.ground} />}
           {pair && <rect className="workbench-floor" y={pair.ground} width={width} height={height - pair.ground} />}
           {!isRow && servers.length > 1 && world.cuts.length === 0 && (
             <path
@@ -76,7 +69,7 @@ export function Cluster(props: ClusterProps) {
 }
 
 function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; exchange: Exchange | undefined }) {
-  const { view, world, replay, isSolved, plan, server, exchange } = props
+  const { view, world, replay, isSolved, showsCrash, plan, server, exchange } = props
   const { id, status, fields, disk } = server
   const client = clientName(view, exchange?.client)
   if (plan.pair === null)
@@ -97,18 +90,20 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
         pair={plan.pair}
         isWrong={Boolean(replay?.failure)}
         isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
-        isSolved={isSolved && status === 'up' && exchange?.verdict === 'ok'}
+        hasRestarted={showsCrash && exchange?.verdict === 'ok'}
+ isSolved={isSolved && !showsCrash && status === 'up' && exchange?.verdict === 'ok'}
       />
-      {!plan.isRow && (status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
+      {!plan.isRow && (showsCrash || status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
         <Inside server={server} plan={plan} />
       )}
     </>
   )
 }
 
-function headingOf({ view: { servers }, world, replay, isEdited }: ClusterProps): { title: string; note: string } {
+function headingOf({ view: { servers }, world, replay, isEdited, showsCrash }: ClusterProps): { title: string; note: string } {
   const { length } = servers
   const isExample = (world.config as WorkbenchConfig).code === ''
+  if (showsCrash) return { title: 'A crash, as in test 2', note: 'a request lost to a crash is no failure' }
   if (isEdited) return { title: 'Before your edit', note: 'the new program has not run yet' }
   if (replay?.isSimplest) return { title: 'What your program does', note: 'with one server and one request' }
   if (replay !== null)
@@ -135,6 +130,19 @@ function Heading({ x, title, note }: { x: number; title: string; note: string })
         {note}
       </text>
     </>
+  )
+}
+
+function Landscape({ width, ground }: { width: number; ground: number }) {
+  const cloud = 'M-52,0a16,16 0 0 1 6,-31a27,27 0 0 1 51,-9a21,21 0 0 1 32,14a13,13 0 0 1 3,26z'
+  return (
+    <g aria-hidden="true">
+      <path className="workbench-hill" d={`M0,${ground}v-96q${width * 0.2},-56 ${width * 0.45},-8t${width * 0.55},-30V${ground}z`} />
+      {ground > 400 &&
+        [`translate(${width * 0.13} 122)`, `translate(${width * 0.52} 166) scale(0.62)`].map((place) => (
+          <path key={place} className="workbench-cloud" d={cloud} transform={place} />
+        ))}
+    </g>
   )
 }
 

@@ -87,7 +87,7 @@ interface StoreProps {
 
 function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
   const { x, y } = middleOf(box)
-  const text = isSmall ? { x: box.x + 52 } : { x, textAnchor: 'middle' as const }
+  const text = isSmall ? { x: box.x + (box.width > 180 ? 60 : 52) } : { x, textAnchor: 'middle' as const }
   return (
     <>
       <g
@@ -96,7 +96,7 @@ function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
       >
         {children}
       </g>
-      <text className="name" {...text} y={isSmall ? y - 4 : y + 47} style={{ fontSize: isSmall ? 14 : 19 }}>
+      <text className="name" {...text} y={isSmall ? y - 4 : y + 47} style={{ fontSize: isSmall ? (box.width > 180 ? 17 : 14) : 19 }}>
         {name}
       </text>
       <text className="note" data-erased={isErased || undefined} {...text} y={isSmall ? y + 15 : y + 70}>

@@ -22,6 +22,7 @@ interface PairProps extends Pick<ServerView, 'id' | 'status'> {
   /** No fault can be the reason for a missing reply. */
   isHealthy: boolean
   isSolved: boolean
+  hasRestarted: boolean
 }
 
 /** A client and the only server, with the last request and what became of it. */
@@ -30,7 +31,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
   const { client, server, ground, unit, font, within } = pair
   const { mood, bad, ...words } = clientWords(props)
   const isSilent = exchange?.verdict === 'open' && exchange.reply === null && props.isHealthy
-  const says = isSilent ? 'I sent no reply.' : isSolved ? 'I passed every test!' : undefined
+  const says = isSilent ? 'I sent no reply.' : isSolved ? 'I passed every test!' : props.hasRestarted ? 'I restarted, and I work again.' : undefined
   const maxWidth = within.width / 2 - 8
   return (
     <>
@@ -54,7 +55,7 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
           {names.server}
         </text>
       </Server>
-      {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} />}
+      {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} isLost={status === 'down' && exchange.verdict === 'open'} />}
       {pair.speaks && (
         <Bubble
           to={{ x: client, y: ground - 246 * unit }}
@@ -87,22 +88,26 @@ function clientWords({ exchange, isWrong }: PairProps): { title: string; text?: 
 }
 
 /** The request above and the reply below. Each is labelled once the exchange is over, because until then it travels. */
-function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan; isWrong: boolean }) {
+function Lanes({ exchange, pair, isWrong, isLost }: { exchange: Exchange; pair: PairPlan; isWrong: boolean; isLost: boolean }) {
   const { from, to, lanes, font, unit } = pair
-  const { request, reply, verdict } = exchange
+  const { request, bodies, reply, verdict } = exchange
+  const isEcho = request.startsWith('echo ')
   const isOver = verdict !== 'waiting'
-  const most = Math.floor((to - from) / 13)
+  const most = Math.floor((to - from) / 11)
   const back = isWrong ? 'var(--bad)' : 'var(--violet)'
   const note = { fontSize: Math.max(14, font - 3) }
   const pill = (y: number) => `translate(${(from + to) / 2} ${y}) scale(${Math.max(1, 1.25 * unit)})`
   return (
     <g aria-hidden="true">
-      <path className="workbench-lane" d={`M${from},${lanes[0]}H${to}m-10,-8l10,8 -10,8`} stroke="var(--violet)" />
+      <g className="workbench-lane" stroke="var(--violet)">
+        <path d={`M${from},${lanes[0]}H${isLost ? to - 30 : `${to}m-10,-8l10,8 -10,8`}`} />
+        {isLost && <path d={`M${to - 22},${lanes[0] - 10}l20,20m0,-20l-20,20`} stroke="var(--bad)" strokeWidth={5} />}
+      </g>
       <g className="workbench-lane" stroke={back} opacity={isOver ? 1 : 0.3}>
         <path d={`M${to},${lanes[1]}H${from}`} strokeDasharray={reply === null ? '1 9' : undefined} />
         {reply !== null && <path d={`M${from + 10},${lanes[1] - 8}l-10,8 10,8`} />}
       </g>
-      {['request', 'reply'].map((name, i) => (
+      {[isLost ? 'request, lost' : isEcho ? 'request m' : 'request', 'reply'].map((name, i) => (
         <text key={name} className="note mid" x={(from + to) / 2} y={(lanes[i] ?? 0) - font * 1.45} style={note}>
           {name}
         </text>
@@ -110,10 +115,10 @@ function Lanes({ exchange, pair, isWrong }: { exchange: Exchange; pair: PairPlan
       {isOver && (
         <>
           <g transform={pill(lanes[0])}>
-            <Pill text={short(request, most)} color="var(--violet)" />
+            <Pill text={short(isEcho ? bodies[0] : request, most)} color="var(--violet)" />
           </g>
           <g transform={pill(lanes[1])}>
-            <Pill text={short(reply ?? 'none', most)} color={back} hollow />
+            <Pill text={short((isEcho ? bodies[1] : null) ?? reply ?? 'none', most)} color={back} hollow />
           </g>
         </>
       )}
