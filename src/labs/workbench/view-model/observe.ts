@@ -25,7 +25,15 @@ function viewClient(world: World<Workbench>, id: ProcessId, beside: ProcessId | 
     const told = outcome && outcomeText(outcome)
     const bodies = [literal(what), outcome?.type === 'answered' ? literal(outcome.body) : null] as const
     const reply = told === null || outcome?.type === 'unknown' ? null : told.text
-    return { client: id, server: to, request: operationText(what), bodies, reply, at, verdict: told?.verdict ?? 'waiting' }
+    return {
+      client: id,
+      server: to,
+      request: operationText(what),
+      bodies,
+      reply,
+      at,
+      verdict: told?.verdict ?? 'waiting',
+    }
   }
   return {
     id,

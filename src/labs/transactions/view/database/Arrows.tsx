@@ -65,7 +65,12 @@ export function Arrows({ database, plan }: PartProps) {
                 {above}
               </Label>
               {below !== undefined && (
-                <Label y={isLoop ? -size(54, 38) + 4 + size(20, 16) : 25} size={size(16, small)} weight={600} tone={tone}>
+                <Label
+                  y={isLoop ? -size(54, 38) + 4 + size(20, 16) : 25}
+                  size={size(16, small)}
+                  weight={600}
+                  tone={tone}
+                >
                   {below}
                 </Label>
               )}

@@ -23,7 +23,11 @@ export function Statements({ database, plan, dispatch }: PartProps & Pick<Databa
   const sides = plan.logs.map((log, side) => {
     const box = { ...log, height: log.height - spare }
     const length = (box.width - indent - 6) / (font * 0.6)
-    return { box, side, entries: entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead), !plan.narrow) }
+    return {
+      box,
+      side,
+      entries: entriesOf(database, side, length, Math.floor((box.height - head - 4) / lead), !plan.narrow),
+    }
   })
   const ids = sides.flatMap(({ entries }) => entries.filter(({ state }) => state === 'next'))
   return (

@@ -221,14 +221,22 @@ interface ValueProps extends PartProps {
 const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off call' }
 
 /** One version of a row. It is dashed, in the colour of its writer, until that transaction commits. */
-export function Value({ version: { value, by, committed, readBy = [] }, database, plan, width, height, ...props }: ValueProps) {
+export function Value({
+  version: { value, by, committed, readBy = [] },
+  database,
+  plan,
+  width,
+  height,
+  ...props
+}: ValueProps) {
   const duty = database.doctors === null ? undefined : DUTY[String(value)]
   const text = duty ?? String(value ?? 'deleted')
   const isOn = duty !== undefined && value === 'true' && committed && !props.isStale
   const tone = props.isStale ? 'gold' : duty !== undefined && committed ? 'grey' : toneOf(by)
   const font = Math.max(plan.small, Math.min(props.font, (width - 10) / (text.length * 0.58)))
   // At serializable, the database itself remembers who has read what.
-  const readers = database.level === 'serializable' ? [...new Set(readBy.map((id) => nameIn(database, id.slice(0, 2))))] : []
+  const readers =
+    database.level === 'serializable' ? [...new Set(readBy.map((id) => nameIn(database, id.slice(0, 2))))] : []
   const read = readers.length === 0 ? '' : readers.length === 1 ? `${readers[0]} read it` : 'both read it'
   const writer = duty === undefined ? (by === 'start' ? '' : `by ${by.slice(0, 2)}`) : read
   const pending = width > plan.small * 7.4 ? 'not committed' : 'private'

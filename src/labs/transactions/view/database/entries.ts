@@ -23,7 +23,13 @@ export interface Entry {
 export const heightOf = ({ rows, answerRow }: Entry): number => Math.max(rows.length, answerRow + 1)
 
 /** The statements of one side in `count` rows of `length` characters. The last planned ones give way, then the oldest. */
-export function entriesOf(database: DatabaseView, side: number, length: number, count: number, mayCut: boolean): Entry[] {
+export function entriesOf(
+  database: DatabaseView,
+  side: number,
+  length: number,
+  count: number,
+  mayCut: boolean,
+): Entry[] {
   const entries = allOf(database, side, length, Math.max(1, Math.min(4, count - 1)))
   // One row each is better than leaving statements out.
   if (mayCut && entries.length <= count && entries.reduce((sum, entry) => sum + heightOf(entry), 0) > count)
@@ -41,7 +47,12 @@ export function entriesOf(database: DatabaseView, side: number, length: number, 
 
 function oneRow(entry: Entry, length: number): Entry {
   const answer = fit(entry.answer, length - 12)
-  return { ...entry, rows: [fit(entry.rows.join(' '), length - (answer === '' ? 0 : answer.length + 1))], answer, answerRow: 0 }
+  return {
+    ...entry,
+    rows: [fit(entry.rows.join(' '), length - (answer === '' ? 0 : answer.length + 1))],
+    answer,
+    answerRow: 0,
+  }
 }
 
 function allOf({ lines, sessions, ring }: DatabaseView, side: number, length: number, most: number): Entry[] {

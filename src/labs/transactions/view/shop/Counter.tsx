@@ -7,7 +7,7 @@ import { pathOf } from '../../../../ui/stage/scene/plan.ts'
 import { Server } from '../../../../ui/stage/scene/Server.tsx'
 import { Card, StatusBadge } from '../../../../ui/stage/scene/shapes.tsx'
 import { nameOf } from '../../narration/shop/labels.ts'
-import { PRICE, type Service } from '../../protocol/shop/config.ts'
+import type { Service } from '../../protocol/shop/config.ts'
 import type { MachineView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { Label, Padlock, paint, Sign } from '../Label.tsx'
 import { Bean, Brewer, Coins, Cup, Cylinder, Sack, Shelf, Till, toneOf } from './art.tsx'
@@ -78,12 +78,12 @@ export function Repeat({ plan, order }: Pick<PartProps, 'plan'> & { order: strin
   const { x, y } = foot(services.indexOf('till'))
   return (
     <Bubble
-      to={{ x: x + (narrow ? 40 : 34 * art), y: y - (narrow ? 16 : 140) * art }}
+      to={{ x: x + (narrow ? 40 : 44 * art), y: y - (narrow ? 16 : 146) * art }}
       side={narrow ? 'right' : 'above'}
-      shift={narrow ? 20 : size(78, 50)}
+      shift={narrow ? 20 : size(84, 56)}
       title={narrow ? 'Already refunded.' : 'Repeat ignored.'}
-      text={narrow ? undefined : `Order ${order.split('-')[1]}: +${PRICE}, then −${PRICE}.`}
-      size={size(17, small)}
+      text={narrow ? undefined : `Order ${order.split('-')[1]} is on my refund list.`}
+      size={size(16, small)}
       hue={7}
     />
   )
@@ -96,7 +96,7 @@ export function Desk({ shop, ticket, plan: { desk, size, narrow, small } }: Part
   const box = { x: -width / 2, y: -height / 2, width, height, rx: size(20, 14) }
   const x = box.x + size(96, 52)
   const log = { width: size(166, 120), height: height - size(30, 10) }
-  const tone = ticket === undefined || ticket.log === 'no decision' ? 'grey' : toneOf(ticket.customer)
+  const tone = ticket === undefined || ticket.log.startsWith('no ') ? 'grey' : toneOf(ticket.customer)
   // The participants of two-phase commit cannot read the log of a crashed coordinator.
   const logged = isDown && shop.commit === 'twoPhase' ? 'out of reach' : (ticket?.log ?? 'empty')
   const role = shop.commit === 'saga' ? 'orchestrator' : 'coordinator'
@@ -169,7 +169,9 @@ export function Station({ id, ...props }: PartProps & { id: Service }) {
             {capitalize(id)}
           </Label>
           {!narrow && (
-            <g transform={`translate(${-wordsWidth(capitalize(id), size(24, 20), true) / 2 - 20} ${front * 0.52 - size(8, 7)})`}>
+            <g
+              transform={`translate(${-wordsWidth(capitalize(id), size(24, 20), true) / 2 - 20} ${front * 0.52 - size(8, 7)})`}
+            >
               <Cylinder />
             </g>
           )}
@@ -221,7 +223,8 @@ function Belongings({ id, shop, ticket }: PartProps & { id: Service }) {
   const cell = ticket?.cells.find(({ service }) => service === id)
   const isKept = cell?.second !== 'undone' && (id === 'shelf' ? cell?.first === 'works' : cell?.first === 'done')
   const fetcher = id === 'shelf' ? shop.customers.find(({ place }) => place === 'shelf')?.order : undefined
-  const owner = fetcher ?? lockedFor ?? (isKept ? ticket?.order : id === 'till' && shop.books.drawer > 0 ? 'paid' : undefined)
+  const owner =
+    fetcher ?? lockedFor ?? (isKept ? ticket?.order : id === 'till' && shop.books.drawer > 0 ? 'paid' : undefined)
   const thing = id === 'bar' ? undefined : THINGS[id]
   return (
     <Presence>

@@ -22,7 +22,9 @@ export const Room = memo(function Room({ plan }: { plan: FloorPlan }) {
       </linearGradient>
       <rect width={width} height={floor} fill="url(#shop-wall)" />
       <rect y={floor} width={width} height={size(6, 3)} fill={WOOD} opacity={0.35} />
-      {spare > 190 && plan.aside === undefined && <Corner x={width - spare / 2} floor={floor} scale={Math.min(1.1, floor / 430)} />}
+      {spare > 190 && plan.aside === undefined && (
+        <Corner x={width - spare / 2} floor={floor} scale={Math.min(1.1, floor / 430)} />
+      )}
       {services.map((id) => {
         const route = plan.route?.('desk', id)
         return route && <path key={id} className="wire" d={pathOf(route)} style={{ color: paint('dim') }} />

@@ -24,14 +24,16 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : [])).join()
   const ticket = focusOf(shop, selected)
   const isPair = customers.split(',').length === 2
-  const served = shop.customers.find(({ id, place, cups }) => isPair && cups > 0 && place === 'away' && id !== ticket?.customer)?.id
+  const served = shop.customers.find(
+    ({ id, place, cups }) => isPair && cups > 0 && place === 'away' && id !== ticket?.customer,
+  )?.id
   const layOut = useCallback(
     (room: Room) =>
       floorPlan(
         room,
         stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
         customers.split(','),
- served,
+        served,
       ),
     [payFirst, customers, served],
   )
@@ -91,8 +93,8 @@ const lookOf: LookOf = ({ type, label, from, to }, plan) => {
     case 'Do':
     case 'Command':
       return label.startsWith('undo')
- ? { text: COMMANDS[to]?.undo[Number(narrow)], color: 'var(--violet)' }
- : { text: COMMANDS[to]?.do[Number(narrow)] }
+        ? { text: COMMANDS[to]?.undo[Number(narrow)], color: 'var(--violet)' }
+        : { text: COMMANDS[to]?.do[Number(narrow)] }
     case 'Prepare':
       return { text: narrow ? 'prepare?' : 'can you commit?' }
     case 'Inquire':
@@ -100,8 +102,8 @@ const lookOf: LookOf = ({ type, label, from, to }, plan) => {
     case 'Done':
     case 'Event':
       return ['done', 'busy', 'undone', 'poured'].includes(label)
- ? { text: label === 'done' && !narrow ? label : undefined, hollow: true }
- : { text: 'failed', color: 'var(--bad)' }
+        ? { text: label === 'done' && !narrow ? label : undefined, hollow: true }
+        : { text: 'failed', color: 'var(--bad)' }
     case 'Order':
     case 'Sorry':
     case 'Ready':

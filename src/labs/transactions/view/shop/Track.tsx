@@ -33,20 +33,29 @@ export function Track({ shop, ticket, plan, blocked }: PartProps & { blocked: st
       <Headings {...{ ticket, plan, isSaga, isBack, showsRate }} />
       {showsRate && <Throughput rate={shop.throughput} plan={plan} />}
       {(isSaga ? (isBack || showsRate ? [0] : [0, 1]) : []).map((row) => (
-        <path key={row} className="tx-line-art" d={between(plan, 0, 3 - row, row)} stroke={paint('line-strong')} strokeWidth={3} strokeDasharray="0 9" />
+        <path
+          key={row}
+          className="tx-line-art"
+          d={between(plan, 0, 3 - row, row)}
+          stroke={paint('line-strong')}
+          strokeWidth={3}
+          strokeDasharray="0 9"
+        />
       ))}
       {isSaga && ticket !== undefined && <SagaRoad key={ticket.order} ticket={ticket} plan={plan} />}
       {cells.map((cell, i) => (
         <g key={cell.service}>
           <Stamp
-            {...{ plan, i }} isCell={!isSaga}
+            {...{ plan, i }}
+            isCell={!isSaga}
             row={0}
             {...FIRST[cell.first](tone)}
             label={firstLabel(cell, ticket ?? { state: 'open' }, isSaga)}
           />
           {(isSaga ? cell.second !== 'none' : !isBand) && (
             <Stamp
-              {...{ plan, i }} isCell={!isSaga}
+              {...{ plan, i }}
+              isCell={!isSaga}
               row={1}
               {...secondLook(cell, tone, isSaga)}
               label={blocked !== null && cell.second === 'due' ? 'Blocked' : secondLabel(cell, isSaga)}
@@ -122,7 +131,15 @@ function Stamp({
 }
 
 /** A vote or an outcome, as one cell of a table under the counter. */
-function Cell({ plan, i, row, tone, sign, isSolid, label }: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
+function Cell({
+  plan,
+  i,
+  row,
+  tone,
+  sign,
+  isSolid,
+  label,
+}: Look & { plan: FloorPlan; i: number; row: number; label: string }) {
   const { size, pitch } = plan
   const { x, y } = plan.cell(i, row)
   const [width, height, font] = [pitch - size(16, 8), size(62, 40), size(19, 14)]
@@ -130,16 +147,41 @@ function Cell({ plan, i, row, tone, sign, isSolid, label }: Look & { plan: Floor
   const left = -(wordsWidth(text, font) + font * 1.7) / 2
   return (
     <g transform={`translate(${x} ${y + size(10, 8)})`}>
-      <rect className="tx-fades" x={-width / 2} y={-height / 2} {...{ width, height }} rx={size(14, 10)} fill={paint(isSolid ? `${tone}-soft` : 'stage')} stroke={isSolid ? 'none' : paint('line-strong')} strokeWidth={1.5} strokeDasharray="5 5" />
-      {sign !== undefined && <Sign name={sign} tone={tone} x={left + font * 0.5} scale={font / (sign === 'hourglass' ? 26 : 17)} />}
-      <Label x={left + font * 1.7} y={font * 0.35} size={font} weight={isSolid ? 620 : 450} tone={isSolid ? (tone === 'bad' ? 'bad' : 'ink') : 'dim'} anchor="start">
+      <rect
+        className="tx-fades"
+        x={-width / 2}
+        y={-height / 2}
+        {...{ width, height }}
+        rx={size(14, 10)}
+        fill={paint(isSolid ? `${tone}-soft` : 'stage')}
+        stroke={isSolid ? 'none' : paint('line-strong')}
+        strokeWidth={1.5}
+        strokeDasharray="5 5"
+      />
+      {sign !== undefined && (
+        <Sign name={sign} tone={tone} x={left + font * 0.5} scale={font / (sign === 'hourglass' ? 26 : 17)} />
+      )}
+      <Label
+        x={left + font * 1.7}
+        y={font * 0.35}
+        size={font}
+        weight={isSolid ? 620 : 450}
+        tone={isSolid ? (tone === 'bad' ? 'bad' : 'ink') : 'dim'}
+        anchor="start"
+      >
         {text}
       </Label>
     </g>
   )
 }
 
-function Headings({ ticket, plan, isSaga, isBack, showsRate }: Omit<PartProps, 'shop'> & Record<'isSaga' | 'isBack' | 'showsRate', boolean>) {
+function Headings({
+  ticket,
+  plan,
+  isSaga,
+  isBack,
+  showsRate,
+}: Omit<PartProps, 'shop'> & Record<'isSaga' | 'isBack' | 'showsRate', boolean>) {
   return (
     <>
       {isSaga ? (
@@ -165,7 +207,13 @@ function Headings({ ticket, plan, isSaga, isBack, showsRate }: Omit<PartProps, '
           ]}
         />
       )}
-      {isSaga && !showsRate && <Heading plan={plan} row={1} names={['Compensations', 'Compensations', isBack ? 'in reverse order' : 'only if a step fails']} />}
+      {isSaga && !showsRate && (
+        <Heading
+          plan={plan}
+          row={1}
+          names={['Compensations', 'Compensations', isBack ? 'in reverse order' : 'only if a step fails']}
+        />
+      )}
       {!isSaga && <Heading plan={plan} row={1} names={['Phase 2: decide', '2: decide', 'all commit or all abort']} />}
     </>
   )

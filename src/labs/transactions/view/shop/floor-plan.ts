@@ -93,7 +93,12 @@ function narrowFloor({ width, height }: Room): Floor {
 }
 
 /** Customers on the left, the desk on top, and the services along the counter. On a phone the counter runs downwards. */
-export function floorPlan(room: Room, services: readonly Service[], all: readonly ProcessId[], served: ProcessId | undefined): FloorPlan {
+export function floorPlan(
+  room: Room,
+  services: readonly Service[],
+  all: readonly ProcessId[],
+  served: ProcessId | undefined,
+): FloorPlan {
   const floor = room.narrow ? narrowFloor(room) : wideFloor(room)
   const { desk, art, foot, front, queue } = floor
   const spots = new Map<ProcessId, Spot>([['desk', desk]])

@@ -30,7 +30,11 @@ export function Task({ exercise, tools }: { exercise: Exercise; tools: ProgramTo
               .join('\n'),
           )}
         </p>
-        {isFirst(exercise) && <p className="bench-names">{withCode('`echo` runs for each request `m`, and `self` is the server’s memory.')}</p>}
+        {isFirst(exercise) && (
+          <p className="bench-names">
+            {withCode('`echo` runs for each request `m`, and `self` is the server’s memory.')}
+          </p>
+        )}
         {/* In the first exercise, the picture shows the request and its reply. */}
         {parts.some(isRow) && !isFirst(exercise) && (
           <dl>

@@ -24,7 +24,12 @@ import { Pair } from './Pair.tsx'
 
 const LEAST = () => ({ width: 320, height: 130 })
 
-type ClusterProps = LabProps<WorkbenchView> & { replay: Replay | null; isSolved: boolean; isEdited: boolean; showsCrash: boolean }
+type ClusterProps = LabProps<WorkbenchView> & {
+  replay: Replay | null
+  isSolved: boolean
+  isEdited: boolean
+  showsCrash: boolean
+}
 
 /** The servers that run the program. `replay` is the test's run that this is, if any. */
 export function Cluster(props: ClusterProps) {
@@ -91,7 +96,7 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
         isWrong={Boolean(replay?.failure)}
         isHealthy={replay?.isSimplest === true && status === 'up' && world.cuts.length === 0}
         hasRestarted={showsCrash && exchange?.verdict === 'ok'}
- isSolved={isSolved && !showsCrash && status === 'up' && exchange?.verdict === 'ok'}
+        isSolved={isSolved && !showsCrash && status === 'up' && exchange?.verdict === 'ok'}
       />
       {!plan.isRow && (showsCrash || status === 'down' || disk !== null || (fields.length > 0 && !isExample)) && (
         <Inside server={server} plan={plan} />
@@ -100,7 +105,10 @@ function Marks(props: ClusterProps & { plan: ClusterPlan; server: ServerView; ex
   )
 }
 
-function headingOf({ view: { servers }, world, replay, isEdited, showsCrash }: ClusterProps): { title: string; note: string } {
+function headingOf({ view: { servers }, world, replay, isEdited, showsCrash }: ClusterProps): {
+  title: string
+  note: string
+} {
   const { length } = servers
   const isExample = (world.config as WorkbenchConfig).code === ''
   if (showsCrash) return { title: 'A crash, as in test 2', note: 'a request lost to a crash is no failure' }
@@ -137,7 +145,10 @@ function Landscape({ width, ground }: { width: number; ground: number }) {
   const cloud = 'M-52,0a16,16 0 0 1 6,-31a27,27 0 0 1 51,-9a21,21 0 0 1 32,14a13,13 0 0 1 3,26z'
   return (
     <g aria-hidden="true">
-      <path className="workbench-hill" d={`M0,${ground}v-96q${width * 0.2},-56 ${width * 0.45},-8t${width * 0.55},-30V${ground}z`} />
+      <path
+        className="workbench-hill"
+        d={`M0,${ground}v-96q${width * 0.2},-56 ${width * 0.45},-8t${width * 0.55},-30V${ground}z`}
+      />
       {ground > 400 &&
         [`translate(${width * 0.13} 122)`, `translate(${width * 0.52} 166) scale(0.62)`].map((place) => (
           <path key={place} className="workbench-cloud" d={cloud} transform={place} />

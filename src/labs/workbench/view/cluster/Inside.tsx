@@ -96,7 +96,12 @@ function Store({ box, isSmall, name, holds, isErased, children }: StoreProps) {
       >
         {children}
       </g>
-      <text className="name" {...text} y={isSmall ? y - 4 : y + 47} style={{ fontSize: isSmall ? (box.width > 180 ? 17 : 14) : 19 }}>
+      <text
+        className="name"
+        {...text}
+        y={isSmall ? y - 4 : y + 47}
+        style={{ fontSize: isSmall ? (box.width > 180 ? 17 : 14) : 19 }}
+      >
         {name}
       </text>
       <text className="note" data-erased={isErased || undefined} {...text} y={isSmall ? y + 15 : y + 70}>

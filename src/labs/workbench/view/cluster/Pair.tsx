@@ -31,7 +31,13 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
   const { client, server, ground, unit, font, within } = pair
   const { mood, bad, ...words } = clientWords(props)
   const isSilent = exchange?.verdict === 'open' && exchange.reply === null && props.isHealthy
-  const says = isSilent ? 'I sent no reply.' : isSolved ? 'I passed every test!' : props.hasRestarted ? 'I restarted, and I work again.' : undefined
+  const says = isSilent
+    ? 'I sent no reply.'
+    : isSolved
+      ? 'I passed every test!'
+      : props.hasRestarted
+        ? 'I restarted, and I work again.'
+        : undefined
   const maxWidth = within.width / 2 - 8
   return (
     <>
@@ -55,7 +61,14 @@ export const Pair = memoByValue(function Pair(props: PairProps) {
           {names.server}
         </text>
       </Server>
-      {exchange && <Lanes exchange={exchange} pair={pair} isWrong={bad === true} isLost={status === 'down' && exchange.verdict === 'open'} />}
+      {exchange && (
+        <Lanes
+          exchange={exchange}
+          pair={pair}
+          isWrong={bad === true}
+          isLost={status === 'down' && exchange.verdict === 'open'}
+        />
+      )}
       {pair.speaks && (
         <Bubble
           to={{ x: client, y: ground - 246 * unit }}
@@ -88,7 +101,17 @@ function clientWords({ exchange, isWrong }: PairProps): { title: string; text?: 
 }
 
 /** The request above and the reply below. Each is labelled once the exchange is over, because until then it travels. */
-function Lanes({ exchange, pair, isWrong, isLost }: { exchange: Exchange; pair: PairPlan; isWrong: boolean; isLost: boolean }) {
+function Lanes({
+  exchange,
+  pair,
+  isWrong,
+  isLost,
+}: {
+  exchange: Exchange
+  pair: PairPlan
+  isWrong: boolean
+  isLost: boolean
+}) {
   const { from, to, lanes, font, unit } = pair
   const { request, bodies, reply, verdict } = exchange
   const isEcho = request.startsWith('echo ')

@@ -109,7 +109,12 @@ function pairPlan({ width, height }: Room, processes: readonly Standing[]): Clus
     r: 0,
     servers: [machine],
     client: within,
-    inside: { x: width / 2 - Math.min(230, width / 2 - 12), y: ground + font * 2 + 12, width: Math.min(460, width - 24), height: 58 },
+    inside: {
+      x: width / 2 - Math.min(230, width / 2 - 12),
+      y: ground + font * 2 + 12,
+      width: Math.min(460, width - 24),
+      height: 58,
+    },
     pair: { client, server, ground, unit, font, from, to, lanes, within, speaks: !isRow },
   }
 }
