@@ -43,7 +43,9 @@ export function payload(message: ProgramMessage): string | null {
 }
 
 /** A message's own fields, as in `{ echo: 7 }`. */
-export function literal({ type: _, $via: __, ...fields }: Operation): string {
-  const parts = Object.entries(fields).map(([name, value]) => `${name}: ${asJson(value)}`)
+export function literal(message: Operation): string {
+  const parts = Object.entries(message)
+    .filter(([name]) => name !== 'type' && name !== '$via')
+    .map(([name, value]) => `${name}: ${asJson(value)}`)
   return parts.length === 0 ? '{}' : `{ ${parts.join(', ')} }`
 }

@@ -25,8 +25,7 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
   const { status } = session
   const { mood, hasLeft = false, ...words } = speechOf(database, id)
   const name = nameIn(database, id)
-  const way = hasLeft && !narrow ? Math.min(seat.x - area.x, area.x + area.width - seat.x) - tall * 0.42 : 0
-  const x = seat.x - inward * Math.max(0, way)
+  const x = hasLeft && !narrow ? homeward(seat) : seat.x
   const bubble = copy
     ? { to: { x, y: seat.y - tall - size(12, 3) }, shift: inward * size(50, 20), within: area }
     : ({
@@ -76,6 +75,10 @@ export function Session({ seat, ...props }: PartProps & { seat: Seat }) {
     </>
   )
 }
+
+/** Where a doctor stands who has left. */
+const homeward = ({ x, area, tall, inward }: Seat): number =>
+  x - inward * Math.max(0, Math.min(x - area.x, area.x + area.width - x) - tall * 0.42)
 
 /** The rows that a transaction has read or written, or all rows of its snapshot. */
 function Copy({ node, box, database, plan }: PartProps & { node: NodeView; box: Box }) {

@@ -236,7 +236,7 @@ export function Value({
   const font = Math.max(plan.small, Math.min(props.font, (width - 10) / (text.length * 0.58)))
   // At serializable, the database itself remembers who has read what.
   const readers =
-    database.level === 'serializable' ? [...new Set(readBy.map((id) => nameIn(database, id.slice(0, 2))))] : []
+    database.level === 'serializable' ? [...new Set(readBy?.map((id) => nameIn(database, id.slice(0, 2))))] : []
   const read = readers.length === 0 ? '' : readers.length === 1 ? `${readers[0]} read it` : 'both read it'
   const writer = duty === undefined ? (by === 'start' ? '' : `by ${by.slice(0, 2)}`) : read
   const pending = width > plan.small * 7.4 ? 'not committed' : 'private'

@@ -23,20 +23,8 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
   const { payFirst } = world.config as ShopConfig
   const customers = shop.customers.flatMap(({ id, hasOrdered }) => (hasOrdered || id === 'c1' ? id : [])).join()
   const ticket = focusOf(shop, selected)
-  const isPair = customers.split(',').length === 2
-  const served = shop.customers.find(
-    ({ id, place, cups }) => isPair && cups > 0 && place === 'away' && id !== ticket?.customer,
-  )?.id
-  const layOut = useCallback(
-    (room: Room) =>
-      floorPlan(
-        room,
-        stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
-        customers.split(','),
-        served,
-      ),
-    [payFirst, customers, served],
-  )
+  const served = servedIn(shop, ticket?.customer)
+  const layOut = useLayOut(payFirst, customers, served)
   const blocked = ticket?.blockedSince == null ? null : (Math.max(0, at - ticket.blockedSince) / SECOND).toFixed(1)
   const isLost =
     isRefundUnheard(ticket) &&
@@ -57,6 +45,25 @@ export function ShopStage(props: LabProps<unknown> & { shop: ShopView }) {
       {(plan) => <Picture {...{ shop, ticket, plan, blocked, isLost, state }} />}
     </Scene>
   )
+}
+
+function useLayOut(payFirst: boolean, customers: string, served: string | undefined) {
+  return useCallback(
+    (room: Room) =>
+      floorPlan(
+        room,
+        stepsOf({ payFirst }).map((step) => SERVICE_OF[step]),
+        customers.split(','),
+        served,
+      ),
+    [payFirst, customers, served],
+  )
+}
+
+/** Of two customers, the one who has a drink while the stage follows the other. */
+function servedIn({ customers }: ShopView, followed: string | undefined): string | undefined {
+  if (customers.filter(({ id, hasOrdered }) => hasOrdered || id === 'c1').length !== 2) return undefined
+  return customers.find(({ id, place, cups }) => cups > 0 && place === 'away' && id !== followed)?.id
 }
 
 /** Every frame brings a new view, so `state` says whether it has changed. */
