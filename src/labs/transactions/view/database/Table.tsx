@@ -222,7 +222,7 @@ const DUTY: Readonly<Record<string, string>> = { true: 'on call', false: 'off ca
 
 /** One version of a row. It is dashed, in the colour of its writer, until that transaction commits. */
 export function Value({
-  version: { value, by, committed, readBy = [] },
+  version: { value, by, committed, readBy },
   database,
   plan,
   width,
