@@ -45,7 +45,7 @@ answers:
     when: m1 takes s3 to be down and m1 takes s4 to be down and m2 takes s1 to be down and m2 takes s2 to be down
     delay: 1ms
     title: Nothing has crashed, yet m1 says “down” exactly as before.
-    say: A monitor can only suspect, never know. If both sides now took over each other’s work, they would clash.
+    say: Like the two generals, a monitor knows only what reaches it. It can suspect a crash, but never know.
     why: "In both cases the same thing reaches m1: nothing. Waiting longer does not help, because a cut can last as long as a crash.\nSuch a cut is called a network partition. Real systems must stay safe even if a server that they believe to be down is still running."
 expect:
   - m1 takes s3 to be up and m2 takes s1 to be up

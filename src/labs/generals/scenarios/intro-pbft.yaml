@@ -27,7 +27,7 @@ script:
     why: "These reports are called prepare messages. A clerk is ready when three match, counting the primary’s word and its own.\nTwo groups of three among four clerks share two of them. At most one of those lies, and the honest one reports only one name. Such a group is called a quorum."
   - at: 84500us
     title: r1 and r3 hear that three clerks are ready, and write “Ada” on line 1.
-    say: Messages can get lost, so a clerk could be the only one that is ready. Now each knows that it is not.
+    say: Had r1 been the only one ready, the rest could still have chosen Ben later. With three ready, they cannot.
     pause: true
     next: Let r2 catch up
     why: "“I am ready” is the commit message. A new primary must ask three clerks what they were ready for. If only one was ready, it may miss that one and give line 1 to Ben.\nOf three ready clerks at least two are honest, so any three include one who remembers. Ben gets line 2 in the same way."
@@ -37,7 +37,7 @@ script:
     do: { fire: r2 fetch }
   - when: r2 has executed 2 requests
     delay: 500us
-    title: "r2 copies what the others agree on. Every book now says “Ada”."
+    title: "The choice is now final, so r2 can safely copy it. Every book says “Ada”."
     say: "This is Practical Byzantine Fault Tolerance (PBFT). Try this: what if r1 lies too?"
     pause: true
     button: Replay with two liars

@@ -18,14 +18,17 @@ function armiesCaption(view: GeneralsView, { words, lost }: ArmiesView): Caption
   const standings = ['A1', 'A2'].map((id) => ({ id, standing: personOf(view, id)?.standing }))
   if (standings.some(({ standing }) => standing === 'waits for dawn'))
     return {
-      text: 'Two armies must attack together at dawn. Alone, either loses.',
-      hint: 'Try this: click a messenger’s letter and drop it.',
+      text:
+        words > 2
+          ? `The plan has ${words} messages, and each confirms the one before.`
+          : 'Two armies must attack together at dawn. Alone, either loses.',
+      hint: 'Each army attacks only if the messages that it expects arrive.',
     }
   const attackers = standings.filter(({ standing }) => standing === 'attacks').map(({ id }) => id)
   const hint =
     words < 3
       ? 'Try this: add one more message. Does it help?'
-      : 'No number of messages is enough: whoever sends the last one never knows whether it arrived.'
+      : 'No number is enough, for generals or computers: the last sender never knows whether it got through.'
   if (attackers.length === 2)
     return {
       text: 'Both armies attack at dawn, and win.',
@@ -72,6 +75,8 @@ function wallCaption(wall: WallView, { cuts, config, processes }: WorldView): Ca
       hint: 'Agreement is not truth.',
       tone: 'bad',
     }
+  if (cuts.length > 0 && machines.every(({ verdicts }) => verdicts[0] === 'up'))
+    return { text: 'No heartbeat crosses the cut.', hint: 'Nobody tells the monitors. Watch their bars.', tone: 'good' }
   const down = machines.filter(({ verdicts }) => verdicts[0] === 'down')
   return {
     text:
@@ -102,7 +107,7 @@ function councilCaption({ people, promise, problem }: GeneralsView, { outcome }:
   )
     return {
       text: `The traitors win: ${doing('attack')} attacks, while ${doing('retreat')} retreats.`,
-      hint: `${liars.at(-1)} lies about its order, so the majorities differ. To survive ${liars.length} traitors, it takes ${3 * liars.length + 1} generals, not ${people.length}.`,
+      hint: `${liars.at(-1)} lies about its order, so the majorities differ. The rule: more than two thirds of the generals must be loyal.`,
       tone: 'bad',
     }
   if (!outcome.good) {

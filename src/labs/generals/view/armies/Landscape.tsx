@@ -80,7 +80,7 @@ function Night({ terrain: { width, floor, speechHeight, size }, isOver }: { terr
         id={id}
         from={0}
         to={floor}
-        colors={['var(--stage)', ...[34, 46, 40, 28].map((share) => tint('violet', share))]}
+        colors={['var(--stage)', ...[42, 58, 52, 36].map((share) => tint('violet', share))]}
       />
       <rect width={width} height={floor} fill={`url(#${id})`} />
       <path d={range(1, 40).map(star).join('')} stroke="#fff" strokeWidth={3.5} strokeLinecap="round" />
@@ -101,7 +101,7 @@ export function Runner({ terrain, flight }: { terrain: Terrain; flight: Flying }
   useFollow(figure, (now) => {
     if (road === null || now < sentAt || now >= endsAt) return 'scale(0)'
     const { x, y } = road(clamp((now - sentAt) / Math.max(1, arrivesAt - sentAt), 0, 1))
-    return `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${Math.sign(road(1).x - road(0).x) * terrain.size} ${terrain.size})`
+    return `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${Math.sign(road(1).x - road(0).x) * terrain.size * 1.3} ${terrain.size * 1.3})`
   })
   return (
     <g ref={figure} className="figure" aria-hidden="true" style={{ color: hueColor(hue) }}>

@@ -28,7 +28,7 @@ export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
           <g
             className="figure"
             style={{ color: 'var(--dim)' }}
-            transform={`translate(${width / 2 - 128 * size} ${ground(width / 2 - 170 * size) + 6 * size}) scale(${size * 1.25})`}
+            transform={`translate(${width / 2 - 128 * size} ${ground(width / 2 - 185 * size) + 14 * size}) scale(${size * 1.25})`}
           >
             <Tent />
           </g>

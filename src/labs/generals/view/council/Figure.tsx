@@ -14,7 +14,10 @@ export function Figure({ size, isTraitor, does }: { size: number; isTraitor: boo
       transform={`scale(${size / 150})`}
       style={{ color: isTraitor ? 'var(--ink)' : hueColor(hueOfOrder(does)) }}
     >
-      <path d="M-18 -78Q-38 -50 -42 -14Q0 -6 42 -14Q38 -50 18 -78z" opacity={0.45} />
+      <path
+        d="M-18 -78Q-38 -50 -42 -14Q0 -6 42 -14Q38 -50 18 -78z"
+        style={{ fill: 'color-mix(in srgb, currentColor 55%, var(--stage))' }}
+      />
       <path className="line" strokeWidth={11} d="M-10 -28V-6h-6M10 -28V-6h6" />
       <path d="M-25 -25l4 -45q2 -9 12 -10h18q10 1 12 10l4 45z" />
       <path className="pale" d="M-23.5 -48h47v8h-47zM-6 -50h12v12h-12z" />

@@ -16,10 +16,10 @@ export const Doubt = memoByValue(function Doubt({ screen, id }: { screen: Box; i
     <g transform={`translate(${room.width / 2} ${screen.y - screen.height / 2})`}>
       <Card x={-width / 2} y={0} width={width} height={height} />
       <text className="name mid" y={height * 0.15} style={{ fontSize: fontSize + 2 }}>
-        Two causes, one silence
+        Both monitors are wrong
       </text>
       <text className="mid" y={height * 0.26} style={{ fontSize }}>
-        {id} cannot tell which it is.
+        To {id}, these two look the same:
       </text>
       {(['crash', 'cut'] as const).map((cause, i) => (
         <g key={cause} transform={`translate(${(i - 0.5) * width * 0.47} ${height * 0.62})`}>

@@ -13,8 +13,7 @@ import type { PersonView } from '../../view-model/view-types.ts'
 import { Mask } from '../Scenery.tsx'
 
 type MarkProps = Pick<PersonView, 'id' | 'status' | 'traitor'> & Size & { label: string }
-/** `isWrong` if the monitor believes that a running server is down. */
-export type Tiles = readonly { id: string; verdict: Verdict; isWrong: boolean }[]
+export type Tiles = readonly { id: string; verdict: Verdict }[]
 
 /** A server's lights, its heartbeats and its bars have one colour. */
 export const colorOf = (id: string): string => hueColor([2, 1, 7, 3][Number(id.slice(1)) % 4] ?? null)
@@ -66,7 +65,7 @@ export const Monitor = memoByValue(function Monitor(props: MarkProps & { tiles: 
 })
 
 function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: number; isLarge: boolean }) {
-  const { id, verdict, isWrong, monitor, timeout, width, isLarge } = props
+  const { id, verdict, monitor, timeout, width, isLarge } = props
   const [start, end] = isLarge ? [44, width - 92] : [28, width - 64]
   const hasBar = end - start > 24
   const fontSize = isLarge ? 19 : 14
@@ -81,11 +80,6 @@ function Row(props: Tiles[number] & { monitor: string; timeout: Micros; width: n
       <text className="title" x={hasBar ? end + fontSize * 0.6 : start} y={fontSize * 0.36} style={{ fontSize }}>
         {SIGNS[verdict]} {hasBar ? verdict : ''}
       </text>
-      {isWrong && isLarge && (
-        <text className="mid on" x={(start + end) / 2} y={5.5} style={{ fontSize: 16, fontWeight: 600 }}>
-          wrong: still running
-        </text>
-      )}
     </g>
   )
 }

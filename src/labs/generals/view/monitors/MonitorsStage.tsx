@@ -70,10 +70,8 @@ function Equipment({ view, wall, world, plan }: Props & { plan: MonitorsPlan }) 
     const { width = 0, height = 0 } = plan.spots.get(id) ?? {}
     const common = { id, status, traitor, width, height, label: describe(view, id) }
     if (!wall.monitors.includes(id)) return <Rack key={id} {...common} />
-    const tiles = wall.machines.map(({ id: about, up, verdicts }) => {
-      const verdict = verdicts[wall.monitors.indexOf(id)] ?? 'unclear'
-      return { id: about, verdict, isWrong: up && verdict === 'down' }
-    })
+    const place = wall.monitors.indexOf(id)
+    const tiles = wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))
     return <Monitor key={id} {...common} tiles={tiles} timeout={(world.config as GeneralsConfig).freshness} />
   })
 }
@@ -90,8 +88,8 @@ function Between({ wall, world, dispatch, plan, isSnapped }: Props & { plan: Mon
   const { width, narrow } = useScene().room
   const [id = ''] = wall.monitors
   const [screen, poleY] = [plan.spots.get(id), plan.sites[0]?.pole.y ?? 0]
-  const east = wall.machines.filter(({ zone }) => zone === 'east')
-  const isFooled = isSnapped && east.every(({ up, verdicts }) => up && verdicts[0] === 'down')
+  const isFooled =
+    isSnapped && wall.machines.every(({ up, zone, verdicts }) => up && verdicts[zone === 'east' ? 0 : 1] === 'down')
   return (
     <>
       {screen !== undefined && isFooled && <Doubt {...{ screen, id }} />}

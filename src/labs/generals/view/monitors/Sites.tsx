@@ -25,8 +25,8 @@ export const Valley = memo(function Valley({ plan: { ground, size } }: { plan: M
         <>
           <Cloud {...at(60, 420, 1.2)} />
           <Cloud {...at(-70, 370, 0.85)} />
-          <Tree {...at(-696, -3, 2)} />
-          <Tree {...at(696, -3, 1.7)} />
+          <Tree {...at(-690, -3, 1)} />
+          <Tree {...at(690, -3, 1)} />
         </>
       )}
     </g>
@@ -88,7 +88,7 @@ export const Cable = memo(function Cable({ plan, isSnapped }: { plan: MonitorsPl
     const { x, y } = half(1)
     return (
       <g key={site.name} aria-hidden="true">
-        <path className="generals-cable" d={pathOf(half)} />
+        <path className="generals-cable" d={pathOf(half)} style={{ strokeWidth: 6 * plan.size }} />
         {isSnapped && (
           <path
             className="generals-spark"

@@ -87,7 +87,7 @@ function furnish(
   for (const [i, id] of machines.entries())
     spots.set(id, {
       x: box.x + pad + (i + 0.5) * step,
-      y: box.y + box.height - height / 2 - 6,
+      y: box.y + box.height - height / 2 - 9,
       width: Math.min(140, step * 0.9),
       height,
     })

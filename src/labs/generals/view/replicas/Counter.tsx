@@ -77,7 +77,7 @@ export const Clerk = memoByValue(function Clerk({ office, id, status, traitor, r
           {/* The figure sits: the view box ends at its waist. */}
           <svg x={-size * 0.55} y={-size * 0.62} width={size * 1.1} height={size * 1.12} viewBox="-55 -152 110 112">
             <Person hue={7} hair={[2, 3, 4, 5, 0, 1][ids.indexOf(id) % 6] ?? 0} mood={mood} facing="right">
-              {traitor !== null && <Mask x={2} y={-108} size={1.6} />}
+              {traitor !== null && <Mask x={2} y={-111} size={1.45} />}
             </Person>
           </svg>
         </g>

@@ -99,10 +99,12 @@ interface CellProps {
 }
 
 /** What a traitor does in each row. What it counts does not matter. */
-const LIARS = ['tells two stories', 'agrees with everyone', 'says “ready” to all']
+const LIARS = ['tells two stories', 'lies to suit each clerk', 'says “ready” to all']
 
 /** One replica's column: what it was told, the prepares that it holds, and the commits or the copies that it fetched. */
-export const Column = memoByValue(function Column(props: CellProps & { phase: number; isTwoFaced: boolean }) {
+export const Column = memoByValue(function Column(
+  props: CellProps & { phase: number; isTwoFaced: boolean; isSplit: boolean },
+) {
   const { office, of, phase } = props
   const { id, told, matching, ready, isLoyal } = of
   return (
@@ -119,7 +121,10 @@ export const Column = memoByValue(function Column(props: CellProps & { phase: nu
               // oxlint-disable-next-line react/no-array-index-key
               <Appear key={row} {...cellAt(office, id, row)}>
                 {isLoyal || (row === 0 && !props.isTwoFaced) ? (
-                  <g className="generals-row" opacity={row === 1 && phase === 2 && matching >= props.quorum ? 0.6 : 1}>
+                  <g
+                    className="generals-row"
+                    opacity={row === 1 && phase === 2 && matching >= props.quorum && !props.isSplit ? 0.6 : 1}
+                  >
                     <Cell {...props} />
                   </g>
                 ) : (

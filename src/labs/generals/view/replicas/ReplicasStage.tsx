@@ -58,6 +58,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
             <Column
               key={of.id}
               {...{ office, of, phase, quorum }}
+              isSplit={log.split !== null}
               isTwoFaced={of.id === primary?.id && all.some(({ isFooled }) => isFooled)}
             />
           ))}
@@ -128,15 +129,7 @@ const Clients = memoByValue(function Clients({ office, clients }: { office: Offi
     return (
       <g key={id}>
         <title>client {id}</title>
-        <Person
-          x={x}
-          y={y + size / 2}
-          size={size}
-          hue={i + 1}
-          hair={1 - i}
-          facing="right"
-          mood={waitsFor === null ? 'happy' : 'calm'}
-        />
+        <Person x={x} y={y + size / 2} size={size} hue={i + 1} hair={1 - i} facing="right" />
         {size > 120 && (
           <text
             className="title mid"

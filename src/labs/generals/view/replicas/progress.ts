@@ -119,7 +119,8 @@ export function remarksOf(all: readonly Progress[], log: LogView, number: number
       id: primary.id,
       text: `I tell ${fooled.id} “${value(fooled)}”, and\nthe others “${value(primary)}”.`,
     })
-  else if (phase === 0) remarks.push({ id: primary.id, text: `Everyone: line ${number} is\n${short(primary.told)}.` })
+  else if (phase === 0 && primary.isLoyal)
+    remarks.push({ id: primary.id, text: `Everyone: line ${number} is\n${short(primary.told)}.` })
   const other = fooled && backups.find(({ isFooled, told }) => !isFooled && told !== '')
   if (other && phase > 0 && fooled.executed === null)
     remarks.push({ id: other.id, text: thoughtOf(other, primary.id, quorum) })
