@@ -14,7 +14,7 @@ script:
     title: Ada orders a latte. Each step commits at once, in its own database.
     do: { order: latte, client: c1, as: latte }
   - when: the order of c1 is at make
-    delay: 22ms
+    delay: 42ms
     pause: true
     next: Now the machines break
     title: Ada has paid, and the beans are taken. Both steps are already final.

@@ -82,7 +82,7 @@ export function Repeat({ plan, order }: Pick<PartProps, 'plan'> & { order: strin
       side={narrow ? 'right' : 'above'}
       shift={narrow ? 20 : size(84, 56)}
       title={narrow ? 'Already refunded.' : 'Repeat ignored.'}
-      text={narrow ? undefined : `Order ${order.split('-')[1]} is on my refund list.`}
+      text={narrow ? undefined : `I already refunded order ${order.split('-')[1]}.`}
       size={size(16, small)}
       hue={7}
     />
