@@ -113,7 +113,7 @@ test('PBFT survives one lying replica, and a second one splits the loyal ones', 
   await lab.playScene()
   const r2 = page.getByRole('img', { name: /^r2 was told ticket = Ben, and has 2 matching/ })
   await expect(r2).toContainText('only 2 say Ben')
-  await expect(r2).toContainText('equal copies from')
+  await expect(r2).toContainText('copies from')
   await expect(page.getByRole('img', { name: 'r2 has executed ticket = Ada' })).toBeVisible()
   expect((await viewOf(lab)).log?.split).toBeNull()
   await page.getByRole('button', { name: 'Replay with two liars' }).click()

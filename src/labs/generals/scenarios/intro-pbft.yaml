@@ -37,7 +37,7 @@ script:
     do: { fire: r2 fetch }
   - when: r2 has executed 2 requests
     delay: 500us
-    title: "The choice is now final, so r2 can safely copy it. Every book says “Ada”."
+    title: "The choice is final, so r2 can safely copy it. All books agree."
     say: "This is Practical Byzantine Fault Tolerance (PBFT). Try this: what if r1 lies too?"
     pause: true
     button: Replay with two liars

@@ -198,7 +198,7 @@ function Ready({ office, of: { ready, told, copies, executed }, quorum }: CellPr
   return (
     <>
       <text className="mid" y={-fontSize * 0.55} style={{ fontSize }}>
-        {isCopied ? `equal copies from ${who}` : `${who} ${senders.length === 1 ? 'is' : 'are'} ready`}
+        {isCopied ? `copies from ${who}` : `${who} ${senders.length === 1 ? 'is' : 'are'} ready`}
       </text>
       {executed !== null && (
         <text className="name mid" y={fontSize * 1.05} style={{ fontSize: fontSize * 1.2 }}>
@@ -270,7 +270,11 @@ export function Slip({ width, height, digest, from }: ChipProps & { from: string
           {from}:
         </text>
       )}
-      <text className="title mid" y={hasName ? height * 0.3 : 5} style={{ fontSize: height > 44 ? 18 : 14 }}>
+      <text
+        className="title mid"
+        y={hasName ? height * 0.3 : 5}
+        style={{ fontSize: height > 44 && width > 48 ? 18 : 14 }}
+      >
         {valueOf(short(digest)).slice(0, Math.floor(width / 9))}
       </text>
     </>
