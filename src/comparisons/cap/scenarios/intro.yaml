@@ -31,7 +31,7 @@ script:
       Both stores keep a copy of the price on each of three servers. The careful store, Raft, answers only after
       a majority (2 of 3) has agreed. The eager store answers from one copy and tells the others afterwards.
 
-      While messages get through, the only difference that Ada notices is speed.
+      While messages get through, the eager store is faster, and its copies lag only briefly.
   - at: 1510ms
     title: n1 is cut off, and Ben raises the price to 9.
     say: n2 and n3 can still reach each other.

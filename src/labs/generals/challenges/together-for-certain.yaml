@@ -4,7 +4,7 @@ lab: generals
 title: Together for certain
 about: |
   The enemy in the valley knows your plan, and takes the messengers whose loss hurts most. Find a plan with which **both armies
-  attack**. Change the number of messages below. The arrow beside *Rerun* has more options.
+  attack**. The arrow beside *Rerun* sets the number of messages, and has more options.
 topic: messengers
 difficulty: medium
 seed: 1

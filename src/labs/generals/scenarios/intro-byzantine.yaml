@@ -17,13 +17,13 @@ script:
     say: Each lieutenant sees only its own order. If they simply obey, the army is split.
     pause: true
     next: Let them compare orders
-    why: "A traitor is worse than a general who falls silent: it can tell each listener something different. A computer that does this has a Byzantine fault.\nThe loyal lieutenants do not know who the traitor is. Attack or retreat would both do, as long as they all choose the same."
+    why: "A traitor is worse than a general who falls silent: it can tell each listener something different. A computer that does this has a Byzantine fault.\nThe loyal lieutenants do not know who the traitor is. They must all choose the same, and obey the commander if it is loyal."
   - at: 255ms
     title: Each lieutenant sends the other two a copy of its order.
     say: L2, for example, gets copies from L1 and L3. All three now hold the same three letters.
     pause: true
     next: Follow the majority
-    why: "Loyal lieutenants pass on exactly what the commander told them. So whatever it said to each, all three end up with the same three letters.\nNone of them can tell whether the commander lied or another lieutenant did. They do not need to know."
+    why: "Loyal lieutenants pass on exactly what the commander told them. So whatever it said to each, all three end up with the same three letters.\nL1 and L3 cannot tell whether the commander lied or L2 did. They do not need to know."
   - when: the loyal lieutenants agree
     title: "All three count two to one for attack: the lie has failed."
     say: "They hold the same letters, so they decide the same. Try this: let L3 lie too. Does it still work?"

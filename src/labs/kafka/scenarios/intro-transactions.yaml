@@ -48,8 +48,7 @@ script:
     title: Both halves are stored, and still hidden. Only a commit unlocks them.
     say: "Try this: commit, which makes the transaction final. What does the consumer get?"
     why: >-
-      The brokers cannot know whether more records will follow, or whether the producer will change its mind. So both
-      logs stay locked until the producer tells the coordinator to commit or to abort. If the producer crashes
+      The brokers cannot know whether more records will follow, or whether the producer will change its mind. So this consumer must wait until the producer commits or aborts. Others can still write to both logs. If the producer crashes
       instead, the coordinator aborts the transaction after a timeout.
     pause: true
     button: Commit
@@ -71,7 +70,7 @@ answers:
     title: The consumer gets neither. Abort markers tell it to skip both records.
     say: The records stay in the logs, but they never count.
     why: >-
-      A log only grows, so nothing is deleted. The coordinator saves “abort”, and appends an abort marker to each
+      An abort deletes nothing from the logs. The coordinator saves “abort”, and appends an abort marker to each
       partition. That unlocks the logs, and the consumer skips the records of this transaction. Ann keeps her coins.
 expect:
   - eventually debit succeeded and credit succeeded and p0 has an open transaction and c1 has read 2 records

@@ -79,7 +79,7 @@ answers:
     delay: 5ms
     meanwhile: The receipt waits while the followers copy “jumps”.
     title: The receipt for “jumps” came only once all three brokers had it.
-    say: That takes longer, but a crash now loses nothing. (A word has the colour of the leader that took it.)
+    say: That is slower, but with three in sync, one crash loses nothing. (A word has the colour of the leader that took it.)
     why: >-
       Whichever in-sync follower leads next, it has every word that got a receipt. Had the leader crashed earlier, the
       producer would have had no receipt, and would have sent the word again. The price is one more round trip for

@@ -25,7 +25,7 @@ script:
     title: Bob’s server starts a newer round, and asks for promises too.
   - at: 90ms
     title: The servers promised Bob’s newer round, so they refuse Ann.
-    say: Ann had no votes yet, so a newer round could block her. Asking first is no guarantee.
+    say: No majority had voted for Ann, so a newer round could block her. Asking first is no guarantee.
     why: >-
       A promise says “I will not vote in an older round”. Ann saw that the name was free, but Bob’s round 2 began before she asked for votes. What she saw may soon be out of date, so the servers refuse her. Paxos picks one winner, not always the first to ask.
     pause: true
@@ -44,7 +44,7 @@ script:
     do: { crash: n2 }
   - at: 158ms
     title: Ann’s server hears of the votes for Bob, so it must take up his flag.
-    say: "Promises block a claim without votes, but never erase votes. Try this: restart n2. Who gets “neo”?"
+    say: "A newer round can block a claim, but not once a majority has voted. Try this: restart n2. Who gets “neo”?"
     why: >-
       Round 3 began with promises, and each promise reports that server’s last vote. They reported votes for Bob, so his claim may already have won. As with the flag’s colour, n1 must finish that claim before it may try Ann’s.
     pause: true
@@ -55,7 +55,7 @@ answers:
     when: ann was declined
     delay: 2ms
     title: "Bob, though nobody has told him. Ann’s next round found it taken."
-    say: One name, one owner, despite the crash. The database Cassandra does this for each name, or key.
+    say: One name, one owner, despite the crash. The database Cassandra does this for conditional writes.
     why: >-
       n1 finished Bob’s claim in round 3. Then it tried Ann’s in round 4, and the check found the name taken. Bob owns it, although his own server never answered: after a crash, a client must ask what happened. Writing only if a condition holds is called compare-and-set.
 expect:

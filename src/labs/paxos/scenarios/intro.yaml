@@ -55,9 +55,9 @@ answers:
     when: c2#1 succeeded
     delay: 2ms
     title: "No: the promises reported votes for blue, so n2 had to drop purple."
-    say: Every majority includes a server that voted blue. So every later round chooses blue again.
+    say: Every majority includes a server that voted blue. So a later round can only choose blue.
     why: >-
-      The new round began with promises, like every round. They reported votes for blue, so n2 had to propose blue. A proposer may use its own value only if none of its promises reports a vote. After a majority has voted, that can never happen again.
+      The new round began with promises, like every round. They reported votes for blue, so n2 had to propose blue. A proposer must take the reported vote from the newest round. It may use its own value only if no promise reports a vote.
 expect:
   - blue is chosen
   - always not orange is chosen

@@ -63,7 +63,7 @@ steps:
   - delay: 278ms
     title: Heartbeats keep the leader in place
     words: |
-      The moving dots are **heartbeats**. Each refills a follower’s timer before it runs out, so nobody starts an
+      The moving hearts are **heartbeats**. Each refills a follower’s timer before it runs out, so nobody starts an
       election.
     notes: |
       Point at the stopwatches: each heartbeat refills them before they run out. Ask how long it will take until somebody

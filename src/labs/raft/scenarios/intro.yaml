@@ -27,13 +27,13 @@ script:
     delay: 38ms
     pause: true
     title: n1, the elected leader, has copied Ada’s write into every log.
-    say: Once a majority (3 of 5) has a write, it is safe, or “committed”. Only then does Ada hear “ok”.
+    say: Once the leader has its new write on a majority (3 of 5), it is “committed”. Only then does Ada hear “ok”.
     next: Now cut the network
     why: >-
       Only the leader accepts writes, so they have one order. It adds each to its log and sends it to the
       followers.
 
-      Any two majorities share a server. So once three of five have a write, every later election involves a
+      Any two majorities share a server. So once three of five have a write from the leader’s own term, every later election involves a
       server that has it, and that server votes only for a candidate whose log is at least as up to date.
 
   - when: first succeeded
