@@ -36,6 +36,13 @@ test('two events are compared with the keyboard alone, and only vectors call the
   await expect(lab.caption).toContainText('4 < 5 looks ordered')
 })
 
+test('the clocks keep running while a slow request is under way', async ({ lab, page }) => {
+  await lab.open('?scenario=clocks/intro-ntp')
+  await lab.playScene({ speed: 1.5 })
+  await page.getByRole('button', { name: 'Slow request' }).click()
+  await expect(lab.server('alice')).toContainText(/12:00:(0[7-9]|1[01])/)
+})
+
 test('a slow request makes the measured offset wrong by half of the detour', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-ntp')
   await lab.playScene()

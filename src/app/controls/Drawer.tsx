@@ -7,9 +7,9 @@ import './drawer.css'
 
 /**
  * A non-modal dialog beside the stage, or below it on a phone, so that the run stays visible and usable. Escape closes
- * it and restores focus.
+ * it and restores focus. A short one is only as high as its content.
  */
-export function Drawer({ title, children }: { title: string; children: ReactNode }) {
+export function Drawer({ title, isShort, children }: { title: string; isShort?: boolean; children: ReactNode }) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   const heading = useId()
@@ -29,6 +29,7 @@ export function Drawer({ title, children }: { title: string; children: ReactNode
     <dialog
       ref={dialog}
       className="drawer"
+      data-short={isShort || undefined}
       aria-labelledby={heading}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return

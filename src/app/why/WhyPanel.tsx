@@ -34,7 +34,7 @@ export function WhyPanel() {
       answer.sections.map((section) => <SectionOf key={section.question} section={spelled(section)} now={now} />)
     )
   return (
-    <Drawer title="Why?">
+    <Drawer title="Why?" isShort={reason !== null}>
       <div className="why" aria-busy={answer === null} aria-live="polite">
         {reason === null ? (
           causes

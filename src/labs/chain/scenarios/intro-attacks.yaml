@@ -23,6 +23,5 @@ answers:
     when: n6 is up
     title: "Not against 30 %: six confirmations still leave the attacker a chance of 9 %."
     say: Against 10 % of the power they leave 0.01 %. Against half, no number is enough. Press Double spend to try its luck.
-    button: Double spend
 expect: [the merchant lost a payment and payment n6p1 lost 3 confirmations and not n1 has 5 blocks within 60s]
 until: 70s

@@ -25,6 +25,5 @@ answers:
     delay: 500ms
     title: No. The branch with more work wins, and the payment is back in the mempool.
     say: "Does the longest chain always win? Nodes add up work, not blocks. Press Longest chain to see it lose."
-    button: Longest chain
 expect: [payment p1 lost 3 confirmations, payment p1 has 3 confirmations on n1 and not n3 has 7 blocks within 65s, always (n3 has 5 blocks or not n1 has 4 blocks), always (nothing is cut or not n1 has 5 blocks)]
 until: 150s

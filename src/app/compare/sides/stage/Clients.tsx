@@ -60,7 +60,7 @@ function Reply({
     )
   if (said.broken !== 'not available') return null
   const within = { x: left, y: 0, width: gap - left - 62, height: floor }
-  const text = apart.length === 1 ? 'I am alone.' : `Only ${apart.length} of ${servers.length}.`
+  const text = `Only ${apart.length} of ${servers.length}.`
   return (
     <Bubble
       to={{ x: asked.x - 4, y: floor - size * 1.22 }}

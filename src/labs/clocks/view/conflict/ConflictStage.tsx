@@ -19,6 +19,7 @@ import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
 import { isOff, spanText, stampOf, timeOfDay } from '../figures/times.ts'
+import { useNow } from '../figures/use-now.ts'
 import { eventsOf } from '../order.ts'
 import { describeFriend, hairOf, hidden, hueOf, isNote, keyOf, troubleOf } from '../words.ts'
 
@@ -33,7 +34,8 @@ function planOf(room: Room, processes: readonly Standing[]) {
 }
 
 /** Last write wins between two friends: each has a clock and a calendar, and their latest plans lie between them. */
-export function ConflictStage(props: LabProps<ClocksView>) {
+export function ConflictStage(given: LabProps<ClocksView>) {
+  const props = { ...given, at: useNow(given) }
   return (
     <Scene
       {...props}

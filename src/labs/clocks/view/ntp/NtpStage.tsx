@@ -14,6 +14,7 @@ import { Ground, House, partsOf, WallClock } from '../figures/House.tsx'
 import { Labels, useLabelSize } from '../figures/Labels.tsx'
 import { leastStreet, type Street, streetIn } from '../figures/street.ts'
 import { errorText, isOff, spanText, timeOfDay } from '../figures/times.ts'
+import { useNow } from '../figures/use-now.ts'
 import { Watch } from '../figures/Watch.tsx'
 import { chosenFriend } from '../FriendChoice.tsx'
 import { describeFriend, hairOf, hidden, troubleOf } from '../words.ts'
@@ -35,7 +36,8 @@ type Props = LabProps<ClocksView> & {
 const rowsOf = (others: number, narrow: boolean) => Math.ceil(others / (narrow ? 5 : 7)) * (narrow ? 44 : 64)
 
 /** One friend's latest exchange with one time server, and what the friend concludes. A click on a small clock shows its owner. */
-export function NtpStage(props: LabProps<ClocksView>) {
+export function NtpStage(given: LabProps<ClocksView>) {
+  const props = { ...given, at: useNow(given) }
   const { view, selected } = props
   const friend = chosenFriend(props)
   const server = view.timeServers.find(({ id }) => id === selected) ?? view.timeServers[0]

@@ -168,7 +168,7 @@ const Moved = memoByValue(function Moved(props: {
       {card(
         270,
         `Without it: ${dealt.length} would move`,
-        `hash ÷ ${before} and hash ÷ ${after} differ in remainder`,
+        `server = hash mod ${before}, then hash mod ${after}`,
         dealt,
         false,
       )}
