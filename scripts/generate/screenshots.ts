@@ -22,6 +22,8 @@ const PICTURES: readonly Picture[] = [
   { name: 'ring', scenario: 'ring/intro', isSmall: true },
   { name: 'kafka', scenario: 'kafka/intro', isSmall: true },
   { name: 'two-phase-commit', scenario: 'transactions/intro-two-phase', isSmall: true },
+  { name: 'paxos', scenario: 'paxos/intro', isSmall: true },
+  { name: 'generals', scenario: 'generals/intro', isSmall: true },
 ]
 
 const SETTLE_MS = 1_500
