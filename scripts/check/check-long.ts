@@ -37,6 +37,7 @@ const shard = readShard(options.shard)
 const [seed, one] = positionals
 if (seed === undefined && shard.of > 1) throw new Error('--shard: expected a FIRST_SEED, the same for all shards')
 const first = Number(seed ?? randomInt(2 ** 31))
+if (!Number.isInteger(first)) throw new Error(`FIRST_SEED: expected a whole number before the lab, found “${seed}”`)
 const labs = Object.keys(labsOnDisk())
 if (one !== undefined && !labs.includes(one)) throw new Error(`expected a lab (${labs.join(', ')}), found “${one}”`)
 /** The workbench is checked through the solutions of its exercises. */
