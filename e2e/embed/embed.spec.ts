@@ -4,7 +4,7 @@ import { serveFolder } from '../support/static-server.ts'
 
 const examples = fileURLToPath(new URL('../../dist-examples/', import.meta.url))
 
-test('a page drives its labs, and nobody else does; on paper and in previews they are pictures without a worker @ci', async ({
+test('a page drives its labs, and nobody else does; on paper and in previews they are pictures without a worker', async ({
   lab,
   page,
 }) => {

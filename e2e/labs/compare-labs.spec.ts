@@ -6,7 +6,7 @@ import { fileAt, lessonOf, linkTo } from '../teaching/lesson-card.ts'
 
 const IN_STEPS = fileAt('cap-in-steps.yaml')
 
-test('two labs answer the same requests under the same cut, live, and the comparison is handed on @ci', async ({
+test('two labs answer the same requests under the same cut, live, and the comparison is handed on', async ({
   lab,
   page,
   context,

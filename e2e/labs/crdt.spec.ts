@@ -30,7 +30,7 @@ async function openText(lab: LabPage): Promise<void> {
   await expect(fieldOf(lab.page, 'Ada')).toHaveValue('Hello!')
 }
 
-test('the reader takes a laptop offline, types on both sides and sees the texts merge @ci', async ({ lab, page }) => {
+test('the reader takes a laptop offline, types on both sides and sees the texts merge', async ({ lab, page }) => {
   await lab.open('?scenario=crdt/intro')
   await page.getByRole('button', { name: 'Take Ada offline' }).first().click()
   await expect(lab.caption).toContainText('type something')

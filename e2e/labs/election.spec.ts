@@ -3,7 +3,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 const counterOf = (page: Page) => page.getByRole('group', { name: 'Message counter' })
 
-test('the counter reaches its formula, and the reversed ring costs more', { tag: '@ci' }, async ({ lab, page }) => {
+test('the counter reaches its formula, and the reversed ring costs more', async ({ lab, page }) => {
   await lab.open('?lab=election&topic=ring&experiment')
   await lab.until('the round is over', 1_000)
   await expect(counterOf(page).locator('[data-formula]')).toHaveText('3n − 1 = 14 ✓')

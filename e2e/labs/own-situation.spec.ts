@@ -13,7 +13,7 @@ async function drag(page: Page, from: Locator, dx: number, dy: number) {
 const faultsOf = async (page: Page) =>
   (await axeOf(page).include('dialog').analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)
 
-test('a typed and drawn diagram gets its stamps and cuts, and travels in a link @ci', async ({ lab, page }) => {
+test('a typed and drawn diagram gets its stamps and cuts, and travels in a link', async ({ lab, page }) => {
   await lab.open('?lab=clocks')
   await page.getByRole('button', { name: 'Set up', exact: true }).click()
   const dialog = page.getByRole('dialog')
@@ -55,7 +55,7 @@ test('pasted rows fill the table, bad input is named, and closing loses nothing'
   await expect(logOf('n3')).toHaveValue('1, 1, 2')
 })
 
-test('a history is judged while it is drawn, and its address opens it again @ci', async ({ lab, page }) => {
+test('a history is judged while it is drawn, and its address opens it again', async ({ lab, page }) => {
   await lab.open(`?history=${encodeURIComponent('A: W(x)1 @0-30; B: R(x)0 @40-70')}`)
   const verdicts = page.getByRole('group', { name: 'Verdicts' })
   await expect(verdicts).toContainText(/Linearizable: ✕ no.*Sequentially consistent: ✓ yes/)

@@ -21,7 +21,7 @@ async function rewrite(program: Locator, text: string): Promise<void> {
   await program.page().keyboard.insertText(text)
 }
 
-test('a program is written on the page and tested, and a failed test opens the run that shows why @ci', async ({
+test('a program is written on the page and tested, and a failed test opens the run that shows why', async ({
   lab,
   page,
 }) => {

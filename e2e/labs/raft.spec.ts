@@ -117,7 +117,7 @@ test('a refused vote carries its reason', async ({ lab, page }) => {
   await expect(lab.caption).toContainText('n5’s log is behind')
 })
 
-test('the repair experiment shows the refusal, the step back and the deleted tail @ci', async ({ lab, page }) => {
+test('the repair experiment shows the refusal, the step back and the deleted tail', async ({ lab, page }) => {
   await lab.open('?lab=raft&experiment')
   await page.getByRole('button', { name: 'More experiments' }).click()
   await page.getByRole('menuitem', { name: /^Repair diverged logs/ }).click()

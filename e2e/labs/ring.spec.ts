@@ -197,7 +197,7 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await expect(lab.server('n6')).toHaveAccessibleName(/^n6 at 80, /)
 })
 
-test('a cut shows a quorum on one side only, and the copies agree after the heal @ci', async ({ lab, page }) => {
+test('a cut shows a quorum on one side only, and the copies agree after the heal', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
   await lab.cut('Between Ada and Ben')
@@ -343,7 +343,7 @@ test('Copies names a conflict and an unconfirmed write', async ({ lab, page }) =
   await expect(lab.server('n1')).not.toContainText('old value')
 })
 
-test('Chord passes a lookup along its fingers @ci', async ({ lab, page }) => {
+test('Chord passes a lookup along its fingers', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=chord&experiment')
   await page.getByRole('button', { name: 'Look up key 54' }).click()
   await lab.until('the lookup of 54 found n58')

@@ -18,7 +18,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 
 const verdict = (page: Page) => page.locator('.verdict')
 
-test('judges the run up to the moment on show, and goes on as it grows @ci', async ({ lab, page }) => {
+test('judges the run up to the moment on show, and goes on as it grows', async ({ lab, page }) => {
   await lab.open()
   await page.keyboard.press('Space')
   await lab.dispatch({ type: 'workload', workload: WORKLOAD })

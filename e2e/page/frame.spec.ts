@@ -5,7 +5,7 @@ import { expect, test } from '../support/lab-page.ts'
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' })
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-test('a first visit says what the site is and offers one action, once @ci', async ({ lab, page }) => {
+test('a first visit says what the site is and offers one action, once', async ({ lab, page }) => {
   await page.goto('/')
   await expect(welcome(page)).toContainText(
     /Distributed systems.*\d+ lessons and \d+ labs on Raft, gossip, consistent hashing/,
@@ -53,7 +53,7 @@ test('Inspect and Timeline do not exist while closed, and stay as the user left 
   await expect(parts).toHaveCount(2)
 })
 
-test('the address follows the lab and the topic, and Back returns @ci', async ({ lab, page }) => {
+test('the address follows the lab and the topic, and Back returns', async ({ lab, page }) => {
   const labNow = async () => (await lab.state()).lab
   await lab.open('?theme=night')
   await lab.chooseLab('Paxos')

@@ -6,7 +6,7 @@ const chips = (page: Page, receiver: string): Locator =>
 const ids = (some: Locator): Promise<(string | null)[]> =>
   some.evaluateAll((list) => list.map((chip) => chip.getAttribute('data-chip')))
 
-test('held messages are let in, put in another order and dropped, by drag and by keys; each is a command @ci', async ({
+test('held messages are let in, put in another order and dropped, by drag and by keys; each is a command', async ({
   lab,
   page,
 }) => {

@@ -1,7 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('hunts in the background, waits when told, and opens what it found on the stage @ci', async ({ lab, page }) => {
+test('hunts in the background, waits when told, and opens what it found on the stage', async ({ lab, page }) => {
   await lab.open()
   await page.keyboard.press('Space')
   await lab.inspect('Checks')

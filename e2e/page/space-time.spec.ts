@@ -60,7 +60,7 @@ test('there is a line for every message that the engine knows to have come or di
   await expect(page.locator('.lane-live .lane-messages')).toHaveAttribute('data-messages', String(flying))
 })
 
-test('a click seeks, and picks out the process of the lane @ci', async ({ lab, page }) => {
+test('a click seeks, and picks out the process of the lane', async ({ lab, page }) => {
   await lab.open('?tools=all')
   await lab.seek(800)
   await expect(page.locator('.lane-name', { hasText: 'n4' })).toBeVisible()

@@ -21,7 +21,7 @@ async function expectPolicy(lab: LabPage, page: Page): Promise<void> {
   await expect.poll(() => lab.said.splice(0).join()).toMatch(/violates the following .*directive/)
 }
 
-test('opens again without a network after the first visit, from a folder under any path @firefox @ci', async ({
+test('opens again without a network after the first visit, from a folder under any path @firefox', async ({
   lab,
   page,
   browserName,

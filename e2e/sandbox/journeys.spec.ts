@@ -90,7 +90,7 @@ function keyboard({ page }: LabPage): Hands {
 
 for (const { tab, id, victim, agreed } of LABS) {
   for (const hands of [mouse, keyboard]) {
-    test(`by ${hands.name}, a newcomer writes, crashes, cuts, reads on both sides and heals in ${tab} ${hands.name === 'mouse' ? '@journey' : '@ci'}`, async ({
+    test(`by ${hands.name}, a newcomer writes, crashes, cuts, reads on both sides and heals in ${tab}${hands.name === 'mouse' ? ' @journey' : ''}`, async ({
       lab,
       page,
     }) => {

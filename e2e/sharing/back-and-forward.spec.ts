@@ -24,7 +24,7 @@ async function walk(page: Page, stops: readonly Stop[]): Promise<void> {
   }
 }
 
-test('Back, Forward and a reload return to each mode of a run @ci', async ({ lab, page }) => {
+test('Back, Forward and a reload return to each mode of a run', async ({ lab, page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const { at, goTo, nextBeat } = lessonOf(page)
@@ -52,7 +52,7 @@ test('Back, Forward and a reload return to each mode of a run @ci', async ({ lab
   ])
 })
 
-test('Back, Forward and a reload return to each page @ci', async ({ lab, page }) => {
+test('Back, Forward and a reload return to each page', async ({ lab, page }) => {
   test.slow()
   const isRun = () => noDialog(page).then(() => expect(lab.server('a1')).toBeVisible())
   const close = (name: string): Stop => [`the run after ${name}`, () => page.keyboard.press('Escape'), isRun]

@@ -3,7 +3,7 @@ import { runScenario } from '../../src/index.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('a run is there again after a reload, and among the last ones on a fresh page @ci', async ({ lab, page }) => {
+test('a run is there again after a reload, and among the last ones on a fresh page', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n2' })

@@ -10,7 +10,7 @@ const crashed = (lab: LabPage) =>
     ),
   )
 
-test('the lit tabs, Back and Forward keep an experiment, and Start again can be undone @ci', async ({ lab, page }) => {
+test('the lit tabs, Back and Forward keep an experiment, and Start again can be undone', async ({ lab, page }) => {
   await lab.open('?lab=ring&experiment')
   const first = await lab.topic.innerText()
   await lab.dispatch({ type: 'crash', process: 'n2' })

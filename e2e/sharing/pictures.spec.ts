@@ -13,7 +13,7 @@ const SUBJECTS = [
   ['Client history', ['Ada', 'read'], 40],
 ] as const
 
-test('stage, diagram, logs and history are files that stand alone; the run is a scenario that plays to the same end @ci', async ({
+test('stage, diagram, logs and history are files that stand alone; the run is a scenario that plays to the same end', async ({
   lab,
   page,
 }) => {

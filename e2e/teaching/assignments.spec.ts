@@ -27,7 +27,7 @@ async function drop(page: Page, ...files: string[]): Promise<void> {
     await session.send('Input.dispatchDragEvent', { type, x: 400, y: 400, data })
 }
 
-test('a teacher sets an assignment, a student hands it in, and the teacher marks a zip @ci', async ({ lab, page }) => {
+test('a teacher sets an assignment, a student hands it in, and the teacher marks a zip', async ({ lab, page }) => {
   test.slow()
   await lab.open('?course')
   await button(page, 'For teachers').click()

@@ -3,7 +3,7 @@ import { verify } from '../../src/cli/verify.ts'
 import { MISTAKES } from '../../src/labs/raft/protocol/config.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('a challenge is judged as one works at it, and what is handed in is verified by the command line @ci', async ({
+test('a challenge is judged as one works at it, and what is handed in is verified by the command line', async ({
   lab,
   page,
 }) => {

@@ -16,7 +16,7 @@ function partsOf(page: Page) {
   }
 }
 
-test('the course continues a lesson at the step where it was left @ci', async ({ lab, page }) => {
+test('the course continues a lesson at the step where it was left', async ({ lab, page }) => {
   const { course, cards, lesson } = partsOf(page)
   await lab.open('?course')
   await course.getByRole('button', { name: 'Start: What is a distributed system?' }).click()

@@ -2,7 +2,7 @@ import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { inSteps, lessonOf, logsInSteps } from './lesson-card.ts'
 
-test('a lesson in steps is played page by page, by keys and by mouse; Back restores the moment, and the address opens the step @ci', async ({
+test('a lesson in steps is played page by page, by keys and by mouse; Back restores the moment, and the address opens the step', async ({
   lab,
   page,
 }) => {

@@ -17,7 +17,7 @@ function partsOf(page: Page) {
   }
 }
 
-test('a run becomes a lesson with a question; it survives a reload, and works as a file, a link and an embed @ci', async ({
+test('a run becomes a lesson with a question; it survives a reload, and works as a file, a link and an embed', async ({
   lab,
   page,
   context,

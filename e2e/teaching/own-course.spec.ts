@@ -62,10 +62,7 @@ async function download(page: Page, name: string, path: string): Promise<string>
   return readFileSync(path, 'utf8')
 }
 
-test('a teacher sets up a week, and a student opens it as a link, a file and a site @ci', async ({
-  lab,
-  page,
-}, info) => {
+test('a teacher sets up a week, and a student opens it as a link, a file and a site', async ({ lab, page }, info) => {
   test.slow()
   const { lesson, at, next, turnTo } = lessonOf(page)
   await lab.open()

@@ -2,7 +2,7 @@ import type { BrowserContext, Page } from '@playwright/test'
 import { expect, LabPage, test } from '../support/lab-page.ts'
 import { inSteps, lessonOf, logsInSteps } from './lesson-card.ts'
 
-test('presenting hides the header, takes a clicker’s keys wherever the focus is, and notes in a second window follow @ci', async ({
+test('presenting hides the header, takes a clicker’s keys wherever the focus is, and notes in a second window follow', async ({
   lab,
   page,
   context,

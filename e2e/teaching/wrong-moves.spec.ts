@@ -5,7 +5,7 @@ const HEAD = { format: 1, lab: 'raft', title: 'T', seed: 35, speed: 1, until: '3
 const TASK = { at: '500ms', do: 'Cause an election.', done: 'there is a candidate', showMe: { crash: 'leader' } }
 const FOLLOWER = { try: { crash: 'n1' }, when: 'there is a leader', delay: '300ms', tell: 'The leader goes on.' }
 
-test('a wrong move is played out and explained, and the reader tries again @ci', async ({ lab, page }) => {
+test('a wrong move is played out and explained, and the reader tries again', async ({ lab, page }) => {
   const { lesson, beat } = lessonOf(page)
   await lab.open(await linkTo({ ...HEAD, beats: [{ ...TASK, wrong: [FOLLOWER] }, { tell: 'An election.' }] }))
   await beat()
