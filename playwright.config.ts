@@ -33,7 +33,7 @@ export default defineConfig({
         ...devices['Desktop Chrome'],
         viewport: { width: 1440, height: 900 },
         launchOptions: {
-          ...(browser && { executablePath: browser.path }),
+          ...(browser !== undefined && { executablePath: browser }),
           args: ['--disable-gpu', '--disable-quic', '--process-per-site'],
         },
       },

@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { preview, type PreviewServer } from 'vite'
-import type { Found } from '../../scripts/check/browser.mjs'
 import type { TestApi } from '../../src/app/core/test-api.ts'
 import type { Figure } from '../figures.ts'
 
@@ -69,14 +68,14 @@ export async function seekTo(page: Page, ms: number, stretches: number): Promise
 export async function launched(): Promise<Browser> {
   const found = await chromiumHere()
   return await chromium.launch({
-    ...(found && { executablePath: found.path }),
+    ...(found !== undefined && { executablePath: found }),
     args: ['--disable-gpu', '--disable-quic', '--enable-precise-memory-info'],
   })
 }
 
 /** Asked of the script as it lies on disk: inside a bundle it would take itself for the command that was called. */
-async function chromiumHere(): Promise<Found | undefined> {
+async function chromiumHere(): Promise<string | undefined> {
   const script = pathToFileURL(join(process.cwd(), 'scripts/check/browser.mjs')).href
-  const { findChromium } = (await import(script)) as { findChromium: () => Promise<Found | undefined> }
+  const { findChromium } = (await import(script)) as { findChromium: () => Promise<string | undefined> }
   return findChromium()
 }

@@ -21,7 +21,7 @@ export interface Size {
 export async function openChromium(size: Size): Promise<Browser> {
   const found = await findChromium()
   if (found === undefined) throw new SetupError('expected Chromium; install it, or set CHROMIUM_PATH')
-  return await tabOf(await chromium.launch({ executablePath: found.path, args: ['--disable-gpu'] }), size)
+  return await tabOf(await chromium.launch({ executablePath: found, args: ['--disable-gpu'] }), size)
 }
 
 export async function openFirefox(size: Size): Promise<Browser> {

@@ -1,127 +1,61 @@
-// Finds (and with --install gets) a Chromium for the tests. Order: $CHROMIUM_PATH, Playwright's own download, the headless
-// shell of @sparticuz/chromium, a system Chrome/Chromium/Edge, `playwright install`, apt-get when root. A shell without a
-// browser's own windows opens a page in half the time.
-import { execFileSync, spawnSync } from 'node:child_process'
+// Finds a Chromium for the tests, and with --install gets one if there is none: Debian's package or Playwright's download.
+import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const onPath = (name) =>
-  (process.env.PATH ?? '')
-    .split(delimiter)
-    .map((d) => join(d, name))
-    .find((p) => existsSync(p))
+/** Debian's build without the browser's own windows. It opens a page in half the time. */
+const SHELL = 'chromium-headless-shell'
 
-async function playwrightOwn() {
-  const { chromium } = await import('playwright')
-  const p = chromium.executablePath()
-  return p && existsSync(p) ? p : undefined
-}
-function system() {
-  const names =
-    process.platform === 'win32'
-      ? ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap((v) =>
-          process.env[v]
-            ? [
-                join(process.env[v], 'Google/Chrome/Application/chrome.exe'),
-                join(process.env[v], 'Microsoft/Edge/Application/msedge.exe'),
-              ]
-            : [],
-        )
-      : process.platform === 'darwin'
-        ? [
-            '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-            '/Applications/Chromium.app/Contents/MacOS/Chromium',
-            '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
-          ]
-        : ['chromium', 'google-chrome-stable', 'google-chrome', 'chromium-browser', 'microsoft-edge']
-            .map((n) => onPath(n))
-            .filter(Boolean)
-  return names.find((p) => existsSync(p))
-}
-async function sparticuz() {
-  try {
-    process.env.AWS_EXECUTION_ENV ??= 'AWS_Lambda_nodejs20.x' // makes it unpack its own libnss3 too
-    const { default: c } = await import('@sparticuz/chromium')
-    return await c.executablePath()
-  } catch {
-    return undefined
-  }
-}
-const fits = process.platform === 'linux' && process.arch === 'x64'
-/** Unpacked before, and with the libraries that it needs: the system's, or those that it came with. */
-function sparticuzUnpacked() {
-  const path = join(tmpdir(), 'chromium')
-  if (!fits || !existsSync(path)) return undefined
-  if (starts(path)) return path
-  process.env.LD_LIBRARY_PATH = [join(tmpdir(), 'al2023/lib'), process.env.LD_LIBRARY_PATH]
-    .filter(Boolean)
-    .join(delimiter)
-  return starts(path) ? path : undefined
-}
-const starts = (path) => spawnSync(path, ['--version'], { stdio: 'ignore' }).status === 0
+const onPath = (name) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name))
 
-export async function findChromium() {
-  const env = process.env.CHROMIUM_PATH
-  if (env) {
-    if (!existsSync(env)) throw new Error(`CHROMIUM_PATH=${env} does not exist`)
-    return { path: env, how: 'CHROMIUM_PATH' }
-  }
-  const own = await playwrightOwn()
-  if (own) return { path: own, how: 'playwright' }
-  const sp = sparticuzUnpacked()
-  if (sp) return { path: sp, how: '@sparticuz/chromium' }
-  const sys = system()
-  if (sys) return { path: sys, how: 'system' }
-  return undefined
-}
-export async function ensureChromium(log = console.error) {
-  let f = await findChromium()
-  if (fits && (!f || f.how === 'system')) {
-    await sparticuz()
-    f = await findChromium()
-  }
-  if (f) return f
-  const skip = (process.env.SKIP ?? '').split(',')
-  if (!skip.includes('playwright')) {
-    log('no browser found: trying playwright install chromium …')
-    spawnSync(
-      process.execPath,
-      [fileURLToPath(new URL('cli.js', import.meta.resolve('playwright/package.json'))), 'install', 'chromium'],
-      { stdio: 'ignore', timeout: 300_000 },
+function systemBrowsers() {
+  if (process.platform === 'win32')
+    return ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA']
+      .flatMap((name) => process.env[name] ?? [])
+      .flatMap((folder) => [
+        join(folder, 'Google/Chrome/Application/chrome.exe'),
+        join(folder, 'Microsoft/Edge/Application/msedge.exe'),
+      ])
+  if (process.platform === 'darwin')
+    return ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
+      (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
     )
-    f = await findChromium()
-    if (f) return f
-  }
-  if (!skip.includes('apt') && process.getuid?.() === 0 && onPath('apt-get')) {
-    log('… did not work; trying apt-get install chromium …')
-    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
-    spawnSync('apt-get', ['update'], { stdio: 'ignore', env })
-    spawnSync('apt-get', ['install', '-y', '--no-install-recommends', 'chromium'], { stdio: 'ignore', env })
-    f = await findChromium()
-    if (f) return f
-  }
-  throw new Error('No Chromium: install Chrome or Chromium, or set CHROMIUM_PATH.')
+  return ['chromium', 'google-chrome-stable', 'google-chrome', 'chromium-browser', 'microsoft-edge'].flatMap(onPath)
 }
+
+/** The path of the browser, or undefined. */
+export async function findChromium() {
+  const chosen = process.env.CHROMIUM_PATH
+  if (chosen && !existsSync(chosen)) throw new Error(`CHROMIUM_PATH=${chosen} does not exist`)
+  if (chosen) return chosen
+  const { chromium } = await import('playwright')
+  return [...onPath(SHELL), chromium.executablePath(), ...systemBrowsers()].find((path) => existsSync(path))
+}
+
+function install(command, ...args) {
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+  spawnSync(command, args, { stdio: 'ignore', env, timeout: 300_000 })
+}
+
+async function installChromium() {
+  if (process.getuid?.() === 0 && onPath('apt-get').some((path) => existsSync(path))) {
+    console.error(`No browser found. Trying “apt-get install ${SHELL}”.`)
+    install('apt-get', 'update')
+    install('apt-get', 'install', '-y', '--no-install-recommends', SHELL)
+    if ((await findChromium()) !== undefined) return
+  }
+  console.error('No browser found. Trying “playwright install chromium”.')
+  const playwright = fileURLToPath(new URL('cli.js', import.meta.resolve('playwright/package.json')))
+  install(process.execPath, playwright, 'install', 'chromium')
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const f = process.argv.includes('--install') ? await ensureChromium() : await findChromium()
-  if (!f) {
-    console.error('none')
+  if (process.argv.includes('--install') && (await findChromium()) === undefined) await installChromium()
+  const path = await findChromium()
+  if (path === undefined) {
+    console.error('No browser found. Install Chrome or Chromium, or set CHROMIUM_PATH.')
     process.exit(1)
   }
-  let v = ''
-  try {
-    v = execFileSync(f.path, ['--version'], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-      env:
-        f.how === '@sparticuz/chromium'
-          ? { ...process.env, LD_LIBRARY_PATH: join(tmpdir(), 'al2023/lib') }
-          : process.env,
-    }).trim()
-  } catch {
-    v = 'version unknown'
-  }
-  console.log(`${f.path} (${f.how}) ${v}`)
+  console.log(path)
 }

@@ -22,7 +22,7 @@ import { findChromium } from './browser.mjs'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-package-'))
 const found = await findChromium()
-const env = { ...process.env, ...(found && { CHROMIUM_PATH: found.path }), NO_COLOR: '1' }
+const env = { ...process.env, ...(found && { CHROMIUM_PATH: found }), NO_COLOR: '1' }
 delete env.FORCE_COLOR
 const OPTIONS = ['--no-audit', '--no-fund', '--no-package-lock', '--legacy-peer-deps']
 let failed = 0

@@ -4,7 +4,7 @@ import type { Browser, BrowserType, LaunchOptions } from '@playwright/test'
 import { BadInput } from '../bad-input.ts'
 import { currentIo } from '../io.ts'
 
-const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome']
+const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'chromium-headless-shell']
 
 /** Starts each browser of this machine in turn, and closes it when the caller goes on. */
 export async function* browsers(command: string): AsyncGenerator<Browser> {
