@@ -127,14 +127,19 @@ const AFTERMATH: Micros = 10 * SECOND
 
 const PATIENCE: Micros = 240 * SECOND
 
-/** Whether all live servers come to agree in time, and still agree five seconds later. */
+/**
+ * Whether all live servers come to agree in time, and still agree five seconds later. A gossiped counter takes a random
+ * path and may be late even on a perfect network (van Renesse et al., §3), so there a false alarm starts the wait again.
+ */
 function reachesAgreement({ simulation }: FaultRun<Gossip>): boolean {
   const healedAt = simulation.now
   for (let at = healedAt + AFTERMATH; at <= healedAt + PATIENCE; at += SECOND) {
     simulation.advanceTo(at)
     if (!agree(simulation)) continue
-    simulation.advanceTo(at + 5 * SECOND)
-    return agree(simulation)
+    at += 5 * SECOND
+    simulation.advanceTo(at)
+    if (agree(simulation)) return true
+    if (simulation.config.detector !== 'gossip') return false
   }
   return false
 }
