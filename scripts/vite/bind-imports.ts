@@ -10,7 +10,7 @@ const NAMED_IMPORT = /^import \{ ([^}\n]+) \} from ("\.[^"]+\.ts");$/gm
 export function bindImports(): Plugin {
   return {
     name: 'netsplit:bind-imports',
-    apply: (_config, { mode }) => mode === 'test',
+    apply: () => process.env['VITEST'] !== undefined,
     enforce: 'post',
     transform(code, id) {
       if (!/\/src\/.*(?<!\.test)\.ts$/.test(id)) return null
