@@ -18,16 +18,18 @@ process.env.GOGC ??= '300'
 
 const LEGIBLE = 'legible(-everywhere)?\\.spec'
 const LESSONS = 'every-lesson\\.spec'
+/** For two cores: a page test often waits for a frame or for playback. */
+const SPARE_WORKER = '--workers=3'
 
 /** In the order in which they run. Together they hold every deterministic test once. */
 const PARTS = {
   source: () => Promise.all([checkSource(), step('lock file', node, ['scripts/check/check-lock.mjs']), build()]),
-  unit: () => unitTests('unit', shardArgs),
+  unit: () => unitTests('unit', [...(parts.includes('long') ? ['--mode=unsampled'] : []), ...shardArgs]),
   journeys: () => pageTests('journey', ['--grep=@journey']),
   package: () => Promise.all([findUnusedCode(), build().then(checkPackage)]),
   long: () => unitTests('long', ['--mode=long', ...shardArgs]),
-  page: () => pageTests('page', [`--grep-invert=@journey|@timed|${LEGIBLE}|${LESSONS}`]),
-  legible: () => pageTests('legibility', [`--grep=${LEGIBLE}`, '--grep-invert=@journey']),
+  page: () => pageTests('page', [SPARE_WORKER, `--grep-invert=@journey|@timed|${LEGIBLE}|${LESSONS}`]),
+  legible: () => pageTests('legibility', [SPARE_WORKER, `--grep=${LEGIBLE}`, '--grep-invert=@journey']),
   lessons: () => pageTests('lesson', [`--grep=${LESSONS}`]),
 }
 const QUICK = ['source', 'unit', 'journeys']

@@ -2,18 +2,21 @@ import { readdirSync, readFileSync } from 'node:fs'
 
 const LONG = 'src/**/*.long.test.ts'
 const TIMED = 'src/**/*.timed.test.ts'
+const SAMPLES = '/sample.testing.ts'
 
 /**
  * The unit tests of `vitest run --mode MODE`.
  * - `long`: slow tests, and all the cases of those that the quick check samples.
+ * - `unsampled`: the quick check without the files that `long` runs in full.
  * - `timed`: tests that depend on the wall clock or on the machine's speed.
  * - `properties`: property tests, to run them with another `PROPERTY_SEED`.
  */
 export function testFiles(mode: string): { include: string[]; exclude: string[] } {
-  if (mode === 'long') return { include: [LONG, ...containing('/sample.testing.ts')], exclude: [] }
+  if (mode === 'long') return { include: [LONG, ...containing(SAMPLES)], exclude: [] }
   if (mode === 'timed') return { include: [TIMED, ...containing("MODE === 'timed'")], exclude: [] }
   if (mode === 'properties') return { include: containing("'fast-check'"), exclude: [LONG, TIMED] }
-  return { include: ['{src,scripts,real}/**/*.test.ts'], exclude: ['**/node_modules/**', LONG, TIMED] }
+  const inLong = mode === 'unsampled' ? containing(SAMPLES) : []
+  return { include: ['{src,scripts,real}/**/*.test.ts'], exclude: ['**/node_modules/**', LONG, TIMED, ...inLong] }
 }
 
 const containing = (text: string): string[] =>
