@@ -15,6 +15,8 @@ interface Box {
   bottom: number
 }
 
+type View = Box & { scrolls: boolean }
+
 /** One line of one text node. */
 interface Line extends Box {
   node: number
@@ -87,22 +89,26 @@ async function measurePage(): Promise<{ controls: number; isTooWide: boolean }> 
 /** Runs in the page. It returns JSON, which is much faster than Playwright's own serialisation. */
 function linesOnScreen(): string {
   /** The part of the window in which an element can be seen, or null if it is only for screen readers. */
-  const viewOf = (element: Element): (Box & { scrolls: boolean }) | null => {
-    const view = { left: 0, top: 0, right: innerWidth, bottom: innerHeight, scrolls: false }
-    for (let box: Element | null = element; box !== null; box = box.parentElement) {
-      const { overflow, clipPath } = getComputedStyle(box)
-      if (clipPath === 'inset(50%)') return null
-      if (overflow === 'visible') continue
-      const edges = box.getBoundingClientRect()
-      for (const side of ['left', 'top'] as const) view[side] = Math.max(view[side], edges[side])
-      for (const side of ['right', 'bottom'] as const) view[side] = Math.min(view[side], edges[side])
-      view.scrolls ||= /auto|scroll/.test(overflow)
-    }
+  const measureView = (element: Element): View | null => {
+    const outer = viewOf(element.parentElement)
+    const { overflow, clipPath } = getComputedStyle(element)
+    if (outer === null || clipPath === 'inset(50%)') return null
+    if (overflow === 'visible') return outer
+    const view = { ...outer, scrolls: outer.scrolls || /auto|scroll/.test(overflow) }
+    const edges = element.getBoundingClientRect()
+    for (const side of ['left', 'top'] as const) view[side] = Math.max(view[side], edges[side])
+    for (const side of ['right', 'bottom'] as const) view[side] = Math.min(view[side], edges[side])
     return view
   }
-  const texts = [...document.body.querySelectorAll(':not(script, style, option, title)')]
-    .filter((element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+  const views = new Map<Element, View | null>()
+  const viewOf = (element: Element | null): View | null => {
+    if (element === null) return { left: 0, top: 0, right: innerWidth, bottom: innerHeight, scrolls: false }
+    if (!views.has(element)) views.set(element, measureView(element))
+    return views.get(element) ?? null
+  }
+  const texts = [...document.body.querySelectorAll(':not(script, style, option, title, :empty)')]
     .flatMap((element) => [...element.childNodes].filter((child) => child instanceof Text && child.data.trim() !== ''))
+    .filter((text) => text.parentElement?.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
   const lines = texts.flatMap((text, node): Line[] => {
     const element = text.parentElement as Element
     const view = viewOf(element)
