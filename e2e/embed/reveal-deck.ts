@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url'
-import { expect, type Frame, type Locator, type Page } from '@playwright/test'
+import { expect, type Frame, type Locator, type Page, type Route } from '@playwright/test'
 import type { LabState } from '../../src/embed/protocol.ts'
 
 const REVEAL = fileURLToPath(new URL('../../node_modules/reveal.js/dist/', import.meta.url))
@@ -24,12 +24,14 @@ export async function openDeck(page: Page, slides: readonly string[], options: D
     <div class="reveal"><div class="slides">${slides.map((slide) => `<section>${slide}</section>`).join('')}</div></div>
     <script src="reveal.js"></script>${hasPlugin ? '<script src="/netsplit-embed.classic.js"></script>' : ''}
     <script>Reveal.initialize({ hash: true, transition: 'none', plugins: [${hasPlugin ? 'Netsplit.revealPlugin()' : ''}] })</script>`
-  await page.route('**/deck/**', (route) => {
+  const answer = (route: Route) => {
     const name = new URL(route.request().url()).pathname.slice('/deck/'.length)
     if (name.startsWith('reveal.')) return route.fulfill({ path: REVEAL + name })
     if (name === '') return route.fulfill({ contentType: 'text/html', body: deck })
     return route.fulfill({ status: name in files ? 200 : 404, contentType: 'text/plain', body: files[name] ?? '' })
-  })
+  }
+  // A route turns the cache off for every lab. Without files it ends after the deck, its script and its styles.
+  await page.route('**/deck/**', answer, options.files === undefined ? { times: 3 } : {})
   await page.goto(isPrinted ? '/deck/?print-pdf' : '/deck/')
   await expect(page.locator(isPrinted ? '.pdf-page' : '.reveal.ready').first()).toBeAttached()
 }

@@ -39,12 +39,13 @@ export async function serveFolder(
     const file = join(folder, inside === '.' || inside.endsWith('/') ? join(inside, 'index.html') : inside)
     try {
       if (inside.startsWith('..')) throw new Error('outside')
-      const content = gzipSync(await readFile(file))
+      const plain = await readFile(file)
+      const content = line === null ? plain : gzipSync(plain)
       await carry(content.length)
       const type = TYPES[extname(file)] ?? 'application/octet-stream'
-      // On a slow line it matters that a worker gets from the cache what the page has fetched, as with a real host.
-      const cache = line === null ? {} : { 'cache-control': 'max-age=600' }
-      response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip', ...cache }).end(content)
+      // On a slow line it matters that a real host compresses, and that a worker gets the page's files from the cache.
+      const asHost = line === null ? {} : { 'content-encoding': 'gzip', 'cache-control': 'max-age=600' }
+      response.writeHead(200, { 'content-type': type, ...asHost }).end(content)
     } catch {
       response.writeHead(404).end()
     }
