@@ -6,6 +6,8 @@ const browser = await findChromium()
 /** Only when it is asked for (`npm run test:firefox`): the same tests once more would double the time of the check. */
 const firefox = process.env['FIREFOX_PATH'] ?? ''
 const port = Number(process.env['PORT'] ?? 4173)
+/** No test reads the window's pixels. Without memory for them, Chromium does all else as usual in two thirds of the time. */
+const isBlank = process.env['BLANK'] === '1'
 
 export default defineConfig({
   testDir: 'e2e',
@@ -21,7 +23,7 @@ export default defineConfig({
     baseURL: `http://localhost:${port}`,
     // A recorder costs half the time of the check again; a failure is recorded when it is asked for (--trace on).
     trace: 'off',
-    screenshot: 'only-on-failure',
+    screenshot: isBlank ? 'off' : 'only-on-failure',
     video: 'off',
     // Keeping the whole page for offline use is one test's business, and work for every other.
     serviceWorkers: 'block',
@@ -34,7 +36,12 @@ export default defineConfig({
         viewport: { width: 1440, height: 900 },
         launchOptions: {
           ...(browser !== undefined && { executablePath: browser }),
-          args: ['--disable-gpu', '--disable-quic', '--process-per-site'],
+          args: [
+            '--disable-gpu',
+            '--disable-quic',
+            '--process-per-site',
+            ...(isBlank ? ['--force-gpu-mem-available-mb=0'] : []),
+          ],
         },
       },
     },
@@ -54,7 +61,7 @@ export default defineConfig({
       : []),
   ],
   webServer: {
-    command: `npx vite preview --port ${port} --strictPort`,
+    command: `npx vite preview --config e2e/support/preview.config.ts --port ${port} --strictPort`,
     url: `http://localhost:${port}`,
     reuseExistingServer: !process.env['CI'],
   },

@@ -162,7 +162,7 @@ async function pageTests(name, args) {
   await build()
   const report = `reports/${name}.json`
   reports.push(report)
-  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: '1' }
+  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: '1', BLANK: name === 'journey' ? '0' : '1' }
   const options = ['--reporter=list,json', `--output=test-results/${name}`, ...shardArgs, ...args]
   await step(`${name} tests`, bin('playwright'), ['test', ...options], { live: true, env })
 }
