@@ -5,7 +5,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
-import { allHelp } from '../../src/cli/parser.ts'
+import { type CommandEntry, COMMANDS, SCENARIOS } from '../../src/cli/command-list.ts'
+import { EXIT_CODES, sentence } from '../../src/cli/parser.ts'
 import { formatDuration } from '../../src/base/units.ts'
 import { picturesOf } from '../../src/files/scenario/beats/stage-choice.ts'
 import { type AnyLab, type Predicate, type Setting } from '../../src/contract/definition/definition.ts'
@@ -68,15 +69,19 @@ function teaching(): string {
 function housePage(labs: readonly AnyLab[]): string {
   return `# Reference
 
-Written by \`npm run reference\` from the source. Each lab's settings, verbs and sentences are in \`REFERENCE.md\` in its folder; \`netsplit labs\` prints them too.
+Written by \`npm run reference\` from the source. Each lab's settings, verbs and sentences are in \`REFERENCE.md\` in its folder; \`netsplit labs\` prints them too. [LIBRARY.md](LIBRARY.md) describes the library.
 
 ## Command line
 
-\`\`\`text
-${allHelp().trim()}
-\`\`\`
+\`netsplit help COMMAND\` also has examples, and \`netsplit --version\` prints the version. ${EXIT_CODES} Output is coloured in a terminal, unless \`NO_COLOR\` is set. \`FORCE_COLOR=1\` colours it anywhere.
 
-In this repository, write \`npm run -s netsplit --\` for \`npx netsplit\`. Output is coloured in a terminal, unless \`NO_COLOR\` is set. \`FORCE_COLOR=1\` colours it anywhere.
+${linked(SCENARIOS)}
+
+Several commands share these options:
+
+${optionList(SHARED_OPTIONS)}
+
+${COMMANDS.map(commandPart).join('\n\n')}
 
 ## Verbs of scenarios
 
@@ -111,24 +116,37 @@ ${table(['member', 'does'], membersOf(join(root, 'src/app/core/test-api.ts'), 'T
 \`PageSnapshot\`, which most of them return: ${membersOf(join(root, 'src/app/core/test-api.ts'), 'PageSnapshot')
     .map(({ signature }) => code(signature))
     .join(', ')}.
-
-## The library: \`netsplit\`
-
-[LIBRARY.md](LIBRARY.md) has an example of each.
-
-The functions that a lab exports are in its own reference.
-
-${table(['export', 'is'], exportsOf(join(root, 'src/index.ts')).filter(isOfHouse()).map(row))}
 `
 }
 
-/** What no lab exports. */
-function isOfHouse(): (one: { signature: string }) => boolean {
-  const ofLabs = new Set(
-    Object.keys(labsOnDisk()).flatMap((lab) => exportsOfLab(lab).map(({ signature }) => signature)),
-  )
-  return ({ signature }) => !ofLabs.has(signature)
+type Option = readonly [flags: string, help: string]
+
+const OPTIONS: readonly Option[] = COMMANDS.flatMap(({ options }) => Object.entries(options))
+const isShared = ([flags, help]: Option): boolean => OPTIONS.filter(([f, h]) => f === flags && h === help).length > 2
+const SHARED_OPTIONS = [...new Map(OPTIONS.filter(isShared))]
+
+function optionList(options: readonly Option[]): string {
+  return options.map(([flags, help]) => `- ${code(flags)}: ${help}`).join('\n')
 }
+
+function commandPart({ name, takes, summary, details = '', options }: CommandEntry): string {
+  const all = Object.entries(options)
+  const shared = all.filter(isShared).map(([flags]) => code(flags.replace(/ <.*/, '')))
+  const about = [
+    sentence(summary),
+    details.replace(SCENARIOS, '').trim(),
+    shared.length > 0 && `Shared options: ${shared.join(', ')}.`,
+  ]
+  return [
+    `### ${code(`${name} ${takes}`.trim())}`,
+    linked(about.filter(Boolean).join(' ')),
+    optionList(all.filter((option) => !isShared(option))),
+  ]
+    .filter(Boolean)
+    .join('\n\n')
+}
+
+const linked = (text: string): string => text.replaceAll(/docs\/([A-Z-]+\.md)/g, '[$1]($1)')
 
 function exportsOfLab(lab: string): ReturnType<typeof exportsOf> {
   const file = join(root, `src/labs/${lab}/index.ts`)

@@ -25,7 +25,7 @@ const SHARDS = {
   '--shard <I/N>': 'do only part I of N, so that N machines share the work',
   '--report <FILE>': 'write a report for merge-reports',
 }
-const SCENARIOS =
+export const SCENARIOS =
   'A scenario is a .json, .yaml or .yml file (docs/SCENARIO.md), the name of a built-in one such as raft/leader-crash, or - for standard input.'
 
 export const COMMANDS: readonly CommandEntry[] = [

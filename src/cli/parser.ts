@@ -1,4 +1,3 @@
-import { stripVTControlCharacters } from 'node:util'
 import { Command, Option, type OptionValues } from 'commander'
 import { BadInput } from './bad-input.ts'
 import { type CommandEntry, COMMANDS } from './command-list.ts'
@@ -9,7 +8,7 @@ import { complain, paint } from './print.ts'
 type Start = (entry: CommandEntry, args: readonly string[], options: OptionValues) => Promise<void>
 
 const WIDTH = 110
-const EXIT_CODES =
+export const EXIT_CODES =
   'Exit codes: 0 passed, 1 failed, 2 bad input, 3 no verdict (search, maelstrom), 130 interrupted. Messages go to standard error.'
 
 /** The parser of the command line. It throws `CommanderError` after it has printed help, the version or an error. */
@@ -50,7 +49,7 @@ export function parserOf(start: Start): Command {
   return parser
 }
 
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
+export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
 const examplesOf = ({ name, examples }: CommandEntry): string =>
   `\n${paint('bold', 'Examples:')}${examples.map((example) => `\n  netsplit ${name} ${example}`).join('')}`
@@ -78,13 +77,4 @@ export function commandFirst(args: readonly string[]): string[] {
   const hasValue = (word: string | undefined): boolean => flags.some((flag) => flag.includes(`${word} <`))
   const place = args.findIndex((word, i) => !word.startsWith('-') && !hasValue(args[i - 1]))
   return place <= 0 ? [...args] : [args[place] as string, ...args.toSpliced(place, 1)]
-}
-
-/** The help of every command, for the reference. */
-export function allHelp(): string {
-  const parser = parserOf(async () => {})
-  const parts = COMMANDS.map(
-    (entry, i) => `${parser.commands[i]?.helpInformation().replace(/^ +-h, --help.*\n/m, '')}${examplesOf(entry)}\n`,
-  )
-  return stripVTControlCharacters([parser.helpInformation(), ...parts].join('\n'))
 }
