@@ -1,5 +1,5 @@
 import { Machine, type Sign } from '../../../ui/index.ts'
-import { Pile } from './street/Houses.tsx'
+import { Pile } from './street/Requests.tsx'
 import { ENVELOPE, HEART, HELPER } from './street/routes.ts'
 
 export const legend: readonly Sign[] = [

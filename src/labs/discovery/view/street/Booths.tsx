@@ -19,9 +19,9 @@ import { processAt } from '../../protocol/rules.ts'
 import type { DiscoveryView, ListView } from '../../view-model/view-types.ts'
 import { SOURCES, timeText } from '../../view-model/words.ts'
 import { describeList } from '../describe.ts'
-import { Pile } from './Houses.tsx'
 import { type Line, List } from './List.tsx'
 import { type Booth, NAMES, type Street } from './places.ts'
+import { Pile } from './Requests.tsx'
 import { HELPER } from './routes.ts'
 
 type Drawn = { view: DiscoveryView; street: Street }
