@@ -1,6 +1,12 @@
 import { who } from '../../base/names.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
-import type { Reason } from './explain.ts'
+import type { Reason, WhyNot } from './explain.ts'
+
+/** A question with reasons that are only text. */
+export const answer = (question: string, ...texts: string[]): WhyNot => ({
+  question,
+  reasons: texts.map((text) => ({ text })),
+})
 
 /** The current obstacle between two processes: one of them is not running, or a link is cut. Null if there is none. */
 export function between<T extends LabTypes>(world: World<T>, a: ProcessId, b: ProcessId): Reason | null {

@@ -15,6 +15,10 @@ export interface Variable {
   readonly kept: 'disk' | 'memory'
 }
 
+/** One variable for each field of `values`. */
+export const keptIn = (kept: Variable['kept'], values: object): Variable[] =>
+  Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept }))
+
 /** The rules for one occasion, in the order in which the handler tests them. */
 export interface Procedure<T extends LabTypes, W = WordsOf<T>> {
   /** The occasion: `On AppendEntries`. */

@@ -1,4 +1,5 @@
 import {
+  answer,
   between,
   type Explainer,
   percent,
@@ -12,11 +13,6 @@ import { type Entry, firstBits, forkOf, workOf } from '../protocol/block.ts'
 import { overtakes } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { nodeState, receiptsOf } from '../view-model/states.ts'
-
-const answer = (question: string, ...texts: string[]): WhyNot => ({
-  question,
-  reasons: texts.map((text) => ({ text })),
-})
 
 function comparison(world: World<Chain>, id: ProcessId, own: Entry, other: Entry): WhyNot {
   const fork = forkOf(own, other)

@@ -1,4 +1,4 @@
-import { plural, type Rulebook, type Variable } from '../../../kit/index.ts'
+import { keptIn, plural, type Rulebook } from '../../../kit/index.ts'
 import { replicaState, savedBy, valueOf } from '../checks/values.ts'
 import { sendsState } from '../protocol/config.ts'
 import type { Vector } from '../protocol/ids.ts'
@@ -74,8 +74,6 @@ export const rulebook: Rulebook<Crdt> = {
     const onDisk = { value: quote(valueOf(saved, config), 26), ...stored, 'version vector': vectorText(seen) }
     const inMemory =
       state && !sendsState(config) ? { 'Lamport clock': state.clock, 'held back': state.waiting.length } : {}
-    const listed = (kept: Variable['kept'], values: object) =>
-      Object.entries(values).map(([name, value]): Variable => ({ name, value: `${value}`, kept }))
-    return [...listed('disk', onDisk), ...listed('memory', inMemory)]
+    return [...keptIn('disk', onDisk), ...keptIn('memory', inMemory)]
   },
 }

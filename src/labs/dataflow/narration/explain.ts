@@ -1,15 +1,10 @@
-import type { Explainer, WhyNot, World } from '../../../kit/index.ts'
+import { answer, type Explainer, type WhyNot, type World } from '../../../kit/index.ts'
 import { PARENT } from '../protocol/batch/jobs.ts'
 import { isBatch, MASTER, STORE } from '../protocol/config.ts'
 import type { Hosts } from '../protocol/messages.ts'
 import type { Flow } from '../types.ts'
 import { observe } from '../view-model/observe.ts'
 import { spoutOf } from '../view-model/states.ts'
-
-const answer = (question: string, ...texts: string[]): WhyNot => ({
-  question,
-  reasons: texts.map((text) => ({ text })),
-})
 
 function mapAgain(world: World<Flow>, worker: string): WhyNot {
   const reasons = [

@@ -1,4 +1,5 @@
 import {
+  answer,
   type Explainer,
   formatDuration,
   plural,
@@ -16,11 +17,6 @@ import type { Discovery } from '../types.ts'
 import { catalogOf, isStale, leaderOf, listOf, stateOf } from '../view-model/states.ts'
 
 type W = World<Discovery>
-
-const answer = (question: string, ...texts: string[]): WhyNot => ({
-  question,
-  reasons: texts.map((text) => ({ text })),
-})
 
 export const explainer: Explainer<Discovery> = {
   standing: (world, id) =>

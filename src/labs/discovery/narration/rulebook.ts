@@ -1,17 +1,14 @@
-import { listOf, type ProcessId, type Rulebook, type Variable, who, type World } from '../../../kit/index.ts'
+import { keptIn, listOf, type ProcessId, type Rulebook, who, type World } from '../../../kit/index.ts'
 import { fooRows } from '../protocol/registry/catalog.ts'
 import { addressOf } from '../protocol/rules.ts'
 import type { Discovery } from '../types.ts'
 
 export const rulebook: Rulebook<Discovery> = {
   procedures: [],
-  variables: (world, id) => [...named('disk', onDisk(world, id)), ...named('memory', inMemory(world, id))],
+  variables: (world, id) => [...keptIn('disk', onDisk(world, id)), ...keptIn('memory', inMemory(world, id))],
 }
 
 type Values = Readonly<Record<string, string | number>>
-
-const named = (kept: Variable['kept'], values: Values): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept }))
 
 const list = (words: readonly string[]): string => listOf(words, { max: 3, empty: 'none' })
 

@@ -1,4 +1,4 @@
-import { listOf, plural, type ProcessId, type Variable, who, type World } from '../../../kit/index.ts'
+import { keptIn, listOf, plural, type ProcessId, type Variable, who, type World } from '../../../kit/index.ts'
 import { recover } from '../protocol/database/database.ts'
 import type { DatabaseDurable } from '../protocol/database/state.ts'
 import type { Books, Ticket } from '../protocol/shop/state.ts'
@@ -12,9 +12,6 @@ import { STEPS } from './shop/step-words.ts'
 
 type Values = Readonly<Record<string, string | number>>
 
-const kept = (where: Variable['kept'], values: Values): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept: where }))
-
 const list = (items: readonly string[]): string => listOf(items, { empty: 'none', max: 3 })
 
 /** `Ada #2`. */
@@ -23,7 +20,7 @@ const orderText = (order: string): string => `${nameOf(order)} #${/-(\d+)/.exec(
 /** What an opened server shows. */
 export function variables(world: World<Transactions>, id: ProcessId): Variable[] {
   const [disk, memory] = world.config.layout === 'shop' ? inShop(world as World<Shop>, id) : inDatabase(world)
-  return [...kept('disk', disk), ...(world.status(id) === 'down' ? [] : kept('memory', memory))]
+  return [...keptIn('disk', disk), ...(world.status(id) === 'down' ? [] : keptIn('memory', memory))]
 }
 
 function inDatabase(world: World<Transactions>): [Values, Values] {
