@@ -1,7 +1,8 @@
-import { Card, Mark, Marks, textWidth } from '../../../../ui/index.ts'
+import type { ReactNode } from 'react'
+import { Card, Mark, Marks, type Point, textWidth } from '../../../../ui/index.ts'
 import { Label, paint } from '../Label.tsx'
 import { shownEdges } from './Arrows.tsx'
-import { entriesOf, type Entry, heightOf, plainEntriesOf, stepsOf } from './entries.ts'
+import { entriesOf, type Entry, heightOf, plainEntriesOf, type Step, stepsOf } from './entries.ts'
 import type { DatabaseProps, PartProps } from './props.ts'
 import { type RoomLayout, sideOf, toneOf } from './room-layout.ts'
 import { runNext } from '../../view-model/database/run-next.ts'
@@ -61,39 +62,56 @@ export function Statements({ database, layout, dispatch }: PartProps & Pick<Data
           {layout.seats.some(({ id }) => sideOf(id) === side) && (
             <Card x={0} y={0} width={box.width} height={box.height} rx={layout.size(16, 10)} />
           )}
-          {entries.map((entry, i) => {
-            const { key, session: id, text, says, state } = entry
-            const at = place(i)
-            const session = database.sessions.find((one) => one.id === id)
-            const isFree = session?.busy === false && session.status === 'up'
-            const line = <Line {...{ entry, layout, width, metrics }} />
-            return state === 'next' ? (
-              <Mark
-                key={`next ${id}`}
-                id={`next ${id}`}
-                label={isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`}
-                at={at}
-                className="tx-next"
-                data={{ 'data-next': id, 'data-free': isFree || undefined }}
-                onPress={() => isFree && dispatch(runNext(session))}
-              >
-                {line}
-              </Mark>
-            ) : (
-              <g
-                key={key}
-                role="img"
-                aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : says}`}
-                transform={`translate(${at.x} ${at.y})`}
-              >
-                <title>{says === '' ? text : `${text}: ${says}`}</title>
-                {line}
-              </g>
-            )
-          })}
+          {entries.map((entry, i) => (
+            <Statement
+              key={entry.state === 'next' ? `next ${entry.session}` : entry.key}
+              {...{ database, dispatch }}
+              step={entry}
+              at={place(i)}
+              outcome={entry.says}
+            >
+              <Line {...{ entry, layout, width, metrics }} />
+            </Statement>
+          ))}
         </g>
       ))}
     </Marks>
+  )
+}
+
+interface StatementProps extends Pick<DatabaseProps, 'database' | 'dispatch'> {
+  step: Step
+  at: Point
+  /** What a screen reader says after a statement that has run. */
+  outcome: string
+  children: ReactNode
+}
+
+/** A session's next statement is a button, and any other a picture. */
+export function Statement({ database, dispatch, step, at, outcome, children }: StatementProps) {
+  const { session: id, text, says, state } = step
+  const session = database.sessions.find((one) => one.id === id)
+  const isFree = session?.busy === false && session.status === 'up'
+  return state === 'next' ? (
+    <Mark
+      id={`next ${id}`}
+      label={isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`}
+      at={at}
+      className="tx-next"
+      data={{ 'data-next': id, 'data-free': isFree || undefined }}
+      onPress={() => isFree && dispatch(runNext(session))}
+    >
+      {children}
+    </Mark>
+  ) : (
+    <g
+      role="img"
+      aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : outcome}`}
+      transform={`translate(${at.x} ${at.y})`}
+    >
+      <title>{says === '' ? text : `${text}: ${says}`}</title>
+      {children}
+    </g>
   )
 }
 

@@ -1,4 +1,4 @@
-import { distance, Label as Text, Mark, Marks } from '../../../../../ui/index.ts'
+import { distance, Label as Text, Marks } from '../../../../../ui/index.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
 import { Label, paint } from '../../Label.tsx'
 import { shownEdges } from '../Arrows.tsx'
@@ -7,9 +7,9 @@ import { type Grid, gridOf, SLOTS } from './lane-grid.ts'
 import { LockBars } from './LockBars.tsx'
 import type { DatabaseProps, PartProps } from '../props.ts'
 import { sideOf, toneOf } from '../room-layout.ts'
-import { runNext } from '../../../view-model/database/run-next.ts'
 import { scheduleOf } from './schedule.ts'
 import { nameIn } from '../speech.ts'
+import { Statement } from '../Statements.tsx'
 
 /** Two sessions' statements in plain words, on two lines along the floor that share one order of time. */
 export function Lanes({ database, layout, dispatch }: PartProps & Pick<DatabaseProps, 'dispatch'>) {
@@ -28,38 +28,17 @@ export function Lanes({ database, layout, dispatch }: PartProps & Pick<DatabaseP
       <Conflicts {...{ database, steps, grid }} small={layout.size(16, layout.small)} />
       <Marks label="Statements" ids={ids}>
         {[...steps.entries()].map(([slot, step]) => {
-          const { session: id, text, says, state } = step
-          const at = grid.at(slot, id)
-          const session = database.sessions.find((one) => one.id === id)
-          const isFree = session?.busy === false && session.status === 'up'
-          return state === 'next' ? (
-            <Mark
-              key={`next ${id}`}
-              id={`next ${id}`}
-              label={isFree ? `${id}, run next: ${text}` : `${id} is busy; next: ${text}`}
-              at={at}
-              className="tx-next"
-              data={{ 'data-next': id, 'data-free': isFree || undefined }}
-              onPress={() => isFree && dispatch(runNext(session))}
+          const { session: id, state, isLost } = step
+          const latest = steps.findLastIndex((one) => one.session === id && one.number !== null)
+          return (
+            <Statement
+              key={state === 'next' ? `next ${id}` : slot}
+              {...{ database, dispatch, step }}
+              at={grid.at(slot, id)}
+              outcome={isLost ? 'Lost in the crash' : step.says}
             >
-              <Station step={step} grid={grid} />
-            </Mark>
-          ) : (
-            <g
-              key={slot}
-              role="img"
-              aria-label={`${id}: ${text}. ${state === 'later' ? 'Planned' : step.isLost ? 'Lost in the crash' : says}`}
-              transform={`translate(${at.x} ${at.y})`}
-            >
-              <title>{says === '' ? text : `${text}: ${says}`}</title>
-              <Station
-                step={step}
-                grid={grid}
-                isLatest={
-                  !step.isLost && slot === steps.findLastIndex((one) => one.session === id && one.number !== null)
-                }
-              />
-            </g>
+              <Station {...{ step, grid }} isLatest={!isLost && slot === latest} />
+            </Statement>
           )
         })}
       </Marks>
@@ -86,15 +65,7 @@ function Lane({ id, name, grid: { at, left, end, high, font } }: { id: string; n
 }
 
 /** A session's latest statement is solid, and planned ones are dashed. */
-function Station({
-  step,
-  grid: { wide, high, font },
-  isLatest = false,
-}: {
-  step: Step
-  grid: Grid
-  isLatest?: boolean
-}) {
+function Station({ step, grid: { wide, high, font }, isLatest }: { step: Step; grid: Grid; isLatest: boolean }) {
   const { session, state, isLost } = step
   const hasPlay = state === 'next' && wide - high * 0.8 > font * 3.6
   const tone = isLost ? 'grey' : ['failed', 'waits', 'unknown'].includes(state) ? 'warn' : toneOf(session)
