@@ -14,7 +14,7 @@ export const legend: readonly Sign[] = [
     says: 'A message that is sent again. Acknowledgements are mostly not drawn.',
   },
   { sign: <Snail x={0} y={8} />, says: 'A slow link. A server’s menu slows its links down.' },
-  { sign: <Coin x={0} y={0} amount={10} />, says: 'A payment.' },
+  { sign: <Coin amount={10} />, says: 'A payment.' },
   { sign: <Camera x={0} y={0} />, says: 'This server has recorded its balance for the latest snapshot.' },
   {
     sign: <path d="M-24 0h48" stroke={hueColor(MARKER_HUE)} strokeWidth={12} strokeLinecap="round" opacity={0.4} />,

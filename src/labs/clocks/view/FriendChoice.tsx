@@ -9,16 +9,11 @@ export const chosenFriend = ({ view, selected }: Pick<LabProps<ClocksView>, 'vie
 const nameOf = ({ id }: FriendView): string => capitalize(id)
 
 export function FriendChoice({ view, selected, onSelect }: LabProps<ClocksView>) {
+  const { id } = chosenFriend({ view, selected })
   return (
     <div className="server-head section">
-      <h3>{capitalize(chosenFriend({ view, selected }).id)}</h3>
-      <ServerSelect
-        label="Friend"
-        servers={view.friends}
-        value={chosenFriend({ view, selected }).id}
-        describe={nameOf}
-        onChange={onSelect}
-      />
+      <h3>{capitalize(id)}</h3>
+      <ServerSelect label="Friend" servers={view.friends} value={id} describe={nameOf} onChange={onSelect} />
     </div>
   )
 }

@@ -12,7 +12,7 @@ import {
   who,
   type WorldView,
 } from '../../../kit/index.ts'
-import { quorate } from '../view-model/quorate.ts'
+import { quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, InstanceView, ListView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
 

@@ -15,9 +15,8 @@ import {
 import { RESULT_TEXT } from '../protocol/callers/caller.ts'
 import type { DiscoveryConfig } from '../protocol/config.ts'
 import { processAt } from '../protocol/rules.ts'
-import { apart } from '../view-model/apart.ts'
 import { RACE_CLOSED } from '../view-model/controls.ts'
-import { quorate } from '../view-model/quorate.ts'
+import { apart, quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, ListView } from '../view-model/view-types.ts'
 import { awaited, type Mismatch } from './awaited.ts'
 import { lastOutage, noticing } from './outage.ts'
@@ -194,18 +193,12 @@ function trouble(view: DiscoveryView, context: Context): Situation | null {
   const reasons = instances.map(
     ({ id, trouble: ill }) => obstacle(world, empty.id, id) ?? `${id} is ${ill ?? 'filtered out'}`,
   )
-  const ways = [
-    { control: 'replace' },
-    ...repairs(
-      world,
-      instances.map(({ id }) => id),
-    ),
-  ]
+  const ids = instances.map(({ id }) => id)
   return {
     state: 'stuck',
     text: `No instance of foo is left for ${who(empty.id)}, so every request fails.`,
     why: `${listOf(reasons)}.`,
-    suggestions: ways,
+    suggestions: [{ control: 'replace' }, ...repairs(world, ids)],
   }
 }
 

@@ -1,16 +1,22 @@
-import { type LabView, onDemand, useInputs } from '../../../ui/index.ts'
+import { type Caption, type LabView, onDemand, useInputs } from '../../../ui/index.ts'
 import type { DiscoveryConfig } from '../protocol/config.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
-import { caption } from './caption.ts'
 import { describeInstance, describeList } from './describe.ts'
 import { Stage } from './Stage.tsx'
 import './discovery.css'
+
+const RACE: Caption = {
+  text: 'Five runs with the same death, one for each method.',
+  hint: 'Every method but the first waits for a health check. A file and DNS then wait for the next copy.',
+  overrides: true,
+}
 
 const hasAgents = (config: object): boolean => (config as DiscoveryConfig).registration === 'agent'
 
 export const view: LabView<DiscoveryView> = {
   Stage,
-  caption,
+  // The race hides the run, and so takes the place of its situation.
+  caption: () => (useInputs.getState()['race'] === 'on' ? RACE : null),
   page: { offersOnlyDrawn: true, cutsClients: true },
   subscribe: (listener) => useInputs.subscribe(listener),
   describe({ callers, balancers, instances }, _world, id) {

@@ -18,16 +18,14 @@ export const RECORDED = hueColor(MARKER_HUE)
 const GOLD = { fill: '#f7cb4d', stroke: '#d49a12' }
 export const COIN_INK = '#4a3300'
 
-export function Coin({ x, y, amount, r = 19 }: Point & { amount: number | null; r?: number }) {
-  return (
-    <g transform={`translate(${x} ${y})`}>
-      <circle r={r} {...GOLD} strokeWidth={r / 5} />
-      {amount !== null && (
-        <Label text={`${amount}`} size={(amount < 100 ? 0.95 : 0.7) * r} weight={750} color={COIN_INK} />
-      )}
-    </g>
-  )
-}
+export const Coin = ({ amount, r = 19 }: { amount: number | null; r?: number }) => (
+  <g>
+    <circle r={r} {...GOLD} strokeWidth={r / 5} />
+    {amount !== null && (
+      <Label text={`${amount}`} size={(amount < 100 ? 0.95 : 0.7) * r} weight={750} color={COIN_INK} />
+    )}
+  </g>
+)
 
 /** One disc for every 10 coins, in stacks of five that stand on the point. */
 function Pile({ x, y, amount, width }: Point & { amount: number; width: number }) {

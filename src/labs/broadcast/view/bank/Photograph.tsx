@@ -150,7 +150,7 @@ function RecordedLinks({ links, cards }: { links: readonly PhotoLink[]; cards: C
           .map(({ key, at, amount, isWrong }) => (
             <Appear key={key} {...at}>
               {isWrong && <circle r={r + 6} strokeWidth={4} style={{ fill: 'var(--panel)', stroke: 'var(--bad)' }} />}
-              <Coin x={0} y={0} amount={amount} r={amount === null ? 5 : r} />
+              <Coin amount={amount} r={amount === null ? 5 : r} />
             </Appear>
           ))}
       </Presence>

@@ -8,6 +8,7 @@ import {
   type SuggestionContext,
   timerOf,
   who,
+  type WorldView,
 } from '../../../../kit/index.ts'
 import { MERCHANT } from '../../protocol/config.ts'
 import { powerOf } from '../../view-model/running-share.ts'
@@ -16,6 +17,8 @@ import type { Told } from './suggestions.ts'
 
 const NEVER_FINAL =
   'The block that holds a payment is its first confirmation, and each later block is one more. A heavier branch can undo them all, so no number is final.'
+
+const bensSide = (world: WorldView) => sidesOf(world).find((ids) => ids.includes('n2')) ?? []
 
 const lossOf = ({ answers }: SuggestionContext) => answers.findLast(({ verdict }) => verdict === 'lost')
 
@@ -39,7 +42,7 @@ export function ofUnseenRival(
   const [rival, other] = [branches[lane], branches[1 - lane]]
   if (rival?.state !== 'followed' || !other || rival.work <= other.work || nodes[1]?.branch === lane) return null
   const followers = nodes.flatMap(({ id, status, branch }) => (status === 'up' && branch === lane ? id : []))
-  const side = sidesOf(world).find((ids) => ids.includes('n2')) ?? []
+  const side = bensSide(world)
   const own = obstacle(world, MERCHANT, 'n2')?.replace(/^n2/, 'his node n2')
   if (followers.length === 0 || (own === undefined && followers.some((id) => side.includes(id)))) return null
   return {
@@ -69,7 +72,7 @@ function blockage({ payment, nodes }: ChainView, { world }: SuggestionContext) {
     const why = 'Ben knows only what his node n2 reports. However many blocks the others mine, he sees none of them.'
     return { cause: own.replace(/^n2/, 'his node n2'), why, ids: [MERCHANT, 'n2'] }
   }
-  const side = sidesOf(world).find((ids) => ids.includes('n2')) ?? []
+  const side = bensSide(world)
   if (powerOf(nodes.filter(({ id }) => side.includes(id))) === 0) {
     const why = 'Each confirmation is a new block, and no node that n2 can reach is mining.'
     return { cause: 'no miner is on his side', why, ids: [] }
@@ -96,14 +99,11 @@ function riskOf(view: ChainView, { world }: SuggestionContext): string {
   const fate = isOnBothSides(view)
     ? 'Both branches have the payment, so healing can change only its number of confirmations.'
     : 'If another branch is heavier after healing and lacks the payment, these confirmations are undone.'
-  const side = sidesOf(world).find((ids) => ids.includes('n2')) ?? []
+  const side = bensSide(world)
   const near = nodes.filter(({ id, status }) => status === 'up' && side.includes(id))
   const far = powerOf(nodes.filter((node) => !near.includes(node)))
-  const names = listOf(
-    near.map(({ id }) => id),
-    { max: 3 },
-  )
-  return `Ben counts only the blocks of ${names}, with ${percent(powerOf(near))} of the hash power. Beyond the cut, ${percent(far)} is mining. ${fate}`
+  const ids = near.map(({ id }) => id)
+  return `Ben counts only the blocks of ${listOf(ids, { max: 3 })}, with ${percent(powerOf(near))} of the hash power. Beyond the cut, ${percent(far)} is mining. ${fate}`
 }
 
 export function ofPayment(view: ChainView, context: SuggestionContext): Told | null {

@@ -15,8 +15,7 @@ import { clockSettings } from '../../view-model/controls.ts'
 import { errorText, isOff, spanText } from '../../view-model/times.ts'
 import type { ClocksView, FriendView } from '../../view-model/view-types.ts'
 import { obstacles } from '../../view-model/words.ts'
-
-type Told = Omit<Situation, 'suggestions'>
+import type { Told } from './outcome.ts'
 
 const ASK = { control: 'ask-time' }
 const RESET = 'NTP’s correction was only in memory, so the crash lost it. The hardware clock is as wrong as before.'

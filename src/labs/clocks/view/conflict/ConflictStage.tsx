@@ -117,12 +117,12 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
   const { look, houses } = street
   const [plan, sibling] = versionsOf(notes, keyOf(view))
   const [hue, inwards] = [hueOf(id), id === view.friends[0]?.id ? 1 : -1]
-  const isUnused = (world.config as ClocksConfig).stamp === 'lamport'
-  const reading = isUnused ? `time ${events.at(-1)?.lamport ?? 0}` : undefined
+  const isLamport = (world.config as ClocksConfig).stamp === 'lamport'
+  const reading = isLamport ? `time ${events.at(-1)?.lamport ?? 0}` : undefined
   return (
     <Server id={id} label={describeFriend(friend, world)} status={status}>
       <g transform={`translate(0 ${houses[0].height / 2})`}>
-        <House build={look.build} {...{ at, ahead, hue, size, reading, isUnused }} dial={view.dial} />
+        <House build={look.build} {...{ at, ahead, hue, size, reading }} dial={view.dial} />
         <Calendar
           {...look.calendar}
           x={inwards * look.calendar.x}

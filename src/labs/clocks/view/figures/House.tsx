@@ -29,9 +29,8 @@ interface HouseProps {
 }
 
 /** A building that stands on the origin, with its clock, the clock's reading and its error. */
-export function House({ build, hue, at, ahead, dial, size, face, ...given }: HouseProps) {
+export function House({ build, hue, at, ahead, dial, size, face, reading = timeOfDay(at + ahead, dial) }: HouseProps) {
   const { Building, clock, r, plate, tag, figure } = BUILDS[build]
-  const { reading = timeOfDay(at + ahead, dial) } = given
   const color = hueColor(hue)
   return (
     <>

@@ -16,8 +16,7 @@ import {
   useShows,
 } from '../../../../ui/index.ts'
 import { generationAt } from '../../protocol/rules.ts'
-import { apart } from '../../view-model/apart.ts'
-import { quorate } from '../../view-model/quorate.ts'
+import { apart, quorate } from '../../view-model/reach.ts'
 import type { DiscoveryView } from '../../view-model/view-types.ts'
 import { Booths, Source, Verdict } from './Booths.tsx'
 import { Houses } from './Houses.tsx'

@@ -1,11 +1,9 @@
-import { commonName, type Cycle, type Edge, who } from '../../../../kit/index.ts'
+import { capitalize, commonName, type Cycle, type Edge, who } from '../../../../kit/index.ts'
 import { rowText } from './words.ts'
 
 /** `Write skew (G2-item): T1 read x before T2 wrote it; T2 read y before T1 wrote it`. */
-export const cycleText = (cycle: Cycle): string => {
-  const name = commonName(cycle)
-  return `${name.slice(0, 1).toUpperCase()}${name.slice(1)} (${cycle.name}): ${cycle.edges.map(edgeText).join('; ')}`
-}
+export const cycleText = (cycle: Cycle): string =>
+  `${capitalize(commonName(cycle))} (${cycle.name}): ${cycle.edges.map(edgeText).join('; ')}`
 
 /** Why one transaction comes before another. */
 export function edgeText(edge: Edge): string {

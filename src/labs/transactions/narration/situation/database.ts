@@ -19,8 +19,7 @@ import { statementFacts } from '../../view-model/database/line-facts.ts'
 import { runNext } from '../../view-model/database/run-next.ts'
 import type { AnomalyView, DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
 import { meaningOf, preventedText } from '../database/words.ts'
-
-type Told = Omit<Situation, 'suggestions'> & Partial<Situation>
+import type { Told } from './waits.ts'
 
 export function inDatabase(database: DatabaseView, context: SuggestionContext): Situation {
   const { sessions, lines, graph, turn } = database
