@@ -1,4 +1,4 @@
-import type { Procedure, Rulebook } from '../../../kit/index.ts'
+import { keptIn, type Procedure, type Rulebook } from '../../../kit/index.ts'
 import { stateOf } from '../checks/states.ts'
 import type { Broadcast } from '../types.ts'
 import { quote } from './labels.ts'
@@ -100,10 +100,6 @@ export const rulebook: Rulebook<Broadcast> = {
             'held back': state.waiting.length,
           }
     const unacknowledged = Object.values(state.links).reduce((sum, link) => sum + (link?.unacknowledged.length ?? 0), 0)
-    return Object.entries({ ...values, unacknowledged }).map(([name, value]) => ({
-      name,
-      value: `${value}`,
-      kept: 'disk',
-    }))
+    return keptIn('disk', { ...values, unacknowledged })
   },
 }

@@ -1,4 +1,4 @@
-import { listOf, percent, plural, type Rulebook, type Variable } from '../../../kit/index.ts'
+import { keptIn, listOf, percent, plural, type Rulebook, type Variable } from '../../../kit/index.ts'
 import { firstBits, workOf } from '../protocol/block.ts'
 import { shareOf } from '../protocol/power.ts'
 import { ruledBits } from '../protocol/rules.ts'
@@ -26,6 +26,6 @@ export const rulebook: Rulebook<Chain> = {
       ...(attempts[0] && { nonce: `${attempts[0].block.nonce}`, hash: `${attempts[0].block.id.slice(0, 12)}…` }),
       ...(strategy !== 'honest' && { strategy: STRATEGY_TEXT[strategy], secret: plural(hidden.length, 'block') }),
     }
-    return [disk, ...Object.entries(memory).map(([name, value]): Variable => ({ name, value, kept: 'memory' }))]
+    return [disk, ...keptIn('memory', memory)]
   },
 }

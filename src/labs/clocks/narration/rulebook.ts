@@ -1,5 +1,6 @@
 import {
   formatDuration,
+  keptIn,
   type Micros,
   type Procedure,
   type Rulebook,
@@ -205,23 +206,21 @@ function timeServerVariables(world: World<Clocks>, id: string): Variable[] {
     'error bound': bound === null ? 'not synchronised' : time(bound),
     'requests served': `${state.requests}`,
   }
-  const listed = Object.entries(memory || {}).map(([name, value]): Variable => ({ name, value, kept: 'memory' }))
-  return [{ name: 'stratum', value: `${stratum}`, kept: 'disk' }, ...listed]
+  return [...keptIn('disk', { stratum }), ...keptIn('memory', memory || {})]
 }
 
 function variables(world: World<Clocks>, id: string): Variable[] {
   if (world.ids('time').includes(id)) return timeServerVariables(world, id)
   const [stored, state] = [storedBy(world, id), friendState(world, id)]
   if (stored === null) return []
-  const onDisk = {
+  const listed = keptIn('disk', {
     'L (Lamport)': `${stored.lamport}`,
     ...(showsVectors(world.config) && { 'V (vector)': vectorText(stored.vector, world.ids('server')) }),
     ...(hasPlans(world.config) && {
       'H (hybrid)': hybridText(stored.hybrid),
       plans: valuesText(Object.values(stored.notes).flat().slice(0, 4)),
     }),
-  }
-  const listed = Object.entries(onDisk).map(([name, value]): Variable => ({ name, value, kept: 'disk' }))
+  })
   if (state === null || world.config.sync === 'none') return listed
   const value = state.time.estimate === null ? 'none: no reply since it started' : time(state.time.correction.to)
   const isOnlyNtp = topicOf(world.config) === 'ntp' && stored.lamport === 0

@@ -1,4 +1,4 @@
-import type { Rulebook } from '../../../kit/index.ts'
+import { keptIn, type Rulebook } from '../../../kit/index.ts'
 import type { Ping } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 
@@ -8,7 +8,6 @@ export const rulebook: Rulebook<Ping> = {
     const self = serverState(world, id)
     if (self === null) return []
     const { asked, answered, missed, open } = self
-    const values = { asked, answered, missed, 'waits for': open?.to ?? 'nobody' }
-    return Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept: 'memory' }))
+    return keptIn('memory', { asked, answered, missed, 'waits for': open?.to ?? 'nobody' })
   },
 }
