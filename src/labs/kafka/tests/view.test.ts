@@ -124,6 +124,30 @@ describe('what a crash would lose', () => {
   })
 })
 
+it.each(['process', 'power'] as const)('keeps a record lost while its partition has no leader: %s', (crash) => {
+  const { simulation, config, view } = run(1, 300, { poem: false, partitions: 1, acks: '1', crash }, [
+    hold('b2'),
+    hold('b3'),
+  ])
+  const expectLostFor = (time: number, values: string[]) => {
+    for (let passed = 0; passed < time; passed += 50) {
+      simulation.advanceTo(simulation.now + ms(50))
+      expect(lostRecords(view()).map(({ value }) => value)).toEqual(values)
+    }
+  }
+  simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
+  expectLostFor(100, [])
+  simulation.apply({ type: 'crash', process: 'b1' })
+  expectLostFor(50, [])
+  simulation.advanceTo(ms(2500))
+  for (const process of ['b2', 'b3']) simulation.apply({ type: 'crash', process })
+  expectLostFor(2000, ['m1'])
+  simulation.apply({ type: 'restart', process: 'b1' })
+  expectLostFor(1000, ['m1'])
+  expect(chosenPartition(view()).leader).toBeNull()
+  expect(answerTo(view(), null, config).text).toMatch(/^Yes: “m1”.*The last leader of p0 has no copy\.$/)
+})
+
 it('keeps a lost record in the caption and on both boards after every copy is gone', () => {
   const { simulation, view } = run(1, 300, { poem: false, partitions: 1, acks: '1' })
   const links = ['b2', 'b3', 'k1'].flatMap((id) => [

@@ -47,16 +47,16 @@ function locate(world: World<Kafka>, producer: ProcessId, line: Queued): Placed[
 function exposure(world: World<Kafka>, producer: ProcessId, { line: sent, offset }: Placed): ExposedView[] {
   const { operation, line, value, acks, partition } = sent
   const replicas = replicasOf(world, sent)
-  const holders: ProcessId[] = []
+  const writtenOn: ProcessId[] = []
   const durableOn: ProcessId[] = []
   for (const broker of replicas) {
     const replica = replicaOf(world, broker, partition)
     if (replica === null || !isRecordOf(replica.log.at(offset), producer, sent)) continue
-    const isDurable = world.config.crash === 'process' || offset < replica.flushed
-    if (isDurable) durableOn.push(broker)
-    if (isDurable || world.status(broker) !== 'down') holders.push(broker)
+    writtenOn.push(broker)
+    if (world.config.crash === 'process' || offset < replica.flushed) durableOn.push(broker)
   }
+  const holders = writtenOn.filter((broker) => durableOn.includes(broker) || world.status(broker) !== 'down')
   return durableOn.length === replicas.length
     ? []
-    : [{ operation, producer, line, value, acks, partition, holders, durableOn }]
+    : [{ operation, producer, line, value, acks, partition, holders, durableOn, writtenOn }]
 }

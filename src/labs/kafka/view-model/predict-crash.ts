@@ -45,12 +45,17 @@ export const endangered = (view: KafkaView, crashed: ProcessId, unclean: boolean
     })
   })
 
-/** Acknowledged records that the running leader of their partition does not have. */
-export const lostRecords = ({ exposed, partitions }: KafkaView): readonly ExposedView[] =>
-  exposed.filter(({ partition, holders }) =>
-    partitions.some(
-      ({ id, leader, replicas }) =>
-        id === partition &&
-        replicas.some(({ broker, status }) => broker === leader && status !== 'down' && !holders.includes(broker)),
-    ),
-  )
+export const hasRunningLeader = ({ leader, replicas }: PartitionView): boolean =>
+  replicas.some(({ broker, status }) => broker === leader && status !== 'down')
+
+/**
+ * Acknowledged records that the leader of their partition does not have. While no leader runs, those that the last one
+ * lacked stay lost, unless a broker that may lead next has them.
+ */
+export const lostRecords = (view: KafkaView): readonly ExposedView[] =>
+  view.exposed.filter(({ partition: id, holders, writtenOn }) => {
+    const partition = view.partitions.find((one) => one.id === id)
+    const latest = partition?.leader ?? partition?.lastLeader ?? partition?.isr[0]
+    if (partition === undefined || latest === undefined || writtenOn.includes(latest)) return false
+    return hasRunningLeader(partition) || !stillEligible(view, partition, latest).some((one) => holders.includes(one))
+  })

@@ -60,6 +60,8 @@ export interface ExposedView {
   /** The brokers that have it, and those that would still have it after a crash. */
   holders: readonly ProcessId[]
   durableOn: readonly ProcessId[]
+  /** The brokers that have it, or had it when they last ran. */
+  writtenOn: readonly ProcessId[]
 }
 
 export interface TransactionsView {

@@ -18,7 +18,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: record({ state: 'lost' }),
-    says: 'Acknowledged and lost: the current leader has no copy. Amber if the settings allow that, and red if not.',
+    says: 'Acknowledged and lost: the latest leader has no copy. Amber if the settings allow that, and red if not.',
   },
   { sign: record({ isInMemory: true }), says: 'Not on disk yet. A power failure would lose this copy.' },
   {

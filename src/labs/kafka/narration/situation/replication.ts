@@ -61,7 +61,7 @@ function loss(now: Now): Told | null {
     state: 'calm',
     tone: isBug ? 'bad' : 'allowed',
     text: lossText(now, lost, values.length),
-    why: `${ACKS[lost.acks]} The present leader has no copy of ${quotes(values)}, and its log is the one that counts: every other broker truncates its own to match.`,
+    why: `${ACKS[lost.acks]} The latest leader has no copy of ${quotes(values)}, and its log is the one that counts: every other broker truncates its own to match.`,
     tells: answers.findLast(({ operation, verdict }) => operation === lost.operation && verdict === 'lost'),
     suggestions: [cure, ...repairs(now.world, lost.holders)],
   }

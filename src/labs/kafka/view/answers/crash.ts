@@ -3,7 +3,7 @@ import type { KafkaConfig } from '../../protocol/config.ts'
 import type { ExposedView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import type { Answer } from './answer.ts'
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
-import { endangered, leaderAfter, lostRecords, stillEligible } from '../../view-model/predict-crash.ts'
+import { endangered, hasRunningLeader, leaderAfter, lostRecords, stillEligible } from '../../view-model/predict-crash.ts'
 import { quoted } from './quoted.ts'
 
 /** Is a record lost? Answers for the selected broker, or else for the leader of the chosen partition. */
@@ -21,10 +21,11 @@ export function crashAnswer(view: KafkaView, selected: ProcessId | null, config:
         ({ value }) => status === 'down' || own.some((one) => one.value === value),
       ),
   )
-  if (lost.length > 0 && risky === undefined && picked?.status !== 'up')
+  const harmed = view.partitions.find(({ id }) => id === lost.at(-1)?.partition)
+  if (harmed !== undefined && risky === undefined && picked?.status !== 'up')
     return {
       question: 'Is a record lost?',
-      text: `Yes: ${listed(lost)} The current leader of ${lost.at(-1)?.partition} has no copy.${alsoIn(lost)}`,
+      text: `Yes: ${listed(lost)} The ${hasRunningLeader(harmed) ? 'current' : 'last'} leader of ${harmed.id} has no copy.${alsoIn(lost)}`,
       isBad: true,
     }
   const broker = risky ?? picked ?? brokers.find(({ id }) => id === partition.leader)

@@ -28,7 +28,7 @@ export function partyOf({ view, world, layout }: Shown, { id, status }: Producer
 /** The producers with their receipts, and the consumers with what they have read. Red dots mark those that are cut off with their broker. */
 export function Clients(shown: Shown) {
   const { view, world } = shown
-  // A record without any copy stays lost while there is no leader to compare with.
+  // The boards show the loss of a record’s last copy at once, before the next leader is elected.
   const lost = [...new Set([...view.exposed.filter(({ holders }) => holders.length === 0), ...lostRecords(view)])]
   return [...view.producers, ...view.consumers].map((client) => {
     const party = partyOf(shown, client)
