@@ -13,6 +13,7 @@ export { NUMBERS } from './numbers.ts'
 export { PanelSkeleton } from './PanelSkeleton.tsx'
 export { Tool } from './Tool.tsx'
 export { type Size, useSize } from './use-size.ts'
+export { useStudy } from './use-study.ts'
 
 export { type Column, DataTable } from './controls/DataTable.tsx'
 export { MODIFIER } from './controls/modifier-key.ts'

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react'
+import type { ReactNode } from 'react'
 import { plural, type ProcessId } from '../../../../kit/index.ts'
 import {
   Arrow,
@@ -13,6 +13,7 @@ import {
   Scene,
   TimeLanes,
   useShows,
+  useStudy,
 } from '../../../../ui/index.ts'
 import { type ElectionConfig, MANAGER } from '../../protocol/config.ts'
 import { LOCK_NAMES } from '../../view-model/controls.ts'
@@ -33,14 +34,7 @@ function Played(props: {
   setups: TurnsSetup[]
   children(runs: Turns[], room: Room): ReactNode
 }) {
-  const [study, request] = [props.of.study, JSON.stringify(props.setups)]
-  const [runs, setRuns] = useState<Turns[] | string | null>(null)
-  // A study runs outside React, and must be cancelled.
-  useEffect(
-    () =>
-      study('turns', JSON.parse(request), { progress() {}, done: (all) => setRuns(all as Turns[]), failed: setRuns }),
-    [study, request],
-  )
+  const runs = useStudy<Turns[]>(props.of, 'turns', props.setups)
   return (
     <>
       <Scene {...props.of} label={props.label} {...{ layout, least }} message={noMessages} cuts="none">

@@ -1,5 +1,5 @@
-import { type ReactNode, useEffect, useState } from 'react'
-import { Awaited, type Box, Card, Label, type LabProps, type Room, Scene } from '../../../../ui/index.ts'
+import type { ReactNode } from 'react'
+import { Awaited, type Box, Card, Label, type LabProps, type Room, Scene, useStudy } from '../../../../ui/index.ts'
 import type { CallTrace, GeneralsView, Night, Sent } from '../../view-model/view-types.ts'
 
 export type SheetProps = LabProps<GeneralsView>
@@ -72,13 +72,7 @@ export function Played<Name extends keyof Studies>(props: {
   request: object
   children(runs: Studies[Name][], room: Room): ReactNode
 }) {
-  const [study, name, request] = [props.of.study, props.name, JSON.stringify(props.request)]
-  const [runs, setRuns] = useState<Studies[Name][] | string | null>(null)
-  // The runs are played by an engine of their own.
-  useEffect(() => {
-    const show = (result: unknown) => setRuns(result as Studies[Name][] | string)
-    return study(name, JSON.parse(request), { progress() {}, done: show, failed: show })
-  }, [study, name, request])
+  const runs = useStudy<Studies[Name][]>(props.of, props.name, props.request)
   return (
     <>
       <Sheet of={props.of} title={props.title}>

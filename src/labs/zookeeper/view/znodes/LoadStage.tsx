@@ -1,20 +1,12 @@
-import { useEffect, useState } from 'react'
-import { Awaited, type LabProps, TableStage } from '../../../../ui/index.ts'
+import { Awaited, type LabProps, TableStage, useStudy } from '../../../../ui/index.ts'
 import type { Load } from '../../studies/load.ts'
 import type { ZooView } from '../../view-model/view-types.ts'
 import { SERVER_COLOR } from '../colors.ts'
 
 /** What reads and writes cost the busiest server, in ensembles of three sizes. */
 export function LoadStage(props: LabProps<ZooView>) {
-  const { study } = props
-  const [loads, setLoads] = useState<readonly Load[]>([])
-  const [problem, setProblem] = useState<string>()
-  // A study runs outside React, and must be cancelled.
-  useEffect(
-    () =>
-      study('load', null, { progress: () => undefined, done: (all) => setLoads(all as Load[]), failed: setProblem }),
-    [study],
-  )
+  const result = useStudy<Load[]>(props, 'load', null)
+  const loads = Array.isArray(result) ? result : []
   const most = Math.max(...loads.map(({ writes }) => writes))
   const bar = (count: number) => ({ text: `${count}`, bar: { share: count / most, color: SERVER_COLOR } })
   const [first] = loads
@@ -22,7 +14,7 @@ export function LoadStage(props: LabProps<ZooView>) {
     <>
       <TableStage
         of={props}
-        title={problem ?? (first ? 'Messages to the busiest server' : 'Counting messages…')}
+        title={typeof result === 'string' ? result : first ? 'Messages to the busiest server' : 'Counting messages…'}
         heads={
           first && [
             '',
@@ -31,7 +23,7 @@ export function LoadStage(props: LabProps<ZooView>) {
         }
         rows={loads.map(({ servers, reads, writes }) => ({ cells: [`${servers} servers`, bar(reads), bar(writes)] }))}
       />
-      {first === undefined && problem === undefined && <Awaited />}
+      {result === null && <Awaited />}
     </>
   )
 }
