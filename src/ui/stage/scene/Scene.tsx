@@ -39,8 +39,8 @@ export interface SceneProps<P extends Layout> extends Pick<LabProps<unknown>, Fr
   mostPills?: number
   /** `drawn` (the default) shows cuts and lets a stroke make them. With `own`, the lab draws them. */
   cuts?: 'drawn' | 'own' | 'none'
-  /** The colour of the area behind each side of a cut. Null draws none. */
-  island?: IslandColor
+  /** The colour of the area behind each side of a cut. Null draws none for that side. */
+  island?: IslandColor | 'none'
   /** The smallest room that the layout can fill. A smaller stage is scaled down. A rigid layout is never squeezed. */
   least?(narrow: boolean): Least
   /** Backgrounds and standing links, below the paths of messages. */
@@ -119,7 +119,7 @@ function Layers<P extends Layout>(props: {
     <StageContext value={stage}>
       <SceneContext value={scene}>
         <svg {...sheet} className="stage-picture drawing" role="group" aria-label={of.label}>
-          <Islands partition={partition} color={of.island} />
+          {of.island !== 'none' && <Islands partition={partition} color={of.island} />}
           {of.under?.(layout, room)}
           {stroke !== null && <AllLinks servers={geometry.servers} />}
           <g ref={setWires} aria-hidden="true" />

@@ -41,8 +41,6 @@ const message: LookOf = ({ type, from, to, payload }, layout) => {
   return { text: WORDS[type] ?? payload ?? undefined, color: colorOf(from), hollow: type === 'Ok', route }
 }
 
-const noIsland = () => null
-
 export function BullyStage(props: LabProps<ElectionView>) {
   const { view, world } = props
   const ids = view.ring.join(' ')
@@ -72,7 +70,7 @@ export function BullyStage(props: LabProps<ElectionView>) {
       {...{ layout, under, message, least }}
       label="The servers, from the lowest id to the highest"
       className={hasClients || view.round.heartbeats > 0 ? '' : 'election-marks-losses'}
-      island={noIsland}
+      island="none"
     >
       {(laid) => (
         <>

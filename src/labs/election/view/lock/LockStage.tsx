@@ -36,8 +36,6 @@ const message: LookOf = ({ type, from, to, payload }, layout) => {
   return { text, color: colorOf(type === 'Grant' ? to : from), hollow: isHollow(type) }
 }
 
-const noIsland = () => null
-
 function titleOf({ algorithm, mistakes, skipLock }: ElectionConfig) {
   const { noTieBreak, ignoreTimestamps, forgetDeferred, newToken } = mistakes
   const isChanged =
@@ -83,7 +81,7 @@ export function LockStage(props: LabProps<ElectionView>) {
       {...{ layout, under, message, least }}
       label="The servers and the critical section"
       className="election-marks-losses"
-      island={noIsland}
+      island="none"
     >
       {(laid) => (
         <>

@@ -31,8 +31,6 @@ const lookAmong =
       : { text: payload ?? '', color }
   }
 
-const noIsland = () => null
-
 export function RingStage(props: LabProps<ElectionView>) {
   const { view } = props
   const order = view.ring.join(' ')
@@ -53,7 +51,7 @@ export function RingStage(props: LabProps<ElectionView>) {
       {...props}
       {...{ layout, under, message, least }}
       label={`A ring of servers, clockwise: ${order}`}
-      island={noIsland}
+      island="none"
     >
       {(laid) => (
         <>

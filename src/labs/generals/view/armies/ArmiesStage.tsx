@@ -16,7 +16,6 @@ const look: LookOf = ({ from, to, payload, hue }, layout) => {
   return { text: payload ?? undefined, ink: hueInk(hue), route }
 }
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 760, height: 350 })
-const noIsland = () => null
 
 /** Two armies on their hills. The enemy holds the valley that every messenger must cross. */
 export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView }) {
@@ -36,7 +35,7 @@ export function ArmiesStage(props: LabProps<GeneralsView> & { armies: ArmiesView
       layout={layOutArmies}
       least={least}
       message={look}
-      island={noIsland}
+      island="none"
       under={({ terrain }) => <Landscape terrain={terrain} dawn={dawn} isDawn={isDawn} />}
     >
       {({ terrain }) => (

@@ -30,7 +30,6 @@ const look: LookOf = ({ type, payload, hue }, layout) =>
     ? { icon: ENVELOPE }
     : { text: payload ?? undefined, ink: hueInk(hue) }
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 860, height: 370 })
-const noIsland = () => null
 
 /** Round 1 goes from the commander to the lieutenants, and round 2 from each lieutenant to the others. */
 export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilView }) {
@@ -58,7 +57,7 @@ export function CouncilStage(props: LabProps<GeneralsView> & { council: CouncilV
       layout={layout}
       least={least}
       message={look}
-      island={noIsland}
+      island="none"
       under={({ grid }) => (
         <>
           <Field grid={grid} />

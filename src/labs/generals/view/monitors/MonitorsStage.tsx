@@ -18,7 +18,6 @@ const HEART = 'M0 13C-20 0 -15 -13 -6.5 -13Q-2 -13 0 -8Q2 -13 6.5 -13C15 -13 20 
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 420 } : { width: 800, height: 340 })
 const isWell = ({ status, traitor }: PersonView) => status === 'up' && traitor === null
-const noIsland = () => null
 
 /** Each monitor's hourglasses show what it believes. The servers themselves show what is true. */
 export function MonitorsStage(props: Props) {
@@ -44,7 +43,7 @@ export function MonitorsStage(props: Props) {
       layout={layOut}
       least={least}
       message={look}
-      island={noIsland}
+      island="none"
       cuts={isSnapped ? 'own' : 'drawn'}
       under={(layout) => (
         <>

@@ -17,7 +17,6 @@ import { Waits } from './Waits.tsx'
 import { sellsTicket } from '../../view-model/tickets.ts'
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 460 } : { width: 880, height: 370 })
-const noIsland = () => null
 
 /** One sequence number on its way through PBFT's phases, and what each replica has executed. */
 export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) {
@@ -49,7 +48,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
       layout={isStory ? layOutStory : layOutLogs}
       least={least}
       message={useLook(line, liars.join(' '), playing ? 2 : Math.max(0, phase), playing ? Infinity : at)}
-      island={noIsland}
+      island="none"
       under={({ office }) => (
         <>
           <Hall office={office} />

@@ -70,7 +70,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
       least={(narrow) =>
         narrow ? { width: 340, height: 420 } : { width: Math.max(600, 360 + brokers * 80), height: 300 }
       }
-      island={() => null}
+      island="none"
       message={(flight) => lookOf(view, flight, hasSequences)}
       under={(laid) => (
         <>

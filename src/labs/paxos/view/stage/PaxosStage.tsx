@@ -75,7 +75,7 @@ function OnIsland(props: LabProps<PaxosView>) {
       className="paxos"
       layout={layout}
       least={least}
-      island={noIsland}
+      island="none"
       message={(flight, laid) =>
         flight.held && !showsHeld ? null : messageOf(view, world.flights, flight, (laid as PaxosLayout).frame, claims)
       }
@@ -94,7 +94,6 @@ function OnIsland(props: LabProps<PaxosView>) {
 }
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 700, height: 350 })
-const noIsland = () => null
 
 function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasScissors: boolean): PaxosLayout {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)

@@ -31,7 +31,6 @@ import { ZabLogs } from './Logs.tsx'
 import { membersOf, phaseOf, Phases } from './Phases.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 370 } : { width: 760, height: 310 })
-const noIsland = () => null
 
 /** Steps of the handshake, which the phases and the ballots already tell. */
 const QUIET = new Set(['Notification', 'FOLLOWERINFO', 'ACKEPOCH', 'NEWLEADER', 'UPTODATE'])
@@ -77,7 +76,7 @@ export function ZabStage(props: LabProps<ZooView>) {
       world={withWaitingPlaces(props.world)}
       label="The ensemble and its logs"
       layout={layOut}
-      island={noIsland}
+      island="none"
     >
       {(layout, { narrow }) => (
         <>

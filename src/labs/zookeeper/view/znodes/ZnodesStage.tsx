@@ -29,7 +29,6 @@ import { layOutZnodes, type ZnodesLayout } from './layout.ts'
 import { Tree } from './Trees.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 700, height: 310 })
-const noIsland = () => null
 
 /** A write shows only its value, so that its pill fits between two servers. */
 function message(flight: Flying, layout: Layout) {
@@ -74,7 +73,7 @@ export function ZnodesStage(props: LabProps<ZooView>) {
       world={withWaitingPlaces(props.world)}
       label="The tree of znodes on each server, and the clients"
       layout={layOut}
-      island={noIsland}
+      island="none"
     >
       {(layout, room) => (
         <>
