@@ -1,4 +1,4 @@
-import { listOf, type ProcessId, type Variable, type World } from '../../../kit/index.ts'
+import { keptIn, listOf, type ProcessId, type Variable, type World } from '../../../kit/index.ts'
 import { verdict } from '../protocol/monitoring.ts'
 import { faultsOf, primaryOf, quorumOf } from '../protocol/pbft/quorum.ts'
 import type { ReplicaState, Slot, Stored } from '../protocol/pbft/state.ts'
@@ -12,8 +12,6 @@ type Values = Record<string, string | number>
 /** The most rows of one table. */
 const ROWS = 8
 
-const keptIn = (kept: Variable['kept'], values: Values): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept }))
 const list = (items: readonly (string | number)[]): string => listOf(items.map(String), { empty: 'none', max: 4 })
 
 /** Only replicas have a disk. */

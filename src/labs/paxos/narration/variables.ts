@@ -1,4 +1,4 @@
-import type { ProcessId, Variable, World } from '../../../kit/index.ts'
+import { keptIn, type ProcessId, type Variable, type World } from '../../../kit/index.ts'
 import type { Vote } from '../protocol/acceptor.ts'
 import { type Ballot, ballotText, NO_BALLOT, ownerOf, roundOf } from '../protocol/ballot.ts'
 import type { Row } from '../protocol/keys/messages.ts'
@@ -8,9 +8,6 @@ import { diskOf, registersOf, serverState } from '../view-model/servers.ts'
 import { operationText, proposalText } from './labels.ts'
 
 export const voteText = (vote: Vote<Value> | null | undefined): string => (vote ? proposalText(vote) : 'nothing')
-
-const kept = (where: Variable['kept'], values: Record<string, string>): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value, kept: where }))
 
 /** The stage names a ballot by its round. */
 const promiseText = (world: World<Paxos>, ballot: Ballot): string =>
@@ -28,7 +25,7 @@ export function variables(world: World<Paxos>, id: ProcessId): Variable[] {
   const { promised = NO_BALLOT, tried = NO_BALLOT, votes } = self ?? diskOf(world, id) ?? {}
   const first = Math.max(0, (votes?.length ?? 0) - LATEST)
   const slots = (votes?.slice(first) ?? []).map((vote, i) => [`accepted[${first + i + 1}]`, voteText(vote)])
-  const stable = kept('disk', {
+  const stable = keptIn('disk', {
     promised: promiseText(world, promised),
     ...(world.config.mode === 'log' ? Object.fromEntries(slots) : { accepted: voteText(votes?.at(0)) }),
     lastTried: ballotText(tried),
@@ -40,7 +37,7 @@ export function variables(world: World<Paxos>, id: ProcessId): Variable[] {
     self.kind === 'log'
       ? { role: self.role, leader: self.leader ?? 'unknown', executed: `${self.store.executed}` }
       : { chosen: self.chosen.at(0)?.id ?? 'unknown' }
-  return [...stable, ...kept('memory', { promises, votes: voters, ...known })]
+  return [...stable, ...keptIn('memory', { promises, votes: voters, ...known })]
 }
 
 const rowText = (row: Row | null): string =>
@@ -53,7 +50,7 @@ function ofReplica(world: World<Paxos>, id: ProcessId): Variable[] {
   const self = state?.kind === 'replica' ? state : null
   const registers = [...(self?.registers ?? registersOf(world, id))].slice(-LATEST)
   const stable = registers.flatMap(([key, { promised, accepted, committed }]) =>
-    kept('disk', {
+    keptIn('disk', {
       [`promised[${key}]`]: promiseText(world, promised),
       [`accepted[${key}]`]: rowText(accepted),
       [`committed[${key}]`]: rowText(committed),
@@ -67,7 +64,7 @@ function ofReplica(world: World<Paxos>, id: ProcessId): Variable[] {
     answers: round.answers.map(({ from }) => from).join(' ') || 'none',
   }
   return [
-    ...(stable.length > 0 ? stable : kept('disk', { keys: 'none' })),
-    ...(self === null ? [] : kept('memory', coordinating ?? { request: 'none' })),
+    ...(stable.length > 0 ? stable : keptIn('disk', { keys: 'none' })),
+    ...(self === null ? [] : keptIn('memory', coordinating ?? { request: 'none' })),
   ]
 }

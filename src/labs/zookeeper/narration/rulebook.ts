@@ -1,5 +1,6 @@
 import {
   formatDuration,
+  keptIn,
   listOf,
   plural,
   type Procedure,
@@ -234,14 +235,11 @@ export const rulebook: Rulebook<Zoo> = {
   variables,
 }
 
-const kept = (place: Variable['kept'], values: Readonly<Record<string, string | number>>): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value: `${value}`, kept: place }))
-
 function variables(world: World<Zoo>, id: ProcessId): Variable[] {
   const [self, state] = [serverState(world, id), world.state(id)]
   const disk = state === null || state.kind === 'client' ? world.durable(id) : state
   if (disk?.kind !== 'server')
-    return kept('disk', {
+    return keptIn('disk', {
       'highest token': listOf(
         (disk?.newest ?? []).map(({ number, by }) => `${number} (${who(by)})`),
         { empty: 'none' },
@@ -250,7 +248,7 @@ function variables(world: World<Zoo>, id: ProcessId): Variable[] {
   const { acceptedEpoch, currentEpoch, log, snapshot } = disk
   const last = self === null ? (log.last()?.zxid ?? snapshot.zxid) : lastZxid(self)
   return [
-    ...kept('disk', { acceptedEpoch, currentEpoch, lastZxid: zxidText(last) }),
+    ...keptIn('disk', { acceptedEpoch, currentEpoch, lastZxid: zxidText(last) }),
     ...(self === null ? [] : inMemory(self)),
   ]
 }
@@ -259,7 +257,7 @@ function inMemory({ role, round, vote, db }: ServerState): Variable[] {
   const state =
     role.type === 'looking' ? 'looking' : `${role.type === 'leader' ? 'leading' : 'following'}, ${role.phase}`
   const list = (words: readonly string[]) => listOf(words, { empty: 'none', max: 3 })
-  return kept('memory', {
+  return keptIn('memory', {
     state,
     vote: `${vote.leader}, round ${round}`,
     lastApplied: zxidText(db.zxid),
