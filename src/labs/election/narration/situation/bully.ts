@@ -13,9 +13,7 @@ import { type ElectionConfig, MISSED_HEARTBEATS } from '../../protocol/config.ts
 import type { Operation, Outcome } from '../../protocol/state.ts'
 import { starts, writeButton } from '../../view-model/controls.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
-import { all, costOf, few } from './words.ts'
-
-type Told = Omit<Situation, 'suggestions'>
+import { all, costOf, few, type Told } from './words.ts'
 
 const RULE = 'A bully leads if no higher server answers in time.'
 

@@ -12,9 +12,7 @@ import {
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { hindrance, starts } from '../../view-model/controls.ts'
 import type { ElectionView, Hop } from '../../view-model/view-types.ts'
-import { all, costOf, few, unread } from './words.ts'
-
-type Told = Omit<Situation, 'suggestions'>
+import { all, costOf, few, type Told, unread } from './words.ts'
 
 const RULES: Record<string, string> = {
   central: 'The manager m1 grants the lock to one server at a time.',
@@ -60,15 +58,13 @@ function tell(view: ElectionView, world: WorldView): Told {
   }
   const inside = servers.find(({ lock }) => lock.phase === 'inside')
   const leave = inside && timerOf(world, inside.id, 'leave')
-  if (inside && leave) {
-    const stays = `${why} The holder leaves after a fixed time.`
+  if (inside && leave)
     return {
       state: 'waiting',
       waitsUntil: leave.dueAt,
       text: `${inside.id} is inside${waits ? `, and ${waits}` : ''}.`,
-      why: stays,
+      why: `${why} The holder leaves after a fixed time.`,
     }
-  }
   if (inside)
     return {
       state: 'stuck',
@@ -100,13 +96,13 @@ function inVain(view: ElectionView, waiting: readonly string[], world: WorldView
   const { algorithm, round, servers } = view
   const why = `${RULES[algorithm]} No server has a timeout, and a lost message is never sent again.`
   const waits = all(waiting, 'waits', 'wait')
-  const lost = round.hops.findLast(({ fate }) => fate === 'lost')
+  const losses = round.hops.filter(({ fate }) => fate === 'lost')
+  const lost = losses.at(-1)
   const down = servers.find(({ status, lock }) => status === 'down' && (lock.hasToken || lock.deferred.length > 0))
   if (lost === undefined && down !== undefined)
     return { state: 'stuck', about: [down.id], text: `${waits} for ${down.id}, which is down.`, why }
   const renewal = newToken(world)
   if (renewal !== null) return renewal
-  const losses = round.hops.filter(({ fate }) => fate === 'lost')
   const cause = lost && obstacle(world, lost.from, lost.to)
   const what = lost
     ? `${lost.from}’s ${lost.type.toLowerCase()} to ${lost.to} was lost`

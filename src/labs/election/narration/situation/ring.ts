@@ -39,7 +39,7 @@ const RULE =
 
 function atRest(view: ElectionView, context: SuggestionContext, suggestions: Situation['suggestions']): Situation {
   const { servers, holders, round } = view
-  const [{ world }, [leader], why] = [context, holders, RULE]
+  const [{ world }, [leader]] = [context, holders]
   const running = servers.filter(({ status }) => status === 'up')
   const gone = running.find((one) => one.leader !== null && !holders.includes(one.leader))?.leader
   if (leader === undefined && gone)
@@ -49,44 +49,22 @@ function atRest(view: ElectionView, context: SuggestionContext, suggestions: Sit
       why: 'This ring has no heartbeats. Nobody notices that the leader is gone until somebody starts an election.',
       suggestions: wayOut(view, context),
     }
-  if (leader === undefined)
-    return { state: 'calm', text: 'Nobody leads. Any server may start an election.', why, suggestions }
+  const calm = (text: string, why = RULE): Situation => ({ state: 'calm', text, why, suggestions })
+  if (leader === undefined) return calm('Nobody leads. Any server may start an election.')
   const unaware = running.filter((one) => one.leader !== leader).map(({ id }) => id)
   if (unaware.length > 0) {
     const forgets = 'A server keeps the leader only in memory, and learns it only from an election.'
-    return {
-      state: 'calm',
-      text: `${leader} leads, but ${all(unaware, 'does', 'do')} not know it.`,
-      why: forgets,
-      suggestions,
-    }
+    return calm(`${leader} leads, but ${all(unaware, 'does', 'do')} not know it.`, forgets)
   }
   const broken = view.ring
     .map((id, i) => obstacle(world, id, view.ring[(i + 1) % view.ring.length] ?? id))
     .find(Boolean)
   if (broken && (world.config as ElectionConfig).skipDead) {
     const skips = 'A server that cannot reach its successor sends to the next one.'
-    return {
-      state: 'calm',
-      text: `${leader} leads. Elections skip the ring’s gaps: ${broken}.`,
-      why: skips,
-      suggestions,
-    }
+    return calm(`${leader} leads. Elections skip the ring’s gaps: ${broken}.`, skips)
   }
-  if (broken)
-    return {
-      state: 'calm',
-      text: `${leader} leads. The ring is broken, but nobody notices: ${broken}.`,
-      why: ONE_FAULT,
-      suggestions,
-    }
-  return {
-    state: 'calm',
-    tone: 'good',
-    text: `${leader} leads.${round.isOver ? ` The election took ${costOf(view)}.` : ''}`,
-    why,
-    suggestions,
-  }
+  if (broken) return calm(`${leader} leads. The ring is broken, but nobody notices: ${broken}.`, ONE_FAULT)
+  return { ...calm(`${leader} leads.${round.isOver ? ` The election took ${costOf(view)}.` : ''}`), tone: 'good' }
 }
 
 const ONE_FAULT = 'The winning id must pass every server, so one crash or one cut link stops an election.'
