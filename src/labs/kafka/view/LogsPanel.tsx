@@ -2,7 +2,7 @@ import { DataTable, type LabProps } from '../../../ui/index.ts'
 import type { KafkaView, PartitionView, ProducerView, RequestView } from '../view-model/view-types.ts'
 import { lostRecords } from '../view-model/predict-crash.ts'
 import { GroupTable, TransactionList } from './Coordinators.tsx'
-import { setStageMode } from './selection.ts'
+import { showReplicas } from './selection.ts'
 import { Durability } from './Durability.tsx'
 import { Verdict } from './Verdict.tsx'
 import { quoted } from './answers/quoted.ts'
@@ -30,13 +30,7 @@ export function LogsPanel(props: LabProps<KafkaView>) {
         <GroupTable key={group.id} view={view} group={group} />
       ))}
       <Durability {...props} />
-      <PartitionTable
-        view={view}
-        onChoose={(partition) => {
-          setStageMode('copies')
-          setWindow({ partition, first: -1 })
-        }}
-      />
+      <PartitionTable view={view} onChoose={(partition) => showReplicas(setWindow, partition)} />
       <ReplicaTable partition={chosenPartition(view)} />
       {view.producers.map((producer) => (
         <Requests

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { setInputs, useInputs } from '../../../ui/index.ts'
+import { type LabProps, setInputs, useInputs } from '../../../ui/index.ts'
 import type { Offset, PartitionId } from '../protocol/record.ts'
 import { modeOf, type StageMode } from '../view-model/stage-mode.ts'
 import type { KafkaView } from '../view-model/view-types.ts'
@@ -25,6 +25,12 @@ export function toggleSelection(next: LogSelection): void {
 export function setStageMode(mode: StageMode | undefined): void {
   setInputs({ mode })
   useStageStore.setState({ selection: null })
+}
+
+/** Opens the replicas of the partition with this index, at the end of their logs. */
+export function showReplicas(setWindow: LabProps<KafkaView>['setWindow'], partition: number): void {
+  setStageMode('copies')
+  setWindow({ partition, first: -1 })
 }
 
 export const resetStage = (): void => setStageMode(undefined)

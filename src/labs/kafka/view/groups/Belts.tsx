@@ -13,7 +13,7 @@ import { consumerHue } from '../../view-model/hues.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { Parcel, type ParcelLook } from '../parts/Parcel.tsx'
-import { setStageMode } from '../selection.ts'
+import { showReplicas } from '../selection.ts'
 import { Conveyor, Front, Hatch } from './Conveyor.tsx'
 import type { Belt } from './group-layout.ts'
 import type { Shown } from './seats.ts'
@@ -36,10 +36,7 @@ export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<L
         const { id, highWatermark: end } = partition
         const belt = layout.belts[i]
         if (belt === undefined) return null
-        const open = () => {
-          setStageMode('copies')
-          setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
-        }
+        const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
         const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
         // Processed records stay on the belt until the flag has passed them.
         const head = flagged.includes(share) ? Math.max(read - placesOn(belt) + 1, Math.min(read, saved)) : read

@@ -22,7 +22,7 @@ import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { earlyUndoOf } from '../groups/shares.ts'
 import type { Share } from '../../view-model/shares.ts'
 import { Parcel } from '../parts/Parcel.tsx'
-import { setStageMode } from '../selection.ts'
+import { showReplicas } from '../selection.ts'
 import type { Shelf } from './offset-layout.ts'
 
 interface ShelfProps extends Pick<LabProps<KafkaView>, 'view' | 'setWindow'> {
@@ -44,10 +44,7 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
   const reader = view.consumers.find((one) => one.id === readers[0])
   const polled = reader?.readings.find((one) => one.partition === id)?.position ?? read
   const color = reader === undefined ? 'var(--scene-wood)' : hueColor(consumerHue(reader.id))
-  const open = () => {
-    setStageMode('copies')
-    setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
-  }
+  const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
   const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
   const name = { x: box.x, anchor: 'start', width: x - box.x - 6 } as const
   const early = reader && earlyUndoOf(reader)

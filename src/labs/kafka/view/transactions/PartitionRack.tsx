@@ -11,7 +11,7 @@ import { Log, recordLabel } from '../parts/Log.tsx'
 import type { ParcelLook } from '../parts/Parcel.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
 import { Sign } from '../parts/Rack.tsx'
-import { setStageMode } from '../selection.ts'
+import { showReplicas } from '../selection.ts'
 import { Boot, Goods } from './Boot.tsx'
 import { isAbandoned, isShop, shownColours, SIDES, storedValues } from '../../view-model/boots.ts'
 import { Cage } from './Cage.tsx'
@@ -31,10 +31,7 @@ export function PartitionRack(props: LabProps<KafkaView> & { partition: Partitio
   const last = shelved.at(-1)
   const isStuck = isLocked && cage !== null && last !== held.at(-1) && last?.cell.marker === null && !isPaired(view)
   const above = isStuck ? rack.slots[shelved.length] : undefined
-  const open = () => {
-    setStageMode('copies')
-    setWindow({ partition: view.partitions.indexOf(partition), first: -1 })
-  }
+  const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
   const isFreePlay = useIsFreePlay()
   const side = !isFreePlay && isShop(view) && sign.width > 84 ? SIDES[Number(id.slice(1))] : undefined
   const host = isDown ? '' : sign.width < 96 ? leader : nameOf(leader)
