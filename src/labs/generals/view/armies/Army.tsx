@@ -10,14 +10,13 @@ import {
   StatusBadge,
   useScene,
 } from '../../../../ui/index.ts'
-import type { ArmiesView } from '../../view-model/view-types.ts'
+import type { ArmiesView, PersonView } from '../../view-model/view-types.ts'
 import { armyName } from '../../view-model/describe.ts'
 import { Tent } from '../figures/Buildings.tsx'
 import { Doubt } from '../figures/Doubt.tsx'
 import { Warrior } from '../figures/Warrior.tsx'
 import { Cage } from './Enemy.tsx'
 import { groundAt, roadAt, type Terrain } from './terrain.ts'
-import type { PersonView } from '../../view-model/view-types.ts'
 
 interface ArmyProps extends Pick<ArmiesView, 'words' | 'spare' | 'arrived'> {
   /** Only one army attacks. */

@@ -7,6 +7,7 @@ import {
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
+import { shorten } from '../../../../kit/maelstrom.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { PartitionId } from '../../protocol/record.ts'
 import { wordOf } from '../../view-model/names.ts'
@@ -24,12 +25,7 @@ export interface Told extends Omit<Situation, 'suggestions'>, Partial<Pick<Situa
   cause?: string | undefined
 }
 
-const LONGEST_VALUE = 14
-
-export function quote({ value }: { value: string }): string {
-  const word = wordOf(value)
-  return `“${word.length > LONGEST_VALUE ? `${word.slice(0, LONGEST_VALUE - 1)}…` : word}”`
-}
+export const quote = ({ value }: { value: string }): string => `“${shorten(wordOf(value), 14)}”`
 
 export const quotes = (values: readonly string[]): string =>
   listOf(

@@ -3,7 +3,13 @@ import type { KafkaConfig } from '../../protocol/config.ts'
 import type { ExposedView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import type { Answer } from './answer.ts'
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
-import { endangered, hasRunningLeader, leaderAfter, lostRecords, stillEligible } from '../../view-model/predict-crash.ts'
+import {
+  endangered,
+  hasRunningLeader,
+  leaderAfter,
+  lostRecords,
+  stillEligible,
+} from '../../view-model/predict-crash.ts'
 import { quoted } from './quoted.ts'
 
 /** Is a record lost? Answers for the selected broker, or else for the leader of the chosen partition. */

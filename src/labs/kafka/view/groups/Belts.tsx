@@ -17,7 +17,7 @@ import { showReplicas } from '../selection.ts'
 import { Conveyor, Front, Hatch } from './Conveyor.tsx'
 import type { Belt } from './group-layout.ts'
 import type { Shown } from './seats.ts'
-import { wordOn } from './shares.ts'
+import { shareLabel, wordOn } from './shares.ts'
 import type { Share } from '../../view-model/shares.ts'
 
 /** The records that wait in each partition. A press shows its replicas. */
@@ -37,7 +37,7 @@ export function Belts({ view, world, setWindow, shares, layout }: Shown & Pick<L
         const belt = layout.belts[i]
         if (belt === undefined) return null
         const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
-        const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
+        const label = shareLabel(share)
         // Processed records stay on the belt until the flag has passed them.
         const head = flagged.includes(share) ? Math.max(read - placesOn(belt) + 1, Math.min(read, saved)) : read
         const flag = Math.min(Math.max(0, saved - head), placesOn(belt) - 1)

@@ -19,7 +19,7 @@ import { shownCopy } from '../../view-model/chosen.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import { firstNameOf, nameOf, partitionName, wordOf } from '../../view-model/names.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
-import { earlyUndoOf } from '../groups/shares.ts'
+import { earlyUndoOf, shareLabel } from '../groups/shares.ts'
 import type { Share } from '../../view-model/shares.ts'
 import { Parcel } from '../parts/Parcel.tsx'
 import { showReplicas } from '../selection.ts'
@@ -45,7 +45,7 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
   const polled = reader?.readings.find((one) => one.partition === id)?.position ?? read
   const color = reader === undefined ? 'var(--scene-wood)' : hueColor(consumerHue(reader.id))
   const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
-  const label = `${id}, read by ${readers.join(' and ') || 'nobody'}, committed offset ${saved}, lag ${Math.max(0, end - saved)}`
+  const label = shareLabel(share)
   const name = { x: box.x, anchor: 'start', width: x - box.x - 6 } as const
   const early = reader && earlyUndoOf(reader)
   const [more, below] = [end + backlog.length - first - places, y + shelf.plank + 14]
