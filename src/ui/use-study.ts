@@ -1,13 +1,14 @@
 import { useEffect, useState } from 'react'
 import type { LabProps } from './lab-view.ts'
 
-/** The result of one of the lab's studies, or why it failed. Null until the first one ends. */
-export function useStudy<T>({ study }: Pick<LabProps<unknown>, 'study'>, name: string, request: unknown) {
-  const [result, setResult] = useState<T | string | null>(null)
+/** The runs that one of the lab's studies has played, or why it failed. Null until it ends. */
+export function useStudy({ study }: Pick<LabProps<unknown>, 'study'>, name: string, request: unknown) {
+  const [result, setResult] = useState<unknown[] | string | null>(null)
   const json = JSON.stringify(request)
   // A study runs outside React, and must be cancelled.
   useEffect(
-    () => study(name, JSON.parse(json), { progress() {}, done: (all) => setResult(all as T), failed: setResult }),
+    () =>
+      study(name, JSON.parse(json), { progress() {}, done: (all) => setResult(all as unknown[]), failed: setResult }),
     [study, name, json],
   )
   return result

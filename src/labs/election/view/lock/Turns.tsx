@@ -34,13 +34,13 @@ function Played(props: {
   setups: TurnsSetup[]
   children(runs: Turns[], room: Room): ReactNode
 }) {
-  const runs = useStudy<Turns[]>(props.of, 'turns', props.setups)
+  const runs = useStudy(props.of, 'turns', props.setups)
   return (
     <>
       <Scene {...props.of} label={props.label} {...{ layout, least }} message={noMessages} cuts="none">
         {(_, room) =>
           Array.isArray(runs) ? (
-            props.children(runs, room)
+            props.children(runs as Turns[], room)
           ) : (
             <Label text={runs ?? ''} x={room.width / 2} y={room.height / 2} />
           )

@@ -72,13 +72,13 @@ export function Played<Name extends keyof Studies>(props: {
   request: object
   children(runs: Studies[Name][], room: Room): ReactNode
 }) {
-  const runs = useStudy<Studies[Name][]>(props.of, props.name, props.request)
+  const runs = useStudy(props.of, props.name, props.request)
   return (
     <>
       <Sheet of={props.of} title={props.title}>
         {(room) =>
           Array.isArray(runs) ? (
-            props.children(runs, room)
+            props.children(runs as Studies[Name][], room)
           ) : (
             <Label text={runs ?? 'Playing the runs…'} x={room.width / 2} y={room.height / 2} color="var(--dim)" />
           )

@@ -5,8 +5,8 @@ import { SERVER_COLOR } from '../colors.ts'
 
 /** What reads and writes cost the busiest server, in ensembles of three sizes. */
 export function LoadStage(props: LabProps<ZooView>) {
-  const result = useStudy<Load[]>(props, 'load', null)
-  const loads = Array.isArray(result) ? result : []
+  const result = useStudy(props, 'load', null)
+  const loads = Array.isArray(result) ? (result as Load[]) : []
   const most = Math.max(...loads.map(({ writes }) => writes))
   const bar = (count: number) => ({ text: `${count}`, bar: { share: count / most, color: SERVER_COLOR } })
   const [first] = loads
