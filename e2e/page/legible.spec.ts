@@ -28,13 +28,16 @@ for (const name of labsOnPage) {
 }
 
 for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios'))) {
-  if (!/\b(button|control): /.test(readFileSync(path, 'utf8'))) continue
+  const text = readFileSync(path, 'utf8')
+  // A task with wrong moves suggests none of its controls.
+  if (!/\b(button|control): /.test(text) || /^ +wrong:/m.test(text)) continue
   test(`each control that ${id} suggests is there, and its result is legible`, async ({ lab, page }) => {
     test.slow()
     await lab.open(`?scenario=${id}`)
     await lab.playStory()
     const findings: string[] = []
     const progress = page.locator('.beat-progress')
+    await expect(progress).toHaveAttribute('data-suggests')
     for (let turn = 1; turn <= 5 && (await progress.getAttribute('data-suggests')) !== null; turn++) {
       const before = await lab.caption.innerText()
       await page.locator('[data-suggested]').click()
