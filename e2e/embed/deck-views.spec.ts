@@ -87,16 +87,9 @@ test('a phone that is turned shows its labs in both views, and the overview show
 test('a deck that is opened for print by its own settings shows each lab at its step', async ({ page }) => {
   const deck = await openDeck(page, "view: 'print', pdfSeparateFragments: true")
   await expect.poll(() => page.locator('netsplit-lab').count()).toBe(5)
-  const titles = () =>
-    Promise.all(
-      page
-        .frames()
-        .slice(1)
-        .map((frame) => frame.locator('.caption h2').allInnerTexts()),
-    )
-  await expect
-    .poll(async () => (await titles()).flat())
-    .toEqual(expect.arrayContaining(['Five servers, no leader', 'The leader crashes', 'A leader takes writes']))
+  const titleOf = (i: number) => page.locator('#order').nth(i).frameLocator('iframe').locator('.caption h2')
+  for (const [i, title] of ['Five servers, no leader', 'The leader crashes', 'A leader takes writes'].entries())
+    await expect(titleOf(i)).toHaveText(title)
   expect(page.workers()).toHaveLength(0)
   await deck.close()
 })
