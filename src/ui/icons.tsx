@@ -76,26 +76,13 @@ const SHAPES = {
   ),
   power: path('M8 1.8v6M4.6 4a5.4 5.4 0 1 0 6.8 0'),
   pencil: path('M2.5 13.5l.8-3.3 7.6-7.6a1.4 1.4 0 0 1 2 0l.5.5a1.4 1.4 0 0 1 0 2l-7.6 7.6zM9.5 4l2.5 2.5'),
-  heal: path('M2 8h3.2M10.8 8H14M6.4 10.8a2.8 2.8 0 0 1 0-5.6M9.6 5.2a2.8 2.8 0 0 1 0 5.6M6.5 8h3'),
   question: (
     <>
       {path('M5.6 5.9a2.5 2.5 0 1 1 3.7 2.2c-.9.5-1.3 1-1.3 1.9')}
       <circle cx="8" cy="12.7" r=".95" fill="currentColor" stroke="none" />
     </>
   ),
-  letters: path('M1.8 12.5 5.4 3h.2l3.6 9.5M3 9.4h5M10.2 12.5 12.4 7h.2l2.2 5.5M10.9 10.8h3.2'),
-  /** A grid of tiles. */
   search: path('M11.5 7a4.5 4.5 0 1 1-9 0 4.5 4.5 0 0 1 9 0zM10.4 10.4l3.4 3.4'),
-  course: path('M2.5 2.5h4.2v4.2H2.5zM9.3 2.5h4.2v4.2H9.3zM2.5 9.3h4.2v4.2H2.5zM9.3 9.3h4.2v4.2H9.3z'),
-  /** A screen on its stand. */
-  present: path('M1.5 3h13M2.5 3v7.5h11V3M8 10.5v1.7M5 14l3-1.8 3 1.8'),
-  sun: (
-    <>
-      <circle cx="8" cy="8" r="2.9" />
-      {path('M8 1.5v1.5M8 13v1.5M1.5 8H3M13 8h1.5M3.4 3.4l1 1M11.6 11.6l1 1M3.4 12.6l1-1M11.6 4.4l1-1')}
-    </>
-  ),
-  moon: path('M13.3 9.6A5.7 5.7 0 0 1 6.4 2.7a5.7 5.7 0 1 0 6.9 6.9z'),
   arrow: path('M2.5 8h10.5M9.2 4.2 13 8l-3.8 3.8'),
   more: (
     <>
