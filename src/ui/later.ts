@@ -41,8 +41,7 @@ export function onDemand<P extends object>(
 }
 
 /** Like `onDemand`, for a large component that is visible from the start. It loads after the first frame. */
-export const later = <P extends object>(load: () => Promise<ComponentType<P>>, Placeholder?: ComponentType<P>) =>
-  onDemand(afterFirstPaint(load), Placeholder)
+export const later = <P extends object>(load: () => Promise<ComponentType<P>>) => onDemand(afterFirstPaint(load))
 
 /** Loads a value when `wanted` is true and returns null until it is ready. Both functions must be stable. */
 export function useLate<T>(load: () => Promise<T>, wanted: boolean, onMissing?: () => void): T | null {

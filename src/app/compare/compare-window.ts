@@ -8,8 +8,8 @@ const NARROWEST: Micros = 20 * MS
 const BEFORE = 0.3
 
 /** A stretch of the run around an instant; null for its beginning. */
-export function windowAround(at: Micros | null, until: Micros, span: Micros = SPAN): Interval {
-  const length = Math.min(span, until)
+export function windowAround(at: Micros | null, until: Micros): Interval {
+  const length = Math.min(SPAN, until)
   return within((at ?? 0) - BEFORE * length, length, until)
 }
 

@@ -5,14 +5,12 @@ export interface SegmentsProps<V> {
   /** The accessible name of the group. */
   label: string
   options: readonly { value: V; label: ReactNode; disabled?: string | null }[]
-  /** The value that a story suggests. */
-  suggested?: V | undefined
   value: V | null
   onChange(value: V): void
 }
 
 /** A segmented switch between a few options. */
-export function Segments<V extends string | number>({ label, options, value, suggested, onChange }: SegmentsProps<V>) {
+export function Segments<V extends string | number>({ label, options, value, onChange }: SegmentsProps<V>) {
   return (
     <div className="segments" role="group" aria-label={label}>
       {options.map((option) => (
@@ -22,7 +20,6 @@ export function Segments<V extends string | number>({ label, options, value, sug
           aria-pressed={option.value === value}
           aria-disabled={option.disabled ? true : undefined}
           title={option.disabled ?? undefined}
-          data-suggested={option.value === suggested ? '' : undefined}
           onClick={() => !option.disabled && onChange(option.value)}
         >
           {option.label}

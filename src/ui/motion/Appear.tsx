@@ -10,10 +10,9 @@ export function Presence({ children }: { children: ReactNode }) {
 }
 
 /** Like `Move`, and it grows when it is added. When removed it fades, or with `falls` it drops out, as for a loss. */
-export function Appear({ x, y, falls = false, className, children }: MoveProps & { falls?: boolean }) {
+export function Appear({ x, y, falls = false, children }: MoveProps & { falls?: boolean }) {
   return (
     <m.g
-      className={className}
       initial={{ x, y, opacity: 0, scale: 0.7 }}
       animate={{ x, y, opacity: 1, scale: 1 }}
       exit={falls ? { y: y + FALL, opacity: 0, rotate: 8 } : { opacity: 0, scale: 0.7 }}

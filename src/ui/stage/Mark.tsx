@@ -18,7 +18,6 @@ export interface MarksProps {
   label: string
   /** The marks inside, in the order of the arrow keys. */
   ids: readonly string[]
-  className?: string
   transform?: string
   children: ReactNode
 }

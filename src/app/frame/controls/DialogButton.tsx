@@ -6,28 +6,16 @@ import { Tool } from '../../../ui/Tool.tsx'
 
 interface DialogButtonProps {
   dialog: NonNullable<PageState['dialog']>
-  icon: ReactNode
   className: string
-  label?: string | undefined
+  label?: string
   title: string
   /** Why it cannot be opened now, or null. */
   disabled?: string | null
-  children?: ReactNode
+  children: ReactNode
 }
 
 /** Opens a dialog, and closes it again. */
-export function DialogButton({ dialog, icon, label, children, ...tool }: DialogButtonProps) {
+export function DialogButton({ dialog, ...tool }: DialogButtonProps) {
   const open = useStore((s) => s.dialog === dialog)
-  return (
-    <Tool
-      {...tool}
-      {...(label !== undefined && { label })}
-      popup="dialog"
-      expanded={open}
-      onClick={() => actions.openDialog(open ? null : dialog)}
-    >
-      {icon}
-      {children}
-    </Tool>
-  )
+  return <Tool {...tool} popup="dialog" expanded={open} onClick={() => actions.openDialog(open ? null : dialog)} />
 }

@@ -33,7 +33,7 @@ export function Drawer({ title, mayFloat = false, onClose = closeDialog, childre
     before.current ??= document.activeElement
     dialog.current?.show()
   }, [])
-  useMark(dialog, '.shell', 'data-drawer', !isFloating)
+  useMark(dialog, 'data-drawer', !isFloating)
   const close = () => {
     const hadFocus = dialog.current?.contains(document.activeElement) ?? false
     // Inspect is hidden behind the drawer, and cannot take the focus until it shows again.

@@ -23,13 +23,13 @@ interface Suggestion {
 
 export const useSuggestion = create<Suggestion>()(() => ({ leads: false, name: undefined, found: undefined }))
 
-/** Tells the frame about a part of the page, for as long as the calling component shows it. */
-export function useReport(flag: 'offersExperiment', isShown: boolean): void {
+/** Tells the header that the calling component offers the experiment, for as long as it does. */
+export function useOfferOfExperiment(isShown: boolean): void {
   useLayoutEffect(() => {
     if (!isShown) return
-    useSuggestion.setState({ [flag]: true })
-    return () => useSuggestion.setState({ [flag]: false })
-  }, [flag, isShown])
+    useSuggestion.setState({ offersExperiment: true })
+    return () => useSuggestion.setState({ offersExperiment: false })
+  }, [isShown])
 }
 
 /** While a story leads, highlights the control with this id or label. Returns it, if the dock has it. */

@@ -25,7 +25,7 @@ interface ToolPageProps<T> {
 /** A tool in place of the whole page. The run waits behind it, and a `dialog` keeps the run's keys from acting. */
 export function ToolDialog({ name, title = name, children }: { name: string; title?: string; children: ReactNode }) {
   const page = useRef<HTMLDialogElement>(null)
-  useMark(page, '.shell', 'data-tool')
+  useMark(page, 'data-tool')
   // Takes the focus until it closes.
   useEffect(() => {
     const before = document.activeElement

@@ -22,7 +22,7 @@ function openedBy(state: PageState): 'beat' | 'reader' | null {
 export function ServerPlace({ of }: { of: 'beat' | 'reader' }) {
   const place = useRef<HTMLDivElement>(null)
   const isOpen = useStore(openedBy) === of
-  useMark(place, '.shell', 'data-server-open', isOpen && of === 'reader')
+  useMark(place, 'data-server-open', isOpen && of === 'reader')
   if (!isOpen) return null
   return (
     <div ref={place} className="server-place">

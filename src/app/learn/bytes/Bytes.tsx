@@ -64,7 +64,7 @@ export function Bytes() {
 
 function StepSheet() {
   const sheet = useRef<HTMLElement>(null)
-  useMark(sheet, '.shell', 'data-bytes')
+  useMark(sheet, 'data-bytes')
   return (
     <section ref={sheet} className="bytes bytes-sheet" aria-label="Bytes">
       <RunMessage isStep />

@@ -49,7 +49,7 @@ function Beside({ tool, isLesson }: { tool: Tool; isLesson: boolean }) {
   useEffect(() => {
     if (!isLesson) sheet.current?.focus()
   }, [isLesson])
-  useMark(sheet, '.shell', 'data-calculators')
+  useMark(sheet, 'data-calculators')
   return (
     <section
       ref={sheet}

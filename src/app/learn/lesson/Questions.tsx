@@ -18,7 +18,7 @@ export function Choices({ asked, guessed, isAnswered, onGuess }: ChoicesProps) {
   const name = useId()
   const say = useLabels()
   const choices = useRef<HTMLFieldSetElement>(null)
-  useMark(choices, '.shell', 'data-choosing')
+  useMark(choices, 'data-choosing')
   return (
     <fieldset ref={choices} className="beat-choices" aria-label={asked.ask} disabled={isAnswered}>
       {asked.choices.map(({ text }) => (

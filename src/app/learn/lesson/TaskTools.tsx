@@ -31,7 +31,7 @@ function Moves({ label, wrong }: { label: string; wrong: readonly WrongMove[] })
     .concat({ name: label, make: playOn })
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   const group = useRef<HTMLDivElement>(null)
-  useMark(group, '.shell', 'data-moves')
+  useMark(group, 'data-moves')
   return (
     <div ref={group} className="beat-moves" role="group" aria-label="Moves">
       {moves.map(({ name, make }) => (

@@ -1,11 +1,11 @@
 import { NextButton } from '../../frame/caption/BeatButtons.tsx'
-import { useReport } from '../../frame/dock/suggestion.ts'
+import { useOfferOfExperiment } from '../../frame/dock/suggestion.ts'
 import type { Onward } from './use-onward.ts'
 
 /** The ways on from the end of a story. */
 export function OnwardButtons({ onward, isQuiet = false }: { onward: Onward; isQuiet?: boolean }) {
   const hasBoth = onward.experiment !== undefined
-  useReport('offersExperiment', hasBoth)
+  useOfferOfExperiment(hasBoth)
   return (
     <span className="beat-end" data-both={hasBoth || undefined}>
       {onward.experiment && (

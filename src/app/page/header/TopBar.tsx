@@ -29,7 +29,6 @@ export const TopBar = memo(function TopBar() {
       {hasLab && <StartButton />}
       <DialogButton
         dialog="course"
-        icon={null}
         className="button quiet top-course"
         title="Lessons, challenges and scenarios of every lab (G)"
       >
@@ -78,7 +77,6 @@ function RunButtons() {
     <>
       <DialogButton
         dialog="share"
-        icon={null}
         className="button quiet top-wide"
         disabled={loading ? 'the lab is loading' : null}
         title="A link to this run, files, pictures (S)"

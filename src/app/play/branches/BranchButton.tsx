@@ -9,10 +9,10 @@ export function BranchButton() {
   return (
     <DialogButton
       dialog="branches"
-      icon={<Icon name="fork" />}
       className="button quiet branch-button"
       title={alone ? 'Branches, and runs to compare (B)' : `${branches.length + 1} futures of this run (B)`}
     >
+      <Icon name="fork" />
       <span className="branch-name">{alone ? 'Branches' : name}</span>
       {!alone && <span className="badge">{branches.length + 1}</span>}
     </DialogButton>

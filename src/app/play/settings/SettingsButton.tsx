@@ -5,11 +5,11 @@ export function SettingsButton() {
   return (
     <DialogButton
       dialog="settings"
-      icon={<Icon name="sliders" size={20} />}
       className="button quiet opens-part dock-all-settings"
       label="Settings"
       title="Timeouts, network, disk, presets, workload, mistakes (O)"
     >
+      <Icon name="sliders" size={20} />
       <span>Settings</span>
     </DialogButton>
   )

@@ -13,10 +13,10 @@ export function StartButton() {
   return (
     <DialogButton
       dialog="start"
-      icon={<Icon name="pencil" size={18} />}
       className="button quiet top-experiment top-set-up"
       title="Start from your own situation, such as one from a textbook"
     >
+      <Icon name="pencil" size={18} />
       <span>Set up</span>
     </DialogButton>
   )

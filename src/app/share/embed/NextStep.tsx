@@ -18,7 +18,7 @@ function isNeeded(state: PageState): boolean {
 export function NextStep() {
   const button = useRef<HTMLButtonElement>(null)
   const isShown = useStore(isNeeded)
-  useMark(button, '.shell', 'data-waiting', isShown)
+  useMark(button, 'data-waiting', isShown)
   if (!isShown) return null
   return (
     <button ref={button} type="button" className="button small next-step" onClick={() => void stepBy(1)}>

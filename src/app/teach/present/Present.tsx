@@ -28,8 +28,8 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   const canvas = useRef<HTMLCanvasElement>(null)
   const blank = useStore((s) => s.presenting === 'blank')
   const isAwake = useAwake()
-  useMark(place, '.shell', 'data-presenting')
-  useMark(place, '.shell', 'data-awake', isAwake)
+  useMark(place, 'data-presenting')
+  useMark(place, 'data-awake', isAwake)
   useFullScreen()
   useEffect(() => followWithNotes(talk), [talk])
   // The speaker decides when the run goes on. A link that opens in presentation mode plays by itself.

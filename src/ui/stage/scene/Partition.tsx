@@ -50,11 +50,7 @@ function partsOf(groups: Groups, layout: Layout, area: Box) {
   return groups.map((ids) => {
     const [spots, others] = [spotsOf(ids), spotsOf(groups.filter((other) => other !== ids).flat())]
     const parted = separate(spots, others, area, layout.cutsAcross)
-    const bulges = ids.flatMap((id) => {
-      const [spot, point] = [layout.spots.get(id), layout.bulges?.get(id)]
-      return spot && point ? { ...spot, ...point } : []
-    })
-    return { ids, spots, line: parted?.line, island: islandOf([...spots, ...bulges], parted?.gap ?? null) }
+    return { ids, spots, line: parted?.line, island: islandOf(spots, parted?.gap ?? null) }
   })
 }
 

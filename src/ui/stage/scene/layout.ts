@@ -53,8 +53,6 @@ export interface Layout {
   cardAt?(message: Point): Point
   /** Overrides the scene's `mostPills` for this layout. */
   mostPills?: number
-  /** For a round mark with a label: a point towards the label, which the area behind its side of a cut also surrounds. */
-  bulges?: ReadonlyMap<ProcessId, Point>
 }
 
 export function routeIn(layout: Layout, from: ProcessId, to: ProcessId): Route | null {

@@ -53,7 +53,7 @@ export function Recap({
   const right = tried.filter(({ key, answer }) => (found[key] ?? [answer]).includes(guessed[key] ?? '')).length
   const isFree = useStore((s) => !s.embedded && s.presenting === null)
   const heading = useRef<HTMLHeadingElement>(null)
-  useMark(heading, '.shell', 'data-recap')
+  useMark(heading, 'data-recap')
   // The button that had the focus is gone.
   useEffect(() => heading.current?.focus(), [])
   return (
