@@ -79,3 +79,20 @@ export class Pool<Task extends object, Answer> {
     return this.#idle.pop() as ChildProcess
   }
 }
+
+/** Makes this process a child of a `Pool`. */
+export function answerTasks<Task>(execute: (task: Task) => Promise<unknown>): void {
+  // Ctrl-C reaches children too. The parent decides when to exit.
+  process.on('SIGINT', () => {})
+  process.on('disconnect', () => process.exit())
+  process.on('message', (task: Task) => {
+    execute(task).then(
+      (answer) => process.send?.(answer, undefined, {}, () => {}),
+      (error: unknown) => {
+        console.error(error)
+        process.exit(1)
+      },
+    )
+  })
+  process.send?.('ready')
+}

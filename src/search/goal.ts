@@ -2,7 +2,7 @@ import { failAt, ok, type Result } from '../base/result.ts'
 import { History, type OperationRecord } from '../check/history.ts'
 import { monitor, type Monitor, shownBy } from '../check/monitor.ts'
 import { readCondition } from '../contract/conditions/condition-names.ts'
-import { type Condition, holds, namesIn } from '../contract/conditions/condition.ts'
+import { type Atom, atomsIn, type Condition, holds, namesIn } from '../contract/conditions/condition.ts'
 import { KEEPS } from '../contract/conditions/history-predicates.ts'
 import type { AnyLab } from '../contract/definition/definition.ts'
 import type { SearchModel } from '../contract/run/search-model.ts'
@@ -30,13 +30,6 @@ export function readGoal(
   const unchecked = namesIn(read.value).find(({ slot, name }) => slot === 'MONITOR' && !checked.includes(name))
   if (unchecked === undefined) return ok(read.value)
   return failAt('goal', `this search does not check “${unchecked.name}”; expected one of ${checked.join(', ')}`)
-}
-
-export type Atom = Extract<Condition, { type: 'atom' }>
-
-export function atomsIn(condition: Condition): Atom[] {
-  if (condition.type === 'atom') return [condition]
-  return condition.type === 'not' ? atomsIn(condition.part) : condition.parts.flatMap(atomsIn)
 }
 
 const patternsIn = (condition: Condition): string[] => atomsIn(condition).map(({ predicate }) => predicate.pattern)

@@ -52,7 +52,12 @@ export function holds(
 /** Cached results of predicates that only change with notes. Only valid at the furthest instant reached. */
 export type Answers = WeakMap<Atom, { told: number; answer: boolean }>
 
-type Atom = Extract<Condition, { type: 'atom' }>
+export type Atom = Extract<Condition, { type: 'atom' }>
+
+export function atomsIn(condition: Condition): Atom[] {
+  if (condition.type === 'atom') return [condition]
+  return condition.type === 'not' ? atomsIn(condition.part) : condition.parts.flatMap(atomsIn)
+}
 
 function holdsAtom(atom: Atom, lab: AnyLab, world: World<LabTypes>, seen: Seen, answers?: Answers): boolean {
   const { predicate } = atom
@@ -88,10 +93,9 @@ export interface Named {
 }
 
 export function namesIn(condition: Condition): Named[] {
-  if (condition.type === 'not') return namesIn(condition.part)
-  if (condition.type !== 'atom') return condition.parts.flatMap(namesIn)
-  const { args, slots, predicate } = condition
-  return args.map((name, i) => ({ slot: slots[i] as string, name, words: predicate.words }))
+  return atomsIn(condition).flatMap(({ args, slots, predicate }) =>
+    args.map((name, i) => ({ slot: slots[i] as string, name, words: predicate.words })),
+  )
 }
 
 /** Whether the condition asserts that a monitor found a violation, taking negation into account. */

@@ -1,12 +1,10 @@
 import { divide, serversOf } from '../../base/sides.ts'
 import { toMs } from '../../base/units.ts'
 import { outputText } from '../../check/words.ts'
-import type { Condition } from '../../contract/conditions/condition.ts'
+import { type Atom, atomsIn, type Condition } from '../../contract/conditions/condition.ts'
 import type { Findings, ServerFact } from '../../contract/conditions/findings.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-
-type Atom = Extract<Condition, { type: 'atom' }>
 
 const MOST_NAMES = 10
 const MOST_LINES = 8
@@ -18,7 +16,7 @@ const MOST_TRIED = 100
 export async function findingsOf(timeline: Timeline, condition: Condition): Promise<Findings> {
   const { lab, world } = timeline
   const ofLab = (await lab.tests?.())?.findings
-  const atoms = atomsOf(condition)
+  const atoms = atomsIn(condition)
   const state = atoms.flatMap((atom) => {
     const { predicate, args, slots } = atom
     if (slots.includes('OPERATION')) return operationText(timeline, args[slots.indexOf('OPERATION')] as string)
@@ -43,11 +41,6 @@ function lastCommands(timeline: Timeline): Findings['commands'] {
     .toSorted((a, b) => a.seq - b.seq)
     .slice(-MOST_COMMANDS)
     .map(({ at, text }) => ({ atMs: toMs(at), text }))
-}
-
-function atomsOf(condition: Condition): Atom[] {
-  if (condition.type === 'atom') return [condition]
-  return condition.type === 'not' ? atomsOf(condition.part) : condition.parts.flatMap(atomsOf)
 }
 
 /** A false sentence also names the servers of which it is true. */

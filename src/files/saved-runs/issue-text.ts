@@ -1,13 +1,10 @@
 import type * as v from 'valibot'
+import { foundText, pathText } from '../shape/path.ts'
 
 /** Formats a validation issue: path, expected value and actual value. */
 export function issueText(issue: v.BaseIssue<unknown>): string {
   const deepest = innermost(issue)
-  const path = (deepest.path ?? []).reduce(
-    (text, { key }) =>
-      typeof key === 'number' ? `${text}[${key}]` : `${text}${text === '' ? '' : '.'}${String(key).slice(0, 60)}`,
-    '',
-  )
+  const path = pathText((deepest.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key))))
   const expected = deepest.message.startsWith('expected')
     ? deepest.message
     : `expected ${deepest.expected ?? 'no such thing'}`
@@ -22,10 +19,4 @@ function innermost(issue: v.BaseIssue<unknown>): v.BaseIssue<unknown> {
   return inner === undefined
     ? issue
     : innermost({ ...inner, path: [...(issue.path ?? []), ...(inner.path ?? [])] as never })
-}
-
-function foundText(value: unknown): string {
-  if (Array.isArray(value)) return 'a list'
-  if (typeof value === 'object' && value !== null) return 'an object'
-  return JSON.stringify(value)?.slice(0, 60) ?? 'nothing'
 }

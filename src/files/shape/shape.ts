@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein'
 import * as v from 'valibot'
-import type { Path } from './path.ts'
+import { foundText, type Path } from './path.ts'
 
 /** An object with these fields and no others; the message names them. */
 export function fields<const T extends v.ObjectEntries>(entries: T) {
@@ -45,12 +45,6 @@ export function checkWith<const S extends v.GenericSchema>(
 }
 
 const isPlain = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
-
-function foundText(value: unknown): string {
-  if (Array.isArray(value)) return 'a list'
-  if (typeof value === 'object' && value !== null) return 'an object'
-  return JSON.stringify(value)?.slice(0, 60) ?? 'nothing'
-}
 
 type Issue = v.BaseIssue<unknown>
 

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { type Challenge, judge, type Judged } from '../../../files/scenario/challenge.ts'
 import { type EndedSide, isSidesGoalMet } from '../../../files/comparison/sides-goal.ts'
@@ -7,6 +6,7 @@ import { onDemand } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { scrollable } from '../../frame/controls/scrollable.ts'
 import { HandInForm, NextChallenge, useSolved } from '../../learn/challenge/SolvedActions.tsx'
+import { useHints } from '../../learn/challenge/use-hints.tsx'
 import { TOOL_WORDS } from '../../learn/lesson/tool-words.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { Words } from '../../learn/lesson/Words.tsx'
@@ -23,9 +23,8 @@ const VERDICTS = { open: '', met: 'Goal met', spoiled: 'Too many moves', missed:
 export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) {
   const sides = useSides((s) => s.sides)
   const until = useSides((s) => s.until)
-  const [asked, setAsked] = useState(0)
+  const hints = useHints(task)
   const isAssigned = useAssigned(({ tasks }) => tasks.includes(plan.id))
-  const allowsHints = useAssigned((assigned) => assigned.hints)
   if (sides === null) return null
   const at = sides[0].frame?.moment.at ?? 0
   const own = sides[0].run.commands.filter(({ scripted }) => scripted !== true)
@@ -34,19 +33,15 @@ export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) 
     ok: ended ? isSidesGoalMet(plan.together, [endOf(sides[0]), endOf(sides[1])], until) : null,
     at: null,
   })
-  const { hints, impossible } = task
-  const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
-  if (impossible !== null && asked > hints.length)
-    texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
   const isSolved = plan.id !== '' && verdict === 'met'
   return (
     <section className="lesson challenge" aria-label="Challenge" data-verdict={verdict}>
-      <div key={asked} className="lesson-text" ref={scrollable} aria-live="polite">
+      <div key={hints.asked} className="lesson-text" ref={scrollable} aria-live="polite">
         <h2>
           <span>{verdict === 'met' ? 'Solved' : 'Goal'}</span> {task.goal}
         </h2>
         <Words
-          text={verdict === 'met' ? task.why || hints.join(' ') : [...texts.toReversed(), plan.about].join('\n\n')}
+          text={verdict === 'met' ? task.why || task.hints.join(' ') : [...hints.texts, plan.about].join('\n\n')}
           glossary={[]}
         />
       </div>
@@ -60,11 +55,7 @@ export function SidesTask({ plan, task }: { plan: SidesPlan; task: Challenge }) 
           <p className="challenge-verdict" role="status" data-failed={(ended && verdict !== 'met') || undefined}>
             {ended ? VERDICTS[verdict] : `Checked at ${formatInstant(until)}`}
           </p>
-          {allowsHints && verdict !== 'met' && asked < hints.length + (impossible === null ? 0 : 1) && (
-            <Tool className="button quiet" onClick={() => setAsked(asked + 1)}>
-              {asked === hints.length ? 'Is it possible?' : asked === 0 ? 'Hint' : 'Another hint'}
-            </Tool>
-          )}
+          {verdict !== 'met' && hints.button}
           {plan.id !== '' && <Tool onClick={() => openBuiltIn(plan.id)}>Start again</Tool>}
           {verdict === 'met' && <Solved {...plan} />}
           {isSolved &&

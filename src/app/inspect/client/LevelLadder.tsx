@@ -1,6 +1,6 @@
 import type { Ladder, Level, Rung } from '../../../check/consistency/levels.ts'
 import { Icon } from '../../../ui/icons.tsx'
-import { LEVEL_WORDS } from './level-words.ts'
+import { LEVEL_WORDS, RUNG_SIGNS, RUNG_WORDS } from './level-words.ts'
 import { NUMBERS } from '../../../ui/numbers.ts'
 import type { Bar, Told } from './diagram/track.ts'
 import './level-ladder.css'
@@ -21,10 +21,10 @@ export function LevelLadder({ told, ladder, promise, onPoint }: LadderProps) {
       <ol>
         {rungs.toReversed().map((rung) => (
           <li key={rung.level} data-level={rung.level} data-verdict={rung.verdict}>
-            <Icon name={SIGNS[rung.verdict]} size={13} />
+            <Icon name={RUNG_SIGNS[rung.verdict]} size={13} />
             <div>
               <p title={LEVEL_WORDS[rung.level].says}>
-                <strong>{LEVEL_WORDS[rung.level].name}</strong> <em>{KEPT[rung.verdict]}</em>
+                <strong>{LEVEL_WORDS[rung.level].name}</strong> <em>{RUNG_WORDS[rung.verdict]}</em>
                 {promise === rung.level && <span className="ladder-promise">promised</span>}
               </p>
               {rung.why !== null && (
@@ -42,9 +42,6 @@ export function LevelLadder({ told, ladder, promise, onPoint }: LadderProps) {
     </section>
   )
 }
-
-const SIGNS = { ok: 'check', broken: 'close', open: 'question' } as const
-const KEPT = { ok: 'kept', broken: 'broken', open: 'open' } as const
 
 interface WhyProps {
   rung: Rung

@@ -19,3 +19,7 @@ export const LEVEL_WORDS: Record<Level, { name: string; says: string }> = {
   causal: { name: 'Causal', says: 'Nobody misses anything that led to something they know.' },
   linearizable: { name: 'Linearizable', says: 'All answers are as if there were one copy.' },
 }
+
+/** The icon and the word for a level's verdict. */
+export const RUNG_SIGNS = { ok: 'check', broken: 'close', open: 'question' } as const
+export const RUNG_WORDS = { ok: 'kept', broken: 'broken', open: 'open' } as const

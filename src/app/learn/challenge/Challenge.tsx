@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { Challenge as Task, Judged } from '../../../files/scenario/challenge.ts'
 import { useAssigned } from '../../../ui/assigned.ts'
@@ -16,6 +15,7 @@ import { scrollable } from '../../frame/controls/scrollable.ts'
 import { HandInForm, NextChallenge, useSolved } from './SolvedActions.tsx'
 import { TOOL_WORDS } from '../lesson/tool-words.ts'
 import { useGlossary } from '../lesson/use-glossary.ts'
+import { useHints } from './use-hints.tsx'
 import { useJudged } from './use-judged.ts'
 import { Words } from '../lesson/Words.tsx'
 import '../lesson/lesson.css'
@@ -44,31 +44,21 @@ export function Challenge({ scenario, task }: Props) {
 
 function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
   const glossary = useGlossary()
-  const { hints, impossible } = task
-  /** How many hints were asked for. The one after the last is the reason why it cannot be done. */
-  const [asked, setAsked] = useState(0)
-  const allowsHints = useAssigned((assigned) => assigned.hints)
+  const hints = useHints(task)
   const hasMoved = useStore((s) => s.run?.commands.some(isByUser) === true)
-  const texts = hints.slice(0, asked).map((hint, i) => `**Hint ${i + 1}.** ${hint}`)
-  if (impossible !== null && asked > hints.length)
-    texts.push(`**It cannot be done.** ${impossible.why}\n\n${impossible.searched}`)
   return (
     <>
-      <div key={asked} className="lesson-text" ref={scrollable} aria-live="polite">
+      <div key={hints.asked} className="lesson-text" ref={scrollable} aria-live="polite">
         <h2>
           <span>Goal</span> {task.goal}
         </h2>
-        <Words text={[...texts.toReversed(), scenario.about].join('\n\n')} glossary={glossary} />
+        <Words text={[...hints.texts, scenario.about].join('\n\n')} glossary={glossary} />
       </div>
       <div className="challenge-side">
         <Moves judged={judged} />
         <footer>
           <Verdict judged={judged} />
-          {allowsHints && asked < hints.length + (impossible === null ? 0 : 1) && (
-            <button type="button" className="button quiet" onClick={() => setAsked(asked + 1)}>
-              {asked === hints.length ? 'Is it possible?' : asked === 0 ? 'Hint' : 'Another hint'}
-            </button>
-          )}
+          {hints.button}
           <Tool disabled={hasMoved ? null : 'You have made no move yet'} onClick={actions.undo}>
             <Icon name="undo" />
             Undo

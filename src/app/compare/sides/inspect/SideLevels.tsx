@@ -1,7 +1,7 @@
 import type { Ladder, Level } from '../../../../check/consistency/levels.ts'
 import type { Pair } from '../../../../files/comparison/comparison.ts'
 import { Icon } from '../../../../ui/icons.tsx'
-import { LEVEL_WORDS } from '../../../inspect/client/level-words.ts'
+import { LEVEL_WORDS, RUNG_SIGNS, RUNG_WORDS } from '../../../inspect/client/level-words.ts'
 import type { SideShown } from '../sides-state.ts'
 import { useKept } from '../use-kept.ts'
 
@@ -36,14 +36,11 @@ export function SideLevels({ sides }: { sides: Pair<SideShown> }) {
   )
 }
 
-const SIGNS = { ok: 'check', broken: 'close', open: 'question' } as const
-const WORDS = { ok: 'kept', broken: 'broken', open: 'open' } as const
-
 function Rung({ ladder, level }: { ladder: Ladder | null; level: Level }) {
   const { verdict = 'open', why } = ladder?.rungs.find((rung) => rung.level === level) ?? {}
   return (
     <td data-rung={verdict} title={why?.text}>
-      <Icon name={SIGNS[verdict]} size={12} /> {WORDS[verdict]}
+      <Icon name={RUNG_SIGNS[verdict]} size={12} /> {RUNG_WORDS[verdict]}
     </td>
   )
 }
