@@ -2,10 +2,11 @@ import { who } from '../../../base/names.ts'
 import { type ReactNode, useId } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Monitor, Violation } from '../../../check/monitor.ts'
+import { monitorsOf } from '../../../contract/definition/monitors-of.ts'
 import type { ExpectationResult, Frame } from '../../../engine/messages.ts'
 import type { LabTypes, ProcessId } from '../../../kernel/types.ts'
 import { actions } from '../../core/actions.ts'
-import { watching } from './watching.ts'
+import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { NUMBERS } from '../../../ui/numbers.ts'
@@ -178,3 +179,11 @@ function StopSwitch() {
 
 const count = (events: number): string =>
   events === 1 ? '1 event watched' : `${NUMBERS.format(events)} events watched`
+
+const NONE: readonly Monitor<LabTypes>[] = []
+
+/** The monitors active in the current run. */
+function watching({ lab, frame }: Pick<PageState, 'lab' | 'frame'>): readonly Monitor<LabTypes>[] {
+  if (lab === null) return NONE
+  return frame === null ? lab.engine.monitors : monitorsOf(lab.engine, frame.world.config)
+}

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react'
-import { DropSign } from './DropSign.tsx'
 import { openUserFiles } from './open-user-files.ts'
+import './drop-sign.css'
 
 /** Accepts files dropped anywhere on the page. */
 export function DropTarget() {
@@ -37,6 +37,21 @@ export function DropTarget() {
     }
   }, [])
   return over && <DropSign />
+}
+
+/** The overlay shown while a file is dragged over the page. */
+function DropSign() {
+  return (
+    <div className="drop-target">
+      <p>
+        <strong>Drop a scenario or a history to open it</strong>
+        <span>
+          A scenario in JSON or YAML, a history as Jepsen’s log or in EDN, settings such as Kafka’s server.properties,
+          or a folder or zip of hand-ins. A file that cannot be read leaves the run as it is.
+        </span>
+      </p>
+    </div>
+  )
 }
 
 const bringsFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false
