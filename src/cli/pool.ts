@@ -81,12 +81,12 @@ export class Pool<Task extends object, Answer> {
 }
 
 /** Makes this process a child of a `Pool`. */
-export function answerTasks<Task>(execute: (task: Task) => Promise<unknown>): void {
+export function answerTasks(execute: (task: never) => Promise<unknown>): void {
   // Ctrl-C reaches children too. The parent decides when to exit.
   process.on('SIGINT', () => {})
   process.on('disconnect', () => process.exit())
-  process.on('message', (task: Task) => {
-    execute(task).then(
+  process.on('message', (task) => {
+    execute(task as never).then(
       (answer) => process.send?.(answer, undefined, {}, () => {}),
       (error: unknown) => {
         console.error(error)
