@@ -96,7 +96,7 @@ test('a lesson takes the focus at its start and at a question, and its servers t
   await expect(page).toHaveTitle('Leader election · Netsplit')
   await expect(words(page)).toBeFocused()
   await page.evaluate(() => window.netsplit.beat())
-  await expect(lab.server('n2')).toHaveAccessibleDescription(/follower/)
+  await expect(lab.server('n2')).toHaveAccessibleDescription(/n2 follower/)
   await expect(page.getByRole('img', { name: /^n2, election timer \d+\sms/ })).toBeAttached()
   await expectConformance(page)
   while ((await page.evaluate(() => window.netsplit.beat()))?.kind !== 'ask')

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useId } from 'react'
+import { type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import { Power } from '../verbs/Power.tsx'
 import type { Spot } from './layout.ts'
@@ -23,7 +23,6 @@ const MOST_TAB_STOPS = 16
 /** A process on a `Scene`: a button that opens its menu, and its power button. Put it inside a memoised component with plain props. */
 export function Server({ id, label, status, spot: own, data, children }: ServerProps) {
   const { layout, selected, open } = useScene()
-  const drawing = useId()
   const spot = own ?? layout.spots.get(id)
   if (spot === undefined) return null
   const press = (event: MouseEvent<SVGGElement> | KeyboardEvent<SVGGElement>) => {
@@ -39,7 +38,6 @@ export function Server({ id, label, status, spot: own, data, children }: ServerP
         role="button"
         tabIndex={isStop ? 0 : -1}
         aria-label={label}
-        aria-describedby={drawing}
         aria-haspopup="menu"
         data-server={id}
         data-status={status}
@@ -53,7 +51,7 @@ export function Server({ id, label, status, spot: own, data, children }: ServerP
       >
         <title>{label}</title>
         <Outline className="server-hit" spot={spot} />
-        <g id={drawing} aria-hidden="true">
+        <g ref={describeByWords} aria-hidden="true">
           {children}
         </g>
         <Outline className="server-focus" spot={spot} />
@@ -61,6 +59,22 @@ export function Server({ id, label, status, spot: own, data, children }: ServerP
       <Power {...{ id, status, spot }} />
     </>
   )
+}
+
+/** Keeps the drawing's words as its server's description. With `aria-describedby`, Firefox joins them without spaces. */
+function describeByWords(drawing: SVGGElement) {
+  const describe = () => drawing.parentElement?.setAttribute('aria-description', wordsIn(drawing).join(' '))
+  // A part of the drawing can change while the server is not rendered again.
+  const changes = new MutationObserver(describe)
+  changes.observe(drawing, { subtree: true, childList: true, characterData: true, attributeFilter: ['aria-label'] })
+  describe()
+  return () => changes.disconnect()
+}
+
+function wordsIn(part: Element): string[] {
+  const isWhole = part.localName === 'text' || part.childElementCount === 0
+  const words = part.getAttribute('aria-label') ?? (isWhole ? part.textContent : '')
+  return words ? [words] : [...part.children].flatMap(wordsIn)
 }
 
 function Outline({ spot, className }: { spot: Spot; className: string }) {
