@@ -21,11 +21,8 @@ export function controls(view: RaftView, { world, inputs, mayBegin }: ControlCon
   const { key, value, badKey, badValue, spent } = draftOf(view, inputs)
   const client = chosenOf(world, inputs)
   const ask = (command: Command) => ({ commands: [invoke(client.id, command, client.asks)] })
-  const held =
-    valueAt(
-      servers.find(({ id }) => id === leader),
-      key,
-    ) ?? null
+  const leading = servers.find(({ id }) => id === leader)
+  const held = valueAt(leading, key) ?? null
   const down = servers.find(({ status }) => status === 'down')
   const isUpgrading = config.schemaChange !== ''
   const place = 'more'

@@ -1,9 +1,17 @@
-import type { ProcessId, WorldView } from '../../../kit/index.ts'
+import type { Micros, ProcessId, WorldView } from '../../../kit/index.ts'
 import { isVoter } from '../protocol/membership/config-entry.ts'
+import type { Timer } from '../types.ts'
 import type { EntryView, RaftView, ServerView } from './view-types.ts'
 
 export const isCut = ({ cuts }: WorldView, from: ProcessId, to: ProcessId): boolean =>
   cuts.some((link) => link.from === from && link.to === to)
+
+/** The server that a client stands beside. */
+export const homeOf = ({ processes }: WorldView, client: ProcessId): ProcessId =>
+  processes.find(({ id }) => id === client)?.beside ?? ''
+
+export const dueAt = ({ processes }: WorldView, id: ProcessId, name: Timer): Micros | undefined =>
+  processes.find((one) => one.id === id)?.timers.find(({ timer }) => timer === name)?.dueAt
 
 /** The running servers that are connected to this one both ways, itself included. */
 export const reachedBy = (id: ProcessId, servers: readonly ServerView[], world: WorldView): ProcessId[] =>
@@ -63,11 +71,8 @@ export function votersIn({ servers, membership }: RaftView): readonly ProcessId[
   return servers.flatMap(({ id }) => (config === undefined || isVoter(config, id) ? id : []))
 }
 
-/** Those of the voters whose log has this entry. */
-export const holdersOf = ({ index, term }: EntryView, servers: readonly ServerView[], voters: readonly ProcessId[]) =>
-  servers.filter(
-    ({ id, recent }) => voters.includes(id) && recent.some((one) => one.index === index && one.term === term),
-  )
+export const holds = ({ recent }: ServerView, { index, term }: EntryView): boolean =>
+  recent.some((one) => one.index === index && one.term === term)
 
 /** For a link that is cut one way only: whether `id` still hears `other`, or is still heard by it. */
 export function oneWay(world: WorldView, id: ProcessId, other: ProcessId): 'hears' | 'is heard' | null {

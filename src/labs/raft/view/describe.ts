@@ -3,7 +3,7 @@ import type { Votes } from '../../../ui/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
 import type { Role } from '../protocol/state.ts'
-import { campaigns, isCut } from '../view-model/reach.ts'
+import { campaigns, homeOf, isCut } from '../view-model/reach.ts'
 import { regularsOf } from '../view-model/requests.ts'
 import type { EntryView, RaftView, ServerView } from '../view-model/view-types.ts'
 
@@ -66,7 +66,7 @@ export function votesOf(candidate: ServerView): Votes | null {
 
 /** The end of the bridge that a client stands at: the one on its server's side of a cut, or else the nearer one. */
 export function sideOf(client: ProcessId, { servers }: RaftView, world: WorldView): 0 | 1 {
-  const home = world.processes.find(({ id }) => id === client)?.beside ?? ''
+  const home = homeOf(world, client)
   const [fromLeft, fromRight] = [servers[0], servers.at(-1)].map((end) => isCut(world, home, end?.id ?? ''))
   if (fromLeft !== fromRight) return fromLeft ? 1 : 0
   return servers.findIndex(({ id }) => id === home) < Math.max(1, (servers.length - 1) / 2) ? 0 : 1

@@ -1,12 +1,12 @@
 import { configures, listOf, plural, repairs, sample, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
-import { campaigns, canLead, isCut, isLonely, reachedBy, votersIn } from '../../view-model/reach.ts'
+import { campaigns, canLead, dueAt, isCut, isLonely, reachedBy, votersIn } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { refusalWords } from '../labels.ts'
 import { logsText } from '../repair.ts'
 import { roundTripText } from '../round-trip.ts'
-import { deposal, deposalText, dueAt, joined, named, type Told } from './words.ts'
+import { deposal, deposalText, joined, named, type Told } from './words.ts'
 
 const TIMERS =
   'Each heartbeat resets a follower’s election timer. The timers have random lengths, so one usually runs out first, and its server asks for votes.'

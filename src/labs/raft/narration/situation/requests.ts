@@ -3,10 +3,10 @@ import type { RaftConfig } from '../../protocol/config.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import { commandText } from '../../protocol/store.ts'
-import { hasLed, holdersOf, votersIn } from '../../view-model/reach.ts'
+import { dueAt, hasLed, holds, homeOf, votersIn } from '../../view-model/reach.ts'
 import type { ClientView, EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { READS } from '../labels.ts'
-import { dueAt, joined, named, oneWayText, type Told } from './words.ts'
+import { joined, named, oneWayText, type Told } from './words.ts'
 
 type Request = SuggestionContext['requests'][number]
 
@@ -57,7 +57,8 @@ function tellOpen(client: ClientView, view: RaftView, context: SuggestionContext
 function tellCopies(what: string, entry: EntryView, view: RaftView, world: WorldView, leader: ServerView): Told {
   const { id, term } = leader
   const voters = votersIn(view)
-  const [copies, needed] = [holdersOf(entry, view.servers, voters).length, majorityOf(voters.length)]
+  const copies = view.servers.filter((one) => voters.includes(one.id) && holds(one, entry)).length
+  const needed = majorityOf(voters.length)
   const isInherited = entry.term < term
   if (isInherited && !(world.config as RaftConfig).mistakes.commitEarlierTerms)
     return {
@@ -76,9 +77,6 @@ function tellCopies(what: string, entry: EntryView, view: RaftView, world: World
       : `An entry of the leader’s own term is committed once ${needed} servers have stored it.`,
   }
 }
-
-const homeOf = ({ processes }: WorldView, client: string): string =>
-  processes.find(({ id }) => id === client)?.beside ?? ''
 
 /** Why a client cannot talk to the leader. */
 function apartText(world: WorldView, client: string, leader: ServerView): string {

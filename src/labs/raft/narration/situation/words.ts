@@ -1,5 +1,4 @@
-import type { Micros, ProcessId, Situation, SuggestionContext, ToldEvent, WorldView } from '../../../../kit/index.ts'
-import type { Timer } from '../../types.ts'
+import type { ProcessId, Situation, SuggestionContext, ToldEvent, WorldView } from '../../../../kit/index.ts'
 import { oneWay } from '../../view-model/reach.ts'
 import { entryText } from '../labels.ts'
 
@@ -18,9 +17,6 @@ export function named(command: string): string {
   const text = entryText(command).replace(/^(read|delete) /, '$1 of ')
   return text.length > LONGEST_ENTRY ? `${text.slice(0, LONGEST_ENTRY - 1)}…` : text
 }
-
-export const dueAt = ({ processes }: WorldView, id: ProcessId, name: Timer): Micros | undefined =>
-  processes.find((one) => one.id === id)?.timers.find(({ timer }) => timer === name)?.dueAt
 
 /** The first leader since the user's last action that has given way to a higher term, and who brought that term. */
 export const deposal = ({ events, actedAt, last }: SuggestionContext): ToldEvent | undefined =>

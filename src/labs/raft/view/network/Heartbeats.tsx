@@ -1,5 +1,6 @@
 import { type Micros, ms, type WorldView } from '../../../../kit/index.ts'
 import { hueColor, TimeLanes } from '../../../../ui/index.ts'
+import { dueAt } from '../../view-model/reach.ts'
 import type { NetworkLayout } from './layout.ts'
 import { Meter } from './Meters.tsx'
 
@@ -12,8 +13,7 @@ export function Heartbeats(props: { id: string; world: WorldView; layout: Networ
   const marks = world.flights
     .filter(({ to, type }) => to === id && type === 'AppendEntries')
     .map(({ arrivesAt, hue }) => ({ at: arrivesAt, shape: HEART, color: hueColor(hue ?? 1) }))
-  const due =
-    world.processes.find((one) => one.id === id)?.timers.find(({ timer }) => timer === 'election')?.dueAt ?? at
+  const due = dueAt(world, id, 'election') ?? at
   const lanes = [
     { id: 'beats', name: 'Heartbeats', marks },
     { id: 'timer', name: 'Timer left', spans: [{ from: at, to: due, color: 'var(--warn)' }] },

@@ -112,23 +112,10 @@ function Bands({ view, layout, columns }: Parts & { columns: Columns }) {
 }
 
 /** The indexes. If the logs go on beyond an end, the index there turns the page. */
-function Ruler({
-  box,
-  font,
-  columns,
-  choose,
-}: {
-  box: Box
-  font: number
-  columns: Columns
-  choose(first: number | null): void
-}) {
-  const {
-    first,
-    last,
-    step,
-    range: [lowest, highest],
-  } = columns
+function Ruler(props: { box: Box; font: number; columns: Columns; choose(first: number | null): void }) {
+  const { box, font, columns, choose } = props
+  const { first, last, step } = columns
+  const [lowest, highest] = columns.range
   const y = box.y + box.height / 2 + 1
   const turn = (way: number) => {
     const next = first + way * Math.ceil((last - first) / 2)

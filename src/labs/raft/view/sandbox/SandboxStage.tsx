@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback } from 'react'
 import { bySides, formatDuration, type Micros, MS, type WorldView } from '../../../../kit/index.ts'
 import { type LabProps, NextPaint, onDemand, type Room, Scene, StagePart } from '../../../../ui/index.ts'
-import { isLonely } from '../../view-model/reach.ts'
+import { dueAt, isLonely } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { describeServer } from '../describe.ts'
 import type { RaftLayout, Sizes } from '../stage/layout.ts'
@@ -17,11 +17,9 @@ const Banners = onDemand(async () => (await import('./Banners.tsx')).Banners)
 const Corner = onDemand(async () => (await import('./Corner.tsx')).Corner)
 const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks.tsx')).VersionMarks)
 
-const noIsland = () => null
-
 /** The stage of free play: roles, terms, timers, logs and data, always in the same places. Colour stands for the term. */
 export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over(): ReactNode }) {
-  const { view, world, at, playing, isFast, speed = 0 } = props
+  const { view, world, at, playing, isFast } = props
   const order = orderOf(view, world)
   const layOut = useLayout(order.join())
   /** The view with its servers from left to right. */
@@ -34,7 +32,7 @@ export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over
       layout={layOut}
       least={leastRoom(order.length, props.presenting)}
       message={(flight, layout) => lookOf(flight, row, world, layout as RaftLayout)}
-      island={noIsland}
+      island={() => null}
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
           <Shelf parts={partsOf(row, world)} sizes={sizes} height={height} isPlain />
@@ -55,14 +53,7 @@ export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over
               <Columns {...{ view, world, layout, isFast }} />
             </NextPaint>
           </StagePart>
-          {view.versions.length > 0 && (
-            <VersionMarks
-              spots={layout.spots}
-              r={layout.sizes.size / 2}
-              versions={view.versions}
-              isSlow={!playing || speed <= 0.05}
-            />
-          )}
+          {view.versions.length > 0 && <VersionMarks {...props} layout={layout} />}
         </>
       )}
     </Scene>
@@ -104,8 +95,8 @@ function outsidersOf({ servers, leader: id }: RaftView): string[] {
 }
 
 /** The time that is left is given only while the run stands still. */
-function timerText({ id, status }: ServerView, { processes }: WorldView, at: Micros | null): string {
-  const due = processes.find((one) => one.id === id)?.timers.find(({ timer }) => timer === 'election')?.dueAt
+function timerText({ id, status }: ServerView, world: WorldView, at: Micros | null): string {
+  const due = dueAt(world, id, 'election')
   if (due === undefined || status !== 'up') return ''
   return `, election timer ${at === null ? 'running' : `at ${formatDuration(Math.max(0, Math.round((due - at) / MS)) * MS)}`}`
 }

@@ -1,6 +1,6 @@
 import { type JudgedAnswer, obstacle, type WorldView } from '../../../../kit/index.ts'
 import { plainText } from '../../narration/labels.ts'
-import { hasLed, hasMajority } from '../../view-model/reach.ts'
+import { hasLed, hasMajority, homeOf } from '../../view-model/reach.ts'
 import type { ClientView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { answerWords, requestWords, type Words } from '../stage/client-words.ts'
 
@@ -12,7 +12,7 @@ export function bubbleOf(
   world: WorldView,
 ): Words | null {
   const { id, asking, last, ended } = client
-  const home = world.processes.find((one) => one.id === id)?.beside
+  const home = homeOf(world, id)
   const [asked, first] = [asking, home].map((name) => view.servers.find((one) => one.id === name))
   if (asked !== undefined) return openWords(client, asked, first ?? asked, view, world)
   const words = answerWords(client, answer)

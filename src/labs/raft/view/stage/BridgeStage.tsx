@@ -36,7 +36,6 @@ const leastEnlarged = (servers: number) => (narrow: boolean) => ({
 })
 const leastBare = () => ({ width: 300, height: 200 })
 const SIGNS = ['ballots', 'last-terms', 'stores'] as const
-const noIsland = () => null
 
 /** The bridge as a lesson's beat arranges it, or with only its servers. */
 export function BridgeStage(props: LabProps<RaftView> & { isFast: boolean; over(): ReactNode }) {
@@ -54,7 +53,7 @@ export function BridgeStage(props: LabProps<RaftView> & { isFast: boolean; over(
       layout={bare ? layOutBare : layOutFull}
       least={bare ? leastBare : (scale > 1 ? leastEnlarged : least)(view.servers.length)}
       message={(flight, layout) => (signs ? null : lookOf(flight, view, world, layout as RaftLayout))}
-      island={noIsland}
+      island={() => null}
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
           <Shelf parts={partsOf(view, world)} sizes={sizes} height={height} />
@@ -79,14 +78,7 @@ export function BridgeStage(props: LabProps<RaftView> & { isFast: boolean; over(
               <Clients {...{ view, world, sizes, isFast }} />
             </StagePart>
           )}
-          {view.versions.length > 0 && (
-            <VersionMarks
-              spots={spots}
-              r={sizes.size / 2}
-              versions={view.versions}
-              isSlow={!playing || (props.speed ?? 0) <= 0.05}
-            />
-          )}
+          {view.versions.length > 0 && <VersionMarks {...props} layout={{ sizes, spots }} />}
         </>
       )}
     </Scene>

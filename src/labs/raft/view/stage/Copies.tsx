@@ -2,7 +2,8 @@ import type { WorldView } from '../../../../kit/index.ts'
 import { Label } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
-import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
+import { holds } from '../../view-model/reach.ts'
+import type { RaftView } from '../../view-model/view-types.ts'
 import { hasCommand } from '../describe.ts'
 import type { Grid } from './Tape.tsx'
 
@@ -12,9 +13,6 @@ interface CopiesProps {
   first: number
   grid: Grid
 }
-
-const holds = ({ recent }: ServerView, { index, term }: EntryView): boolean =>
-  recent.some((one) => one.index === index && one.term === term)
 
 /** Frames every copy of one entry, and counts them: a committed entry that the leader lacks, or the one that it counts. */
 export function Copies({ view: { servers, leader: id, lastIndex }, world, first, grid }: CopiesProps) {

@@ -44,13 +44,8 @@ export const Logs = memo(function Logs(props: LogsProps) {
   const { view, world, sizes, isFast } = props
   const { servers, lastIndex } = view
   const most = clamp(Math.floor((sizes.below - footOf(sizes) - 16) / 26), 2, 7)
-  const [showsTerms, showsCopies] = [
-    useShows(
-      'entry-terms',
-      servers.some(({ term }) => term > 1),
-    ),
-    useShows('copies', false),
-  ]
+  const isPastFirstTerm = servers.some(({ term }) => term > 1)
+  const [showsTerms, showsCopies] = [useShows('entry-terms', isPastFirstTerm), useShows('copies', false)]
   const rows = Math.min(most, Math.max(showsCopies ? 3 : 4, lastIndex))
   const grid = useMemo(() => gridOf(sizes, rows), [sizes, rows])
   const first = Math.max(

@@ -68,21 +68,7 @@ const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', 
 
 /** A server. A leader is filled and crowned. One that hears no leader holds up its election timer. */
 export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
-  const {
-    id,
-    sizes,
-    label,
-    held,
-    showsTerm,
-    leads,
-    lonely,
-    role,
-    status,
-    term,
-    votes,
-    timeout,
-    isPlain = false,
-  } = props
+  const { id, sizes, label, held, showsTerm, leads, lonely, role, status, term, votes, timeout, isPlain } = props
   const { size, step } = sizes
   const color = hueColor(props.hue)
   const words = held === null ? props.words : [`${id}, ${props.words[0]}`, id]

@@ -37,14 +37,8 @@ const colorOf = (isRisky = false) => (isRisky ? 'var(--warn)' : undefined)
 
 /** On the right pier, as many as fit. A narrow stage has them in its last line. */
 export const Settings = memoByValue(function Settings({ rules, sizes }: { rules: readonly Rule[]; sizes: Sizes }) {
-  const {
-    width,
-    piers: [, pier],
-    floor,
-    shelf,
-    below,
-    font,
-  } = sizes
+  const { width, piers, floor, shelf, below, font } = sizes
+  const [, pier] = piers
   const top = floor + shelf
   if (pier === undefined) {
     const texts = rules.map(({ name, value }) => `${name}: ${value}`)

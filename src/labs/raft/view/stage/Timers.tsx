@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { type Micros, MS, type WorldView } from '../../../../kit/index.ts'
 import { Bubble, hueColor, Label, StagePart } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { campaigns, isCut, isLonely } from '../../view-model/reach.ts'
+import { campaigns, dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import type { Sizes } from './layout.ts'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
 
@@ -16,17 +16,10 @@ const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its s
 const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
-export function Timers({
-  view,
-  world,
-  sizes,
-  at,
-  playing,
-  bare,
-}: Props & { at: Micros; playing: boolean; bare: boolean }) {
+export function Timers(props: Props & { at: Micros; playing: boolean; bare: boolean }) {
+  const { view, world, sizes, at, playing, bare } = props
   const leftOf = (server: string) => {
-    const timers = world.processes.find(({ id }) => id === server)?.timers
-    const due = timers?.find(({ timer }) => timer === 'election')?.dueAt
+    const due = dueAt(world, server, 'election')
     return due === undefined ? '' : `${Math.max(0, Math.round((due - at) / MS))} ms`
   }
   return (

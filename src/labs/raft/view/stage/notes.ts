@@ -3,7 +3,7 @@ import type { Votes } from '../../../../ui/index.ts'
 import { entryText, plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
-import { campaigns, hasMajority, reachedBy } from '../../view-model/reach.ts'
+import { campaigns, hasMajority, holds, reachedBy } from '../../view-model/reach.ts'
 import { hasCommand, votesOf } from '../describe.ts'
 
 /** Two lines of words below a log, each in ever shorter versions. */
@@ -110,8 +110,7 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
       'confirm',
       isStuck ? ['still leader? No answer', 'still leader?', 'stuck'] : ['still leader?', 'asks'],
     )
-  const holdersOf = ({ index, term: of }: EntryView) =>
-    voters.filter((other) => other.recent.some((one) => one.index === index && one.term === of))
+  const holdersOf = (entry: EntryView) => voters.filter((other) => holds(other, entry))
   const counts = (world.config as RaftConfig).mistakes.commitEarlierTerms && !last.committed
   const old = counts ? recent.findLast((one) => one.committed && one.term < term && hasCommand(one.kind)) : undefined
   if (old !== undefined)

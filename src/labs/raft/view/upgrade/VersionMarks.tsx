@@ -1,19 +1,13 @@
-import { Label, type Layout, textWidth } from '../../../../ui/index.ts'
-import type { VersionView } from '../../view-model/view-types.ts'
+import { Label, type LabProps, textWidth } from '../../../../ui/index.ts'
+import type { RaftView } from '../../view-model/view-types.ts'
+import type { RaftLayout } from '../stage/layout.ts'
 
-interface VersionMarksProps {
-  versions: readonly VersionView[]
-  spots: Layout['spots']
-  /** The radius of a server. */
-  r: number
-  /** Whether the run is slow enough to read what a server makes of the next message. */
-  isSlow: boolean
-}
-
-/** Each server's schema version, and what it gets wrong in the next message. */
-export function VersionMarks({ versions, spots, r, isSlow }: VersionMarksProps) {
-  return versions.map(({ id, number, trouble }) => {
-    const spot = spots.get(id)
+/** Each server's schema version, and what it gets wrong in the next message if the run is slow enough to read that. */
+export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayout, 'spots' | 'sizes'> }) {
+  const { view, playing, speed = 0, layout } = props
+  const [r, isSlow] = [layout.sizes.size / 2, !playing || speed <= 0.05]
+  return view.versions.map(({ id, number, trouble }) => {
+    const spot = layout.spots.get(id)
     if (spot === undefined) return null
     const half = textWidth(trouble ?? '', 14) / 2 + 8
     return (
