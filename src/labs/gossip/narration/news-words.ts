@@ -3,11 +3,9 @@ import type { GossipConfig } from '../protocol/config.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import { readText } from '../view-model/read.ts'
 import type { AnswerView, GossipView, RumourView } from '../view-model/view-types.ts'
-import { cutRoundsOf, lastRoundOf, roundsIn, secondsText } from '../view-model/words.ts'
+import { countText, cutRoundsOf, lastRoundOf, roundsIn, secondsText } from '../view-model/words.ts'
 
 export type Told = Omit<Situation, 'suggestions'>
-
-const count = (n: number): string => n.toLocaleString('en')
 
 export function readTold(view: GossipView, read: AnswerView, world: WorldView): Told {
   const [text, about] = [`${readText(read)}.`, [read.server]]
@@ -27,7 +25,9 @@ const NEWEST =
   'Each write has a timestamp, and a server keeps the highest. So an older write is overwritten, even though its client was told that it succeeded.'
 
 const lossText = ({ cost: { sent, lost } }: GossipView): string =>
-  lost === 0 ? '' : `Of ${plural(sent, 'message')} with this news, ${count(lost)} ${lost === 1 ? 'was' : 'were'} lost. `
+  lost === 0
+    ? ''
+    : `Of ${plural(sent, 'message')} with this news, ${countText(lost)} ${lost === 1 ? 'was' : 'were'} lost. `
 
 /** The stage has the count of those who know. A headline is held for reading, so its count would lag behind. */
 export function spreading(view: GossipView, { id, text }: RumourView, { network }: WorldView): Told {
@@ -61,7 +61,7 @@ export function stuckNews(view: GossipView, { text, at, of }: RumourView, world:
   const [old = null, ...others] = new Set(behind.map(({ news }) => news))
   const isOne = of - at.length === 1
   const lack = old === null || others.length > 0 ? 'not heard it' : `the old “${valueIn(old)}”`
-  const who = `${isOne ? behind[0]?.id : `${count(of - at.length)} servers`} ${isOne ? 'has' : 'have'} ${lack}`
+  const who = `${isOne ? behind[0]?.id : `${countText(of - at.length)} servers`} ${isOne ? 'has' : 'have'} ${lack}`
   const isCut = view.sides.length > 0 && behind.some(({ status }) => status === 'up')
   return {
     state: 'stuck',
@@ -91,7 +91,9 @@ export function everyoneKnows(view: GossipView, rumour: RumourView): Told {
   const cut = roundsIn(cutRoundsOf(view, rumour))
   const rounds = lastRoundOf(rumour, settings.pace)
   const all =
-    of === 1 ? 'The only running server knows' : `All ${count(of)} ${of < servers.length ? 'running ' : ''}servers know`
+    of === 1
+      ? 'The only running server knows'
+      : `All ${countText(of)} ${of < servers.length ? 'running ' : ''}servers know`
   const old = rumours[1]?.text
   const replaces = old !== undefined && old !== text
   const end = replaces ? `. It replaced the older “${old}”` : rounds === 0 ? '' : `, after ${plural(rounds, 'round')}`

@@ -12,7 +12,7 @@ import type { GossipConfig } from '../protocol/config.ts'
 import { FEW } from '../scripting/topics.ts'
 import { isGone } from '../view-model/beliefs.ts'
 import type { GossipView, Inquiry } from '../view-model/view-types.ts'
-import { followedIn, secondsText } from '../view-model/words.ts'
+import { countText, followedIn, secondsText } from '../view-model/words.ts'
 import { counterWords, heartbeatWords } from './heartbeat-words.ts'
 import { inquiryWords, type Words } from './inquiry-words.ts'
 import { everyoneKnows, readTold, spreading, stuckNews, type Told } from './news-words.ts'
@@ -163,7 +163,7 @@ function idle({ servers, settings }: GossipView): Told {
   return servers.length > FEW
     ? {
         state: 'calm',
-        text: `${servers.length.toLocaleString('en')} servers, and no news yet. Write some, and watch it spread.`,
+        text: `${countText(servers.length)} servers, and no news yet. Write some, and watch it spread.`,
         why: pings,
       }
     : { state: 'calm', text: `${pings}${isQuiet ? ' Nobody is suspected.' : ''}` }

@@ -19,7 +19,7 @@ import { askedBy, CLIENTS, reads, whySilent, writes } from './clients.ts'
 import { FEW } from '../scripting/topics.ts'
 import { nextRumour } from './rumour-names.ts'
 import type { GossipView, ServerView } from './view-types.ts'
-import { secondsText } from './words.ts'
+import { countText, secondsText } from './words.ts'
 
 const SIZES = [6, 12, 15, 30, 60, 100, 300, 500, 1000]
 
@@ -234,17 +234,15 @@ function sizeButton(servers: number, news: string): Control {
   return {
     id: 'other-size',
     setting: true,
-    label: `Try ${sizeText(other)} servers`,
-    short: `Try ${sizeText(other)}`,
+    label: `Try ${countText(other)} servers`,
+    short: `Try ${countText(other)}`,
     ...withSize(other, news),
     popover: {
       label: 'Start again with this many servers',
-      controls: SIZES.map((n) => ({ id: `size-${n}`, label: sizeText(n), on: n === servers, ...withSize(n, news) })),
+      controls: SIZES.map((n) => ({ id: `size-${n}`, label: countText(n), on: n === servers, ...withSize(n, news) })),
     },
   }
 }
-
-const sizeText = (servers: number): string => (servers === 1000 ? '1,000' : String(servers))
 
 /** Ada writes the same news at each size, so that they can be compared. If a condition can name it, the run pauses when all know. */
 const withSize = (servers: number, news: string): Effect => ({

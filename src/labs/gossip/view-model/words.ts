@@ -4,6 +4,9 @@ import type { GossipView, Inquiry, RumourView, SpreadView } from './view-types.t
 import type { Pace } from '../protocol/config.ts'
 import type { Row } from '../protocol/member-list.ts'
 
+/** `1,000`. */
+export const countText = (n: number): string => n.toLocaleString('en')
+
 /** `4 s`, `0.5 s`, `35 s`. */
 export const secondsText = (time: Micros): string =>
   `${Number((time / 1e6).toFixed(time >= 10e6 ? 0 : time < 1e5 ? 3 : 1))} s`

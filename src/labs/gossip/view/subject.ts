@@ -15,13 +15,8 @@ export interface Subject {
 
 /** The belief about the server under inquiry, or else the latest rumour, or news that came after it. */
 export function subjectOf(view: GossipView): Subject | null {
-  const {
-    rumours: [rumour],
-    news,
-    inquiry,
-    viewpoint,
-    read,
-  } = view
+  const { rumours, news, inquiry, viewpoint, read } = view
+  const [rumour] = rumours
   if (viewpoint !== null) return null
   if (inquiry !== null) {
     const { news: belief, step } = inquiry
@@ -35,8 +30,11 @@ export function subjectOf(view: GossipView): Subject | null {
     const words = news.standing === 'left' ? `${news.about} has left` : `${news.about} is ${news.standing}`
     return { spread: news, news, words, colour: NEWS_COLOURS[news.standing] }
   }
-  return rumour === undefined ? null : { spread: rumour, news: null, words: rumour.text, colour: rumourColour(rumour) }
+  return rumourSubject(rumour)
 }
+
+export const rumourSubject = (rumour: RumourView | undefined): Subject | null =>
+  rumour === undefined ? null : { spread: rumour, news: null, words: rumour.text, colour: rumourColour(rumour) }
 
 export const NEWS_COLOURS: Readonly<Record<Standing, ColourName>> = {
   alive: '--green',

@@ -34,12 +34,8 @@ function layoutOf({ width, height, narrow }: Room, processes: readonly Standing[
         { x: width * 0.66, y: height * 0.14, width: width * 0.34 - 18, height: height * 0.72 },
       ]
   const r = clamp(Math.min(ring.width, ring.height) / processes.length, 8, 30)
-  const spots = circle(
-    ring,
-    processes.map(({ id }) => id),
-    r,
-    1.8,
-  )
+  const ids = processes.map(({ id }) => id)
+  const spots = circle(ring, ids, r, 1.8)
   return { spots, r, card, middle: middleOf(ring), size: width > 1000 && height > 380 ? 20 : 15 }
 }
 
@@ -57,10 +53,8 @@ export function Calls(props: LabProps<GossipView>) {
   const { view, world } = props
   const colour = view.rumours[0] ? rumourColour(view.rumours[0]) : '--ink'
   const color = `var(${colour})`
-  const calls = callsOf(
-    world.flights,
-    view.servers.flatMap(({ id, knows }) => (knows ? id : [])),
-  )
+  const knowers = view.servers.flatMap(({ id, knows }) => (knows ? id : []))
+  const calls = callsOf(world.flights, knowers)
   const [useful, wasted] = [calls.filter((call) => call.isUseful), calls.filter((call) => !call.isUseful)]
   return (
     <PlainScene

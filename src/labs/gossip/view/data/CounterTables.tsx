@@ -1,4 +1,3 @@
-import type { ProcessId } from '../../../../kit/index.ts'
 import {
   type Cell,
   inset,
@@ -61,16 +60,7 @@ export function CounterTables(props: LabProps<GossipView>) {
             heads={['', { text: ['Member', ''] }, 'Counter', { text: ['Last rise', 'Rose'] }, 'State', 'Until']}
             rows={rows}
           />
-          {table && (
-            <Table
-              box={other}
-              size={20}
-              {...receivedTable(
-                table,
-                servers.map(({ id }) => id),
-              )}
-            />
-          )}
+          {table && <Table box={other} size={20} {...receivedTable(table, servers)} />}
         </>
       )}
     </PlainScene>
@@ -95,10 +85,10 @@ function stateOf(row: Counter | undefined, { status }: ServerView): Cell[] {
 }
 
 /** A table on its way has no verdicts yet. */
-function receivedTable({ arriving, merged }: CountersView, ids: readonly ProcessId[]): TableData {
+function receivedTable({ arriving, merged }: CountersView, servers: readonly ServerView[]): TableData {
   const shown = arriving ?? merged
   if (shown === null) return { title: 'No table has arrived yet', rows: [] }
-  const rows = ids.map((id): TableRow => {
+  const rows = servers.map(({ id }): TableRow => {
     const [count, before] = [shown.rows.find(({ node }) => node === id)?.count, merged?.before[id]]
     if (count === undefined) return { cells: [id, '', { text: 'not sent', room: [7, 0], color: 'var(--dim)' }] }
     const isTaken = arriving === null && isRise(count, before)

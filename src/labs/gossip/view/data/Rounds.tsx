@@ -13,7 +13,7 @@ import {
   useShows,
 } from '../../../../ui/index.ts'
 import type { GossipView, RumourView } from '../../view-model/view-types.ts'
-import { durationOf, paceText, secondsText } from '../../view-model/words.ts'
+import { countText, durationOf, paceText, secondsText } from '../../view-model/words.ts'
 import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
 import { rumourColour } from '../subject.ts'
 import { PlainScene } from './parts.tsx'
@@ -107,7 +107,6 @@ function Crowd({ view: { servers, rumours }, box }: { view: GossipView; box: Box
 }
 
 const DASHES = [undefined, '9 7', '1 7', '14 6 1 6']
-const count = (n: number): string => n.toLocaleString('en')
 
 function Curves({ view, box, size, now }: { view: GossipView; box: Box; size: number; now: Micros }) {
   const { round } = view.settings.pace
@@ -130,7 +129,7 @@ function Curves({ view, box, size, now }: { view: GossipView; box: Box; size: nu
       label={label}
       fontSize={size}
       x={{ scale: scaleLinear().domain([0, last]), ticks, format: () => '', grid: true }}
-      y={{ ...y, format: count, grid: true }}
+      y={{ ...y, format: countText, grid: true }}
     >
       {(plot) => (
         <>
@@ -172,7 +171,7 @@ function Curve({ rumour, i, plot, ticks, round, now, box, size, y }: CurveProps)
       />
       <Label {...text} text={capitalize(paceText(rumour.pace))} anchor="end" x={box.x - size} width={box.x - size} />
       {passed.map((tick) => (
-        <Label key={tick} {...text} text={count(knownAt(tick))} x={plot.x(tick)} />
+        <Label key={tick} {...text} text={countText(knownAt(tick))} x={plot.x(tick)} />
       ))}
     </g>
   )

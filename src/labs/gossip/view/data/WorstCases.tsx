@@ -33,17 +33,8 @@ function layoutOf({ width, height, narrow }: Room, processes: readonly Standing[
         { x: width * 0.41, y: 60, width: width * 0.56, height: height - 70 },
       ]
   const r = clamp(map.height / 8, 21, 40)
-  return {
-    spots: circle(
-      map,
-      processes.map(({ id }) => id),
-      r,
-      1.5,
-    ),
-    r,
-    bars,
-    size: width > 1000 && height > 380 ? 20 : 14,
-  }
+  const ids = processes.map(({ id }) => id)
+  return { spots: circle(map, ids, r, 1.5), r, bars, size: width > 1000 && height > 380 ? 20 : 14 }
 }
 
 const COLORS = { delay: 'var(--gossip-ping)', timeout: 'var(--gossip-named)', message: 'var(--gossip-aqua)' }

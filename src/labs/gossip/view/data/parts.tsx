@@ -44,12 +44,8 @@ export function useHolder({ view, world, selected }: LabProps<GossipView>): numb
   if (selected !== null && selected !== clicked) setClicked(selected)
   const given = givenState(world.config as GossipConfig)
   const [firstGiven] = Object.keys((given?.counters ?? given)?.tables ?? {})
-  return isFree
-    ? Math.max(
-        0,
-        view.servers.findIndex(({ id }) => id === (clicked ?? firstGiven)),
-      )
-    : 0
+  const place = view.servers.findIndex(({ id }) => id === (clicked ?? firstGiven))
+  return isFree ? Math.max(0, place) : 0
 }
 
 export const robotOf = (view: GossipView, server: ServerView): Cell => ({

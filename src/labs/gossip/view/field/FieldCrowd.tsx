@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useStage } from '../../../../ui/index.ts'
 import { Crowd } from '../stage/CrowdStage.tsx'
 import type { PictureProps } from '../picture-props.ts'
-import { rumourColour } from '../subject.ts'
+import { rumourColour, rumourSubject } from '../subject.ts'
 import type { FieldLayout, Place } from './field-layout.ts'
 
 /** More servers than SVG can draw. The canvases take screen pixels, so they undo the scene's scale. */
@@ -20,7 +20,7 @@ export function FieldCrowd(props: PictureProps & { layout: FieldLayout }) {
     [count, places, field, scale],
   )
   const [rumour, older] = view.rumours
-  const subject = rumour ? { spread: rumour, news: null, words: rumour.text, colour: rumourColour(rumour) } : null
+  const subject = rumourSubject(rumour)
   const size = { width: field.width * scale, height: field.height * scale }
   // The canvases lie above the picture, and must not take the clicks on the clients.
   const outlines = [{ ...field, x: 0, y: 0 }, ...corners].map(

@@ -2,11 +2,9 @@ import { bisectRight, range } from 'd3'
 import { plural } from '../../../../kit/index.ts'
 import { type Box, Label, memoByValue, middleOf } from '../../../../ui/index.ts'
 import type { Cost, GossipView, RumourView } from '../../view-model/view-types.ts'
-import { cutRoundsOf, lastRoundOf, roundsIn } from '../../view-model/words.ts'
+import { countText, cutRoundsOf, lastRoundOf, roundsIn } from '../../view-model/words.ts'
 import { rumourColour } from '../subject.ts'
 import type { FieldLayout } from './field-layout.ts'
-
-const count = (n: number): string => n.toLocaleString('en')
 
 /** How many know the newest news, after each round, and what that has cost. */
 export function NewsCard({ view, layout }: { view: GossipView; layout: FieldLayout }) {
@@ -18,7 +16,7 @@ export function NewsCard({ view, layout }: { view: GossipView; layout: FieldLayo
   const [known, of] = rumour ? [rumour.at.length, rumour.of] : [running, servers.length]
   const says = rumour ? `know “${rumour.text}”` : 'servers are running'
   const color = `var(${rumour ? rumourColour(rumour) : '--ink'})`
-  if (card.height < 40) return <OneLine {...{ card, color }} text={`${count(known)} of ${count(of)} ${says}`} />
+  if (card.height < 40) return <OneLine {...{ card, color }} text={`${countText(known)} of ${countText(of)} ${says}`} />
   const [x, width] = [card.x + 12, narrow ? card.width * 0.42 : card.width - 24]
   const line = { anchor: 'start', x, width, size: 14 } as const
   const rounds = rumour && lastRoundOf(rumour, settings.pace)
@@ -30,9 +28,9 @@ export function NewsCard({ view, layout }: { view: GossipView; layout: FieldLayo
       <rect {...card} rx={14} />
       <text className="name" x={x} y={card.y + (narrow ? 31 : 38)} style={{ fontSize: of < 1000 ? 18 : 15 }}>
         <tspan className="gossip-count" style={{ fontSize: of < 1000 && !narrow ? 34 : 26 }}>
-          {count(known)}
+          {countText(known)}
         </tspan>{' '}
-        of {count(of)}
+        of {countText(of)}
       </text>
       <Label {...line} y={card.y + (narrow ? 49 : 57)} text={says} size={15} />
       {rumour && isTall && (
@@ -57,9 +55,9 @@ const roundsText = (rounds: number, cut: number): string[] => [
 
 const costText = ({ sent, lost }: Cost): string[] => [
   ...(lost > 0
-    ? [`${count(sent)} messages, ${count(lost)} lost`, `${count(sent)} sent, ${count(lost)} lost`]
-    : [`${count(sent)} ${sent === 1 ? 'message' : 'messages'} sent`]),
-  `${count(sent)} sent`,
+    ? [`${countText(sent)} messages, ${countText(lost)} lost`, `${countText(sent)} sent, ${countText(lost)} lost`]
+    : [`${countText(sent)} ${sent === 1 ? 'message' : 'messages'} sent`]),
+  `${countText(sent)} sent`,
 ]
 
 const OneLine = ({ card, color, text }: { card: Box; color: string; text: string }) => (

@@ -55,15 +55,9 @@ export function Strip(props: StripProps) {
   )
 }
 
-function TableButton({ below }: { below: Box }) {
-  const text = 'Member table'
-  return (
-    <PictureButton
-      picture="table"
-      text={text}
-      box={{ ...buttonBox(text, 0, below.y + below.height + 22), x: below.x }}
-    />
-  )
+function TableButton({ below: { x, y, height } }: { below: Box }) {
+  const text = WIDE.tableButton
+  return <PictureButton picture="table" text={text} box={{ ...buttonBox(text, 0, y + height + 22), x }} />
 }
 
 function Hint({ view, layout: { strip, isCrowd } }: StripProps) {
@@ -78,12 +72,9 @@ function Hint({ view, layout: { strip, isCrowd } }: StripProps) {
       : rumours.length > 0
         ? `${verb} a server to see who told it.`
         : ''
-  const legend = rumours.length > 0 && !isCrowd ? `A number is the round in which a server heard. ${hint}` : hint
-  const fitting = [
-    legend,
-    ...(rumours.length > 0 && !isCrowd ? ['A number is the round in which a server heard.'] : []),
-    hint,
-  ].find((one) => textWidth(one, 14) < width)
+  const legend = 'A number is the round in which a server heard.'
+  const wordings = rumours.length > 0 && !isCrowd ? [`${legend} ${hint}`, legend, hint] : [hint]
+  const fitting = wordings.find((one) => textWidth(one, 14) < width)
   return (
     <>
       {fitting && <Label text={fitting} x={middleOf(strip).x} y={y} size={14} className="note" />}

@@ -19,15 +19,12 @@ const IDLE: Progress = { outcome: [''], state: 'idle' }
 const NO_ACK: Progress = { outcome: ['✕ no ack'], state: 'failed' }
 
 /** The four steps from a ping to a verdict, with their settings, as the server that first missed an ack sees them. */
-export function Steps({
-  view,
-  now,
-  areas,
-}: {
+export function Steps(props: {
   view: GossipView
   now: Micros
   areas: Pick<Areas, 'style' | 'sky' | 'head' | 'steps'>
 }) {
+  const { view, now, areas } = props
   const { inquiry, settings } = view
   const helpers = inquiry?.helpers.length || settings.helpers
   const patience = patienceText(settings)
@@ -70,14 +67,8 @@ function headOf(inquiry: Inquiry | null): string {
   return step === 'unnoticed' ? `Who will ping ${target}?` : `The others’ view of ${target}`
 }
 
-const Cell = memoByValue(function Cell({
-  title,
-  outcome,
-  state,
-  left,
-  box,
-  style,
-}: Step & { box: Box; style: Areas['style'] }) {
+const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Areas['style'] }) {
+  const { title, outcome, state, left, box, style } = props
   const [x, width] = [box.x + 2, box.width - 4]
   const text = { x: x + width / 2, width: width - 6 }
   const isAlone = outcome[0] === ''

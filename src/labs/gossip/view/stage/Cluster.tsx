@@ -66,15 +66,8 @@ export function Cluster(props: PictureProps) {
   )
 }
 
-function Signs({
-  view,
-  world,
-  at: now,
-  subject,
-  layout,
-  room,
-  toggleViewpoint,
-}: PictureProps & { layout: GossipLayout; room: Room }) {
+function Signs(props: PictureProps & { layout: GossipLayout; room: Room }) {
+  const { view, world, at: now, subject, layout, room, toggleViewpoint } = props
   const { focus, viewpoint, inquiry, rumours } = view
   const [sees, below] = [`See it as ${focus} does`, layout.sky.y + layout.sky.height + 26]
   const toggle = focus === null ? null : buttonBox(sees, layout.sky.x + layout.sky.width, below)

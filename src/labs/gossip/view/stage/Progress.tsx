@@ -1,6 +1,7 @@
 import type { Micros } from '../../../../kit/index.ts'
 import { Label, StagePart, textWidth } from '../../../../ui/index.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
+import { countText } from '../../view-model/words.ts'
 import type { Subject } from '../subject.ts'
 import { Curve } from './Curve.tsx'
 import type { Areas } from './layout.ts'
@@ -15,17 +16,15 @@ interface ProgressProps {
   cuts?: number
 }
 
-const count = (n: number): string => n.toLocaleString('en')
-
 /** How many servers have heard the latest rumour or news, now and over time. */
 export function Progress({ view, subject, now, areas: { tally, chart }, cuts = 0 }: ProgressProps) {
   const running = view.servers.filter(({ status }) => status !== 'down').length
   const spread = subject?.spread ?? { text: '', at: [], of: running }
   const crash = useCrash(view, spread, now)
   const [heard, of] = subject === null ? [running, view.servers.length] : [spread.at.length, spread.of]
-  const size = Math.round(Math.min(tally.height * 0.46, tally.width / (textWidth(count(of), 1.55) + 1.3)))
+  const size = Math.round(Math.min(tally.height * 0.46, tally.width / (textWidth(countText(of), 1.55) + 1.3)))
   const small = tally.width > 260 ? 20 : 14
-  const remark = cuts > 0 ? `${count(cuts)} one-way links are cut` : beliefsText(view)
+  const remark = cuts > 0 ? `${countText(cuts)} one-way links are cut` : beliefsText(view)
   const who = of < view.servers.length ? 'running servers' : 'servers'
   const lines =
     subject === null
@@ -43,9 +42,9 @@ export function Progress({ view, subject, now, areas: { tally, chart }, cuts = 0
           style={{ fontSize: Math.max(20, size * 0.52), fontFamily: 'var(--font-display)' }}
         >
           <tspan className="gossip-count" style={{ fontSize: size }}>
-            {count(heard)}
+            {countText(heard)}
           </tspan>{' '}
-          of {count(of)}
+          of {countText(of)}
         </text>
         {all.map((text, i) => (
           <Label
@@ -77,5 +76,5 @@ export function Progress({ view, subject, now, areas: { tally, chart }, cuts = 0
 
 function beliefsText({ viewpoint, servers }: GossipView): string {
   const alive = servers.filter(({ believed }) => believed === 'alive').length
-  return viewpoint === null ? '' : `${viewpoint} sees ${count(alive)} alive`
+  return viewpoint === null ? '' : `${viewpoint} sees ${countText(alive)} alive`
 }
