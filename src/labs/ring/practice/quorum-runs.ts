@@ -21,31 +21,26 @@ const runOf = ({ r, w }: Quorums, { old }: Drinks, ...script: object[]) => ({
   stage: STAGE,
 })
 
+/** The network splits, and Ada writes the fresh drink on the near side. */
+const writeBehindCut = (near: readonly string[], far: readonly string[], { fresh }: Drinks) => ({
+  at: '70ms',
+  do: [{ cut: `${near.join(' ')} | ${far.join(' ')}` }, { write: `drink = ${fresh}`, via: near[0], as: 'ada' }],
+})
+
 /** The worst case for a read: only W replicas get the write, and they answer last. The first is n1, beside Ada. */
 export function readRun(setting: Setting, drinks: Drinks, holders: readonly number[]): object {
   const { n, r, w, name } = setting
   const [near, far] = [ids(holders), ids(without(n, holders))]
   const drink = r + w > n ? drinks.fresh : drinks.old
   return {
-    ...runOf(
-      setting,
-      drinks,
-      {
-        at: '70ms',
-        do: [
-          { cut: `${near.join(' ')} | ${far.join(' ')}` },
-          { write: `drink = ${drinks.fresh}`, via: near[0], as: 'ada' },
-        ],
-      },
-      {
-        when: 'ada was written',
-        do: [
-          { heal: 'all' },
-          ...near.map((id) => ({ slow: `${id} x 20` })),
-          { read: 'drink', via: far[0], client: 'c2', as: 'ben' },
-        ],
-      },
-    ),
+    ...runOf(setting, drinks, writeBehindCut(near, far, drinks), {
+      when: 'ada was written',
+      do: [
+        { heal: 'all' },
+        ...near.map((id) => ({ slow: `${id} x 20` })),
+        { read: 'drink', via: far[0], client: 'c2', as: 'ben' },
+      ],
+    }),
     when: `ben read ${drink}`,
     tell: `${opening(name)} W = ${w} and R = ${r}, the read returns the ${r + w > n ? 'new' : 'old'} value, ${drink}.`,
     say: `In the worst case, the write reaches only ${w} replicas, and the other ${n - w} ${far.length > 1 ? 'answer' : 'answers'} first. ${r + w > n ? 'The read waits for more than that.' : 'The read waits for no more.'}`,
@@ -92,18 +87,10 @@ export function splitRun(setting: Setting, drinks: Drinks): object {
   const others = upTo(n - w).map((i) => i + 1)
   const [near, far] = [ids(without(n, others)), ids(others)]
   return {
-    ...runOf(
-      setting,
-      drinks,
-      {
-        at: '70ms',
-        do: [
-          { cut: `${near.join(' ')} | ${far.join(' ')}` },
-          { write: `drink = ${drinks.fresh}`, via: near[0], as: 'ada' },
-        ],
-      },
-      { at: '80ms', do: { write: 'drink = cola', via: far[0], client: 'c2', as: 'ben' } },
-    ),
+    ...runOf(setting, drinks, writeBehindCut(near, far, drinks), {
+      at: '80ms',
+      do: { write: 'drink = cola', via: far[0], client: 'c2', as: 'ben' },
+    }),
     when: `ada was written and ben ${2 * w > n ? 'is unknown' : 'was written'}`,
     tell: `${opening(name)} W = ${w}, ${2 * w > n ? 'only one side of a cut confirms its write' : 'both sides of a cut confirm a write, and no replica has seen both'}.`,
   }

@@ -48,6 +48,3 @@ export const clockText = ({ clock }: Versions): string =>
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([by, n]) => `${by}:${n}`)
     .join(' ')
-
-/** `n3:2`, as people write a dot. */
-export const dotText = ({ by, n }: { by: string; n: number }): string => `${by}:${n}`

@@ -37,8 +37,9 @@ export const aboutCopies: Teller = (now) => {
   if (key === null || world.workload !== null || view.layout !== 'ring') return null
   const canTalk = (a: ProcessId, b: ProcessId) => a !== b && obstacle(world, a, b) === null
   const [winner, loser] = rivalsOf(key, view)
-  const isMeeting = key.owners.some((a) => key.owners.some((b) => canTalk(a, b) && valueAt(key, a) !== valueAt(key, b)))
-  if (loser !== undefined && isMeeting && config.antiEntropyInterval > 0 && !config.mistakes.noHealing && view.agreed)
+  const apart = key.owners.filter((a) => key.owners.some((b) => canTalk(a, b) && valueAt(key, a) !== valueAt(key, b)))
+  const isHealing = config.antiEntropyInterval > 0 && !config.mistakes.noHealing && view.agreed
+  if (loser !== undefined && apart.length > 0 && isHealing)
     return {
       state: 'busy',
       text: `${winner} and ${loser} are in conflict. ${winner} has the later timestamp, and will win.`,
@@ -56,9 +57,8 @@ export const aboutCopies: Teller = (now) => {
       why: `${hintText(key, hint.server)} ${hint.server} regularly tries to deliver it.`,
       suggestions: [],
     }
-  const apart = key.owners.filter((a) => key.owners.some((b) => canTalk(a, b) && valueAt(key, a) !== valueAt(key, b)))
   if (apart.length === 0) return aboutAgreement(now, key)
-  if (view.requests.length > 0 || (config.antiEntropyInterval > 0 && !config.mistakes.noHealing && view.agreed))
+  if (view.requests.length > 0 || isHealing)
     return {
       state: 'busy',
       text: `${differenceText(key, apart)}. ${view.requests.length > 0 ? 'A request is still open' : 'Anti-entropy will repair that'}.`,

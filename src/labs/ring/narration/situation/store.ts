@@ -121,8 +121,9 @@ const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => 
   )
 }
 
+const calm = (text: string, why?: string): Situation => ({ state: 'calm', text, why, suggestions: [] })
+
 function aboutLoad({ view: { servers, layout, keyCount }, world }: Now): Situation {
-  const calm = (text: string, why?: string): Situation => ({ state: 'calm', text, why, suggestions: [] })
   if (layout === 'single') return calm('One server stores every key, and serves every request.')
   if (layout === 'replicas') return calm('The replicas share the reads, but each stores every write.')
   const loads = servers.map(({ reads, writes }) => reads + writes)
@@ -145,7 +146,6 @@ function aboutLoad({ view: { servers, layout, keyCount }, world }: Now): Situati
 
 function aboutPlacement({ view, key }: Now): Situation {
   const { n, layout, servers, circle, stranded, keyCount } = view
-  const calm = (text: string, why?: string): Situation => ({ state: 'calm', text, why, suggestions: [] })
   if (stranded > 0 && view.requests.length === 0)
     return calm(`${stranded} of ${plural(keyCount, 'key')} cannot be found: no owner has a copy.`)
   if (layout === 'replicas') return calm('The leader takes all writes, and any replica answers reads.')

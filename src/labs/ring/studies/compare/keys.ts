@@ -24,16 +24,16 @@ const MOST_KEYS = 1_000_000
 export function keySet(source: KeySource): KeySet {
   switch (source.type) {
     case 'list': {
-      demand('keys', source.keys.length, 1, MOST_KEYS)
+      demand('keys', source.keys.length)
       return { ...ones(source.keys.length), key: (i) => source.keys[i] as string }
     }
     case 'uniform': {
-      demand('count', source.count, 1, MOST_KEYS)
+      demand('count', source.count)
       return { ...ones(source.count), key: (i) => `key-${i}` }
     }
     case 'zipf': {
-      demand('count', source.count, 1, MOST_KEYS)
-      demand('distinct', source.distinct, 1, MOST_KEYS)
+      demand('count', source.count)
+      demand('distinct', source.distinct)
       if (!(source.exponent >= 0 && source.exponent <= 5)) {
         throw new RangeError(`exponent: expected a number from 0 to 5, found ${source.exponent}`)
       }
@@ -97,8 +97,8 @@ function firstAbove(upTo: Float64Array, x: number): number {
   return low
 }
 
-function demand(field: string, value: number, least: number, most: number): void {
-  if (!(Number.isInteger(value) && value >= least && value <= most)) {
-    throw new RangeError(`${field}: expected a whole number from ${least} to ${most}, found ${value}`)
+function demand(field: string, value: number): void {
+  if (!(Number.isInteger(value) && value >= 1 && value <= MOST_KEYS)) {
+    throw new RangeError(`${field}: expected a whole number from 1 to ${MOST_KEYS}, found ${value}`)
   }
 }

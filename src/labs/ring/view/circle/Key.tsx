@@ -22,15 +22,7 @@ export function Plate({ name, size, color }: { name: string; size: number; color
   )
 }
 
-/** A key that the user can pick. The stage then follows it, and the dock reads and writes it. */
-export function Key({
-  of,
-  position,
-  at,
-  size,
-  color,
-  isFaint,
-}: {
+interface KeyProps {
   of: KeyView
   /** Omitted where keys have no place on a ring. */
   position?: string
@@ -38,7 +30,10 @@ export function Key({
   size: number
   color: string
   isFaint: boolean
-}) {
+}
+
+/** A key that the user can pick. The stage then follows it, and the dock reads and writes it. */
+export function Key({ of, position, at, size, color, isFaint }: KeyProps) {
   const { key, owners, agreed, copies } = of
   const isChosen = useFollowed() === key
   const isStray = !copies.some(({ server }) => owners.includes(server))

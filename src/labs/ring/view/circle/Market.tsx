@@ -31,14 +31,8 @@ interface AroundProps {
 }
 
 /** The settings, the client and the board. The board lists the keys that moved, a key's copies, or the shares. */
-export function Around({
-  layout: { board, stand, settings, sharesBoard },
-  view,
-  world,
-  circle,
-  focus,
-  moves,
-}: AroundProps) {
+export function Around({ layout, view, world, circle, focus, moves }: AroundProps) {
+  const { board, stand, settings, sharesBoard } = layout
   const hasClients = useShows('clients')
   const isQuiet = isBusy(world) || focus === null
   const takesBoard = sharesBoard && hasClients && !isQuiet

@@ -18,34 +18,26 @@ interface NumbersProps {
 }
 
 /** The positions on the band: zero and those of the keys, or else a scale. */
-export function Numbers({
-  layout: { centre, radius, labelsBeside },
-  view: { size, servers },
-  circle,
-  keys,
-  tokens,
-  taken,
-}: NumbersProps) {
+export function Numbers({ layout, view: { size, servers }, circle, keys, tokens, taken }: NumbersProps) {
+  const { centre, radius, labelsBeside } = layout
   const used = [...taken]
   const scale =
     keys.length + tokens.length > 0 ? [0] : steps(0, 1, 0.25).filter((share) => Number.isInteger(share * size))
+  const owned = (place: number) => ({
+    place,
+    text: positionText(place, size, circle.at),
+    color: ownerColor(ownerAt(circle, place)),
+    hollow: true,
+    ink: 'var(--ink)',
+  })
   const marks = [
-    ...tokens.map((place) => ({
-      place,
-      text: `${labelsBeside ? `${servers[ownerAt(circle, place)]?.id} at ` : ''}${positionText(place, size, circle.at)}`,
-      color: ownerColor(ownerAt(circle, place)),
-      hollow: true,
-      ink: 'var(--ink)',
+    ...tokens.map(owned).map((mark) => ({
+      ...mark,
+      text: labelsBeside ? `${servers[ownerAt(circle, mark.place)]?.id} at ${mark.text}` : mark.text,
       size: labelsBeside ? 16 : 14,
       className: 'ring-token',
     })),
-    ...keys.map(({ place }) => ({
-      place,
-      text: positionText(place, size, circle.at),
-      color: ownerColor(ownerAt(circle, place)),
-      hollow: true,
-      ink: 'var(--ink)',
-    })),
+    ...keys.map(({ place }) => owned(place)),
     ...scale.map((share) => ({ place: share * CIRCLE, text: `${share * size}`, color: 'var(--dim)' })),
   ]
   return marks.map(({ place, ...tag }) => {

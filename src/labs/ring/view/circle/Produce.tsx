@@ -103,12 +103,11 @@ const PARCEL: Drawing = [
   ['M-4-16h8v18l-4-3-4 3z', '#fff3d9'],
 ]
 
-/** What a key names, centred on the point and `size` wide. Any other key is a parcel. */
-export const Produce = memo(function Produce(props: { name: string; size: number; x?: number; y?: number }) {
-  const { name, size, x = 0, y = 0 } = props
+/** What a key names, centred on the origin and `size` wide. Any other key is a parcel. */
+export const Produce = memo(function Produce({ name, size }: { name: string; size: number }) {
   const known = name.replace(/(?<=[io])es$|s$/, '')
   return (
-    <g transform={`translate(${x} ${y}) scale(${size / 48})`} strokeLinecap="round">
+    <g transform={`scale(${size / 48})`} strokeLinecap="round">
       {((Object.hasOwn(DRAWINGS, known) && DRAWINGS[known]) || PARCEL).map(([d, color, width]) => (
         <path key={d} d={d} fill={width ? 'none' : color} stroke={width ? color : 'none'} strokeWidth={width} />
       ))}

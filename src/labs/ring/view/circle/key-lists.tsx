@@ -107,19 +107,8 @@ function Bar({ box, share, color }: { box: Box; share: number; color: string }) 
   )
 }
 
-function Count({
-  rule,
-  moved,
-  color,
-  total,
-  box,
-}: {
-  rule: string
-  moved: readonly Move[]
-  color: string
-  total: number
-  box: Box
-}) {
+function Count(props: { rule: string; moved: readonly Move[]; color: string; total: number; box: Box }) {
+  const { rule, moved, color, total, box } = props
   const { x } = middleOf(box)
   const room = Math.min(box.height - 60, 110)
   const top = box.y + (box.height - room - 60) / 2

@@ -2,6 +2,7 @@ import { fail, ok, readDecimal, type Result } from '../../../../kit/index.ts'
 import type { HashName } from '../../protocol/hash/hash-function.ts'
 import type { PartitionerKind, Server } from '../../protocol/partition/partitioner.ts'
 import type { CompareRequest } from '../../studies/compare/compare.ts'
+import { grouped } from './words.ts'
 
 /** The raw form values. */
 export interface Form {
@@ -126,4 +127,3 @@ function whole(label: string, text: string, least: number, most: number): Result
 }
 
 const MOST = 1_000_000
-const grouped = (n: number): string => n.toLocaleString('en')

@@ -3,7 +3,7 @@ export const percent = (share: number): string =>
   `${share >= 0.1 ? (100 * share).toFixed(1) : (100 * share).toFixed(2)} %`
 
 /** Microseconds of the host's clock. */
-export const nanoseconds = (micros: number): string => `${Math.round(1000 * micros).toLocaleString('en')} ns`
+export const nanoseconds = (micros: number): string => `${grouped(Math.round(1000 * micros))} ns`
 
 export function bytesText(bytes: number): string {
   if (bytes < 1024) return `${bytes} B`

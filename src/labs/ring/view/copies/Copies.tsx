@@ -17,7 +17,6 @@ import { VectorBoard } from './VectorBoard.tsx'
 
 const leastFor = (servers: number) => (narrow: boolean) =>
   narrow ? { width: 340, height: 340 } : { width: servers > 3 ? 760 : 586, height: 310 }
-const noIsland = () => null
 
 /** A row of servers with their copies of one key, the servers written and read, and the clients. */
 export function Copies(props: LabProps<RingLabView>) {
@@ -41,7 +40,7 @@ export function Copies(props: LabProps<RingLabView>) {
       {...{ layout, under, message }}
       least={leastFor(view.servers.length)}
       label="The copies of a key"
-      island={noIsland}
+      island={() => null}
       mostPills={isBusy(world) ? 0 : 8}
     >
       {(laid) => (

@@ -16,6 +16,7 @@ import {
   Wire,
 } from '../../../../ui/index.ts'
 import type { KeyOperation } from '../../protocol/operations.ts'
+import { homeOf } from '../../view-model/controls.ts'
 import { draftOf, inputsAfter } from '../../view-model/draft.ts'
 import { isBusy } from '../../view-model/focus.ts'
 import type { ClientView, RingLabView } from '../../view-model/view-types.ts'
@@ -27,13 +28,8 @@ import { obstacleOf } from './reach.ts'
 import { vectorText } from '../../protocol/store/versions.ts'
 
 /** A client at its server, with its latest answer and buttons for its next request. */
-export function Customer({
-  client,
-  layout,
-  view,
-  world,
-  dispatch,
-}: LabProps<RingLabView> & { client: ClientView; layout: CopiesLayout }) {
+export function Customer(props: LabProps<RingLabView> & { client: ClientView; layout: CopiesLayout }) {
+  const { client, layout, view, world, dispatch } = props
   const words = withSeen(useWords(client, view), client, layout, view)
   const isFree = usePicture() === undefined
   const [isThere, hasBubble] = [useIsThere(client), useShows('bubbles')]
@@ -41,7 +37,7 @@ export function Customer({
   const { key, value, badKey, badValue } = draftOf(view, world, useInputs())
   const { id } = client
   const stand = layout.stands.get(id)
-  const home = world.processes.find((one) => one.id === id)?.beside
+  const home = homeOf(world, id)
   if (stand === undefined || !home || !isThere) return null
   const width = stand.buttonWidth
   const button = (operation: KeyOperation, place: number, text: string) => {
@@ -89,7 +85,7 @@ function useIsThere({ id, asking, receipt }: ClientView): boolean {
 /** The line to a client's server. It shows another server's answer, or how far an unanswered read gets. */
 export function Connection({ client, world, layout }: { client: ClientView; world: WorldView; layout: CopiesLayout }) {
   const { id, asking, receipt } = client
-  const home = world.processes.find((one) => one.id === id)?.beside ?? ''
+  const home = homeOf(world, id) ?? ''
   if (!useIsThere(client)) return null
   const to = asking?.server ?? viaOf(client) ?? receipt?.what.via ?? home
   const isSilent = asking === null && receipt?.what.type === 'get' && receipt.outcome.type === 'unknown'

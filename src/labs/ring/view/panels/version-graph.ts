@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import type { Version } from '../../protocol/store/versions.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
-import { dotText } from '../../view-model/standing.ts'
+import { dotText } from '../../protocol/store/versions.ts'
 
 /** A version of a key that some replica still stores. */
 export interface VersionNode {

@@ -36,7 +36,6 @@ import { bannersOf, Slices, Verdict } from './Sides.tsx'
 import './sandbox.css'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { width: 760, height: 330, isRigid: true })
-const noIsland = () => null
 
 /** Free play: the ring with its keys, the copies of one of them, two clients, the shares and the settings. */
 export function Sandbox(props: LabProps<RingLabView>) {
@@ -78,7 +77,7 @@ export function Sandbox(props: LabProps<RingLabView>) {
         {...props}
         {...{ layout, under, least, message }}
         label="The ring"
-        island={noIsland}
+        island={() => null}
         mostPills={isBusy(world) || isBurst(view) ? 0 : 6}
         over={(laid) => <Settings frame={laid} view={view} />}
       >

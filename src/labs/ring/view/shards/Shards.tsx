@@ -25,7 +25,6 @@ import { Shelf } from './Shelf.tsx'
 import { Workers } from './Workers.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 340 } : { width: 760, height: 300 })
-const noIsland = () => null
 
 /** A row of servers, each with the pile of its work, over a shelf of the keys in order. */
 export function Shards(props: LabProps<RingLabView>) {
@@ -56,7 +55,7 @@ export function Shards(props: LabProps<RingLabView>) {
         {...{ layout, under, least }}
         label="The servers and their shards"
         message={lookOf}
-        island={noIsland}
+        island={() => null}
         mostPills={isBusy(world) ? 0 : 6}
       >
         {(laid) => (

@@ -78,7 +78,7 @@ export function Shelf(props: ShelfProps) {
           names={(names.get(first + i) ?? []).map((name) => ({ name, color: colorOf(name, first + i) }))}
         />
       ))}
-      {!isFixed && <LetterTargets {...{ layout, first, boundaries, onMove }} />}
+      {!isFixed && <LetterTargets {...props} />}
       {boundaries.map((letter, index) => (
         <Boundary
           key={view.servers[index]?.id}
@@ -94,13 +94,7 @@ export function Shelf(props: ShelfProps) {
 }
 
 /** A click on a letter brings the nearest handle there. The keyboard moves the handles themselves. */
-function LetterTargets(props: Pick<ShelfProps, 'layout' | 'first' | 'boundaries' | 'onMove'>) {
-  const {
-    layout: { shelf },
-    first,
-    boundaries,
-    onMove,
-  } = props
+function LetterTargets({ layout: { shelf }, first, boundaries, onMove }: ShelfProps) {
   if (onMove === null || boundaries.length === 0) return null
   const pitch = shelf.width / (LETTERS.length - first)
   const nearest = (letter: number) => minIndex(boundaries, (at) => Math.abs(at - letter))

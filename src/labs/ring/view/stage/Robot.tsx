@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Face, Machine, Server, type Spot } from '../../../../ui/index.ts'
+import { type Face, Machine, Server } from '../../../../ui/index.ts'
 import { positionOf } from '../../protocol/store/positions.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { describeServer, hintCount, onlyToken } from '../describe.ts'
@@ -10,7 +10,6 @@ interface RobotProps {
   size: number
   color: string
   face?: Face
-  spot?: Spot
   /** How far the robot stands above the middle of its spot. */
   lift?: number
   /** The token that a drag of it moves. */
@@ -25,14 +24,14 @@ export const NAMED = 34
 
 /** A server in any of the pictures. It is grey once it has left the ring. */
 export function Robot(props: RobotProps) {
-  const { view, server, size, color, face = 'calm', spot, lift = 0, token, holds = [], children } = props
+  const { view, server, size, color, face = 'calm', lift = 0, token, holds = [], children } = props
   const { id, status, member, keys } = server
   const data = { 'data-member': member ?? 'none', 'data-keys': keys, 'data-hints': hintCount(server) }
   const only = token === undefined ? undefined : onlyToken(view, id)
   const name = only === undefined ? id : `${id} at ${positionOf(only, view.size)}`
   return (
     <Server
-      {...{ id, status, ...(spot && { spot }) }}
+      {...{ id, status }}
       label={[describeServer(view, id).replace(id, name), ...holds].join(', ')}
       data={{ ...data, 'data-token': token, 'data-drag': token }}
     >
