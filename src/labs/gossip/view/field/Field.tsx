@@ -55,7 +55,7 @@ export function Field(props: PictureProps) {
         layout={layoutOf}
         least={least}
         cuts={isCrowd ? 'none' : 'drawn'}
-        island={() => null}
+        island="none"
         message={(flight) => (isFleeting || isCrowd ? null : fieldLook(flight, view, inquiry))}
         under={(layout, { width, height }) => (
           <>

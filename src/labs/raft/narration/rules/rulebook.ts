@@ -1,4 +1,4 @@
-import type { ProcessId, Rulebook, Variable, World } from '../../../../kit/index.ts'
+import { keptIn, type ProcessId, type Rulebook, type Variable, type World } from '../../../../kit/index.ts'
 import type { EntryLog } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
@@ -21,7 +21,7 @@ function variables(world: World<Raft>, id: ProcessId): Variable[] {
     'log (terms)': termsOf(log),
     ...(snapshot && { snapshot: `to index ${snapshot.index}, term ${snapshot.term}` }),
   }
-  return [...listed(onDisk, 'disk'), ...listed(state === null ? {} : inMemory(state), 'memory')]
+  return [...keptIn('disk', onDisk), ...keptIn('memory', state === null ? {} : inMemory(state))]
 }
 
 function inMemory({ role, commitIndex, lastApplied, progress }: ServerState): object {
@@ -29,9 +29,6 @@ function inMemory({ role, commitIndex, lastApplied, progress }: ServerState): ob
   const asLeader = role === 'leader' && progress.size > 0 && { nextIndex: each('next'), matchIndex: each('match') }
   return { role: ROLE_NAMES[role], commitIndex, lastApplied, ...asLeader }
 }
-
-const listed = (values: object, kept: Variable['kept']): Variable[] =>
-  Object.entries(values).map(([name, value]) => ({ name, value: String(value), kept }))
 
 const MOST_TERMS = 12
 

@@ -32,7 +32,7 @@ export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over
       layout={layOut}
       least={leastRoom(order.length, props.presenting)}
       message={(flight, layout) => lookOf(flight, row, world, layout as RaftLayout)}
-      island={() => null}
+      island="none"
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
           <Shelf parts={partsOf(row, world)} sizes={sizes} height={height} isPlain />

@@ -53,7 +53,7 @@ export function BridgeStage(props: LabProps<RaftView> & { isFast: boolean; over(
       layout={bare ? layOutBare : layOutFull}
       least={bare ? leastBare : (scale > 1 ? leastEnlarged : least)(view.servers.length)}
       message={(flight, layout) => (signs ? null : lookOf(flight, view, world, layout as RaftLayout))}
-      island={() => null}
+      island="none"
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
           <Shelf parts={partsOf(view, world)} sizes={sizes} height={height} />

@@ -40,7 +40,7 @@ export function Copies(props: LabProps<RingLabView>) {
       {...{ layout, under, message }}
       least={leastFor(view.servers.length)}
       label="The copies of a key"
-      island={() => null}
+      island="none"
       mostPills={isBusy(world) ? 0 : 8}
     >
       {(laid) => (

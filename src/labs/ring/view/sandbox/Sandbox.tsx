@@ -77,7 +77,7 @@ export function Sandbox(props: LabProps<RingLabView>) {
         {...props}
         {...{ layout, under, least, message }}
         label="The ring"
-        island={() => null}
+        island="none"
         mostPills={isBusy(world) || isBurst(view) ? 0 : 6}
         over={(laid) => <Settings frame={laid} view={view} />}
       >

@@ -55,7 +55,7 @@ export function Shards(props: LabProps<RingLabView>) {
         {...{ layout, under, least }}
         label="The servers and their shards"
         message={lookOf}
-        island={() => null}
+        island="none"
         mostPills={isBusy(world) ? 0 : 6}
       >
         {(laid) => (
