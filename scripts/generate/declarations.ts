@@ -43,13 +43,10 @@ export function exportsOf(file: string): Declared[] {
             .filter((name) => name !== '' && !name.startsWith('type '))
             .map((name) => declared(join(dirname(file), path), name)),
   )
-  const all = [...text.matchAll(/^export \* from '(\.[^']+)'/gm)].flatMap(([, path = '']) =>
-    exportsOf(join(dirname(file), path)),
-  )
   const own = [...text.matchAll(/^export (?:async function|function|const|class) (\w+)/gm)].map(([, name = '']) =>
     declared(file, name),
   )
-  return [...own, ...passedOn, ...all]
+  return [...own, ...passedOn]
 }
 
 /** A function, a constant or a class where it is declared: its name with those of its parameters. */
