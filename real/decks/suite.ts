@@ -57,7 +57,10 @@ export const suite: Suite = {
     if (!existsSync(join(ROOT, 'dist/index.html'))) throw new SetupError('expected the built page; run npm run build')
     const sites = tools.map((tool) => ({ tool, site: build(tool, join(folder, tool)) }))
     const found = await findChromium()
-    const browser = await chromium.launch({ ...(found !== undefined && { executablePath: found }), args: ['--disable-gpu'] })
+    const browser = await chromium.launch({
+      ...(found !== undefined && { executablePath: found }),
+      args: ['--disable-gpu'],
+    })
     let passes = true
     try {
       for (const { tool, site } of sites) passes = (await stepsThrough(browser, tool, site, values.shots)) && passes

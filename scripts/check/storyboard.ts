@@ -102,7 +102,10 @@ mkdirSync(out, { recursive: true })
 const server =
   values.url === '' ? await preview({ preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 0) } }) : null
 const found = await findChromium()
-const browser = await chromium.launch({ ...(found !== undefined && { executablePath: found }), args: ['--disable-gpu'] })
+const browser = await chromium.launch({
+  ...(found !== undefined && { executablePath: found }),
+  args: ['--disable-gpu'],
+})
 const measured: Measured[] = []
 for (const id of wanted.length === 0 ? all.map((file) => file.id) : wanted.flatMap(idsOf)) {
   const beats = await beatsOf(browser, server?.resolvedUrls?.local[0] ?? values.url, id)
