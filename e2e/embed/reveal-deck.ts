@@ -30,9 +30,10 @@ export async function openDeck(page: Page, slides: readonly string[], options: D
     if (name === '') return route.fulfill({ contentType: 'text/html', body: deck })
     return route.fulfill({ status: name in files ? 200 : 404, contentType: 'text/plain', body: files[name] ?? '' })
   }
-  // A route turns the cache off for every lab. Without files it ends after the deck, its script and its styles.
-  await page.route('**/deck/**', answer, options.files === undefined ? { times: 3 } : {})
+  await page.route('**/deck/**', answer)
   await page.goto(isPrinted ? '/deck/?print-pdf' : '/deck/')
+  // A route turns the cache off for every lab, so it ends as soon as the deck needs nothing more.
+  if (options.files === undefined) await page.unroute('**/deck/**', answer)
   await expect(page.locator(isPrinted ? '.pdf-page' : '.reveal.ready').first()).toBeAttached()
 }
 
