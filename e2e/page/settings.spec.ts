@@ -284,12 +284,15 @@ for (const viewport of [
     await lab.open()
     await lab.seek(700)
     const dialog = await lab.settings()
-    const side = await dialog.boundingBox()
-    if (side === null) throw new Error('the settings have no place')
-    for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-      const { x, y } = await lab.place(id)
-      expect(x < side.x || y < side.y).toBe(true)
-    }
+    // The stage gives way a frame after the settings open.
+    await expect(async () => {
+      const side = await dialog.boundingBox()
+      if (side === null) throw new Error('the settings have no place')
+      for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+        const { x, y } = await lab.place(id)
+        expect(x < side.x || y < side.y, `${id} is beside or above the settings`).toBe(true)
+      }
+    }).toPass({ timeout: 60_000 })
     await lab.choose('n2', /^Crash/)
     await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
     await page.getByRole('button', { name: 'Play', exact: true }).click()
