@@ -153,9 +153,10 @@ function Picture(given: Omit<Props, 'size'>) {
 function NextPoll({ world, friend, street, size }: Props) {
   const isShown = useIsFreePlay()
   if (!isShown || !street.look.hasRemarks) return null
+  // It grows upwards, because the stage ends below it.
   return (
-    <g transform={`translate(${street.houses[0].x} ${street.ground + 18}) scale(${size / 14})`}>
-      <Countdown timer={timerOf(world, friend.id, 'poll')} text="next poll" x={0} y={0} />
+    <g transform={`translate(${street.houses[0].x} ${street.ground + 48}) scale(${size / 14})`}>
+      <Countdown timer={timerOf(world, friend.id, 'poll')} text="next poll" x={0} y={-30} />
     </g>
   )
 }

@@ -145,6 +145,7 @@ function Manager({
 
 function Member({ layout, view, server }: { layout: LockLayout; view: ElectionView; server: ServerView }) {
   const { id, status, lock } = server
+  const isFreePlay = useIsFreePlay()
   const [spot, home] = [layout.spots.get(id), layout.homes.get(id)]
   if (spot === undefined || home === undefined) return null
   const isInside = lock.phase === 'inside'
@@ -156,8 +157,9 @@ function Member({ layout, view, server }: { layout: LockLayout; view: ElectionVi
   const isWorried = isInside ? !isAlone : view.round.isStuck
   const face: Face = lock.phase === 'idle' ? 'calm' : isWorried ? 'worried' : isInside ? 'happy' : 'calling'
   const tag = isInside && !takes && status === 'up' ? null : tagOf(server, view)
-  const hasDetails =
-    layout.isOneRow && view.algorithm === 'ricartAgrawala' && lock.phase !== 'idle' && (!isInside || (takes && isAlone))
+  // In free play, the holder's countdown has the place below the door.
+  const hasRoom = layout.isOneRow && (!isInside || (takes && isAlone && !isFreePlay))
+  const hasDetails = hasRoom && view.algorithm === 'ricartAgrawala' && lock.phase !== 'idle'
   const marks = view.ring
     .filter((other) => other !== id)
     .map((other) => ({ id: other, look: lock.missing.includes(other) ? ('missing' as const) : ('filled' as const) }))

@@ -46,7 +46,7 @@ export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
   const { partitions, consumers, top, rows, places, hasChips } = contents
   const { width, height, narrow } = room
   const unit = narrow ? 0.6 : unitOf(room)
-  const ground = height - (narrow ? 34 : Math.max(40, 60 * unit))
+  const ground = height - (narrow ? 34 : Math.max(hasChips ? 60 : 40, 60 * unit))
   const hall = narrow ? width - 8 : Math.min(width * 0.36, consumers * 190 * unit + 30)
   const size = Math.min(narrow ? (rows > 0 ? 68 : 92) : 200 * unit, (hall - 12) / consumers)
   const y = top + 18
