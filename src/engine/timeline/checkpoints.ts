@@ -101,6 +101,6 @@ export class Checkpoints {
   }
 }
 
-const MOST = 300
+const MOST = 250
 /** The newest checkpoints are never thinned out, because most rewinds are short. */
 const RECENT = 20
