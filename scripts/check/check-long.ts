@@ -78,10 +78,7 @@ if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
 if (one === undefined) {
   await step(`All page tests, and a random walk of ${WALK_STEPS} steps over the page`, () => {
     const walk = { WALK_SEED: String(first), WALK_STEPS: String(WALK_STEPS) }
-    return (
-      shell('npm run -s build && npm run -s build:single && npm run -s examples && npm run -s test:e2e') +
-      shell('npx playwright test random-walk', walk)
-    )
+    return shell('npm run -s test:e2e') + shell('npx playwright test random-walk', walk)
   })
   await step('The package, installed from its git address', () => node(PACKAGE_CHECK, '--git'))
 }
