@@ -7,7 +7,7 @@ import type { LabTypes } from '../../src/kernel/types.ts'
 import { defaultSetup, freshRun } from '../../src/contract/definition/setup.ts'
 import { writeLink } from '../../src/files/saved-runs/link.ts'
 import { ONE_FUTURE } from '../../src/files/saved-runs/shared-run.ts'
-import { expect, test } from '../support/lab-page.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { serveFolder } from '../support/static-server.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 
@@ -56,32 +56,44 @@ test('a link of each lab comes in this browser to the fingerprint that it has in
 test.describe('in Firefox', () => {
   test.skip(({ browserName }) => browserName !== 'firefox', 'other browsers have tests of their own for this')
 
-  test('the component, a frame and the one file from disk open and say nothing @firefox', async ({ lab, page }) => {
+  test('the component opens and says nothing @firefox', async ({ lab, page }) => {
     const place = await serveFolder(`${root}dist-examples`, '/')
     await page.goto(`${place.url}plain/index.html`)
-    const inside = page.locator('#lab').frameLocator('iframe')
-    await expect(inside.getByRole('heading', { name: 'Five servers, no leader' })).toBeVisible()
+    const caption = page.locator('#lab').frameLocator('iframe').getByRole('region', { name: 'Caption' })
+    await expect(caption).toContainText('Five servers, no leader')
     await page.getByRole('button', { name: 'Next step' }).click()
-    await expect(inside.getByRole('heading', { name: 'A leader takes writes' })).toBeVisible()
-    // A page that is left while code is on its way says so.
-    await page.waitForLoadState('networkidle')
+    await expect(caption).toContainText('A leader takes writes')
+    await leave(lab)
+    await place.close()
+  })
 
-    await page.setContent(
-      `<title>frame</title><iframe src="${place.url}netsplit/?embed&lab=ring" width=900 height=600>`,
+  test('a frame opens and says nothing @firefox', async ({ lab, page }) => {
+    await page.route('**/frame.html', (route) =>
+      route.fulfill({
+        contentType: 'text/html',
+        body: '<!doctype html><meta charset=utf-8><iframe src="/?embed&lab=ring" width=900 height=600></iframe>',
+      }),
     )
+    await page.goto('/frame.html')
     await expect(page.frameLocator('iframe').locator('[data-server="n1"]')).toBeVisible()
-    await page.waitForLoadState('networkidle')
+    await leave(lab)
+  })
 
+  test('the one file from disk runs like the served page @firefox', async ({ lab, page }) => {
     const file = pathToFileURL(`${root}dist-single/netsplit.html`).href
     await page.goto(`${file}?scenario=raft/leader-crash&seed=7`)
     await pageReady(page)
     await lab.until('there is a leader')
     const fromDisk = await lab.fingerprint()
-    // What a frame was still fetching when the page left it is nobody's fault; what cannot be had, the console says.
-    expect(lab.said.splice(0).filter((line) => !line.startsWith('failed: '))).toEqual([])
     await lab.open('?scenario=raft/leader-crash&seed=7')
     await lab.until('there is a leader')
     expect(await lab.fingerprint()).toBe(fromDisk)
-    await place.close()
   })
 })
+
+/** Checks the console first, because Firefox reports every download that leaving the page cuts off. */
+async function leave({ page, said }: LabPage): Promise<void> {
+  expect(said).toEqual([])
+  await page.close()
+  said.length = 0
+}
