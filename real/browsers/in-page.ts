@@ -33,10 +33,13 @@ export async function openMessageMenu(): Promise<number | null> {
   return null
 }
 
-/** Clicks the button or menu item whose text begins so, once it is there. */
-export async function press(name: string): Promise<void> {
+/**
+ * Clicks the button or menu item whose text begins so, once it is there.
+ * @param within Selects the part of the page that has it.
+ */
+export async function press(name: string, within = 'body'): Promise<void> {
   for (let tries = 0; tries < 600; tries++) {
-    const button = [...document.querySelectorAll('button')].find((one) =>
+    const button = [...document.querySelectorAll<HTMLElement>(`${within} button`)].find((one) =>
       (one.ariaLabel ?? one.textContent).trim().startsWith(name),
     )
     if (button) return button.click()

@@ -141,7 +141,7 @@ async function play(browser: Browser, visit: Visit, expected: Result | undefined
   const menuMs = await call(browser, openMessageMenu)
   if (menuMs !== null) {
     await look('menu')
-    await call(browser, press, 'Drop')
+    await call(browser, press, 'Drop', PARTS['message menu'])
   }
   const fingerprint = await call(browser, crashAndRun, (menuMs ?? 0) + 100)
   if (visit.button !== undefined) await call(browser, press, visit.button)
