@@ -3,84 +3,137 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../support/lab-page.ts'
 
-/** The local storage of a browser that used e246d58b, the assignment's link, and the fingerprints of the last runs. */
-const kept = JSON.parse(
-  readFileSync(join(import.meta.dirname, '../../src/files/saved-runs/saved/e246d58b/browser/storage.json'), 'utf8'),
-) as { localStorage: Record<string, string>; assignment: string; fingerprints: Record<string, string> }
+/** The local storage of a browser that used a release, the assignment's link, and the fingerprints of the last runs. */
+interface Kept {
+  localStorage: Record<string, string>
+  assignment: string
+  fingerprints: Record<string, string>
+}
 
+const SAVED = join(import.meta.dirname, '../../src/files/saved-runs/saved')
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 
-test.beforeEach(async ({ page }) => {
-  await page.goto('/favicon.svg')
-  await page.evaluate((items) => void Object.assign(localStorage, items), kept.localStorage)
-})
-
-test('the theme and the progress in lessons are kept', async ({ lab, page }) => {
-  await lab.open('?course')
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'night')
-  const card = (title: string) => page.locator('.course-card').filter({ has: page.getByText(title, { exact: true }) })
-  await expect(card('Leader election')).toContainText('Done')
-  await expect(card('What is a distributed system?')).toContainText('Step 3 of')
-  await button(page, 'Continue: Consumer groups').click()
-  await expect(page).toHaveURL(/scenario=kafka\/readers&step=2$/)
-})
-
-test('each of the last runs opens where it was', async ({ lab, page }) => {
-  const runs = JSON.parse(kept.localStorage['netsplit.runs'] ?? '') as { lab: string; at: number }[]
-  const fingerprints: string[] = []
-  for (const [i, run] of runs.entries()) {
+/** Gives each test of the group the storage of this release. */
+function startWith(release: string): Kept {
+  const kept = JSON.parse(readFileSync(join(SAVED, release, 'browser/storage.json'), 'utf8')) as Kept
+  test.beforeEach(async ({ page }) => {
     await page.goto('/favicon.svg')
-    await page.evaluate((items) => (sessionStorage.clear(), void Object.assign(localStorage, items)), kept.localStorage)
-    await lab.open('?lab=ping')
-    await lab.more(/Last runs/)
-    await page
-      .getByRole('dialog', { name: 'Last runs' })
-      .getByRole('button', { name: /^Open / })
-      .nth(i)
-      .click()
-    await expect(page.getByText(/The run is back where it was/)).toBeVisible()
-    expect(await lab.state()).toMatchObject({ lab: run.lab, atMs: run.at / 1000 })
-    fingerprints.push(await lab.fingerprint())
-  }
-  expect(fingerprints).toEqual(expect.arrayContaining(Object.values(kept.fingerprints)))
-})
+    await page.evaluate((items) => void Object.assign(localStorage, items), kept.localStorage)
+  })
+  return kept
+}
 
-test('the draft of a lesson is kept, with its question and notes', async ({ lab, page }) => {
-  const field = (name: string) => page.getByRole('textbox', { name, exact: true })
-  await lab.open('?lab=ping')
-  await button(page, 'Share').click()
-  await page.getByRole('combobox', { name: 'Continue a draft' }).selectOption({ index: 1 })
-  await button(page, 'Step 1').click()
-  await expect(field('Title')).toHaveValue('Fünf Server')
-  await button(page, 'Step 2').click()
-  await expect(field('Question')).toHaveValue('What follows a crash?')
-  await expect(page.getByRole('radio', { name: 'Choice 2 is right' })).toBeChecked()
-  await button(page, 'Speaker notes').click()
-  await expect(field('Speaker notes')).toHaveValue('Ask for hands.')
-})
-
-test('a program is kept', async ({ lab, page }) => {
-  await lab.open('?lab=workbench')
-  await page.getByRole('combobox', { name: 'Exercise' }).selectOption('Broadcast')
-  await expect(page.getByRole('textbox', { name: 'Program' })).toContainText('// My broadcast')
-})
-
-test('the teacher’s assignment and the student’s work on it are kept', async ({ lab, page }) => {
-  await lab.open('?assignments=set')
-  await expect(page.getByLabel('Title')).toHaveValue('Week 3')
-  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(3)
-  await lab.open(`?again${kept.assignment}`)
-  // An untested program is among the workbench's drafts.
-  await button(page, /: Unique ids$/).click()
-  await expect(page.getByRole('textbox', { name: 'Program' })).toContainText('// Not tested yet')
-  await button(page, /^Assignment: 2 of 3/).click()
-  await expect(page.getByLabel('Your name')).toHaveValue('Zoë Müller')
+async function handIn(page: Page): Promise<unknown> {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save hand-in').click()])
-  expect(JSON.parse(readFileSync(await file.path(), 'utf8'))).toMatchObject({
-    answers: [
-      { code: expect.stringContaining('echo: m.echo') },
-      { code: expect.stringContaining('// Not tested yet') },
-      { run: { lab: 'raft' } },
-    ],
+  return JSON.parse(readFileSync(await file.path(), 'utf8'))
+}
+
+for (const release of ['e246d58b', 'bcac9334'])
+  test.describe(release, () => {
+    const kept = startWith(release)
+
+    test('the theme and the progress in lessons are kept', async ({ lab, page }) => {
+      await lab.open('?course')
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'night')
+      const card = (title: string) =>
+        page.locator('.course-card').filter({ has: page.getByText(title, { exact: true }) })
+      await expect(card('Leader election')).toContainText('Done')
+      await expect(card('What is a distributed system?')).toContainText('Step 3 of')
+      await button(page, 'Continue: Consumer groups').click()
+      await expect(page).toHaveURL(/scenario=kafka\/readers&step=2$/)
+    })
+
+    test('each of the last runs opens where it was', async ({ lab, page }) => {
+      const runs = JSON.parse(kept.localStorage['netsplit.runs'] ?? '') as { lab: string; at: number }[]
+      const fingerprints: string[] = []
+      for (const [i, run] of runs.entries()) {
+        await page.goto('/favicon.svg')
+        await page.evaluate(
+          (items) => (sessionStorage.clear(), void Object.assign(localStorage, items)),
+          kept.localStorage,
+        )
+        await lab.open('?lab=ping')
+        await lab.more(/Last runs/)
+        await page
+          .getByRole('dialog', { name: 'Last runs' })
+          .getByRole('button', { name: /^Open / })
+          .nth(i)
+          .click()
+        await expect(page.getByText(/The run is back where it was/)).toBeVisible()
+        expect(await lab.state()).toMatchObject({ lab: run.lab, atMs: run.at / 1000 })
+        fingerprints.push(await lab.fingerprint())
+      }
+      expect(fingerprints).toEqual(expect.arrayContaining(Object.values(kept.fingerprints)))
+    })
+
+    test('the draft of a lesson is kept, with its question and notes', async ({ lab, page }) => {
+      const field = (name: string) => page.getByRole('textbox', { name, exact: true })
+      await lab.open('?lab=ping')
+      await button(page, 'Share').click()
+      await page.getByRole('combobox', { name: 'Continue a draft' }).selectOption({ index: 1 })
+      await button(page, 'Step 1').click()
+      await expect(field('Title')).toHaveValue('Fünf Server')
+      await button(page, 'Step 2').click()
+      await expect(field('Question')).toHaveValue('What follows a crash?')
+      await expect(page.getByRole('radio', { name: 'Choice 2 is right' })).toBeChecked()
+      await button(page, 'Speaker notes').click()
+      await expect(field('Speaker notes')).toHaveValue('Ask for hands.')
+    })
+
+    test('a program is kept', async ({ lab, page }) => {
+      await lab.open('?lab=workbench')
+      await page.getByRole('combobox', { name: 'Exercise' }).selectOption('Broadcast')
+      await expect(page.getByRole('textbox', { name: 'Program' })).toContainText('// My broadcast')
+    })
+  })
+
+test.describe('e246d58b', () => {
+  const kept = startWith('e246d58b')
+
+  test('the teacher’s assignment and the student’s work on it are kept', async ({ lab, page }) => {
+    await lab.open('?assignments=set')
+    await expect(page.getByLabel('Title')).toHaveValue('Week 3')
+    await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(3)
+    await lab.open(`?again${kept.assignment}`)
+    // An untested program is among the workbench's drafts.
+    await button(page, /: Unique ids$/).click()
+    await expect(page.getByRole('textbox', { name: 'Program' })).toContainText('// Not tested yet')
+    await button(page, /^Assignment: 2 of 3/).click()
+    await expect(page.getByLabel('Your name')).toHaveValue('Zoë Müller')
+    expect(await handIn(page)).toMatchObject({
+      answers: [
+        { code: expect.stringContaining('echo: m.echo') },
+        { code: expect.stringContaining('// Not tested yet') },
+        { run: { lab: 'raft' } },
+      ],
+    })
+  })
+})
+
+test.describe('bcac9334', () => {
+  const kept = startWith('bcac9334')
+
+  test('the homework with questions and its answers are kept', async ({ lab, page }) => {
+    await lab.open('?assignments=set')
+    await expect(page.getByLabel('Title')).toHaveValue('Week 5')
+    await lab.open(`?again${kept.assignment}`)
+    await expect(page.getByLabel('Student ID')).toHaveValue('s 7')
+    const { answers } = JSON.parse(readFileSync(join(SAVED, 'bcac9334/class/hand-in.json'), 'utf8')) as {
+      answers: unknown
+    }
+    expect(await handIn(page)).toMatchObject({ format: 2, name: 'Zoë Müller', answers })
+  })
+
+  test('the progress in Practice is kept', async ({ lab, page }) => {
+    await lab.open('?practice')
+    await expect(button(page, /^Who can win/)).toContainText('0 of 1 right')
+    await expect(button(page, 'Review: 1 question missed')).toBeVisible()
+  })
+
+  test('the teacher’s draft of a course and the student’s open course are kept', async ({ lab, page }) => {
+    await lab.open('?assignments=course')
+    await expect(page.getByLabel('Title of week 1', { exact: true })).toHaveValue('Leaders')
+    await lab.open('?course')
+    await expect(page.getByText('Systems 101').first()).toBeVisible()
   })
 })

@@ -106,11 +106,14 @@ it('reads a number with its unit', () => {
   expect(readResponse({ type: 'list', id: 'a', label: '' }, '−72 ms, 5ms')).toEqual({ ok: true, value: ['-72', '5'] })
 })
 
-it('a hand-in of ade84217 keeps its marks, with and without its assignment', async () => {
-  const saved = (name: string) => join(import.meta.dirname, '../../files/saved-runs/saved/ade84217/class', name)
+it.each([
+  ['ade84217', [2, 0.67, 0.5, 0.75]],
+  ['bcac9334', [1]],
+])('a hand-in of %s keeps its marks, with and without its assignment', async (release, marks) => {
+  const saved = (name: string) => join(import.meta.dirname, '../../files/saved-runs/saved', release, 'class', name)
   for (const more of [[], ['--assignment', saved('assignment.json')]]) {
     const [row]: Row[] = JSON.parse((await netsplit('grade', saved('hand-in.json'), '--json', ...more)).stdout).students
-    expect(row?.tasks.map(({ mark }) => mark)).toEqual([2, 0.67, 0.5, 0.75])
+    expect(row?.tasks.map(({ mark }) => mark)).toEqual(marks)
   }
 })
 
