@@ -23,6 +23,7 @@ const PARTS = {
   header: 'header',
   'test list': '[aria-label="Tests"]',
   'message menu': '.flight-menu',
+  lesson: '[aria-label="Lesson"]',
   dialog: 'dialog[open]',
 }
 
@@ -36,8 +37,8 @@ interface Visit {
   scenario: string | null
   /** A button to press at the end. */
   button?: string
-  /** A page that `window.netsplit` does not drive. It is only measured. */
-  isStill?: true
+  /** Set for a page that is only measured: the part that it must show. */
+  still?: keyof typeof PARTS
 }
 
 const EXTRAS: readonly Visit[] = [
@@ -45,8 +46,8 @@ const EXTRAS: readonly Visit[] = [
   { name: 'raft/projector', query: 'lab=raft&size=projector', scenario: null },
   { name: 'raft/inspect', query: 'lab=raft&tools=all', scenario: null },
   { name: 'raft/share', query: 'lab=raft', scenario: null, button: 'Share' },
-  { name: 'cap/lesson', query: 'scenario=cap/what-a-cut-costs', scenario: null, isStill: true },
-  { name: 'course', query: 'course', scenario: null, isStill: true },
+  { name: 'cap/lesson', query: 'scenario=cap/what-a-cut-costs', scenario: null, still: 'lesson' },
+  { name: 'course', query: 'course', scenario: null, still: 'dialog' },
 ]
 
 interface Result {
@@ -116,7 +117,7 @@ async function compare(visit: Visit, browsers: [string, Browser][], url: string,
     const { fingerprint, sizes } = expected
     const own = [
       ...found.errors,
-      ...(visit.isStill ? ['dialog'] : ['stage', 'caption', 'dock'])
+      ...(visit.still ? [visit.still] : ['stage', 'caption', 'dock'])
         .filter((part) => !found.sizes['start']?.[part])
         .map((part) => `no ${part}`),
       ...(found.fingerprint === fingerprint ? [] : [`fingerprint ${found.fingerprint}, expected ${fingerprint}`]),
@@ -137,7 +138,7 @@ async function play(browser: Browser, visit: Visit, expected: Result | undefined
   }
   await call(browser, begin, visit.scenario)
   await look('start')
-  if (visit.isStill) return { fingerprint: '', sizes, errors: await call(browser, takeErrors) }
+  if (visit.still) return { fingerprint: '', sizes, errors: await call(browser, takeErrors) }
   const menuMs = await call(browser, openMessageMenu)
   if (menuMs !== null) {
     await look('menu')
