@@ -84,7 +84,8 @@ describe('a link to a ready-made scenario', () => {
   const kept = plans.flatMap(([id, versions]) => Object.keys(versions).map((digest) => ({ id, digest })))
 
   it('shows the question and the answers of its story after that was rewritten', async () => {
-    const { link = '' } = releases.flatMap(({ links }) => links).find(({ name }) => name === 'zookeeper-intro') ?? {}
+    const { link = '' } =
+      (read('e246d58b', 'links.json') as SavedLink[]).find(({ name }) => name === 'zookeeper-intro') ?? {}
     const rewritten = await planOfFile(labsOnDisk(), 'zookeeper/intro', REWRITTEN)
     expect(rewritten?.scene).toEqual({ question: 'A new question?', answers: [] })
     const found = await readLink(labsOnDisk(), link, (id, digest) =>
