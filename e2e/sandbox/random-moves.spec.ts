@@ -41,7 +41,9 @@ const through =
     return steps.join(', ')
   }
 
-const request = clickAny(`.dock [data-control]:not([data-control="write"], [data-tool], [aria-haspopup])${ENABLED}`)
+/** *Run tests* is no request: when its tests end, it opens another run, under a title. */
+const NO_REQUESTS = '[data-control="write"], [data-control="run-tests"], [data-tool], [aria-haspopup]'
+const request = clickAny(`.dock [data-control]:not(${NO_REQUESTS})${ENABLED}`)
 
 const write: Move = async (page, random) => {
   if ((await page.locator('.dock [data-control="write"]').count()) === 0) return await request(page, random)
