@@ -69,8 +69,11 @@ if (one === undefined || one === WORKBENCH) {
   )
   const script = fileURLToPath(new URL('firefox-sandbox.ts', import.meta.url))
   if (existsSync(FIREFOX))
-    await step(`The sandbox of programs in ${FIREFOX}`, () =>
-      node('--experimental-websocket', '--import', 'tsx', script, FIREFOX),
+    await step(
+      `The sandbox of programs in ${FIREFOX}`,
+      () =>
+        shell('npm run -s build && npm run -s build:single') ||
+        node('--experimental-websocket', '--import', 'tsx', script, FIREFOX),
     )
 }
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
