@@ -98,7 +98,7 @@ const layers = {
   'src/ui/**': { may: ['base'], types: ['kernel', 'contract', 'files'], screen: true },
   ...pageLayers,
   'src/embed/**': { may: [] },
-  'src/playwright/**': { may: ['cli'], types: ['kernel', 'app'], host: true },
+  'src/playwright/**': { may: ['base', 'cli'], types: ['kernel', 'app'], host: true },
   'src/cli/**': { may: [...BELOW_KIT, ...SUBJECTS, 'assignments', 'kit', 'engine', 'hunt', 'search'], host: true },
 }
 

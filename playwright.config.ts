@@ -1,15 +1,21 @@
 import { existsSync } from 'node:fs'
 import { defineConfig, devices } from '@playwright/test'
-import { findChromium } from './scripts/check/browser.mjs'
+import { findChromium, FIREFOX } from './scripts/check/browser.mjs'
+import type { LabOptions } from './src/playwright/index.ts'
 
 const browser = await findChromium()
+if (process.argv.includes('--project=firefox')) {
+  if (!existsSync(FIREFOX)) throw new Error(`Firefox is not at ${FIREFOX}. Install it, or set FIREFOX_PATH.`)
+  // Workers read this file again, with the environment but without the arguments.
+  process.env['FIREFOX_PATH'] = FIREFOX
+}
 /** Only when it is asked for (`npm run test:firefox`): the same tests once more would double the time of the check. */
 const firefox = process.env['FIREFOX_PATH'] ?? ''
 const port = Number(process.env['PORT'] ?? 4173)
 /** No test reads the window's pixels. Without memory for them, Chromium does all else as usual in two thirds of the time. */
 const isBlank = process.env['BLANK'] === '1'
 
-export default defineConfig({
+export default defineConfig<LabOptions>({
   testDir: 'e2e',
   build: { external: ['**/dist-node/**'] },
   fullyParallel: true,
@@ -20,6 +26,7 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   reporter: [['list']],
   use: {
+    labStrict: true,
     baseURL: `http://localhost:${port}`,
     // A recorder costs half the time of the check again; a failure is recorded when it is asked for (--trace on).
     trace: 'off',

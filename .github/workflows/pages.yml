@@ -2,20 +2,43 @@ name: pages
 on:
   push:
     branches: [main]
+  pull_request:
   workflow_dispatch:
 permissions:
   contents: read
 concurrency:
-  group: pages
+  group: pages-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
-  # The parts of `npm test -- --all`, side by side.
+  # The one build that is tested and published.
+  build:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm test -- --part source,package
+      - uses: actions/upload-artifact@v7
+        with:
+          name: build
+          path: |
+            dist
+            dist-examples
+            dist-node
+            dist-single
+          retention-days: 3
+  # The other parts of `npm test -- --all`, side by side.
   check:
+    needs: build
     runs-on: ubuntu-latest
     strategy:
       fail-fast: false
       matrix:
         part:
-          - source,unit,journeys,package
+          - unit,journeys
           - long --shard 1/2
           - long --shard 2/2
           - page --shard 1/3
@@ -24,26 +47,42 @@ jobs:
           - legible
           - lessons
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 24
+          cache: npm
       - run: npm ci
-      - run: npm test -- --part ${{ matrix.part }}
-  build:
-    runs-on: ubuntu-latest
+      - uses: actions/download-artifact@v8
+        with:
+          name: build
+      - run: npm test -- --built --part ${{ matrix.part }}
+        env:
+          EXHAUSTIVE: '1'
+  # What a user does in a fresh clone, on other systems and on the oldest and newest Node.
+  clone:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: windows-latest, node: '24' }
+          - { os: macos-latest, node: '24' }
+          - { os: ubuntu-latest, node: '20.19' }
+          - { os: ubuntu-latest, node: latest }
+    runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
+          cache: npm
       - run: npm ci
-      - run: npm run build
-      - uses: actions/upload-pages-artifact@v3
-        with:
-          path: dist
+      - run: npm test
+      - run: npm pack
+      - run: npm run test:package
   publish:
-    needs: [check, build]
+    needs: check
+    if: github.event_name != 'pull_request'
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -52,5 +91,11 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: build
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -106,7 +106,8 @@ async function stepsThrough(browser: Browser, tool: Tool, site: string, shots: s
       await page.keyboard.press(key)
       await reaches(page, step)
     }
-    console.log(`${tool}: the lab on screen went through the steps ${WALK.map(([, step]) => step).join(', ')}`)
+    if (tool !== 'quarto') await leavesAndReturns(page)
+    console.log(`${tool}: the lab on screen followed the keys in both directions`)
     return true
   } catch (error) {
     console.error(`${tool}: ${String(error)}`)
@@ -115,6 +116,25 @@ async function stepsThrough(browser: Browser, tool: Tool, site: string, shots: s
     await page.close()
     await server.close()
   }
+}
+
+/** From step 3 of a lab with `clicker`: out at its end, back in at its last step, and out at its start. */
+async function leavesAndReturns(page: Page): Promise<void> {
+  const walk = async (key: string, steps: readonly number[]): Promise<void> => {
+    for (const step of steps) {
+      await page.keyboard.press(key)
+      await reaches(page, step)
+    }
+    await page.mouse.click(640, 360)
+    await page.keyboard.press(key)
+  }
+  await walk('PageDown', [4, 5, 6])
+  await page.waitForURL(/#\/?3$/)
+  // The lab has not loaded yet when the speaker comes backwards.
+  await page.reload()
+  await page.getByRole('heading', { name: 'What was committed survives' }).first().waitFor()
+  await walk('PageUp', [6, 5, 4, 3, 2, 1])
+  await page.waitForURL(/#\/?1$/)
 }
 
 /** Waits until the lab in the middle of the window reports this step, with its five servers. */

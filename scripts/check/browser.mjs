@@ -7,6 +7,14 @@ import { fileURLToPath } from 'node:url'
 /** Debian's build without the browser's own windows. It opens a page in half the time. */
 const SHELL = 'chromium-headless-shell'
 
+const USUAL_FIREFOX = {
+  darwin: '/Applications/Firefox.app/Contents/MacOS/firefox',
+  win32: join(process.env.PROGRAMFILES ?? '', 'Mozilla Firefox/firefox.exe'),
+}
+
+/** Where Firefox is expected. It may not be installed. */
+export const FIREFOX = process.env.FIREFOX_PATH ?? USUAL_FIREFOX[process.platform] ?? '/usr/bin/firefox-esr'
+
 const onPath = (name) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name))
 
 function systemBrowsers() {

@@ -3,16 +3,17 @@
 // and, unless a lab is named, all page tests and the package as npm installs it from git.
 // `npm run check:long -- [FIRST_SEED] [LAB] [--shard I/N] [--report FILE]`. Shards share the seeds of scenarios, which the
 // report holds, and take the other steps in turns.
-import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { xSync } from 'tinyexec'
 import { checkCommand } from '../../src/cli/check/command.ts'
 import { figuresCommand } from '../../src/cli/figures/command.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { isInShard, readShard } from '../../src/cli/shards/shard.ts'
 import { labsWithFaultPlans } from '../../src/tests/labs/support/fault-plans.testing.ts'
+import { FIREFOX } from './browser.mjs'
 import { failedSolutions } from './exercises.ts'
 import { checkUnderFaults } from './under-faults.ts'
 import { checkImpossibleChallenges } from './impossible-challenges.ts'
@@ -27,7 +28,6 @@ const LESSON_SEEDS = 20
 const SOLUTION_SEEDS = 600
 const WALK_STEPS = 20_000
 const WORKBENCH = 'workbench'
-const FIREFOX = process.env['FIREFOX_PATH'] ?? '/usr/bin/firefox-esr'
 const PACKAGE_CHECK = fileURLToPath(new URL('package-check.mjs', import.meta.url))
 const { positionals, values: options } = parseArgs({
   allowPositionals: true,
@@ -50,10 +50,10 @@ for (const name of names) {
     await step(`Faults in ${name}`, () => checkUnderFaults(name, first, RUNS, MISTAKEN_RUNS))
   await step(`Hunts for every mistake of ${name}`, () => huntMistakes([name]))
 }
-await step('Long unit tests', () => unitTests('--mode long'))
-await step(`Property tests, with PROPERTY_SEED=${first}`, () => unitTests('--mode properties'))
+await step('Long unit tests', () => unitTests('--mode=long'))
+await step(`Property tests, with PROPERTY_SEED=${first}`, () => unitTests('--mode=properties'))
 // A wrong program's race shows only by chance, so each gets a second try.
-await step('Tests by the wall clock', () => unitTests('--mode timed --retry 1'))
+await step('Tests by the wall clock', () => unitTests('--mode=timed', '--retry=1'))
 await step('Hunts that impossible challenges cite', () => checkImpossibleChallenges(names))
 console.log('\nScenarios and their outcomes')
 const scenarios = [...names.map((name) => `labs/${name}/scenarios`), ...(one === undefined ? ['comparisons'] : [])]
@@ -67,13 +67,11 @@ if (one === undefined || one === WORKBENCH) {
   await step(`Solutions of the workbench’s exercises, ${SOLUTION_SEEDS} seeds each`, () =>
     failedSolutions(SOLUTION_SEEDS),
   )
-  const script = fileURLToPath(new URL('firefox-sandbox.ts', import.meta.url))
+  const sandbox = fileURLToPath(new URL('firefox-sandbox.ts', import.meta.url))
   if (existsSync(FIREFOX))
     await step(
       `The sandbox of programs in ${FIREFOX}`,
-      () =>
-        shell('npm run -s build && npm run -s build:single') ||
-        node('--experimental-websocket', '--import', 'tsx', script, FIREFOX),
+      () => script('build') || node('--experimental-websocket', '--import', 'tsx', sandbox, FIREFOX),
     )
 }
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
@@ -81,7 +79,7 @@ if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
 if (one === undefined) {
   await step(`All page tests, and a random walk of ${WALK_STEPS} steps over the page`, () => {
     const walk = { WALK_SEED: String(first), WALK_STEPS: String(WALK_STEPS) }
-    return shell('npm run -s test:e2e') + shell('npx playwright test random-walk', walk)
+    return script('test:e2e', { EXHAUSTIVE: '1' }) + failuresOf('playwright', ['test', 'random-walk'], walk)
   })
   await step('The package, installed from its git address', () => node(PACKAGE_CHECK, '--git'))
 }
@@ -95,17 +93,21 @@ async function step(title: string, run: () => number | Promise<number>): Promise
   failed += await run()
 }
 
-function unitTests(options: string): number {
-  const only = one === undefined ? '' : `src/labs/${one}/ --passWithNoTests`
-  return shell(`npx vitest run ${options} ${only}`, { PROPERTY_SEED: String(first) })
+function unitTests(...args: string[]): number {
+  const only = one === undefined ? [] : [`src/labs/${one}/`, '--passWithNoTests']
+  return failuresOf('vitest', ['run', ...args, ...only], { PROPERTY_SEED: String(first), EXHAUSTIVE: '1' })
 }
 
-function shell(command: string, env: Record<string, string> = {}): number {
-  return Number(spawnSync(command, { shell: true, stdio: 'inherit', env: { ...process.env, ...env } }).status !== 0)
+function script(name: string, env: Record<string, string> = {}): number {
+  return failuresOf('npm', ['run', '-s', name], env)
 }
 
 function node(...args: string[]): number {
-  return Number(spawnSync(process.execPath, args, { stdio: 'inherit' }).status !== 0)
+  return failuresOf(process.execPath, args)
+}
+
+function failuresOf(program: string, args: string[], env: Record<string, string> = {}): number {
+  return Number(xSync(program, args, { nodeOptions: { stdio: 'inherit', env } }).exitCode !== 0)
 }
 
 function inSource(path: string): string {

@@ -1,17 +1,16 @@
-// `npm test`: types, lint, the builds, the script budget, unit tests, and short page tests of the main labs and features.
+// `npm test`: types, lint, the page's build, the script budget, unit tests, and short page tests of the main labs and features.
 // `npm test -- --lab kafka`: only what concerns one lab.
 // `npm run test:full`: every other deterministic test. `--all` runs both, on one build.
 // `npm test -- --part page,lessons [--shard 1/3] [--built]`: some parts, or a share of their tests. `--built` builds nothing.
 // A browser is installed if there is none. The last lines give each part's time and count the tests.
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { x } from 'tinyexec'
 import { count } from './count.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const bin = (name) => `${root}node_modules/.bin/${name}`
 const node = process.execPath
 // The type checker and the linter's type rules are written in Go, and are faster if they collect garbage less often.
 process.env.GOGC ??= '300'
@@ -23,10 +22,10 @@ const SPARE_WORKER = '--workers=3'
 
 /** In the order in which they run. Together they hold every deterministic test once. */
 const PARTS = {
-  source: () => Promise.all([checkSource(), step('lock file', node, ['scripts/check/check-lock.mjs']), build()]),
+  source: () => Promise.all([checkSource(), step('lock file', node, ['scripts/check/check-lock.mjs']), buildPage()]),
   unit: () => unitTests('unit', [...(parts.includes('long') ? ['--mode=unsampled'] : []), ...shardArgs]),
   journeys: () => pageTests('journey', ['--grep=@journey']),
-  package: () => Promise.all([findUnusedCode(), build().then(checkPackage)]),
+  package: () => Promise.all([findUnusedCode(), buildAll().then(checkPackage)]),
   long: () => unitTests('long', ['--mode=long', ...shardArgs]),
   page: () => pageTests('page', [SPARE_WORKER, `--grep-invert=@journey|@timed|${LEGIBLE}|${LESSONS}`]),
   legible: () => pageTests('legibility', [SPARE_WORKER, `--grep=${LEGIBLE}`, '--grep-invert=@journey']),
@@ -59,7 +58,8 @@ const steps = { passed: [], failed: [] }
 const reports = []
 const times = []
 let typing
-let building = built ? Promise.resolve() : undefined
+let buildingPage = built ? findBrowser() : undefined
+let buildingAll = buildingPage
 
 await step('lab exports', node, ['scripts/generate/lab-exports.mjs'])
 for (const name of lab === undefined ? parts : [lab]) {
@@ -95,7 +95,7 @@ function refuse(why) {
 }
 
 async function checkLab(name) {
-  await Promise.all([checkSource(`src/labs/${name}`), (building = buildPage())])
+  await Promise.all([checkSource(`src/labs/${name}`), buildPage()])
   const hasOwnTests = existsSync(`${root}src/labs/${name}/tests`)
   const ofLab = ['--maxWorkers=1', '-t', `\\b${name}\\b`, 'src/tests/labs/', 'src/tests/course/']
   await Promise.all([
@@ -109,16 +109,16 @@ async function checkLab(name) {
 
 async function checkSource(...folders) {
   await checkTypes()
-  await step('lint and layers', bin('oxlint'), ['-c', 'oxlint.config.mjs', '--deny-warnings', ...folders])
-  await step('format', bin('biome'), ['format', ...folders])
+  await step('lint and layers', 'oxlint', ['-c', 'oxlint.config.mjs', '--deny-warnings', ...folders])
+  await step('format', 'biome', ['format', ...folders])
 }
 
 function checkTypes() {
-  return (typing ??= step('types', bin('tsc'), ['-b']))
+  return (typing ??= step('types', 'tsc', ['-b']))
 }
 
 function findUnusedCode() {
-  return step('unused code', bin('knip'), ['--no-progress', '--no-gitignore', '--no-config-hints'])
+  return step('unused code', 'knip', ['--no-progress', '--no-gitignore', '--no-config-hints'])
 }
 
 function checkPackage() {
@@ -126,52 +126,57 @@ function checkPackage() {
 }
 
 /** Builds once, for the first part that needs it. The package takes its declarations from the type checker. */
-function build() {
-  return (building ??= Promise.all([checkTypes(), buildPage().then(buildSingleFile)]).then(buildPackage))
+function buildAll() {
+  return (buildingAll ??= Promise.all([checkTypes(), buildPage().then(buildSingleFile)]).then(buildPackage))
 }
 
-async function buildPage() {
-  await Promise.all([
-    step('schema', bin('tsx'), ['scripts/generate/schema.ts']),
-    step('browser', node, ['scripts/check/browser.mjs', '--install']),
-  ])
-  await step('build', bin('vite'), ['build', '--logLevel', 'warn'])
-  await step('script budget', bin('tsx'), ['scripts/check/script-budget.ts'])
+function buildPage() {
+  return (buildingPage ??= bundlePage())
+}
+
+async function bundlePage() {
+  await Promise.all([step('schema', 'tsx', ['scripts/generate/schema.ts']), findBrowser()])
+  await step('build', 'vite', ['build', '--logLevel', 'warn'])
+  await step('script budget', 'tsx', ['scripts/check/script-budget.ts'])
+}
+
+function findBrowser() {
+  return step('browser', node, ['scripts/check/browser.mjs', '--install'])
 }
 
 function buildSingleFile() {
-  return step('build as one file', bin('tsx'), ['scripts/package/build-single.ts'])
+  return step('build as one file', 'tsx', ['scripts/package/build-single.ts'])
 }
 
 function buildPackage() {
   return Promise.all([
-    step('examples', bin('tsx'), ['scripts/package/examples.ts']),
-    step('package', bin('tsx'), ['scripts/package/package.ts']),
+    step('examples', 'tsx', ['scripts/package/examples.ts']),
+    step('package', 'tsx', ['scripts/package/package.ts']),
   ])
 }
 
 async function unitTests(name, args) {
-  await build()
+  await buildPage()
   const report = `reports/${name}.json`
   reports.push(report)
   const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${report}`]
-  await step(`${name} tests`, bin('vitest'), ['run', ...reporters, ...args])
+  await step(`${name} tests`, 'vitest', ['run', ...reporters, ...args])
 }
 
 async function pageTests(name, args) {
-  await build()
+  await (name === 'journey' || lab !== undefined ? buildPage() : buildAll())
   const report = `reports/${name}.json`
   reports.push(report)
   const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: '1', BLANK: name === 'journey' ? '0' : '1' }
   const options = ['--reporter=list,json', `--output=test-results/${name}`, ...shardArgs, ...args]
-  await step(`${name} tests`, bin('playwright'), ['test', ...options], { live: true, env })
+  await step(`${name} tests`, 'playwright', ['test', ...options], { live: true, env })
 }
 
 /** Prints a step's output in one piece when it ends, unless it is `live`. */
 async function step(name, command, args, { env, live = false } = {}) {
   const start = performance.now()
   const stdio = live ? 'inherit' : ['ignore', 'pipe', 'pipe']
-  const child = spawn(command, args, { cwd: root, stdio, env: { ...process.env, ...env } })
+  const child = x(command, args, { nodeOptions: { cwd: root, stdio, env } }).process
   const output = []
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk))
   const [status] = await once(child, 'close')

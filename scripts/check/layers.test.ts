@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process'
 import {
   copyFileSync,
   mkdirSync,
@@ -10,12 +9,12 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
+import { xSync } from 'tinyexec'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 const root = join(import.meta.dirname, '../..')
 const app = join(root, 'src/app')
-const bin = (name: string): string => join(root, 'node_modules/.bin', name)
 
 const PAGE = ['core', 'frame', 'inspect', 'play', 'learn', 'compare', 'share', 'teach', 'page']
 
@@ -109,16 +108,14 @@ beforeAll(() => {
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction')
   for (const file of ['oxlint.config.mjs', 'tsconfig.base.json', 'tsconfig.core.json'])
     copyFileSync(join(root, file), join(tree, file))
-  const files = [
-    ...imports.map(([, from, what], i) => plant(importFile(i), uses(what, from))),
-    ...calls.map(([, call], i) => plant(callFile(i), `export const x = ${call}\n`)),
-    ...allowed.map(([, text], i) => plant(allowedFile(i), text)),
-    plant(LAZY, "export const x = () => import('../teach/maker/Maker.tsx')\n"),
-    plant(PUSH, "history.pushState(null, '')\n"),
-    ...lengths.map((lines) => plant(longFile(lines), longFunction(lines))),
-    ...cycle.map((name, i) => plant(cycleFile(name), cycleText(name, cycle[1 - i] as string))),
-  ]
-  linted = run('oxlint', ['-c', 'oxlint.config.mjs', '--format=unix', ...files])
+  imports.forEach(([, from, what], i) => plant(importFile(i), uses(what, from)))
+  calls.forEach(([, call], i) => plant(callFile(i), `export const x = ${call}\n`))
+  allowed.forEach(([, text], i) => plant(allowedFile(i), text))
+  plant(LAZY, "export const x = () => import('../teach/maker/Maker.tsx')\n")
+  plant(PUSH, "history.pushState(null, '')\n")
+  lengths.forEach((lines) => plant(longFile(lines), longFunction(lines)))
+  cycle.forEach((name, i) => plant(cycleFile(name), cycleText(name, cycle[1 - i] as string)))
+  linted = run('oxlint', ['-c', 'oxlint.config.mjs', '--format=unix', 'src'])
   const include = globals.map((name, i) => plant(globalFile(i), `export const x${i} = ${name}\n`))
   const compilerOptions = { composite: false, noEmit: true, declaration: false, emitDeclarationOnly: false }
   const config = plant(
@@ -131,8 +128,8 @@ beforeAll(() => {
 afterAll(() => rmSync(tree, { recursive: true }))
 
 function run(name: string, args: string[]): string {
-  const { stdout, stderr } = spawnSync(bin(name), args, { cwd: tree, encoding: 'utf8' })
-  return stdout + stderr
+  const { stdout, stderr } = xSync(name, args, { nodeOptions: { cwd: tree } })
+  return (stdout + stderr).replaceAll(sep, '/')
 }
 
 const complaints = (output: string, file: string): string =>

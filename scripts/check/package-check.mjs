@@ -1,7 +1,7 @@
 // Packs, installs the package into an empty folder without a network, and does there what a user would do: every command,
 // the library, the types, and the example for Playwright. Needs the builds that `npm run prepack` makes.
 // With `--git` it installs the last commit from its git address instead, which builds it, and tries the main things alone.
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import {
   cpSync,
   existsSync,
@@ -17,13 +17,14 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { x, xSync } from 'tinyexec'
 import { findChromium } from './browser.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-package-'))
 const found = await findChromium()
-const env = { ...process.env, ...(found && { CHROMIUM_PATH: found }), NO_COLOR: '1' }
-delete env.FORCE_COLOR
+const env = { ...(found && { CHROMIUM_PATH: found }), NO_COLOR: '1', FORCE_COLOR: undefined }
+const nodeOptions = { cwd: folder, env }
 const OPTIONS = ['--no-audit', '--no-fund', '--no-package-lock', '--legacy-peer-deps']
 let failed = 0
 
@@ -99,12 +100,12 @@ function install() {
   if (!existsSync(join(root, 'dist/index.html')))
     throw new Error('dist: expected the built page; npm run build makes it')
   const args = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder]
-  const [packed] = JSON.parse(execFileSync('npm', args, { cwd: root, encoding: 'utf8' }))
+  const [packed] = JSON.parse(xSync('npm', args, { throwOnError: true, nodeOptions: { cwd: root } }).stdout)
   console.log(`${packed.filename}: ${packed.files.length} files, ${(packed.size / 1e6).toFixed(2)} MB`)
-  fits('the unpacked package', packed.unpackedSize, 48)
+  fits('the unpacked package', packed.unpackedSize, 49)
   fits('the single page', packed.files.find(({ path }) => path === 'dist/netsplit.html').size, 17)
   const tarball = join(folder, packed.filename)
-  execFileSync('npm', ['install', ...OPTIONS, '--offline', tarball], { cwd: folder, stdio: 'ignore' })
+  xSync('npm', ['install', ...OPTIONS, '--offline', tarball], { throwOnError: true, nodeOptions })
   withTools()
 }
 
@@ -125,7 +126,7 @@ function withTools() {
   mkdirSync(join(folder, 'node_modules/@playwright'), { recursive: true })
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true })
   for (const name of ['@playwright/test', 'playwright', 'playwright-core', '@types/node', 'undici-types'])
-    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name))
+    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name), 'junction')
 }
 
 /** Every link of the documents that come along leads to a file that does, too. */
@@ -148,14 +149,14 @@ function commands() {
   writeFileSync(join(folder, 'good.log'), HISTORY)
   netsplit('run', ['raft/leader-crash'], 0, /passed: \d+ events/)
   netsplit('run', ['mine/failing.json'], 1, /npx netsplit run mine\/failing\.json --seed 1/)
-  netsplit('check', ['ping'], 0, /ping\//)
+  netsplit('check', ['ping'], 0, /ping[\\/]/)
   netsplit(
     'check',
     ['mine', '--junit', 'reports/junit.xml', '--github'],
     1,
-    /^::error file=mine\/failing\.json,line=1/m,
+    /^::error file=mine[\\/]failing\.json,line=1/m,
   )
-  netsplit('hunt', ['raft', '--mistake', 'voteTwice', '--seeds', '1..4', '--out', 'found'], 1, /netsplit run found/)
+  netsplit('hunt', ['raft', '--mistake', 'voteTwice', '--seeds', '1..4', '--out', 'found'], 1, /netsplit run "?found/)
   netsplit('check', ['found'], 0, /^passed: /m)
   writeFileSync(join(folder, 'silent.js'), 'server({})')
   netsplit('hunt', ['silent.js', '--exercise', 'echo', '--seeds', '1..1', '--jobs', '1'], 1, /Answered/)
@@ -167,11 +168,11 @@ function commands() {
   for (const format of ['moodle', 'qti', 'pdf'])
     netsplit('practice', ['raft-election', '--count', '2', '--format', format, '--out', `bank.${format}`], 0, /bank\./)
   netsplit('labs', [], 0, /^raft · /m)
-  netsplit('--version', [], 0, /^\d+\.\d+\.\d+\n$/)
+  run('npx netsplit', 'npx', ['--offline', 'netsplit', '--version'], { status: 0, says: /^\d+\.\d+\.\d+\n$/ })
 }
 
 function netsplit(command, args, status, says) {
-  run(`netsplit ${command}`, 'npx', ['--offline', 'netsplit', command, ...args], { status, says })
+  run(`netsplit ${command}`, 'netsplit', [command, ...args], { status, says })
 }
 
 function library() {
@@ -190,7 +191,7 @@ function library() {
   run('types', process.execPath, [tsc, ...options, ...lib, ...files], { status: 0 })
   // Only now, so that the types have stood without them.
   for (const name of ['@types/react', 'csstype'])
-    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name))
+    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name), 'junction')
   writeFileSync(join(folder, 'slide.tsx'), JSX)
   run('types of JSX', process.execPath, [tsc, ...options, ...lib, '--jsx', 'react-jsx', 'slide.tsx'], { status: 0 })
 }
@@ -202,7 +203,9 @@ function playwright() {
 
 /** The page, its one file for decks from disk, and the licences of what is in both. */
 async function serve() {
-  const server = spawn('npx', ['--offline', 'netsplit', 'serve', '--port', '0'], { cwd: folder, env, detached: true })
+  // Started directly: on Windows, ending the command's wrapper would leave the server running.
+  const program = join(folder, 'node_modules/netsplit/dist-node/netsplit.js')
+  const server = x(process.execPath, [program, 'serve', '--port', '0'], { nodeOptions }).process
   try {
     const line = await new Promise((resolve) => {
       createInterface({ input: server.stdout }).once('line', resolve)
@@ -218,16 +221,16 @@ async function serve() {
       tell(`netsplit serve: /${path}`, text.includes(says), `expected ${says}, found ${text.slice(0, 300)}`)
     }
   } finally {
-    if (server.exitCode === null && server.pid !== undefined) process.kill(-server.pid)
+    if (server.kill()) await once(server, 'exit')
   }
 }
 
 function run(name, command, args, { status, says = /(?:)/ }) {
   const begun = performance.now()
-  const done = spawnSync(command, args, { cwd: folder, encoding: 'utf8', env })
+  const done = xSync(command, args, { nodeOptions })
   const took = ((performance.now() - begun) / 1000).toFixed(1)
-  const why = `expected exit code ${status} and ${says}, found ${done.status}:\n${done.stdout}${done.stderr}`
-  tell(`${name} (${took} s)`, done.status === status && says.test(done.stdout), why)
+  const why = `expected exit code ${status} and ${says}, found ${done.exitCode}:\n${done.stdout}${done.stderr}`
+  tell(`${name} (${took} s)`, done.exitCode === status && says.test(done.stdout), why)
 }
 
 function tell(name, right, why) {

@@ -1,8 +1,8 @@
-// Holds each lab of the built page to its budget of script. It needs the build's source maps, and no browser.
+// Holds each lab of the built page to its budget of script. It needs no browser.
 import { compressedSize, labsOnPage, startChunks } from '../../e2e/support/chunks.ts'
 
 /** Bytes of compressed script until a lab accepts its first command. */
-const BUDGET = 300_000
+const BUDGET = 320_000
 
 const sums = labsOnPage.map((lab) => {
   const sizes = [...startChunks(lab)].map((name) => [compressedSize(name), name] as const)

@@ -157,7 +157,7 @@ function settingSchema({ kind }: Setting<never>, usual: unknown): Schema {
     case 'count':
       return { type: 'integer', minimum: kind.min, maximum: kind.max, default: usual }
     case 'switch':
-      return { type: 'boolean', default: usual }
+      return { enum: [true, false, 'on', 'off'], default: usual }
     case 'choice':
       return { enum: kind.among, default: usual }
     case 'text':

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Validator } from '@cfworker/json-schema'
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { comparisonJsonSchema, scenarioJsonSchema } from './scenario-json-schema.ts'
+import { parsedFile } from '../../src/tests/labs/support/scenarios.testing.ts'
 
 const root = join(import.meta.dirname, '../..')
 const schema = await scenarioJsonSchema()
@@ -28,7 +28,7 @@ describe('the JSON Schema of comparisons', async () => {
 
   it.each(files)('finds nothing wrong with %s, and a setting that its lab has not', (file) => {
     const known = new Validator(ofSides, '7')
-    const value = parse(readFileSync(join(root, 'src/comparisons', file), 'utf8')) as { sides: { setup: object }[] }
+    const value = parsedFile(join(root, 'src/comparisons', file)) as { sides: { setup: object }[] }
     expect(known.validate(value).errors).toEqual([])
     const [one, other] = value.sides
     const wrong = { ...value, sides: [{ ...one, setup: { config: { colour: 1 } } }, other] }
@@ -43,7 +43,7 @@ describe('the JSON Schema of scenarios', () => {
 
   it('finds nothing wrong with the ready-made files', () => {
     expect(ready.length).toBeGreaterThan(50)
-    const wrong = ready.filter((file) => marks(parse(readFileSync(join(root, 'src/labs', file), 'utf8'))).length > 0)
+    const wrong = ready.filter((file) => marks(parsedFile(join(root, 'src/labs', file))).length > 0)
     expect(wrong).toEqual([])
   })
 

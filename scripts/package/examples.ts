@@ -1,5 +1,5 @@
 // Puts the examples together with what they show: `npm run examples` writes dist-examples, to be opened from disk or served.
-// It takes dist and dist-single as they are (`npm run build && npm run build:single`).
+// It takes dist and dist-single as they are (`npm run build`).
 import { cpSync, existsSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
@@ -7,7 +7,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = `${root}dist-examples`
 
 for (const built of ['dist', 'dist-single'])
-  if (!existsSync(root + built)) throw new Error(`${built} is missing: npm run build && npm run build:single`)
+  if (!existsSync(root + built)) throw new Error(`${built} is missing: npm run build`)
 
 rmSync(folder, { recursive: true, force: true })
 for (const name of ['reveal', 'plain']) cpSync(`${root}examples/${name}`, `${folder}/${name}`, { recursive: true })

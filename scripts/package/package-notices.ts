@@ -1,57 +1,45 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { normalizePath } from 'vite'
+
+const RULE = `\n${'='.repeat(78)}\n\n`
+/** Stylesheets bring these in, so they are no modules. */
+const FONTS = ['@fontsource-variable/inter', '@fontsource/fraunces', '@fontsource/ibm-plex-mono']
+/** Packages whose published file already contains other packages. */
+const CONTAINS: Readonly<Record<string, string[]>> = { jszip: ['immediate', 'lie', 'pako', 'setimmediate'] }
 
 /** Concatenates the licences of the packages that these modules belong to. Throws if a package has none. */
-export function notices(root: string, modules: readonly string[]): string {
-  return [...new Set(modules.flatMap(packageIn))]
-    .toSorted()
-    .map((name) => `${name} ${versionOf(root, name)}\n\n${licenceOf(root, name)}\n`)
-    .join(RULE)
+export function notices(modules: readonly string[]): string {
+  return [...new Set(modules.flatMap(packageFoldersOf))].toSorted().map(noticeOf).join(RULE)
 }
 
 /** The page's licence followed by those of its dependencies. MIT and OFL require them in every copy. */
-export const pageNotices = (root: string, modules: readonly string[]): string =>
-  `Netsplit\n\n${readFileSync(join(root, 'LICENSE'), 'utf8')}${RULE}${notices(root, [...modules, ...FONTS])}`
-
-const RULE = `\n${'='.repeat(78)}\n\n`
-
-/** The modules in the built page, from its source maps. */
-export function pageModules(dist: string): string[] {
-  const assets = join(dist, 'assets')
-  const maps = readdirSync(assets).filter((file) => file.endsWith('.map'))
-  return maps.flatMap((file) => (JSON.parse(readFileSync(join(assets, file), 'utf8')) as Sources).sources)
+export function pageNotices(root: string, modules: readonly string[]): string {
+  const fonts = FONTS.map((name) => join(root, 'node_modules', name, 'package.json'))
+  return `Netsplit\n\n${readFileSync(join(root, 'LICENSE'), 'utf8')}${RULE}${notices([...modules, ...fonts])}`
 }
 
-interface Sources {
-  sources: string[]
+function packageFoldersOf(module: string): string[] {
+  const [, parent, name] = /(.*\/node_modules\/)((?:@[^/]+\/)?[^/]+)\//.exec(normalizePath(module)) ?? []
+  return name === undefined || module.startsWith('\0')
+    ? []
+    : [name, ...(CONTAINS[name] ?? [])].map((one) => parent + one)
 }
 
-/** Fonts do not appear in source maps. */
-export const FONTS: readonly string[] = [
-  'node_modules/@fontsource-variable/inter/',
-  'node_modules/@fontsource/fraunces/',
-  'node_modules/@fontsource/ibm-plex-mono/',
-]
-
-const packageIn = (path: string): string[] => {
-  const found = /.*node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1]
-  return found === undefined ? [] : [found]
+/** Says where the source is, as the Mozilla Public License requires (§3.2). */
+function noticeOf(folder: string): string {
+  const read = (file: string): string => readFileSync(join(folder, file), 'utf8').trim()
+  const { name, version, repository } = JSON.parse(read('package.json')) as Manifest
+  const licence = readdirSync(folder).find((file) => /^licen[cs]e(\.\w+)?$/i.test(file))
+  if (licence === undefined) throw new Error(`${name}: expected a licence, found none`)
+  const source = (typeof repository === 'string' ? repository : repository?.url)
+    ?.replace(/^git\+/, '')
+    .replace(/^(github:)?(?=[\w-]+\/)/, 'https://github.com/')
+  return `${name} ${version}\n${source === undefined ? '' : `Source code: ${source}\n`}\n${read(licence)}\n`
 }
 
-const versionOf = (root: string, name: string): string =>
-  (JSON.parse(readFileSync(join(folderOf(root, name), 'package.json'), 'utf8')) as { version: string }).version
-
-/** Finds a package as Node does, searching parent folders. */
-function folderOf(root: string, name: string): string {
-  const folder = join(root, 'node_modules', name)
-  if (existsSync(folder)) return folder
-  if (dirname(root) === root) throw new Error(`${name}: expected the package, found none`)
-  return folderOf(dirname(root), name)
-}
-
-function licenceOf(root: string, name: string): string {
-  const folder = folderOf(root, name)
-  const file = readdirSync(folder).find((each) => /^licen[cs]e(\.\w+)?$/i.test(each))
-  if (file === undefined) throw new Error(`${name}: expected a licence, found none`)
-  return readFileSync(join(folder, file), 'utf8').trim()
+interface Manifest {
+  name: string
+  version: string
+  repository?: string | { url: string }
 }

@@ -1,5 +1,5 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join, posix } from 'node:path'
 
 /** Modules that the types of a package may name: it has them as peers. */
 const PEERS = ['@playwright/test']
@@ -35,12 +35,12 @@ export function packTypes(root: string, entries: readonly string[], to: string):
           throw new Error(`${[...from, path].join(' → ')} names the module ${name}, which the package has not`)
         return all
       }
-      copy(join(dirname(path), name).replace(/\.tsx?$/, ''), [...from, path])
+      copy(posix.join(posix.dirname(path), name).replace(/\.tsx?$/, ''), [...from, path])
       return `${before}${quote}${name.replace(/\.tsx?$/, '.js')}${quote}`
     })
     const target = join(to, `${path}.d.ts`)
     mkdirSync(dirname(target), { recursive: true })
     writeFileSync(target, text)
   }
-  for (const entry of entries) copy(relative('src', entry).replace(/\.tsx?$/, ''), [])
+  for (const entry of entries) copy(posix.relative('src', entry).replace(/\.tsx?$/, ''), [])
 }

@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { build, minify, type Plugin } from 'vite'
+import { build, minify, normalizePath, type Plugin } from 'vite'
 import { notices } from './package-notices.ts'
 import { packTypes } from './package-types.ts'
 
@@ -38,7 +38,7 @@ const packed: Plugin = {
   resolveId(source, importer) {
     const found = /^(\.{1,2}\/(?:.*\/)?(?:home|loaders))\.ts$/.exec(source)
     if (found === null || importer === undefined) return null
-    return join(dirname(importer), `${found[1]}.packed.ts`)
+    return normalizePath(join(dirname(importer), `${found[1]}.packed.ts`))
   },
 }
 
@@ -84,10 +84,8 @@ const built = await build({
 if (!options['no-types']) {
   const outputs = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
   const modules = outputs.flatMap((each) => (each.type === 'chunk' ? each.moduleIds : []))
-  writeFileSync(join(outDir, 'THIRD-PARTY.txt'), notices(root, modules))
+  writeFileSync(join(outDir, 'THIRD-PARTY.txt'), notices(modules))
   packTypes(root, TYPES, join(outDir, 'types'))
-  // Copy the single-file build into `dist`, so that this folder also works from disk.
-  cpSync(join(root, 'dist-single/netsplit.html'), join(root, 'dist/netsplit.html'))
 }
 for (const folder of ['labs', 'comparisons']) {
   for (const file of readdirSync(join(root, 'src', folder), { recursive: true, encoding: 'utf8' })) {

@@ -20,6 +20,10 @@ export const chunks: Rolldown.CodeSplittingGroup[] = [
   { name: 'manual-labs', test: /src\/labs\/[^/]+\/\w+\.md\?raw$/ },
 ]
 
+/** GitHub Pages, when it publishes a branch, drops files whose names start with an underscore. */
+export const chunkFileNames = ({ name }: Rolldown.PreRenderedChunk): string =>
+  `assets/${name.replace(/^[\W_]+/, '').replaceAll(/[^\w.-]/g, '_')}-[hash].js`
+
 function startChunk(file: string, context: Rolldown.ChunkingContext): string | null {
   const starts = startsImporting(file, context)
   if (starts.length === 0 || file.endsWith('src/engine/worker.ts')) return null

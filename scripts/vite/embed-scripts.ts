@@ -21,6 +21,18 @@ export function embedBeside(): Plugin {
   }
 }
 
+const TEXT = 'virtual:embed-script'
+
+/** Provides the classic script as text, so that *Share* can save it from a page that has nothing beside it. */
+export const embedText = (): Plugin => ({
+  name: 'netsplit:embed-text',
+  resolveId: { filter: { id: new RegExp(`^${TEXT}$`) }, handler: () => `\0${TEXT}` },
+  load: {
+    filter: { id: new RegExp(`${TEXT}$`) },
+    handler: async () => `export default ${JSON.stringify(await bundle('classic.ts', 'iife'))}`,
+  },
+})
+
 async function bundle(entry: string, format: 'es' | 'iife'): Promise<string> {
   const built = (await build({
     configFile: false,

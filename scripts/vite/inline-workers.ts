@@ -1,6 +1,5 @@
 import { dirname, join } from 'node:path'
 import { build, type Plugin, type Rolldown } from 'vite'
-import { packedText } from './packed-text.ts'
 
 const ENGINE = 'virtual:engine-worker'
 const NAME = 'virtual:inline-worker:'
@@ -9,10 +8,10 @@ const FROM_FILE = /new URL\('(\.[^']+)', import\.meta\.url\)/g
 const STARTS = /new Worker\(([^{]+)\{ type: 'module'/g
 
 /**
- * For the single-file build, replaces worker files with inline source, compressed. Each worker is bundled separately,
- * because it cannot share chunks with the page. Adds the bundled module ids to `modules`.
+ * For the single-file build, replaces worker files with inline source. Each worker is bundled separately,
+ * because it cannot share chunks with the page. Adds the bundled module ids to `modules`. `plugins` apply to the workers.
  */
-export function inlineWorkers(modules: string[] = []): Plugin {
+export function inlineWorkers(modules: string[], plugins: Plugin[]): Plugin {
   let root = ''
   return {
     name: 'netsplit:inline-workers',
@@ -26,9 +25,9 @@ export function inlineWorkers(modules: string[] = []): Plugin {
     },
     async load(id) {
       if (!id.startsWith(`\0${NAME}`)) return null
-      const { code, moduleIds } = await bundle(id.slice(NAME.length + 1))
+      const { code, moduleIds } = await bundle(id.slice(NAME.length + 1), plugins)
       modules.push(...moduleIds)
-      return `${packedText(code)}export default URL.createObjectURL(new Blob([text], { type: 'text/javascript' }))`
+      return `export default URL.createObjectURL(new Blob([${JSON.stringify(code)}], { type: 'text/javascript' }))`
     },
     transform(code, id) {
       // The libraries for video, zip and PDF files can start workers, but the page uses them without.
@@ -49,10 +48,14 @@ export function inlineWorkers(modules: string[] = []): Plugin {
 }
 
 /** A script with all that it imports. */
-export async function bundle(file: string): Promise<Pick<Rolldown.OutputChunk, 'code' | 'moduleIds'>> {
+export async function bundle(
+  file: string,
+  plugins: Plugin[] = [],
+): Promise<Pick<Rolldown.OutputChunk, 'code' | 'moduleIds'>> {
   const built = (await build({
     configFile: false,
     logLevel: 'warn',
+    plugins,
     build: {
       write: false,
       target: 'es2022',

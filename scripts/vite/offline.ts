@@ -21,6 +21,8 @@ export function offline(): Plugin {
       async handler(_options, bundle) {
         const page = bundle['index.html']
         if (page?.type !== 'asset') return
+        const hidden = Object.keys(bundle).find((name) => /(^|\/)[_.]/.test(name))
+        if (hidden !== undefined) this.error(`${hidden}: some hosts hide names that start with “_” or “.”; rename it`)
         const built = Object.keys(bundle).filter((name) => FOR_THE_PAGE.test(name))
         // The empty name is the page itself; public files are not in the bundle.
         const files = ['', 'favicon.svg', ...built.toSorted()]

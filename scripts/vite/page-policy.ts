@@ -17,16 +17,16 @@ export const FOLDER: Sources = {
   'manifest-src': ["'self'"],
 }
 
-/** Policy for the single-file build: inline content by hash, and blob workers. */
-export const SINGLE: Sources = {
-  'script-src': [FRAME_SCRIPT],
+/** Policy for the single-file build: inline content and the unpacked `code` by hash, and blob workers. */
+export const singleSources = (code: string): Sources => ({
+  'script-src': [FRAME_SCRIPT, hashOf(code)],
   'style-src': [],
   'img-src': ['data:', 'blob:'],
   'media-src': ['blob:'],
   'font-src': ['data:'],
   'frame-src': ["'self'"],
   'worker-src': ['blob:'],
-}
+})
 
 /**
  * Inserts a Content-Security-Policy tag. Inline scripts and styles are allowed by hash; event handler and style
@@ -53,5 +53,6 @@ const CHARSET = /<meta charset="utf-8" \/>/
 const SCRIPTS = /<script(?![^>]*\ssrc=)[^>]*>([^]*?)<\/script>/g
 const STYLES = /<style[^>]*>([^]*?)<\/style>/g
 
-const hashesOf = (html: string, tags: RegExp): string[] =>
-  [...html.matchAll(tags)].map(([, text = '']) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`)
+const hashesOf = (html: string, tags: RegExp): string[] => [...html.matchAll(tags)].map(([, text = '']) => hashOf(text))
+
+const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`

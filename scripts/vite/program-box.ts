@@ -2,7 +2,6 @@ import { join } from 'node:path'
 import type { Plugin } from 'vite'
 import { FRAME } from './box-frame.ts'
 import { bundle } from './inline-workers.ts'
-import { packedText } from './packed-text.ts'
 
 const NAME = 'virtual:program-box'
 
@@ -12,12 +11,10 @@ const NAME = 'virtual:program-box'
  */
 export function programBox(modules: string[] = []): Plugin {
   let file = ''
-  let isSingle = false
   return {
     name: 'netsplit:program-box',
     enforce: 'pre',
-    configResolved: ({ root, mode }) => {
-      isSingle = mode === 'single'
+    configResolved: ({ root }) => {
       file = join(root, 'src/app/core/worker/boxed-engine.ts')
     },
     resolveId: (source) => (source === NAME ? `\0${NAME}` : null),
@@ -25,8 +22,7 @@ export function programBox(modules: string[] = []): Plugin {
       if (id !== `\0${NAME}`) return null
       const { code, moduleIds } = await bundle(file)
       modules.push(...moduleIds)
-      const text = isSingle ? packedText(code) : `const text = ${JSON.stringify(code)}\n`
-      return `${text}export const frame = ${JSON.stringify(FRAME)}\nexport const engine = text`
+      return `export const frame = ${JSON.stringify(FRAME)}\nexport const engine = ${JSON.stringify(code)}`
     },
   }
 }

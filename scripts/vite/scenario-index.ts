@@ -14,8 +14,9 @@ const IS_YAML = /\/(scenarios|lessons|challenges|exercises)\/[^/]+\.ya?ml$/
 /**
  * Provides `virtual:scenarios`: an index of all built-in scenarios, lessons and challenges. Titles and summaries are
  * inline, and `load` fetches the content on demand. `virtual:lessons` is the small part of it that every page needs.
+ * With `labs`, both list only what needs no other lab.
  */
-export function scenarioIndex(): Plugin {
+export function scenarioIndex(labs?: readonly string[]): Plugin {
   let root = ''
   return {
     name: 'netsplit:scenario-index',
@@ -26,13 +27,13 @@ export function scenarioIndex(): Plugin {
     load(id) {
       if (id !== `\0${ALL}` && id !== `\0${LESSONS}`) return null
       const folders = id === `\0${ALL}` ? FOLDERS : { lessons: FOLDERS.lessons }
-      const files = allFiles(root, folders)
+      const files = allFiles(root, folders).filter((file) => labsOf(file).every((lab) => labs?.includes(lab) ?? true))
       for (const { path } of files) this.addWatchFile(path)
       return `export default [${files.map(entry).join(',\n')}]`
     },
     /** Convert YAML at build time, so that opening these files needs no YAML parser. */
     transform: (code, id) =>
-      IS_YAML.test(id) ? { code: `export default ${JSON.stringify(parse(code))}`, map: null } : null,
+      IS_YAML.test(id) ? { code: `export default ${JSON.stringify(parseOnce(code))}`, map: null } : null,
   }
 }
 
@@ -52,7 +53,7 @@ interface Said {
   about?: string
   topic?: string
   course?: CoursePlace
-  beats?: readonly { story?: string }[]
+  beats?: readonly { story?: string; run?: { lab?: string } }[]
   difficulty?: Difficulty
   challenge?: { goal: string | { text?: string }; impossible?: unknown }
 }
@@ -77,12 +78,25 @@ function filesIn(labs: string, folders: Record<string, string>): Found[] {
   )
 }
 
+const labsOf = ({ id, said: { beats = [] } }: Found): string[] => [
+  dirname(id),
+  ...beats.flatMap(({ run }) => run?.lab ?? []),
+]
+
+const parsed = new Map<string, unknown>()
+
+/** A lesson is needed for both indexes and as a module. */
+function parseOnce(text: string): unknown {
+  if (!parsed.has(text)) parsed.set(text, parse(text))
+  return parsed.get(text)
+}
+
 /** JSON is YAML, too. */
 const read = (path: string, id: string, kind: string): Found => ({
   id,
   kind,
   path,
-  said: parse(readFileSync(path, 'utf8')) as Said,
+  said: parseOnce(readFileSync(path, 'utf8')) as Said,
 })
 
 function summaryOf({ id, kind, said }: Found) {

@@ -38,7 +38,7 @@ export async function filmSandbox(browser: Browser): Promise<void> {
   await playTo(/is committed/)
   await press(button(/^Cut between n1, n2 and/))
   await press(button('Write'))
-  await playTo(/won term/)
+  await playTo(/leads term/)
   await press(page.locator('[data-tool="heal"]'))
   await playTo(/erased|agree/)
   await press(page.locator('[data-power="n3"]'))

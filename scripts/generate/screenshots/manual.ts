@@ -20,7 +20,7 @@ export const MANUAL_PICTURES: readonly Picture[] = [
   { name: 'guide-stage', scenario: 'raft/intro' },
   { name: 'guide-inspect', scenario: 'raft/intro', query: '&tools=all' },
   { name: 'guide-lesson', scenario: 'raft/elections', query: '&step=2', pauses: false },
-  { name: 'gossip', scenario: 'gossip/intro', isSmall: true },
+  { name: 'gossip', scenario: 'gossip/intro', query: '&step=3', pauses: false, isSmall: true },
   { name: 'ring', scenario: 'ring/intro', query: '&step=99', pauses: false, isSmall: true },
 ]
 

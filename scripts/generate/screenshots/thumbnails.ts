@@ -43,6 +43,7 @@ const KEY_BEATS: Record<string, number> = {
   'generals/two-generals': 4,
   'gossip/failure-detection': 3,
   'gossip/push-and-pull': 4,
+  'gossip/spreading': 3,
   'gossip/swim': 3,
   'paxos/ballots': 2,
   'discovery/overload': 7,
