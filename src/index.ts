@@ -1,5 +1,6 @@
 import type { Random } from './base/random.ts'
 import { labsOnDisk } from './cli/loaders.ts'
+import { optionsProblem } from './cli/options-problem.ts'
 import type { SearchOptions } from './cli/search/library.ts'
 import type { SearchReport } from './cli/search/run-search.ts'
 import { type Host, runToEnd, type ScenarioResult } from './engine/script/run-scenario.ts'
@@ -36,13 +37,16 @@ export const labs = labsOnDisk() as Record<string, LoadLab> & Record<LabName, Lo
 /**
  * Runs a scenario (the content of a scenario file, parsed) and returns its result. `seed` replaces the scenario's own.
  * Rejects with a `ScenarioError` whose message names the field, what was found and what was expected; or with the reason
- * of `signal`, when that is aborted.
+ * of `signal`, when that is aborted. An expectation that had nothing to check prints a warning; with `strict` it fails.
  */
 export async function runScenario(
   value: unknown,
-  options: { seed?: number; signal?: AbortSignal } = {},
+  options: { seed?: number; signal?: AbortSignal; strict?: boolean } = {},
 ): Promise<ScenarioResult> {
-  const { seed, signal } = options
+  // `files.map(runScenario)` passes an index, which has no fields.
+  const problem = optionsProblem('runScenario', { ...options }, ['seed', 'signal', 'strict'])
+  if (problem !== null) throw new ScenarioError(problem)
+  const { seed, signal, strict } = options
   signal?.throwIfAborted()
   if (seed !== undefined && !(Number.isInteger(seed) && seed >= 0 && seed < 2 ** 32)) {
     throw new ScenarioError(`seed: expected a whole number from 0 to 4294967295, found ${seed}`)
@@ -51,7 +55,10 @@ export async function runScenario(
   if (!read.ok) throw new ScenarioError(read.error)
   const host: Host = { signal, breathe: () => new Promise((resolve) => setTimeout(resolve, 0)) }
   signal?.throwIfAborted()
-  return (await runToEnd(read.value.lab, read.value.scenario, host)).result
+  const { result } = await runToEnd(read.value.lab, read.value.scenario, { ...host, strict })
+  for (const warning of result.warnings ?? [])
+    process.emitWarning(`${read.value.scenario.title}: ${warning}`, 'NetsplitWarning')
+  return result
 }
 
 /**

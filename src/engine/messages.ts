@@ -16,6 +16,7 @@ import type { Run } from '../kernel/run.ts'
 import type { CutHistory } from '../contract/cuts/cut-model.ts'
 import type { Window } from '../contract/definition/definition.ts'
 import type { Sentence, Tone } from '../contract/narration/sentence.ts'
+import type { Outcome, Stretch, Viewer } from '../contract/pace/stretch.ts'
 import type { DecisionTarget, OpenedServer, ServerChoice } from '../contract/rules/opened-server.ts'
 import type { Moment, Place } from '../contract/run/moment.ts'
 import type { Expectation, Fired, Foreseen, Script, ScriptCommand, Watch } from '../contract/script/script.ts'
@@ -130,8 +131,18 @@ export type AnyEvent = Event<LabTypes>
 export type Question =
   /** Runs until the condition holds, for at most `limit`, then shows that moment. */
   | { type: 'until'; condition: string; limit: Micros; window: Window }
-  /** Jumps to the next or previous event of a kind. Searches forward for at most `limit`, or back to the start. */
-  | { type: 'jump'; to: JumpKind | { answerTo: OperationId }; by: 1 | -1; limit: Micros; window: Window }
+  /**
+   * Jumps to the next or previous event of a kind. Searches forward for at most `limit`, or back to the start.
+   * With a `viewer`, phases and headlines count as a `change`.
+   */
+  | {
+      type: 'jump'
+      to: JumpKind | { answerTo: OperationId }
+      by: 1 | -1
+      limit: Micros
+      window: Window
+      viewer?: Viewer
+    }
   /** Like `jump`, to a server's decision. */
   | { type: 'decision'; to: DecisionTarget; by: 1 | -1; limit: Micros; window: Window }
   | { type: 'fingerprint' }
@@ -150,6 +161,10 @@ export type Question =
   | TestQuestion
   /** Which result will come first from the displayed moment on. The run stays where it is. */
   | { type: 'result'; script: Script; watch: Watch }
+  /** How long the caption stays as it is at `from`. `speed` sets how far to look. The run stays where it is. */
+  | { type: 'stretch'; from: Micros; speed: number; viewer: Viewer }
+  /** The moment before the user's first action, and the outcome of each. The run stays where it is. */
+  | { type: 'outcomes'; speed: number; viewer: Viewer }
   /** Explains a subject's causes and what it is waiting for. */
   | { type: 'why'; subject: Subject; keepsIds?: boolean }
   /** What happened in another branch from an instant on. */
@@ -180,6 +195,8 @@ export type Answer =
   | { type: 'findings'; findings: Findings }
   | { type: 'verb'; command: Command<LabTypes> }
   | { type: 'result'; found: Foreseen | null }
+  | { type: 'stretch'; stretch: Stretch }
+  | { type: 'outcomes'; outcomes: Outcome[] }
   | { type: 'lanes'; lanes: Lanes }
   | { type: 'overview'; overview: Overview }
   | { type: 'cuts'; history: Result<CutHistory> }
@@ -289,7 +306,7 @@ export interface Chronicle {
 
 export interface EventLine
   extends Worded,
-    Pick<Sentence, 'kind' | 'actor' | 'fact' | 'brief' | 'isTurn' | 'isRoutine'> {
+    Pick<Sentence, 'kind' | 'command' | 'action' | 'keys' | 'actor' | 'fact' | 'brief' | 'isTurn' | 'isRoutine'> {
   seq: number
   at: Micros
   steps: number
@@ -298,6 +315,7 @@ export interface EventLine
   tone: Tone
   /** See `Sentence`. */
   loses?: string
+  details?: NonNullable<Sentence['details']>
 }
 
 export interface ExpectationResult {

@@ -106,7 +106,7 @@ function perform<T extends LabTypes>(
     case 'configure':
       return command.restart === true
         ? reinstall(core, env, command, cause)
-        : configure(core, command.config, command.process, cause)
+        : (configure(core, command.config, command.process, cause) ?? fireDue(core, env, cause))
     case 'workload':
       setWorkload(core, command.workload)
       return changed(core, 'workload', cause)
@@ -115,6 +115,18 @@ function perform<T extends LabTypes>(
 
 function fire<T extends LabTypes>(core: Core<T>, env: KernelEnv<T>, m: Machine<T>, timer: string, cause: number): null {
   runTimer(core, env, m, timer, { seq: cause, kind: 'command' })
+  return null
+}
+
+/** Lets running processes react to new settings without waiting for their next tick. */
+function fireDue<T extends LabTypes>(core: Core<T>, env: KernelEnv<T>, cause: number): null {
+  for (const { process, status, index } of core.machines) {
+    if (process.dueOnConfigure === undefined || status !== 'up') continue
+    const m = core.own(index)
+    env.enter(m)
+    const timer = process.dueOnConfigure(m.state as T['state'], env)
+    if (timer !== null) fire(core, env, m, timer, cause)
+  }
   return null
 }
 

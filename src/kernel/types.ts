@@ -59,6 +59,8 @@ export interface Process<T extends LabTypes, State = T['state']> {
   unreachable?(self: State, peer: ProcessId, env: Env<T>, lost?: T['message']): void
   /** A command has put this client beside another server. It forgets which server it would have asked next. */
   moved?(self: State): void
+  /** A command has changed the configuration of this running process. Returns a timer that expires at once, if any. */
+  dueOnConfigure?(self: State, place: Place<T>): string | null
   /** The process is being killed while its machine keeps running. Sends what the operating system would: TCP resets. */
   killed?(self: State, env: Env<T>): void
   /**

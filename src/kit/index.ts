@@ -26,6 +26,7 @@ export { word } from '../base/murmur/u64.ts'
 export { utf8 as encodeUtf8 } from '../base/murmur/utf8.ts'
 export { type Distribution, draw, Random, sample, stream } from '../base/random.ts'
 export { fail, ok, type Result } from '../base/result.ts'
+export { unquoted } from '../base/typed/quotes.ts'
 export {
   formatDuration,
   formatInstant,
@@ -113,9 +114,10 @@ export type {
   Inputs,
   NewRun,
 } from '../contract/controls/control.ts'
-export { asCause, chainOf } from '../contract/situation/chain.ts'
-export { crashOf, cutOff, obstacle, repairs, timerOf } from '../contract/situation/faults.ts'
-export type { Situate, Situation } from '../contract/situation/situation.ts'
+export { asCause, chainOf, eventOf } from '../contract/situation/chain.ts'
+export { blockerOf, briefObstacle, crashOf, cutOff, obstacle, repairs, timerOf } from '../contract/situation/faults.ts'
+export type { Headline, Situate, Situation } from '../contract/situation/situation.ts'
+export type { Phase } from '../contract/situation/phase.ts'
 export type {
   Cause,
   Request,
@@ -132,6 +134,7 @@ export type {
   TakenSetting,
 } from '../contract/definition/config-file.ts'
 export type { CutContents, CutCount, CutEvent, CutModel, CutReport } from '../contract/cuts/cut-model.ts'
+export { noServerRuns } from '../contract/conditions/common-predicates.ts'
 export type { LabFindings, ServerFact } from '../contract/conditions/findings.ts'
 export type { LabConsole } from '../contract/definition/console.ts'
 export type { Cure, Cures } from '../contract/definition/cures.ts'
@@ -187,6 +190,7 @@ export {
   type WhyNot,
   type WrongCase,
 } from '../contract/narration/explain.ts'
+export { defineFacts } from '../contract/narration/fact.ts'
 export type { Sentence } from '../contract/narration/sentence.ts'
 export { answer, between, blocked, names, verb } from '../contract/narration/why-not.ts'
 export type { Fallen, Flying, WorldView } from '../contract/narration/world-view.ts'
@@ -229,7 +233,7 @@ export {
   requestControls,
   restartButton,
 } from './controls.ts'
-export { type KeySyntax, keyVerb, pairVerb, randomKey, swapVerb } from './key-value.ts'
+export { type KeySyntax, keyVerb, pairVerb, pairWarning, randomKey, swapVerb } from './key-value.ts'
 export { diskLies, medianSync, brokenByLie } from './disks.ts'
 export { defineMistakes } from './mistakes.ts'
 export { choice, count, duration, onlyWhen, text, toggle } from './settings.ts'

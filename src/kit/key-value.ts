@@ -1,3 +1,4 @@
+import { unquoted } from '../base/typed/quotes.ts'
 import type { Random } from '../base/random.ts'
 import type { LabTypes, Workload } from '../kernel/types.ts'
 import type { Verb } from '../contract/definition/definition.ts'
@@ -10,7 +11,7 @@ export interface KeySyntax {
   readonly says: string
 }
 
-const WORD: KeySyntax = { characters: '\\w', says: 'letters, digits, _' }
+const WORD: KeySyntax = { characters: '\\w', says: 'letters a to z, digits, _' }
 
 /** A verb's name, description and example. It accepts `via` and `client`, and any further `options`. */
 export type VerbHeader<T extends LabTypes> = Pick<Verb<T>, 'name' | 'says' | 'example'> & {
@@ -28,10 +29,7 @@ export function keyVerb<T extends LabTypes>(
   header: VerbHeader<T>,
   operation: (key: string, options: Options) => Operation<T>,
 ): Verb<T> {
-  const { characters, says } = header.keys ?? WORD
-  return patternVerb(header, `^([${characters}]+)$`, `a key (${says})`, ([key = ''], options) =>
-    operation(key, options),
-  )
+  return patternVerb(header, /^(.+)$/s, 'a key', ([key = ''], options) => operation(key, options))
 }
 
 /** A verb that names a key and a value: `write: x = 5`. */
@@ -39,8 +37,7 @@ export function pairVerb<T extends LabTypes>(
   header: VerbHeader<T>,
   operation: (key: string, value: string, options: Options) => Operation<T>,
 ): Verb<T> {
-  const pattern = `^\\s*([${(header.keys ?? WORD).characters}]+)\\s*=\\s*(\\S+)\\s*$`
-  return patternVerb(header, pattern, '“key = value”', ([key = '', value = ''], options) =>
+  return patternVerb(header, /^([^=]+)=(.*)$/s, '“key = value”', ([key = '', value = ''], options) =>
     operation(key, value, options),
   )
 }
@@ -50,33 +47,56 @@ export function swapVerb<T extends LabTypes>(
   header: VerbHeader<T>,
   operation: (key: string, expected: string | null, value: string) => Operation<T>,
 ): Verb<T> {
-  const pattern = `^\\s*([${(header.keys ?? WORD).characters}]+)\\s*:\\s*(\\S+)\\s*->\\s*(\\S+)\\s*$`
-  return patternVerb(header, pattern, '“key: old -> new”', ([key = '', old = '', value = '']) =>
-    operation(key, old === 'nothing' ? null : old, value),
+  return patternVerb(
+    header,
+    /^([^:]+):(\s*\S+\s*|.+)->(.+)$/s,
+    '“key: old -> new”',
+    ([key = '', old = '', value = '']) => operation(key, old === 'nothing' ? null : old, value),
   )
 }
 
+/** The first group of `syntax` is the key, and the others are values. */
 function patternVerb<T extends LabTypes>(
   header: VerbHeader<T>,
-  pattern: string,
+  syntax: RegExp,
   expected: string,
   operation: (groups: readonly string[], options: Options) => Operation<T>,
 ): Verb<T> {
   const { name, says, example, options: further = [] } = header
-  const syntax = new RegExp(pattern)
+  const keys = header.keys ?? WORD
+  const keySyntax = new RegExp(`^[${keys.characters}]+$`)
+  const partsOf = (text: string) =>
+    syntax
+      .exec(text)
+      ?.slice(1)
+      .map((part) => part.trim()) ?? []
   return {
     name,
     says,
     example,
     options: ['via', 'client', ...further],
+    warning: (text) => partsOf(text).slice(1).map(valueWarning).find(Boolean) ?? null,
     read(text, options, world) {
       const error = header.check?.(options) ?? null
       if (error !== null) return { error }
-      const match = syntax.exec(text)
-      if (match === null) return { error: `expected ${expected}, found “${text}”` }
-      return invoke(operation(match.slice(1), options), options, world)
+      const [key, ...values] = partsOf(text)
+      if (key === undefined || values.includes('')) return { error: `expected ${expected}, found “${text}”` }
+      if (!keySyntax.test(key)) return { error: `expected a key (${keys.says}), found “${key}”` }
+      const spaced = values.find((value) => /\s/.test(value))
+      if (spaced !== undefined)
+        return { error: `expected one value without spaces, also in quotes, found “${spaced}”; join words with - or _` }
+      return invoke(operation([key, ...values], options), options, world)
     },
   }
+}
+
+/** The `warning` of a verb that reads `key = value` itself. */
+export const pairWarning = (text: string): string | null => valueWarning(text.replace(/^[^=]*=?/, '').trim())
+
+function valueWarning(value: string): string | null {
+  if (value.startsWith('=')) return `has the value “${value}”; write a single =`
+  if (unquoted(value) !== value) return 'keeps the quotes as part of the value; leave them out'
+  return /^[^=]*[,;]\s*[\w/.-]+\s*=/.test(value) ? `has the one value “${value}”; write a command for each key` : null
 }
 
 /** Draws the key of a workload's operation: x, y, z, k4, k5 and so on. */

@@ -82,6 +82,7 @@ function processFor<T extends LabTypes>(role: string, select: Selector<T>): Proc
   if (has('synced')) process.synced = (self, write, env) => of(env).synced?.(self, write, env)
   if (has('invoke')) process.invoke = (self, operation, env) => of(env).invoke?.(self, operation, env)
   if (has('act')) process.act = (self, action, env) => of(env).act?.(self, action, env)
+  if (has('dueOnConfigure')) process.dueOnConfigure = (self, place) => of(place).dueOnConfigure?.(self, place) ?? null
   if (has('unreachable')) process.unreachable = (self, peer, env, lost) => of(env).unreachable?.(self, peer, env, lost)
   return process
 }
@@ -193,7 +194,14 @@ function restrictSetting<T extends LabTypes>(setting: Setting<T>, active: Active
 }
 
 function restrictPredicate<T extends LabTypes>(predicate: Predicate<T>, active: Active<T, Predicate<T>>): Predicate<T> {
-  return { ...predicate, holds: (world, args, seen) => active(world.config)?.holds(world, args, seen) ?? false }
+  return {
+    ...predicate,
+    holds: (world, args, seen) => active(world.config)?.holds(world, args, seen) ?? false,
+    vacuous(world, args, seen) {
+      const own = active(world.config)
+      return own ? (own.vacuous?.(world, args, seen) ?? null) : 'the sentence is for another mode of this lab'
+    },
+  }
 }
 
 function restrictVerb<T extends LabTypes>(verb: Verb<T>, active: Active<T, Verb<T>>, select: Selector<T>): Verb<T> {

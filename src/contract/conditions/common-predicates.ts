@@ -1,4 +1,4 @@
-import type { LabTypes } from '../../kernel/types.ts'
+import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab, Predicate } from '../definition/definition.ts'
 import { historyPredicates } from './history-predicates.ts'
 
@@ -84,3 +84,7 @@ export function commonSentences(labs: readonly AnyLab[]): readonly Predicate<Lab
   const all = [...COMMON_PREDICATES, ...labs.flatMap(commonPredicatesOf)]
   return [...new Map(all.map((predicate) => [predicate.pattern, predicate])).values()]
 }
+
+/** `vacuous` for a sentence about all servers that are not down. */
+export const noServerRuns = (world: Pick<World<LabTypes>, 'ids' | 'status'>): string | null =>
+  world.ids('server').every((id) => world.status(id) === 'down') ? 'no server is running' : null

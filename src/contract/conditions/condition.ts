@@ -1,3 +1,4 @@
+import { unquoted } from '../../base/typed/quotes.ts'
 import { LogicReader } from './logic-reader.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
@@ -15,6 +16,8 @@ export type Condition =
       args: readonly string[]
       /** The pattern placeholder of each argument: `SERVER`, `OPERATION` and so on. */
       slots: readonly string[]
+      /** A value in quotes has a second spelling: a verb stores quotes that it is given. */
+      respelt?: readonly string[]
       text: string
     }
 
@@ -64,7 +67,9 @@ function holdsAtom(atom: Atom, lab: AnyLab, world: World<LabTypes>, seen: Seen, 
   const known = predicate.noted === true ? answers?.get(atom) : undefined
   if (known !== undefined && known.told === seen.told) return known.answer
   const args = resolved(atom, lab, world)
-  const answer = args !== null && predicate.holds(world, args, seen)
+  const respelt = atom.respelt ? resolved({ ...atom, args: atom.respelt }, lab, world) : null
+  const answer =
+    (args !== null && predicate.holds(world, args, seen)) || (respelt !== null && predicate.holds(world, respelt, seen))
   if (predicate.noted === true) answers?.set(atom, { told: seen.told, answer })
   return answer
 }
@@ -73,7 +78,7 @@ function holdsAtom(atom: Atom, lab: AnyLab, world: World<LabTypes>, seen: Seen, 
  * Resolves aliases in the arguments. Returns null if a process has not joined yet or an alias matches none; the
  * predicate is then false.
  */
-function resolved({ args, slots }: Atom, lab: AnyLab, world: World<LabTypes>): readonly string[] | null {
+export function resolved({ args, slots }: Atom, lab: AnyLab, world: World<LabTypes>): readonly string[] | null {
   const names: string[] = []
   for (const [i, arg] of args.entries()) {
     const isProcess = PROCESS_SLOTS.has(slots[i] as string)
@@ -142,7 +147,7 @@ export function clauseTokens(text: string): Result<Token[]> {
   return open.length === 0 ? ok(found) : fail(`a parenthesis is not closed in “${text}”`)
 }
 
-/** Multi-word names may also use curly quotes. Around a single word, curly quotes are part of the name. */
+/** Multi-word names may also use curly quotes. Around a single word, curly quotes are part of the word. */
 const WORDS = /"[^"]*"|“[^”]*\s[^”]*”|[()]|[^\s()"]+|"/g
 const TEMPORAL = new Set(['always', 'eventually', 'within'])
 
@@ -183,13 +188,20 @@ class Reader extends LogicReader<Condition> {
       return fail(`expected a sentence, found ${this.peek() === undefined ? 'the end' : `“${this.peek()}”`}`)
     for (const predicate of this.#predicates) {
       const args = match(predicate.pattern.split(' '), words)
-      if (args !== null) return ok({ type: 'atom', predicate, args, slots: slotsOf(predicate), text: words.join(' ') })
+      if (args !== null) return ok(atomOf(predicate, args, words.join(' ')))
     }
     const said = `“${words.join(' ')}” is no sentence of this lab`
     const quoted = withQuotes(this.#predicates, words)
     if (quoted !== null) return fail(`${said}; a name of several words stands in double quotes: ${quoted}`)
     return fail(`${said}; the nearest is “${nearest(this.#predicates, words)}”`)
   }
+}
+
+function atomOf(predicate: Predicate<LabTypes>, typed: readonly string[], text: string): Atom {
+  const slots = slotsOf(predicate)
+  const args = typed.map((word, i) => (word.startsWith('"') || slots[i] === 'VALUE' ? unquoted(word) : word))
+  const respelt = args.map((arg, i) => (slots[i] === 'VALUE' ? (typed[i] as string) : arg))
+  return { type: 'atom', predicate, args, slots, text, ...(respelt.some((arg, i) => arg !== args[i]) && { respelt }) }
 }
 
 function match(pattern: readonly string[], words: readonly string[]): string[] | null {
@@ -201,7 +213,7 @@ function match(pattern: readonly string[], words: readonly string[]): string[] |
       if (expected !== word) return null
     } else if (expected === 'NUMBER' && !/^\d+$/.test(word)) return null
     else if (word === '"') return null
-    else args.push(word.startsWith('"') ? word.slice(1, -1) : word)
+    else args.push(word)
   }
   return args
 }

@@ -12,6 +12,8 @@ export type LabFindings<T extends LabTypes> = (
 
 /** What `window.netsplit` needs of a lab beyond its verbs and sentences. */
 export interface TestSupport<T extends LabTypes> {
+  /** The facts about the whole cluster that decide a sentence. */
+  clusterFindings?(world: World<T>, pattern: string, args: readonly string[]): readonly string[]
   findings: LabFindings<T>
   /** For a lab whose reads and writes are actions on a server: what that server has just answered to a read. */
   lastValueRead?(world: World<T>, server: ProcessId): string | null
@@ -21,6 +23,8 @@ export interface TestSupport<T extends LabTypes> {
 export interface Findings {
   /** The truth of each sentence, the state behind it, and the faults in force. */
   found: readonly string[]
+  /** Why the condition has nothing to check, such as a key that nobody has used. */
+  warnings: readonly string[]
   /** The last ten commands. */
   commands: readonly { atMs: number; text: string }[]
 }

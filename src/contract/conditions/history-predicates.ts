@@ -24,6 +24,7 @@ export function historyPredicates(reader: HistoryReader): readonly Predicate<Lab
       says: `Nothing so far breaks this level (${LEVELS.join(', ')}) or a weaker one. Once it is false it stays so: as an expectation it means always.`,
       noted: true,
       words: LEVELS,
+      vacuous: emptyHistory,
       holds: (_world, [level], seen) => keeps(reader, level as Level, seen),
     },
     {
@@ -46,9 +47,14 @@ export function historyPredicates(reader: HistoryReader): readonly Predicate<Lab
 
 const linearizablePredicate: Predicate<LabTypes> = {
   pattern: HISTORY,
+  vacuous: emptyHistory,
   says: 'One order of all operations so far explains every answer. Once it is false it stays so: expect it always.',
   holds: (_world, _args, seen) =>
     !seen.violations.some((v) => v.monitor === LINEARIZABILITY) && !seen.undecided().includes(LINEARIZABILITY),
+}
+
+function emptyHistory(_world: unknown, _args: unknown, { history }: Seen): string | null {
+  return history?.records.some((record) => record.return !== null) ? null : 'no operation has ended'
 }
 
 function answerTo(reader: HistoryReader, id: string, seen: Seen) {

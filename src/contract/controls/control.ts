@@ -39,6 +39,8 @@ export interface NewRun {
   servers?: number
   /** Repeats the commands so far, up to the current instant. */
   replay?: boolean
+  /** With `replay`, starts from the run's first settings, so that each later change applies from its own instant. */
+  fromFirstSettings?: boolean
   paused?: boolean
   /** With `replay`, plays the commands from the start. */
   rewind?: boolean
@@ -46,6 +48,8 @@ export interface NewRun {
   speed?: number
   /** Applied at the first moment that the page shows. Not together with `replay`. */
   commands?: readonly Command<LabTypes>[] | undefined
+  /** In place of `commands`: these rebuild a state, and the run is shown `from` then on. The page offers the way back. */
+  prepared?: { commands: readonly { at: Micros; command: Command<LabTypes> }[]; from: Micros }
   /** A condition at which playback pauses. */
   until?: string
 }
@@ -65,6 +69,8 @@ interface Named {
   place?: 'crash' | 'cut' | 'more' | 'named' | undefined
   /** A deciding setting, such as R or the read mode. It stands on the stage, and a story shows only one that it names. */
   setting?: boolean
+  /** A stage that draws it also shows it at a story's last beat. */
+  outlastsStory?: boolean
 }
 
 export interface ButtonControl extends Named, Effect {

@@ -10,10 +10,10 @@ import type { NewRun } from './control.ts'
 export function newRunOf(
   lab: AnyLab,
   { run, world, at }: { run: Run<LabTypes>; world: WorldView; at: Micros },
-  { config, servers, replay = false, rewind = false, commands = [] }: NewRun,
+  { config, servers, replay = false, fromFirstSettings = false, rewind = false, commands = [], prepared }: NewRun,
 ): { setup: Setup<LabTypes>; commands: TimedCommand<LabTypes>[]; from: Micros } {
   const { opensAt } = lab.defaults
-  const current = setupNow(lab, run.setup, world)
+  const current = replay && fromFirstSettings ? run.setup : setupNow(lab, run.setup, world)
   // The replayed commands add the servers that joined.
   const now = replay ? { ...current, processes: run.setup.processes } : current
   const changed = { ...now.config, ...config }
@@ -25,6 +25,7 @@ export function newRunOf(
     setup: servers === undefined ? next : { ...next, processes: lab.processes(servers, changed) },
     commands: replay ? done : commands.map((command) => ({ at: opensAt, command })),
     from: done.length === 0 || rewind ? 0 : at,
+    ...(prepared && { ...prepared, commands: prepared.commands.map((one) => ({ ...one, scripted: true })) }),
   }
 }
 

@@ -112,6 +112,7 @@ function readSetting(setting: Setting<never>, value: unknown): Result<unknown> {
         return ok(value)
       return fail(`expected a whole number from ${kind.min} to ${kind.max}, found ${JSON.stringify(value)}`)
     case 'switch':
+      if (value === 'on' || value === 'off') return ok(value === 'on')
       return typeof value === 'boolean' ? ok(value) : fail(`expected true or false, found ${JSON.stringify(value)}`)
     case 'choice':
       if ((typeof value === 'string' || typeof value === 'number') && kind.among.includes(`${value}`))

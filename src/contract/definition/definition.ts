@@ -79,6 +79,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T>, Capabilities<T>, Ig
   story(event: Event<T>, world: World<T>): Sentence | null
   /** A process's name on the page, such as `Ada` for `c1`. It replaces the ids that text marks with `who`. */
   nameOf?(id: ProcessId, run: Named<T['config']>): string
+  /** Why a command that is not refused has no effect, or null. It is told and warned of, and adds no event. */
+  whyFutile?(command: Command<T>, world: World<T>): string | null
   /** Describes an action, as a phrase that follows “You”. Identical phrases at the same instant are merged. */
   actionText?(action: T['action'], process: ProcessId): string
   /** The lab's questions and explanations for *Why?*. Loaded on demand. */
@@ -152,6 +154,8 @@ interface Wording<T extends LabTypes> {
    * traffic. `world` is the state after it. If omitted, messages with a `payload` matter.
    */
   arrival?(message: T['message'], from: ProcessId, to: ProcessId, world: World<T>): string | null
+  /** Plain words for a routine delivery or timer. Null keeps the shared wording. */
+  routineText?(event: Event<T>): string | null
   /** Respells process ids in the sentences that all labs share: `dave` as `Dave`. */
   spell?(text: string, world: World<T>): string
 }
@@ -327,8 +331,10 @@ export interface Topic<T extends LabTypes> {
     headStart?: Micros
     inputs?: Inputs
   }
-  /** What the tabs, *Experiment* and `&sandbox` open. Defaults to `experiment`, whose cluster released addresses keep. */
+  /** What `&sandbox` opens. Defaults to `experiment`, whose cluster released addresses keep. */
   readonly sandbox?: NonNullable<Topic<T>['experiment']>
+  /** What `&sandbox=NAME`, the tabs and *Experiment* open. Defaults to `sandbox`. */
+  readonly namedSandbox?: NonNullable<Topic<T>['experiment']> & { name: string }
   /** Its picture, where one run can be drawn as several topics. The input `picture` chooses, and is saved with a run. */
   readonly picture?: string
   includes(setup: Pick<Setup<T>, 'config' | 'processes'>): boolean
@@ -395,7 +401,11 @@ export interface Predicate<T extends LabTypes> {
   noted?: boolean
   /** The allowed values of `WORD` or `LEVEL`. If omitted, any value is accepted. */
   words?: readonly string[]
+  /** Set if its keys, values and words need not occur in the run, as a computed result or a schema's field need not. */
+  anyName?: boolean
   holds(world: World<T>, args: readonly string[], seen: Seen): boolean
+  /** Why there is nothing to judge now, such as `no server is running`; otherwise null. A check then gets a warning. */
+  vacuous?(world: World<T>, args: readonly string[], seen: Seen): string | null
 }
 
 /** Context for predicates, beyond the current world state. */
@@ -433,6 +443,8 @@ export interface Verb<T extends LabTypes> {
   namesProcesses?: boolean
   /** The commands that a short form in a script stands for, or null if this is not one. */
   expand?(said: Readonly<Record<string, unknown>>): Record<string, string>[] | null
+  /** Why a valid value probably does not say what its writer meant, or null. */
+  warning?(value: string): string | null
   /** Returns the command or an error message. */
   read(value: string, options: Record<string, string>, world: World<T>): { command: LabCommand<T> } | { error: string }
 }

@@ -4,9 +4,11 @@ import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { AnyLab, Topic } from './definition.ts'
 import { freshRun, withConfig } from './setup.ts'
 
-/** The topic with its sandbox as its experiment. */
-export const withSandbox = (topic: Topic<LabTypes>): Topic<LabTypes> =>
-  topic.sandbox === undefined ? topic : { ...topic, experiment: topic.sandbox }
+/** The topic with the sandbox of this name as its experiment. Any other name gives the plain sandbox. */
+export function withSandbox(topic: Topic<LabTypes>, name = ''): Topic<LabTypes> {
+  const experiment = topic.namedSandbox?.name === name ? topic.namedSandbox : topic.sandbox
+  return experiment === undefined ? topic : { ...topic, experiment }
+}
 
 /** The scenario whose setup a topic's experiment has. */
 export const experimentScenario = (topic: Topic<LabTypes>): string => topic.experiment?.setupOf ?? topic.opening

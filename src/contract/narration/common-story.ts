@@ -30,8 +30,18 @@ function tellEvent(lab: AnyLab, event: Event<LabTypes>, world: World<LabTypes>, 
       const deed = tellCommand(lab, asShown(lab, event.command, world), world, before)
       const [actor, tone] = event.scripted ? (['The scenario', 'plain'] as const) : (['You', 'user'] as const)
       if (deed === null) return null
+      const futile = lab.whyFutile?.(event.command, world)
       const brief = deed.brief === undefined ? {} : { brief: `${actor} ${deed.brief}` }
-      return { ...deed, ...brief, text: `${actor} ${deed.text}`, tone, kind: 'command', actor }
+      return {
+        ...deed,
+        ...brief,
+        text: `${actor} ${deed.text}${futile ? `, with no effect: ${futile}` : ''}`,
+        tone,
+        kind: 'command',
+        command: event.command.type,
+        ...(event.command.type === 'act' && { action: event.command.action }),
+        actor,
+      }
     }
     case 'refused':
       return { ...say(`Not done: ${event.why}`, [], 'bad'), kind: 'refusal' }

@@ -1,4 +1,5 @@
-import type { ProcessId } from '../../kernel/types.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 
 /** An event's narration: its text, the processes involved and its tone. */
 export interface Sentence {
@@ -7,18 +8,26 @@ export interface Sentence {
   tone: Tone
   /** Set if it tells a command, or the refusal of one. */
   kind?: 'command' | 'refusal'
+  /** The type of the command that it tells. */
+  command?: Command<LabTypes>['type']
+  /** The lab's action, if that command is `act`. */
+  action?: LabTypes['action']
   /** Who gave that command, in the words that `text` begins with. */
   actor?: string
   /** The accepted write that this event loses, as `outcomeText` names it. */
   loses?: string
-  /** A name by which the lab's situation finds this event. */
+  /** One of the lab's `defineFacts`, by which its situation finds this event. Users of the library read it too. */
   fact?: string
+  /** The stored keys that the event concerns. */
+  keys?: readonly string[]
   /** The event as a link of the chain below the headline, in a few words: `n4 won term 2`. */
   brief?: string
   /** A change of role, a loss or a refusal. The chain prefers it to other events. */
   isTurn?: boolean
   /** It changes nothing, like an idle probe, so *Forward* does not stop at it. */
   isRoutine?: boolean
+  /** For a situation that needs more than the name of a `fact`: the event as plain data, in a union of the lab's own. */
+  details?: { readonly type: string }
 }
 
 export type Tone = 'plain' | 'good' | 'bad' | 'user'

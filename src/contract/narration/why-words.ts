@@ -38,7 +38,7 @@ export function reasonText(
         'bad',
       )
     case 'expired':
-      return expiredText(event, past)
+      return expiredText(lab, event, past)
     case 'broke':
       return say(
         `The stream from ${who(event.process)} to ${who(event.peer)} broke`,
@@ -58,8 +58,8 @@ export function reasonText(
   }
 }
 
-export const receivedText = (lab: AnyLab, { process, message, from }: EventOf<LabTypes, 'delivered'>): string =>
-  `${who(process)} received ${lab.label(message)} from ${who(from)}`
+export const receivedText = (lab: AnyLab, event: EventOf<LabTypes, 'delivered'>): string =>
+  lab.routineText?.(event) ?? `${who(event.process)} received ${lab.label(event.message)} from ${who(event.from)}`
 
 /** Tells an arrival that matters. Null for routine traffic. */
 export function arrivalText(lab: AnyLab, event: EventOf<LabTypes, 'delivered'>, world: World<LabTypes>): string | null {
@@ -86,12 +86,14 @@ function lostText(lab: AnyLab, { process, to, message, why }: EventOf<LabTypes, 
 }
 
 /** Describes a timeout: the awaited message, its sender and the wait. */
-function expiredText(event: EventOf<LabTypes, 'expired'>, past: Past<LabTypes>): Sentence {
+function expiredText(lab: AnyLab, event: EventOf<LabTypes, 'expired'>, past: Past<LabTypes>): Sentence {
   const { process, timer, awaits } = event
   const set = past.event(causeOf(event, 'timer') ?? 0)
   const name = timer.replace(/ .*/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
   if (causeOf(event, 'command') !== null)
     return say(`The ${name} timer of ${who(process)} was made to expire`, [process])
+  const routine = lab.routineText?.(event) ?? null
+  if (routine !== null) return say(routine, [process])
   const span = set === null ? '' : ` after ${formatDuration(event.at - set.at)}`
   if (awaits === null) return say(`The ${name} timer of ${who(process)} expired${span}`, [process])
   const sender = awaits.from === undefined ? '' : ` from ${who(awaits.from)}`

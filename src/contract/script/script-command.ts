@@ -70,6 +70,19 @@ const textOf = (value: unknown): string | null =>
 export const expandCommand = ({ verbs }: AnyLab, said: ScriptCommand): readonly ScriptCommand[] =>
   verbs.find(({ name }) => Object.hasOwn(said, name))?.expand?.(said) ?? [said]
 
+/** Why a valid script command probably does not do what its writer meant, or null. */
+export function warningOf(
+  lab: AnyLab,
+  said: ScriptCommand,
+  command: Command<LabTypes>,
+  world: World<LabTypes>,
+): string | null {
+  const futile = lab.whyFutile?.(command, world)
+  if (futile) return `had no effect: ${futile}`
+  const verb = lab.verbs.find(({ name }) => Object.hasOwn(said, name))
+  return verb?.warning?.(textOf(said[verb.name]) ?? '') ?? null
+}
+
 function readLabCommand(
   lab: AnyLab,
   verb: Verb<LabTypes>,

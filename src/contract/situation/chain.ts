@@ -7,6 +7,10 @@ const SHORT = 44
 
 export const asCause = ({ brief, text, at, seq }: ToldEvent): Required<Cause> => ({ text: brief ?? text, at, seq })
 
+/** The event line that a cause stands for. */
+export const eventOf = ({ events }: SuggestionContext, cause: Cause): ToldEvent | undefined =>
+  events.findLast(({ seq }) => seq === cause.seq)
+
 /**
  * The user's last action, and what it led to. A request during a fault follows that fault. Empty until the user acts.
  * @param asked The user's latest request in the lab's own words: `Ada wrote x = 5`.

@@ -2,6 +2,7 @@ import { who } from '../../base/names.ts'
 import type { ProcessId, TimerView } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import { linksBetween } from '../script/script-command.ts'
+import type { Effect } from '../controls/control.ts'
 import type { Suggestion } from './suggestion.ts'
 
 const on = (type: 'crash' | 'restart' | 'pause' | 'resume', process: ProcessId, label: string): Suggestion => ({
@@ -30,18 +31,42 @@ export function cutOff(
   servers: readonly ProcessId[],
   world: WorldView,
   label = `Cut ${servers.map((id) => who(id)).join(' and ')} off`,
-): Suggestion {
+): Effect & { label: string } {
   const others = world.processes.filter(({ id, beside }) => beside === null && !servers.includes(id))
   const ids = others.map(({ id }) => id)
   return { label, commands: [{ type: 'cut', links: linksBetween(servers, ids, world) }] }
 }
 
-/** What keeps a request from getting there and its reply from getting back, as a clause: `n2 is down`. Null if nothing does. */
-export function obstacle({ processes, cuts }: WorldView, from: ProcessId, to: ProcessId): string | null {
+interface Blocker {
+  id: ProcessId
+  state: WorldView['processes'][number]['status'] | 'cut off'
+}
+
+/** What keeps a request from getting there and its reply from getting back. Null if nothing does. */
+export function blockerOf({ processes, cuts }: WorldView, from: ProcessId, to: ProcessId): Blocker | null {
   const still = processes.find(({ id, status }) => (id === from || id === to) && status !== 'up')
-  if (still !== undefined) return `${who(still.id)} is ${still.status}`
+  if (still !== undefined) return { id: still.id, state: still.status }
   const isCut = cuts.some((link) => (link.from === from && link.to === to) || (link.from === to && link.to === from))
-  return isCut ? `${who(to)} is cut off from ${who(from)}` : null
+  return isCut ? { id: to, state: 'cut off' } : null
+}
+
+/** The blocker as a clause: `n2 is down`, `n2 is cut off from n1`. */
+export function obstacle(
+  world: WorldView,
+  from: ProcessId,
+  to: ProcessId,
+  nameOf: (id: ProcessId) => string = who,
+): string | null {
+  const blocker = blockerOf(world, from, to)
+  return (
+    blocker && `${nameOf(blocker.id)} is ${blocker.state}${blocker.state === 'cut off' ? ` from ${who(from)}` : ''}`
+  )
+}
+
+/** Like `obstacle`, without the other end of a cut: `n2 is cut off`. */
+export function briefObstacle(world: WorldView, from: ProcessId, to: ProcessId): string | null {
+  const blocker = blockerOf(world, from, to)
+  return blocker && `${who(blocker.id)} is ${blocker.state}`
 }
 
 /** A timer of a process, unless that stands still. */

@@ -20,12 +20,13 @@ interface Chronicle {
 
 const MOST_EVENTS = 400
 
+/** Whether the user gave this command. A replay with other settings repeats such commands without their marks. */
+export const isOwnCommand = (lab: AnyLab, { at, scripted, within }: TimedCommand<LabTypes>): boolean =>
+  !scripted && (within !== undefined || at > lab.defaults.opensAt)
+
 /** What the user has done up to the event `seq`, and what came of it. */
 export function happened(lab: AnyLab, now: ControlContext, seq: number, known: Chronicle): SuggestionContext {
-  // A replay with other settings repeats the user's commands without their marks.
-  const own = known.commands.filter(
-    ({ at, scripted, within }) => at <= now.at && !scripted && (within !== undefined || at > lab.defaults.opensAt),
-  )
+  const own = known.commands.filter((one) => one.at <= now.at && isOwnCommand(lab, one))
   const askedAt = new Set<Micros>(own.filter(({ command }) => command.type === 'invoke').map(({ at }) => at))
   const asked = known.operations.filter(
     ({ byCommand, call, callSeq }) => byCommand && askedAt.has(call) && callSeq <= seq,

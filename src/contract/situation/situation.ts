@@ -1,6 +1,7 @@
 import type { Micros } from '../../base/units.ts'
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { ProcessId } from '../../kernel/types.ts'
+import type { Phase } from './phase.ts'
 import type { Cause, Suggestion, SuggestionContext } from './suggestion.ts'
 
 /** Tells where the run stands, from its present state. */
@@ -24,6 +25,10 @@ export interface Situation {
   waitsUntil?: Micros | undefined
   /** The wrong answer that the headline tells. Any other takes the headline's place, in the checker's words. */
   tells?: JudgedAnswer | undefined
+  /** Up to six phases of the user's last action. They stay until the next action. Defaults to `causes`, as done phases. */
+  phases?: readonly Phase[] | undefined
+  /** It repeats or runs in the background, like failing elections. The speed *Auto* neither slows it nor hurries it. */
+  isRoutine?: boolean | undefined
   /** Up to three causes, oldest first. Defaults to `chainOf(context)`. */
   causes?: readonly Cause[] | undefined
   /** Set in a stuck system that nothing can help. The page then suggests starting again. */
@@ -31,6 +36,9 @@ export interface Situation {
   /** Best first. The first that can be done is offered, and the others stand in a menu. If stuck, it is the way out. */
   suggestions: readonly (Suggestion | false | null | undefined)[]
 }
+
+/** A situation whose suggestions may be added later. */
+export type Headline = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
 
 const TONES = { broken: 'bad', stuck: 'allowed', waiting: 'plain', busy: 'plain', calm: 'plain' } as const
 

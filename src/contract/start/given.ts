@@ -66,8 +66,11 @@ export class Given {
     return new Given(text, this.path, this.notes, this.names)
   }
 
+  /** The field's own name may come first: `N = 9`. */
   integer(min: number, max: number, what = 'a whole number'): number {
-    const number = /^-?\d+$/.test(this.text) ? Number(this.text) : Number.NaN
+    const [, name, digits] = /^(?:(\w+)\s*[=:]\s*)?(-?\d+)$/.exec(this.text) ?? []
+    const isOwn = name === undefined || name.toLowerCase() === this.path.at(-1)?.toLowerCase()
+    const number = isOwn ? Number(digits) : Number.NaN
     return number >= min && number <= max ? number : this.expected(`${what} from ${min} to ${max}`)
   }
 

@@ -1,15 +1,18 @@
 import { toMs } from '../../base/units.ts'
-import { parseCondition } from '../../contract/conditions/condition.ts'
+import { type Condition, parseCondition } from '../../contract/conditions/condition.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import { withOwnCommand } from '../../files/comparison/sided-beats.ts'
 import type { SidedTask } from '../../files/comparison/sides-schema.ts'
 import type { Sided, SidedRun, SidedStep } from '../../files/comparison/sides.ts'
 import type { Choice, Question } from '../../files/scenario/steps.ts'
+import { vacuities } from '../checks/vacuity.ts'
 import { Timeline } from '../timeline/timeline.ts'
 
 interface Finding {
   text: string
   ok: boolean
+  /** Why it had nothing to check. */
+  vacuous?: readonly string[]
 }
 type Holds = (when: string, side: Choice['side']) => boolean
 
@@ -21,12 +24,11 @@ export function checkSteps(sided: Sided): (Finding & { side: null; atMs: number 
     const others = own.flatMap(([i, { task }]) => task?.also.map((command) => ({ from: i, task, command })) ?? [])
     const right = [undefined, ...others].flatMap((way) => {
       const lines = timelinesOf(run, way)
-      const holds = holdsOn(lines)
       const how = way === undefined ? '' : ` (after ${JSON.stringify(way.command)})`
       return own.flatMap(([i, { at }]) => {
         if (i <= (way?.from ?? -1)) return []
         for (const line of lines) line.seek(Math.max(0, at - 1))
-        return findingsAt(steps, i, holds).map(({ text, ok }) => ({ text: text + how, ok, side: null, atMs: toMs(at) }))
+        return findingsAt(steps, i, lines).map((one) => ({ ...one, text: one.text + how, side: null, atMs: toMs(at) }))
       })
     })
     return [...right, ...own.flatMap(([i]) => checkWrongMoves(run, steps, i))]
@@ -51,7 +53,7 @@ function checkWrongMoves(run: SidedRun, steps: readonly SidedStep[], index: numb
 const holdsOn =
   (lines: readonly Timeline[]): Holds =>
   (when, side) =>
-    lines.every((line, k) => (side ?? k) !== k || holdsIn(line, when))
+    lines.every((line, k) => (side ?? k) !== k || line.holds(conditionOf(line, when)))
 
 const timelinesOf = ({ sides }: SidedRun, way?: { task: SidedTask; command: ScriptCommand }): Timeline[] =>
   sides.map(({ lab, scenario: { run, script } }) => {
@@ -59,13 +61,15 @@ const timelinesOf = ({ sides }: SidedRun, way?: { task: SidedTask; command: Scri
     return new Timeline(lab, run, { script: played, spacing: 0 })
   })
 
-function findingsAt(steps: readonly SidedStep[], index: number, holds: Holds): Finding[] {
+function findingsAt(steps: readonly SidedStep[], index: number, lines: readonly Timeline[]): Finding[] {
+  const holds = holdsOn(lines)
   const { done } = steps[index - 1]?.task ?? {}
   return [
     ...(done ? [{ text: `Step ${index} is done: ${done.when}`, ok: holds(done.when, done.side) }] : []),
     ...(steps[index]?.check ?? []).map(({ when, side }) => ({
       text: `Step ${index + 1} says: ${when}`,
       ok: holds(when, side),
+      vacuous: lines.flatMap((line, k) => ((side ?? k) === k ? vacuities(line, conditionOf(line, when)) : [])),
     })),
     ...steps.flatMap(({ questions }, i) =>
       questions.filter(({ by }) => by === index).map((one) => answered(one, i, holds)),
@@ -83,8 +87,8 @@ function answered({ ask, choices, answer }: Question, step: number, holds: Holds
   return { text, ok: right.length === 1 && written === '' }
 }
 
-function holdsIn(line: Timeline, when: string): boolean {
+function conditionOf(line: Timeline, when: string): Condition {
   const read = parseCondition(line.lab, when)
   if (!read.ok) throw new TypeError(read.error)
-  return line.holds(read.value)
+  return read.value
 }

@@ -24,7 +24,7 @@ describe('a ready-made comparison', () => {
   it.each(files)('%s comes to what it states', async (file) => {
     const { fixedSeed } = await sidedOf(file)
     for (const seed of fixedSeed ? [undefined] : [undefined, 7, 8]) {
-      const { expectations, outcome } = await runSides(await sidedOf(file, seed))
+      const { expectations, outcome } = await runSides(await sidedOf(file, seed), { strict: true })
       expect(expectations.filter(({ ok }) => !ok)).toEqual([])
       expect(outcome).toBe('passed')
     }

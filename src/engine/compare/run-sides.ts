@@ -4,7 +4,7 @@ import { type ComparedAnswer, compareAnswers } from '../../files/comparison/comp
 import type { Pair } from '../../files/comparison/comparison.ts'
 import { ladderOf } from '../../contract/conditions/history-predicates.ts'
 import type { Side, Sided } from '../../files/comparison/sides.ts'
-import { type Host, runToEnd, type ScenarioResult, type ScenarioRun } from '../script/run-scenario.ts'
+import { type RunOptions, runToEnd, type ScenarioResult, type ScenarioRun } from '../script/run-scenario.ts'
 import { checkSteps } from './check-steps.ts'
 
 /** The results of two clusters under one script. */
@@ -13,6 +13,8 @@ export interface SidesRun {
   answers: readonly ComparedAnswer[]
   /** Expectations for one side or both, and the answers to a lesson's questions. */
   expectations: readonly { text: string; ok: boolean; side: string | null; atMs: number | null }[]
+  /** One sentence for each check that had nothing to look at. */
+  warnings: readonly string[]
   outcome: 'passed' | 'failed'
 }
 
@@ -25,8 +27,10 @@ export interface SideRun {
 }
 
 /** Runs both sides to the end. The result passes if both sides pass and their joint expectations hold. */
-export async function runSides(sided: Sided, host: Host = {}): Promise<SidesRun> {
+export async function runSides(sided: Sided, options: RunOptions = {}): Promise<SidesRun> {
   const { sides, together, until, challenge } = sided
+  // A challenge's expectations are its goal, which only the user can give something to check.
+  const host = challenge === null ? options : { ...options, strict: false }
   const a = await runToEnd(sides[0].lab, sides[0].scenario, host)
   const b = await runToEnd(sides[1].lab, sides[1].scenario, host)
   const answers = compareAnswers(
@@ -38,19 +42,41 @@ export async function runSides(sided: Sided, host: Host = {}): Promise<SidesRun>
   )
   const runs = [sideRun(sides[0], a), sideRun(sides[1], b)] as const
   const same = answers.every(({ verdict }) => verdict === 'same')
+  const vacuous = answers.length === 0 ? ['no request was made'] : []
+  const joint = together.map(({ text, same: wanted }) => ({
+    text,
+    ok: wanted === same,
+    side: null,
+    atMs: toMs(until),
+    vacuous,
+  }))
+  const steps = checkSteps(sided)
+  const judged = ({ vacuous: why = [], ...one }: (typeof steps)[number]): Expected => ({
+    ...one,
+    ok: one.ok && !(host.strict && why.length > 0),
+  })
+  const later = await laterRuns(sided, host)
+  const warnings = [
+    ...runs.flatMap(({ name, result }) => result.warnings?.map((warning) => `${name}: ${warning}`) ?? []),
+    ...[...joint, ...steps].flatMap(
+      (one) => one.vacuous?.map((why) => `“${one.text}” had nothing to check: ${why}`) ?? [],
+    ),
+    ...later.flatMap((run) => run.warnings),
+  ]
   const asked = [
     ...runs.flatMap(({ name, result }) => result.expectations.map((each) => ({ ...each, side: name }))),
-    ...together.map(({ text, same: wanted }) => ({ text, ok: wanted === same, side: null, atMs: toMs(until) })),
+    ...joint.map(judged),
   ]
   const expectations =
     challenge === null
-      ? [...asked, ...(await laterRuns(sided, host)), ...checkSteps(sided)]
+      ? [...asked, ...later.flatMap(laterExpectations), ...steps.map(judged)]
       : [unmetGoal(challenge.goal, asked)]
   const accused = runs.some(({ result }, i) => result.violations.length > 0 && !sides[i]?.scenario.expectsViolation)
   return {
     sides: runs,
     answers,
     expectations,
+    warnings: challenge === null ? warnings : [],
     outcome: expectations.every(({ ok }) => ok) && !accused ? 'passed' : 'failed',
   }
 }
@@ -61,16 +87,17 @@ function sideRun({ name, lab }: Side, { result, operations, lost }: ScenarioRun)
 
 type Expected = SidesRun['expectations'][number]
 
-/** The expectations and violations of a lesson's runs after the first. */
-async function laterRuns({ runs = [], ...lesson }: Sided, host: Host): Promise<Expected[]> {
-  const found: Expected[] = []
-  for (const [i, run] of runs.slice(1).entries()) {
-    const { expectations, outcome } = await runSides({ ...lesson, ...run, steps: [] }, host)
-    const whole = { text: 'plays without a violation', ok: outcome === 'passed', side: null, atMs: null }
-    const all = expectations.every(({ ok }) => ok) ? [...expectations, whole] : expectations
-    found.push(...all.map((one) => ({ ...one, text: `Run ${i + 2}: ${one.text}` })))
-  }
-  return found
+/** Plays a lesson's runs after the first. */
+async function laterRuns({ runs = [], ...lesson }: Sided, options: RunOptions): Promise<SidesRun[]> {
+  const done: SidesRun[] = []
+  for (const run of runs.slice(1)) done.push(await runSides({ ...lesson, ...run, steps: [] }, options))
+  return done
+}
+
+function laterExpectations({ expectations, outcome }: SidesRun, i: number): Expected[] {
+  const whole = { text: 'plays without a violation', ok: outcome === 'passed', side: null, atMs: null }
+  const all = expectations.every(({ ok }) => ok) ? [...expectations, whole] : expectations
+  return all.map((one) => ({ ...one, text: `Run ${i + 2}: ${one.text}` }))
 }
 
 /** A challenge's goal must not be met without user action. */

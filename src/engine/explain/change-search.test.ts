@@ -27,8 +27,18 @@ function go(line: Timeline, by: 1 | -1): boolean {
   }
 }
 
-it('finds nothing among heartbeats, and stays where it was', () => {
+it('goes to the next heartbeat if only routine follows, and the run reaches no further', () => {
   const line = idleCluster()
+  expect(go(line, 1)).toBe(true)
+  expect(line.moment.at).toBeGreaterThan(SECOND)
+  expect(line.moment.at).toBeLessThan(1.1 * SECOND)
+  expect(line.reached).toBe(line.moment.at)
+})
+
+it('finds nothing once every server is down, and stays where it was', () => {
+  const line = idleCluster()
+  for (const process of ['n1', 'n2', 'n3', 'n4', 'n5']) line.act({ type: 'crash', process })
+  line.seek(2 * SECOND)
   const before = line.moment
   expect(go(line, 1)).toBe(false)
   expect(line.moment).toEqual(before)

@@ -3,6 +3,7 @@ import type { AnyLab } from '../../contract/definition/definition.ts'
 import { watchOf } from '../../files/scenario/beats/task-watch.ts'
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import type { Task, WrongMove } from '../../files/scenario/steps.ts'
+import { remarksNow } from '../checks/audit.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { playToResult } from './look-ahead.ts'
@@ -32,7 +33,7 @@ export async function checkWrongMoves(
       const { timeline, told, atMs } = await play(task, move.run === undefined ? task.wrong : [move], move)
       const why = problemOf(timeline, task, move, told)
       const text = `Step ${i + 1} explains wrong move ${k + 1}${why === null ? '' : `, but ${why}`}`
-      found.push({ text, ok: why === null, atMs })
+      found.push({ text, ok: why === null, atMs, ...(await remarksNow(timeline, move.check)) })
       if (move.open)
         found.push({ ...(await judgeOpened(timeline, move.open, 'tell', `Step ${i + 1}, wrong move ${k + 1},`)), atMs })
     }

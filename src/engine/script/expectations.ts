@@ -8,7 +8,7 @@ import type { ExpectationResult } from '../messages.ts'
 type Watched =
   | { type: 'and' | 'or'; parts: readonly Watched[] }
   | { type: 'clause'; clause: Extract<Claim, { type: 'clause' }>; condition: Condition; decided: Decided | null }
-type Clause = Extract<Watched, { type: 'clause' }>
+export type Clause = Extract<Watched, { type: 'clause' }>
 
 interface Decided {
   ok: boolean
@@ -20,6 +20,8 @@ interface Decided {
 
 /** Evaluates a scenario's expectations after every step, and at both ends of their time windows. */
 export class Expectations {
+  /** Called each time that a clause has been evaluated. */
+  onLook: ((clause: Clause) => void) | null = null
   readonly #lab: AnyLab
   readonly #watched: { text: string; claim: Watched }[]
   readonly #clauses: readonly Clause[]
@@ -42,6 +44,7 @@ export class Expectations {
       else if (holds(condition, this.#lab, world, seen, this.#answers) !== always) {
         watched.decided = { ok: !always, on: now, at: now }
       }
+      if (now <= clause.until) this.onLook?.(watched)
     }
   }
 
@@ -73,6 +76,11 @@ export class Expectations {
       const ranOut = decided.ok === (clause.mode === 'always')
       if (decided.on > at || (ranOut && decided.on === at)) watched.decided = null
     }
+  }
+
+  /** The clauses of each expectation. */
+  clauses(): Clause[][] {
+    return this.#watched.map(({ claim }) => clausesOf(claim))
   }
 
   results(): ExpectationResult[] {

@@ -5,8 +5,9 @@ import type { Scenario } from '../../files/scenario/scenario.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import type { AnyRun, Fired, EventLine } from '../messages.ts'
-import { saidText, type Skipped, skippedOf } from './skipped.ts'
-import { walkSteps } from './walk-steps.ts'
+import { saidText, type Skipped, skippedOf, warnedOf } from './skipped.ts'
+import { Audit } from '../checks/audit.ts'
+import { type Found, walkSteps } from './walk-steps.ts'
 import { checkWrongMoves } from './check-wrong-moves.ts'
 import type { WrongAnswer } from '../../check/answers/judged-answer.ts'
 
@@ -22,9 +23,13 @@ export interface ScenarioResult {
   expectations: { text: string; ok: boolean; atMs: number | null }[]
   /** Script parts and commands that were not executed. They fail the scenario unless marked optional. */
   undone: readonly Skipped[]
+  /** One sentence for each doubtful command, and each check that had nothing to look at. Absent if there is none. */
+  warnings?: string[]
+  /** The measured values and the state behind each failed expectation. Absent if there is none. */
+  findings?: { text: string; found: readonly string[] }[]
   outcome: 'passed' | 'failed'
   /**
-   * Each run of a lesson that has several. `violations`, `expectations`, `undone` and `outcome` above cover them all, and
+   * Each run of a lesson that has several. The fields from `violations` to `outcome` cover them all, and
    * the other fields describe the first.
    */
   runs?: readonly ScenarioResult[]
@@ -51,12 +56,17 @@ export interface Host {
   breathe?: () => Promise<void>
 }
 
+export interface RunOptions extends Host {
+  /** Fails each check that gets a warning. */
+  strict?: boolean | undefined
+}
+
 /**
  * Runs a scenario to its end. It passes if all required commands ran, all expectations held, all steps were reached,
  * its answers match the run, and no unexpected violation occurred. Yields to the host periodically and throws the abort
  * reason of `signal`.
  */
-export async function runToEnd(home: AnyLab, scenario: Scenario, host: Host = {}): Promise<ScenarioRun> {
+export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOptions = {}): Promise<ScenarioRun> {
   const breathe = async (): Promise<void> => {
     host.signal?.throwIfAborted()
     await host.breathe?.()
@@ -67,7 +77,7 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: Host = {}
     const lab = scenario.otherLabs?.find(({ id }) => id === own.run.lab) ?? home
     const others = await otherWays(lab, own, index, breathe)
     others.push(...(await checkWrongMoves(lab, own, index, breathe)))
-    runs.push({ lab, scenario: own, done: await walk(lab, own, index, breathe, others) })
+    runs.push({ lab, scenario: own, done: await walk(lab, own, index, breathe, others, host.strict) })
   }
   const { done: first } = runs[0] as (typeof runs)[number]
   if (runs.length === 1) return first
@@ -77,20 +87,45 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: Host = {}
     violations: results.flatMap(({ violations }) => violations),
     expectations: results.flatMap(({ expectations }) => expectations),
     undone: results.flatMap(({ undone }) => undone),
+    ...remarksOf(results),
     outcome: results.every(({ outcome }) => outcome === 'passed') ? 'passed' : 'failed',
     runs: results,
   }
   return { ...first, result, runs }
 }
 
-type Results = ScenarioResult['expectations']
+type Remarked = Pick<ScenarioResult, 'warnings' | 'findings'>
+
+function remarksOf(parts: readonly Remarked[]): Remarked {
+  const warnings = parts.flatMap((part) => part.warnings ?? [])
+  const findings = parts.flatMap((part) => part.findings ?? [])
+  return { ...(warnings.length > 0 && { warnings }), ...(findings.length > 0 && { findings }) }
+}
+
+function remarksOn({ text, ok, warnings = [], found = [] }: Found): Remarked {
+  const lines = [...warnings.map((warning) => `It ${warning}`), ...found]
+  return {
+    warnings: warnings.map((warning) => `“${text}” ${warning}`),
+    findings: ok || lines.length === 0 ? [] : [{ text, found: lines }],
+  }
+}
+
+type Results = Found[]
 type Breathe = () => Promise<void>
 
-async function walk(lab: AnyLab, scenario: Scenario, index: number, breathe: Breathe, more: Results = []) {
+async function walk(
+  lab: AnyLab,
+  scenario: Scenario,
+  index: number,
+  breathe: Breathe,
+  more: Results = [],
+  strict = false,
+) {
   const timeline = begun(lab, scenario)
+  const audit = new Audit(timeline, await lab.tests?.())
   const steps = await walkSteps(timeline, scenario, breathe, index)
   while (!timeline.seek(scenario.until, STEPS_BETWEEN_BREATHS)) await breathe()
-  return ended(timeline, lab, scenario, [...steps, ...more])
+  return ended(timeline, lab, scenario, [...steps, ...more], { audit, strict })
 }
 
 /** Plays the run once for each other way to do one of its tasks. */
@@ -112,7 +147,7 @@ async function otherWays(lab: AnyLab, scenario: Scenario, index: number, breathe
   return found
 }
 
-/** Synchronous `runToEnd`, for a scenario without steps. */
+/** Synchronous `runToEnd`, for a scenario without steps. It gives no warnings or findings. */
 export function runAtOnce(lab: AnyLab, scenario: Scenario): ScenarioRun {
   const timeline = begun(lab, scenario)
   timeline.seek(scenario.until)
@@ -127,19 +162,25 @@ function ended(
   timeline: Timeline,
   lab: AnyLab,
   scenario: Scenario,
-  steps: ScenarioResult['expectations'],
+  steps: Results,
+  { audit, strict }: { audit?: Audit; strict?: boolean } = {},
 ): ScenarioRun {
   const { run, until, expectsViolation, challenge } = scenario
   timeline.expectations?.close(until)
   const { violations } = timeline.chronicle
   const results = (timeline.expectations?.results() ?? []).map(({ text, ok, at }, i) => {
     const atMs = at === null ? null : toMs(at)
-    if (challenge === null || i > 0) return { text, ok: ok === true, atMs }
+    if (challenge === null || i > 0)
+      return { text, ok: ok === true, atMs, ...audit?.remarks(i, scenario.windowEnds?.[i]) }
     // A challenge must not be solved without user action.
     return { text: `The goal is not met by itself: ${text}`, ok: ok !== true, atMs }
   })
   const undone = skippedOf(timeline, scenario)
-  const all = [...results, ...skippedAsFailures(undone, steps), ...steps]
+  const all = [...results, ...skippedAsFailures(undone, steps), ...steps].map((one: Found) =>
+    strict && one.warnings?.length ? { ...one, ok: false } : one,
+  )
+  const warned = audit === undefined ? [] : warnedOf(timeline, scenario)
+  if (strict) all.push(...warned.map((one) => ({ ...one, ok: false })))
   const accused = violations.length > 0 && (challenge !== null || !expectsViolation)
   return {
     result: {
@@ -154,8 +195,9 @@ function ended(
         text,
         nodes: [...nodes],
       })),
-      expectations: all,
+      expectations: all.map(({ text, ok, atMs }) => ({ text, ok, atMs })),
       undone,
+      ...remarksOf([{ warnings: warned.map(({ text }) => text) }, ...all.map(remarksOn)]),
       outcome: all.every(({ ok }) => ok) && !accused ? 'passed' : 'failed',
     },
     run: timeline.run(),

@@ -10,7 +10,7 @@ import type { Fired, Script, ScriptCommand, ScriptPart } from '../../contract/sc
 import type { RunChronicle } from '../timeline/chronicle.ts'
 import { controlAt } from './controls-now.ts'
 import type { Moment } from '../messages.ts'
-import { readScriptCommand } from '../../contract/script/script-command.ts'
+import { readScriptCommand, warningOf } from '../../contract/script/script-command.ts'
 
 type Sim = Simulation<LabTypes>
 
@@ -33,6 +33,8 @@ export interface NotDone {
 export class ScriptRunner {
   fired: Fired[]
   notDone: NotDone[] = []
+  /** Commands that were executed, but probably not as their writer meant. */
+  warned: NotDone[] = []
   readonly #lab: AnyLab
   readonly #chronicle: RunChronicle
   readonly #parts: readonly Part[]
@@ -50,6 +52,11 @@ export class ScriptRunner {
     }))
     this.fired = fired.slice()
     for (const { names } of this.fired) chronicle.name(names ?? {})
+  }
+
+  /** Takes over a delay that is running in another runner of the same script. */
+  continueFrom(other: ScriptRunner): void {
+    this.#conditionMetAt = other.#conditionMetAt
   }
 
   get isFinished(): boolean {
@@ -98,8 +105,10 @@ export class ScriptRunner {
       }
       const read = readScriptCommand(this.#lab, said, sim)
       if (!read.ok) problem = read.error
+      const warning = read.ok ? warningOf(this.#lab, said, read.value, sim) : null
       const why = read.ok ? this.#refusal(read.value, sim) : read.error
       if (why !== null) this.notDone.push({ part: index, said, at, why })
+      else if (warning !== null) this.warned.push({ part: index, said, at, why: warning })
       const begun = typeof said['as'] === 'string' ? this.#chronicle.lastOperation() : null
       if (begun !== null) names[said['as'] as string] = begun
     }
@@ -132,6 +141,7 @@ export class ScriptRunner {
   /** Forgets the parts that fired after this moment. */
   forget({ at, steps }: Moment): void {
     this.fired = this.fired.filter((fired) => fired.steps <= steps && fired.at <= at)
+    this.warned = this.warned.filter(({ part }) => part < this.fired.length)
     this.notDone = this.notDone.filter(({ part }) => part < this.fired.length)
     this.#conditionMetAt = null
   }

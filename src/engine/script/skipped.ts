@@ -47,6 +47,13 @@ export function skippedOf(timeline: Timeline, { script, orders }: Pick<Scenario,
   return [...exact, ...refused, ...missing]
 }
 
+/** The script's commands that ran, but probably not as their writer meant. */
+export const warnedOf = ({ warned }: Timeline, { orders }: Pick<Scenario, 'orders'>) =>
+  warned.map(({ part, said, at, why }) => ({
+    text: `${orders.parts[part]?.place ?? `script[${part}]`}: ${saidText(said)} ${why}`,
+    atMs: toMs(at),
+  }))
+
 /** `crash: leader` */
 export const saidText = (said: ScriptCommand): string =>
   `“${Object.entries(said)

@@ -12,10 +12,11 @@ import { replayForCuts } from '../diagram/cut-replay.ts'
 import type { ServerChoice } from '../../contract/rules/opened-server.ts'
 import { decidingTest } from '../../contract/rules/decision.ts'
 import { ServerOpener } from '../rules/server-opener.ts'
+import { type Remarks, remarksNow } from '../checks/audit.ts'
 import { controlAt } from './controls-now.ts'
 
 /** An unreached step or a checked question, in the format of an expectation result. */
-export interface Found {
+export interface Found extends Remarks {
   text: string
   ok: boolean
   atMs: number | null
@@ -40,7 +41,12 @@ export async function walkSteps(
     if (fired === undefined) return [...found, { text: `Step ${i + 1} is reached: ${title}`, ok: false, atMs: null }]
     const atMs = toMs(fired.at)
     for (const condition of check)
-      found.push({ text: `Step ${i + 1} shows that ${condition}`, ok: holds(timeline, condition), atMs })
+      found.push({
+        text: `Step ${i + 1} shows that ${condition}`,
+        ok: holds(timeline, condition),
+        atMs,
+        ...(await remarksNow(timeline, [condition])),
+      })
     if (cut !== undefined) found.push({ ...(await judgeCut(timeline, cut, `Step ${i + 1}`)), atMs })
     if (open !== undefined) found.push({ ...(await judgeOpened(timeline, open, kind, `Step ${i + 1}`)), atMs })
     for (const { control, run: next } of [{ ...task, run: runs?.[run + 1]?.run }, ...(task?.wrong ?? [])]) {

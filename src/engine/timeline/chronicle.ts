@@ -25,7 +25,7 @@ export interface Refusal {
 }
 
 /** The stories and operations of a stretch of a run. */
-export interface Told {
+export interface ChronicleStretch {
   readonly stories: readonly EventLine[]
   readonly operations: readonly OperationRecord[]
   /** How many operations had been answered. */
@@ -69,7 +69,7 @@ export class RunChronicle implements Seen {
    * @param recorders Adds the narration shared by all labs. Without it, only the lab's own is recorded.
    * @param before The stories and operations recorded so far.
    */
-  constructor(lab: AnyLab, settings: Settings, recorders: Recorders | null, before: Told | null = null) {
+  constructor(lab: AnyLab, settings: Settings, recorders: Recorders | null, before: ChronicleStretch | null = null) {
     this.#lab = lab
     this.#recorders = recorders
     this.#settings = settingsOf(settings)
@@ -142,7 +142,7 @@ export class RunChronicle implements Seen {
   }
 
   /** The latest stories and operations, to store with a checkpoint. */
-  recent(): Told {
+  recent(): ChronicleStretch {
     const { stories, history, answered } = this
     return { stories: stories.slice(-BEFORE), operations: history.records.slice(-BEFORE), answered }
   }
@@ -172,7 +172,7 @@ export class RunChronicle implements Seen {
   }
 
   /** Merges a replayed section from before `completeFrom` with the notable items kept for the whole run. */
-  around({ stories, history }: RunChronicle): Omit<Told, 'answered'> {
+  around({ stories, history }: RunChronicle): Omit<ChronicleStretch, 'answered'> {
     const operations = this.history.records.filter(({ byCommand }) => byCommand === true)
     return {
       stories: surrounded(this.stories.filter(isNotable), stories, ({ seq }) => seq),

@@ -58,14 +58,17 @@ export class Timeline {
   #sim: Simulation<LabTypes>
   #reached: Micros = 0
   readonly #run: AnyRun
+  readonly #options: TimelineOptions
   readonly #checkpoints: Checkpoints
   readonly #script: ScriptRunner
   #stoppedAt: Violation | null = null
 
-  constructor(newest: AnyLab, run: AnyRun, options: TimelineOptions = {}) {
-    const lab = labAt(newest, run.labVersion)
+  /** @param original For `copy`: the timeline at whose moment this one begins. */
+  constructor(newest: AnyLab, run: AnyRun, options: TimelineOptions = {}, original?: Timeline) {
+    const lab = original?.lab ?? labAt(newest, run.labVersion)
     this.lab = lab
     this.#run = run
+    this.#options = options
     const { script = [], fired = [], expectations = [] } = options
     const { recorders = null, metrics: measures = false, overview: keepsOverview = false } = options
     this.witness = new Witness(lab, run.setup, recorders, { measures, keepsOverview })
@@ -75,11 +78,22 @@ export class Timeline {
     this.expectations = expectations.length === 0 ? null : new Expectations(lab, expectations)
     this.#checkpoints = new Checkpoints(options.spacing ?? 1_000)
     this.branches = new Branches(options.tree)
-    this.#sim = new Simulation<LabTypes>(lab, run, undefined, this.witness, 'decisions')
+    if (original === undefined) this.#sim = new Simulation<LabTypes>(lab, run, undefined, this.witness, 'decisions')
+    else {
+      this.#sim = Simulation.from<LabTypes>(lab, original.#sim.checkpoint(), original.#sim.commands)
+      this.witness.continueFrom(original.witness, this.#sim)
+      this.#script.continueFrom(original.#script)
+    }
     this.#saveMoment()
     // The first restore overwrites fields that V8 took for constants. Later it would discard all optimised code.
     this.#rewind(this.#checkpoints.before(0))
     this.#afterStep()
+  }
+
+  /** An independent timeline that begins at this moment, for looking ahead. It measures nothing. */
+  copy(): Timeline {
+    const { script = [], recorders = null } = this.#options
+    return new Timeline(this.lab, this.#run, { script, recorders, fired: this.fired }, this)
   }
 
   get world(): World<LabTypes> {
@@ -109,6 +123,10 @@ export class Timeline {
   /** Commands of the script that were not done. */
   get notDone(): readonly NotDone[] {
     return this.#script.notDone
+  }
+
+  get warned(): readonly NotDone[] {
+    return this.#script.warned
   }
   fingerprint(): string {
     return this.#sim.fingerprint()

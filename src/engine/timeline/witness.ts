@@ -12,7 +12,7 @@ import type { Overview } from '../../contract/narration/lanes.ts'
 import { monitorsOf } from '../../contract/definition/monitors-of.ts'
 import type { MetricsView } from '../../contract/definition/metrics.ts'
 import type { Recorders } from './recorders.ts'
-import { CHRONICLED, RunChronicle, type Told } from './chronicle.ts'
+import { CHRONICLED, RunChronicle, type ChronicleStretch } from './chronicle.ts'
 import type { Spy } from '../explain/spy.ts'
 import { LOSSES, LossMemory } from './loss-memory.ts'
 import type { Watched } from '../messages.ts'
@@ -24,7 +24,7 @@ export interface Memory {
   readonly watch: Watch<LabTypes>
   readonly losses: LossMemory
   readonly metrics: MetricsRecorder | null
-  readonly recent: Told
+  readonly recent: ChronicleStretch
 }
 
 /** Most events have these types, and none of them is narrated. */
@@ -182,6 +182,19 @@ export class Witness implements Observer<LabTypes> {
     this.#metrics = metrics?.copy() ?? null
   }
 
+  /** Takes over what another witness knows of the run up to the moment of `sim`. */
+  continueFrom(other: Witness, sim: Simulation<LabTypes>): void {
+    this.#watch = other.#watch.copy()
+    this.#losses = other.#losses.copy()
+    const { stories, history, answered } = other.#near ?? other.chronicle
+    const { chronicle } = this
+    chronicle.stories.push(...stories)
+    chronicle.history.keep(history.records)
+    chronicle.violations.push(...other.violations)
+    chronicle.answered = answered
+    chronicle.truncate(sim.seq, sim)
+  }
+
   /** Discards everything recorded after the current moment of `sim`. */
   forget(sim: Simulation<LabTypes>, replay: Replay): void {
     if (sim.seq < this.chronicle.known) this.#cutOverview(sim, replay)
@@ -203,7 +216,8 @@ export class Witness implements Observer<LabTypes> {
   }
 
   #wanted(): number {
-    const own = this.#watch.wants | CHRONICLED | LOSSES
+    const told = this.#recorders !== null && this.#lab.isTold !== undefined ? ROUTINE : 0
+    const own = this.#watch.wants | CHRONICLED | LOSSES | told
     return own | (this.#spy?.wants ?? 0) | (this.#metrics?.wants ?? 0) | (this.#overview?.wants ?? 0)
   }
 

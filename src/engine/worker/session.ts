@@ -8,7 +8,17 @@ import type { Comparer } from '../compare/comparer.ts'
 import type { Job, JobMessage } from './job.ts'
 import { LaneReplay } from '../diagram/lane-replay.ts'
 import type { Answer, FromEngine, Question, ToEngine, ToldStep } from '../messages.ts'
-import { goOn, recallTask, type Search, showTask, stopOf, type Task } from './task.ts'
+import { goOn, recallTask, showTask, stopOf, type Task } from './task.ts'
+import {
+  loadJobs,
+  loadOpener,
+  loadSearch,
+  loadStretchFinder,
+  replayCuts,
+  replayOutcomes,
+  type StretchFinder,
+  tellStep,
+} from './on-demand.ts'
 import { type Stop, FrameSender } from './frame-sender.ts'
 import type { ServerChoice } from '../../contract/rules/opened-server.ts'
 import type { ServerOpener } from '../rules/server-opener.ts'
@@ -40,6 +50,7 @@ export class Session {
   #comparer: Comparer | null = null
   #choice: ServerChoice | undefined
   #opener: ServerOpener | null = null
+  #stretchFinder: StretchFinder | null = null
 
   /** @param clock The host's clock, in microseconds. Only jobs use it, to time their own work. */
   constructor(labs: LabLoaders, post: (message: FromEngine) => void, clock: () => number = () => 0) {
@@ -166,6 +177,7 @@ export class Session {
     this.#nowRuns(message.run)
     this.#timeline = null
     this.#opener = null
+    this.#stretchFinder = null
     const load = this.#labs[value.lab]
     if (load === undefined) {
       this.#post({ type: 'broken', run: this.#run, text: `there is no lab called ${value.lab}`, at: 0 })
@@ -215,6 +227,12 @@ export class Session {
       case 'cuts':
         this.#await(replayCuts(timeline), (next) => this.#replays.push({ id, goOn: next }))
         return
+      case 'stretch':
+        this.#askStretch(timeline, id, question)
+        return
+      case 'outcomes':
+        this.#await(replayOutcomes(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
+        return
       case 'result':
         this.#await(import('../script/look-ahead.ts'), ({ lookAhead }) =>
           this.#replays.push({ id, goOn: lookAhead(timeline, question.script, question.watch) }),
@@ -243,6 +261,16 @@ export class Session {
         else this.#answer(id, answer)
       }
     }
+  }
+
+  /** Playback asks often, so only the first question waits for code. */
+  #askStretch(timeline: Timeline, id: number, question: Parameters<StretchFinder>[0]): void {
+    const begin = (finder: StretchFinder) => {
+      this.#stretchFinder = finder
+      this.#replays.push({ id, goOn: finder(question) })
+    }
+    if (this.#stretchFinder === null) this.#await(loadStretchFinder(timeline), begin)
+    else begin(this.#stretchFinder)
   }
 
   #askCondition(timeline: Timeline, id: number, question: Extract<Question, { type: 'holds' | 'until' }>): void {
@@ -291,7 +319,7 @@ export class Session {
     }
     this.#task = null
     const arrive = (stepped?: ToldStep) => {
-      // The rule that decided is for single steps. Here the chain of causes has its place.
+      // The rule that decided is for single steps. Here the phases have its place.
       this.#show(timeline, window, stepped && { stepped: { ...stepped, hint: '' } })
       const { process } = search
       this.#answer(id, { type: 'jump', found, at: timeline.moment.at, ...(process && { process }) })
@@ -348,24 +376,3 @@ const JOBS: ReadonlySet<ToEngine['type']> = new Set<JobMessage['type']>([
 
 /** Messages about the displayed run. */
 type OfRun = Exclude<ToEngine, JobMessage | { type: 'open' | 'cancel' | 'choose' | 'stride' }>
-
-const tellStep = async (timeline: Timeline) => (await import('../rules/tell-step.ts')).tellStep(timeline)
-
-async function replayCuts(timeline: Timeline): Promise<(steps: number) => Answer | null> {
-  const replay = await (await import('../diagram/cut-replay.ts')).replayForCuts(timeline)
-  return (steps) => {
-    const history = replay(steps)
-    return history && { type: 'cuts', history }
-  }
-}
-
-const loadJobs = async () => await import('./job.ts')
-const loadOpener = async (timeline: Timeline) =>
-  await (await import('../rules/server-opener.ts')).ServerOpener.of(timeline)
-
-async function loadSearch(timeline: Timeline, question: Extract<Question, { by: unknown }>): Promise<Search> {
-  if (question.type === 'jump' && question.to === 'change')
-    return new (await import('../explain/change-search.ts')).ChangeSearch(timeline, question)
-  if (question.type === 'jump') return new (await import('../explain/jump.ts')).Search(timeline, question)
-  return new (await import('../rules/decision-search.ts')).DecisionSearch(timeline, question)
-}

@@ -1,6 +1,6 @@
 import { readCondition } from '../../contract/conditions/condition-names.ts'
 import { readScriptCommand } from '../../contract/script/script-command.ts'
-import { findingsOf } from '../explain/findings.ts'
+import { findingsOf } from '../checks/findings.ts'
 import type { Answer, TestQuestion } from '../messages.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 

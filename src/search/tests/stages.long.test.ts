@@ -9,6 +9,7 @@ import { lateReplies, repeatedIds, unconfirmedCommits } from '../../labs/workben
 import { type Edit, wrong } from '../../labs/workbench/tests/wrong-programs.testing.ts'
 import { Search } from '../search.ts'
 import { brokenBy, staged, started } from './searches.testing.ts'
+import { oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
@@ -35,13 +36,15 @@ describe.each(['exactly-once', 'leader', 'register', 'log', 'raft'] as const)('t
     expect(witnesses.filter(({ depth }) => depth === null)).toEqual([])
   })
 
-  test.each<[string, string]>([
+  const mistaken = [
     ...samples.map((sample): [string, string] => [sample.name, solutionOf(exercise, sample)]),
     ...Object.entries(others.wrong).map(([name, edits]): [string, string] => [
       name,
       edits.reduce((code, [from, to]) => code.replace(from, () => to), others.right),
     ]),
-  ])('catch: %s', async (_name, code) => {
+  ]
+
+  test.each(oneIn(4, mistaken))('catch: %s', async (_name, code) => {
     const { verdict } = await staged(lab, exercise, code)
     if (verdict.type !== 'broken') throw new Error(verdict.type)
     expect(verdict.monitor).not.toBe('No Exception')

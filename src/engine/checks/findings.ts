@@ -1,10 +1,12 @@
 import { divide, serversOf } from '../../base/sides.ts'
 import { toMs } from '../../base/units.ts'
-import { outputText } from '../../check/words.ts'
+import { outputText, valueText } from '../../check/words.ts'
 import { type Atom, atomsIn, type Condition } from '../../contract/conditions/condition.ts'
-import type { Findings, ServerFact } from '../../contract/conditions/findings.ts'
+import type { Findings, ServerFact, TestSupport } from '../../contract/conditions/findings.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { Timeline } from '../timeline/timeline.ts'
+import { measure } from './measure.ts'
+import { vacuities } from './vacuity.ts'
 
 const MOST_NAMES = 10
 const MOST_LINES = 8
@@ -14,21 +16,29 @@ const MOST_TRIED = 100
 
 /** Why a condition is true or false at the timeline's moment. */
 export async function findingsOf(timeline: Timeline, condition: Condition): Promise<Findings> {
+  const found = foundLines(timeline, condition, await timeline.lab.tests?.())
+  return { found, warnings: vacuities(timeline, condition), commands: lastCommands(timeline) }
+}
+
+/** Each sentence's truth, its measured value, the state behind it, and the faults in force. */
+export function foundLines(timeline: Timeline, condition: Condition, support?: TestSupport<LabTypes>): string[] {
   const { lab, world } = timeline
-  const ofLab = (await lab.tests?.())?.findings
   const atoms = atomsIn(condition)
   const state = atoms.flatMap((atom) => {
     const { predicate, args, slots } = atom
     if (slots.includes('OPERATION')) return operationText(timeline, args[slots.indexOf('OPERATION')] as string)
     if (/violation|^history/.test(predicate.pattern)) return violationLines(timeline)
     const names = args.map((arg, i) => (slots[i] === 'SERVER' ? (lab.aliases[arg]?.(world) ?? arg) : arg))
-    const facts = lab.predicates.includes(predicate) ? (ofLab?.(world, predicate.pattern, names) ?? []) : []
-    return limited(facts.flatMap((fact) => grouped(world, fact)))
+    const facts = lab.predicates.includes(predicate) ? (support?.findings(world, predicate.pattern, names) ?? []) : []
+    const measured = measure(timeline, atom).map((sentence) => `measured: ${sentence}`)
+    return [
+      ...measured,
+      ...(slots.includes('NUMBER') ? [`meaning: ${predicate.says}`] : []),
+      ...(support?.clusterFindings?.(world, predicate.pattern, names) ?? []),
+      ...limited(facts.flatMap((fact) => grouped(world, fact))),
+    ]
   })
-  return {
-    found: [...new Set([...atoms.map((atom) => verdict(timeline, atom)), ...state, ...faults(world)])],
-    commands: lastCommands(timeline),
-  }
+  return [...new Set([...atoms.map((atom) => verdict(timeline, atom)), ...state, ...faults(world)])]
 }
 
 function lastCommands(timeline: Timeline): Findings['commands'] {
@@ -59,8 +69,17 @@ function operationText({ lab: { history }, chronicle }: Timeline, name: string):
   if (!done) return `${subject} still waits for its answer`
   if (history === undefined) return `${subject} ended with ${JSON.stringify(outcome)}`
   const answer = history.answer(outcome, what)
-  if (answer.type === 'returned') return `${subject} returned ${outputText(history.input(what), answer.output)}`
+  if (answer.type === 'returned') return `${subject} returned ${resultText(history.input(what), answer.output)}`
   return `${subject} ${answer.type === 'never' ? 'failed' : 'ended without a result, and may have happened'}`
+}
+
+function resultText(input: unknown, output: unknown): string {
+  try {
+    return outputText(input, output)
+  } catch {
+    // A lab's own kind of operation, such as Paxos's `propose`, has no common wording.
+    return valueText(output)
+  }
 }
 
 function violationLines({ chronicle, seq }: Timeline): string[] {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { applyPatch, patcher } from './patch.ts'
+import { applyPatch, patcher } from '../patch.ts'
 
 /** Few keys and values, so that neighbours in a sequence have much in common. */
 const { value } = fc.letrec<{ value: unknown }>((tie) => ({

@@ -1,0 +1,43 @@
+import { withNames } from '../../base/names.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import type { Viewer } from '../../contract/pace/stretch.ts'
+import { happened } from '../../contract/situation/happened.ts'
+import type { Situate, Situation } from '../../contract/situation/situation.ts'
+import type { SuggestionContext } from '../../contract/situation/suggestion.ts'
+import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { viewWorld } from '../worker/world-view.ts'
+
+/** A lab's situation, with the choices of the person who reads it. */
+export interface Narrator extends Viewer {
+  situate: Situate<unknown>
+}
+
+/** As many answers as the page judges. */
+const LATEST_ANSWERS = 24
+
+/** The situation that the page would show at the timeline's moment. */
+export function situationNow(
+  timeline: Timeline,
+  { situate, window, inputs, selected }: Narrator,
+): { view: unknown; context: SuggestionContext; situation: Situation } {
+  const { lab, world, chronicle, witness } = timeline
+  const view = lab.observe(world, window, chronicle)
+  const { stories, history } = witness.near ?? chronicle
+  return withNames(namerOf(lab, world), () => {
+    const shown = viewWorld(lab, world, witness.losses.at(world.now))
+    const now = { world: shown, at: world.now, playing: true, selected, inputs, mayBegin: true }
+    const context = happened(lab, now, timeline.seq, {
+      commands: timeline.run().commands,
+      stories,
+      operations: history.records,
+      violations: chronicle.violations,
+      answers: judgeTimeline(timeline, LATEST_ANSWERS),
+    })
+    context.events = context.events.map(withNamedText)
+    return { view, context, situation: situate(view, context) }
+  })
+}
+
+const withNamedText = <T extends { text: string; named?: string }>(line: T): T =>
+  line.named === undefined ? line : { ...line, text: line.named }

@@ -1,0 +1,43 @@
+// The parts of the engine that load on first use.
+import { must } from '../../base/assert.ts'
+import type { Answer, Question } from '../messages.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import type { Search } from './task.ts'
+
+export const tellStep = async (timeline: Timeline) => (await import('../rules/tell-step.ts')).tellStep(timeline)
+
+export async function replayCuts(timeline: Timeline): Promise<(steps: number) => Answer | null> {
+  const replay = await (await import('../diagram/cut-replay.ts')).replayForCuts(timeline)
+  return (steps) => {
+    const history = replay(steps)
+    return history && { type: 'cuts', history }
+  }
+}
+
+export const loadJobs = async () => await import('./job.ts')
+export const loadOpener = async (timeline: Timeline) =>
+  await (await import('../rules/server-opener.ts')).ServerOpener.of(timeline)
+
+export async function loadSearch(timeline: Timeline, question: Extract<Question, { by: unknown }>): Promise<Search> {
+  if (question.type === 'jump' && question.to === 'change') {
+    const { viewer } = question
+    const situate = viewer && (await timeline.lab.situation?.())
+    const narrator = viewer && situate && { ...viewer, situate }
+    return new (await import('../explain/change-search.ts')).ChangeSearch(timeline, question, narrator)
+  }
+  if (question.type === 'jump') return new (await import('../explain/jump.ts')).Search(timeline, question)
+  return new (await import('../rules/decision-search.ts')).DecisionSearch(timeline, question)
+}
+
+/** Begins the search for a stretch, which then goes on in slices. */
+export type StretchFinder = (question: Extract<Question, { type: 'stretch' }>) => (steps: number) => Answer | null
+
+export async function loadStretchFinder(timeline: Timeline): Promise<StretchFinder> {
+  const loadSituation = must(timeline.lab.situation, 'a lab with a situation')
+  const [situate, { lookForStretch }] = await Promise.all([loadSituation(), import('../pace/find-stretch.ts')])
+  return ({ viewer, from, speed }) => lookForStretch(timeline, { ...viewer, situate }, from, speed)
+}
+
+export async function replayOutcomes(timeline: Timeline, { viewer, speed }: Extract<Question, { type: 'outcomes' }>) {
+  return await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, viewer, speed)
+}
