@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { closest, distance } from 'fastest-levenshtein'
+import { didYouMean } from '../base/did-you-mean.ts'
 import { home } from './home.ts'
 import { FOLDERS } from './replay.ts'
 
@@ -15,16 +15,6 @@ export function builtInFiles(): { id: string; folder: string; path: string }[] {
     ),
   )
 }
-
-/** The end of an error message, if the word is close to one of these names; otherwise an empty text. */
-export function didYouMean(word: string, names: readonly string[]): string {
-  if (names.length === 0 || word.length > MAX_NAME) return ''
-  const near = names.find((name) => name.endsWith(`/${word}`)) ?? closest(word, names)
-  const isClose = near.endsWith(`/${word}`) || distance(word, near) <= Math.max(2, word.length / 4)
-  return isClose ? `; did you mean ${near}?` : ''
-}
-
-const MAX_NAME = 80
 
 /** Like `didYouMean`, among the names of built-in scenarios and their labs. */
 export function didYouMeanScenario(word: string): string {

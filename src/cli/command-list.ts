@@ -14,6 +14,7 @@ export interface CommandEntry {
 }
 
 const JSON_OUTPUT = { '--json': 'print JSON' }
+const STRICT = { '--strict': 'fail an expectation that had nothing to check, instead of warning' }
 const JOBS = { '--jobs <N>': 'the number of processes; one for each core by default' }
 const PORT = { '--port <N>': 'the port of the page; 4173 by default' }
 const EXERCISE = { '--exercise <NAME>': 'for a program (.js): a built-in exercise or an exercise file' }
@@ -41,6 +42,7 @@ export const COMMANDS: readonly CommandEntry[] = [
       '--level <LEVEL>': 'for SQL: replace the isolation levels that the file names',
       '--explain': 'also print each rule that a server tested, with its values',
       '--only <TEST>': 'for a program: the test to run; the first by default',
+      ...STRICT,
       ...PROGRAM,
       ...JSON_OUTPUT,
     },
@@ -57,6 +59,7 @@ export const COMMANDS: readonly CommandEntry[] = [
       '--seed <S>': 'run this one seed',
       '--max-failures <N>': 'stop after N failed runs',
       '--watch': 'check again whenever a file changes',
+      ...STRICT,
       ...JOBS,
       ...SHARDS,
       ...PROGRAM,

@@ -60,6 +60,10 @@ export function printJson(value: unknown): void {
   currentIo().out(`${safe}\n`)
 }
 
-/** Quotes a shell argument if necessary. */
-export const shellWord = (word: string): string =>
-  /^[\w./@:+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`
+/** Quotes a shell argument if necessary. On Windows, only double quotes work in both cmd.exe and PowerShell. */
+export function shellWord(word: string, platform = process.platform): string {
+  if (/^[\w./@:+-]+$/.test(word)) return word
+  // Within double quotes, PowerShell would run `$(…)`.
+  if (platform === 'win32') return /[$`"“”„]/.test(word) ? `'${word.replaceAll(/['‘’‚‛]/g, '$&$&')}'` : `"${word}"`
+  return `'${word.replaceAll("'", String.raw`'\''`)}'`
+}

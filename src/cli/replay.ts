@@ -9,8 +9,8 @@ import { home } from './home.ts'
 import { shellWord } from './print.ts'
 
 /** The command that runs this file once more, with this seed or with the file's own. */
-export const commandFor = (file: string, seed: number | null): string =>
-  `${home.call} run ${shellWord(file)}${seed === null ? '' : ` --seed ${seed}`}`
+export const commandFor = (file: string, seed: number | null, strict = false): string =>
+  `${home.call} run ${shellWord(file)}${seed === null ? '' : ` --seed ${seed}`}${strict ? ' --strict' : ''}`
 
 /** The id of a built-in scenario file, such as `raft/leader-crash`. Null for other files. */
 export function pageId(file: string): string | null {

@@ -21,6 +21,7 @@ import { readSaved, verifiedLines, verify } from './verify.ts'
 
 interface Options {
   json?: boolean | undefined
+  strict?: boolean | undefined
   explain?: boolean | undefined
   seed?: string | undefined
   config?: string | undefined
@@ -163,12 +164,13 @@ async function runScenario(file: string, text: string, options: Options): Promis
   const { lab, scenario } = await scenarioIn(text, file, { ...change, ...input, ...(given && { configFile: given }) })
   warnOfUnusedSettings(nameOf(file), text, { lab, scenario })
   const configFile = given && withoutUnusedSettings(given, { lab, scenario })
-  const done = await runToEnd(lab, scenario).catch((error: unknown) => stoppedText(error))
+  const done = await runToEnd(lab, scenario, { strict: options.strict }).catch((error: unknown) => stoppedText(error))
   if (typeof done === 'string') {
     if (options.json === true) printJson({ lab: lab.id, seed: scenario.run.setup.seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
     return false
   }
+  warn(file, done.result.warnings)
   const runs = (done.runs ?? [{ scenario, done }]).map((one) => ({
     run: one.done.run,
     end: { at: one.scenario.until },
@@ -185,9 +187,13 @@ async function runScenario(file: string, text: string, options: Options): Promis
   }
   if (done.result.outcome === 'passed') return true
   if (options.json === true) return false
-  const { lines } = await wordsOfFailed(file, lab, scenario, done, options.config)
+  const { lines } = await wordsOfFailed(file, lab, scenario, done, options)
   print('', ...lines)
   return false
+}
+
+function warn(file: string, warnings: readonly string[] = []): void {
+  for (const warning of warnings) complain(`warning: ${nameOf(file)}: ${warning}`)
 }
 
 async function readInput(file: string): Promise<string> {
@@ -200,16 +206,17 @@ async function readInput(file: string): Promise<string> {
 }
 
 /** Two labs under one script: every request with both answers. */
-async function runBoth(file: string, sided: Sided, { json }: Options): Promise<boolean> {
+async function runBoth(file: string, sided: Sided, { json, strict }: Options): Promise<boolean> {
   const seed = sided.sides[0].scenario.run.setup.seed
-  const done = await runSides(sided).catch((error: unknown) => stoppedText(error))
+  const done = await runSides(sided, { strict }).catch((error: unknown) => stoppedText(error))
   if (typeof done === 'string') {
     if (json === true) printJson({ sides: sided.sides.map(({ lab }) => lab.id), seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
     return false
   }
+  warn(file, done.warnings)
   if (json === true) printJson(done)
-  else print(...tellSides(sided, done), ...(done.outcome === 'passed' ? [] : ['', ...failedSides(file, seed)]))
+  else print(...tellSides(sided, done), ...(done.outcome === 'passed' ? [] : ['', ...failedSides(file, seed, strict)]))
   return done.outcome === 'passed'
 }
 

@@ -8,10 +8,15 @@ import {
 } from '@playwright/test'
 import { servePage } from '../cli/page-server.ts'
 import { Lab } from './lab.ts'
+import { expectFixtureOptions } from './options.ts'
+import { attachRunsIfFailed } from './report.ts'
+import { strictPages } from './warnings.ts'
 
 export interface LabOptions {
   /** The query of the page's address, such as `?lab=ring&seed=7`. */
   labQuery: string
+  /** Fails a check that had nothing to look at. By default it only prints a warning. */
+  labStrict?: boolean
 }
 
 export type LabTest = TestType<
@@ -25,6 +30,13 @@ export type LabTest = TestType<
  */
 export const test: LabTest = base.extend<LabOptions & { lab: Lab }, { packedPage: string }>({
   labQuery: ['', { option: true }],
+  labStrict: [false, { option: true }],
+  page: async ({ page, labStrict }, provide, { project }) => {
+    expectFixtureOptions('use', project.use)
+    if (labStrict === true) strictPages.add(page)
+    await provide(page)
+    await attachRunsIfFailed(page)
+  },
   packedPage: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads what a fixture needs from its first parameter.
     async ({}, provide) => {
@@ -36,8 +48,18 @@ export const test: LabTest = base.extend<LabOptions & { lab: Lab }, { packedPage
   ],
   lab: async ({ page, baseURL, packedPage, labQuery }, provide) => {
     const lab = new Lab(page, { servedHere: baseURL === undefined })
-    await lab.visit(new URL(labQuery, baseURL ?? packedPage).href)
+    const home = new URL(baseURL ?? packedPage)
+    // The parameters of a `baseURL` may be meant for its server.
+    await lab.visit(new URL(labQuery, home).href, {
+      ignore: labQuery.includes('?') ? [] : [...home.searchParams.keys()],
+    })
     await lab.seek(0)
     await provide(lab)
   },
 })
+
+const use = test.use.bind(test)
+test.use = (options) => {
+  expectFixtureOptions('test.use', options)
+  use(options)
+}

@@ -1,9 +1,13 @@
 import type { Frame, Locator, Page } from '@playwright/test'
 import type { Findings, PageSnapshot, Reply, RequestOptions, ScriptCommand, TestApi } from '../app/core/test-api.ts'
+import { didYouMean } from '../base/did-you-mean.ts'
 import type { Command } from '../kernel/command.ts'
 import type { LabTypes, Link, ProcessId } from '../kernel/types.ts'
+import { expectOptions } from './options.ts'
 import { reportOf } from './report.ts'
-import { pageReady } from './page-ready.ts'
+import { refuseOtherPage } from './other-page.ts'
+import { addressProblems, pageReady } from './page-ready.ts'
+import { warnIfVacuous } from './warnings.ts'
 
 /** The default limit when running until a condition holds, in simulated milliseconds. */
 const LIMIT_MS = 60_000
@@ -47,24 +51,45 @@ export class Lab {
     return new Lab(this.page, { servedHere: this.servedHere, frame: this.frame, side: name })
   }
 
-  /** Navigates to a URL, such as one from `link` or `?lab=crdt`, and waits for the first frame. */
-  async visit(given: string): Promise<void> {
+  /**
+   * Navigates to a URL, such as one from `link` or `?lab=crdt`, and waits for the first frame. Rejects if the page cannot
+   * follow a parameter, unless `ignore` names it.
+   */
+  async visit(given: string, options: { ignore?: readonly string[] } = {}): Promise<void> {
+    expectOptions('visit', options, ['ignore'])
+    const { ignore = [] } = options
     // With a `baseURL`, Playwright resolves a path itself.
     const isOwn = (this.servedHere || /^[?#]/.test(given)) && (await this.frame.evaluate(() => 'netsplit' in window))
     const address = isOwn ? new URL(given, this.frame.url().split(/[?#]/)[0]).href : given
     // A URL that differs only in its fragment would not reload the page.
     if (this.frame.url().split('#')[0] === address.split('#')[0]) await this.frame.goto('about:blank')
     await this.frame.goto(address)
+    await refuseOtherPage(this.frame)
+    const problems = (await addressProblems(this.frame)).filter(
+      (one) => !ignore.some((key) => one.startsWith(`${key}:`)),
+    )
+    if (problems.length > 0) throw new Error(problems.join('\n'))
     await pageReady(this.frame)
   }
 
   /** Opens a scenario, paused at its start: by its name (`raft/leader-crash`), as YAML or JSON text, or as an object. */
-  open(scenario: string | object, options: { seed?: number } = {}): Promise<PageSnapshot> {
-    return this.#call('open', scenario, options)
+  async open(scenario: string | object, options: { seed?: number } = {}): Promise<PageSnapshot> {
+    expectOptions('open', options, ['seed'])
+    return await this.#call('open', scenario, options)
   }
 
   state(): Promise<PageSnapshot> {
     return this.#call('state')
+  }
+
+  /** Pauses at the displayed moment. */
+  pause(): Promise<PageSnapshot> {
+    return this.#call('pause')
+  }
+
+  /** Waits until nothing is opening or loading and, unless the run plays, the engine and the layout are at rest. */
+  settled(): Promise<void> {
+    return this.#call('settled')
   }
 
   /** Advances the run by `ms`. */
@@ -78,23 +103,28 @@ export class Lab {
   }
 
   /** Runs until a condition holds (docs/SCENARIO.md). Rejects if the limit is reached first. */
-  async runUntil(condition: string, { limitMs = LIMIT_MS }: { limitMs?: number } = {}): Promise<PageSnapshot> {
-    try {
-      return await this.#call('runUntil', condition, { limitMs, side: this.#side })
-    } catch (error) {
-      if (error instanceof Error && error.message.includes('did not come true within'))
-        rewrite(error, [error.message, ...(await reportOf(this, condition))].join('\n'))
+  async runUntil(condition: string, options: { limitMs?: number } = {}): Promise<PageSnapshot> {
+    expectOptions('runUntil', options, ['limitMs'])
+    const { limitMs = LIMIT_MS } = options
+    const reported = async (message: string) => [message, ...(await reportOf(this, condition))].join('\n')
+    const state = await this.#call('runUntil', condition, { limitMs, side: this.#side }).catch(async (error: Error) => {
+      if (error.message.includes('did not come true within')) rewrite(error, await reported(error.message))
       throw error
-    }
+    })
+    const vacuous = await warnIfVacuous(this, condition)
+    if (vacuous !== null) throw new Error(await reported(vacuous))
+    return state
   }
 
   /** Like `runUntil`, but tells whether the condition came true. Rejects only for other errors. */
-  reaches(condition: string, { limitMs = LIMIT_MS }: { limitMs?: number } = {}): Promise<boolean> {
+  async reaches(condition: string, options: { limitMs?: number } = {}): Promise<boolean> {
+    expectOptions('reaches', options, ['limitMs'])
+    const { limitMs = LIMIT_MS } = options
     // An error loses its fields on the way out of the page, so its code is read there.
-    return this.frame
+    return await this.frame
       .evaluate(
-        ([asked, options]) =>
-          (window as unknown as { netsplit: TestApi }).netsplit.runUntil(asked, options).then(
+        ([asked, limit]) =>
+          (window as unknown as { netsplit: TestApi }).netsplit.runUntil(asked, limit).then(
             () => true,
             (error: unknown) => {
               if (error instanceof Error && 'code' in error && error.code === 'notWithin') return false
@@ -123,12 +153,12 @@ export class Lab {
 
   /** Writes `'x = 5'`, or in gossip a piece of news, and runs on to the answer. */
   write(what: string, options: RequestOptions = {}): Promise<Reply> {
-    return this.#call('write', what, options)
+    return this.#request('write', what, options)
   }
 
   /** Reads a key, or in gossip a server's latest news, and runs on to the answer. */
   read(what: string, options: RequestOptions = {}): Promise<Reply> {
-    return this.#call('read', what, options)
+    return this.#request('read', what, options)
   }
 
   crash(process: ProcessId): Promise<PageSnapshot> {
@@ -193,6 +223,16 @@ export class Lab {
     const place =
       this.#side === undefined ? this.frame : this.frame.getByRole('region', { name: this.#side, exact: true })
     return place.locator(`[data-server="${id}"]`)
+  }
+
+  /** Each lab's verb has its own options, and refuses others. */
+  #request(verb: 'write' | 'read', what: string, options: RequestOptions): Promise<Reply> {
+    return this.#call(verb, what, options).catch((error: Error) => {
+      const common = ['via', 'client', 'mode', 'limitMs']
+      const refused = Object.keys(options).find((name) => !common.includes(name) && error.message.endsWith(`“${name}”`))
+      if (refused !== undefined) rewrite(error, error.message + didYouMean(refused, common))
+      throw error
+    })
   }
 
   async #call<K extends Asked>(name: K, ...args: Parameters<TestApi[K]>): Promise<Awaited<ReturnType<TestApi[K]>>> {

@@ -1,7 +1,10 @@
 import { expect as base, type Expect, type ExpectMatcherState as Mode } from '@playwright/test'
+import { didYouMean } from '../base/did-you-mean.ts'
 import type { ProcessId } from '../kernel/types.ts'
 import type { Lab } from './lab.ts'
+import { expectOptions } from './options.ts'
 import { reportOf } from './report.ts'
+import { warnIfVacuous } from './warnings.ts'
 
 /**
  * How long the run may advance until the condition holds, in simulated milliseconds. If omitted, it must already hold.
@@ -26,27 +29,33 @@ const AGREEMENTS = {
 
 const matchers = {
   /** There is a leader. If `server` is given, it must be that one. */
-  toHaveLeader(this: Mode, lab: Lab, server?: ProcessId | null, options: Within = {}): Promise<Outcome> {
-    return judge(this, lab, server == null ? 'there is a leader' : `${server} is leader`, options)
+  async toHaveLeader(this: Mode, lab: Lab, server?: ProcessId | null, options: Within = {}): Promise<Outcome> {
+    if (server != null && typeof server !== 'string')
+      throw new TypeError('toHaveLeader: expected a server or null first, as in toHaveLeader(null, { withinMs: 5000 })')
+    expectOptions('toHaveLeader', options, ['withinMs'])
+    return await judge(this, lab, server == null ? 'there is a leader' : `${server} is leader`, options)
   },
 
-  toAgreeOn(this: Mode, lab: Lab, what: Agreement, options: Within = {}): Promise<Outcome> {
-    const condition = typeof what === 'string' ? AGREEMENTS[what] : `key ${what.key} is ${word(what.value)} everywhere`
-    return judge(this, lab, condition, options)
+  async toAgreeOn(this: Mode, lab: Lab, what: Agreement, options: Within = {}): Promise<Outcome> {
+    expectOptions('toAgreeOn', options, ['withinMs'])
+    return await judge(this, lab, sentenceOf(what), options)
   },
 
   /** A sentence of the predicate language holds (docs/SCENARIO.md). */
-  toSatisfy(this: Mode, lab: Lab, condition: string, options: Within = {}): Promise<Outcome> {
-    return judge(this, lab, condition, options)
+  async toSatisfy(this: Mode, lab: Lab, condition: string, options: Within = {}): Promise<Outcome> {
+    expectOptions('toSatisfy', options, ['withinMs'])
+    return await judge(this, lab, condition, options)
   },
 
   /** The client history is linearizable. */
-  toBeLinearizable(this: Mode, lab: Lab): Promise<Outcome> {
-    return judge(this, lab, 'history is linearizable', {})
+  async toBeLinearizable(this: Mode, lab: Lab, options?: never): Promise<Outcome> {
+    expectOptions('toBeLinearizable', options, [])
+    return await judge(this, lab, 'history is linearizable', {})
   },
 
   /** No property that the lab watches has been broken up to the instant on screen. */
-  async toHaveNoViolation(this: Mode, lab: Lab): Promise<Outcome> {
+  async toHaveNoViolation(this: Mode, lab: Lab, options?: never): Promise<Outcome> {
+    expectOptions('toHaveNoViolation', options, [])
     const state = await lab.state()
     const broken = (state.violations as readonly { monitor: string; at: number; text: string }[]).filter(
       ({ at }) => at <= state.atMs * 1_000,
@@ -66,18 +75,29 @@ async function judge(mode: Mode, lab: Lab, condition: string, { withinMs }: With
   return await tell(mode, lab, found, condition, [`for ${withinMs} simulated ms`])
 }
 
+function sentenceOf(what: Agreement): string {
+  if (typeof what === 'string' && Object.hasOwn(AGREEMENTS, what)) return AGREEMENTS[what]
+  if (typeof what === 'object') {
+    expectOptions('toAgreeOn', what, ['key', 'value'])
+    if (what.key !== undefined && what.value !== undefined) return `key ${what.key} is ${word(what.value)} everywhere`
+  }
+  const names = Object.keys(AGREEMENTS)
+  const found = `${JSON.stringify(what)}${typeof what === 'string' ? didYouMean(what, names) : ''}`
+  throw new TypeError(`toAgreeOn: expected ${names.join(', ')} or { key, value }, found ${found}`)
+}
+
 /** Quotes a value that contains spaces or parentheses. */
 const word = (value: string | number): string => (/^[^\s()]+$/.test(String(value)) ? String(value) : `"${value}"`)
 
 /** Builds the message eagerly, because the page may be closed by the time Playwright reads it. */
 async function tell({ isNot }: Mode, lab: Lab, pass: boolean, what: string, more: readonly string[]): Promise<Outcome> {
+  const vacuous = pass === isNot ? null : await warnIfVacuous(lab, what)
   const state = await lab.state()
-  const said = [
-    `${state.lab}, seed ${state.seed}, at ${state.atMs} ms: expected “${what}”${pass ? ' not to hold' : ''}`,
-    ...more.map((line) => `  ${line}`),
-  ]
-  if (pass === isNot) said.push(...(await reportOf(lab, what)).filter((line) => !said.includes(line)))
+  const why = vacuous ?? `expected “${what}”${pass ? ' not to hold' : ''}`
+  const said = [`${state.lab}, seed ${state.seed}, at ${state.atMs} ms: ${why}`, ...more.map((line) => `  ${line}`)]
+  if (pass === isNot || vacuous !== null)
+    said.push(...(await reportOf(lab, what)).filter((line) => !said.includes(line)))
   // Every matcher leaves the run paused, as making a link does.
   else await lab.link().catch(() => null)
-  return { pass, message: () => said.join('\n') }
+  return { pass: vacuous === null ? pass : isNot, message: () => said.join('\n') }
 }

@@ -1,7 +1,8 @@
 import { writeFile } from 'node:fs/promises'
 import { relative } from 'node:path'
-import { test, type TestInfo } from '@playwright/test'
-import type { Findings, PageSnapshot } from '../app/core/test-api.ts'
+import { setTimeout as after } from 'node:timers/promises'
+import { type Frame, type Page, test, type TestInfo } from '@playwright/test'
+import type { Findings, PageSnapshot, TestApi } from '../app/core/test-api.ts'
 import { home } from '../cli/home.ts'
 import { shellWord } from '../cli/print.ts'
 
@@ -25,14 +26,18 @@ export async function reportOf(lab: Reported, condition: string): Promise<string
   const { stories, atMs } = await lab.state()
   const told = stories.filter((story) => story.atMs <= atMs).slice(-TOLD)
   // A page of an earlier release lacks this call.
-  const { found = [], commands = [] } = (await lab.findings(condition).catch(() => undefined)) ?? {}
-  const file = await attachRun(lab).catch(() => null)
+  const { found = [], warnings = [], commands = [] } = (await lab.findings(condition).catch(() => undefined)) ?? {}
+  const file = await lab
+    .runFile()
+    .then(attachRun)
+    .catch(() => null)
   return [
     ...section('up to it', told.length === 0 ? ['nothing is told'] : told.map(timed)),
     ...section('found', found),
+    ...section('nothing to check', warnings),
     ...section('commands', commands.map(timed)),
     ...section('it opens at', link === null ? [] : [link, ...(lab.servedHere ? [LATER] : [])]),
-    ...section('to open this moment, run', file === null ? [] : [`${home.call} serve ${shellWord(file)}`]),
+    ...section('to open this moment, run', file === null ? [] : [serveCommand(file)]),
   ]
 }
 
@@ -41,16 +46,41 @@ const timed = ({ atMs, text }: { atMs: number; text: string }): string => `${atM
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)]
 
-const attached = new WeakMap<TestInfo, number>()
+/** A page that hangs must not hold up the report of its test. */
+const PATIENCE_MS = 10_000
 
-/** Saves the run beside the test's other results, and returns its path. Rejects outside a test. */
-async function attachRun(lab: Reported): Promise<string> {
+/** After a failure of any kind, attaches the run of each lab in the page, with its faults and last commands. */
+export async function attachRunsIfFailed(page: Page): Promise<void> {
+  const { status } = test.info()
+  if (status !== 'failed' && status !== 'timedOut') return
+  // A frame without a lab rejects, and so does a closed one.
+  await Promise.race([Promise.allSettled(page.frames().map(attachFrame)), after(PATIENCE_MS, null, { ref: false })])
+}
+
+async function attachFrame(frame: Frame): Promise<void> {
+  const { text, found, commands } = await frame.evaluate(async () => {
+    const { netsplit } = window as unknown as { netsplit: TestApi }
+    return { text: await netsplit.runFile(), ...(await netsplit.findings('no violation')) }
+  })
+  if (attached.get(test.info())?.includes(text)) return
+  const file = await attachRun(text)
+  const lines = [...found, ...commands.toReversed().map(timed)]
+  await test.info().attach('faults and last commands', { body: lines.join('\n') })
+  await test.info().attach('to open this moment, run', { body: serveCommand(file) })
+}
+
+const serveCommand = (file: string): string => `${home.call} serve ${shellWord(file)}`
+
+const attached = new WeakMap<TestInfo, readonly string[]>()
+
+/** Saves a run file beside the test's other results, and returns its path. Rejects outside a test. */
+async function attachRun(text: string): Promise<string> {
   const info = test.info()
-  const count = (attached.get(info) ?? 0) + 1
-  attached.set(info, count)
-  const name = count === 1 ? 'run.json' : `run-${count}.json`
+  const all = [...(attached.get(info) ?? []), text]
+  attached.set(info, all)
+  const name = all.length === 1 ? 'run.json' : `run-${all.length}.json`
   const path = info.outputPath(name)
-  await writeFile(path, await lab.runFile())
+  await writeFile(path, text)
   await info.attach(name, { path, contentType: 'application/json' })
   return relative(process.cwd(), path)
 }

@@ -246,9 +246,10 @@ function demanded(
   read: number,
   level: Exclude<SessionLevel, 'eventual'>,
 ): Set<number> {
+  const places = [...operations.keys()]
   const before = (place: number): number[] => {
     const { client, call } = operations[place] as Operation
-    return operations.flatMap((one, i) => (one.client === client && (one.return as number) < call ? [i] : []))
+    return places.filter((i) => operations[i]?.client === client && (operations[i].return as number) < call)
   }
   const isWrite = (place: number) => knew.has(place)
   const mine = before(read)

@@ -5,6 +5,7 @@ import { checkHistory } from './linearizability.ts'
 import { models } from '../models.ts'
 import type { Model, Operation } from '../operation.ts'
 import { randomHistory } from '../random-history.testing.ts'
+import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 const write = (value: number) => ({ type: 'write', value })
 const read = { type: 'read' }
@@ -85,7 +86,7 @@ describe('the search for an order agrees with trying all orders', () => {
         agrees(models.casRegister, operations, true)
         agrees(bare(models.casRegister), operations, true)
       }),
-      { numRuns: 800 },
+      { numRuns: runsOf(800) },
     )
   })
 
@@ -114,7 +115,7 @@ describe('the search for an order agrees with trying all orders', () => {
         for (const model of [set, { ...set, equal: alike }, { ...set, hash: sum }, { ...set, equal: alike, hash: sum }])
           expect(checkHistory(model, operations).verdict).toBe(ok ? 'ok' : 'illegal')
       }),
-      { numRuns: 400 },
+      { numRuns: runsOf(400) },
     )
   })
 })

@@ -14,6 +14,7 @@ import {
   nameOf,
   shortestCycle,
 } from './graph.ts'
+import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 /** `T1 rw x T2, T2 ww x T1`; `rw!` is over a condition. */
 function edgesOf(text: string): Edge[] {
@@ -105,7 +106,7 @@ describe('a search for cycles', () => {
         const cycle = findCycle(graph, { level, method })
         expect(cycle === null ? Infinity : rank(cycle.edges)).toBe(Math.min(Infinity, ...excluded.map(rank)))
       }),
-      { numRuns: 300 },
+      { numRuns: runsOf(300) },
     )
   })
 
@@ -120,7 +121,7 @@ describe('a search for cycles', () => {
         if (cycle === null || isOne(cycle)) expect(rank(cycle)).toBe(Math.min(Infinity, ...lengths))
         expect(rank(shortestCycle(cyclicPart(graph, kind), kind))).toBe(rank(cycle))
       }),
-      { numRuns: 300 },
+      { numRuns: runsOf(300) },
     )
   })
 
@@ -134,7 +135,7 @@ describe('a search for cycles', () => {
           expect(first === null).toBe(findCycle(graph, how) === null)
         }
       }),
-      { numRuns: 150 },
+      { numRuns: runsOf(150) },
     )
   })
 })

@@ -36,7 +36,14 @@ export async function checkFiles(files: readonly string[], plan: CheckPlan): Pro
       for (let seed = opened.first; seed <= opened.last && progress.failed < plan.maxFailures; seed++) {
         if (!isInShard(progress.runs++, plan.shard)) continue
         status.show(`${progress.place}, ${progress.failed} failed; seed ${seed} of ${subject.name}`)
-        yield { file, content: opened.content, seed, isTrusted: areProgramsTrusted(), subject: index }
+        yield {
+          file,
+          content: opened.content,
+          seed,
+          strict: plan.strict,
+          isTrusted: areProgramsTrusted(),
+          subject: index,
+        }
       }
     }
   }

@@ -7,6 +7,8 @@ export interface CheckPlan {
   jobs: number
   shard: Shard
   maxFailures: number
+  /** Whether a check that gets a warning fails. */
+  strict?: boolean
   /** Aborted by Ctrl-C. */
   signal: AbortSignal
 }
@@ -35,6 +37,7 @@ export interface Run {
   seed: number
   seconds: number
   failure: Failure | null
+  warnings?: readonly string[] | undefined
   /** For a program: the shrunk run, told after the first line of `failure.told` if no smaller seed broke this check. */
   story?: { monitor: string; lines: readonly string[] }
 }
@@ -47,6 +50,8 @@ export interface Checked {
   runs: number
   passed: number
   failed: Failure[]
+  /** Each kind of warning, with the first seed that gave it. */
+  warnings?: { seed: number; text: string }[]
   /** Total wall-clock time in seconds. */
   seconds: number
   /** Wall-clock time per seed. */

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from '../tests/netsplit.testing.ts'
 
 const { folder } = scratch()
 

@@ -23,6 +23,7 @@ interface Options extends ReportOptions {
   maxFailures?: string | undefined
   shard?: string | undefined
   report?: string | undefined
+  strict?: boolean | undefined
   watch?: boolean | undefined
 }
 
@@ -45,7 +46,7 @@ export async function checkCommand(given: readonly string[], options: Options): 
   })
 }
 
-function planOf({ seed, seeds, jobs, shard, maxFailures }: Options, signal: AbortSignal): CheckPlan {
+function planOf({ seed, seeds, jobs, shard, maxFailures, strict = false }: Options, signal: AbortSignal): CheckPlan {
   if (seed !== undefined && seeds !== undefined) throw new BadInput('--seed: expected either it or --seeds, found both')
   if (maxFailures !== undefined && !/^[1-9]\d{0,8}$/.test(maxFailures))
     throw new BadInput(`--max-failures: expected a whole number from 1, found “${maxFailures}”`)
@@ -55,6 +56,7 @@ function planOf({ seed, seeds, jobs, shard, maxFailures }: Options, signal: Abor
     jobs: readJobs(jobs),
     shard: readShard(shard),
     maxFailures: Number(maxFailures ?? Infinity),
+    strict,
     signal,
   }
 }
@@ -63,7 +65,11 @@ async function checkOnce(given: readonly string[], plan: CheckPlan, options: Opt
   const result = await (isProgram(given[0]) ? checkSubmission : checkScenarios)(given, plan, options)
   if (options.report !== undefined) {
     const data: CheckPart = { ...result, maxFailures: options.maxFailures === undefined ? null : plan.maxFailures }
-    const job = digestOf([result.subjects.map(({ digest }) => digest), data.maxFailures])
+    const job = digestOf([
+      result.subjects.map(({ digest }) => digest),
+      data.maxFailures,
+      ...(plan.strict ? ['strict'] : []),
+    ])
     const isFinished = result.stopped === null
     await writeShardReport(options.report, { command: 'check', job, shard: plan.shard, isFinished, data })
   }

@@ -13,7 +13,17 @@ export function counted(subjects: readonly Subject[], maxFailures: number): Chec
     if (runs.length === 0) return []
     const seconds = runs.reduce((sum, run) => sum + run.seconds, 0)
     const took = runs.map((run) => ({ seed: run.seed, seconds: run.seconds }))
-    return { file, name, runs: runs.length, passed: runs.length - failed.length, failed, seconds, took }
+    const warnings = warningsOf(runs)
+    return {
+      file,
+      name,
+      runs: runs.length,
+      passed: runs.length - failed.length,
+      failed,
+      seconds,
+      took,
+      ...(warnings.length > 0 && { warnings }),
+    }
   })
 }
 
@@ -21,6 +31,18 @@ export function counted(subjects: readonly Subject[], maxFailures: number): Chec
 export function upTo(runs: readonly Run[], failures: number): Run[] {
   let left = failures
   return runs.toSorted((a, b) => a.seed - b.seed).filter(({ failure }) => (failure === null ? left : left--) > 0)
+}
+
+function warningsOf(runs: readonly Run[]): NonNullable<Checked['warnings']> {
+  const kinds = new Map<string, { seed: number; text: string }>()
+  for (const { seed, warnings = [] } of runs) {
+    for (const text of warnings) {
+      // Times differ from seed to seed.
+      const kind = text.replaceAll(/\d+\.\d+/g, '')
+      if (!kinds.has(kind)) kinds.set(kind, { seed, text })
+    }
+  }
+  return [...kinds.values()]
 }
 
 function failuresOf(runs: readonly Run[]): Failure[] {

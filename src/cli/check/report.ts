@@ -1,6 +1,6 @@
 import { writeOutput } from '../files.ts'
 import { currentIo, INTERRUPTED } from '../io.ts'
-import { printJson } from '../print.ts'
+import { complain, printJson } from '../print.ts'
 import type { CheckResult } from './checked.ts'
 import { counted } from './count.ts'
 import { annotations } from './github.ts'
@@ -23,6 +23,8 @@ export async function tellCheck(
   const failures = checked.reduce((sum, { failed }) => sum + failed.length, 0)
   const stopped = interrupted ?? (failures === maxFailures ? `failed, and stopped at --max-failures ${failures}` : null)
   const outcome = interrupted !== null ? 'interrupted' : failures + unreadable.length > 0 ? 'failed' : 'passed'
+  for (const { name, warnings = [] } of checked)
+    for (const { seed, text } of warnings) complain(`warning: ${name}, seed ${seed}: ${text}`)
   const rows = checked.map((each) => ({ ...each, took: undefined }))
   if (json === true) printJson({ [`${what}s`]: rows, unreadable, outcome })
   else tellChecked(checked, unreadable, what, stopped)

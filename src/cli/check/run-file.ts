@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks'
 import { runSides } from '../../engine/compare/run-sides.ts'
-import { type Host, runToEnd, type ScenarioResult } from '../../engine/script/run-scenario.ts'
+import { type Host, type RunOptions, runToEnd, type ScenarioResult } from '../../engine/script/run-scenario.ts'
 import type { Skipped } from '../../engine/script/skipped.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput } from '../bad-input.ts'
@@ -17,19 +17,26 @@ export interface FileOrder {
   file: string
   content: { type: 'scenario' | 'sides'; text: string } | { type: 'run'; data: unknown }
   seed: number
+  strict?: boolean | undefined
   isTrusted: boolean
 }
 
 export type FileAnswer = Run | { problem: string }
 
 /** Runs a scenario with one seed. A saved run is verified, as `run` does it. */
-export async function runFile({ file, content, seed }: FileOrder, host: Host): Promise<FileAnswer> {
+export async function runFile({ file, content, seed, strict }: FileOrder, host: Host): Promise<FileAnswer> {
   const begun = performance.now()
   try {
     const outcome =
       content.type === 'run'
         ? await savedFailure(file, content.data)
-        : { seed, failure: await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, host) }
+        : {
+            seed,
+            ...(await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, {
+              ...host,
+              strict,
+            })),
+          }
     return { ...outcome, seconds: (performance.now() - begun) / 1000 }
   } catch (error) {
     if (error instanceof BadInput) return { problem: error.message }
@@ -37,37 +44,42 @@ export async function runFile({ file, content, seed }: FileOrder, host: Host): P
   }
 }
 
-/** Runs one seed. Returns the failure, or null. */
-async function runSeed(file: string, text: string, seed: number, host: Host): Promise<Failure | null> {
+type Outcome = Pick<Run, 'failure' | 'warnings'>
+
+async function runSeed(file: string, text: string, seed: number, host: RunOptions): Promise<Outcome> {
   const { lab, scenario } = await scenarioIn(text, file, { seed })
   checkControls(file, text, lab, scenario)
   try {
     const done = await runToEnd(lab, scenario, host)
-    if (done.result.outcome === 'passed') return null
-    return failure(file, text, done.result, await wordsOfFailed(file, lab, scenario, done))
+    const { outcome, warnings } = done.result
+    if (outcome === 'passed') return { failure: null, warnings }
+    const words = await wordsOfFailed(file, lab, scenario, done, host)
+    return { failure: failure(file, text, done.result, words, host.strict), warnings }
   } catch (error) {
     host.signal?.throwIfAborted()
-    return stopped(file, seed, error)
+    return { failure: stopped(file, seed, error) }
   }
 }
 
 /** Like `runSeed`, for a two-sided comparison. */
-async function runSidesOnce(file: string, text: string, seed: number, host: Host): Promise<Failure | null> {
+async function runSidesOnce(file: string, text: string, seed: number, host: RunOptions): Promise<Outcome> {
   const sided = await sidesIn(text, file, { seed })
-  if (sided === null) return null
+  if (sided === null) return { failure: null }
   try {
     const done = await runSides(sided, host)
-    if (done.outcome === 'passed') return null
+    const { outcome, warnings } = done
+    if (outcome === 'passed') return { failure: null, warnings }
     const broken = done.expectations.filter(({ ok }) => !ok)
     const why = broken.map(({ text: said, side, atMs }) => `failed ${said}${inSide(side)}${atText(atMs)}`)
     const found = done.sides.flatMap(({ name, result }) => result.violations.map((each) => ({ ...each, name })))
     why.push(...found.map((each) => `violated ${each.monitor}${inSide(each.name)}${atText(each.atMs)}: ${each.text}`))
     const line = broken[0] === undefined ? 1 : lineOf(text, broken[0].text, [])
-    const told = [...tellSides(sided, done), '', ...failedSides(file, seed)]
-    return { seed, why, line, run: commandFor(file, seed), page: pageOf(file, seed), link: null, told }
+    const told = [...tellSides(sided, done), '', ...failedSides(file, seed, host.strict)]
+    const run = commandFor(file, seed, host.strict)
+    return { failure: { seed, why, line, run, page: pageOf(file, seed), link: null, told }, warnings }
   } catch (error) {
     host.signal?.throwIfAborted()
-    return stopped(file, seed, error)
+    return { failure: stopped(file, seed, error) }
   }
 }
 
@@ -101,7 +113,13 @@ function pageOf(file: string, seed: number): string | null {
   return id === null ? null : `?scenario=${id}&seed=${seed}`
 }
 
-function failure(file: string, text: string, result: ScenarioResult, { lines, link }: FailedWords): Failure {
+function failure(
+  file: string,
+  text: string,
+  result: ScenarioResult,
+  { lines, link }: FailedWords,
+  strict?: boolean,
+): Failure {
   const { seed, expectations, violations } = result
   const broken = expectations.filter(({ ok }) => !ok)
   const why = [
@@ -112,7 +130,7 @@ function failure(file: string, text: string, result: ScenarioResult, { lines, li
     seed,
     why,
     line: broken[0] === undefined ? 1 : lineOf(text, broken[0].text, result.undone),
-    run: commandFor(file, seed),
+    run: commandFor(file, seed, strict),
     page: pageOf(file, seed),
     link,
     told: lines,

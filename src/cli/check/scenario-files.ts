@@ -49,11 +49,12 @@ async function filesBelow(folder: string): Promise<string[]> {
   }
 }
 
-/** A lab's own folder has other files, too. */
+/** A lab's own folder has other files too, and so has the folder of all labs or comparisons. */
 function isScenarioPlace(folder: string, path: string): boolean {
   if (HIDDEN.test(path)) return false
-  const isOwn = [home.labs, home.comparisons].some((root) => resolve(folder, '..') === resolve(root))
-  return !isOwn || FOLDERS.includes(path.split(sep)[0] ?? '')
+  const above = [resolve(folder), resolve(folder, '..')]
+  const root = [home.labs, home.comparisons].find((each) => above.includes(resolve(each)))
+  return root === undefined || FOLDERS.includes(relative(root, resolve(folder, path)).split(sep)[1] ?? '')
 }
 
 const HIDDEN = /(^|[\\/])(\.|node_modules[\\/])/

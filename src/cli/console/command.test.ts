@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from '../tests/netsplit.testing.ts'
 
 const pipe = (chunks: readonly Buffer[], ...args: string[]) =>
   netsplitWith({ stdin: () => Readable.from(chunks) }, 'console', 'zookeeper', ...args)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 const EXERCISE = 'exercise: echo\ntask: Echo.\ntests: [{ title: Quiet, faults: quiet, until: 1s }]'
 

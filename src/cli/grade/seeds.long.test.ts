@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Marks } from '../../assignments/marks.ts'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 /** It replies before it saves, so about one run in four with crashes repeats an id. */
 const LATE = `server({

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { ETCD_002, jepsenEdn, jepsenLog } from '../../check/formats/etcd-histories.testing.ts'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 const { folder, file } = scratch()
 let printed = ''
@@ -21,6 +21,10 @@ async function history(files: readonly string[], options: Record<string, string 
 }
 
 describe('netsplit history', () => {
+  it.each(['level', 'model'])('says that a file is empty before it judges --%s', async (option) => {
+    await expect(history([file('case.txt', '')], { [option]: 'sequential' })).rejects.toThrow(/empty/)
+  })
+
   it('says on standard error what it assumed about typed rows', async () => {
     const { status, stderr } = await netsplit('history', file('case.txt', 'P1: W(x)1\np1: R(x)0\n'))
     expect([status, stderr]).toEqual([1, expect.stringContaining('p1 and P1 are one process')])
@@ -112,7 +116,7 @@ describe('netsplit history', () => {
   it('says in a sentence what is wrong', async () => {
     const path = file('odd.log', 'INFO  jepsen.util - 0 :ok :read 1')
     await expect(history([path], {})).rejects.toThrow(`${path}:1: expected a call (:invoke) of process 0 first`)
-    await expect(history([path], { model: 'queue' })).rejects.toThrow('--model')
+    await expect(history([file('good.log', jepsenLog(ETCD_002))], { model: 'queue' })).rejects.toThrow('--model')
     await expect(history([`${path}.no`], {})).rejects.toThrow('found none')
     await expect(history([], {})).rejects.toThrow('expected one FILE')
     const latin = join(folder, 'latin.log')

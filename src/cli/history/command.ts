@@ -33,12 +33,13 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   const maxSteps = readSteps(options.maxSteps)
   const [title, text] = [nameOf(file), await readText(file)]
   if (isTextbookHistory(text)) return tellTextbookHistory(title, text, options, maxSteps ?? undefined)
+  // The kind of history decides which options are valid, so its own faults come first.
+  const read = readHistoryFile(text, title)
+  if (!read.ok) throw new BadInput(read.error)
   // Elle's names are accepted, though the file itself shows which of the two it is.
   const isElle = options.model === 'list-append' || options.model === 'rw-register'
   const wanted = isElle ? null : readModel(options.model)
   const level = readLevel(options.level)
-  const read = readHistoryFile(text, title)
-  if (!read.ok) throw new BadInput(read.error)
   const history = read.value
   if ('transactions' in history) {
     const odd = (['model', 'initial', 'maxSteps'] as const).find(

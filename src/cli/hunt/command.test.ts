@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 afterEach(() => vi.restoreAllMocks())
 

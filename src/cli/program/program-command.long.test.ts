@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { xSync } from 'tinyexec'
 import { describe, expect, it, test } from 'vitest'
 import { solutionOf } from '../../../scripts/check/exercises.ts'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from '../tests/netsplit.testing.ts'
 
 const root = join(import.meta.dirname, '../../..')
 const { folder, file } = scratch()
@@ -32,7 +33,7 @@ test('the types for an editor fit the solutions, and find what is wrong', () => 
       join(root, 'public/program.d.ts'),
       ...files,
     ]
-    return spawnSync(join(root, 'node_modules/.bin/tsc'), given, { encoding: 'utf8' })
+    return xSync('tsc', given)
   }
   const solutions = join(root, 'src/labs/workbench/solutions')
   expect(typeCheck(...readdirSync(solutions).map((name) => join(solutions, name))).stdout).toBe('')

@@ -1,6 +1,6 @@
 import { protoFile } from '../../wire/proto-file.ts'
 import { BadInput } from '../bad-input.ts'
-import { didYouMean } from '../built-in.ts'
+import { didYouMean } from '../../base/did-you-mean.ts'
 import { labsOnDisk } from '../loaders.ts'
 
 /** `proto LAB`: prints the lab's .proto file. */

@@ -35,24 +35,26 @@ export async function wordsOfFailed(
   lab: AnyLab,
   scenario: Scenario,
   done: ScenarioRun,
-  config?: string,
+  options: { config?: string | undefined; strict?: boolean | undefined } = {},
   seed = done.result.seed,
 ): Promise<FailedWords> {
   const failed = done.runs?.find((one) => one.done.result.outcome === 'failed')
   if (failed !== undefined)
-    return await wordsOfFailed(file, failed.lab, failed.scenario, failed.done, config, done.result.seed)
+    return await wordsOfFailed(file, failed.lab, failed.scenario, failed.done, options, done.result.seed)
+  const { config, strict } = options
   const failures = failuresOf(scenario, done)
   const lines: string[] = []
   for (const { at, text, why } of failures) {
     lines.push(`failed    ${text}`, `          ${why}`)
     const before = done.stories.filter((story) => story.at <= at).slice(-BEFORE)
     for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${story.text}`)
-    lines.push('')
+    const { found = [] } = done.result.findings?.find((one) => one.text === text) ?? {}
+    lines.push(...found.map((line, i) => (i === 0 ? 'found' : '').padEnd(10) + line), '')
   }
   if (done.result.undone.some(({ optional }) => !optional))
     lines.push('What the scenario orders must happen. Where it need not, say “optional: true”.', '')
   const under = config === undefined ? '' : ` --config ${shellWord(config)}`
-  lines.push('to run it again', `  ${commandFor(file, seed)}${under}`)
+  lines.push('to run it again', `  ${commandFor(file, seed, strict)}${under}`)
   const [first] = failures
   if (first === undefined) return { lines, link: null }
   // The page's own scenario has other settings.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 const { file } = scratch()
 

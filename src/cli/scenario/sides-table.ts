@@ -39,13 +39,19 @@ export function tellSides({ title, about, sides }: Sided, done: SidesRun): strin
     ...done.expectations.map(
       ({ ok, text, side }) => `${ok ? 'held     ' : 'failed   '} ${side === null ? '' : `${side}: `}${text}`,
     ),
+    ...done.sides.flatMap(({ name, result }) =>
+      (result.findings ?? []).flatMap(({ found }) => found.map((line) => `found     ${name}: ${line}`)),
+    ),
     '',
     `${done.outcome}: fingerprints ${done.sides.map(({ result }) => result.fingerprint).join(' and ')}`,
   ]
 }
 
 /** Instructions for rerunning a failed comparison. */
-export const failedSides = (file: string, seed: number): string[] => ['to run it again', `  ${commandFor(file, seed)}`]
+export const failedSides = (file: string, seed: number, strict = false): string[] => [
+  'to run it again',
+  `  ${commandFor(file, seed, strict)}`,
+]
 
 /** Marks a row whose answers differ. */
 function answerCells({ id, client, via, text, answers, verdict }: ComparedAnswer, { sides }: SidesRun): string[] {

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from '../tests/netsplit.testing.ts'
 
 vi.setConfig({ testTimeout: 30_000 })
 

@@ -4,7 +4,7 @@ import type { Result } from '../../base/result.ts'
 import { MAX_BOUND, MAX_SERVERS } from '../../search/start.ts'
 import { PROGRAM_LAB } from '../../files/exercise/exercise.ts'
 import { BadInput } from '../bad-input.ts'
-import { didYouMean } from '../built-in.ts'
+import { didYouMean } from '../../base/did-you-mean.ts'
 import {
   expectOutput,
   fileOf,

@@ -11,7 +11,7 @@ import { ownServers } from '../../files/exercise/exercise-defaults.ts'
 import { readScenarioOf, type Scenario } from '../../files/scenario/scenario.ts'
 import { EMPTY_TEST, scenarioOfTest } from '../../hunt/exercise-problem.ts'
 import { type Given, searchOffer, smallSearch, surroundingsOf } from '../../search/setup.ts'
-import { didYouMean } from '../built-in.ts'
+import { didYouMean } from '../../base/did-you-mean.ts'
 
 /** Where a search begins, with the bounds that suit it. */
 export interface Start {

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { expect, test } from 'vitest'
 import { ok } from '../../base/result.ts'
 import { readCourseLink, writeCourseLink } from '../../assignments/course/course-link.ts'
 import { readCourseText } from '../../assignments/course/read-course.ts'
 import { catalogueOnDisk } from '../grade/catalogue.ts'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 const HEAD = 'netsplit: course\nformat: 1\ntitle: A\nweeks:\n  - items:\n'
 const courseOf = (...items: string[]) => HEAD + items.map((item) => `      - ${item}\n`).join('')
@@ -31,7 +31,7 @@ test('site names the line of an error, also in a file that the course names', as
   file('bad.yaml', LESSON.replace('1s', 'soon'))
   const errorOf = async (...items: string[]) => {
     const { status, stderr } = await netsplit('site', file('c.yaml', courseOf(...items)), '--out', join(folder, 'out'))
-    return `${status} ${stderr.replaceAll(`${folder}/`, '')}`
+    return `${status} ${stderr.replaceAll(folder + sep, '')}`
   }
   expect(await errorOf('lesson: raft/election')).toMatch(
     /^2 c\.yaml:6:9 weeks\[0\]\.items\[0\]\.lesson: .*did you mean raft\/elections\?/,

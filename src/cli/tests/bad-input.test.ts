@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { Readable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from './netsplit.testing.ts'
 
 const { folder, file } = scratch()
 const scenario = (fields: object): string =>
@@ -13,7 +13,7 @@ const many = <T>(length: number, item: T): T[] => Array.from({ length }, () => i
 async function refusal(...args: string[]): Promise<string> {
   const { status, stdout, stderr } = await netsplit(...args)
   expect([status, stdout]).toEqual([2, ''])
-  return stderr.trimEnd().replaceAll(`${folder}/`, '')
+  return stderr.trimEnd().replaceAll(folder + sep, '')
 }
 
 describe('a limit', () => {
@@ -104,7 +104,7 @@ describe('an option that does not apply', () => {
     [['hunt', 'ping', '--trust'], '--trust: expected a program (.js), found “ping”'],
   ])('is refused (%#)', async (args, message) => {
     const { status, stderr } = await netsplit(...args)
-    expect([status, stderr.replaceAll(`${folder}/`, '')]).toEqual([2, `${message}\n`])
+    expect([status, stderr.replaceAll(folder + sep, '')]).toEqual([2, `${message}\n`])
   })
 })
 

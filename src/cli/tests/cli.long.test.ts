@@ -17,7 +17,8 @@ import { readLink } from '../../files/saved-runs/read-link.ts'
 import { home } from '../home.ts'
 import { momentLink } from '../scenario/moment-link.ts'
 import { labsOnDisk } from '../loaders.ts'
-import { netsplit, netsplitWith, scratch } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith, scratch } from './netsplit.testing.ts'
+import { shellWord } from '../print.ts'
 
 const scenario = join(home.labs, 'raft/scenarios/leader-crash.json')
 const { folder, file } = scratch()
@@ -108,7 +109,7 @@ describe('netsplit run', () => {
     expect(first).toMatch(/^always not n1 is leader\n +It was decided at 0\.239 s\.\n/)
     expect(first).toMatch(/0\.239 s {3}n1 wins term 1/)
     expect(second).toMatch(/^eventually n1 is down\n +It had not come true by 2\.000 s\.\n/)
-    expect(stdout).toContain(`npm run -s netsplit -- run ${path} --seed 7\n`)
+    expect(stdout).toContain(`npm run -s netsplit -- run ${shellWord(path)} --seed 7\n`)
     const link = /^ +(#run=\S+)$/m.exec(stdout)?.[1] ?? ''
     const read = await readLink(labsOnDisk(), link, async () => null)
     expect(read).toMatchObject({ ok: true, value: { shared: { run: { setup: { seed: 7 } } } } })

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from './netsplit.testing.ts'
 
 /*
  * Compatibility tests: scenario files and CI calls written against commit d7e1d8a. Never adapt them to the CLI. If one

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { home } from '../home.ts'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from './netsplit.testing.ts'
 
 const sample = (name: string): string => join(home.labs, 'kafka/config-file/samples', name)
 const { file } = scratch()

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { COMMANDS } from '../command-list.ts'
 import { wantsColors } from '../io.ts'
-import { netsplit, netsplitWith } from '../netsplit.testing.ts'
+import { netsplit, netsplitWith } from './netsplit.testing.ts'
 
 describe('help', () => {
   it.each(COMMANDS)('of $name has its options and an example', async ({ name, options }) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from './netsplit.testing.ts'
 
 const DOCTORS = fileURLToPath(new URL('../../../examples/sql/doctors.sql', import.meta.url))
 const { file } = scratch()

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ConfigFile } from '../../contract/definition/config-file.ts'
 import { readScenarioOf } from '../../files/scenario/scenario.ts'
 import { lab } from '../../labs/gossip/lab.ts'
-import { netsplit, scratch } from '../netsplit.testing.ts'
+import { netsplit, scratch } from './netsplit.testing.ts'
 import { withoutUnusedSettings } from '../scenario/unused-settings.ts'
 
 const { file } = scratch()

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { netsplit } from '../../netsplit.testing.ts'
+import { netsplit } from '../../tests/netsplit.testing.ts'
 import { file, folder } from './programs.testing.ts'
 
 it('still replays a recording of format 1, and refuses a later format', async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { netsplit } from '../../netsplit.testing.ts'
+import { netsplit } from '../../tests/netsplit.testing.ts'
 import {
   EXAMPLE,
   file,

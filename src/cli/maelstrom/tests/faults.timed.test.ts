@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
-import { netsplit, scratch } from '../../netsplit.testing.ts'
+import { netsplit, scratch } from '../../tests/netsplit.testing.ts'
 import { lastRecording } from '../store.ts'
 import { EXAMPLE, file, folder, maelstrom, programWith } from './programs.testing.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Io } from '../../io.ts'
-import { netsplitWith, scratch } from '../../netsplit.testing.ts'
+import { netsplitWith, scratch } from '../../tests/netsplit.testing.ts'
 import type { Report } from '../report.ts'
 
 export const EXAMPLE = join(import.meta.dirname, '../../../../examples/maelstrom/node.mjs')

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { WORKLOADS } from '../../../check/maelstrom/answers.ts'
-import { netsplit } from '../../netsplit.testing.ts'
+import { netsplit } from '../../tests/netsplit.testing.ts'
 import {
   EXAMPLE,
   file,

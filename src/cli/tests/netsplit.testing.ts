@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import { main } from './commands.ts'
-import type { Io } from './io.ts'
+import { main } from '../commands.ts'
+import type { Io } from '../io.ts'
 
 export interface Finished {
   status: number
