@@ -9,6 +9,7 @@ import { readLink } from './read-link.ts'
 import type { SharedRead } from './read.ts'
 import { dataOf } from './shared-run.ts'
 import { anyLine, nothing, sharedOf, sidedRun } from './any-run.testing.ts'
+import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 const labs = labsOnDisk()
 const clause = (condition: string) => ({ type: 'clause', mode: 'eventually', condition, after: 0, until: 1 })
@@ -74,7 +75,7 @@ describe('what pretends to be a run', () => {
       fc.asyncProperty(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), fc.jsonValue(), async (path, value) => {
         sound(await readShared(labs, spoilt(data, path, value), nothing, 'run.json'))
       }),
-      { numRuns: 300 },
+      { numRuns: runsOf(300) },
     )
     await fc.assert(
       fc.asyncProperty(fc.jsonValue(), async (value) => sound(await readShared(labs, value, nothing, 'x'))),
@@ -93,7 +94,7 @@ describe('what pretends to be a run', () => {
     )
     await fc.assert(
       fc.asyncProperty(fragments, async (fragment) => sound(await readLink(labs, fragment, nothing))),
-      { numRuns: 300 },
+      { numRuns: runsOf(300) },
     )
   })
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { netsplit } from '../../cli/netsplit.testing.ts'
+import { netsplit } from '../../cli/tests/netsplit.testing.ts'
 
 const saved = (path: string): string => join(import.meta.dirname, 'saved/e246d58b', path)
 

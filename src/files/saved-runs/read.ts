@@ -128,7 +128,7 @@ async function assemble(
 ): Promise<SharedRead> {
   const doubts = known.slice()
   const plan = await planOf(data, find, doubts)
-  const { panel = null, selected = null, speed = Number.POSITIVE_INFINITY, picture } = data.view ?? {}
+  const { panel = null, selected = null, speed = Number.POSITIVE_INFINITY, auto, picture } = data.view ?? {}
   const isDrawn =
     picture !== undefined &&
     (lab.topics?.some((topic) => topic.picture === picture) || lab.pictures?.some(({ id }) => id === picture))
@@ -139,7 +139,7 @@ async function assemble(
     plan,
     fired: plan === null ? [] : ((data.fired ?? []) as readonly Fired[]),
     moment,
-    view: { panel, selected, speed, ...(isDrawn && { picture }) },
+    view: { panel, selected, speed, ...(auto === true && { auto }), ...(isDrawn && { picture }) },
     fingerprint,
     futures: futuresOf(data, plan !== null),
     ...(data.beside && { beside: besideOf(besideLab, data, data.beside, plan !== null) }),

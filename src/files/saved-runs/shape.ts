@@ -258,6 +258,7 @@ const view = fields({
   selected: v.optional(processId),
   /** Simulated seconds per second. Omitted for maximum speed. */
   speed: v.optional(within(0.001, 1e6)),
+  auto: v.optional(v.boolean('expected true or false')),
   picture: v.optional(text(64)),
 })
 

@@ -88,6 +88,8 @@ export interface SharedView {
   selected: ProcessId | null
   /** Simulated seconds per second. */
   speed: number
+  /** The speed *Auto*: free play slows down and hurries by itself, and `speed` is that of an idle run. */
+  auto?: boolean
   /** The picture of a lab whose runs can be drawn in several ways. */
   picture?: string
 }
@@ -202,11 +204,12 @@ function planData(plan: SharedPlan, whole: boolean): SharedData['scenario'] {
   return id !== '' && !whole ? { id, digest: digestOf(plan) } : (own as never)
 }
 
-function viewData({ panel, selected, speed, picture }: SharedView): SharedData['view'] {
+function viewData({ panel, selected, speed, auto, picture }: SharedView): SharedData['view'] {
   return {
     ...(panel !== null && { panel }),
     ...(selected !== null && { selected }),
     ...(Number.isFinite(speed) && { speed }),
+    ...(auto === true && { auto }),
     ...(picture !== undefined && { picture }),
   }
 }

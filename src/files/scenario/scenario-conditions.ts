@@ -35,8 +35,9 @@ export function readExpectations(
   file: ScenarioFile,
   known: Known,
   until: Micros,
-): Read<{ expectations: readonly Expectation[]; expectsViolation: boolean }> {
+): Read<{ expectations: readonly Expectation[]; expectsViolation: boolean; windowEnds: WindowEnds }> {
   const expectations: Expectation[] = []
+  const windowEnds: (Micros | null)[][] = []
   let expectsViolation = false
   const goals = file.challenge === undefined ? [] : [{ said: file.challenge.goal, path: ['challenge', 'goal'] }]
   const said = (file.expect ?? []).map((said, i) => ({ said, path: ['expect', i] }))
@@ -48,10 +49,19 @@ export function readExpectations(
       if (!found.ok) return refuse(path, found.error)
       expectsViolation ||= mode === 'eventually' && speaksOfViolation(found.value)
     }
+    const endless = readExpectation(text, Infinity)
+    const clauses = endless.ok ? clausesOf(endless.value.claim) : []
+    windowEnds.push(clauses.map((clause) => (clause.until === Infinity ? null : clause.until)))
     expectations.push({ ...read.value, claim: lasting(read.value.claim) })
   }
-  return done({ expectations, expectsViolation })
+  return done({ expectations, expectsViolation, windowEnds })
 }
+
+/**
+ * For each clause of each expectation, where its `within` ends, even after the run; null without one. Separate from the
+ * expectations, which links store.
+ */
+export type WindowEnds = readonly (readonly (Micros | null)[])[]
 
 /** Forces history clauses to `always`. An empty history is valid, so `eventually` would be trivially true. */
 function lasting(claim: Claim): Claim {

@@ -24,6 +24,8 @@ export interface ScenarioExportOptions {
   broken: readonly string[]
   /** The picture on screen. It is left out if it cannot draw the setup. */
   picture?: string | undefined
+  /** Tells the commands of a script or a sandbox apart from the user's. */
+  marksScripted?: boolean
 }
 
 /**
@@ -45,7 +47,7 @@ type Recorded = Pick<Run<LabTypes>, 'labVersion' | 'setup' | 'commands'>
 export async function scenarioOfRun(
   newest: AnyLab,
   { labVersion, setup, commands }: Recorded,
-  { title, about, until, broken, picture }: ScenarioExportOptions,
+  { title, about, until, broken, picture, marksScripted = false }: ScenarioExportOptions,
 ): Promise<Result<ScenarioFile>> {
   const lab = labAt(newest, labVersion)
   await loadStart(lab)
@@ -59,7 +61,9 @@ export async function scenarioOfRun(
     servers: serverCount(setup.processes),
     ...setupFile(lab, setup),
     ...(picture !== undefined && pictureProblem(lab, setup, picture) === null && { picture }),
-    ...(commands.length > 0 && { commands: commands.filter(({ at }) => at <= until).map(commandFile) }),
+    ...(commands.length > 0 && {
+      commands: commands.filter(({ at }) => at <= until).map((one) => commandFile(one, marksScripted)),
+    }),
     expect: broken.length === 0 ? ['always no violation'] : broken.map((name) => `violation of "${name}"`),
     until: timeText(until),
   }
@@ -110,12 +114,16 @@ function configFile(lab: AnyLab, config: object): Record<string, unknown> {
   return said
 }
 
-function commandFile({
-  at,
-  within,
-  command,
-}: Run<LabTypes>['commands'][number]): NonNullable<ScenarioFile['commands']>[number] {
-  return { at: timeText(at), ...(within !== undefined && { within }), command: { ...command } }
+function commandFile(
+  { at, within, command, scripted }: Run<LabTypes>['commands'][number],
+  marksScripted: boolean,
+): NonNullable<ScenarioFile['commands']>[number] {
+  return {
+    at: timeText(at),
+    ...(within !== undefined && { within }),
+    command: { ...command },
+    ...(marksScripted && scripted && { scripted }),
+  }
 }
 
 function distributionFile(of: Distribution): DistributionFile {

@@ -244,6 +244,7 @@ const done = v.pipe(
       v.record(v.string(), v.unknown()),
       v.description('The engine’s own command, with its type, as a shared run has it.'),
     ),
+    scripted: described(v.boolean(), 'The scenario did it, and not the user.'),
     optional: v.optional(optional),
   }),
   v.description('What was done at an exact instant; `within`: after so many steps of it, left out: after all of them.'),
@@ -418,6 +419,10 @@ export const scenarioSchema = fields({
   setup: v.optional(setup),
   topic: v.optional(v.pipe(text, v.description('What it is about, in a word or two; the Course page sorts by it.'))),
   speed: v.optional(speed),
+  pace: described(
+    v.literal('auto', 'expected auto'),
+    'The steps replay the commands as free play shows them: at the speed Auto, with the run’s own headlines.',
+  ),
   picture: described(text, 'The picture that the page opens with, in a lab whose runs can be drawn in several ways.'),
   course: v.optional(course),
   difficulty: v.optional(difficulty),

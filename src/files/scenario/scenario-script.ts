@@ -94,7 +94,7 @@ export function readCommands(
   let last = 0
   const met = { config: { ...setup.config }, processes: [...setup.processes] }
   const commands: Run<LabTypes>['commands'][number][] = []
-  for (const [i, { at: said, within, command }] of (file.commands ?? []).entries()) {
+  for (const [i, { at: said, within, command, scripted }] of (file.commands ?? []).entries()) {
     const at = micros(said)
     const why = timeProblem(at, last, until, file.until, 'command')
     if (why !== null) return refuse(['commands', i, 'at'], `${said} ${why}`)
@@ -106,7 +106,7 @@ export function readCommands(
     if (wrong !== null) return refuse(['commands', i, 'command'], wrong)
     if (known.type === 'configure' && known.process === undefined) Object.assign(met.config, known.config)
     if (known.type === 'join') met.processes.push(known.process)
-    commands.push({ at, ...(within !== undefined && { within }), command: known })
+    commands.push({ at, ...(within !== undefined && { within }), command: known, ...(scripted && { scripted }) })
   }
   return done(commands)
 }

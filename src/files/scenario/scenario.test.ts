@@ -6,6 +6,7 @@ import { labsOnDisk } from '../../cli/loaders.ts'
 import { runScenario, ScenarioError } from '../../index.ts'
 import { readScenario } from './scenario.ts'
 import { mutate } from '../../contract/testing/mutate.testing.ts'
+import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 const labs = labsOnDisk()
 const good = { format: 1, lab: 'raft', title: 'Test', seed: 1, until: '1s' }
@@ -86,7 +87,7 @@ describe('a scenario file', () => {
         const read = await readScenario(labs, mutate(whole, place, value))
         if (!read.ok) expect(read.error).toMatch(/\S/)
       }),
-      { numRuns: 400 },
+      { numRuns: runsOf(400) },
     )
   })
 })

@@ -11,7 +11,7 @@ import type { AnyLab, LabLoaders } from '../../contract/definition/definition.ts
 import type { Known } from '../../contract/conditions/condition-names.ts'
 import type { ConfigFile } from '../../contract/definition/config-file.ts'
 import { knowsRules, labAt, rulesOf } from '../../contract/definition/rules.ts'
-import { conditionsProblem, questionsProblem, readExpectations } from './scenario-conditions.ts'
+import { conditionsProblem, questionsProblem, readExpectations, type WindowEnds } from './scenario-conditions.ts'
 import { defined, done, micros, openingProblem, type Read, reasonOf, refuse, type Refused } from './scenario-read.ts'
 import { type Path, pathText } from '../shape/path.ts'
 import { checkShape, type PartFile, type ScenarioFile } from './scenario-schema.ts'
@@ -24,6 +24,7 @@ import { loadStart } from '../../contract/start/read-start.ts'
 import { partsOf, readSteps, type Said, type Step, type WrongMove } from './steps.ts'
 import { readWrongMoves } from './beats/wrong-moves.ts'
 import { asStory } from './beats/pause-beats.ts'
+import { didYouMean } from '../../base/did-you-mean.ts'
 
 /** A parsed scenario: run, script, text and expectations. */
 export interface Scenario {
@@ -49,6 +50,7 @@ export interface Scenario {
   /** Set for a challenge, whose goal is the first expectation. */
   challenge: Challenge | null
   expectations: readonly Expectation[]
+  windowEnds?: WindowEnds | undefined
   /** The instant at which it ends. */
   until: Micros
   /** It expects a violation, so that one does not fail it. */
@@ -65,7 +67,7 @@ export interface Scenario {
 
 export type LessonRun = Pick<
   Scenario,
-  'run' | 'script' | 'orders' | 'expectations' | 'until' | 'expectsViolation' | 'question'
+  'run' | 'script' | 'orders' | 'expectations' | 'windowEnds' | 'until' | 'expectsViolation' | 'question'
 >
 
 /** Each script part's location in the file and whether it is optional. Separate from the script, which links store. */
@@ -124,7 +126,10 @@ export async function readScenario(
   if (!shape.ok) return refuse(shape.problem.path, shape.problem.why)
   const load = Object.hasOwn(labs, shape.value.lab) ? labs[shape.value.lab] : undefined
   if (load === undefined) {
-    return refuse(['lab'], `expected one of ${Object.keys(labs).join(', ')}, found “${shape.value.lab.slice(0, 60)}”`)
+    return refuse(
+      ['lab'],
+      `expected one of ${Object.keys(labs).join(', ')}, found “${shape.value.lab.slice(0, 60)}”${didYouMean(shape.value.lab, Object.keys(labs))}`,
+    )
   }
   const newest = await load()
   const unknown = rulesProblem(newest, shape.value)
@@ -135,8 +140,10 @@ export async function readScenario(
   const file = { ...(input === undefined ? shape.value : withInput(shape.value, input)), ...change }
   const [used, whole] =
     configFile === undefined ? [lab, file] : [withPresetOf(lab, configFile), withConfigFile(file, configFile)]
-  if (whole.beats === undefined && whole.ending !== undefined)
-    return refuse(['ending'], 'expected beats before an ending, found none')
+  if (whole.pace !== undefined && whole.steps === undefined)
+    return refuse(['pace'], 'expected steps to play at this pace, found none')
+  const ending = whole.beats === undefined ? endingProblem({ ...whole, beats: whole.steps }) : null
+  if (ending !== null) return ending
   if (whole.setup?.start !== undefined) await loadStart(lab)
   const scenario = whole.beats === undefined ? interpret(used, whole) : await interpretBeats(used, labs, whole)
   return scenario.ok ? done({ lab, scenario: { source: whole, ...scenario.value } }) : scenario
@@ -185,6 +192,7 @@ async function interpretBeats(lab: AnyLab, labs: LabLoaders, file: ScenarioFile)
     script,
     orders,
     expectations,
+    windowEnds: rest.windowEnds,
     until,
     ...defined({ question: rest.question }),
     // A story has checks of its own, and the action that it suggests may break a property.
@@ -296,7 +304,7 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
     script,
     orders,
     answers: answers.value,
-    steps: steps.value,
+    steps: file.ending === 'free-play' ? asStory(steps.value) : steps.value,
     recap,
     challenge,
     until,

@@ -4,7 +4,7 @@ import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 
 /** Narration by event number. */
-export type Told = ReadonlyMap<number, { text: string; about: readonly ProcessId[] }>
+export type LinesBySeq = ReadonlyMap<number, { text: string; about: readonly ProcessId[] }>
 
 /** Mermaid's default limits are 500 arrows and 50,000 characters. */
 export const MAX_ARROWS = 400
@@ -18,7 +18,7 @@ export function mermaid(
   lab: AnyLab,
   processes: readonly ProcessId[],
   events: readonly Event<LabTypes>[],
-  told: Told,
+  told: LinesBySeq,
 ): string {
   const names: Names = new Map(processes.map((id, i) => [id, /^[a-z]\d+$/.test(id) ? id : `p${i}`]))
   const lines = ['sequenceDiagram', ...processes.map((id) => participant(id, names.get(id)))]
@@ -45,7 +45,7 @@ type Names = ReadonlyMap<ProcessId, string>
 
 const participant = (id: ProcessId, name?: string): string => `  participant ${name === id ? id : `${name} as ${id}`}`
 
-function linesOf(lab: AnyLab, event: Event<LabTypes>, told: Told, names: Names): string[] {
+function linesOf(lab: AnyLab, event: Event<LabTypes>, told: LinesBySeq, names: Names): string[] {
   const lines: string[] = []
   const arrow = (from: ProcessId, sign: string, to: ProcessId, message: unknown): void => {
     if (names.has(from) && names.has(to))

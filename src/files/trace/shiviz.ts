@@ -1,7 +1,7 @@
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import type { Told } from './mermaid.ts'
+import type { LinesBySeq } from './mermaid.ts'
 
 /** ShiViz's parsing pattern, written on line 1. Line 2, the execution delimiter, is empty. */
 const SHIVIZ_PATTERN = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
@@ -12,7 +12,7 @@ type Clock = Map<ProcessId, number>
  * Exports a ShiViz log with vector clocks, counted from the first given event. Each event increments its process's
  * clock, and a delivery merges the sender's clock.
  */
-export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: Told): string {
+export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: LinesBySeq): string {
   const clocks = new Map<ProcessId, Clock>()
   const sent = new Map<number, Clock>()
   const lines = [SHIVIZ_PATTERN, '']
@@ -32,7 +32,7 @@ export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: To
 }
 
 /** A one-line description. Null for events without a process and for internal ones, such as disk events. */
-function textOf(lab: AnyLab, event: Event<LabTypes>, told: Told): string | null {
+function textOf(lab: AnyLab, event: Event<LabTypes>, told: LinesBySeq): string | null {
   const story = told.get(event.seq)?.text
   switch (event.type) {
     case 'sent':

@@ -7,7 +7,7 @@ import type { LabTypes } from '../../kernel/types.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { defaultSetup, freshRun } from '../../contract/definition/setup.ts'
-import { MAX_ARROWS, mermaid, type Told } from './mermaid.ts'
+import { MAX_ARROWS, mermaid, type LinesBySeq } from './mermaid.ts'
 import { ONE_FUTURE } from '../saved-runs/shared-run.ts'
 import { firstDifference, readTrace, traceHead, traceLine } from './ndjson.ts'
 import { shiviz } from './shiviz.ts'
@@ -23,7 +23,7 @@ const line = new Timeline(lab, {
 })
 line.seek(END)
 const events = traceOf(line, 0, END)
-const told: Told = new Map(line.chronicle.stories.map(({ seq, text, about }) => [seq, { text, about }]))
+const told: LinesBySeq = new Map(line.chronicle.stories.map(({ seq, text, about }) => [seq, { text, about }]))
 const ids = line.world.processes.map(({ id }) => id)
 const view = { panel: null, selected: null, speed: 1 }
 const shared = {
