@@ -20,7 +20,7 @@ spec:
           args:
             - |
               shard=`expr "$JOB_COMPLETION_INDEX" + 1`
-              npx netsplit check scenarios --seeds 1..10000 --jobs 2 \
+              npx netsplit check scenarios --strict --seeds 1..10000 --jobs 2 \
                 --shard "$shard/4" --report "reports/$shard.json" || test $? -eq 1
           resources:
             requests: { cpu: "2", memory: 1Gi }

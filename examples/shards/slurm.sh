@@ -7,5 +7,5 @@
 #SBATCH --cpus-per-task=1
 
 # Exit code 1 means that a run failed. The merged result reports that.
-npx netsplit check "$@" --jobs "$SLURM_CPUS_PER_TASK" \
+npx netsplit check "$@" --strict --jobs "$SLURM_CPUS_PER_TASK" \
   --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --report "reports/$SLURM_ARRAY_TASK_ID.json" || test $? -eq 1

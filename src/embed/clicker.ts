@@ -1,35 +1,71 @@
-import type { LabKey } from './protocol.ts'
+import { currentSlide, isBefore, isDeckCovered, isFragmentDue, isOnCurrentSlide, isWayBack } from './decks.ts'
+import { giveBackFocus } from './keys.ts'
+import type { Walk } from './walk.ts'
 
-/** The keys that a presentation clicker sends: back, forward, and two for blanking the screen. */
-export const CLICKER = 'PageUp PageDown b .'
+const DIRECTIONS: Partial<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 }
 
-/** reveal.js without the plug-in, which gives each lab its `keys`. */
-export const isInBareReveal = (lab: Element): boolean => !lab.hasAttribute('keys') && lab.closest('.reveal') !== null
+/** The labs that follow the clicker. `isEntered` while the speaker is at their slide. */
+const labs = new Map<Element, { walk: Walk; isEntered: boolean }>()
+let observer: MutationObserver | null = null
+let slide: Element | null = null
+/** The direction of the last change of slide. */
+let cameBy: 1 | -1 = 1
 
-export const isPrintAddress = (): boolean => /print-pdf|view=print/i.test(location.search)
-
-/** On a slide of Marp or Slidev, a lab passes the clicker's keys on by itself. */
-export const isInDeck = (lab: Element): boolean => lab.closest('[data-marpit-svg], .slidev-page') !== null
-
-/** Presses a key on the page around the lab, unless the page does that itself when `announce` tells it of the key. */
-export function pressOnPage(lab: Element, key: LabKey, announce: () => void): void {
-  let isPressed = false
-  const hear = () => (isPressed = true)
-  addEventListener('keydown', hear, true)
-  announce()
-  removeEventListener('keydown', hear, true)
-  if (isPressed) return
-  giveBackFocus(lab)
-  const send = (type: string) =>
-    document.body.dispatchEvent(new KeyboardEvent(type, { ...key, bubbles: true, cancelable: true }))
-  send('keydown')
-  // Slidev notices only a key that stays down for a moment.
-  setTimeout(send, 0, 'keyup')
+/** Gives a lab the clicker's keys before the deck hears of them, as long as it has steps left. */
+export function followClicker(lab: Element, walk: Walk): void {
+  labs.set(lab, { walk, isEntered: false })
+  addEventListener('keydown', onKey, true)
+  observer ??= new MutationObserver(followDeck)
+  observer.observe(document, { subtree: true, childList: true, attributeFilter: ['class', 'style', 'data-open'] })
+  followDeck()
 }
 
-/** A hidden frame would otherwise keep the keyboard focus. */
-export function giveBackFocus(lab: Element): void {
-  lab.shadowRoot?.querySelector('iframe')?.blur()
-  // Chromium may leave full screen for it.
-  if (!document.fullscreenElement) window.focus()
+export function leaveClicker(lab: Element): void {
+  labs.get(lab)?.walk.rest(false)
+  labs.delete(lab)
+  if (labs.size > 0) return
+  removeEventListener('keydown', onKey, true)
+  observer?.disconnect()
+}
+
+function followDeck(): void {
+  const now = currentSlide() ?? slide
+  if (now !== null && now !== slide) cameBy = isWayBack(slide, now) ? -1 : 1
+  slide = now
+  const isCovered = isDeckCovered()
+  for (const [lab, place] of labs) {
+    const isCurrent = isOnCurrentSlide(lab)
+    if (isCurrent === null) continue
+    if (isCurrent && !place.isEntered) place.walk.enter(cameBy)
+    if (!isCurrent && document.activeElement === lab) giveBackFocus(lab)
+    place.isEntered = isCurrent
+    place.walk.rest(!isCurrent || isCovered)
+  }
+}
+
+function onKey(event: KeyboardEvent): void {
+  const by = directionOf(event)
+  if (by === undefined || isDeckCovered()) return
+  const isTaken = [...labs]
+    .filter(([lab]) => (isOnCurrentSlide(lab) ?? isInView(lab)) && !isFragmentDue(lab, by))
+    .toSorted(([a], [b]) => (isBefore(a, b) ? -by : by))
+    .some(([, { walk }]) => walk.click(by))
+  if (!isTaken) return
+  event.preventDefault()
+  event.stopImmediatePropagation()
+}
+
+function directionOf(event: KeyboardEvent): 1 | -1 | undefined {
+  const { key, shiftKey, ctrlKey, altKey, metaKey } = event
+  const [target] = event.composedPath()
+  const keepers = `input, textarea, select, [contenteditable]${key === ' ' ? ', button, summary' : ''}`
+  if (ctrlKey || altKey || metaKey || (target instanceof Element && target.matches(keepers))) return undefined
+  if (shiftKey) return key === ' ' ? -1 : undefined
+  return DIRECTIONS[key]
+}
+
+/** Whether the middle of the lab is on screen, with nothing over it. */
+function isInView(lab: Element): boolean {
+  const { x, y, width, height } = lab.getBoundingClientRect()
+  return document.elementFromPoint(x + width / 2, y + height / 2) === lab
 }

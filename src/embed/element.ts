@@ -2,8 +2,12 @@ import { labAddress } from './address.ts'
 import { LabLink } from './link.ts'
 import { plays } from './pace.ts'
 import { watchPresence, whyNotHere } from './presence.ts'
-import type { LabKey, LabState, LabVerdict, Request, Told } from './protocol.ts'
-import { CLICKER, isInBareReveal, isInDeck, isPrintAddress, pressOnPage } from './clicker.ts'
+import type { LabKey, LabState, LabVerdict, Request, LabMessage } from './protocol.ts'
+import { followClicker, leaveClicker } from './clicker.ts'
+import { awaitPreview, awaitsPaper, isPreviewAddress, isPrintAddress, isPrinted, toolOf } from './decks.ts'
+import { isDocumentRead, pageFor } from './home.ts'
+import { hasClicker, isInBareReveal, isInDeck, keysOf, pressOnPage } from './keys.ts'
+import { Walk } from './walk.ts'
 import { fileFragment } from './file.ts'
 
 /** The element's events by name. `detail` is the lab's message. */
@@ -45,6 +49,9 @@ export const SAID = [
   'stepwise',
 ] as const
 
+/** What `clicker` means for attributes that are not set. */
+const WITH_CLICKER: Partial<Record<string, string>> = { size: 'slide', card: '', stepwise: '' }
+
 /** Attributes that change the lab's URL and therefore reload it. */
 const IN_ADDRESS: readonly string[] = ['src', 'scenario-src', 'still', ...SAID.filter((name) => name !== 'step')]
 
@@ -54,12 +61,15 @@ const IN_ADDRESS: readonly string[] = ['src', 'scenario-src', 'still', ...SAID.f
  * docs/EMBED.md lists the attributes.
  */
 export class NetsplitLab extends Base {
-  static readonly observedAttributes = [...IN_ADDRESS, 'step', 'label', 'keys', 'waits']
+  static readonly observedAttributes = [...IN_ADDRESS, 'step', 'label', 'keys', 'waits', 'clicker']
   /** The default for `src`. */
   static page = ''
+  /** Whether a script on a slide set `page`. The deck's own script then replaces it. */
+  static isFromSlide = false
 
   readonly #root = this.attachShadow({ mode: 'open', delegatesFocus: true })
-  #observer: IntersectionObserver | null = null
+  readonly #walk = new Walk(this, () => Number(this.getAttribute('step') ?? 1))
+  #observer: IntersectionObserver | MutationObserver | null = null
   #frame: HTMLIFrameElement | null = null
   #link: LabLink | null = null
   #state: LabState | null = null
@@ -79,7 +89,10 @@ export class NetsplitLab extends Base {
   }
 
   connectedCallback(): void {
-    if (this.hasAttribute('waits')) return
+    this.#joinDeck()
+    if (this.hasAttribute('waits') || (hasClicker(this) && awaitsPaper(this))) return
+    this.#observer = hasClicker(this) ? awaitPreview(this, () => this.#load()) : null
+    if (this.#observer !== null) return
     if (this.#isStill()) return this.#load()
     this.#observer = new IntersectionObserver((entries) => entries.some((one) => one.isIntersecting) && this.#load())
     this.#observer.observe(this)
@@ -87,10 +100,12 @@ export class NetsplitLab extends Base {
 
   disconnectedCallback(): void {
     this.#unload()
+    leaveClicker(this)
   }
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (name === 'waits' && (before === null) !== (now === null)) return this.#wait(now !== null)
+    if (before !== now && (name === 'clicker' || name === 'still')) this.#joinDeck()
     if (before === now || this.#frame === null) return
     if (this.#problem !== null) return this.#reload()
     if (name === 'label') this.#frame.title = this.#label()
@@ -150,8 +165,15 @@ export class NetsplitLab extends Base {
     return this.#problem === null ? Promise.resolve(null) : Promise.reject(new Error(this.#problem.why))
   }
 
+  #joinDeck(): void {
+    leaveClicker(this)
+    if (!this.isConnected || !hasClicker(this)) return this.removeAttribute('data-netsplit-deck')
+    this.setAttribute('data-netsplit-deck', toolOf(this)?.name ?? '')
+    if (!this.#isStill() && !this.hasAttribute('waits')) followClicker(this, this.#walk)
+  }
+
   #wait(waits: boolean): void {
-    if (waits) this.#unload()
+    if (waits) this.disconnectedCallback()
     else if (this.isConnected) this.connectedCallback()
   }
 
@@ -169,6 +191,9 @@ export class NetsplitLab extends Base {
     this.#subscribe()
     const show = (fragment?: string): void => {
       if (this.#frame !== frame) return
+      // The deck's own script may still come.
+      if (NetsplitLab.isFromSlide && !this.hasAttribute('src') && !isDocumentRead())
+        return document.addEventListener('DOMContentLoaded', () => show(fragment), { once: true })
       frame.src = this.#address(fragment)
       this.#root.append(frame)
     }
@@ -179,6 +204,8 @@ export class NetsplitLab extends Base {
 
   #unload(): void {
     plays(this, false)
+    this.#walk.end({ hasFailed: false })
+    if (hasClicker(this)) this.#asked.step = null
     this.#observer?.disconnect()
     this.#link?.close()
     this.#frame?.remove()
@@ -193,15 +220,17 @@ export class NetsplitLab extends Base {
 
   /** `fragment` holds the file of `scenario-src`, whose beats show their words by default. */
   #address(fragment?: string): string {
-    const said = Object.fromEntries(SAID.map((name) => [name, this.getAttribute(name)]))
-    const page = this.getAttribute('src') ?? NetsplitLab.page
+    const defaults = hasClicker(this) ? WITH_CLICKER : {}
+    const said = Object.fromEntries(SAID.map((name) => [name, this.getAttribute(name) ?? defaults[name] ?? null]))
+    const page = this.getAttribute('src') ?? pageFor(this, NetsplitLab)
     const still = this.#isStill()
     if (fragment === undefined) return labAddress(page, { ...said, still })
     return labAddress(page.replace(/#.*/, '') + fragment, { ...said, card: said['card'] ?? '', still })
   }
 
   #isStill(): boolean {
-    return this.hasAttribute('still') || (isInBareReveal(this) && isPrintAddress())
+    if (this.hasAttribute('still')) return true
+    return hasClicker(this) ? isPrinted(this) || isPreviewAddress() : isInBareReveal(this) && isPrintAddress()
   }
 
   #label(): string {
@@ -211,21 +240,19 @@ export class NetsplitLab extends Base {
   }
 
   #subscribe(): void {
-    const keys = (
-      this.getAttribute('keys') ?? (isInDeck(this) ? 'PageUp PageDown' : isInBareReveal(this) ? CLICKER : '')
-    )
-      .split(' ')
-      .filter((key) => key !== '')
-    void this.#link?.request({ type: 'subscribe', to: ['state', 'event', 'verdict'], keys }).catch(() => undefined)
+    void this.#link
+      ?.request({ type: 'subscribe', to: ['state', 'event', 'verdict'], ...keysOf(this) })
+      .catch(() => undefined)
   }
 
-  #hear(told: Told): void {
-    if (told.type === 'ready') this.#begin()
+  #hear(told: LabMessage): void {
+    if (told.type === 'ready') this.#begin(told)
     if (told.type === 'loading') this.#clear()
     else if (told.type === 'state' && this.#problem !== null) return
     else if (told.type === 'ready' || told.type === 'state') {
       this.#clear()
       this.#state = told
+      this.#walk.hear(told)
       plays(this, told.playing)
       if (this.#frame !== null) this.#frame.title = this.#label()
       this.#fire(`netsplit-${told.type}`, told)
@@ -237,16 +264,24 @@ export class NetsplitLab extends Base {
   }
 
   #passOn(key: LabKey): void {
-    if (isInDeck(this) || isInBareReveal(this)) pressOnPage(this, key, () => this.#fire('netsplit-key', key))
+    if (hasClicker(this) || isInDeck(this) || isInBareReveal(this))
+      pressOnPage(this, key, () => this.#fire('netsplit-key', key))
     else this.#fire('netsplit-key', key)
   }
 
   /** Applies the latest request of each kind made while the lab was loading. */
-  #begin(): void {
+  #begin(state: LabState): void {
     const { step, playing, resting } = this.#asked
     if (resting) void this.rest(true).catch(() => undefined)
+    if (hasClicker(this)) this.#beginWalk(state)
     if (step !== null) void this.toStep(step).catch(() => undefined)
     if (playing !== null) void (playing ? this.play() : this.pause()).catch(() => undefined)
+  }
+
+  /** A still picture shows how the steps end, unless `step` names one. */
+  #beginWalk(state: LabState): void {
+    if (!this.#isStill()) this.#walk.begin(state)
+    else if (!this.hasAttribute('step') && state.steps > 1) void this.toStep(state.steps).catch(() => undefined)
   }
 
   /** Shows an error in place of the lab and notifies the host page. */
@@ -262,6 +297,7 @@ export class NetsplitLab extends Base {
       place.append(button)
     }
     this.#problem = { why, place }
+    this.#walk.end({ hasFailed: true })
     this.#root.append(place)
     if (this.#frame !== null) this.#frame.inert = true
     this.#fire('netsplit-error', why)
@@ -280,6 +316,12 @@ export class NetsplitLab extends Base {
 
 const NOTHING_ASKED = { step: null, playing: null, resting: false }
 
+/**
+ * Outside a deck, a narrow lab needs more height than 16 / 10 gives. A spacer supplies it, because unlike `min-height`
+ * it yields to the page's `height` and `aspect-ratio`.
+ */
+const IN_A_COLUMN = ':not([size="slide"], [size="projector"], [clicker], [style*="height"])'
+
 let sheet: CSSStyleSheet | null = null
 
 /** A constructed stylesheet, which the host's Content Security Policy does not block. */
@@ -288,6 +330,11 @@ function styles(): CSSStyleSheet {
   sheet = new CSSStyleSheet()
   sheet.replaceSync(`
     :host { display: block; position: relative; box-sizing: border-box; aspect-ratio: 16 / 10; max-width: 100%; min-width: min(320px, 100%); min-height: 240px; overflow: hidden; }
+    :host([data-netsplit-deck="reveal"]) { width: 100%; aspect-ratio: 16 / 9; }
+    :host([data-netsplit-deck="slidev"]) { width: 100%; aspect-ratio: 2; }
+    :host([data-netsplit-deck="marp"]) { width: 100%; aspect-ratio: 9 / 4; }
+    :host(${IN_A_COLUMN}) { aspect-ratio: auto; }
+    :host(${IN_A_COLUMN})::before { content: ""; display: block; padding-top: max(62.5%, clamp(600px, 720px + 3 * (640px - 100%), 720px)); }
     :host([hidden]) { display: none; }
     iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; color-scheme: auto; }
     div { position: absolute; inset: 0; display: grid; place-content: center; justify-items: center; gap: 0.8em; padding: 1.5em; background: Canvas; color: CanvasText; font: clamp(15px, 1em, 26px) / 1.4 system-ui, sans-serif; text-align: center; overflow-wrap: anywhere; }

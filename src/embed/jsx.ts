@@ -10,7 +10,8 @@ export interface LabAttributes {
   inside?: string | undefined
   lab?: string | undefined
   topic?: string | undefined
-  sandbox?: boolean | undefined
+  /** True, or the name of a sandbox, such as `market`. */
+  sandbox?: boolean | string | undefined
   experiment?: boolean | undefined
   servers?: number | undefined
   seed?: number | undefined
@@ -24,6 +25,8 @@ export interface LabAttributes {
   keys?: string | undefined
   card?: boolean | undefined
   stepwise?: boolean | undefined
+  /** The clicker steps through the lab, and then moves the deck on. */
+  clicker?: boolean | undefined
   still?: boolean | undefined
   waits?: boolean | undefined
 }

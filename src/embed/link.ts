@@ -1,9 +1,9 @@
-import { PROTOCOL, type FromLab, type LabState, type Request, type Told } from './protocol.ts'
+import { PROTOCOL, type FromLab, type LabState, type Request, type LabMessage } from './protocol.ts'
 
 /** The host page's connection to a lab in an iframe. */
 export class LabLink {
   readonly #frame: HTMLIFrameElement
-  readonly #hear: (told: Told) => void
+  readonly #hear: (told: LabMessage) => void
   readonly #answers = new Map<string, { done(state: LabState): void; failed(error: Error): void }>()
   /** Requests made before the lab was ready. */
   #early: Sent[] = []
@@ -12,7 +12,7 @@ export class LabLink {
   #ready = false
   #heard = false
 
-  constructor(frame: HTMLIFrameElement, hear: (told: Told) => void) {
+  constructor(frame: HTMLIFrameElement, hear: (told: LabMessage) => void) {
     this.#frame = frame
     this.#hear = hear
     window.addEventListener('message', this.#onMessage)
@@ -44,7 +44,7 @@ export class LabLink {
   }
 
   readonly #onMessage = ({ data, origin, source }: MessageEvent<unknown>): void => {
-    if (source !== this.#frame.contentWindow || origin !== originOf(this.#frame) || !isTold(data)) return
+    if (source !== this.#frame.contentWindow || origin !== originOf(this.#frame) || !isFromLab(data)) return
     const { re, ...told } = data
     this.#heard = true
     // After a startup error, the host can still open something else.
@@ -84,7 +84,7 @@ function originOf(frame: HTMLIFrameElement): string {
 const TOLD: readonly string[] = ['loading', 'ready', 'state', 'event', 'verdict', 'error']
 
 /** The frame is trusted, so only the protocol version and the message type are checked. */
-function isTold(data: unknown): data is FromLab {
+function isFromLab(data: unknown): data is FromLab {
   if (typeof data !== 'object' || data === null) return false
   const { netsplit, type } = data as Partial<Record<string, unknown>>
   return netsplit === PROTOCOL && typeof type === 'string' && TOLD.includes(type)

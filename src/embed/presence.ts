@@ -22,6 +22,8 @@ export function whyNotHere(): string | null {
 }
 
 function whyMissing(frame: HTMLIFrameElement): string {
+  if (frame.src.startsWith('file:'))
+    return `No laboratory answers at ${placeOf(frame.src)}. Download the HTML file from Share, put it beside this page, and name it in “src”.`
   const status = statusOf(frame)
   if (status === null) return `No laboratory answers at ${placeOf(frame.src)}.`
   return status < 400

@@ -21,8 +21,8 @@ export type Request =
   | { type: 'dispatch'; command: object }
   /** Draws every Nth frame, starting at `turn`. `every: 1, turn: 0` draws all frames. */
   | { type: 'pace'; every: number; turn: number }
-  /** Replaces the subscribed topics, and sets the keys to forward to the host page. */
-  | { type: 'subscribe'; to?: readonly Topic[]; keys?: readonly string[] }
+  /** Replaces the subscribed topics, and sets the keys to forward: `spareKeys` only if the focused control has no use for them. */
+  | { type: 'subscribe'; to?: readonly Topic[]; keys?: readonly string[]; spareKeys?: readonly string[] }
 
 export type Topic = 'state' | 'event' | 'verdict'
 
@@ -30,9 +30,9 @@ export type Topic = 'state' | 'event' | 'verdict'
 export type ToLab = { netsplit: typeof PROTOCOL; id?: string } & Request
 
 /** A message from a lab: a reply, with the request's `id` in `re`, or a subscribed event. */
-export type FromLab = { netsplit: typeof PROTOCOL; re?: string } & Told
+export type FromLab = { netsplit: typeof PROTOCOL; re?: string } & LabMessage
 
-export type Told =
+export type LabMessage =
   /** The frame is Netsplit and is loading its code. */
   | { type: 'loading' }
   /** The first frame has rendered. */

@@ -1,5 +1,6 @@
 import { type NetsplitLab, SAID } from './element.ts'
-import { CLICKER, giveBackFocus, isPrintAddress } from './clicker.ts'
+import { isPreviewAddress, isPrintAddress } from './decks.ts'
+import { CLICKER, giveBackFocus, hasClicker } from './keys.ts'
 
 /** The part of reveal.js that is used here. Optional members are newer than version 4. */
 export interface Deck {
@@ -31,7 +32,7 @@ export function revealPlugin() {
       if (slides === null) return
       const onPaper = deck.isPrintView?.() ?? isPrintAddress()
       // Speaker previews and printouts use static pictures, which need no worker.
-      const still = onPaper || deck.isSpeakerNotes?.() === true || /receiver/i.test(location.search)
+      const still = onPaper || deck.isSpeakerNotes?.() === true || isPreviewAddress()
       // Look the labs up each time: slides can load late (Markdown), and the deck rebuilds them when its view changes.
       const places = new WeakMap<NetsplitLab, Place>()
       const follow = (): void => {
@@ -47,7 +48,7 @@ export function revealPlugin() {
         })
       }
       slides.addEventListener('netsplit-key', (event) => {
-        deck.triggerKey((event as CustomEvent<{ keyCode: number }>).detail.keyCode)
+        if (!hasClicker(event.target as Element)) deck.triggerKey(event.detail.keyCode)
       })
     },
   }
@@ -65,11 +66,11 @@ interface Place {
 }
 const NOWHERE: Place = { step: null, resting: null }
 
-/** Returns all labs in the deck and initializes new ones. */
+/** Returns the deck's labs and initializes new ones. Those with `clicker` follow the deck by themselves. */
 function labsIn(slides: HTMLElement, places: WeakMap<NetsplitLab, Place>, still: boolean): NetsplitLab[] {
   for (const frame of slides.querySelectorAll<HTMLIFrameElement>('iframe[data-netsplit]'))
     frame.replaceWith(labOf(frame))
-  const labs = [...slides.querySelectorAll<NetsplitLab>('netsplit-lab')]
+  const labs = [...slides.querySelectorAll<NetsplitLab>('netsplit-lab')].filter((lab) => !hasClicker(lab))
   for (const lab of labs) {
     if (places.has(lab)) continue
     places.set(lab, { ...NOWHERE })

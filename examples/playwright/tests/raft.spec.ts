@@ -43,6 +43,7 @@ test('five servers survive the crash of their leader, and a cut', async ({ lab, 
 
 test('a leader that answers from its own store is found out', async ({ lab }) => {
   await lab.open('raft/stale-read-dirty')
+  await lab.runUntil('first succeeded')
   await expect(lab).toBeLinearizable()
   await lab.runUntil('violation of "Fresh Reads"')
   await expect(lab).not.toBeLinearizable()

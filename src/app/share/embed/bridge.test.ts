@@ -107,7 +107,7 @@ describe('who is heard', () => {
   })
 
   test('nobody is, unless the address allows it', async () => {
-    const { acts, said, bridge, hear, done } = embedded(readOrigins([], false).origins)
+    const { acts, said, bridge, hear, done } = embedded(readOrigins([]).origins)
     bridge.ready()
     hear({ netsplit: 1, type: 'pause' })
     await done()
@@ -115,11 +115,11 @@ describe('who is heard', () => {
   })
 
   test('an allow-list has whole origins alone', () => {
-    const bad = ['*', 'https://*.example', 'https://a.example/', 'a.example', 'javascript:alert(1)', 'null', 'file://']
-    const { origins, problems } = readOrigins([`${DECK},http://localhost:8000`, ...bad], false)
+    const bad = ['*', 'https://*.example', 'https://a.example/', 'a.example', 'javascript:alert(1)', 'file://']
+    const { origins, problems } = readOrigins([`${DECK},http://localhost:8000`, ...bad])
     expect([...origins]).toEqual([DECK, 'http://localhost:8000'])
     expect(problems).toHaveLength(bad.length)
-    expect([...readOrigins(['null'], true).origins]).toEqual(['null'])
+    expect([...readOrigins(['null']).origins]).toEqual(['null'])
   })
 
   test('what was not subscribed to is not told', async () => {

@@ -1,5 +1,12 @@
 import { fail, ok, type Result } from '../../../base/result.ts'
-import { PROTOCOL, type FromLab, type LabState, type Request, type Told, type Topic } from '../../../embed/protocol.ts'
+import {
+  PROTOCOL,
+  type FromLab,
+  type LabState,
+  type Request,
+  type LabMessage,
+  type Topic,
+} from '../../../embed/protocol.ts'
 import { readMessage } from './requests.ts'
 
 /** The fields of a MessageEvent that are used here. */
@@ -15,7 +22,7 @@ export interface Lab {
   act(request: Exclude<Request, { type: 'subscribe' }>): Promise<Result<LabState>>
   state(): LabState
   /** Sets the keys that are left to the host page. */
-  leaveKeys(keys: readonly string[]): void
+  leaveKeys(keys: readonly string[], spareKeys: readonly string[]): void
 }
 
 /** Maximum queued requests. Further requests are rejected. */
@@ -48,7 +55,7 @@ export class Bridge {
   }
 
   /** Sends a notification. Until the parent has sent a message, it may have any allowed origin. */
-  announce(told: Extract<Told, { type: 'loading' | 'ready' | 'error' }>): void {
+  announce(told: Extract<LabMessage, { type: 'loading' | 'ready' | 'error' }>): void {
     for (const origin of this.#origins) this.#post({ netsplit: PROTOCOL, ...told }, origin)
   }
 
@@ -66,7 +73,7 @@ export class Bridge {
   }
 
   /** Sends an event if the host subscribed to it. Key events are requested by key name, so they are always sent. */
-  tell(told: Exclude<Told, { type: 'loading' | 'ready' | 'error' }>): void {
+  tell(told: Exclude<LabMessage, { type: 'loading' | 'ready' | 'error' }>): void {
     if ('key' in told || this.#topics.has(told.type)) this.#say(told, null)
   }
 
@@ -83,11 +90,11 @@ export class Bridge {
   async #do(request: Request): Promise<Result<LabState>> {
     if (request.type !== 'subscribe') return await this.#lab.act(request)
     this.#topics = new Set(request.to ?? [])
-    this.#lab.leaveKeys(request.keys ?? [])
+    this.#lab.leaveKeys(request.keys ?? [], request.spareKeys ?? [])
     return ok(this.#lab.state())
   }
 
-  #say(told: Told, re: string | null): void {
+  #say(told: LabMessage, re: string | null): void {
     if (this.#origin === null) return
     this.#post({ netsplit: PROTOCOL, ...(re !== null && { re }), ...told }, this.#origin)
   }

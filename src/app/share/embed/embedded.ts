@@ -8,11 +8,13 @@ import { labOnPage, titleOf } from './lab.ts'
 import { readOrigins } from './origins.ts'
 import { holdSharedMoment, IS_STEPWISE, pause, watchPlaying } from './playing.ts'
 import { putToolsAway, setFirstStep, stepTo } from './stepping.ts'
+import { keepStill } from './still.ts'
 import { stateTeller, storyTeller, verdictTeller } from './telling.ts'
 import { isFileLink, isRunLink } from '../../../files/saved-runs/address-text.ts'
-import { openRunOf } from '../../core/address/address.ts'
+import { firstAddress, openRunOf } from '../../core/address/address.ts'
 import { canOpen } from '../../core/chosen-server.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import './small-frame.css'
 import './slide-size.css'
 
@@ -21,14 +23,16 @@ export function startEmbedded(search: string, firstFrame: Promise<void>): void {
   const query = new URLSearchParams(search)
   useStore.subscribe(nameIt)
   if (query.has('slides')) void firstFrame.then(async () => (await import('../slides/slide-frame.ts')).awaitJob())
-  if (query.has('still')) useStore.subscribe(({ playing }) => playing && actions.pause())
+  if (query.has('still')) keepStill()
   else watchPlaying()
-  const { origins, problems } = readOrigins(query.getAll('allow'), location.protocol === 'file:')
+  const { origins, problems } = readOrigins(query.getAll('allow'))
   if (problems.length > 0) void firstFrame.then(() => complain(problems))
   const begun = begin(query, firstFrame)
+  willOpen(begun)
   const ready = origins.size > 0 && window.parent !== window ? startBridge(origins, begun) : () => undefined
   void begun.then((problem) => {
     if (problem === null) return
+    if (firstAddress.complaints.length === 0) firstAddress.complaints.push(problem)
     pause()
     showFailure(problem, ready)
   })

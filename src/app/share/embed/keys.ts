@@ -1,10 +1,14 @@
 import type { LabKey } from '../../../embed/protocol.ts'
 import { useArmed } from '../../../ui/stage/verbs/armed.ts'
+import { isTakenBy } from '../../frame/controls/taken-keys.ts'
 
 let left: ReadonlySet<string> = new Set()
+/** Keys that the page gets only if the focused control has no use for them. */
+let spare: ReadonlySet<string> = new Set()
 
 /** The keys that the page around wants, by their names; a letter in either case. */
-export function leaveKeys(keys: readonly string[]): void {
+export function leaveKeys(keys: readonly string[], spareKeys: readonly string[]): void {
+  spare = new Set(spareKeys.map(nameOf))
   left = new Set(keys.map(nameOf))
 }
 
@@ -15,7 +19,8 @@ export function leaveKeys(keys: readonly string[]): void {
 export function watchKeys(tell: (key: LabKey) => void): void {
   const onKey = (event: KeyboardEvent): void => {
     const { key, keyCode, shiftKey } = event
-    if (!left.has(nameOf(key)) || event.ctrlKey || event.altKey || event.metaKey) return
+    const isWanted = left.has(nameOf(key)) || (spare.has(nameOf(key)) && !shiftKey && !isTakenBy(event))
+    if (!isWanted || event.ctrlKey || event.altKey || event.metaKey) return
     if (key.length === 1 && isWriting(event.target)) return
     if (!key.startsWith('Page') && isStageField(event.target)) return
     event.preventDefault()

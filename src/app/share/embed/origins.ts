@@ -1,12 +1,13 @@
 /**
  * The origins that may send messages to this lab, from the `allow` parameter (repeated, or separated by commas). Empty
- * means none. `null` is accepted only on a page opened from disk, because every page without an origin sends it.
+ * means none. `null` is a page from disk. Other pages without an origin send it too, but only the frame's parent is
+ * heard, and that wrote the list.
  */
-export function readOrigins(said: readonly string[], fromDisk: boolean): { origins: Set<string>; problems: string[] } {
+export function readOrigins(said: readonly string[]): { origins: Set<string>; problems: string[] } {
   const origins = new Set<string>()
   const problems: string[] = []
   for (const one of said.flatMap((value) => value.split(',')).filter((value) => value !== '')) {
-    if (isOrigin(one) || (one === 'null' && fromDisk)) origins.add(one)
+    if (isOrigin(one) || one === 'null') origins.add(one)
     else
       problems.push(
         `allow: expected an origin such as https://slides.example, without a path or a slash at its end, found “${one.slice(0, 80)}”.`,

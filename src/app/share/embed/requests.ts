@@ -28,6 +28,7 @@ const key = v.pipe(
   v.minLength(1, 'expected the name of a key'),
   v.maxLength(32),
 )
+const keys = v.optional(v.pipe(v.array(key, 'expected a list'), v.maxLength(20, 'expected at most 20')))
 
 const steps = v.union(
   [
@@ -78,7 +79,8 @@ const SHAPES: Record<Request['type'], v.GenericSchema> = {
         v.maxLength(3, 'expected at most 3'),
       ),
     ),
-    keys: v.optional(v.pipe(v.array(key, 'expected a list'), v.maxLength(20, 'expected at most 20'))),
+    keys,
+    spareKeys: keys,
   }),
 }
 

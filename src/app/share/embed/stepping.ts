@@ -5,7 +5,7 @@ import { displayedStep, goToStep, stepCount, stepWithin } from '../../core/lesso
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { isMotionReduced } from '../../core/time/autoplay.ts'
-import { hasOwnSteps, isByUser } from '../../core/time/next-stop.ts'
+import { hasOwnSteps, isByUser, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
 import { hideFailure } from './failure.ts'
 import { IS_STEPWISE, isPlaying, isWanted, pause, play } from './playing.ts'
@@ -68,9 +68,11 @@ async function goTo(to: number, isJump = false): Promise<string | null> {
 /** A beat's words are about its own picture, so what the speaker did at the beat before is taken back. */
 async function dropActions(): Promise<void> {
   const { scenario, detour, run } = get()
+  // Its commands are its author's: one of the speaker's would have left the steps.
+  const isReplay = isPaced(scenario) && isLessonNarrating(get())
   if (scenario === null && hasOwnSteps(detour?.scenario ?? null))
     (await import('../../core/lesson/detour.ts')).backToLesson()
-  else if (IS_STEPWISE && hasOwnSteps(scenario) && run?.commands.some(isByUser))
+  else if (IS_STEPWISE && hasOwnSteps(scenario) && !isReplay && run?.commands.some(isByUser))
     (await import('../../core/lesson/task.ts')).rewindTo(get(), get().step)
   await lastFrame()
 }

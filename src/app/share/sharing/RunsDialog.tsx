@@ -3,6 +3,7 @@ import { formatInstant } from '../../../base/units.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { browserStore, forgetRun, keepsRuns, type KeptRun, keptRuns } from '../../core/keep/kept-runs.ts'
 import { openKept } from '../../core/keep/open-kept.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import '../../play/branches/branches.css'
 
 /** Lists the recent runs saved in this browser. */
@@ -47,7 +48,7 @@ function Row({ run, onForget }: { run: KeptRun; onForget(): void }) {
           type="button"
           className="button primary small"
           aria-label={`Open ${name}, of ${when}`}
-          onClick={() => void openKept(id)}
+          onClick={() => willOpen(openKept(id))}
         >
           Open
         </button>

@@ -1,6 +1,6 @@
 import { SECOND, type Micros } from '../../../base/units.ts'
 import type { AnyEvent } from '../../../engine/messages.ts'
-import type { Told } from '../../../files/trace/mermaid.ts'
+import type { LinesBySeq } from '../../../files/trace/mermaid.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 
@@ -22,7 +22,7 @@ export async function traceOf(from: Micros, to: Micros): Promise<readonly AnyEve
 }
 
 /** The run's stories by event sequence number. */
-export function toldNow(): Told {
+export function toldNow(): LinesBySeq {
   return new Map(
     useStore.getState().stories.map(({ seq, text, withIds, about }) => [seq, { text: withIds ?? text, about }]),
   )

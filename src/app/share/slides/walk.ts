@@ -1,4 +1,5 @@
 import type { Script } from '../../../contract/script/script.ts'
+import { loads } from '../../../ui/unsettled.ts'
 import { actions } from '../../core/actions.ts'
 import { beat, nextBeat } from './beat-calls.ts'
 import { useLead } from '../../frame/caption/beat.ts'
@@ -92,7 +93,10 @@ function camera(): () => Promise<string> {
 async function loadedStage(): Promise<Element> {
   for (const end = performance.now() + PATIENCE_MS; performance.now() < end; ) {
     await settled()
+    // A picture that has just loaded needs a paint to lay itself out.
+    const wasLoading = loads.size > 0
     await painted()
+    if (wasLoading || loads.size > 0) continue
     const root = document.querySelector(isComparing() ? '.sides-stage' : '.stage-area')
     if (
       root?.querySelector('.loading, .awaited[aria-busy="true"], :is(.tool-card, .server-place) [aria-busy="true"]') ===

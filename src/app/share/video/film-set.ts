@@ -1,7 +1,7 @@
 import type { Micros } from '../../../base/units.ts'
-import type { Told } from '../../frame/caption/caption.ts'
+import type { CaptionWords } from '../../frame/caption/caption.ts'
 
-export type FilmWords = Pick<Told, 'text' | 'hint' | 'tone'>
+export type FilmWords = Pick<CaptionWords, 'text' | 'hint' | 'tone'>
 
 /** What the studio films: the page's run, or two labs side by side. */
 export interface FilmSet {

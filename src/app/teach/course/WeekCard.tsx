@@ -12,6 +12,7 @@ import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { replaceDraft } from '../assignment/set/draft.ts'
 import { changeWeek, chooseWeek, moveItem, moveWeek, removeItem, removeWeek, useCourseDraft } from './draft.ts'
 import { Picker } from './Picker.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 
 interface WeekCardProps {
   index: number
@@ -113,7 +114,7 @@ function OwnActions({ title, file, assignment }: Item) {
       {label}
     </Tool>
   )
-  if (file !== undefined) return action('Open', () => void openOwnFile(file))
+  if (file !== undefined) return action('Open', () => willOpen(openOwnFile(file)))
   if (assignment === undefined) return null
   return (
     <>

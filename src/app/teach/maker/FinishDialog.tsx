@@ -6,6 +6,7 @@ import { type Draft, fileOf, titleOf } from './draft.ts'
 import { Field } from './Field.tsx'
 import { change, preview } from './maker-controller.ts'
 import { Ways } from './Ways.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** Names the lesson, and offers it as a link, a file or embed code. */
 export function FinishDialog({ draft }: { draft: Draft }) {
@@ -29,7 +30,7 @@ export function FinishDialog({ draft }: { draft: Draft }) {
         onChange={(recap) => change((now) => ({ ...now, recap }))}
       />
       {shape.ok ? (
-        <Ways file={file} onPresent={() => void preview(true)} />
+        <Ways file={file} onPresent={() => willOpen(preview(true))} />
       ) : (
         <p role="alert">{`${pathText(shape.problem.path)}: ${shape.problem.why}.`}</p>
       )}

@@ -1,19 +1,12 @@
 import { useState } from 'react'
 import { hasNotes, type LessonFile } from '../../../files/saved-runs/lesson-link.ts'
 import { LinkField } from '../../frame/controls/LinkField.tsx'
-import { slideCode } from '../../share/embed/slide-code.ts'
 import { AddToCourse } from '../course/AddToCourse.tsx'
 import { embedCodeOf, HAS_ANSWERS, hasQuestions, useLessonLinks } from './use-lesson-link.ts'
 import './make-part.css'
 
 /** The link of a teacher's lesson, for the Share dialog. It has no speaker notes unless they are asked for. */
-export function LessonLink({
-  file,
-  kind = 'page',
-}: {
-  file: LessonFile
-  kind?: 'page' | 'present' | 'embed' | 'slide'
-}) {
+export function LessonLink({ file, kind = 'page' }: { file: LessonFile; kind?: 'page' | 'present' | 'embed' }) {
   const links = useLessonLinks(file)
   const [withNotes, setWithNotes] = useState(false)
   if (links === null) return null
@@ -26,10 +19,8 @@ export function LessonLink({
     <>
       <LinkField
         key={address + kind}
-        address={
-          kind === 'embed' ? embedCodeOf(link) : kind === 'slide' ? slideCode(address, { isLesson: true }) : address
-        }
-        label={kind === 'embed' ? 'Embed code' : kind === 'slide' ? 'Slide code' : 'Link to the lesson'}
+        address={kind === 'embed' ? embedCodeOf(link) : address}
+        label={kind === 'embed' ? 'Embed code' : 'Link to the lesson'}
         fingerprint={null}
         says="Opens this lesson at its first step, with its words and questions."
         caution={caution && <p className="share-caution">{caution}</p>}

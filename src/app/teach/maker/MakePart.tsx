@@ -4,6 +4,7 @@ import { hasWords, titleOf } from './draft.ts'
 import { keptDrafts } from './kept-drafts.ts'
 import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { makingOf } from '../../core/mode.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import './make-part.css'
 
 const controller = async () => await import('./maker-controller.ts')
@@ -26,7 +27,7 @@ export function MakePart() {
       <h3 id="share-lesson">Lesson</h3>
       <ul className="share-files">
         <li>
-          <button type="button" className="button" onClick={() => void start()}>
+          <button type="button" className="button" onClick={() => willOpen(start())}>
             {making === 'edit' ? 'Finish the lesson' : label}
           </button>
           <span className="dim">
@@ -38,7 +39,7 @@ export function MakePart() {
                 className="select make-drafts"
                 aria-label="Continue a draft"
                 value=""
-                onChange={({ target: { value } }) => void controller().then((maker) => maker.continueDraft(value))}
+                onChange={({ target: { value } }) => willOpen(controller().then((maker) => maker.continueDraft(value)))}
               >
                 <option value="" disabled>
                   Continue a draft…

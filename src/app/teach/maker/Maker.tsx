@@ -9,6 +9,7 @@ import { Field } from './Field.tsx'
 import { FinishDialog } from './FinishDialog.tsx'
 import * as maker from './maker-controller.ts'
 import { QuestionForm } from './QuestionForm.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import '../../learn/lesson/lesson.css'
 import './maker.css'
 
@@ -25,7 +26,7 @@ export function Maker() {
         <Steps draft={draft} />
         <Status draft={draft} step={step} />
         <div className="maker-row">
-          <button type="button" className="button" onClick={() => void maker.preview(false)}>
+          <button type="button" className="button" onClick={() => willOpen(maker.preview(false))}>
             Preview
           </button>
           <button type="button" className="button primary" onClick={() => void maker.finish()}>
@@ -144,7 +145,7 @@ function Steps({ draft: { steps, open } }: { draft: Draft }) {
               aria-label={`Step ${i + 1}`}
               title={`${title} (${formatInstant(at)})`}
               aria-current={i === open ? 'step' : undefined}
-              onClick={() => void maker.openStep(i)}
+              onClick={() => willOpen(maker.openStep(i))}
             >
               {i + 1}
             </button>

@@ -1,5 +1,6 @@
 import type { Micros } from '../../../base/units.ts'
 import { openStep, useMaker } from './maker-controller.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The draft's steps on the scrubber, which ends at `end`. The keyboard reaches them in the editor. */
 export function StepPins({ end }: { end: Micros }) {
@@ -14,7 +15,7 @@ export function StepPins({ end }: { end: Micros }) {
       style={{ left: `${Math.min(100, (100 * at) / end)}%` }}
       onPointerDown={(event) => {
         event.stopPropagation()
-        void openStep(i)
+        willOpen(openStep(i))
       }}
     />
   ))

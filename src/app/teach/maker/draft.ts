@@ -41,6 +41,7 @@ export const draftSchema = v.object({
   /** One sentence on each line. */
   recap: v.string(),
   language: v.optional(v.object(languageFields)),
+  pace: v.optional(v.literal('auto')),
   /** In order of time. */
   steps: v.pipe(v.array(step), v.nonEmpty()),
   /** The index of the step in the editor. */
@@ -111,6 +112,7 @@ export function fileOf(draft: Draft): ScenarioFile {
     ...draft.language,
     title: titleOf(draft),
     fixedSeed: true,
+    ...(draft.pace && { pace: draft.pace }),
     steps: draft.steps.map((one, i) => stepFile(one, i, draft.steps.length)),
     ...(recap.length > 0 && { recap }),
     ...(commands && { commands }),

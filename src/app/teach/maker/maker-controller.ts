@@ -15,9 +15,13 @@ import { client, displayedMoment } from '../../core/time/playback.ts'
 import { copySteps, stepsToCopy } from './copy-lesson.ts'
 import { type Draft, type DraftStep, fileOf, newStep, problemOf, withoutOpenStep, withStep } from './draft.ts'
 import { closeDraft, keepDraft, keptDrafts } from './kept-drafts.ts'
-import { makingOf } from '../../core/mode.ts'
+import { isPlayedByHand, playedDraft } from './played-draft.ts'
+import { setInputs } from '../../../ui/controls/row/inputs.ts'
+import { viewOf } from '../../core/keep/shared-view.ts'
+import { isExperiment, makingOf } from '../../core/mode.ts'
 import { modes } from '../../core/mode-actions.ts'
 import { leaveLink } from '../../core/address/entries.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 interface MakerState {
   draft: Draft | null
@@ -52,7 +56,13 @@ export async function makeLesson(): Promise<void> {
   const copied = stepsToCopy(get())
   const lesson = copied.length > 0 ? scenario : null
   actions.openDialog(null)
-  const steps = lesson === null ? [newStep(0, speed)] : await copySteps(copied, lesson)
+  if (lesson === null && isPlayedByHand(get())) {
+    const played = await playedDraft()
+    return played.ok ? void (await openDraft(played.value)) : complain(`${played.error}.`)
+  }
+  // A sandbox was prepared before the user saw it.
+  const start = isExperiment(get()) ? timeOnScreen() : 0
+  const steps = lesson === null ? [newStep(start, speed)] : await copySteps(copied, lesson)
   if (steps === null) return complain('This run does not reach every step of the lesson. Open the lesson again first.')
   const run = await runFile(Math.max(get().reached, endOf(steps)), lesson?.about ?? '')
   if (!run.ok) return complain(`${run.error}.`)
@@ -60,13 +70,14 @@ export async function makeLesson(): Promise<void> {
     lesson?.title ?? '',
     lesson?.recap?.map((line) => line.replaceAll(/\s+/g, ' ')).join('\n') ?? '',
   ]
-  const { lang, labels } = lesson?.source ?? {}
+  const { lang, labels, pace } = lesson?.source ?? {}
   await openDraft({
     id: String(Date.now()),
     run: run.value,
     title,
     recap,
     language: { ...(lang && { lang }), ...(labels && { labels }) },
+    ...(pace && { pace }),
     steps,
     open: step,
   })
@@ -80,7 +91,7 @@ export async function continueDraft(id: string): Promise<boolean> {
 
 export function backToEditor(): void {
   const { draft } = useMaker.getState()
-  if (draft !== null) void openDraft({ ...draft, open: get().step })
+  if (draft !== null) willOpen(openDraft({ ...draft, open: get().step }))
 }
 
 async function openDraft(draft: Draft): Promise<boolean> {
@@ -88,7 +99,7 @@ async function openDraft(draft: Draft): Promise<boolean> {
   if (!read.ok) complain(`This draft cannot be opened. ${read.error}.`)
   const lab = read.ok ? await loadLab(read.value.lab.id, { version: read.value.lab.version }) : null
   if (!read.ok || lab === null) return false
-  const { run, until } = read.value.scenario
+  const { run, until, picture } = read.value.scenario
   leaveLink()
   useMaker.setState({ draft })
   enterLab(lab, {
@@ -97,6 +108,7 @@ async function openDraft(draft: Draft): Promise<boolean> {
     playing: false,
     speed: draft.steps[0]?.speed ?? lab.engine.defaults.speed,
   })
+  setInputs({ picture })
   await frameAfter(() => client.open(run, [], [], Math.max(until, endOf(draft.steps))))
   await openStep(Math.min(draft.open, draft.steps.length - 1))
   return true
@@ -110,7 +122,8 @@ async function runFile(until: Micros, about: string): Promise<Result<ScenarioFil
   const { lab, run, violations } = get()
   if (lab === null || run === null) return { ok: false, error: 'No run is open' }
   const broken = [...new Set(violations.filter(({ at }) => at <= until).map(({ monitor }) => monitor))]
-  return await scenarioOfRun(lab.engine, run, { title: lab.engine.about.title, about, until, broken })
+  const [{ title }, { picture }] = [lab.engine.about, viewOf(get())]
+  return await scenarioOfRun(lab.engine, run, { title, about, until, broken, picture, marksScripted: true })
 }
 
 /** Copies the page's run into the draft. */
@@ -156,13 +169,13 @@ export function deleteStep(): void {
   const { draft } = useMaker.getState()
   if (draft === null) return
   change(withoutOpenStep)
-  void openStep(Math.max(0, draft.open - 1))
+  willOpen(openStep(Math.max(0, draft.open - 1)))
   useMaker.setState({ deleted: draft.steps[draft.open] ?? null })
 }
 
 export function restoreStep(step: DraftStep): void {
   change((draft) => withStep(draft, step))
-  void openStep(useMaker.getState().draft?.open ?? 0)
+  willOpen(openStep(useMaker.getState().draft?.open ?? 0))
 }
 
 /** Brings the draft's run up to date. If something is missing, opens that step, says so, and returns false. */

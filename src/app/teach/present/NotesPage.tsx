@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Words } from '../../learn/lesson/Words.tsx'
 import { openChannel, type Shown, type ToNotes, type ToPresenter } from './channel.ts'
 import { letterKeys } from '../../frame/controls/taken-keys.ts'
@@ -8,7 +8,7 @@ import './notes.css'
 /** The speaker's window: notes, next step and elapsed time. It follows the presentation. */
 export function NotesPage() {
   const [shown, send] = usePresentation()
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.title = 'Notes · Netsplit'
     const onKey = ({ key }: KeyboardEvent) => {
       if (key === 'PageDown' || key === 'ArrowRight') send('goOn')

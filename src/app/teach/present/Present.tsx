@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
@@ -33,7 +33,7 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   useFullScreen()
   useEffect(() => followWithNotes(talk), [talk])
   // The speaker decides when the run goes on. A link that opens in presentation mode plays by itself.
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!new URLSearchParams(location.search).has('present')) talk.pause()
   }, [talk])
   useClicker(talk)
@@ -92,7 +92,7 @@ function useAwake(): boolean {
 
 /** A clicker's keys, wherever the focus is, before anything else on the page can take them. */
 function useClicker(talk: Talk): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const press = (event: KeyboardEvent) => {
       const inDialog = event.target instanceof Element && event.target.closest('dialog, textarea, select') !== null
       if (inDialog || isTurnedOff(event) || event.ctrlKey || event.metaKey || event.altKey || !clicked(event, talk))

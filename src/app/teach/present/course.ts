@@ -1,5 +1,6 @@
 import { formatInstant } from '../../../base/units.ts'
 import { actions } from '../../core/actions.ts'
+import { captureRun } from '../../core/address/left-runs.ts'
 import { useLead } from '../../frame/caption/beat.ts'
 import { useSuggestion } from '../../frame/dock/suggestion.ts'
 import { goToStep, frameAfter, stepCount, displayedStep, titlesOfSteps } from '../../core/lesson/steps.ts'
@@ -29,17 +30,30 @@ export interface Talk {
   subscribe?(listener: () => void): () => void
 }
 
+/** For each story that the clicker has opened, the way back to the one before it. */
+const waysBack = new Map<string | undefined, () => void>()
+
+function noteWayBack(): void {
+  const left = captureRun()
+  const stop = useStore.subscribe(({ place, scenario }, before) => {
+    if (place === before.place) return
+    stop()
+    if (left !== undefined && scenario !== null) waysBack.set(scenario.id, left.resume)
+  })
+}
+
 /** A story or lesson that is on screen goes by its own beats. */
 export const byBeats = (talk: Talk): Talk => ({
   pause: talk.pause,
   goOn(pressedAt = performance.now()) {
     const { next, onward, notes, isStory } = useLead.getState().lead ?? {}
+    if (next === undefined && onward !== undefined) noteWayBack()
     // A lesson ends with its last page; a story plays on.
     return (next ?? onward ?? (notes && !isStory ? undefined : talk.goOn))?.(pressedAt)
   },
   goBack() {
     const { back, notes } = useLead.getState().lead ?? {}
-    return (back ?? (notes ? undefined : talk.goBack))?.()
+    return (back ?? waysBack.get(get().scenario?.id) ?? (notes ? undefined : talk.goBack))?.()
   },
   notes() {
     const { lead } = useLead.getState()

@@ -14,6 +14,7 @@ import {
 } from '../../../../assignments/marks.ts'
 import { Icon } from '../../../../ui/icons.tsx'
 import { openRun, saveFeedback, useMarking } from './marking.ts'
+import { willOpen } from '../../../core/open/pending.ts'
 
 /** The row whose run was opened last. The table returns to it. */
 let visited: { plan: MarkPlan; place: number } | null = null
@@ -94,7 +95,7 @@ const StudentRow = memo(function StudentRow(props: { plan: MarkPlan; place: numb
   const { name = '', id = '', files = [], isUnreadable = false } = plan.students[place] ?? {}
   const open: Open = (task, check) => {
     visited = { plan, place }
-    void openRun(place, task, check)
+    willOpen(openRun(place, task, check))
   }
   const columns = plan.tasks.length + (hasWeights(plan.tasks) ? 3 : 2)
   return (

@@ -6,6 +6,7 @@ import { BeatForm } from './BeatForm.tsx'
 import { entryIndices, preview, rearrange, reword, showStep } from './beats-controller.ts'
 import { type EditedFile, useEditing } from '../../../learn/lesson/editing.ts'
 import { type Entry, entriesOf, withBeatsAfter, withEntries, withoutBeat } from './entries.ts'
+import { willOpen } from '../../../core/open/pending.ts'
 import '../../../learn/lesson/lesson.css'
 import '../maker.css'
 
@@ -37,7 +38,7 @@ export function BeatEditor() {
                   type="button"
                   aria-label={`Step ${i + 1}`}
                   aria-current={i === step && !isFinishing ? 'step' : undefined}
-                  onClick={() => void showStep(i).then(() => setFinishing(false))}
+                  onClick={() => willOpen(showStep(i).then(() => setFinishing(false)))}
                 >
                   {i + 1}
                 </button>
@@ -49,7 +50,7 @@ export function BeatEditor() {
           {problem ?? (file.beats !== undefined && !isFinishing && <Changes beats={entries} {...{ index, indices }} />)}
         </p>
         <div className="maker-row">
-          <Tool onClick={() => void preview(false)}>Preview</Tool>
+          <Tool onClick={() => willOpen(preview(false))}>Preview</Tool>
           <Tool className="button primary" pressed={isFinishing} onClick={() => setFinishing(!isFinishing)}>
             Finish
           </Tool>
@@ -103,7 +104,7 @@ function Finish({ file, isValid }: { file: EditedFile; isValid: boolean }) {
         />
         {isLesson && <Field label="What to remember" lines={3} value={recap} onChange={onRecap} />}
       </div>
-      <div className="maker-side">{isValid && <Ways file={file} onPresent={() => void preview(true)} />}</div>
+      <div className="maker-side">{isValid && <Ways file={file} onPresent={() => willOpen(preview(true))} />}</div>
     </div>
   )
 }

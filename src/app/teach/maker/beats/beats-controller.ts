@@ -10,6 +10,7 @@ import { useStore } from '../../../core/store.ts'
 import { putInAddress } from '../../../core/open/open-lesson.ts'
 import { type EditedFile, useEditing } from '../../../learn/lesson/editing.ts'
 import { type Entry, entriesOf, withEntries } from './entries.ts'
+import { willOpen } from '../../../core/open/pending.ts'
 
 /** The story or lesson on screen, about one lab or two. */
 function playing() {
@@ -84,7 +85,7 @@ async function check(file: EditedFile): Promise<void> {
 /** For beats that are added or removed. A change that makes the file invalid is refused. */
 export function rearrange(beats: readonly Entry[], step: number): void {
   const { file } = useEditing.getState()
-  if (file !== null) void reopen(withEntries(file, beats), step)
+  if (file !== null) willOpen(reopen(withEntries(file, beats), step))
 }
 
 /** Closes the editor, and shows the lesson as a reader would see it. */

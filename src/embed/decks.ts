@@ -1,0 +1,91 @@
+/** How a slide tool marks its state in the document, as selectors. */
+interface Tool {
+  name: 'reveal' | 'marp' | 'slidev'
+  slide: string
+  /** The slide that the speaker is at. */
+  current: string
+  /** Present while the deck has other uses for its keys, as in an overview. */
+  covered: string
+  /** The parts of a slide that clicks reveal, and those of them that are still to come. */
+  fragment: string
+  toCome: string
+}
+
+const TOOLS: readonly Tool[] = [
+  {
+    name: 'reveal',
+    slide: '.reveal section',
+    current: '.reveal section.present:not(.stack, .stack:not(.present) > *)',
+    covered: '.reveal:is(.overview, .paused), .r-overlay',
+    fragment: '.fragment',
+    toCome: ':not(.visible)',
+  },
+  {
+    name: 'marp',
+    slide: '[data-marpit-svg]',
+    current: '.bespoke-marp-active',
+    covered: '.bespoke-marp-overview[data-open="1"]',
+    fragment: '[data-bespoke-marp-fragment]',
+    toCome: '[data-bespoke-marp-fragment="inactive"]',
+  },
+  {
+    name: 'slidev',
+    slide: '.slidev-page',
+    current: '#slideshow .slidev-page:not([style*="display: none"], [class*="-leave-active"])',
+    covered: '.z-modal .slidev-page',
+    fragment: '.slidev-vclick-target',
+    toCome: '.slidev-vclick-hidden',
+  },
+]
+
+const ofAll = (part: keyof Tool): string => TOOLS.map((tool) => tool[part]).join()
+
+export const toolOf = (lab: Element): Tool | undefined => TOOLS.find(({ slide }) => lab.closest(slide) !== null)
+
+export const slideOf = (element: Element | null): Element | null => element?.closest(ofAll('slide')) ?? null
+
+export const currentSlide = (): Element | null => document.querySelector(ofAll('current'))
+
+export const isDeckCovered = (): boolean => document.querySelector(ofAll('covered')) !== null
+
+/** Whether the speaker is at this lab's slide. Null on a page that marks no slide as current. */
+export const isOnCurrentSlide = (lab: Element): boolean | null =>
+  slideOf(lab) === null || currentSlide() === null ? null : lab.closest(ofAll('current')) !== null
+
+/** In document order, in which an element comes before its content. */
+export const isBefore = (a: Element, b: Element): boolean =>
+  (a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0
+
+/** Slidev may add a slide's lab only on arrival, when the slide before is not known. */
+export const isWayBack = (from: Element | null, to: Element): boolean =>
+  from?.isConnected ? isBefore(to, from) : to.closest('.slidev-nav-go-backward') !== null
+
+/** Whether the next click in this direction belongs to a fragment of the lab's slide. */
+export function isFragmentDue(lab: Element, by: 1 | -1): boolean {
+  const tool = toolOf(lab)
+  if (tool === undefined) return false
+  return [...(slideOf(lab)?.querySelectorAll(tool.fragment) ?? [])].some((one) =>
+    one.matches(tool.toCome) ? by === 1 && !isBefore(lab, one) : by === -1 && isBefore(lab, one),
+  )
+}
+
+export const isPrintAddress = (): boolean => /print-pdf|view=print/i.test(location.search)
+
+export const isPrinted = (lab: Element): boolean =>
+  isPrintAddress() || lab.closest('.reveal-print, .print-slide-container') !== null
+
+/** To print, reveal.js moves each slide onto a page, which would load its frames a second time. */
+export const awaitsPaper = (lab: Element): boolean =>
+  isPrintAddress() && lab.matches('.reveal section :not(.pdf-page *)')
+
+/** A slide's preview in the speaker view of reveal.js. */
+export const isPreviewAddress = (): boolean => /receiver/i.test(location.search)
+
+/** In a preview of another slide, calls `load` when the lab's own is shown. Null if there is nothing to wait for. */
+export function awaitPreview(lab: Element, load: () => void): MutationObserver | null {
+  const deck = lab.closest('.reveal')
+  if (deck === null || !isPreviewAddress() || isOnCurrentSlide(lab) === true) return null
+  const observer = new MutationObserver(() => isOnCurrentSlide(lab) === true && load())
+  observer.observe(deck, { subtree: true, attributeFilter: ['class'] })
+  return observer
+}
