@@ -21,3 +21,9 @@ declare module 'virtual:engine-worker' {
   const address: string
   export default address
 }
+
+declare module 'virtual:embed-script' {
+  /** The classic script of the element. */
+  const code: string
+  export default code
+}

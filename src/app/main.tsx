@@ -21,6 +21,7 @@ import { followAssignment } from './learn/assignment/follow-assignment.ts'
 import { features } from './core/features.ts'
 import { FEATURES } from './page/features.ts'
 import { queryOfRun } from './core/address/entries.ts'
+import { allOpened, willOpen } from './core/open/pending.ts'
 
 Object.assign(features, FEATURES)
 startNames()
@@ -40,12 +41,12 @@ const firstFrame = new Promise<void>((resolve) => {
     void Promise.race([painted(), ...(embedded ? [late()] : [])]).then(resolve)
   })
 })
-let onOpened = (): void => {}
-const opened = new Promise<void>((resolve) => (onOpened = resolve))
 // A lesson draws its first step on the way to the one that the address names.
 const hasStep = !embedded && new URLSearchParams(location.search).has('step')
-const isLoaded = Promise.allSettled([following, keeping]).then(() => firstFrame)
-installTestApi(hasStep ? isLoaded.then(() => opened).then(painted) : isLoaded)
+const isOpen = Promise.allSettled([following, keeping])
+  .then(() => firstFrame)
+  .then(allOpened)
+installTestApi(hasStep ? isOpen.then(painted) : isOpen)
 const reload = () =>
   keeping.then(
     ({ reloadKeepingRun }) => reloadKeepingRun(),
@@ -57,36 +58,39 @@ void firstFrame.then(onFirstPaint)
 const notes = new URLSearchParams(location.search).has('notes')
 if (!notes) {
   installShortcuts()
-  void openPage()
+  willOpen(openPage())
 }
 // Pasting a link into an open page changes only the hash and does not reload.
-addEventListener(
-  'hashchange',
-  () =>
-    void openFragment(location.hash).then(() =>
-      embedded ? undefined : followAssignment().then(() => followOwnCourse()),
-    ),
-)
+addEventListener('hashchange', () => willOpen(openPastedLink()))
 
-/** Restores the run after a reload, or opens what the URL names. Then starts saving changes. */
+async function openPastedLink(): Promise<void> {
+  await openFragment(location.hash)
+  if (!embedded) await followAssignment().then(() => followOwnCourse())
+}
+
+/** Restores the run after a reload, or opens what the URL names. */
 async function openPage(): Promise<void> {
   // Embedded labs neither save nor restore runs, because they share storage with the tab's other iframes.
-  if (embedded) void import('./share/embed/embedded.ts').then((m) => m.startEmbedded(location.search, firstFrame))
+  if (embedded) willOpen(import('./share/embed/embedded.ts').then((m) => m.startEmbedded(location.search, firstFrame)))
   const before = embedded ? null : runBefore(queryOfRun())
-  const restored = await openAddress(location.search, location.hash, before).finally(onOpened)
+  const restored = await openAddress(location.search, location.hash, before)
   if (!embedded) await followOwnCourse(!restored)
   const { followAddress, openPageOfAddress } = await following
   if (!embedded) followAddress()
   await openPageOfAddress()
-  if (!embedded) void followAssignment()
-  await firstFrame
-  void import('./page/keep-focus.ts').then(({ keepFocus }) => keepFocus())
-  if (!embedded) (await keeping).startKeeping(restored ? before : null)
+  if (!embedded) willOpen(followAssignment())
+  void firstFrame.then(() => willOpen(startServices(restored ? before : null)))
+}
+
+/** Starts saving changes, and follows what the command line serves. */
+async function startServices(restored: string | null): Promise<void> {
+  willOpen(import('./page/keep-focus.ts').then(({ keepFocus }) => keepFocus()))
+  if (!embedded) (await keeping).startKeeping(restored)
   if (/[?&]dev\b/.test(location.search)) (await import('./play/program/follow-program.ts')).followProgram()
   if (/[?&]live\b/.test(location.search)) (await import('./play/live/follow-cluster.ts')).followCluster()
   if (/[?&]recording\b/.test(location.search))
     await (await import('./play/live/open-recording.ts')).openServedRecording()
-  await keepForOffline()
+  if (!embedded) void keepForOffline()
 }
 
 const Notes = onDemand(async () => (await import('./teach/present/NotesPage.tsx')).NotesPage)
@@ -97,7 +101,7 @@ createRoot(document.getElementById('root') as HTMLElement).render(
       {notes ? (
         <Notes />
       ) : (
-        <MotionRoot>
+        <MotionRoot isStill={embedded && new URLSearchParams(location.search).has('still')}>
           <App />
         </MotionRoot>
       )}

@@ -22,6 +22,30 @@
     place?.replaceChildren(text, button)
     tell({ type: 'error', text, again: true })
   }
+  /**
+   * Out of sight, a frame from another origin gets no animation frames, and one timer a second. Messages are not
+   * slowed. This comes before all other code, because libraries keep the function that they find.
+   */
+  const supplyFrames = (): void => {
+    const BURST = 30
+    const due = new Map<number, FrameRequestCallback>()
+    const { port1, port2 } = new MessageChannel()
+    let [requests, frames, isAsked] = [0, 0, false]
+    const run = (): void => {
+      isAsked = false
+      for (const [id, callback] of new Map(due)) if (due.delete(id)) callback(performance.now())
+    }
+    port1.onmessage = run
+    window.cancelAnimationFrame = (id) => void due.delete(id)
+    window.requestAnimationFrame = (callback) => {
+      // A pause after each burst keeps an endless loop from taking a whole core.
+      if (!isAsked && ++frames % BURST === 0) setTimeout(run, 250)
+      else if (!isAsked) port2.postMessage(null)
+      isAsked = true
+      due.set(++requests, callback)
+      return requests
+    }
+  }
   const query = new URLSearchParams(location.search)
   const inFrame = self !== top && query.has('embed')
   const tell = (told: object): void => {
@@ -29,6 +53,7 @@
   }
   // Tell the embedding page that the iframe really loaded a lab.
   tell({ type: 'loading' })
+  if (inFrame && query.has('still')) supplyFrames()
   if (inFrame && !query.has('still')) {
     // IntersectionObserver works through nested iframes.
     const observer = new IntersectionObserver((entries) => {

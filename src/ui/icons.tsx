@@ -41,6 +41,7 @@ const SHAPES = {
       {path('M13 3 6 8l7 5z')}
     </>
   ),
+  fastForward: filled('M1 3.5v9L8 8zM8 3.5v9L15 8z'),
   stepBack: path('M3.5 3v10M12.5 3l-5 5 5 5'),
   stepForward: path('M12.5 3v10M3.5 3l5 5-5 5'),
   close: path('M3.8 3.8l8.4 8.4M12.2 3.8l-8.4 8.4'),

@@ -14,6 +14,8 @@ import type { Hint } from '../contract/narration/hint.ts'
 export interface LabView<V> {
   /** The main visualization. */
   Stage: ComponentType<LabProps<V>>
+  /** Set if its pictures fit 680 × 340 units. They are then drawn larger on a slide and on a 4:3 projector. */
+  fitsProjector?: boolean
   /** The contents of popovers that are not made of controls, by the id of their button. */
   popovers?: Readonly<Record<string, ComponentType<LabProps<V>> | ComponentType<LabProps<V> & { close(): void }>>>
   /** Mounted with the dock. It does what a control asks for through an input, such as opening an editor. */
@@ -135,8 +137,6 @@ export interface LabProps<V> {
   dispatch(command: Command<LabTypes>, also?: readonly Command<LabTypes>[]): void
   /** Starts a new run. Absent in a challenge that fixes the setup. */
   begin?(change: NewRun): void
-  /** Sets the speed in free play, unless the user has chosen one. For a lab whose events differ much in length. */
-  suggestSpeed?(speed: number): void
   /** Starts a study in a separate engine. Returns a function that cancels it and silences the listener. */
   study(name: string, request: unknown, listener: StudyListener): () => void
   /** Sets the visible part of long content, starting with the next frame. */

@@ -1,4 +1,5 @@
 import { type ComponentType, createContext, createElement, useContext, useEffect, useState } from 'react'
+import { tracked } from './unsettled.ts'
 
 /*
  * Code that is not needed for a lab's first command. Browsers remember a failed `import()`, so nothing here retries:
@@ -17,7 +18,7 @@ export const onFirstPaint = (): void => painted()
 export const afterFirstPaint =
   <T>(load: () => Promise<T>) =>
   (): Promise<T> =>
-    firstPaint.then(load)
+    tracked(firstPaint.then(load))
 
 /** Called when a descendant's code fails to load. A dialog uses it to close. */
 export const WhenMissing = createContext<() => void>(() => undefined)
@@ -49,7 +50,7 @@ export function useLate<T>(load: () => Promise<T>, wanted: boolean, onMissing?: 
   useEffect(() => {
     if (!wanted) return
     let mounted = true
-    void load().then(
+    void tracked(load()).then(
       (loaded) => mounted && setValue(() => loaded),
       (error: unknown) => {
         if (mounted) onMissing?.()

@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
+import { measures } from './unsettled.ts'
 
 export interface Size {
   width: number
@@ -16,7 +17,11 @@ export function useSize(ref: RefObject<Element | null>): Size | null {
     measure()
     const observer = new ResizeObserver(measure)
     observer.observe(element)
-    return () => observer.disconnect()
+    measures.add(measure)
+    return () => {
+      observer.disconnect()
+      measures.delete(measure)
+    }
   }, [ref])
   return size
 }

@@ -66,9 +66,9 @@ function Found({ comparison, names }: { comparison: Comparison; names: Pair<stri
             They do not differ: all {events[0].toLocaleString('en')} events up to {formatInstant(until)} are the same.
           </p>
         ) : (
-          <Told title="They part here" difference={first} names={names} />
+          <DifferenceSection title="They part here" difference={first} names={names} />
         )}
-        {later !== null && <Told title="First visible difference" difference={later} names={names} />}
+        {later !== null && <DifferenceSection title="First visible difference" difference={later} names={names} />}
       </div>
       <details className="compare-numbers">
         <summary>The numbers</summary>
@@ -97,7 +97,15 @@ function Results({ from }: { from: number }) {
   )
 }
 
-function Told({ title, difference, names }: { title: string; difference: Difference; names: Pair<string> }) {
+function DifferenceSection({
+  title,
+  difference,
+  names,
+}: {
+  title: string
+  difference: Difference
+  names: Pair<string>
+}) {
   const { at } = difference
   return (
     <p className="compare-told">

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { MS, type Micros } from '../../base/units.ts'
 import { compareCursor, lookAt, playBoth, seekBoth, strideBoth } from './compare-controller.ts'
 import { useCompare } from './compare-state.ts'
@@ -10,7 +10,7 @@ const LEAP: Micros = 100 * MS
 /** The keys of time, as the page has them, for the two runs that are compared. */
 export function useCompareKeys(): void {
   // Keys pressed anywhere in the dialog arrive at the window.
-  useEffect(() => {
+  useLayoutEffect(() => {
     window.addEventListener('keydown', onKeyDown)
     return () => window.removeEventListener('keydown', onKeyDown)
   }, [])

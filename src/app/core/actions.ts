@@ -27,7 +27,7 @@ let playedAt = 0
 /** The step at which a scenario paused for the user. Acting there lets the run play on. */
 let waitsAt: number | null = null
 
-const MIN_SPEED = 0.01
+export const MIN_SPEED = 0.01
 
 /** A comparison waits behind these. Any other dialog is about the page's own run, and ends it. */
 const OVER_COMPARISON: readonly PageState['dialog'][] = [null, 'course', 'manual', 'share', 'runs']
@@ -44,7 +44,14 @@ export const actions: PageActions = {
     update({ playing: false })
   },
   toggle: () => (get().playing ? actions.pause() : actions.play()),
-  setSpeed: (speed) => update({ speed: Math.max(MIN_SPEED, speed), chosenSpeed: Math.max(MIN_SPEED, speed) }),
+  setSpeed(chosen) {
+    const { isAuto, speed, usualSpeed } = get()
+    update({ speed: Math.max(MIN_SPEED, chosen), isAuto: false, usualSpeed: isAuto ? speed : usualSpeed, pace: null })
+  },
+  setAuto() {
+    const { isAuto, usualSpeed, lab } = get()
+    if (!isAuto && lab !== null) update({ isAuto: true, speed: usualSpeed ?? lab.engine.defaults.speed })
+  },
   seek(at) {
     autoplay.isHeldBack = false
     const whole = Math.max(0, Math.round(at))
@@ -70,7 +77,7 @@ export const actions: PageActions = {
   openLab: (id, change = {}) => willOpen(openLab(id, change)),
   goOn: () => willOpen(lesson().then(({ goOn }) => goOn())),
   goBack: () => willOpen(lesson().then(({ goBack }) => goBack())),
-  toStep: (step) => willOpen(lesson().then(({ openStep }) => void openStep(step))),
+  toStep: (step) => willOpen(lesson().then(({ openStep }) => openStep(step))),
   startAfresh: (setup) => willOpen(afresh().then((begin) => begin.startAfresh(setup))),
   beginWith: (change, control) => willOpen(afresh().then((begin) => begin.beginWith(change, control))),
   openSeed: (job, seed) => willOpen(afresh().then((begin) => begin.openSeed(job, seed))),

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import type { Sided } from '../../files/comparison/sides.ts'
 import type { ReadRun } from '../../files/saved-runs/read.ts'
 import type { ProgramTools } from '../../ui/lab-view.ts'
@@ -28,7 +28,8 @@ export interface Features {
   programTools(): Promise<ProgramTools>
   continueDraft(id: string): Promise<boolean>
   backToEditor(): Promise<void>
-  Caption: ComponentType
+  /** With `step`, it stands in for the words of a step: it has that step's buttons and, once there, its title. */
+  Caption: ComponentType<{ step?: { guide: ReactNode; title: string | undefined } }>
   BeatEditor: ComponentType
   StepPins: ComponentType<{ end: number }>
 }

@@ -2,15 +2,15 @@ import { type Namer, setNames, type Worded } from '../../base/names.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import type { PageState } from './state.ts'
 import { useStore } from './store.ts'
-import { hasOwnSteps } from './time/next-stop.ts'
+import { hasOwnSteps, isPaced } from './time/next-stop.ts'
 
 /**
  * Whether a teacher's own lesson in steps, or challenge, is open. Its words refer to ids in the panels, so the page
- * keeps them there. A lesson in beats uses the names.
+ * keeps them there. A lesson in beats, or with the run's own headlines, uses the names.
  */
 export function keepsIds({ scenario, detour }: Pick<PageState, 'scenario' | 'detour'> = useStore.getState()): boolean {
   const open = detour?.scenario ?? scenario
-  return open?.id === '' && open.runs === undefined && (hasOwnSteps(open) || open.challenge !== null)
+  return open?.id === '' && open.runs === undefined && !isPaced(open) && (hasOwnSteps(open) || open.challenge !== null)
 }
 
 /** The names of the page's run. */

@@ -57,6 +57,8 @@ export interface PlannedScenario {
   /** The runs of a lesson in beats. `until` and `question` are those of the current step's run. */
   runs?: readonly LessonRun[] | undefined
   source?: ScenarioFile | undefined
+  /** The file's exact commands. */
+  recorded?: AnyRun['commands']
   answers?: readonly StoryAnswer[]
   /** The problem, shown above the stage. */
   question?: string | undefined
@@ -137,8 +139,15 @@ export interface PageState extends ModeViews {
   playing: boolean
   /** Simulated seconds per second; Infinity for as fast as it goes. */
   speed: number
-  /** The last speed that the user chose. While it applies, a lab does not change it. */
-  chosenSpeed?: number
+  /** The speed *Auto* is chosen. In free play, `speed` is then that of an idle run. */
+  isAuto: boolean
+  /** The speed from before the user chose one. *Auto* returns to it. */
+  usualSpeed: number | null
+  /**
+   * Set while *Auto* moves the clock: its present speed, whether it gives the caption time to be read, and whether it
+   * is between two stretches, where the caption changes.
+   */
+  pace: { speed: number; isPaced: boolean; isTurning: boolean } | null
   selected: ProcessId | null
   /** The server that the reader opened at this lesson step. Without a choice, they closed it. */
   opened: { choice?: ServerChoice; step: number } | null
@@ -206,7 +215,9 @@ export interface PageActions {
   play(): void
   pause(): void
   toggle(): void
+  /** Chooses a constant speed. */
   setSpeed(speed: number): void
+  setAuto(): void
   seek(at: Micros): void
   step(by: 1 | -1): void
   dispatch(command: Command<LabTypes>): void

@@ -16,6 +16,7 @@ export const NO_RUN = {
   violations: [],
   expectations: [],
   progress: null,
+  pace: null,
 } as const satisfies Partial<PageState>
 
 const initialState: PageState = {
@@ -32,6 +33,8 @@ const initialState: PageState = {
   program: null,
   playing: false,
   speed: 0.05,
+  isAuto: true,
+  usualSpeed: null,
   selected: null,
   opened: null,
   menu: null,

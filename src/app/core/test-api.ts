@@ -75,6 +75,10 @@ interface OnSide {
 export interface TestApi {
   /** Resolves when the first run is on screen. */
   ready: Promise<void>
+  /** Resolves when nothing is opening or loading and, unless the run plays, the engine and the layout are at rest. */
+  settled(): Promise<void>
+  /** What the page could not follow in the address that it was loaded with, such as an unknown lab or parameter. */
+  addressProblems(): Promise<string[]>
   /** The displayed state. If a lab or scenario is being opened, waits for its first frame. */
   state(): Promise<PageSnapshot>
   /** Applies a command, or a verb of scenarios such as `{ write: 'x = 5' }`, at the displayed instant. */
@@ -83,8 +87,10 @@ export interface TestApi {
   write(what: string, options?: RequestOptions): Promise<Reply>
   /** The same for the verb `read`. */
   read(what: string, options?: RequestOptions): Promise<Reply>
-  /** Plays at `speed` simulated seconds per second. */
+  /** Plays at `speed` simulated seconds per second. 0 pauses. Any other speed under 0.01 plays at 0.01, with a warning. */
   play(speed?: number): Promise<PageSnapshot>
+  /** Pauses at the displayed moment. */
+  pause(): Promise<PageSnapshot>
   /** Pauses and advances by `ms`. */
   advance(ms: number): Promise<PageSnapshot>
   /** Pauses, and shows this instant. */
@@ -116,11 +122,14 @@ export interface TestApi {
 }
 
 export const CALLS = [
+  'settled',
+  'addressProblems',
   'state',
   'dispatch',
   'write',
   'read',
   'play',
+  'pause',
   'advance',
   'seek',
   'runUntil',
@@ -141,4 +150,7 @@ export const CALLS = [
 export type TestCalls = Pick<TestApi, (typeof CALLS)[number]>
 
 /** The calls that a comparison answers in its own way. */
-export type RunCalls = Omit<TestCalls, 'open' | 'beat' | 'nextBeat' | 'wrongMove' | 'render' | 'slides'>
+export type RunCalls = Omit<
+  TestCalls,
+  'settled' | 'addressProblems' | 'open' | 'beat' | 'nextBeat' | 'wrongMove' | 'render' | 'slides'
+>

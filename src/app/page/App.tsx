@@ -12,6 +12,7 @@ import { Dialogs } from './Dialogs.tsx'
 import { Notice } from './Notice.tsx'
 import { TopBar } from './header/TopBar.tsx'
 import { Welcome } from './header/Welcome.tsx'
+import { SkipLink } from './SkipLink.tsx'
 import { StageArea } from './StageArea.tsx'
 import { stepShowsPanel } from '../frame/stage/use-bare.ts'
 import type { PageState } from '../core/state.ts'
@@ -87,6 +88,7 @@ export function App() {
           </Part>
         ) : (
           <>
+            <SkipLink />
             <StageArea key={`stage ${lab}`} />
             <BelowStage />
             <ServerPlace of="reader" />

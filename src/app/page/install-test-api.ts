@@ -5,7 +5,7 @@ export function installTestApi(ready: Promise<void>): void {
   const call =
     (name: keyof TestCalls) =>
     async (...given: unknown[]): Promise<unknown> => {
-      actions.endWelcome()
+      if (name !== 'settled' && name !== 'addressProblems') actions.endWelcome()
       const { calls } = await import('./test-calls.ts')
       return await (calls[name] as (...given: unknown[]) => Promise<unknown>)(...given)
     }

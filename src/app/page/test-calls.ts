@@ -2,7 +2,7 @@ import { MS, toMs, type Micros } from '../../base/units.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { LabTypes } from '../../kernel/types.ts'
-import { actions } from '../core/actions.ts'
+import { actions, MIN_SPEED } from '../core/actions.ts'
 import { beat, nextBeat, wrongMove } from '../share/slides/beat-calls.ts'
 import { client, cursor } from '../core/time/playback.ts'
 import { order } from '../core/worker/refusal.ts'
@@ -12,7 +12,8 @@ import { useStore } from '../core/store.ts'
 import type { PageSnapshot, RunCalls, TestCalls } from '../core/test-api.ts'
 import { answerOf, expectTime, notWithin, snapshotOf } from '../core/test-snapshot.ts'
 import { request } from './test-requests.ts'
-import { allOpened } from '../core/open/pending.ts'
+import { allOpened, willOpen } from '../core/open/pending.ts'
+import { settled } from './settled.ts'
 
 const pageCalls: RunCalls = {
   state: snapshot,
@@ -20,6 +21,11 @@ const pageCalls: RunCalls = {
   write: (what, options) => request(pageCalls, 'write', what, options),
   read: (what, options) => request(pageCalls, 'read', what, options),
   play: (speed) => after(() => play(speed)),
+  async pause() {
+    actions.pause()
+    await lastFrame().then(painted)
+    return await snapshot()
+  },
   advance: (ms) => show('advance', ms, cursor.now()),
   seek: (ms) => show('seek', ms, 0),
   runUntil,
@@ -53,15 +59,30 @@ const routed =
     return await Reflect.apply(pageCalls[name], null, given)
   }
 
+const runCalls = Object.fromEntries(
+  Object.keys(pageCalls).map((name) => [name, routed(name as keyof RunCalls)]),
+) as unknown as RunCalls
+
 /** The implementation of `window.netsplit`. */
 export const calls: TestCalls = {
-  ...(Object.fromEntries(
-    Object.keys(pageCalls).map((name) => [name, routed(name as keyof RunCalls)]),
-  ) as unknown as RunCalls),
-  open,
-  beat,
-  nextBeat,
-  wrongMove,
+  ...runCalls,
+  settled,
+  addressProblems: () => allOpened().then(async () => (await import('../core/address/problems.ts')).addressProblems()),
+  play(speed) {
+    if (speed === 0) return runCalls.pause()
+    if (Number.isNaN(Math.abs(speed ?? 1))) throw new Error(`play: expected a speed such as 0.5, found ${speed}`)
+    if ((speed ?? 1) < MIN_SPEED) console.warn(`play: the least speed is ${MIN_SPEED}, which replaces ${speed}`)
+    return runCalls.play(speed)
+  },
+  async open(scenario, options) {
+    await allOpened()
+    const opening = open(scenario, options)
+    willOpen(Promise.allSettled([opening]))
+    return await opening
+  },
+  beat: () => allOpened().then(beat),
+  nextBeat: () => allOpened().then(nextBeat),
+  wrongMove: (number) => allOpened().then(() => wrongMove(number)),
   slides: async (options) => await (await import('../share/slides/make-slides.ts')).slidesCall(options),
   render: async (options) => await (await import('../share/video/render-call.ts')).render(options),
 }
@@ -120,6 +141,8 @@ async function sharedRun() {
 }
 
 async function open(scenario: string | object, options: { seed?: number } = {}): Promise<PageSnapshot> {
+  const unknown = Object.keys(options).find((key) => key !== 'seed')
+  if (unknown !== undefined) throw new Error(`open: there is no option called ${unknown}; did you mean seed?`)
   const given = await (await import('../core/open/given-scenario.ts')).givenScenario(scenario)
   if (!given.ok) throw new Error(given.error)
   const { openScenario } = await import('../core/open/open-scenario.ts')

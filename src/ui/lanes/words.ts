@@ -5,14 +5,14 @@ import type { Column } from './geometry/columns.ts'
 import type { Found } from './geometry/hit.ts'
 
 /** A tooltip's title and detail line. */
-export interface Told {
+export interface Tooltip {
   title: string
   detail: string
   /** The effects of a delivery. */
   effects?: readonly string[]
 }
 
-export function tell(found: Found): Told {
+export function tell(found: Found): Tooltip {
   switch (found.type) {
     case 'mark':
       return { title: found.mark.text, detail: formatInstant(found.mark.at) }
@@ -29,7 +29,7 @@ export function tell(found: Found): Told {
   }
 }
 
-function tellColumn({ process, from, to, types }: Column): Told {
+function tellColumn({ process, from, to, types }: Column): Tooltip {
   const sum = (fate: 'sent' | 'lost'): number => types.reduce((all, one) => all + one[fate], 0)
   const [sent, lost] = [sum('sent'), sum('lost')]
   const who = process === null ? 'all' : process
@@ -42,7 +42,7 @@ const MOST_KINDS = 4
 /** `12,345`. */
 export const count = (n: number): string => NUMBERS.format(n)
 
-function tellMessage({ type, label, from, to, sentAt, endedAt, fate, effects }: LaneMessage): Told {
+function tellMessage({ type, label, from, to, sentAt, endedAt, fate, effects }: LaneMessage): Tooltip {
   const name = label === '' || label === type ? type : `${type} (${label})`
   const detail = `sent at ${formatInstant(sentAt)}, ${fateText()}`
   return { title: `${name}, ${from} → ${to}`, detail, ...(effects && { effects }) }
@@ -68,7 +68,7 @@ function tellMessage({ type, label, from, to, sentAt, endedAt, fate, effects }: 
 
 const STATES = { down: 'is down', paused: 'is paused', stalled: 'waits for its disk', cut: '' }
 
-function tellSpan({ process, type, from, links }: LaneSpan): Told {
+function tellSpan({ process, type, from, links }: LaneSpan): Tooltip {
   const title =
     process === null ? `Cut: ${links.map(({ from, to }) => `${from}→${to}`).join(', ')}` : `${process} ${STATES[type]}`
   return { title: title.length > 90 ? `Cut: ${links.length} links` : title, detail: `since ${formatInstant(from)}` }

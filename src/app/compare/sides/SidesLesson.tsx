@@ -39,7 +39,7 @@ export function SidesLesson({
     () => plan.steps.flatMap((one) => ((one.run ?? 0) > run ? [] : (one.run ?? 0) < run ? 0 : standOf(one))),
     [plan.steps, run],
   )
-  useStops(times, isLesson(plan) ? 0 : plan.steps.length, step + 1)
+  useStops(times, isLesson(plan) ? 0 : plan.steps.length, step + 1, toStep)
   const things = plan.steps[step]?.highlight
   // The highlights are a style sheet of the document.
   useEffect(() => {

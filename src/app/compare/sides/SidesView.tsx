@@ -63,9 +63,9 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
     <>
       <SidesStage sides={sides} situation={situation} />
       {reason !== null && (
-        <Drawer title="Why?" mayFloat onClose={() => setReason(null)}>
+        <Drawer title="Why?" atCaption="over" onClose={() => setReason(null)}>
           <div ref={scrollable} className="why">
-            <Reason heading={null} paragraphs={reason.split('\n').slice(1)} />
+            <Reason heading={reason.split('\n')[0] ?? null} paragraphs={reason.split('\n').slice(1)} />
           </div>
           <footer>
             <button type="button" className="button quiet" onClick={() => onWhy()}>

@@ -4,7 +4,7 @@ import { openLab, actions } from '../../core/actions.ts'
 import { loadLab } from '../../core/open/catalogue.ts'
 import { useStore } from '../../core/store.ts'
 import { NOTHING_TOLD } from '../side-engine.ts'
-import { isMotionReduced } from '../../core/time/autoplay.ts'
+import { autoplay, isMotionReduced } from '../../core/time/autoplay.ts'
 import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { cover } from '../../core/covering.ts'
 import {
@@ -67,7 +67,7 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   const [a, b] = (runs[0] as (typeof runs)[number]).sides
   const { title, about, steps, recap, challenge, together, until } = sided
   const { script, speed, question } = sided.sides[0].scenario
-  const playing = steps.length === 0 && challenge === null && !isMotionReduced()
+  const playing = steps.length === 0 && challenge === null && !isMotionReduced() && !autoplay.isOff
   const [first] = steps
   // A story skips the wait for its first part.
   const start =

@@ -25,6 +25,10 @@ export const sidesCalls: RunCalls = {
     playSides(true)
     return await snapshot()
   },
+  async pause() {
+    playSides(false)
+    return await snapshot()
+  },
   advance: async (ms) => await show(sidesCursor.now() + expectTime('advance', ms)),
   seek: async (ms) => await show(expectTime('seek', ms)),
   dispatch,
@@ -109,8 +113,9 @@ async function findings(...[condition, { side } = {}]: Parameters<RunCalls['find
   const [both, asked] = [await shown(), await chosen(side)]
   const answers = await Promise.all(asked.map((i) => askSide(i, { type: 'findings', condition })))
   const all = answers.map((answer) => answerOf(answer, 'findings').findings)
-  const found = asked.flatMap((i, k) => all[k]?.found.map((line) => `${both[i].name}: ${line}`) ?? [])
-  return { found, commands: all[0]?.commands ?? [] }
+  const named = (field: 'found' | 'warnings') =>
+    asked.flatMap((i, k) => all[k]?.[field].map((line) => `${both[i].name}: ${line}`) ?? [])
+  return { found: named('found'), warnings: named('warnings'), commands: all[0]?.commands ?? [] }
 }
 
 /** The side that fails searches, and the other follows it, until the condition holds on all at one instant. */

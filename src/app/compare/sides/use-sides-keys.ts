@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { playSides, seekSides, strideSides, undoBoth } from './sides-controller.ts'
@@ -7,7 +7,7 @@ import { isTakenBy } from '../../frame/controls/taken-keys.ts'
 
 /** Playback shortcuts. The arrow keys step between answers. */
 export function useSidesKeys(): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     window.addEventListener('keydown', onKeyDown)
     return () => window.removeEventListener('keydown', onKeyDown)
   }, [])

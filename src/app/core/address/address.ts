@@ -5,24 +5,29 @@ import { recall } from '../preferences.ts'
 import { draftBefore } from '../keep/tab.ts'
 import type { PageSize, Theme } from '../state.ts'
 import { update } from '../store.ts'
-import { DEFAULT_LAB, entryNow } from './entries.ts'
+import { DEFAULT_LAB, entryNow, writeAddress } from './entries.ts'
 import { clusterIn } from './place.ts'
 import { features } from '../features.ts'
+import { autoplay } from '../time/autoplay.ts'
 
 const THEMES: readonly string[] = ['paper', 'night']
 const SIZES: readonly string[] = ['desk', 'projector']
 const CONTROLS: readonly string[] = ['all', 'play', 'none']
 
+/** The address that the page was loaded with, and what was wrong with it. */
+export const firstAddress = { query: new URLSearchParams(), complaints: [] as string[] }
+
 /**
  * Opens what the URL requests: `?scenario=raft/leader-crash`, `&step=4`, `?lab=ping`, `?servers=3`, `?seed=7`,
- * `&topic=log`, `&sandbox`, `&experiment`, `?theme=night`, `?size=projector`, `?tools=all`, `?embed&controls=none`. A shared run (`#run=…`) takes precedence.
+ * `&topic=log`, `&sandbox`, `&experiment`, `&paused`, `?theme=night`, `?size=projector`, `?tools=all`, `?embed&controls=none`. A shared run (`#run=…`) takes precedence.
  * Invalid parameters are reported and ignored.
  *
  * `before` is the run shown before a reload. Returns true if it was restored.
  */
 export async function openAddress(search: string, fragment = '', before: string | null = null): Promise<boolean> {
   const query = new URLSearchParams(cleanQuery(search))
-  const complaints: string[] = []
+  const { complaints } = Object.assign(firstAddress, { query })
+  if (query.has('paused') && !query.has('embed')) writeAddress({})
   update({ embedded: query.has('embed') })
   if (!query.has('embed')) applyFrame(query, fragment)
   applyTheme(query.get('theme'), complaints)
@@ -35,7 +40,8 @@ export async function openAddress(search: string, fragment = '', before: string 
   if (draft && (await features.continueDraft(draft))) return false
   // A kept run has no words, so a lesson link is opened again instead.
   if (!isLessonLink(fragment) && before !== null && (await restore(before))) return true
-  await openRunOf(query, fragment, complaints)
+  autoplay.isOff = query.has('paused')
+  await openRunOf(query, fragment, complaints).finally(() => (autoplay.isOff = false))
   return false
 }
 

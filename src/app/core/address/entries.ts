@@ -1,5 +1,5 @@
 import { cleanQuery, isLessonLink, isRunLink } from '../../../files/saved-runs/address-text.ts'
-import { PLACE_PARAMETERS, type Place } from './place.ts'
+import { PLACE_PARAMETERS, type Place, placeIn } from './place.ts'
 
 /* The parts of an address, and the only code that writes to the browser's history. */
 
@@ -47,15 +47,14 @@ export function placeText(place: Place): string {
   const parts = PLACE_PARAMETERS.flatMap((name) => {
     const value = place[name]
     if (value === undefined) return []
-    return name === 'experiment' || name === 'sandbox'
+    return name === 'experiment' || (name === 'sandbox' && value === '')
       ? name
       : `${name}=${encodeURIComponent(value).replaceAll('%2F', '/')}`
   })
   return parts.join('&') || `lab=${DEFAULT_LAB}`
 }
 
-export const placeInAddress = (search = location.search): string =>
-  placeText(Object.fromEntries([...queryNow(search)].toReversed()))
+export const placeInAddress = (search = location.search): string => placeText(placeIn(queryNow(search)))
 
 export const hasLink = (): boolean => isRunLink(location.hash) || isLessonLink(location.hash)
 
@@ -78,8 +77,11 @@ export const entryNow = (): Pick<AddressChange, 'part' | 'beat'> => ({ ...(histo
 /** Changes the current entry's address, or adds an entry. */
 export function writeAddress(change: AddressChange, how: 'push' | 'replace' = 'replace'): void {
   const { place, step, page = queryOfPage(), hash = location.hash } = change
+  // `paused` is about one load of the page, and not about the runs that follow.
   const isDropped = (part: string) =>
-    (place !== undefined && OF_PLACE.test(part)) || (step !== undefined && part.startsWith('step='))
+    /^paused(=|$)/.test(part) ||
+    (place !== undefined && OF_PLACE.test(part)) ||
+    (step !== undefined && part.startsWith('step='))
   const kept = partsOf(queryOfRun()).filter((part) => !isDropped(part))
   const search = searchOf([place ?? '', ...kept, step ? `step=${step}` : '', page])
   const part = 'page' in change ? change.part : entryNow().part
@@ -90,6 +92,9 @@ export function writeAddress(change: AddressChange, how: 'push' | 'replace' = 'r
   if (how === 'replace' && isSame) return
   history[`${how}State`]({ part, beat }, '', location.pathname + search + hash)
 }
+
+/** Sets the whole address, before the page has started. */
+export const replaceAddress = (address: string): void => history.replaceState(null, '', address)
 
 /** Removes the link of a run or lesson from the address. */
 export function leaveLink(): void {

@@ -26,7 +26,7 @@ export const leftRuns = new Map<string, LeftRun>()
 export function captureRun(): LeftRun | undefined {
   const state = useStore.getState()
   const { lab, run, script, fired, tree, scenario, question, place } = state
-  const { speed, playing, panel, selected, mix, program, configFile } = state
+  const { speed, isAuto, usualSpeed, playing, panel, selected, mix, program, configFile } = state
   const moment = displayedMoment()
   if (lab === null || run === null || moment === null || makingOf(state) !== null || runOwner() !== undefined)
     return undefined
@@ -34,7 +34,7 @@ export function captureRun(): LeftRun | undefined {
   const hasActed = isSetUp || tree.branches.length > 0 || run.commands.some(({ scripted }) => scripted !== true)
   if (scenario?.id && !hasActed && !isStoryInBeats(scenario)) return undefined
   const [inputs, id, { expectations }] = [useInputs.getState(), keptId(), client]
-  const view = { speed, playing, panel, selected, mix, program, configFile }
+  const view = { speed, isAuto, usualSpeed, playing, panel, selected, mix, program, configFile }
   const resume = (): void => {
     enterLab(lab, { mode: runModeOf(state.mode), question, ...view }, place)
     setInputs(inputs)

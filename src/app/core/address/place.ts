@@ -3,8 +3,15 @@ export const PLACE_PARAMETERS = ['lab', 'scenario', 'topic', 'servers', 'seed', 
 
 export type Place = { [name in (typeof PLACE_PARAMETERS)[number]]?: string | number }
 
-/** The parameters that open a topic without a script. */
-export type Cluster = 'experiment' | 'sandbox'
+/** The parameter that opens a topic without a script. A sandbox may have a name. */
+export type Cluster = { experiment: '' } | { sandbox: string }
 
-export const clusterIn = (query: URLSearchParams): Cluster | undefined =>
-  (['sandbox', 'experiment'] as const).find((name) => query.has(name))
+export function clusterOf({ sandbox, experiment }: Place): Cluster | undefined {
+  if (sandbox !== undefined) return { sandbox: String(sandbox) }
+  return experiment === undefined ? undefined : { experiment: '' }
+}
+
+/** Of a repeated parameter, the first counts. */
+export const placeIn = (query: URLSearchParams): Place => Object.fromEntries([...query].toReversed())
+
+export const clusterIn = (query: URLSearchParams): Cluster | undefined => clusterOf(placeIn(query))

@@ -1,3 +1,4 @@
+import { withSandbox } from '../../../contract/definition/experiment.ts'
 import { actions } from '../actions.ts'
 import { engineLoaders } from '../open/engines.ts'
 import { findScenario } from '../open/find-scenario.ts'
@@ -45,6 +46,7 @@ async function read(run: KeptRun) {
   const cluster = clusterIn(query)
   if (!result.ok || !cluster || result.value.shared.plan !== null) return result
   const { topics = [] } = result.value.lab
-  const experiment = topics.find(({ id }) => id === query.get('topic')) ?? topics[0]
+  const topic = topics.find(({ id }) => id === query.get('topic')) ?? topics[0]
+  const experiment = topic && 'sandbox' in cluster ? withSandbox(topic, cluster.sandbox) : topic
   return { ...result, value: { ...result.value, experiment, cluster } }
 }

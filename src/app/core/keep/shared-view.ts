@@ -3,11 +3,17 @@ import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import type { PageState } from '../state.ts'
 
 /** The part of the page's state that is saved with a run. */
-export function viewOf({ details, panel, selected, speed, scenario, step, lab }: PageState): SharedView {
+export function viewOf({ details, panel, selected, speed, isAuto, scenario, step, lab }: PageState): SharedView {
   const chosen = useInputs.getState()['picture']
   const shown = scenario?.steps[step]?.stage?.picture ?? chosen
   const picture =
     lab?.engine.topics?.find((topic) => topic.picture === shown)?.picture ??
     lab?.engine.pictures?.find(({ id }) => id === chosen)?.id
-  return { panel: details ? panel : null, selected, speed, ...(picture !== undefined && { picture }) }
+  return {
+    panel: details ? panel : null,
+    selected,
+    speed,
+    ...(isAuto && { auto: true }),
+    ...(picture !== undefined && { picture }),
+  }
 }

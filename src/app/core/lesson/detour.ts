@@ -48,9 +48,10 @@ export function returnTo(detour: Detour | null): void {
   else client.open(run, script, expectations, at, { fired, steps })
 }
 
-/** Opens a lesson's run at a part of its script, without what followed. */
-export function openAt({ run, script, fired, expectations }: Detour, start: Fired): void {
-  const commands = run.commands.filter(({ at, scripted }) => at < start.at || (at === start.at && scripted === true))
+/** Opens a lesson's run at a part of its script, without what followed. The file's exact commands stay. */
+export function openAt({ scenario: { recorded = [] }, run, script, fired, expectations }: Detour, start: Fired): void {
+  const done = run.commands.filter(({ at, scripted }) => at < start.at || (at === start.at && scripted === true))
+  const commands = done.length < recorded.length ? recorded : done
   const past = { fired: fired.slice(0, start.index + 1), steps: start.steps }
   client.open({ ...run, commands }, script, expectations, start.at, past)
 }

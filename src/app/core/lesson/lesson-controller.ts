@@ -15,6 +15,7 @@ import { NO_PART } from '../../../files/scenario/beats/pause-beats.ts'
 import { guided, amended } from '../mode.ts'
 import { modes } from '../mode-actions.ts'
 import { addFilter } from '../worker/filters.ts'
+import { willOpen } from '../open/pending.ts'
 
 const get = useStore.getState
 
@@ -29,7 +30,7 @@ export function playOn(): void {
   const { scenario, step } = state
   if (scenario?.steps[step + 1] === undefined) return
   if (scenario.converted !== undefined) return update({ playing: true })
-  if (!playsToNext(state)) return void toStep(step + 1)
+  if (!playsToNext(state)) return willOpen(toStep(step + 1))
   if ((attemptOf(state) ?? 'done') !== 'done') rewindTo(state, step)
   shown = stepOf(state)
   play()
@@ -114,7 +115,7 @@ export async function playWrong(move: WrongMove): Promise<void> {
 /** Jumps to where playback would stop next. */
 export function skip(): void {
   const { wrong, step } = get()
-  if (wrong === null) return void toStep(step + 1)
+  if (wrong === null) return willOpen(toStep(step + 1))
   update({ playing: false })
   client.show(wrong.at, true)
 }
@@ -157,7 +158,7 @@ export const goOn = (): void => (get().playing ? skip() : playOn())
 export function goBack(): void {
   const state = get()
   const isThere = isAt(state.frame?.moment, arrivalOf(state, state.step))
-  void toStep(isThere ? Math.max(0, state.step - 1) : state.step)
+  willOpen(toStep(isThere ? Math.max(0, state.step - 1) : state.step))
 }
 
 const isBefore = (a: Moment, b: Moment): boolean => a.at < b.at || (a.at === b.at && a.steps < b.steps)

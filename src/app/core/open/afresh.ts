@@ -14,6 +14,7 @@ import { startText } from '../../../contract/start/start-of.ts'
 import { keptStartProblem, loadStart } from '../../../contract/start/read-start.ts'
 import { amended } from '../mode.ts'
 import { modes } from '../mode-actions.ts'
+import { captureRun, offerUndo } from '../address/left-runs.ts'
 import { say } from '../notices.ts'
 
 const get = useStore.getState
@@ -34,8 +35,10 @@ export function startAfresh(
     return say({ text, tone: 'plain' })
   }
   const topic = lab.engine.topics?.find((one) => one.includes(setup))
-  if (topic !== undefined && run !== null && !topic.includes(run.setup))
-    update({ question: undefined, speed: topic.speed ?? get().speed })
+  if (topic !== undefined && run !== null && !topic.includes(run.setup)) {
+    update({ question: undefined })
+    suggestSpeed(topic.speed)
+  }
   const fresh = { ...freshRun<LabTypes>(lab.engine, setup), commands }
   const goesOn = scenario?.challenge?.tools.setting === null
   if (!goesOn) leaveScenario()
@@ -51,6 +54,11 @@ export function startAfresh(
     goesOn ? client.expectations : [],
     Math.max(at, goesOn || isGiven ? 0 : lab.engine.defaults.opensAt),
   )
+}
+
+/** Sets the new run's own speed, unless the user has chosen one. */
+function suggestSpeed(speed: number | undefined): void {
+  if (speed !== undefined) update(get().isAuto ? { speed } : { usualSpeed: speed })
 }
 
 /** A control that starts a run in the middle of beats leaves them. */
@@ -69,6 +77,7 @@ export async function beginWith(...[change, control]: Parameters<PageActions['be
   if (lab === null || run === null || frame === null) return
   const { setup, commands, from } = newRunOf(lab.engine, { run, world: frame.world, at: frame.moment.at }, change)
   const sequel = control === undefined ? undefined : sequelOf(get(), control)
+  const left = change.prepared && captureRun()
   if (sequel === undefined) startAfresh(setup, commands, from, change.until)
   else {
     const at = Math.max(from, lab.engine.defaults.opensAt)
@@ -76,8 +85,9 @@ export async function beginWith(...[change, control]: Parameters<PageActions['be
     client.open({ ...freshRun<LabTypes>(lab.engine, setup), commands }, sequelScript(sequel.answer, at), [], at)
   }
   keepOwnText(change.config)
-  if (change.speed !== undefined) update({ speed: change.speed })
+  suggestSpeed(change.speed)
   if (change.paused) update({ playing: false })
+  offerUndo(left)
 }
 
 /** Opens one run of a survey. */

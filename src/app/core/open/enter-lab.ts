@@ -39,6 +39,7 @@ export function enterLab(
     mix: null,
     // Going back to the Course page also opens the run behind it.
     ...(isAnother && { dialog: dialog === 'course' ? dialog : null, jumpTo: null, configFile: null }),
+    ...(change.speed !== undefined && { isAuto: true, usualSpeed: null }),
     ...change,
     ...(change.playing && { playing: mayAutoplay() }),
   })

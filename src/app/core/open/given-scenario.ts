@@ -11,7 +11,9 @@ export async function givenScenario(given: unknown): Promise<Result<{ id: string
   if (typeof given !== 'string') return ok({ id: '', file: withDefaults(given) })
   if (!/[:{\n]/.test(given)) {
     const file = await scenarioFile(given)
-    return file === null ? fail(`there is no scenario called ${JSON.stringify(given)}`) : ok({ id: given, file })
+    if (file !== null) return ok({ id: given, file })
+    const { didYouMeanScenario } = await import('../address/problems.ts')
+    return fail(`there is no scenario called ${JSON.stringify(given)}${didYouMeanScenario(given)}`)
   }
   const { readScenarioText } = await import('../../../files/scenario/scenario-text.ts')
   const read = readScenarioText(given, 'scenario')

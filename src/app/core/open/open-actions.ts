@@ -16,12 +16,7 @@ let experiments: Promise<unknown> = Promise.resolve()
 let waiting = 0
 
 /** Opens the cluster of a lab's topic, without a script and with things to try. Of two quick presses, the second wins. */
-export function openExperiment(
-  lab: string,
-  topic?: string,
-  cluster: Cluster = 'sandbox',
-  kept?: Setup<LabTypes>,
-): void {
+export function openExperiment(lab: string, topic?: string, cluster?: Cluster, kept?: Setup<LabTypes>): void {
   const open = async () => await (await import('./open-experiment.ts')).openExperiment(lab, topic, cluster, {}, kept)
   waiting++
   experiments = experiments.then(open, open).finally(() => waiting--)
@@ -32,4 +27,4 @@ export const isExperimentOpening = (): boolean => waiting > 0
 
 /** Shows an imported history, or the run's own for null. */
 export const showHistory = (foreign: PageState['foreign']): void =>
-  void opening().then((code) => code.showForeign(foreign))
+  willOpen(opening().then((code) => code.showForeign(foreign)))

@@ -29,14 +29,15 @@ function resumeTopic(lab: string, topic: string): boolean {
 export async function openExperiment(
   id: string,
   topicId: string | undefined,
-  cluster: Cluster,
+  asked: Cluster | undefined,
   change: { servers?: number; seed?: number } = {},
   kept?: Setup<LabTypes>,
 ): Promise<void> {
   const lab = await loadLab(id)
   const found = lab?.engine.topics?.find((one) => one.id === (topicId ?? one.id))
   if (lab === null || found === undefined) return actions.openLab(id, change)
-  const topic = cluster === 'sandbox' ? withSandbox(found) : found
+  const cluster = asked ?? { sandbox: found.namedSandbox?.name ?? '' }
+  const topic = 'sandbox' in cluster ? withSandbox(found, cluster.sandbox) : found
   if ((change.servers ?? change.seed ?? kept) === undefined && resumeTopic(id, topic.id)) return
   const { engine } = lab
   const { inputs = {}, speed, headStart = 0 } = topic.experiment ?? {}
@@ -53,7 +54,7 @@ export async function openExperiment(
   enterLab(
     lab,
     { mode: EXPERIMENT, playing: true, speed: speed ?? topic.speed ?? scenario.speed ?? engine.defaults.speed },
-    { ...(kept && useStore.getState().place), topic: topic.id, ...change, [cluster]: '' },
+    { ...(kept && useStore.getState().place), topic: topic.id, ...change, ...cluster },
   )
   setInputs(inputs)
   actions.endWelcome()

@@ -85,11 +85,15 @@ export async function showScenario(
   if (lab === null) return `no view for ${engine.id}`
   const { title, about, question, run, script, steps, recap, answers, challenge, expectations, until } = scenario
   const { runs, source } = scenario
+  const recorded = run.commands
   leaveLink()
   hush('bad', said)
   enterLab(lab, {
     mode: guided(
-      withBeats({ id, title, about, question, until, steps, recap, answers, challenge, runs, source }, script),
+      withBeats(
+        { id, title, about, question, until, steps, recap, answers, challenge, runs, source, recorded },
+        script,
+      ),
     ),
     speed: scenario.speed ?? engine.defaults.speed,
     playing: steps.length === 0 && challenge === null,

@@ -20,6 +20,7 @@ import { EXPERIMENT, FREE, guided } from '../mode.ts'
 import { sayAndOffer } from '../notices.ts'
 import { features } from '../features.ts'
 import { mayAutoplay } from '../time/autoplay.ts'
+import { willOpen } from './pending.ts'
 
 /** Opens the run in a URL fragment and reports any problems. Returns true if at least the lab opened. */
 export async function openLink(fragment: string): Promise<boolean> {
@@ -46,7 +47,7 @@ export async function openRead(read: SharedRead): Promise<void> {
 /** A run from another version may replay differently, so ask the user first. */
 function offer(read: ReadRun): void {
   const text = read.doubts.map(sentence).join(' ')
-  sayAndOffer({ text, label: 'Play it here', take: () => void openShared(read) }, 'bad')
+  sayAndOffer({ text, label: 'Play it here', take: () => willOpen(openShared(read)) }, 'bad')
 }
 
 /** A kept run may be the experiment of a topic. */
@@ -54,7 +55,7 @@ type Opened = ReadRun & { experiment?: Topic<LabTypes> | undefined; cluster?: Cl
 
 /** Shows a run as it was shared, and checks its fingerprint. */
 export async function openShared(read: Opened, owner?: RunOwner): Promise<boolean> {
-  const { lab: engine, besideLab, shared, doubts, experiment, cluster = 'experiment' } = read
+  const { lab: engine, besideLab, shared, doubts, experiment, cluster } = read
   if (besideLab !== engine) return await features.openSharedSides(read)
   const lab = await loadLab(engine.id, { version: engine.version })
   if (lab === null) return false
@@ -65,13 +66,14 @@ export async function openShared(read: Opened, owner?: RunOwner): Promise<boolea
     dialog: null,
     notices: { plain: null, bad: null },
     speed: view.speed,
+    isAuto: view.auto === true && Number.isFinite(view.speed),
     panel: view.panel,
     playing: false,
     // A phone has no room for both the stage and Inspect.
     ...(view.panel !== null && innerWidth > 640 && { details: true }),
   }
-  enterLab(lab, change, experiment && { topic: experiment.id, [cluster]: '' })
-  setInputs({ ...(experiment?.[cluster] ?? experiment?.experiment)?.inputs, picture: view.picture })
+  enterLab(lab, change, experiment && { topic: experiment.id, ...cluster })
+  setInputs({ ...experiment?.experiment?.inputs, picture: view.picture })
   const here = { ...run, engine: ENGINE_VERSION, labVersion: engine.version }
   client.open(here, plan?.script ?? [], plan?.expectations ?? [], moment.at, {
     fired,

@@ -19,5 +19,5 @@ export async function openTopic(
     )
   const cluster = clusterIn(query)
   if (!cluster && Object.keys(change).length === 0) await openNamed(`${lab}/${(topic ?? topics[0])?.opening}`)
-  else await openExperiment(lab, topic?.id, cluster ?? 'experiment', change)
+  else await openExperiment(lab, topic?.id, cluster ?? { experiment: '' }, change)
 }

@@ -1,11 +1,16 @@
-/** With reduced motion, a run that would play by itself waits for *Play* or the user's first action. */
-export const autoplay = { isHeldBack: false }
+export const autoplay = {
+  /** With reduced motion, a run that would play by itself waits for *Play* or the user's first action. */
+  isHeldBack: false,
+  /** An address with `paused` is being opened. */
+  isOff: false,
+}
 
 export const isMotionReduced = (): boolean =>
   'matchMedia' in globalThis && matchMedia('(prefers-reduced-motion: reduce)').matches
 
 /** Whether a run may start by itself. The page around an embed can still play it. */
 export function mayAutoplay(): boolean {
+  if (autoplay.isOff) return false
   autoplay.isHeldBack = isMotionReduced()
   return !autoplay.isHeldBack
 }

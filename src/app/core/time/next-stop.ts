@@ -58,6 +58,9 @@ export const isByUser = ({ scripted, within }: NonNullable<PageState['run']>['co
 
 export const isStoryInBeats = (scenario: PageState['scenario']): boolean => scenario?.steps.at(-1)?.endsStory === true
 
+/** Whether its steps replay a run that was played by hand, with the pace, headlines and picture of free play. */
+export const isPaced = (scenario: PageState['scenario'] | undefined): boolean => scenario?.source?.pace === 'auto'
+
 /** The kind of guide shown beside the stage. Null if the scenario is only narrated. */
 export function guideOf(scenario: PageState['scenario']): 'steps' | 'challenge' | null {
   if (scenario === null || isStoryInBeats(scenario)) return null

@@ -3,11 +3,16 @@ import { SECOND } from '../../../base/units.ts'
 import type { Moment } from '../../../engine/messages.ts'
 import { frameDone, framesOver } from '../worker/idle-frames.ts'
 import { EngineClient } from '../worker/engine-client.ts'
+import type { PageState } from '../state.ts'
 import { useStore, update } from '../store.ts'
-import { haltOf, nextStop } from './next-stop.ts'
+import { offersAuto, presentSpeed } from './auto.ts'
+import { AutoClock } from './auto-clock.ts'
+import { haltOf, isByUser, isPaced, nextStop } from './next-stop.ts'
 import { Player } from './player.ts'
 
 export const client = new EngineClient()
+
+const auto = new AutoClock(client, (pace) => update({ pace }))
 
 /** How long the cursor may run ahead of an engine that has not replied. */
 const MAX_LEAD_MS = 250
@@ -74,19 +79,41 @@ function advance(elapsedMs: number): void {
   const { speed, frame, fired } = state
   // The cursor waits before a part that the presenter has not triggered.
   if (frame === null || frame.awaits !== undefined) return
+  // The first consequences of a command must not pass before the engine has shown it.
+  if (client.isActing && state.isAuto && offersAuto(state)) return
   // Catch up with the frame, unless a backward seek is pending and the frame is outdated.
   if (player.now < frame.moment.at && !client.waiting) moveCursor(frame.moment.at)
+  if (isPaced(state.scenario) && !client.waiting) skipToAction(state)
+  const pacedFrom = firstActionAt(state)
+  if (player.now < pacedFrom && state.pace !== null) update({ pace: null })
   if (speed === Number.POSITIVE_INFINITY) {
     if (!client.waiting) ask(player.now + chunk)
     return
   }
   const lagging = client.waiting && performance.now() - askedAt > MAX_LEAD_MS
-  if (!lagging) moveCursor(player.now + (elapsedMs / 1000) * speed * SECOND)
-  const rested = speed < TOO_FAST_TO_FOLLOW || performance.now() - askedAt >= REST_MS
+  const steadily = Math.min(pacedFrom, player.now + (elapsedMs / 1000) * speed * SECOND)
+  if (!lagging) moveCursor(player.now < pacedFrom ? steadily : auto.advance(state, player.now, elapsedMs))
+  const rested = presentSpeed(state) < TOO_FAST_TO_FOLLOW || performance.now() - askedAt >= REST_MS
   // The engine does not count a stop that it has been at before as something due.
   const stopAt = fired[nextStop(state, false) ?? -1]?.at ?? Infinity
   const due = Math.min(frame.until, stopAt, haltOf(state, false))
   if (player.now >= due && !client.waiting && rested) ask(Math.floor(player.now))
+}
+
+/** Skips the time between a step and its action, in which the run's author was thinking. */
+function skipToAction({ scenario, step, script, run }: PageState): void {
+  const [from = Infinity, to = 0] = [step, step + 1].map((i) => script[scenario?.steps[i]?.part ?? -1]?.at ?? undefined)
+  const acted = run?.commands.find(({ at, scripted }) => at >= from && scripted !== true)?.at ?? Infinity
+  if (player.now >= acted || acted >= to) return
+  moveCursor(acted)
+  ask(acted)
+}
+
+/** The instant from which *Auto* moves the clock, or Infinity. Until the user acts, there is nothing to follow. */
+function firstActionAt(state: PageState): Micros {
+  const isAuto = state.isAuto && offersAuto(state)
+  if (isAuto && isPaced(state.scenario)) return 0
+  return (isAuto ? state.run?.commands.find(isByUser)?.at : undefined) ?? Infinity
 }
 
 function ask(at: Micros): void {

@@ -13,6 +13,9 @@ interface Playback {
   painted?(goesOn: boolean): void
 }
 
+/** The page's player, and those of comparisons once they have loaded. */
+export const players = new Set<{ readonly waiting: boolean; readonly isPlaying: boolean }>()
+
 /** The cursor and the paint loop of the runs on screen: the page's one, or the two of a comparison. */
 export class Player<Engine extends { readonly waiting: boolean }> {
   engines: readonly Engine[] = []
@@ -26,6 +29,11 @@ export class Player<Engine extends { readonly waiting: boolean }> {
 
   constructor(playback: Playback) {
     this.#playback = playback
+    players.add(this)
+  }
+
+  get isPlaying(): boolean {
+    return this.#playback.isPlaying()
   }
 
   /** The displayed instant. */

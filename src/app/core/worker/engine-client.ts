@@ -87,6 +87,16 @@ export class EngineClient {
     return this.#waiting
   }
 
+  /** Whether a question is still unanswered. */
+  get isAsked(): boolean {
+    return this.#answers.size > 0
+  }
+
+  /** Whether the frame of a command is still pending. */
+  get isActing(): boolean {
+    return this.#acting
+  }
+
   /** Opens a run at an instant. For a run that was shown before, `how` says how far its script and steps had come. */
   open(
     run: AnyRun,
@@ -306,7 +316,8 @@ export class EngineClient {
     this.#deaths++
     const last = this.#deaths >= MAX_DEATHS
     const at = this.#deaths === 1 ? (frame?.moment.at ?? 0) : 0
-    const outcome = last || run === null ? 'The run could not be brought back.' : 'The run is back where it was.'
+    const place = this.#deaths === 1 ? 'where it was' : 'at its start'
+    const outcome = last || run === null ? 'The run could not be brought back.' : `The run is back ${place}.`
     const change = {
       playing: false,
       progress: null,

@@ -5,10 +5,10 @@ import type { Chronicle } from '../../../engine/messages.ts'
 import { reuseUnchanged } from './reuse-unchanged.ts'
 import type { PageState } from '../state.ts'
 
-type Told = Pick<PageState, 'stories' | 'operations' | 'violations' | 'expectations'>
+type ChronicleLists = Pick<PageState, 'stories' | 'operations' | 'violations' | 'expectations'>
 
 /** Merges an engine update, replacing everything after event `after`. Unchanged lists keep their identity. */
-export function mergeChronicle(known: Told, news: Chronicle): Told {
+export function mergeChronicle(known: ChronicleLists, news: Chronicle): ChronicleLists {
   const { after } = news
   return {
     stories: trimStories(mergeList(known.stories, news.stories.map(withPageText), after)),

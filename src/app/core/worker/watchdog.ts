@@ -1,5 +1,5 @@
 /** An engine that is silent for this long with a request pending is considered dead. */
-export const SILENCE_MS = 3_000
+export const SILENCE_MS = 10_000
 const TICK_MS = 250
 
 /**

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { create } from 'zustand'
 import { useStore } from '../../core/store.ts'
 import type { ShownBeat } from '../../core/test-api.ts'
@@ -43,7 +43,7 @@ export function useLeading(lead: Lead | null): void {
     return () => useLead.setState((now) => (now.lead === lead ? { lead: null } : now))
   })
   // The keys work wherever the focus is, and come before the page's single steps.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const listener = (event: KeyboardEvent) =>
       !event.defaultPrevented && !isTurnedOff(event) && press(event) && event.preventDefault()
     addEventListener('keydown', listener, true)

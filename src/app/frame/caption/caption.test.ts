@@ -113,6 +113,12 @@ describe('in a scenario', () => {
     expect([0, 25, 35, 45].map((at) => told(at, known).text)).toEqual(['Scene', 'First', 'Key moment', 'n2 leads.'])
   })
 
+  it('a built-in script that waits for its speaker tells the present, not its first state', () => {
+    const waiting = { ...known, fired: [{ index: 0, at: 0 }], frame: { seq: 25, moment: { at: 25 }, awaits: 1 } }
+    const textOf = (id: string) => told(25, { ...waiting, scenario: { ...known.scenario, id } }).text
+    expect([textOf('raft/leader-crash'), textOf('')]).toEqual(['n1 leads.', 'First'])
+  })
+
   it('the script falls silent when the user acts', () => {
     expect(told(35, { ...known, run: { commands: [crash(10)] } }).text).toBe('n1 leads.')
   })

@@ -11,7 +11,7 @@ import { type Situation, toneOf } from '../../../contract/situation/situation.ts
 import { factOf, hintText } from '../../../contract/narration/hint.ts'
 
 /** The caption's words. */
-export interface Told {
+export interface CaptionWords {
   text: string
   hint: string
   tone: NonNullable<Caption['tone']>
@@ -44,7 +44,7 @@ export type Known = Pick<
   readUpTo?: Micros | undefined
 }
 
-type Line = Omit<Told, 'hint'> & { hint?: string }
+type Line = Omit<CaptionWords, 'hint'> & { hint?: string }
 type Action = NonNullable<PageState['run']>['commands'][number]
 
 /**
@@ -53,7 +53,7 @@ type Action = NonNullable<PageState['run']>['commands'][number]
  * followed the last action counts, in this order: a refusal, a wrong answer or a violation, the latest loss or
  * outcome, the lab's standing sentence, the action itself, a routine event.
  */
-export function captionOf(known: Known): Told {
+export function captionOf(known: Known): CaptionWords {
   const { lab, frame, run, stories } = known
   const action = run?.commands.findLast((one) => isByUser(one) && one.at <= frame.moment.at)
   const since = storiesSince(stories, frame.seq, action).filter(({ at }) => !isRead(known, at))
@@ -82,7 +82,7 @@ export function captionOf(known: Known): Told {
 }
 
 /** A wrong answer or a violation takes the headline, unless the situation tells it or something worse. */
-function situationOrFault(known: Known, fault: Line | null, action: Action | undefined): Told {
+function situationOrFault(known: Known, fault: Line | null, action: Action | undefined): CaptionWords {
   const { situation, frame, playing } = known
   if (situation === undefined) return { text: '', hint: '', tone: 'plain', seq: null }
   const { text, why, tells, waitsUntil, state } = situation
@@ -91,7 +91,7 @@ function situationOrFault(known: Known, fault: Line | null, action: Action | und
     return { ...fault, text: spelled(asSentence(fault.text), known), hint: fault.hint ?? '' }
   return {
     text: spelled(text, known),
-    hint: !playing && action?.at === frame.moment.at && state === 'busy' ? PAUSED : '',
+    hint: !playing && action?.at === frame.moment.at && state === 'busy' && !situation.phases ? PAUSED : '',
     tone: tells === undefined ? toneOf(situation) : tells.promise === 'broken' ? 'bad' : 'allowed',
     seq: (state === 'broken' ? fault?.seq : undefined) ?? null,
     why: why && spelled(why, known),
@@ -153,7 +153,7 @@ function violationSince({ violations, frame }: Known, from: Micros): (Line & { a
 }
 
 /** The scenario's latest words. They give way to a violation, and to important events once the script is over. */
-function narration(known: Known, since: readonly EventLine[], violatedAt: Micros | undefined): Told | null {
+function narration(known: Known, since: readonly EventLine[], violatedAt: Micros | undefined): CaptionWords | null {
   const { scenario, script, fired, frame } = known
   if (scenario === null || scenario.challenge !== null) return null
   const past = fired.filter(({ at }) => at <= frame.moment.at)
@@ -166,7 +166,9 @@ function narration(known: Known, since: readonly EventLine[], violatedAt: Micros
     (part?.pause === true || frame.moment.at > scenario.until)
   if (guideOf(scenario) === null) {
     const isOver = hasEnded && ((important?.at ?? 0) > (told?.at ?? 0) || isRead(known, told?.at ?? 0))
-    if (isOver || (violatedAt ?? -1) > (told?.at ?? 0)) return null
+    // A built-in script opens with words about its first state, which is gone when it waits for the speaker.
+    const isOutdated = frame.awaits !== undefined && scenario.id !== '' && told?.at === 0 && important !== undefined
+    if (isOver || isOutdated || (violatedAt ?? -1) > (told?.at ?? 0)) return null
   }
   const { title, say } = part ?? { title: scenario.title, say: scenario.about }
   const seq = (important ?? since.at(-1))?.seq ?? null

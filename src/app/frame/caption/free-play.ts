@@ -1,10 +1,11 @@
 import type { ButtonControl } from '../../../contract/controls/control.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
-import { chainOf } from '../../../contract/situation/chain.ts'
+import type { Phase } from '../../../contract/situation/phase.ts'
+import { phasesOf } from '../../../contract/situation/phases-of.ts'
 import { happened } from '../../../contract/situation/happened.ts'
 import type { Situation } from '../../../contract/situation/situation.ts'
 import { suggestedButtons } from '../../../contract/situation/suggested-buttons.ts'
-import type { Cause, Request } from '../../../contract/situation/suggestion.ts'
+import type { Request } from '../../../contract/situation/suggestion.ts'
 import { answersOf } from '../../core/answers/answers.ts'
 import type { PageState } from '../../core/state.ts'
 import { controlContext, pageControls } from '../dock/press.ts'
@@ -13,7 +14,7 @@ import { controlContext, pageControls } from '../dock/press.ts'
 export interface FreePlay {
   /** Undefined in a lab that tells only its latest event. */
   situation: Situation | undefined
-  causes: readonly Cause[]
+  phases: readonly Phase[]
   /** The suggestion, then those of its menu. */
   offers: readonly ButtonControl[]
   /** The user's request, if it was the last thing that they did or is still open. */
@@ -35,7 +36,7 @@ export async function loadFreePlay(engine: AnyLab): Promise<ReadFreePlay> {
     const { request, last } = context
     return {
       situation,
-      causes: situation?.causes ?? chainOf(context),
+      phases: phasesOf(situation, context),
       offers: suggestedButtons(suggestions, context, pageControls({ lab, frame })),
       request: request?.verdict === 'waiting' || last?.type === 'invoke' ? request : undefined,
     }

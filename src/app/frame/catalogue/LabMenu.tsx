@@ -10,7 +10,7 @@ import { openBuiltIn, openStory } from '../../core/open/open-actions.ts'
 import { labsByPart } from './lab-groups.ts'
 import { TOOLS } from './tool-cards.ts'
 import { TopicItems } from './TopicItems.tsx'
-import { useTopics } from './topics.ts'
+import { MAIN_LABS, openTab, useTopics } from './topics.ts'
 import './lab-menu.css'
 
 const ScenarioMenu = onDemand(async () => (await import('./ScenarioMenu.tsx')).ScenarioMenu)
@@ -81,7 +81,7 @@ function LabCard({ lab: { id, kind, lab, title, about }, isOpen }: { lab: Entry;
         checked={isOpen}
         detail={kind !== 'lab' ? labTitle(lab) : topics.length > 1 ? ALSO_CALLED[id] : about}
         picture={<Thumbnail id={pictured} />}
-        onChoose={() => (kind === 'lab' ? openStory(id) : openBuiltIn(id))}
+        onChoose={() => (kind === 'lab' ? openLab(id) : openBuiltIn(id))}
       >
         {title}
       </MenuItem>
@@ -109,4 +109,10 @@ function OwnLesson({ lab }: { lab: string }) {
       Lesson {lesson.number}: {lesson.title}
     </MenuItem>
   )
+}
+
+/** A narrow header has no tabs, so there the cards of the main labs do their job. */
+function openLab(id: string): void {
+  if (id in MAIN_LABS && innerWidth <= 900) openTab(id)
+  else openStory(id)
 }

@@ -7,7 +7,9 @@ import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { startText } from '../../../contract/start/start-of.ts'
 import { isExperiment } from '../../core/mode.ts'
+import { clusterOf } from '../../core/address/place.ts'
 import { features } from '../../core/features.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The labs that have a tab, and its name. */
 export const MAIN_LABS = { raft: 'Raft', gossip: 'Gossip', ring: 'Hash ring' }
@@ -27,6 +29,12 @@ export function useTopics() {
 }
 
 const isExperimenting = (): boolean => isExperiment(useStore.getState()) || isExperimentOpening()
+
+/** Opens a main lab's experiment, unless it is open already. */
+export function openTab(lab: string): void {
+  const state = useStore.getState()
+  if (state.lab?.engine.id !== lab || !isExperiment(state) || isExperimentOpening()) openExperiment(lab)
+}
 
 /** Opens the experiment of the topic on screen. */
 export function experimentHere(): void {
@@ -52,9 +60,9 @@ export function startAgain(): void {
   const state = useStore.getState()
   const { lab, run, frame, scenario, place, detour } = state
   if (lab === null || run === null || frame === null) return
-  const cluster = (['experiment', 'sandbox'] as const).find((name) => name in place)
+  const cluster = clusterOf(place)
   const kept = { ...setupNow(lab.engine, run.setup, frame.world), processes: run.setup.processes }
-  if (isSetUp(state)) void features.restartRun()
+  if (isSetUp(state)) willOpen(features.restartRun())
   else if (scenario?.id) openBuiltIn(scenario.id)
   else if (cluster) openExperiment(lab.engine.id, topicHere()?.id, cluster, kept)
   else if (detour !== null) experimentHere()

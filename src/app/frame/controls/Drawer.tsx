@@ -4,6 +4,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
+import { type CaptionPlace, useAtCaption } from './use-at-caption.ts'
 import './drawer.css'
 
 const LEAST_WIDTH_BESIDE = 1000
@@ -14,6 +15,8 @@ interface DrawerProps {
   title: string
   /** In a small window it lies over the stage, which keeps its size and its controls. */
   mayFloat?: boolean
+  /** Makes it a card at the caption. */
+  atCaption?: CaptionPlace | undefined
   /** Defaults to closing the page's dialog. */
   onClose?: (() => void) | undefined
   children: ReactNode
@@ -23,17 +26,18 @@ interface DrawerProps {
  * A non-modal dialog beside the stage, or below it on a phone, so that the run stays visible and usable. Escape closes
  * it and restores focus.
  */
-export function Drawer({ title, mayFloat = false, onClose = closeDialog, children }: DrawerProps) {
+export function Drawer({ title, mayFloat = false, atCaption, onClose = closeDialog, children }: DrawerProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   const heading = useId()
-  const isFloating = useStore((s) => mayFloat && (s.embedded || innerWidth < LEAST_WIDTH_BESIDE))
+  const isFloating = useStore((s) => mayFloat && !atCaption && (s.embedded || innerWidth < LEAST_WIDTH_BESIDE))
   // Remember the focused element, to restore it on close.
   useEffect(() => {
     before.current ??= document.activeElement
     dialog.current?.show()
   }, [])
-  useMark(dialog, 'data-drawer', !isFloating)
+  useMark(dialog, 'data-drawer', !isFloating && !atCaption)
+  useAtCaption(dialog, atCaption)
   const close = () => {
     const hadFocus = dialog.current?.contains(document.activeElement) ?? false
     // Inspect is hidden behind the drawer, and cannot take the focus until it shows again.
@@ -45,6 +49,7 @@ export function Drawer({ title, mayFloat = false, onClose = closeDialog, childre
       ref={dialog}
       className="drawer"
       data-floating={isFloating ? '' : undefined}
+      data-at-caption={atCaption}
       aria-labelledby={heading}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return
@@ -54,7 +59,9 @@ export function Drawer({ title, mayFloat = false, onClose = closeDialog, childre
     >
       <section>
         <header>
-          <h2 id={heading}>{title}</h2>
+          <h2 id={heading} className={atCaption && 'visually-hidden'}>
+            {title}
+          </h2>
           <button type="button" className="icon-button" aria-label="Close" title="Close (Esc)" onClick={close}>
             <Icon name="close" />
           </button>

@@ -1,15 +1,17 @@
 import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { Frame } from '../../../engine/messages.ts'
 import type { Cursor, LabProps } from '../../../ui/lab-view.ts'
-import { onResize, presentingScale } from './present-scale.ts'
-import { guideOf, isByUser } from '../../core/time/next-stop.ts'
-import { cursor, playAt } from '../../core/time/playback.ts'
+import { hallScale, onResize, presentingScale } from './present-scale.ts'
+import { presentSpeed } from '../../core/time/auto.ts'
+import { isPaced } from '../../core/time/next-stop.ts'
+import { cursor } from '../../core/time/playback.ts'
 import type { PageState } from '../../core/state.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { pressProcess } from '../stage/process-commands.ts'
 import { READING_MS, useSlowly } from './use-throttled.ts'
 import { features } from '../../core/features.ts'
+import { tracked } from '../../../ui/unsettled.ts'
 
 /** A lab and a frame that belongs to it. */
 export interface Shown {
@@ -69,21 +71,19 @@ const PROJECTOR_SCALE = 1.3
 /** Stable callbacks, so that effects that depend on them do not rerun on every frame. */
 const callbacks: Pick<
   LabProps<unknown>,
-  'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'suggestSpeed' | 'study' | 'programs'
+  'onSelect' | 'onOpenMenu' | 'dispatch' | 'setWindow' | 'study' | 'programs'
 > = {
   onSelect: (id) => actions.select(id),
   onOpenMenu: pressProcess,
   dispatch: (command, also = []) => actions.dispatchAll([command, ...also]),
   setWindow: (change) => actions.setWindow(change),
-  suggestSpeed(wanted) {
-    const { run, scenario, speed, chosenSpeed } = useStore.getState()
-    if (speed !== chosenSpeed && guideOf(scenario) !== 'steps' && run?.commands.some(isByUser)) playAt(wanted)
-  },
   study(name, request, listener) {
     let stop: (() => void) | null = null
-    void import('../../core/worker/study-controller.ts').then(({ startStudy }) => {
-      stop ??= startStudy(useStore.getState().lab?.engine.id ?? '', name, request, listener)
-    })
+    void tracked(
+      import('../../core/worker/study-controller.ts').then(({ startStudy }) => {
+        stop ??= startStudy(useStore.getState().lab?.engine.id ?? '', name, request, listener)
+      }),
+    )
     return () => (stop ??= () => undefined)()
   },
   programs: () => features.programTools(),
@@ -118,16 +118,20 @@ export function useScale(): number {
   return useSyncExternalStore(onResize, () => (presenting ? presentingScale() : usual))
 }
 
-export function useLabProps({ frame }: Shown): LabProps<unknown> {
+function guideOnStage({ scenario, detour }: PageState): LabProps<unknown>['guide'] {
+  if (isPaced(scenario ?? detour?.scenario)) return undefined
+  return scenario?.steps.length ? 'beats' : (scenario ?? detour) ? 'script' : undefined
+}
+
+export function useLabProps({ lab, frame }: Shown): LabProps<unknown> {
   const playing = useStore((s) => s.playing)
   const selected = useStore((s) => s.selected)
-  const speed = useStore((s) => s.speed)
-  const scale = useScale()
+  const speed = useStore(presentSpeed)
+  const usual = useScale()
   const presenting = useStore((s) => s.presenting !== null)
+  const scale = lab.view.fitsProjector ? hallScale(usual, presenting) : usual
   const begins = useStore(mayBegin)
-  const guide = useStore(({ scenario, detour }) =>
-    scenario?.steps.length ? 'beats' : (scenario ?? detour) ? 'script' : undefined,
-  )
+  const guide = useStore(guideOnStage)
   return useMemo(
     () => ({
       view: frame.view,

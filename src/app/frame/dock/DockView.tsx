@@ -23,7 +23,7 @@ interface DockViewProps {
 export function DockView({ above, actions, playing, disabled = null, onToggle, onStep, children }: DockViewProps) {
   const isLed = useSuggestion(({ leads }) => leads)
   return (
-    <footer className="dock" data-led={isLed ? '' : undefined} data-tall={above ? '' : undefined}>
+    <footer id="dock" className="dock" data-led={isLed ? '' : undefined} data-tall={above ? '' : undefined}>
       {above}
       <div className="dock-row">
         {actions !== undefined && (

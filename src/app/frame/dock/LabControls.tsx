@@ -52,7 +52,11 @@ function useOnStage(all: readonly Control[], suggested: string | undefined): rea
   const [named, setNamed] = useState<readonly string[]>([])
   const fresh = all.find((one) => !named.includes(one.id) && names.some((name) => name && findControl([one], name)))
   if (fresh !== undefined) setNamed([...named, fresh.id])
-  return isLed ? all.filter(({ id }) => isDocked && named.includes(id)) : all
+  const isOver = useStore((s) => s.scenario?.steps[s.step]?.endsStory === true)
+  const claimed = useClaimed()
+  const stays = ({ id, outlastsStory }: Control) =>
+    named.includes(id) || (isOver && outlastsStory && claimed.includes(id))
+  return isLed ? all.filter((one) => isDocked && stays(one)) : all
 }
 
 const isRequest = ({ id, place, setting }: Control): boolean => !place && !setting && id !== 'cut' && id !== 'heal'

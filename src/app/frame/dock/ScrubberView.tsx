@@ -70,7 +70,7 @@ export function ScrubberView(props: ScrubberViewProps) {
         aria-valuenow={0}
         onKeyDown={onKeyDown}
         onPointerDown={(event) => {
-          if (event.button !== 0) return
+          if (event.button !== 0 || ('stops' in scale && opensStop(scale, event))) return
           event.currentTarget.setPointerCapture(event.pointerId)
           onHold?.(true)
           seek(event, SNAP)
@@ -89,6 +89,14 @@ export function ScrubberView(props: ScrubberViewProps) {
       </div>
     </>
   )
+}
+
+/** A press on a beat that seeking cannot reach opens that beat. */
+function opensStop({ stops, toStop }: StoryScale, { currentTarget, clientX }: PointerEvent<HTMLElement>): boolean {
+  const { left, width } = currentTarget.getBoundingClientRect()
+  const index = stops.findIndex(({ share, at = 0 }) => at === 0 && Math.abs(left + share * width - clientX) < SNAP)
+  if (index >= 0) toStop?.(index)
+  return index >= 0
 }
 
 /** Of the marks of one tone within this share of the track, only the first is drawn. */

@@ -1,21 +1,25 @@
 import { useRef, useState } from 'react'
 import { useOutsidePress } from '../../../ui/controls/Menu.tsx'
+import { Icon } from '../../../ui/icons.tsx'
 import { FASTEST, formatSpeed, fromSlider, SLOWEST, toSlider } from '../../core/time/speed.ts'
 
 interface SpeedButtonProps {
   /** Simulated seconds per second. */
   speed: number
   onSpeed(speed: number): void
+  /** Given where the speed *Auto* can be chosen. */
+  auto?: { isOn: boolean; isHurrying: boolean; turnOn(): void } | undefined
 }
 
 /** Shows the speed, and opens a slider from 0.01 to 100 simulated seconds per second, or maximum. */
-export function SpeedButton({ speed, onSpeed }: SpeedButtonProps) {
+export function SpeedButton({ speed, onSpeed, auto }: SpeedButtonProps) {
   const [open, setOpen] = useState(false)
   const place = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const before = useRef(1)
   useOutsidePress(place, () => setOpen(false))
   const max = !Number.isFinite(speed)
+  const name = auto?.isOn ? 'Auto' : formatSpeed(speed)
   const toggleMax = () => {
     if (!max) before.current = speed
     onSpeed(max ? before.current : Number.POSITIVE_INFINITY)
@@ -35,15 +39,17 @@ export function SpeedButton({ speed, onSpeed }: SpeedButtonProps) {
         ref={button}
         type="button"
         className="button quiet"
-        aria-label={`Speed: ${formatSpeed(speed)}`}
+        aria-label={`Speed: ${name}`}
         aria-expanded={open}
-        title="Speed ([ and ])"
+        title={`Speed ([ and ])${auto?.isOn ? `: ${formatSpeed(speed)} while nothing happens` : ''}`}
         onClick={() => setOpen(!open)}
       >
-        {formatSpeed(speed)}
+        {name}
+        {auto?.isHurrying && <Icon name="fastForward" size={12} />}
       </button>
       {open && (
         <div className="speed-panel card">
+          {auto && <AutoSwitch isOn={auto.isOn} onPress={() => (auto.isOn ? onSpeed(speed) : auto.turnOn())} />}
           <p>Simulated seconds per second</p>
           <input
             type="range"
@@ -62,5 +68,16 @@ export function SpeedButton({ speed, onSpeed }: SpeedButtonProps) {
         </div>
       )}
     </div>
+  )
+}
+
+function AutoSwitch({ isOn, onPress }: { isOn: boolean; onPress(): void }) {
+  return (
+    <>
+      <span className="speed-about">Slow motion for your actions, and fast-forward through waits</span>
+      <button type="button" className="button" aria-pressed={isOn} onClick={onPress}>
+        Auto
+      </button>
+    </>
   )
 }

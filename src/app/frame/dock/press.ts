@@ -8,6 +8,7 @@ import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { captureRun, offerUndo } from '../../core/address/left-runs.ts'
 import { guideOf, isByUser } from '../../core/time/next-stop.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The dock's controls for a frame. A lab without *Cut* still offers *Heal* while something is cut. */
 export function pageControls({ lab, frame }: Shown): Control[] {
@@ -38,7 +39,7 @@ export function perform({ id, inputs, commands, begin, scenario }: Effect & { id
   // The lesson has the run that this control starts.
   if (wanted === id) return actions.toStep(step + 1)
   const wrong = task?.wrong?.find(({ control, run }) => control === id && run !== undefined)
-  if (wrong) return void import('../../core/lesson/lesson-controller.ts').then((code) => code.playWrong(wrong))
+  if (wrong) return willOpen(import('../../core/lesson/lesson-controller.ts').then((code) => code.playWrong(wrong)))
   // A slider passes other values on its way there.
   if (wanted?.split('=')[0] === id.split('=')[0]) return
   if (id === 'cut') arm(useArmed.getState() === 'cut' ? null : 'cut')

@@ -12,6 +12,8 @@ export interface StoryScale extends Scale {
   stops: readonly { share: number; at: Micros | undefined }[]
   /** How many of the stops are reached. */
   reached: number
+  /** Opens a stop that has no instant in the run on screen. */
+  toStop?: (index: number) => void
 }
 
 /** Set while a story leads through its stops. */

@@ -69,7 +69,8 @@ async function kept(request: Request): Promise<Response> {
 /** A later version may have stored its files while its worker waits. A phone keeps a tab open for weeks. */
 async function newest(request: RequestInfo): Promise<Response | undefined> {
   for (const cacheName of (await caches.keys()).filter((name) => name.startsWith(PREFIX)).toReversed()) {
-    const found = await caches.match(request, { cacheName })
+    // A host may send `Vary: Origin`, and only the page's requests for scripts carry that header.
+    const found = await caches.match(request, { cacheName, ignoreVary: true })
     if (found !== undefined) return found
   }
   return undefined

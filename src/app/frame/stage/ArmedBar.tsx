@@ -160,7 +160,7 @@ function Crashes({ shown }: { shown: Shown }) {
 }
 
 /** With more servers than this, they are in a list. */
-const MOST_BUTTONS = 9
+const MOST_BUTTONS = 15
 
 function Servers({
   ids: all,

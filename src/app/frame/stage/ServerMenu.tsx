@@ -89,13 +89,14 @@ const focusFirst = (group: HTMLElement | null) => group?.querySelector('button')
 
 function Item({ action, process }: { action: Action & { shortcut?: string }; process: ProcessId }) {
   const { command, also = [], inputs = {}, disabled, shortcut, label } = action
+  const forbidden = [command, ...also].map(whyForbidden).find(Boolean)
   const choose = (byKey: boolean) => {
     setInputs(inputs)
     if (!action.asksFirst) actions.dispatchAll([command, ...also])
     close(process, byKey && !action.asksFirst)
   }
   return (
-    <MenuItem disabled={whyForbidden(command) ?? disabled} shortcut={shortcut} onChoose={choose}>
+    <MenuItem disabled={forbidden ?? disabled} shortcut={shortcut} onChoose={choose}>
       {label}
     </MenuItem>
   )

@@ -3,6 +3,7 @@ import { actions } from '../../core/actions.ts'
 import { canOpen, hasSideRoom } from '../../core/chosen-server.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
+import { tracked } from '../../../ui/unsettled.ts'
 
 /** Set when the menu closes in favour of a view that needs the run to stand still. */
 let staysPaused = false
@@ -15,12 +16,12 @@ export const messageReader: MessageReader = {
   },
   showBytes(id) {
     staysPaused = true
-    void import('../../core/pages/open-bytes.ts').then(({ openBytes }) => openBytes({ id, type: null }))
+    void tracked(import('../../core/pages/open-bytes.ts').then(({ openBytes }) => openBytes({ id, type: null })))
   },
   follower(id, to) {
     const follow = () => {
       staysPaused = true
-      void import('./go-to-decision.ts').then(({ followMessage }) => followMessage(id, to))
+      void tracked(import('./go-to-decision.ts').then(({ followMessage }) => followMessage(id, to)))
     }
     return canOpen(useStore.getState(), to) ? follow : undefined
   },

@@ -3,7 +3,7 @@ import { among, linksAround, serversOf, without } from '../../../base/sides.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { lifecycleRefusal } from '../../../kernel/refusal.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
-import { arm, MOST_SHOWN, useArmed } from '../../../ui/stage/verbs/armed.ts'
+import { arm, CROWD, useArmed } from '../../../ui/stage/verbs/armed.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import type { ProcessCommand } from './heal.ts'
@@ -62,7 +62,6 @@ export function pressProcess(id: ProcessId, anchor: { x: number; y: number }): v
   if (tool === null || world === undefined) return actions.openMenu(id, anchor)
   actions.select(null)
   if (question.answer) return question.answer(id)
-  // A crowd has no standing power buttons, so *Crash* stays in the hand.
-  if (tool === 'cut' || serversOf(world.processes).length <= MOST_SHOWN) arm(null)
+  if (tool === 'cut' || serversOf(world.processes).length <= CROWD) arm(null)
   attempt(processCommands(world, id)[tool === 'crash' ? 'power' : 'cutOff'])
 }

@@ -5,12 +5,12 @@ import type { FaultSpan } from './diagram/faults.ts'
 import { HistoryDiagram } from './diagram/HistoryDiagram.tsx'
 import { LevelLadder } from './LevelLadder.tsx'
 import { OperationList } from './OperationList.tsx'
-import type { Bar, Told } from './diagram/track.ts'
+import type { Bar, DrawnHistory } from './diagram/track.ts'
 import { useJudged } from './use-judged.ts'
 import { Verdict } from './Verdict.tsx'
 
 interface ViewProps {
-  told: Told
+  told: DrawnHistory
   /** The store's consistency guarantee; null if unknown. */
   promise: HistoryReader['promises'] | null
   clients: readonly string[]

@@ -2,11 +2,11 @@ import type { Ladder, Level, Rung } from '../../../check/consistency/levels.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { LEVEL_WORDS, RUNG_SIGNS, RUNG_WORDS } from './level-words.ts'
 import { NUMBERS } from '../../../ui/numbers.ts'
-import type { Bar, Told } from './diagram/track.ts'
+import type { Bar, DrawnHistory } from './diagram/track.ts'
 import './level-ladder.css'
 
 interface LadderProps {
-  told: Told
+  told: DrawnHistory
   ladder: Ladder
   promise: Level | null
   onPoint(bars: readonly Bar[]): void
@@ -46,7 +46,7 @@ export function LevelLadder({ told, ladder, promise, onPoint }: LadderProps) {
 interface WhyProps {
   rung: Rung
   below: readonly Rung[]
-  told: Told
+  told: DrawnHistory
   onPoint(bars: readonly Bar[]): void
 }
 

@@ -8,10 +8,10 @@ import { Icon } from '../../../ui/icons.tsx'
 import type { Judged } from './judge-client.ts'
 import { LEVEL_WORDS } from './level-words.ts'
 import { NUMBERS } from '../../../ui/numbers.ts'
-import type { Bar, Told } from './diagram/track.ts'
+import type { Bar, DrawnHistory } from './diagram/track.ts'
 
 interface VerdictProps {
-  told: Told
+  told: DrawnHistory
   judged: Judged | null
   promise: HistoryReader['promises'] | null
   onPoint(bars: readonly Bar[]): void
@@ -96,7 +96,7 @@ function kept({ ladder }: Judged, promise: VerdictProps['promise']): string {
 }
 
 interface ProofProps {
-  told: Told
+  told: DrawnHistory
   judged: Judged
   part: Extract<Partition, { verdict: 'illegal' }>
   onPoint(bars: readonly Bar[]): void
@@ -121,7 +121,11 @@ function Proof({ told, judged: { operations }, part, onPoint }: ProofProps) {
   )
 }
 
-function stateAfter({ model, initial }: Told, operations: readonly Operation[], order: readonly number[]): unknown {
+function stateAfter(
+  { model, initial }: DrawnHistory,
+  operations: readonly Operation[],
+  order: readonly number[],
+): unknown {
   if (model === null) return undefined
   const { init, step } = partitioned(model, initial)
   let state: unknown = init()

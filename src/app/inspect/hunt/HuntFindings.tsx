@@ -3,6 +3,7 @@ import { openScenario } from '../../core/open/open-scenario.ts'
 import type { Kept } from '../../../hunt/task.ts'
 import { type Broke, brokenIn, type Hunt } from './hunt-state.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** Lists each violated property with its smallest scenario. */
 export function HuntFindings({ hunt }: { hunt: Hunt }) {
@@ -49,7 +50,7 @@ function Finding({ broke: { monitor, seeds, first, kept }, hunt }: { broke: Brok
         </p>
       )}
       {kept?.confirmed === false && <p className="hunt-problem">Run by itself, the scenario does not show it.</p>}
-      <Tool disabled={kept === null ? 'its commands are being shrunk first' : null} onClick={() => void open()}>
+      <Tool disabled={kept === null ? 'its commands are being shrunk first' : null} onClick={() => willOpen(open())}>
         Open on the stage
       </Tool>
     </li>

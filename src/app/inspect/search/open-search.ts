@@ -1,9 +1,10 @@
 import { useCallback } from 'react'
 import { useLate } from '../../../ui/later.ts'
 import { useStore } from '../../core/store.ts'
+import { tracked } from '../../../ui/unsettled.ts'
 
 export const openSearch = (): void =>
-  void import('./search-controller.ts').then(({ searchFromHere }) => searchFromHere())
+  void tracked(import('./search-controller.ts').then(({ searchFromHere }) => searchFromHere()))
 
 /** Whether every order can be tried with the settings on screen. False while the lab's model loads. */
 export function useCanSearch(): boolean {

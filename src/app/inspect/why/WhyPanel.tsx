@@ -10,6 +10,7 @@ import { scrollable } from '../../frame/controls/scrollable.ts'
 import { useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useLate } from '../../../ui/later.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
+import { guideOf } from '../../core/time/next-stop.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 import { askWhy, playOn, useWhy } from '../../core/answers/ask.ts'
@@ -25,7 +26,7 @@ const ROOTS: Record<Root, string> = {
   start: 'the start of the run',
 }
 
-/** Gives the reason, with the causal chains folded below. Each cause links to its instant. */
+/** Gives the reason at the caption, and on request the causal chains beside the stage. Each cause links to its instant. */
 export function WhyPanel() {
   const { subject, answer, reason, isUnfolded } = useWhy()
   const at = useAnswer()
@@ -35,11 +36,13 @@ export function WhyPanel() {
   const isExplained = answer !== null && typeof answer !== 'string'
   const paragraphs = own.length > 0 || !isExplained ? own : answer.reason.sentences.map((one) => spelled(one))
   const question = isExplained && answer.reason.question !== null ? spelled(answer.reason.question) : null
+  // A question about the stage leaves a lesson's words in sight.
+  const place = useStore((s) => (caption === null && guideOf(s.scenario) !== null ? 'above' : 'over'))
   useMarks([caption, ...paragraphs].join(' '))
   return (
-    <Drawer title="Why?" mayFloat>
+    <Drawer title="Why?" mayFloat atCaption={isUnfolded ? undefined : place}>
       <div ref={scrollable} className="why" aria-busy={answer === null} aria-live="polite">
-        <Reason heading={caption === null ? question : null} paragraphs={paragraphs} />
+        <Reason heading={caption ?? question} paragraphs={paragraphs} />
         {!isExplained && own.length === 0 && (
           <p className={answer === null ? 'dim' : undefined}>{answer ?? 'Looking for it in the run …'}</p>
         )}

@@ -8,6 +8,7 @@ import { useLate } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { Footer, QuestionForm, useHeading } from '../practice/QuestionForm.tsx'
 import { changeWork, closeQuestions, openTask, record, useWork } from './work.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** A student's own questions of one task. Answers are kept as they are typed, and are not judged here. */
 export function Homework({ task }: { task: PracticeTask }) {
@@ -67,7 +68,7 @@ function Questions({ task, id }: { task: PracticeTask; id: string }) {
   const number = tasks.findIndex((one) => one.key === task.key) + 1
   const next = tasks[number]?.type === 'practice' ? tasks[number] : undefined
   const isLast = place + 1 === task.points
-  const goOn = () => (!isLast ? setPlace(place + 1) : next ? void openTask(next) : closeQuestions())
+  const goOn = () => (!isLast ? setPlace(place + 1) : next ? willOpen(openTask(next)) : closeQuestions())
   return (
     <QuestionForm
       key={key}

@@ -12,6 +12,7 @@ import { Problem, Sheet, summaryOf, TaskPicture } from '../../frame/catalogue/Sh
 import { begunParts, isForOtherId, isUntested, markOf, type Work } from './kept-work.ts'
 import { changeWork, closeQuestions, leaveAssignment, openTask, saveHandIn, useWork } from './work.ts'
 import { Homework } from './Homework.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import './student.css'
 
 const KEPT =
@@ -128,7 +129,7 @@ function TaskRow({ task, isNext }: { task: Task; isNext: boolean }) {
       <Tool
         className={isNext ? 'button primary' : 'button'}
         label={`${action}: ${task.title}`}
-        onClick={() => void openTask(task)}
+        onClick={() => willOpen(openTask(task))}
       >
         {action}
       </Tool>

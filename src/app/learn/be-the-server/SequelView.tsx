@@ -3,6 +3,7 @@ import type { Cell, Frame, RolePlay, Sequel } from '../../../contract/rules/role
 import { colorOf, columnsStyle, Headings, Robot, Row, sentence } from './Board.tsx'
 import { focus, showTurn, useGame } from './roles.ts'
 import { watchHarm, watchRun } from './watch.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The whole cluster, as the run goes on with the student's wrong decision. */
 export function SequelView({ play, sequel, frame }: { play: RolePlay; sequel: Sequel; frame: number }) {
@@ -40,7 +41,7 @@ export function SequelView({ play, sequel, frame }: { play: RolePlay; sequel: Se
             {!isLast ? 'What happens next?' : turn === play.turns.length - 1 ? 'See your result' : 'Next message'}
           </button>
           {isLast && !isHarmful && (
-            <button type="button" className="button" onClick={() => void watchHarm(run, scenario)}>
+            <button type="button" className="button" onClick={() => willOpen(watchHarm(run, scenario))}>
               See a run where it does harm
             </button>
           )}
@@ -48,7 +49,7 @@ export function SequelView({ play, sequel, frame }: { play: RolePlay; sequel: Se
             <button type="button" className="button quiet" onClick={() => go(index - 1)}>
               Back
             </button>
-            <button type="button" className="button quiet" onClick={() => void watchRun(run, now, play.you)}>
+            <button type="button" className="button quiet" onClick={() => willOpen(watchRun(run, now, play.you))}>
               Open in the lab
             </button>
           </div>

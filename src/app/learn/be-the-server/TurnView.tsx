@@ -2,6 +2,7 @@ import type { RolePlay, Standing, Turn } from '../../../contract/rules/role-play
 import { colorOf, columnsStyle, Facts, Headings, Robot, Row, sentence } from './Board.tsx'
 import { focus, showTurn, useGame } from './roles.ts'
 import { watchRun } from './watch.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 interface Props {
   play: RolePlay
@@ -127,7 +128,7 @@ function Verdict({ play, turn, mine }: Props & { mine: number }) {
         <button type="button" className={hasSequel ? 'button' : 'button primary'} onClick={() => showTurn(index + 1)}>
           {index === play.turns.length - 1 ? 'See your result' : 'Next message'}
         </button>
-        <button type="button" className="button quiet" onClick={() => void watchRun(play.run, turn, play.you)}>
+        <button type="button" className="button quiet" onClick={() => willOpen(watchRun(play.run, turn, play.you))}>
           Open in the lab
         </button>
       </div>

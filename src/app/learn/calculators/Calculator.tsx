@@ -6,6 +6,7 @@ import { editField, setTexts, takenTexts, tryIt, useCalculators, useTried } from
 import { FieldRow } from './FieldRow.tsx'
 import { Figure } from './Figure.tsx'
 import { readFields, type Tool, type Values } from './tool.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 const UNEDITED = {}
 
@@ -100,7 +101,7 @@ function Buttons(props: { tool: Tool; values: Values | null; query: string; isTa
           className="button"
           title="Opens a run with these numbers, and measures it"
           disabled={values === null}
-          onClick={() => values !== null && void tryIt(tool, values)}
+          onClick={() => values !== null && willOpen(tryIt(tool, values))}
         >
           Try it in a run
         </button>

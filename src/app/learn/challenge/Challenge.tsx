@@ -18,6 +18,7 @@ import { useGlossary } from '../lesson/use-glossary.ts'
 import { useHints } from './use-hints.tsx'
 import { useJudged } from './use-judged.ts'
 import { Words } from '../lesson/Words.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import '../lesson/lesson.css'
 import './challenge.css'
 
@@ -74,7 +75,7 @@ function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
 
 /** A challenge from a user's file has no name to open it by, so its run is rewound instead. */
 function startAgain({ id }: PlannedScenario): void {
-  if (id === '') void import('./rewind-challenge.ts').then(({ rewindChallenge }) => rewindChallenge())
+  if (id === '') willOpen(import('./rewind-challenge.ts').then(({ rewindChallenge }) => rewindChallenge()))
   else openBuiltIn(id)
 }
 

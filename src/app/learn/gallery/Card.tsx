@@ -7,6 +7,7 @@ import { chapters } from '../../frame/catalogue/lessons.ts'
 import { nextLesson, openEntry } from './open-entry.ts'
 import { isOnShortPath } from './short-path.ts'
 import { Thumbnail } from '../../frame/catalogue/Thumbnail.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import './card.css'
 
 interface CardProps {
@@ -26,7 +27,7 @@ export function Card({ entry, chapter }: CardProps) {
       kind={entry.kind}
       title={entry.title}
       line={lineOf(entry)}
-      onOpen={() => void openEntry(entry)}
+      onOpen={() => willOpen(openEntry(entry))}
       {...{ picture, isNext }}
     >
       <Facts entry={entry} />
@@ -121,7 +122,7 @@ export function Meter({ share }: { share: number }) {
 
 export function LessonLink({ lesson, prefix }: { lesson: Entry; prefix: string }) {
   return (
-    <button type="button" className="link-button" onClick={() => void openEntry(lesson)}>
+    <button type="button" className="link-button" onClick={() => willOpen(openEntry(lesson))}>
       {prefix} {lesson.number}: {lesson.title}
     </button>
   )

@@ -20,6 +20,7 @@ import { openPractice } from '../../core/pages/open-practice.ts'
 import { ReviewLink } from '../practice/PracticeLinks.tsx'
 import { isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import { PageTitle } from '../../frame/controls/PageTitle.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 
 const OwnCoursePage = onDemand(async () => (await import('../own-course/OwnCoursePage.tsx')).OwnCoursePage)
 
@@ -100,7 +101,7 @@ function useListing() {
     if (key !== 'Enter' || nativeEvent.isComposing || wordsOf(search).length === 0) return
     const found = resultSections(wordsOf(search)).flatMap(({ entries }) => entries)
     const best = found.find(({ kind }) => kind === (only ?? kind))
-    if (best !== undefined) void openEntry(best)
+    if (best !== undefined) willOpen(openEntry(best))
   }
   return { search, setSearch, words, view, choose, showGlossary, results, sections, openBest }
 }

@@ -5,6 +5,7 @@ import { course } from '../../frame/catalogue/lessons.ts'
 import { nextLesson, openEntry } from './open-entry.ts'
 import type { Section } from './sections.ts'
 import { shortPath } from './short-path.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The course's title, the reader's progress, and the button that starts or continues it. */
 export function Overview() {
@@ -27,7 +28,7 @@ export function Overview() {
         {done} of {course.length} done{next && ` · about ${time} left`}
       </p>
       {next && (
-        <button type="button" className="button primary" onClick={() => void openEntry(next)}>
+        <button type="button" className="button primary" onClick={() => willOpen(openEntry(next))}>
           {hasBegun ? 'Continue' : 'Start'}: {next.title}
         </button>
       )}

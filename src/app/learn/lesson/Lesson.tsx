@@ -6,7 +6,7 @@ import { actions } from '../../core/actions.ts'
 import { openBytes } from '../../core/pages/open-bytes.ts'
 import type { PageState, PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { arrivalOf, explainedMove, isAt, isLessonNarrating } from '../../core/time/next-stop.ts'
+import { arrivalOf, explainedMove, isAt, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { Challenge } from '../challenge/Challenge.tsx'
 import { useOnward } from '../story/use-onward.ts'
@@ -24,6 +24,7 @@ import { useClickedWords, useIsRunNarrating } from '../story/narrator.ts'
 import { makingOf } from '../../core/mode.ts'
 import { panels } from '../../core/panels.ts'
 import { features } from '../../core/features.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** What stands below the stage in a lesson or challenge. Renders nothing for other runs. */
 export function Guide() {
@@ -64,7 +65,7 @@ function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, converted } }:
   const onward = useOnward()
   const drawing = useDrawingWords()
   const times = useStore(useShallow(stopTimes))
-  useStops(times, steps.at(-1)?.endsStory ? steps.length : 0, step + 1)
+  useStops(times, steps.at(-1)?.endsStory ? steps.length : 0, step + 1, toStep)
   return (
     <LessonView
       lesson={{
@@ -86,6 +87,7 @@ function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, converted } }:
       }}
       glossary={useGlossary()}
       meanwhile={useStore(useShallow(meanwhileOf)) ?? clicked}
+      isRunTold={useStore((s) => isPaced(s.scenario))}
       attempt={useStore(attemptOf)}
       aside={<Aside />}
       tools={task && <TaskTools task={task} />}
@@ -124,7 +126,7 @@ function explain(reason: string): void {
   askWhy({ type: 'event', seq: stories.findLast(({ seq }) => seq <= (frame?.seq ?? 0))?.seq ?? 0 }, reason)
 }
 
-const backToEditor = (): void => void features.backToEditor()
+const backToEditor = (): void => willOpen(features.backToEditor())
 
 /** A beat's cut stays on the stage. */
 function tryYourself(): void {
@@ -178,7 +180,7 @@ function useHighlight(step: Step | undefined): void {
   useEffect(() => {
     if (calculator === undefined || !isWaiting) return
     let isWanted = true
-    void import('../calculators/calculator-address.ts').then((code) => isWanted && code.openFromLesson(calculator))
+    willOpen(import('../calculators/calculator-address.ts').then((code) => isWanted && code.openFromLesson(calculator)))
     return () => {
       isWanted = false
       if (useStore.getState().dialog === 'calculators') actions.openDialog(null)

@@ -14,6 +14,7 @@ import { StepDots } from './StepDots.tsx'
 import { type Paged, type PlayedLesson, usePages } from './use-pages.ts'
 import { Words } from './Words.tsx'
 import { useLabels } from '../../frame/caption/language.ts'
+import { features } from '../../core/features.ts'
 import './lesson.css'
 import './beats.css'
 
@@ -22,6 +23,8 @@ interface LessonViewProps {
   glossary: Glossary
   /** Words on the way to the next step, which take the page's place. */
   meanwhile?: { text: string; hint: string } | undefined
+  /** The run's own caption tells the way to the next step. */
+  isRunTold?: boolean
   /** How far the reader's own attempt at a task has come. */
   attempt?: Attempt | undefined
   /** The way out of the lesson. */
@@ -85,6 +88,7 @@ function PageCaption({
   lesson,
   glossary,
   meanwhile,
+  isRunTold,
   attempt,
   tools,
   onWhy,
@@ -96,6 +100,8 @@ function PageCaption({
   const guessed = reading.guessed[asked?.key ?? '']
   const guide = <Ways {...{ lesson, attempt, paged }} />
   if (isPending || drawing !== undefined) return <CaptionView text={drawing ?? ''} guide={guide} />
+  if (isRunTold && (lesson.arrival === null || (kind === 'tell' && page.words === '')))
+    return <features.Caption step={{ guide, title: lesson.arrival === null ? undefined : page.title }} />
   if (meanwhile !== undefined) return <CaptionView {...meanwhile} guide={guide} />
   // Without a guess, a story's reveal speaks for itself. An answer alone would puzzle whoever skipped the question.
   const isUnasked = guessed === undefined && page.title !== '' && lesson.steps.at(-1)?.endsStory === true

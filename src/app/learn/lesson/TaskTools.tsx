@@ -7,6 +7,7 @@ import { PlayButton } from '../../frame/dock/DockView.tsx'
 import { hasDock } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { playOn, playWrong } from '../../core/lesson/lesson-controller.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** The moves or controls that a task names, and *Play* if the task lets time pass. */
 export function TaskTools({ task }: { task: Task }) {
@@ -27,7 +28,9 @@ export function TaskTools({ task }: { task: Task }) {
 /** A button for each move. They are sorted by label, so that their order gives nothing away. */
 function Moves({ label, wrong }: { label: string; wrong: readonly WrongMove[] }) {
   const moves = wrong
-    .flatMap((move) => (move.label === undefined ? [] : { name: move.label, make: (): void => void playWrong(move) }))
+    .flatMap((move) =>
+      move.label === undefined ? [] : { name: move.label, make: (): void => willOpen(playWrong(move)) },
+    )
     .concat({ name: label, make: playOn })
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
   const group = useRef<HTMLDivElement>(null)

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import type { Glossary } from '../../../contract/definition/glossary.ts'
 import { useStore } from '../../core/store.ts'
+import { tracked } from '../../../ui/unsettled.ts'
 
 const NOTHING: Glossary = []
 
@@ -12,7 +13,7 @@ export function useGlossary(of?: AnyLab): Glossary {
   // The glossary loads asynchronously.
   useEffect(() => {
     let wanted = true
-    void lab?.glossary?.().then((found) => wanted && setTerms(found))
+    if (lab?.glossary) void tracked(lab.glossary()).then((found) => wanted && setTerms(found))
     return () => {
       wanted = false
     }

@@ -11,6 +11,7 @@ import { factsOf } from './items.ts'
 import { forgetCourse } from './open-course.ts'
 import { openItem } from './open-item.ts'
 import { PageTitle } from '../../frame/controls/PageTitle.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import './own-course.css'
 
 /** How far the student has come in each item, and the item to go on with. */
@@ -114,7 +115,7 @@ function Overview({ course: { title, about }, reached, next }: Standing & { cour
         {done} of {reached.size} done
       </p>
       {next && (
-        <button type="button" className="button primary" onClick={() => void openItem(next)}>
+        <button type="button" className="button primary" onClick={() => willOpen(openItem(next))}>
           {[...reached.values()].some(Boolean) ? 'Continue' : 'Start'}: {next.title}
         </button>
       )}
@@ -152,7 +153,7 @@ function ItemCard({ item, reached, isNext }: { item: Item; reached: Reached | un
   const { kind, title, line, difficulty, assignment } = item
   const picture = <ItemPicture item={item} done={tasksDone(item)} />
   return (
-    <CardView {...{ kind, title, line, picture, isNext }} onOpen={() => void openItem(item)}>
+    <CardView {...{ kind, title, line, picture, isNext }} onOpen={() => willOpen(openItem(item))}>
       <span>{factsOf(item)}</span>
       {difficulty && reached === undefined && !isNext && <Level difficulty={difficulty} />}
       {reached === undefined ? (

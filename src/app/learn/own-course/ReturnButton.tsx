@@ -1,6 +1,7 @@
 import { Icon } from '../../../ui/icons.tsx'
 import { recall } from '../../core/preferences.ts'
 import { useOwnCourse } from './current.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 function lastCourse(): { title: string; link: string } | undefined {
   try {
@@ -22,7 +23,7 @@ export function ReturnButton() {
     else useOwnCourse.setState({ isAside: false })
   }
   return (
-    <button type="button" className="button course-return" onClick={() => void open()}>
+    <button type="button" className="button course-return" onClick={() => willOpen(open())}>
       <Icon name="chevronLeft" />
       <span>Your course{title && `: ${title}`}</span>
     </button>

@@ -18,6 +18,7 @@ import { openOwnFile } from './open-item.ts'
 import { makingOf } from '../../core/mode.ts'
 import { sayAndOffer } from '../../core/notices.ts'
 import { writeAddress } from '../../core/address/entries.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** A site opens on its course, unless the address asks for something else. */
 const ASKS =
@@ -51,7 +52,7 @@ async function offerCurrentVersion(): Promise<void> {
     ? {
         text: `The course has another version of “${opened.title}” than this address.`,
         label: 'Open the course’s version',
-        take: () => void openOwnFile(current),
+        take: () => willOpen(openOwnFile(current)),
       }
     : {
         text: `“${opened.title}” is not in the current course.`,

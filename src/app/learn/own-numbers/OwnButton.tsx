@@ -5,6 +5,7 @@ import { openScenario } from '../../core/open/open-scenario.ts'
 import { kindById } from '../practice/kinds.ts'
 import { useSession } from '../practice/session.ts'
 import { leave, watch } from '../practice/watch.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** Opens *Set up* in the question's lab, filled with its data. */
 export async function openSetUp(question: Question): Promise<void> {
@@ -23,8 +24,8 @@ export function OwnButton({ question }: { question: Question }) {
     ? () => useSession.setState({ isOwn: true })
     : isChecked &&
       (question.history === undefined
-        ? givenStateOf(question) && (() => void openSetUp(question))
-        : () => void watch(question))
+        ? givenStateOf(question) && (() => willOpen(openSetUp(question)))
+        : () => willOpen(watch(question)))
   return (
     open && (
       <Tool className="button quiet" onClick={open}>

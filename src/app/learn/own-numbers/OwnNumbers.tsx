@@ -14,6 +14,7 @@ import { kindById } from '../practice/kinds.ts'
 import { useHeading } from '../practice/QuestionForm.tsx'
 import { useSession } from '../practice/session.ts'
 import { openSetUp } from './OwnButton.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import './own-numbers.css'
 
 const WIDTH = 400
@@ -58,7 +59,7 @@ function Solved({ question, solver }: { question: Question; solver: Solver }) {
             {typed ? 'Use the question’s numbers' : 'Use the example'}
           </Tool>
           {isChecked && !typed && givenStateOf(question) && (
-            <Tool onClick={() => void openSetUp(question)}>Edit the diagram in Set up</Tool>
+            <Tool onClick={() => willOpen(openSetUp(question))}>Edit the diagram in Set up</Tool>
           )}
         </div>
         {figure.length > 0 && <FigureSvg {...drawFigure(figure, WIDTH)} width={WIDTH} />}

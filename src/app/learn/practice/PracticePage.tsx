@@ -18,6 +18,7 @@ import { Replay } from './Replay.tsx'
 import { check, next, type Review, useSession } from './session.ts'
 import { watch } from './watch.ts'
 import { PageTitle } from '../../frame/controls/PageTitle.tsx'
+import { willOpen } from '../../core/open/pending.ts'
 import './practice.css'
 
 const ExportView = onDemand(async () => (await import('./ExportView.tsx')).ExportView)
@@ -88,7 +89,7 @@ function Asked({ question }: { question: Question }) {
               </Tool>
             )}
             {marked && (question.story ?? question.history) && (
-              <Tool onClick={() => (replay.length > 0 ? setStep(0) : void watch(question, missed))}>
+              <Tool onClick={() => (replay.length > 0 ? setStep(0) : willOpen(watch(question, missed)))}>
                 {question.story ? 'Watch it run' : 'See it judged'}
               </Tool>
             )}

@@ -4,6 +4,7 @@ import { type Question, stepOf } from '../../../practice/question.ts'
 import { lessonById } from '../../frame/catalogue/lessons.ts'
 import { kindById } from './kinds.ts'
 import { study } from './watch.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 interface RuleProps {
   question: Question
@@ -23,7 +24,7 @@ export function Rule({ question, mark: { part }, marks, children }: RuleProps) {
     <blockquote className="practice-rule">
       <p>{part.rule}</p>
       {children}
-      <button type="button" className="link-button" onClick={() => void study(lesson, words)}>
+      <button type="button" className="link-button" onClick={() => willOpen(study(lesson, words))}>
         Lesson: {lessonById(lesson)?.title}
       </button>
     </blockquote>

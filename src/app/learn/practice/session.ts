@@ -18,6 +18,7 @@ import { actions } from '../../core/actions.ts'
 import { chapters } from '../../frame/catalogue/lessons.ts'
 import { kindById, kinds, taughtBy } from './kinds.ts'
 import { recordAnswer, useProgress } from './progress.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 export interface Review {
   address: string
@@ -168,7 +169,7 @@ export function check({ givesUp = false } = {}): void {
 export function next(): void {
   const session = useSession.getState()
   const { question, review } = session
-  if (review === null) return void openAddress(`${question?.variant.kind}.${question?.variant.difficulty}`)
+  if (review === null) return willOpen(openAddress(`${question?.variant.kind}.${question?.variant.difficulty}`))
   const results = [...review.results, isRight(session)]
-  void show(review.variants[results.length], { review: { ...review, results } })
+  willOpen(show(review.variants[results.length], { review: { ...review, results } }))
 }

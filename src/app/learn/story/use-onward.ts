@@ -2,7 +2,9 @@ import { actions } from '../../core/actions.ts'
 import { useCourse } from '../../frame/catalogue/use-course.ts'
 import { experimentHere, useTopics } from '../../frame/catalogue/topics.ts'
 import { useStore } from '../../core/store.ts'
+import { isPaced } from '../../core/time/next-stop.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 export interface Onward {
   label: string
@@ -14,7 +16,7 @@ export interface Onward {
 }
 
 const continueIn = (id: string): void =>
-  void import('../../core/open/open-step.ts').then((code) => code.openAfterStory(id))
+  willOpen(import('../../core/open/open-step.ts').then((code) => code.openAfterStory(id)))
 
 /** The lesson that opens with this story, from its first beat after the story; or else the one that is `named`. */
 function useLessonAfter(story: string, named?: string): Onward | undefined {
@@ -48,9 +50,10 @@ export function useOnward(): Onward | undefined {
   const experiment = useStore((s) => (s.presenting === null ? experimentHere : undefined))
   // A script that only pauses is no part of the topic's story.
   const isApart = useStore((s) => s.scenario?.converted !== undefined && s.question === undefined)
+  const isReplay = useStore((s) => isPaced(s.scenario ?? s.detour?.scenario))
   const cameFrom = useStore((s) => s.cameFrom)
   if (cameFrom !== null) return cameFrom
-  if (embedded || isApart) return undefined
+  if (embedded || isApart || isReplay) return undefined
   if (lesson !== undefined) return { ...lesson, experiment }
   return current !== undefined && following !== undefined
     ? { label: `Next: ${following.title}`, open: () => choose(following.id), isStory: true, experiment }

@@ -8,11 +8,16 @@ import { storyScale } from './story-scale.ts'
 const HALFWAY = 1.2 * SECOND
 
 /** Puts a story's `count` beats on the scrubber. `times` are the instants of those that are known. */
-export function useStops(times: readonly Micros[], count: number, reached: number): void {
+export function useStops(
+  times: readonly Micros[],
+  count: number,
+  reached: number,
+  toStop: (index: number) => void,
+): void {
   const halfway = HALFWAY * useStore((s) => Math.min(s.speed, 1000))
   useLayoutEffect(() => {
     if (count < 2) return
-    useStoryScale.setState(storyScale(times, count, reached, halfway), true)
+    useStoryScale.setState({ ...storyScale(times, count, reached, halfway), toStop }, true)
     return () => useStoryScale.setState(null, true)
-  }, [times, count, reached, halfway])
+  }, [times, count, reached, halfway, toStop])
 }

@@ -1,21 +1,24 @@
-import { memo, useEffect, useMemo, useReducer, useRef, useState } from 'react'
+import { type ComponentProps, memo, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import type { Script } from '../../../contract/script/script.ts'
 import { later, onDemand } from '../../../ui/later.ts'
 import { useSlowly } from '../../frame/controls/use-throttled.ts'
 import type { PageState } from '../../core/state.ts'
+import type { features } from '../../core/features.ts'
 import { useStore } from '../../core/store.ts'
 import { answersOf } from '../../core/answers/answers.ts'
 import { useReplay } from '../../play/answers/replay.ts'
 import { guideOf, isByUser, isStoryInBeats, welcomePart } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { headingOf } from '../../frame/stage/heading.ts'
-import { captionOf, READ_MS, type Told } from '../../frame/caption/caption.ts'
+import { captionOf, READ_MS, type CaptionWords } from '../../frame/caption/caption.ts'
 import { CaptionView } from '../../frame/caption/CaptionView.tsx'
-import { formatInstant, type Micros, MS, SECOND } from '../../../base/units.ts'
+import { formatInstant, type Micros, MS } from '../../../base/units.ts'
 import type { Subject } from '../../../contract/narration/explain.ts'
 import type { FreePlay } from '../../frame/caption/free-play.ts'
 import { useFreePlay } from '../../frame/caption/use-free-play.ts'
-import { Chain } from './Chain.tsx'
+import { withoutCounts } from '../../../contract/pace/stretch.ts'
+import { Phases } from './Phases.tsx'
+import { TimeLeft } from './TimeLeft.tsx'
 import './free-caption.css'
 
 /** How often the caption is chosen during playback. */
@@ -28,13 +31,14 @@ const Suggestion = onDemand(async () => (await import('./Suggestion.tsx')).Sugge
 const Spoken = later(async () => (await import('./Spoken.tsx')).Spoken)
 const CureLine = onDemand(async () => (await import('../../play/answers/CureLine.tsx')).CureLine)
 
-const SILENT: Told = { text: '', hint: '', tone: 'plain', seq: null }
+const SILENT: CaptionWords = { text: '', hint: '', tone: 'plain', seq: null }
 const wholeState = (state: PageState): PageState => state
 
 /** The caption of the page's run. */
-export const Caption = memo(function Caption() {
+export const Caption = memo(function Caption({ step }: ComponentProps<typeof features.Caption>) {
   const playing = useStore((s) => s.playing)
-  const state = useSlowly(wholeState, playing ? CHOOSE_MS : 0)
+  const pace = useStore((s) => s.pace)
+  const state = useSlowly(wholeState, playing && pace?.isTurning !== true ? CHOOSE_MS : 0)
   const { lab, frame, script, generation, welcome } = state
   const [, refresh] = useReducer((count: number) => count + 1, 0)
   // A lab's caption may also depend on a store of its own.
@@ -42,38 +46,49 @@ export const Caption = memo(function Caption() {
   const replay = useReplay((s) => (s.replay?.generation === generation ? s.replay : null))
   const replayed = (frame?.moment.at ?? 0) < (replay?.until ?? 0) ? replay?.during : replay?.after
   const free = useFreePlay(state)
-  const current = useCurrent(state, free)
-  const told = useReadable(replayed ?? current, generation, playing)
-  const { text, hint, tone, wrong, at, until } = welcome ? welcomeWords(state, current) : told
+  const current = useCurrent(step ? { ...state, scenario: null } : state, free)
+  const told = useReadable(replayed ?? current, generation, playing && pace?.isPaced !== true)
+  const { text, hint, tone, wrong, at, until } = welcome ? welcomeWords(state, current) : withTitle(told, step?.title)
   const longest = useMemo(() => longestOf(script), [script])
   const hasTools = isFreePlay(state)
-  const causes = hasTools ? (free?.causes.filter((cause) => `${cause.text}.` !== text) ?? []) : []
+  const phases =
+    (hasTools || step) && hint === '' ? (free?.phases.filter((phase) => `${phase.text}.` !== text) ?? []) : []
   const left = (until ?? 0) - (frame?.moment.at ?? 0)
   return (
-    <div className="caption-place">
+    <div className="caption-place" data-after-story={isStoryInBeats(state.detour?.scenario ?? null) || undefined}>
       <CaptionView
         {...{ text, hint, tone, longest }}
         mark={isLongPast(at, state) && <span className="caption-when">At {formatInstant(at ?? 0)}: </span>}
-        after={left > 0 && <span className="caption-left"> {timeLeft(left)} left</span>}
-        guide={hasTools ? state.detour !== null && WAY_BACK : isOfStory(state) && GUIDE}
-        tools={hasTools && suggestionOf(free)}
+        after={left > 0 && phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />}
+        guide={hasTools ? state.detour !== null && WAY_BACK : !step && isOfStory(state) && GUIDE}
+        tools={step?.guide ?? (hasTools && suggestionOf(free))}
         offer={
           replay !== null ? (
             <button type="button" className="button small caption-cure" onClick={replay.back}>
               Back to the wrong answer
             </button>
-          ) : wrong && mayCure(state) ? (
+          ) : wrong && !step && mayCure(state) ? (
             <CureLine key={`${generation} ${wrong.operation} ${wrong.seq}`} answer={wrong} />
           ) : (
-            hint === '' && causes.length > 0 && <Chain causes={causes} />
+            phases.length > 0 && <Phases phases={phases} left={left} />
           )
         }
         onWhy={welcome || (state.embedded && !hasTools) ? undefined : explainer(told, free)}
       />
-      <Spoken text={text} reason={hint || (welcome ? '' : (told.why ?? ''))} />
+      <Spoken text={text} reason={hint || (welcome ? '' : spokenReason(told, free))} />
     </div>
   )
 })
+
+const withTitle = (told: CaptionWords, title = told.text): CaptionWords =>
+  title === told.text ? told : { ...SILENT, text: title }
+
+/** In free play, only an outcome is spoken with a reason: the first sentence of *Why?*. */
+function spokenReason({ why = '' }: CaptionWords, free: FreePlay | null): string {
+  const state = free?.situation?.state
+  if (state === undefined) return why
+  return state === 'busy' || state === 'waiting' ? '' : why.replace(/\.\s.*/s, '.')
+}
 
 function suggestionOf(free: FreePlay | null) {
   if (free === null) return <span className="suggestion" />
@@ -81,17 +96,14 @@ function suggestionOf(free: FreePlay | null) {
   return <Suggestion offers={free.offers} isUrgent={state === 'stuck'} isHopeless={isHopeless} />
 }
 
-/** *Why?* gives the headline's own reason, and then the events behind a wrong answer, the request or the last cause. */
-function explainer({ text, why, wrong, seq }: Told, free: FreePlay | null): (() => void) | undefined {
+/** *Why?* gives the headline's own reason, and then the events behind a wrong answer, the request or the last phase. */
+function explainer({ text, why, wrong, seq }: CaptionWords, free: FreePlay | null): (() => void) | undefined {
   const operation = wrong?.operation ?? (seq === null && free?.situation ? free.request?.id : undefined)
-  const event = seq ?? (free?.situation && free.causes.findLast((cause) => cause.seq !== undefined)?.seq)
+  const event = seq ?? (free?.situation && free.phases.findLast((phase) => phase.seq !== undefined)?.seq)
   if ((operation ?? event ?? why) === undefined) return undefined
   const subject: Subject = operation ? { type: 'operation', id: operation } : { type: 'event', seq: event ?? 0 }
   return () => askWhy(subject, `${text}\n${why ?? ''}`)
 }
-
-const timeLeft = (left: Micros): string =>
-  left < SECOND ? `${Math.ceil(left / MS)} ms` : `${(left / SECOND).toFixed(left < 10 * SECOND ? 1 : 0)} s`
 
 const isOfStory = ({ question, detour, scenario }: PageState): boolean =>
   question !== undefined || isStoryInBeats(detour?.scenario ?? scenario)
@@ -103,7 +115,7 @@ function isFreePlay(state: PageState): boolean {
   return mayCure(state) && !isStoryInBeats(scenario) && !isNarrated
 }
 
-function welcomeWords(state: PageState, current: Told): Told {
+function welcomeWords(state: PageState, current: CaptionWords): CaptionWords {
   const { lab, frame, script } = state
   const part = script[welcomePart(state)]
   const standing = frame === null ? undefined : lab?.view.caption?.(frame.view, frame.world)?.text
@@ -118,7 +130,7 @@ const isLongPast = (at: Micros | undefined, { frame, speed }: PageState): boolea
   at !== undefined && (frame?.moment.at ?? 0) - at > STALE_MS * MS * Math.min(speed, 1)
 
 /** The caption of the moment on screen, without the events that have had their time. */
-function useCurrent(state: PageState, free: FreePlay | null): Told {
+function useCurrent(state: PageState, free: FreePlay | null): CaptionWords {
   const { lab, frame, run, generation, playing } = state
   const [read, setRead] = useState({ generation, upTo: -1, since: 0 })
   const readUpTo = read.generation === generation && (frame?.moment.at ?? 0) >= read.since ? read.upTo : undefined
@@ -143,11 +155,11 @@ const mayCure = ({ scenario, welcome }: PageState): boolean =>
   guideOf(scenario) === null && !welcome && (document.documentElement.dataset['controls'] ?? 'all') === 'all'
 
 /** A scenario opens with its title, which already stands above the stage. */
-const withoutHeading = (told: Told, state: PageState): Told =>
+const withoutHeading = (told: CaptionWords, state: PageState): CaptionWords =>
   told.text === headingOf(state) && told.hint !== '' ? { ...SILENT, hint: told.hint } : told
 
-/** Keeps a sentence long enough to read. A pause, an action (a new `generation`) or a loss replaces it at once. */
-function useReadable(next: Told, generation: number, playing: boolean): Told {
+/** At a constant speed, keeps a sentence for a moment. A pause, an action or a loss replaces it at once. */
+function useReadable(next: CaptionWords, generation: number, playing: boolean): CaptionWords {
   const [shown, setShown] = useState({ told: next, generation })
   const since = useRef({ sentence: '', time: 0 })
   const latest = useRef(next)
@@ -175,8 +187,6 @@ function useReadable(next: Told, generation: number, playing: boolean): Told {
   }, [isSame, shown, generation])
   return isDue ? next : shown.told
 }
-
-const withoutCounts = (text: string): string => text.replaceAll(/\b\d+\b/g, '')
 
 function longestOf(script: Script): { text: string; hint: string } | undefined {
   const lengthOf = ({ title, say }: Script[number]) => (title?.length ?? 0) + (say?.length ?? 0)

@@ -5,10 +5,9 @@ import { MenuButton, useMenuButton } from '../../../ui/controls/MenuButton.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { useCourse } from '../../frame/catalogue/use-course.ts'
 import { guideOf } from '../../core/time/next-stop.ts'
-import { MAIN_LABS, useTopics } from '../../frame/catalogue/topics.ts'
+import { MAIN_LABS, openTab, useTopics } from '../../frame/catalogue/topics.ts'
 import { TopicItems } from '../../frame/catalogue/TopicItems.tsx'
-import { isExperimentOpening, openExperiment } from '../../core/open/open-actions.ts'
-import { comparisonOf, isExperiment } from '../../core/mode.ts'
+import { comparisonOf } from '../../core/mode.ts'
 import { PageTitle } from '../../frame/controls/PageTitle.tsx'
 
 const LabMenu = onDemand(async () => (await import('../../frame/catalogue/LabMenu.tsx')).LabMenu)
@@ -61,8 +60,3 @@ export function LabPicker() {
 }
 
 const TABS = Object.entries(MAIN_LABS).map(([value, label]) => ({ value, label }))
-
-function openTab(lab: string): void {
-  const state = useStore.getState()
-  if (state.lab?.engine.id !== lab || !isExperiment(state) || isExperimentOpening()) openExperiment(lab)
-}

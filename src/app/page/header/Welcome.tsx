@@ -9,14 +9,15 @@ import { openExperiment } from '../../core/open/open-actions.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import './welcome.css'
 
-const carryOn = (tool: Armed) => void import('./welcome-story.ts').then((code) => code.carryOn(tool))
+const carryOn = (tool: Armed) => willOpen(import('./welcome-story.ts').then((code) => code.carryOn(tool)))
 
 const STEPS = {
   before: {
     label: 'Crash the leader',
-    act: () => void import('./welcome-story.ts').then(({ crashLeader }) => crashLeader()),
+    act: () => willOpen(import('./welcome-story.ts').then(({ crashLeader }) => crashLeader())),
   },
   story: { label: 'Count the votes', act: () => actions.play() },
   after: {

@@ -53,7 +53,12 @@ export function crashLeader(): void {
 export function carryOn(tool: Armed): void {
   const [{ run }, moment] = [useStore.getState(), displayedMoment()]
   if (run === null || moment === null) return
-  client.dropScript(run, moment)
+  // The story's crash is the user's first action.
+  const commands = run.commands.map((one) => {
+    const { scripted: _, ...own } = one
+    return own
+  })
+  client.dropScript({ ...run, commands }, moment)
   modes.experiment()
   actions.endWelcome()
   actions.play()

@@ -3,7 +3,7 @@ import { formatInstant } from '../../../base/units.ts'
 import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { escaped } from '../../share/image-export/markup.ts'
-import { slideCode } from '../../share/embed/slide-code.ts'
+import { publicAddress } from '../../share/slides/subject.ts'
 import { chosenServer } from '../../core/chosen-server.ts'
 import { useStore } from '../../core/store.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
@@ -29,16 +29,10 @@ const KINDS = [
   { value: 'page', label: 'Page' },
   { value: 'present', label: 'Presentation' },
   { value: 'embed', label: 'Embed code' },
-  { value: 'slide', label: 'Slide code' },
 ] as const
 
 type Start = (typeof STARTS)[number]['value']
 type Kind = (typeof KINDS)[number]['value']
-
-const USES: Partial<Record<Kind, string>> = {
-  embed: 'Paste it into a web page.',
-  slide: 'Paste it into a slide of reveal.js, Quarto or Marp. Your clicker keeps working.',
-}
 
 /** The run as a link to the page or to a presentation, or as HTML for another page. A teacher's lesson comes first. */
 export function LinkPart(links: Links) {
@@ -63,6 +57,9 @@ export function LinkPart(links: Links) {
       {start !== 'lesson' && lesson !== undefined && (
         <p className="share-caution">This link holds only the run, without the lesson’s words and questions.</p>
       )}
+      {kind !== 'page' && publicAddress(location) === '' && (
+        <p className="share-caution">This address works only on this computer. The HTML file below works anywhere.</p>
+      )}
     </section>
   )
 }
@@ -76,20 +73,19 @@ function RunLink({ shared, address, fromStart, left, start, kind }: Links & { st
     page: chosen,
     present: chosen.replace('#', '?present#'),
     embed: `<iframe src="${escaped(framed)}" title="${escaped(title)}" width="960" height="540" style="border:0;max-width:100%" loading="lazy"></iframe>`,
-    slide: slideCode(chosen, { inside }),
   }[kind]
   return (
     <LinkField
       key={link}
       address={link}
-      label={{ page: 'Link', present: 'Link', embed: 'Embed code', slide: 'Slide code' }[kind]}
+      label={kind === 'embed' ? 'Embed code' : 'Link'}
       fingerprint={start === 'now' ? shared.fingerprint : null}
       says={
         <>
           {start === 'now'
             ? `Opens this run at ${formatInstant(shared.moment.at)}, with everything that was done.`
             : 'Plays this run from its beginning, with everything that was done.'}{' '}
-          {USES[kind] ?? 'Anyone can rewind it and continue.'}
+          {kind === 'embed' ? 'Paste it into a web page.' : 'Anyone can rewind it and continue.'}
           {shared.futures.branches.length > left && ' Its branches are included.'}
         </>
       }

@@ -16,6 +16,8 @@ import { ImagePart } from '../../share/sharing/ImagePart.tsx'
 import { ScenarioPart } from '../../share/sharing/ScenarioPart.tsx'
 import { TracePart } from '../../share/sharing/TracePart.tsx'
 import { runOwner } from '../../core/worker/filters.ts'
+import { HtmlPart } from '../../share/html-file/HtmlPart.tsx'
+import { htmlSubject } from './html-subject.ts'
 import '../../share/sharing/share-dialog.css'
 
 /** Shares the run as a link or file. Pauses the run, because a single moment is shared. */
@@ -44,6 +46,7 @@ function ShareRun() {
       {ready !== null && ready !== 'failed' && (
         <>
           <LinkPart {...ready} />
+          <HtmlPart of={htmlSubject(ready.address)} />
           <MakePart />
           <Files {...ready} />
         </>

@@ -11,6 +11,9 @@ import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { CompareShare } from '../../compare/CompareShare.tsx'
 import { sharedSides } from '../../compare/sides/share-sides.ts'
+import { willOpen } from '../../core/open/pending.ts'
+import { HtmlPart } from '../../share/html-file/HtmlPart.tsx'
+import { sidesSubject } from './html-subject.ts'
 import '../../share/sharing/share-dialog.css'
 
 const close = () => actions.openDialog(null)
@@ -24,7 +27,7 @@ export function SidesShare() {
   return (
     <CompareShare pack={sharedSides} onClose={close} first={first}>
       {plan.source !== undefined && plan.challenge === null && (
-        <button type="button" className="button small" onClick={() => void edit()}>
+        <button type="button" className="button small" onClick={() => willOpen(edit())}>
           {plan.id === '' ? 'Edit this lesson' : 'Edit a copy'}
         </button>
       )}
@@ -41,6 +44,7 @@ function SidesExports({ plan }: { plan: SidesPlan }) {
   const name = (extension: string) => fileName([plan.title, formatInstant(at)], extension)
   return (
     <div className="sides-exports">
+      <HtmlPart of={sidesSubject(left?.plan ?? plan)} />
       <SlidesPart of={left?.plan ?? plan} />
       <VideoPart {...{ at, until, name }} />
       <ImagePart subjects={[STAGE]} title={plan.title} {...{ at, name }} />

@@ -8,6 +8,7 @@ import { forkOf } from '../../frame/dock/fork.ts'
 import { contrast, type Outcome, outcomesOf, sentenceOf } from './outcomes.ts'
 import { useBranchOutcomes } from './use-outcomes.ts'
 import { features } from '../../core/features.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import './before-and-now.css'
 
 /** After an action in the past: what the old future led to, beside what the new one leads to. */
@@ -54,7 +55,7 @@ function Futures({ branch, run }: { branch: Branch; run: AnyRun }) {
         type="button"
         className="button small"
         title="Show both futures side by side"
-        onClick={() => void features.compareBranch(branch.id)}
+        onClick={() => willOpen(features.compareBranch(branch.id))}
       >
         Compare
       </button>

@@ -10,6 +10,7 @@ import { BeforeAndNow } from './BeforeAndNow.tsx'
 import { type Outcome, outcomesOf, sentenceOf, summaryOf } from './outcomes.ts'
 import { useBranchOutcomes } from './use-outcomes.ts'
 import { features } from '../../core/features.ts'
+import { willOpen } from '../../core/open/pending.ts'
 import './branches.css'
 
 /** Lets the user switch to, rename or delete the run's branches. */
@@ -77,7 +78,7 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
           type="button"
           className="button small"
           aria-label={`Compare with ${name}`}
-          onClick={() => void features.compareBranch(id)}
+          onClick={() => willOpen(features.compareBranch(id))}
         >
           Compare
         </button>

@@ -28,9 +28,17 @@ export async function openRecording(bytes: Uint8Array, name: string): Promise<vo
 function ownerOf({ commandLine }: Recording, recording: Uint8Array): RunOwner {
   const refuse = (): 'taken' => {
     const text = `This is a recording, so its programs cannot answer. Run them again: ${commandLine}`
-    const take = () => void navigator.clipboard?.writeText(commandLine).catch(() => {})
-    sayAndOffer({ text, label: 'Copy the command', take }, 'bad')
+    sayAndOffer({ text, label: 'Copy the command', take: () => void copy(commandLine) }, 'bad')
     return 'taken'
   }
   return { recording, command: refuse, turnBack: refuse }
+}
+
+async function copy(commandLine: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(commandLine)
+  } catch {
+    // Over plain HTTP there is no clipboard.
+    actions.say({ text: `The browser does not allow copying here. Copy it by hand: ${commandLine}`, tone: 'bad' })
+  }
 }

@@ -3,6 +3,7 @@ import { compile } from '../../../contract/program/compile.ts'
 import { useStore } from '../../core/store.ts'
 import { openProgram } from './open-program.ts'
 import { actions } from '../../core/actions.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 /** Follows a program file that is edited elsewhere. After each save, it replays the run to the same instant. */
 export function followProgram(): void {
@@ -14,7 +15,7 @@ export function followProgram(): void {
     // The last good program keeps running, and the panel shows the errors.
     if (!compile(code).ok && !isOther) return actions.setProgram({ code, follows: name })
     before = saved
-    void openProgram({ code, follows: name, ...(isOther && { exercise }) })
+    willOpen(openProgram({ code, follows: name, ...(isOther && { exercise }) }))
   })
 }
 

@@ -19,6 +19,7 @@ import { isByUser } from '../../core/time/next-stop.ts'
 import { client, displayedMoment } from '../../core/time/playback.ts'
 import { openPort, type Port } from '../../core/worker/port.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
+import { willOpen } from '../../core/open/pending.ts'
 
 const get = useStore.getState
 
@@ -131,7 +132,7 @@ const shown = async (): Promise<void> => {
 }
 
 export const tools: ProgramTools = {
-  begin: (exercise, code) => void prepareExercise(exercise, code).then((start) => start?.()),
+  begin: (exercise, code) => willOpen(prepareExercise(exercise, code).then((start) => start?.())),
   replace,
   test,
   open,

@@ -9,7 +9,7 @@ export function Presets({ lab, world }: { lab: AnyLab; world: WorldView }) {
   const applies = (key: string) => lab.settings.find((one) => one.key === key)?.applies?.(world.config) ?? true
   // A preset for another variant of the lab would change nothing.
   const presets = ((lab.presets ?? []) as readonly Preset<LabTypes>[]).filter(({ config = {} }) => {
-    const keys = Object.keys(config)
+    const keys = Object.keys(config).filter((key) => key !== lab.variantSetting)
     return keys.length === 0 || keys.some(applies)
   })
   if (presets.length === 0) return null

@@ -47,6 +47,7 @@ function Select({ label, value, options, suggested, onChange }: Props) {
       aria-label={label}
       data-suggested={suggested === undefined ? undefined : ''}
       value={value}
+      disabled={options.every(({ disabled }) => disabled !== null)}
       onChange={({ target }) => onChange(target.value)}
     >
       {options.map((option) => (
@@ -119,7 +120,7 @@ function Steps({ label, value, options, onChange }: Props) {
       value={Number(value)}
       min={Number(options[0]?.value)}
       max={Number(options.at(-1)?.value)}
-      disabled={options[0]?.disabled ?? null}
+      whyNot={(to) => options.find((option) => Number(option.value) === to)?.disabled ?? null}
       onChange={(to) => onChange(String(to))}
     />
   )

@@ -27,6 +27,12 @@ export function StageControls({ ids, ...look }: Props) {
   return isPlayed && <SettingsGroup controls={ids.flatMap((id) => onStage.filter((one) => one.id === id))} {...look} />
 }
 
+/** Whether `StageControls` would draw any of these, so that a layout can leave room. */
+export function useIsOnStage(ids: readonly string[]): boolean {
+  const isOffered = useLabControls((s) => s.onStage.some(({ id }) => ids.includes(id)))
+  return use(VerbsContext) !== null && isOffered
+}
+
 const WHEN = { now: 'applies from now on', replay: 'plays the run again', begin: 'starts a new run' }
 
 /** When a change of a setting takes effect. One that only changes the picture or the next request says nothing. */

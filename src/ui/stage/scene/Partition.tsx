@@ -166,7 +166,7 @@ export function CutLines({ partition }: { partition: Partition }) {
   return (
     <g>
       {lines.map(([a, b]) => (
-        <path key={`${a.x} ${a.y}`} className="cut-dots" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
+        <path key={`${a.x} ${a.y} ${b.x} ${b.y}`} className="cut-dots" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
       ))}
       {fenced.map((spot) => {
         const { x, y, width, height } = boxOf(spot)

@@ -262,6 +262,8 @@ function setState(mark: Mark, state: NonNullable<Mark['state']>): void {
   const isGone = 'why' in mark.flight && state !== 'dot' && state !== 'pill'
   body.setAttribute(isGone ? 'data-lost' : 'data-message', mark.flight.id)
   body.removeAttribute(isGone ? 'data-message' : 'data-lost')
+  const { type, from, to } = mark.flight
+  body.setAttribute('aria-label', `${type} from ${from} to ${to}${state === 'lost' ? ', lost' : ''}`)
 }
 
 function makeParts() {
@@ -292,7 +294,7 @@ function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width:
   all.toggleAttribute('data-hollow', look.hollow === true)
   all.toggleAttribute('data-small', width === 0)
   parts.icon.setAttribute('d', look.icon ?? '')
-  body.setAttribute('aria-label', `${type} from ${from} to ${to}`)
+
   body.setAttribute('data-type', type)
   body.setAttribute('data-from', from)
   body.setAttribute('data-to', to)

@@ -58,7 +58,7 @@ function Tagged(
   const { text, tag, size, color, width, height } = props
   const isBeside = width >= Math.max(76, 3 * textWidth(tag, 14))
   const rise = !isBeside && height >= 32 ? 7.5 : 0
-  const taken = isBeside && !props.isCentred ? textWidth(tag, 14) + 6 : 0
+  const taken = isBeside && !props.isCentred ? textWidth(tag, 14) + 10 : 0
   return (
     <>
       <Label
@@ -95,7 +95,8 @@ export const LogCell = memoByValue(function LogCell(props: LogCellProps) {
   const roomy = fitText(text, { width: width - 16, size: largest, lines })
   const size = Math.min(roomy.size, roomy.lines.length > 1 ? height * 0.3 : largest)
   const color = isHeading ? 'currentColor' : committed ? hueInk(hue) : undefined
-  const margin = (width - Math.max(...roomy.lines.map((line) => textWidth(line, size)))) / 2
+  const drawn = tag === undefined ? roomy : fitText(text, { width: width - 4, size, font: 620 })
+  const margin = (width - Math.max(...drawn.lines.map((line) => textWidth(line, size)))) / 2
   // With a tick the text is centred, so each margin must hold the tick or the tag.
   const hasTick = props.hasTick && !isHeading && margin > Math.max(29, textWidth(tag ?? '', 14) + 7)
   const marks = (

@@ -28,8 +28,6 @@ interface LogsProps extends LogFrame {
   cell?: Size
   /** Entries glide to new places, and fall out if they are removed uncommitted. Too slow for a busy log. */
   glides?: boolean
-  /** Ticks committed entries where there is room. */
-  hasTicks?: boolean
   /** Makes the names buttons. */
   onSelect?(id: string): void
   selected?: string | null
@@ -74,7 +72,7 @@ export function Logs(props: LogsProps) {
 
 /** One log. It scrolls when `first` changes. */
 function Strip({ of, log, layout, origin }: { of: LogsProps; log: Log; layout: LogLayout; origin: Point }) {
-  const [{ first, length, glides, hasTicks = false }, { direction, cell, step }] = [of, layout]
+  const [{ first, length, glides }, { direction, cell, step }] = [of, layout]
   const [clip, isDown] = [useId(), direction === 'down']
   const at = (cells: number): Point => (isDown ? { x: 0, y: cells * step } : { x: cells * step, y: 0 })
   const [along, across] = [length * step + 8, 6 * Math.min(cell.width, cell.height) + cell.width]
@@ -86,7 +84,7 @@ function Strip({ of, log, layout, origin }: { of: LogsProps; log: Log; layout: L
     .filter(({ place }) => isInView(place))
     .map(({ place, ...entry }) => {
       const { x, y } = at(place + 0.5)
-      const mark = <LogCell {...entry} {...cell} hasTick={hasTicks} />
+      const mark = <LogCell {...entry} {...cell} />
       return glides ? (
         <Appear key={entry.id} {...{ x, y }} falls={!entry.committed}>
           {mark}

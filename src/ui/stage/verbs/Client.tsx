@@ -73,6 +73,8 @@ export function Client({ id, name, spot: own, drop = 14, asks: shown, tries, onA
 
 function choose(client: ProcessId): void {
   setInputs({ client })
+  // A clicker sends letters too, which must not end up in the field.
+  if (document.querySelector('[data-presenting], [data-slide]') !== null) return
   const field = [...document.querySelectorAll<HTMLInputElement>('.dock-bar input[class="input"]')].at(-1)
   field?.focus()
   field?.select()

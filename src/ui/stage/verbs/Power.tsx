@@ -6,7 +6,7 @@ import { Icon } from '../../icons.tsx'
 import { add, type Point } from '../geometry.ts'
 import { boxOf, type Spot } from '../scene/layout.ts'
 import { useScene } from '../scene/scene-context.ts'
-import { arm, MOST_SHOWN, useArmed, VerbsContext } from './armed.ts'
+import { arm, CROWD, MOST_SHOWN, useArmed, VerbsContext } from './armed.ts'
 
 /** Crashes or restarts a server. It follows the server's element, so that a click on the server never reaches it. */
 export function Power({ id, status, spot }: { id: ProcessId; status: Status; spot: Spot }) {
@@ -36,7 +36,7 @@ export function Power({ id, status, spot }: { id: ProcessId; status: Status; spo
       data-picture="none"
       transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}
       onClick={({ currentTarget, detail }) => {
-        if (armed !== 'crash' || powered.size <= MOST_SHOWN) arm(null)
+        if (armed !== 'crash' || powered.size <= CROWD) arm(null)
         dispatch({ type, process: id })
         // A screen reader's click has no count, and keeps the focus.
         if (detail > 0) currentTarget.blur()

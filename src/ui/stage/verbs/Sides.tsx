@@ -10,9 +10,15 @@ export const sideSign = (side: number): string => String.fromCodePoint(65 + (sid
 export const sideTint = (side: number): string => hueColor([7, 6, 5, 4, 2, 3, 1, 0][side % 8] ?? 0)
 
 /** A side's letter on its colour. */
-export function SideSign({ side, x, y }: Point & { side: number }) {
+export function SideSign({ side, x, y, of }: Point & { side: number; of?: string }) {
   return (
-    <g transform={`translate(${x} ${y})`} data-side={sideSign(side)} pointerEvents="none">
+    <g
+      transform={`translate(${x} ${y})`}
+      data-side={sideSign(side)}
+      role="img"
+      aria-label={`${of ? `${of} is on side` : 'Side'} ${sideSign(side)}`}
+      pointerEvents="none"
+    >
       <rect x={-11} y={-11} width={22} height={22} rx={7} style={{ fill: sideTint(side), stroke: 'var(--panel)' }} />
       <Label text={sideSign(side)} size={14} weight={700} color="var(--on-strong)" />
     </g>

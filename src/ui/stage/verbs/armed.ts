@@ -25,3 +25,6 @@ export function useIsFreePlay(): boolean {
 
 /** With more servers than this, a power button shows only on hover and focus, unless the layout `showsPower`. */
 export const MOST_SHOWN = 9
+
+/** With more servers than this, one crash hardly shows, so *Crash* stays in the hand. */
+export const CROWD = 20

@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { afterFirstPaint, useLate } from '../../later.ts'
+import { deferredLayouts } from '../../unsettled.ts'
 
 const load = afterFirstPaint(async () => (await import('./button-places.ts')).placeButtons)
 
@@ -13,11 +14,14 @@ export function useButtonPlaces(stage: RefObject<Element | null>): void {
   useEffect(() => {
     if (place === null) return
     const now = checks.current
+    const layOut = () => void (stage.current && place(stage.current))
     const check = () => {
-      if (stage.current !== null) place(stage.current)
+      layOut()
       now.timer = --now.left > 0 ? window.setTimeout(check, EVERY_MS) : 0
     }
     now.left = 2
     now.timer ||= window.setTimeout(check)
+    deferredLayouts.add(layOut)
+    return () => void deferredLayouts.delete(layOut)
   })
 }

@@ -6,14 +6,14 @@ import type { FaultSpan } from './faults.ts'
 import { HistoryAxis, HistoryCursor, HistoryFaults } from './HistoryAxis.tsx'
 import type { Mark } from './HistoryBar.tsx'
 import type { Judged } from '../judge-client.ts'
-import { type Bar, type Told, tracks } from './track.ts'
+import { type Bar, type DrawnHistory, tracks } from './track.ts'
 import { TrackRow } from './TrackRow.tsx'
 import { useMarks } from './use-marks.ts'
 import { type Span, useSpan } from './use-span.ts'
 import { useWalk } from './use-walk.ts'
 
 interface DiagramProps {
-  told: Told
+  told: DrawnHistory
   judged: Judged | null
   clients: readonly string[]
   /** The current moment, or null if there is none. */

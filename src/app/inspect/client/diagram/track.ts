@@ -32,7 +32,7 @@ export interface Track {
 }
 
 /** A history to draw and to judge. */
-export interface Told {
+export interface DrawnHistory {
   bars: readonly Bar[]
   operations: readonly Operation[]
   model: ModelName | null
@@ -48,7 +48,7 @@ export function toldByRun(
   records: readonly OperationRecord[],
   at: Micros,
   stories: readonly EventLine[] = [],
-): Told {
+): DrawnHistory {
   const lost = new Set(stories.flatMap((story) => (story.at <= at ? (story.loses ?? []) : [])))
   const bars: Bar[] = []
   const operations: Operation[] = []
@@ -91,7 +91,7 @@ const nameOf = ({ history }: AnyLab): ModelName | null =>
   MODEL_NAMES.find((name) => models[name] === history?.model) ?? null
 
 /** An imported history. Without timestamps, its events are drawn in sequence. */
-export function toldByFile(history: ForeignHistory, initial: Initial | null): Told {
+export function toldByFile(history: ForeignHistory, initial: Initial | null): DrawnHistory {
   const nameOf = placeNames(history)
   const bars = history.operations.map((operation, place): Bar => {
     const { client, input, output } = operation

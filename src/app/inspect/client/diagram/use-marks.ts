@@ -4,10 +4,15 @@ import type { Operation } from '../../../../check/operation.ts'
 import { linearizationPoints } from '../../../../check/linearizability/points.ts'
 import type { Mark } from './HistoryBar.tsx'
 import type { Judged } from '../judge-client.ts'
-import type { Told } from './track.ts'
+import type { DrawnHistory } from './track.ts'
 
 /** Marks each operation's linearization point, and the operations that have none. */
-export function useMarks({ bars }: Told, judged: Judged | null, ordered: boolean, end: Micros): Map<number, Mark> {
+export function useMarks(
+  { bars }: DrawnHistory,
+  judged: Judged | null,
+  ordered: boolean,
+  end: Micros,
+): Map<number, Mark> {
   return useMemo(() => {
     const marks = new Map<number, Mark>()
     if (judged === null) return marks
@@ -27,7 +32,7 @@ export function useMarks({ bars }: Told, judged: Judged | null, ordered: boolean
 }
 
 /** The checked operations, with the times at which they are drawn. */
-function asDrawn(bars: Told['bars'], { operations }: Judged): Operation[] {
+function asDrawn(bars: DrawnHistory['bars'], { operations }: Judged): Operation[] {
   const drawn = operations.map((operation) => ({ ...operation }))
   for (const { place, call, end } of bars) {
     const operation = place === null ? undefined : drawn[place]

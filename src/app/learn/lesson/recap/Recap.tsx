@@ -14,6 +14,7 @@ import type { Paged } from '../use-pages.ts'
 import { Words } from '../Words.tsx'
 import { useLabels } from '../../../frame/caption/language.ts'
 import { useMark } from '../../../../ui/use-mark.ts'
+import { willOpen } from '../../../core/open/pending.ts'
 
 const Practice = onDemand(
   async () => (await import('./Practice.tsx')).Practice,
@@ -93,7 +94,10 @@ function useFollowing(lesson: { id: string; title: string }) {
   const own = useOwnCourse(({ course, isAside }) => (isAside ? null : course))
   const item = own === null ? undefined : itemAfter(own, progressKey(lesson))
   if (item !== undefined)
-    return { ...item, open: () => void import('../../own-course/open-item.ts').then((code) => code.openItem(item)) }
+    return {
+      ...item,
+      open: () => willOpen(import('../../own-course/open-item.ts').then((code) => code.openItem(item))),
+    }
   const next = own === null ? lessonAfter(lesson.id) : undefined
   return next && { kind: 'lesson' as const, title: next.title, open: () => openBuiltIn(next.id) }
 }

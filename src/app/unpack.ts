@@ -1,0 +1,38 @@
+// Starts the page as one HTML file, whose code is stored compressed.
+import { strFromU8, strToU8, unzlibSync } from 'fflate'
+import type { Content } from '../files/saved-runs/html-file.ts'
+import { replaceAddress } from './core/address/entries.ts'
+
+const NAMES_CONTENT = ['lab', 'scenario', 'topic', 'sandbox', 'experiment', 'notes']
+
+const textOf = (id: string): string => document.getElementById(id)?.textContent ?? ''
+
+try {
+  // A file cannot fetch itself, so *Share* needs a copy from before the page is drawn.
+  document.currentScript?.remove()
+  Object.assign(globalThis, { netsplitTemplate: document.documentElement.cloneNode(true) })
+  addressContent(JSON.parse(textOf('netsplit-content')) as Content | null)
+  runCode()
+} catch (error) {
+  const text = `This file is damaged (${String(error)}). Save or copy it again.`
+  document.querySelector('.loading')?.replaceChildren(text)
+  if (self !== top) parent.postMessage({ netsplit: 1, type: 'error', text }, '*')
+}
+
+/** Puts the content of a file from *Share* into the address, unless that names something else. */
+function addressContent(content: Content | null): void {
+  const query = new URLSearchParams(location.search)
+  if (content === null || location.hash.includes('=') || NAMES_CONTENT.some((name) => query.has(name))) return
+  const { inside, ...shown } = content.query
+  const defaults = { ...shown, ...(query.has('embed') ? { card: '', ...(inside && { inside }) } : { present: '' }) }
+  for (const [name, value] of Object.entries(defaults)) if (!query.has(name)) query.set(name, value)
+  replaceAddress(`?${query}${content.link && '#'}${content.link}`)
+}
+
+/** The browser's own decompression is asynchronous, and programs expect `window.netsplit` once the page has loaded. */
+function runCode(): void {
+  const script = document.createElement('script')
+  script.type = 'module'
+  script.textContent = strFromU8(unzlibSync(strToU8(atob(textOf('netsplit-code')), true)))
+  document.head.append(script)
+}
