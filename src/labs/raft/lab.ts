@@ -7,8 +7,7 @@ import { monitors } from './checks/monitors/index.ts'
 import { arrival } from './narration/arrival.ts'
 import { contents } from './narration/contents.ts'
 import { label, operationText, outcomeText, payload, writeIn } from './narration/labels.ts'
-import { isTold } from './narration/repair.ts'
-import { actionText, story } from './narration/story.ts'
+import { actionText, isTold, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { digest, size } from './protocol/encoding.ts'
@@ -16,6 +15,7 @@ import type { Message } from './protocol/messages.ts'
 import { server } from './protocol/server.ts'
 import { aliases } from './scripting/aliases.ts'
 import { atOnce } from './scripting/align-timers.ts'
+import { whyFutile } from './scripting/futile.ts'
 import { messageTypes, requests, timerNames } from './scripting/names.ts'
 import { predicates } from './scripting/predicates.ts'
 import { timingPredicates } from './scripting/timing-predicates.ts'
@@ -123,6 +123,7 @@ export const lab: Lab<Raft> = {
   isTold,
   arrival,
   actionText,
+  whyFutile,
   restartText,
   transit,
   studies: {

@@ -60,7 +60,7 @@ beats:
   - when: n3 has the log "1 2 2"
     delay: 25ms
     tell: n1 leads the later term, so n3 takes its log. Ben’s confirmed write is lost.
-    say: The logs differ from the red frame on, so n3 also loses the entries that added n4 and n5. Their copies of x = 2 do not count.
+    say: The logs differ from entry 2 on, so n3 also loses the entries that added n4 and n5. Their copies of x = 2 do not count.
     stage: { picture: logs, hide: [countdowns, settings, complaint] }
     next: Add only one server
 

@@ -56,7 +56,7 @@ export const plainText = (text: string): string => text.replace(' ← … ', ' +
 
 /** The same, with a change of the members in words: `remove n3`. */
 export const entryText = (text: string): string =>
-  /^(joint: )?[−+]/.test(text) ? text.replaceAll('−', 'remove ').replaceAll('+', 'add ') : plainText(text)
+  /^(\w+: )?[−+]/.test(text) ? text.replaceAll('−', 'remove ').replaceAll('+', 'add ') : plainText(text)
 
 /** Why a voter has refused this candidate, if that is its latest decision. */
 export function refusalWords(decided: DecidedView | null, candidate: ProcessId): string | null {

@@ -2,6 +2,7 @@ import { type Event, type ProcessId, say, type Sentence, type World } from '../.
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 import type { DecidedView } from '../view-model/view-types.ts'
+import { withFact } from './facts.ts'
 
 /** What the receiver decided about the message that this event delivers. */
 export function decidedAt(event: Event<Raft>, world: World<Raft>): DecidedView | null {
@@ -10,14 +11,14 @@ export function decidedAt(event: Event<Raft>, world: World<Raft>): DecidedView |
   return decision?.message === event.message ? decision.mark : null
 }
 
-/** The refusals and steps of a log's repair leave no note, so their deliveries are told. */
-export const isTold = (event: Event<Raft>, world: World<Raft>): boolean => tellRepair(event, world) !== null
-
 export function tellRepair(event: Event<Raft>, world: World<Raft>): Sentence | null {
   const decided = decidedAt(event, world)
   if (decided === null || decided.type === 'stored' || event.type !== 'delivered') return null
   const text = repairText(event.process, serverState(world, event.process)?.currentTerm ?? 0, decided)
-  return text === null ? null : say(text, [event.process, event.from])
+  if (text === null) return null
+  const told = say(text, [event.process, event.from])
+  if (decided.type === 'mismatch') return withFact(told, { type: 'refusedEntries' })
+  return decided.type === 'steppedBack' ? withFact(told, { type: 'steppedBack' }) : told
 }
 
 export function repairText(id: ProcessId, term: number, decided: DecidedView): string | null {

@@ -4,17 +4,23 @@ import type { ReadMode } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Action, Raft } from '../types.ts'
+import { factOf, withFact } from './facts.ts'
 import { configText, operationText, plainText, resultText, shownText } from './labels.ts'
+import { tellCommit, tellProgress } from './progress.ts'
 import { tellRepair } from './repair.ts'
 import { splitVoteText, tooFewText, votesText } from './votes.ts'
 
 /** This lab's stories. Generic events, such as commands, crashes and cuts, are narrated elsewhere. */
 export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
   switch (event.type) {
-    case 'noted':
-      return tellInWorld(event.process, event.note, world)
+    case 'noted': {
+      const told = tellInWorld(event.process, event.note, world)
+      const fact = told && factOf(event.process, event.note, world)
+      return told && fact ? withFact(told, fact) : told
+    }
+    case 'sent':
     case 'delivered':
-      return tellRepair(event, world)
+      return tellMessage(event, world)
     case 'crashed': {
       const tooFew = world.ids('server').includes(event.process) ? tooFewText(world, 'writes need') : null
       return tooFew === null ? null : say(tooFew, [event.process], 'bad')
@@ -25,11 +31,17 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
         [event.process],
       )
     case 'completed':
-      return tellOutcome(event.process, event.outcome, world)
+      return withFact(tellOutcome(event.process, event.outcome, world), { type: 'ended', operation: event.operation })
     default:
       return null
   }
 }
+
+const tellMessage = (event: Event<Raft>, world: World<Raft>): Sentence | null =>
+  tellRepair(event, world) ?? tellProgress(event, world)
+
+/** The steps of a request and of a log's repair leave no note, so their messages are told. */
+export const isTold = (event: Event<Raft>, world: World<Raft>): boolean => tellMessage(event, world) !== null
 
 /** Describes an action, as a phrase that follows “You”. */
 export function actionText(action: Action, on: ProcessId): string {
@@ -47,21 +59,17 @@ export function actionText(action: Action, on: ProcessId): string {
 /** Notes whose sentence depends on the state of the cluster. */
 function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | null {
   switch (note.type) {
-    case 'truncated': {
-      const write = note.entries.find(({ client, text }) => client !== '' && !text.startsWith('read '))
-      const brief = write ? `${plainText(write.text)} was erased` : 'old entries were replaced'
-      return turn(say(truncatedText(id, note, world), [id, note.leader], 'bad'), brief, 'erased')
-    }
+    case 'committed':
+      return tellCommit(id, note, world)
+    case 'truncated':
+      return turn(say(truncatedText(id, note, world), [id, note.leader], 'bad'))
     case 'becameLeader':
       return turn(
         say(`${id} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
-        `${id} won term ${note.term}`,
-        'elected',
       )
     case 'becameCandidate': {
       const text = `${id} ${CAMPAIGNS[note.after]} for term ${note.term}`
-      const told = withOutcome(tooFewText(world, 'a leader needs') ?? splitVoteText(world, id, note.term), text, [id])
-      return { ...told, brief: `${id} ${note.after === 'timeout' ? 'timed out' : 'asked for votes'}` }
+      return withOutcome(tooFewText(world, 'a leader needs') ?? splitVoteText(world, id, note.term), text, [id])
     }
     case 'voted': {
       const text = `${id} votes for ${note.candidate} in term ${note.term}`
@@ -72,30 +80,24 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
   }
 }
 
-/** A change of role, a loss or a refusal, with its words in the chain of causes. */
-const turn = (sentence: Sentence, brief: string, fact?: string): Sentence => ({
-  ...sentence,
-  brief,
-  isTurn: true,
-  ...(fact !== undefined && { fact }),
-})
+/** A change of role, a loss or a refusal. */
+const turn = (sentence: Sentence): Sentence => ({ ...sentence, isTurn: true })
 
 function tellStepDown(id: ProcessId, { because, was, term }: Extract<Note, { type: 'steppedDown' }>): Sentence {
-  const brief = `${id} stepped down`
   if (because === id)
-    return turn(say(`${id} steps down: no majority has answered it for an election timeout`, [id], 'bad'), brief)
-  if (because === null) return turn(say(`${id} is no longer in the configuration and steps down`, [id]), brief)
+    return turn(say(`${id} steps down: no majority has answered it for an election timeout`, [id], 'bad'))
+  if (because === null) return turn(say(`${id} is no longer in the configuration and steps down`, [id]))
   if (was !== 'leader')
     return say(`${id} gives up its candidacy: it heard from ${because} in term ${term}`, [id, because])
   const told = say(`${id} steps down: ${because} is in term ${term}`, [id, because])
-  return turn(told, `${id} saw term ${term} and stepped down`, 'deposed')
+  return turn(told)
 }
 
 function tellRefusal(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): Sentence {
   const { candidate, pre, why } = note
   const text = `${id} refuses ${candidate} its ${pre ? 'pre-vote' : 'vote'}: ${refusalText(id, note)}`
   const told = say(text, [id, candidate])
-  return why === 'notUpToDate' ? turn(told, `${candidate} was refused: its log is behind`) : told
+  return why === 'notUpToDate' ? turn(told) : told
 }
 
 const withOutcome = (outcome: string | null, text: string, about: readonly ProcessId[]): Sentence =>
@@ -147,10 +149,7 @@ function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
         note.to,
       ])
     case 'installedSnapshot':
-      return {
-        ...say(`${id} installs the snapshot of ${note.from}, up to entry ${note.index}`, [id, note.from], 'good'),
-        brief: `${id} installed a snapshot`,
-      }
+      return say(`${id} installs the snapshot of ${note.from}, up to entry ${note.index}`, [id, note.from], 'good')
     case 'restored':
       if (note.snapshot > 0)
         return say(
@@ -163,10 +162,7 @@ function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
     case 'configProposed':
       return say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)])
     case 'configCommitted':
-      return {
-        ...say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good'),
-        brief: 'the change was committed',
-      }
+      return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
     case 'unreadable':
       return say(`${id} cannot read ${note.message} from ${note.from} and drops it: ${note.why}`, [id, note.from])
     case 'misread':
@@ -227,26 +223,14 @@ function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>
 function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): Sentence {
   switch (outcome.type) {
     case 'ok':
-      return {
-        ...say(answerText(client, outcome, world), [client, outcome.from], 'good'),
-        brief: `${outcome.from} answered`,
-        fact: 'ended',
-      }
+      return say(answerText(client, outcome, world), [client, outcome.from], 'good')
     case 'failed':
-      return turn(
-        say(`${who(client, `Client ${client}`)} gives up its read: ${outcome.why}`, [client], 'bad'),
-        `${who(client)} gave up`,
-        'ended',
-      )
+      return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${outcome.why}`, [client], 'bad'))
     case 'unknown': {
       const state = world.state(client)
       const isRead = state?.kind === 'client' && state.ended?.what.command.type === 'get'
       const rest = isRead ? 'its read has no answer' : 'its write may or may not count'
-      return turn(
-        say(`${who(client, `Client ${client}`)} gives up waiting (${outcome.why}): ${rest}`, [client], 'bad'),
-        `${who(client)} gave up`,
-        'ended',
-      )
+      return turn(say(`${who(client, `Client ${client}`)} gives up waiting (${outcome.why}): ${rest}`, [client], 'bad'))
     }
   }
 }

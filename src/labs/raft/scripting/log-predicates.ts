@@ -7,6 +7,7 @@ export const logPredicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'SERVER has the log VALUE',
     says: 'These are the terms of its entries after any snapshot, in double quotes: `"1 1 2"`.',
+    anyName: true,
     holds: (world, [id = '', terms = '']) =>
       (serverState(world, id) ?? world.durable(id))?.log
         .slice()

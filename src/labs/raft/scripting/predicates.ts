@@ -1,4 +1,4 @@
-import type { Predicate, ProcessId, Seen, World } from '../../../kit/index.ts'
+import { noServerRuns, type Predicate, type ProcessId, type Seen, type World } from '../../../kit/index.ts'
 import { resultText } from '../narration/labels.ts'
 import { lastIndex, termAt } from '../protocol/log/entry.ts'
 import type { Outcome } from '../protocol/operations.ts'
@@ -110,6 +110,7 @@ export const predicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'key KEY is VALUE somewhere',
     says: 'At least one server that is up has applied this value.',
+    vacuous: noServerRuns,
     holds: (world, [key, value]) => countValue(world, key, value) > 0,
   },
   {
@@ -125,6 +126,9 @@ export const predicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'all logs agree',
     says: 'All servers are up with logs of the same length and terms.',
+    vacuous: (world) =>
+      noServerRuns(world) ??
+      (servers(world).some(({ state }) => lastIndex(state.log) > 0) ? null : 'all logs are empty'),
     holds: (world) => logsAgree(world),
   },
   {

@@ -9,6 +9,7 @@ import { DEFAULT_CONFIG, type RaftConfig } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
 import { schema } from '../wire/schema.ts'
 import { install, translated } from '../wire/versions.ts'
+import { runsOf } from '../../../kit/testing/sample.testing.ts'
 
 const HEARTBEAT: Message = {
   type: 'AppendEntries',
@@ -82,5 +83,5 @@ it('no edit makes the engine throw', () => {
     for (const id of ['n1', 'n2']) sim.apply(install(id, schemaChange, 0))
     sim.advanceTo(ms(1_200))
   })
-  fc.assert(property, { numRuns: 60 })
+  fc.assert(property, { numRuns: runsOf(60) })
 })

@@ -10,11 +10,12 @@ import {
 import { READS } from '../narration/labels.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Command } from '../protocol/store.ts'
+import { clusterOf, sizeControl } from './cluster-size.ts'
 import { valueAt } from './reach.ts'
 import { chosenOf, draftOf, invoke, moveTo, type Regular, regularsOf } from './requests.ts'
 import type { RaftView } from './view-types.ts'
 
-/** The request, the obvious victims, and the two settings that decide what a client is told. */
+/** The request, the obvious victims, the cluster's size, and the two settings that decide what a client is told. */
 export function controls(view: RaftView, { world, inputs, mayBegin }: ControlContext): Controls {
   const { servers, leader } = view
   const config = world.config as RaftConfig
@@ -23,7 +24,9 @@ export function controls(view: RaftView, { world, inputs, mayBegin }: ControlCon
   const ask = (command: Command) => ({ commands: [invoke(client.id, command, client.asks)] })
   const leading = servers.find(({ id }) => id === leader)
   const held = valueAt(leading, key) ?? null
-  const down = servers.find(({ status }) => status === 'down')
+  const cluster = clusterOf(view)
+  const stopped = servers.filter(({ status }) => status === 'down')
+  const down = stopped.find(({ id }) => cluster.includes(id)) ?? stopped[0]
   const isUpgrading = config.schemaChange !== ''
   const place = 'more'
   return [
@@ -49,6 +52,7 @@ export function controls(view: RaftView, { world, inputs, mayBegin }: ControlCon
     },
     // In a challenge, finding this mistake may be the task.
     mayBegin && { ...writeRule(config), place },
+    sizeControl(view, world),
     { ...readRule(config), ...(isUpgrading ? { place } : { setting: true }) },
     isUpgrading && { ...formatRule(config), setting: true },
     { ...serverChoice(view, client), place: 'named' },

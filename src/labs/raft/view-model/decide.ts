@@ -7,12 +7,59 @@ import type { Raft } from '../types.ts'
 import type { Decision } from './view-types.ts'
 
 const MOST_DELETED = 48
+const AT_START: Decision = { message: null, mark: null, lags: true, advance: null }
+
+type Marked = Pick<Decision, 'message' | 'mark'>
 
 /** Derives the decision that the stage marks and the story tells from the rules that a server traces. */
 export function decide(last: Decision | null, test: Traced<Raft>, self: Raft['state']): Decision | null {
   if (self.kind !== 'server') return last
+  const before = last ?? AT_START
+  const { message, mark } = markAfter(before, test, self) ?? AT_START
+  const lags = lagsAfter(before, test)
+  const advance = advanceAfter(before, test)
+  return mark === before.mark && lags === before.lags && advance === before.advance
+    ? last
+    : { message, mark, lags, advance }
+}
+
+function lagsAfter({ lags }: Decision, [rule, fired, values]: Traced<Raft>): boolean {
+  switch (rule) {
+    case 'election.start':
+    case 'vote.term':
+    case 'snapshot.install':
+      return false
+    case 'append.prevLog':
+      return lags || fired
+    case 'append.conflict':
+      return lags || fired || values.from <= values.request.leaderCommit
+    case 'append.commit':
+      return lags && values.checked < values.leaderCommit
+    default:
+      return lags
+  }
+}
+
+function advanceAfter({ advance, lags }: Decision, [rule, fired, values]: Traced<Raft>): Decision['advance'] {
+  switch (rule) {
+    case 'request.serial':
+    case 'request.logged':
+    case 'append.term':
+      return null
+    case 'request.append':
+      return { type: 'logged', entry: values }
+    case 'append.commit': {
+      const hasCaughtUp = lags && values.checked >= values.leaderCommit
+      return fired || hasCaughtUp ? { type: 'accepted', commitBefore: values.mine, hasCaughtUp } : null
+    }
+    default:
+      return advance
+  }
+}
+
+function markAfter(last: Marked, test: Traced<Raft>, self: ServerState): Marked | null {
   const [rule, fired, values] = test
-  const was = last?.mark.type
+  const was = last.mark?.type
   switch (rule) {
     case 'term.newer':
     case 'election.win':
@@ -56,7 +103,7 @@ export function decide(last: Decision | null, test: Traced<Raft>, self: Raft['st
   }
 }
 
-function vote({ log }: ServerState, message: RequestVote | PreVote, why: Why | null): Decision {
+function vote({ log }: ServerState, message: RequestVote | PreVote, why: Why | null): Marked {
   return { message, mark: { type: 'vote', message, why, lastIndex: lastIndex(log), lastTerm: lastTerm(log) } }
 }
 
@@ -67,13 +114,13 @@ const checkOf = ({ leaderId, prevLogIndex, prevLogTerm }: AppendEntries) => ({
 })
 
 /** The log still has the entries that the message replaces. */
-function stored({ log }: ServerState, message: AppendEntries, from: number): Decision {
+function stored({ log }: ServerState, message: AppendEntries, from: number): Marked {
   const deleted = log.slice(Math.max(from - 1, log.length - MOST_DELETED)).map(({ index, term }) => ({ index, term }))
   const to = message.prevLogIndex + message.entries.length
   return { message, mark: { type: 'stored', from, to, deleted, ...checkOf(message) } }
 }
 
-function snapshot(message: InstallSnapshot, isOld: boolean): Decision {
+function snapshot(message: InstallSnapshot, isOld: boolean): Marked {
   return {
     message,
     mark: { type: 'snapshot', index: message.lastIncludedIndex, term: message.lastIncludedTerm, isOld },

@@ -25,13 +25,18 @@ export function sentBy(world: World<Raft>): number {
   return sent
 }
 
+const isRead = (what: unknown): boolean => (what as Operation).command.type === 'get'
+
+export const hasRead = (now: number, history: Seen['history']): boolean =>
+  history?.records.some(({ call, what }) => call <= now && isRead(what)) ?? false
+
 /** After a step back in time, the history also holds the future. */
 function waitsOf(now: number, records: NonNullable<Seen['history']>['records']): WaitView[] {
   const end = records.findLastIndex(({ call }) => call <= now) + 1
   return records.slice(Math.max(0, end - MOST_WAITS), end).map(({ client, what, call, return: over, outcome }) => ({
     client,
     text: operationText(what as Operation),
-    isRead: (what as Operation).command.type === 'get',
+    isRead: isRead(what),
     from: call,
     ...(over === null || over > now
       ? { to: null, answered: false }

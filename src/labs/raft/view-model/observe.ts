@@ -20,7 +20,7 @@ import type { Raft } from '../types.ts'
 import { viewVersions } from '../wire/observe.ts'
 import { awaitedBy, forkOf, highestWritten, kindOf, snapshotOf } from './log-view.ts'
 import { membershipOf } from './membership-view.ts'
-import { viewNetwork } from './network-view.ts'
+import { hasRead, viewNetwork } from './network-view.ts'
 import { distinctHues } from './term-hue.ts'
 import type {
   AnswerView,
@@ -57,8 +57,10 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   const switches: Readonly<Record<string, boolean>> = world.config.mistakes
   const made = mistakes.flatMap(({ name, label }) => (switches[name] === true ? label : []))
   const reigns = shownBy(past, electionSafety) ?? []
+  // A leader stays replaced when its successor crashes.
+  const latestTerm = Math.max(leading?.currentTerm ?? 0, ...reigns.map(([term]) => term))
   return {
-    servers: ids.map((id) => viewServer(world, id, leading?.currentTerm ?? 0, shown)),
+    servers: ids.map((id) => viewServer(world, id, latestTerm, shown)),
     clients: world.ids('client').map((id) => viewClient(world, id)),
     leader,
     firstIndex,
@@ -69,6 +71,7 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
     versions: viewVersions(world),
     network: viewNetwork(world, past?.history),
     isGiven,
+    hasRead: hasRead(world.now, past?.history),
     lastCommits: shownBy(past, monotonicState) ?? {},
     reigns: reigns.map(([term, leaders]) => ({ term, hue: shown.hueOf(term), leaders })),
     highest: highestWritten(world, latest),
@@ -124,6 +127,7 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
     status: world.status(id),
     role: state?.role ?? null,
     stale: state?.role === 'leader' && state.currentTerm < latestTerm,
+    isJoining: state !== null && state.joining !== null,
     term,
     hue: hueOf(term),
     votedFor: state?.votedFor ?? (state === null ? (kept?.votedFor ?? null) : null),
@@ -249,7 +253,15 @@ function viewClient(world: World<Raft>, id: ProcessId): ClientView {
     waiting: waiting.length,
     mode: (current ?? ended)?.what.read ?? null,
     last: last === null ? null : answerOf(last),
-    ended: ended === undefined ? null : { text: operationText(ended.what), answered: ended.answered, at: ended.at },
+    ended:
+      ended === undefined
+        ? null
+        : {
+            text: operationText(ended.what),
+            isRead: ended.what.command.type === 'get',
+            answered: ended.answered,
+            at: ended.at,
+          },
   }
 }
 

@@ -4,6 +4,7 @@ const COMMON = {
   terms: 'each server’s term',
   links: 'the lines from a leader to its followers',
   settings: 'the sign with the settings',
+  banners: 'what each side of a cut can do (usually hidden)',
   ballots: 'each server’s vote, on a sign (usually hidden)',
 }
 const countdowns = 'the election timers of followers that hear no leader'
@@ -21,6 +22,7 @@ export const pictures: readonly Picture[] = [
     parts: {
       ...COMMON,
       logs: 'the logs',
+      applied: 'each server’s applied data, below its log (usually hidden)',
       clients: 'the clients',
       notes: 'the words below the logs',
       complaint: 'the bubble of a follower that hears no leader',

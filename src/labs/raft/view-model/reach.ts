@@ -64,11 +64,14 @@ export function workingLeader({ servers }: RaftView, world: WorldView): ServerVi
 export const hasLed = ({ reigns }: RaftView, id: ProcessId, term: number): boolean =>
   reigns.some((one) => one.term === term && one.leaders.includes(id))
 
-/** The voters of the leader's configuration, or else of the latest that a running server has. */
-export function votersIn({ servers, membership }: RaftView): readonly ProcessId[] {
-  const known = servers.flatMap(({ configuration }) => configuration ?? []).toSorted((a, b) => b.index - a.index)
-  const config = membership?.config ?? known[0]
-  return servers.flatMap(({ id }) => (config === undefined || isVoter(config, id) ? id : []))
+/** The leader's configuration, or else the latest that a running server has. */
+export const latestConfig = ({ servers, membership }: RaftView) =>
+  membership?.config ??
+  servers.flatMap(({ configuration }) => configuration ?? []).toSorted((a, b) => b.index - a.index)[0]
+
+export function votersIn(view: RaftView): readonly ProcessId[] {
+  const config = latestConfig(view)
+  return view.servers.flatMap(({ id }) => (config === undefined || isVoter(config, id) ? id : []))
 }
 
 export const holds = ({ recent }: ServerView, { index, term }: EntryView): boolean =>

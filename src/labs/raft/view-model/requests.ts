@@ -10,7 +10,6 @@ import {
 import { nameOf } from '../narration/names.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { Command } from '../protocol/store.ts'
-import type { Action } from '../types.ts'
 import { isCut } from './reach.ts'
 import type { RaftView } from './view-types.ts'
 
@@ -66,22 +65,4 @@ const freshValue = ({ highest }: RaftView, key: string, least: number): string =
 export function invoke(client: ProcessId, command: Command, via: ProcessId | null): KernelCommand<LabTypes> {
   const operation: Operation = { command, ...(via === null ? {} : { via }) }
   return { type: 'invoke', client, operation }
-}
-
-const MOST_SERVERS = 9
-
-/** Adds a server and its client. The server then asks to join. */
-export function joinServer({ servers }: RaftView) {
-  const number = Math.max(0, ...servers.map(({ id }) => Number(id.slice(1)))) + 1
-  const id = `n${number}`
-  const action: Action = { type: 'askToJoin', as: 'voter' }
-  return {
-    id,
-    disabled: servers.length < MOST_SERVERS ? null : `there are ${MOST_SERVERS} servers, which is the most`,
-    command: { type: 'join', process: { id, role: 'server' } },
-    also: [
-      { type: 'join', process: { id: `c${number}`, role: 'client', beside: id } },
-      { type: 'act', process: id, action },
-    ],
-  } as const
 }

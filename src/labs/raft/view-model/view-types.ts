@@ -3,6 +3,7 @@ import type { RaftConfig } from '../protocol/config.ts'
 import type { AppendEntriesReply, Message, PreVote, ReadMode, RequestVote } from '../protocol/messages.ts'
 import type { ConfigCommand } from '../protocol/membership/config-entry.ts'
 import type { Occasion, Why } from '../protocol/notes.ts'
+import type { Entry } from '../protocol/log/entry.ts'
 import type { ProgressMode } from '../protocol/log/progress.ts'
 import type { ClusterConfig, ConfigChange } from '../protocol/membership/conf-change.ts'
 import type { Role } from '../protocol/state.ts'
@@ -30,6 +31,8 @@ export interface RaftView {
   network: NetworkView
   /** Whether the run began with a given state. */
   isGiven: boolean
+  /** Whether a client has asked to read. */
+  hasRead: boolean
   /** For each key, the highest number among the recent writes. Empty under a workload. */
   highest: readonly (readonly [key: string, value: number])[]
   /** The names of the monitors that have reported a violation. */
@@ -43,7 +46,14 @@ export interface RaftView {
 /** A server's latest decision of its term other than a heartbeat, and the message that it is about. */
 export interface Decision {
   readonly message: Message | null
-  readonly mark: DecidedView
+  readonly mark: DecidedView | null
+  /** It has just started, or has been found to lack entries. */
+  readonly lags: boolean
+  /** What the latest request or AppendEntries has achieved here. */
+  readonly advance:
+    | { type: 'logged'; entry: Entry }
+    | { type: 'accepted'; commitBefore: number; hasCaughtUp: boolean }
+    | null
 }
 
 export type DecidedView =
@@ -101,6 +111,8 @@ export interface ServerView {
   role: Role | null
   /** Whether it is a leader that has unknowingly been replaced in a later term. */
   stale: boolean
+  /** Whether it is asking to become a member. */
+  isJoining: boolean
   term: number
   /** The colour of its term. */
   hue: number
@@ -221,7 +233,7 @@ export interface ClientView {
   /** The client's last answer. */
   last: AnswerView | null
   /** Its last request that is over, whether it was answered, and when it ended. */
-  ended: { text: string; answered: boolean; at: number } | null
+  ended: { text: string; isRead: boolean; answered: boolean; at: number } | null
 }
 export interface AnswerView {
   text: string

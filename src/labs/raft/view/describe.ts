@@ -3,7 +3,7 @@ import type { Votes } from '../../../ui/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
 import type { Role } from '../protocol/state.ts'
-import { campaigns, homeOf, isCut } from '../view-model/reach.ts'
+import { campaigns } from '../view-model/reach.ts'
 import { regularsOf } from '../view-model/requests.ts'
 import type { EntryView, RaftView, ServerView } from '../view-model/view-types.ts'
 
@@ -64,15 +64,7 @@ export function votesOf(candidate: ServerView): Votes | null {
   return { yes: count(candidate.votesGranted), no: count(candidate.votesRefused), of: voters.length }
 }
 
-/** The end of the bridge that a client stands at: the one on its server's side of a cut, or else the nearer one. */
-export function sideOf(client: ProcessId, { servers }: RaftView, world: WorldView): 0 | 1 {
-  const home = homeOf(world, client)
-  const [fromLeft, fromRight] = [servers[0], servers.at(-1)].map((end) => isCut(world, home, end?.id ?? ''))
-  if (fromLeft !== fromRight) return fromLeft ? 1 : 0
-  return servers.findIndex(({ id }) => id === home) < Math.max(1, (servers.length - 1) / 2) ? 0 : 1
-}
-
-/** The same in the sandbox, where clients stay: Ada is on the left, Ben on the right, and any other near its first server. */
+/** A client's end of the bridge: Ada is on the left, Ben on the right, and any other near its first server. */
 export function endOf(client: ProcessId, world: WorldView): 0 | 1 {
   const regulars = regularsOf(world).map(({ id }) => id)
   if (regulars.includes(client)) return regulars[0] === client ? 0 : 1

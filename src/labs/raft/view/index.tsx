@@ -13,6 +13,7 @@ const UpgradePanel = onDemand(async () => (await import('./upgrade/UpgradePanel.
 
 export const view: LabView<RaftView> = {
   Stage: RaftStage,
+  fitsProjector: true,
   StartPicture: onDemand(async () => (await import('./rows/StartPicture.tsx')).StartPicture),
   caption,
   spell,

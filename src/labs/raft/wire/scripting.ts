@@ -121,6 +121,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'a KEY in flight takes NUMBER bytes in WORD',
     says: 'A message of this type has this size in this format, with the first version’s schema.',
+    anyName: true,
     words: FORMATS,
     holds: (world, [type, bytes, format]) =>
       world.flights().some(({ message }) => {
@@ -131,6 +132,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'SERVER will read KEY as VALUE',
     says: 'A message in flight from another version will give it this value for this field.',
+    anyName: true,
     holds: (world, [id, name, value]) =>
       world.flights().some(({ message, from, to }) => {
         const reading = to === id ? transit(message, from, to, world)?.reading : null
@@ -143,6 +145,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'every server sends the term only as KEY with number NUMBER',
     says: 'In every server’s schema, the term of AppendEntries has this name and number, and no other.',
+    anyName: true,
     noted: true,
     holds: (world, [name, number]) =>
       configs(world).every(({ installed, schemaChange }) => {
@@ -165,6 +168,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
   {
     pattern: 'NUMBER per cent of the writes succeeded',
     says: 'At least this share of the writes that have ended succeeded. True before the first one ends.',
+    vacuous: (_world, _args, seen) => (endedWrites(seen).length === 0 ? 'no write has ended' : null),
     noted: true,
     holds: (_world, [share], seen) => writeShare(seen) >= Number(share),
   },
@@ -188,10 +192,13 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
   },
 ]
 
-function writeShare({ history }: Seen): number {
-  const writes = (history?.records ?? []).filter(
+const endedWrites = ({ history }: Seen) =>
+  (history?.records ?? []).filter(
     ({ what, outcome }) => (what as Operation).command.type !== 'get' && outcome !== null && outcome !== undefined,
   )
+
+function writeShare(seen: Seen): number {
+  const writes = endedWrites(seen)
   const done = writes.filter(({ outcome }) => (outcome as Outcome).type === 'ok')
   return writes.length === 0 ? 100 : (100 * done.length) / writes.length
 }

@@ -1,6 +1,7 @@
 import type { Suggestion, SuggestionContext } from '../../../../kit/index.ts'
 import { completed } from '../../scripting/start/reigns.ts'
-import { askAt, draftOf, joinServer } from '../../view-model/requests.ts'
+import { clusterOf } from '../../view-model/cluster-size.ts'
+import { askAt, draftOf } from '../../view-model/requests.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
 const LOGS = {
@@ -25,19 +26,12 @@ const REPAIR: Suggestion = {
 
 /** The menu of further experiments. */
 export function experiments(view: RaftView, context: SuggestionContext): Suggestion[] {
-  const { id, disabled, command, also } = joinServer(view)
-  const join = {
-    label: `Add a server, ${id}`,
-    title: 'It copies the log as a learner, and then votes.',
-    commands: [command, ...also],
-  }
-  return [context.mayBegin && REPAIR, snapshot(view, context), disabled === null && join].flatMap((one) =>
-    one ? { ...one, more: true } : [],
-  )
+  return [context.mayBegin && REPAIR, snapshot(view, context)].flatMap((one) => (one ? { ...one, more: true } : []))
 }
 
 function snapshot(view: RaftView, { world, inputs }: SuggestionContext): Suggestion | false {
-  const { leader, servers } = view
+  const [{ leader }, cluster] = [view, clusterOf(view)]
+  const servers = view.servers.filter(({ id }) => cluster.includes(id))
   const absent = servers.find(({ status }) => status === 'down') ?? servers.findLast(({ id }) => id !== leader)
   if (leader === null || absent === undefined || servers.length < 3) return false
   const first = Number(draftOf(view, { next: inputs['next'] }).value)

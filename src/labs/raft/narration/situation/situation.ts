@@ -1,35 +1,55 @@
-import { chainOf, repairs, type Situate, type SuggestionContext, who } from '../../../../kit/index.ts'
-import type { Operation } from '../../protocol/operations.ts'
-import { commandText } from '../../protocol/store.ts'
-import { workingLeader } from '../../view-model/reach.ts'
+import { repairs, type Situate, type Suggestion } from '../../../../kit/index.ts'
+import { clusterOf } from '../../view-model/cluster-size.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { entryText } from '../labels.ts'
+import { describeElection } from './election.ts'
 import { experiments } from './experiments.ts'
-import { withLeader } from './leading.ts'
-import { withoutLeader } from './leaderless.ts'
+import { describeDeadlock, describeUnrest } from './leaderless.ts'
+import { describeLeader } from './leading.ts'
+import { changePhases } from './members.ts'
+import { type Account, arrangedPhases, isPending } from './phases.ts'
+import { describeRequests, followedTrails } from './requests.ts'
+import { type Scene, sceneOf } from './scene.ts'
 import { nextSteps } from './suggestions.ts'
 
 export const situate: Situate<RaftView> = (view, context) => {
-  const leader = workingLeader(view, context.world)
-  const told = leader === undefined ? withoutLeader(view, context) : withLeader(view, context, leader)
-  const usual = leader === undefined ? [] : nextSteps(view, context, leader)
-  // Without a majority, elections come and go and explain nothing. Nor does the end of an earlier request.
-  const isHalted = leader === undefined && told.state === 'stuck'
-  const events = context.events.filter(({ tone, fact, at }) =>
-    fact === 'ended' ? at === context.request?.answeredAt : !isHalted || tone === 'user',
-  )
+  const scene = sceneOf(view, context)
+  const { draft = [], suggestions = [], ...headline } = describeScene(scene)
+  // An outcome keeps the headline while its last phases end.
+  const state = headline.state === 'calm' && !headline.isRoutine && isPending(draft) ? 'busy' : headline.state
+  const isUntouched = state === 'calm' && context.last === undefined && !view.isGiven
+  const cluster = clusterOf(view)
+  const usual = scene.leader === undefined ? [] : nextSteps(view, context, scene.leader)
   return {
-    ...told,
-    causes: chainOf({ ...context, events }, askedText(view, context)),
-    suggestions: [...(told.suggestions ?? []), ...usual, ...repairs(context.world), ...experiments(view, context)],
+    isRoutine: state === 'calm' && context.world.workload !== null,
+    ...headline,
+    state,
+    phases: isUntouched ? [] : arrangedPhases(scene, draft),
+    suggestions: [...suggestions, ...usual, ...repairs(context.world), ...experiments(view, context)].filter(
+      (one) => one && !restartsOutsider(one, cluster),
+    ),
   }
 }
 
-function askedText({ clients }: RaftView, { request }: SuggestionContext): string | undefined {
-  if (request === undefined) return undefined
-  const waiting = clients.find(({ id }) => id === request.client)?.waiting ?? 0
-  if (waiting > 0) return `${who(request.client)} sends one request at a time, and has ${waiting} more`
-  const { command } = request.operation as Operation
-  const verb = command.type === 'get' || command.type === 'delete' ? 'asked to' : 'sent'
-  return `${who(request.client)} ${verb} ${entryText(commandText(command))}`
+/** A removed server that is down is no fault to repair. */
+const restartsOutsider = (suggestion: Suggestion, cluster: readonly string[]): boolean =>
+  'commands' in suggestion &&
+  (suggestion.commands ?? []).some((one) => one.type === 'restart' && !cluster.includes(one.process))
+
+/** What is stuck comes first, then the user's request, then the cluster. */
+function describeScene(scene: Scene): Account {
+  const { leader } = scene
+  const trails = followedTrails(scene)
+  const deadlock = leader === undefined ? describeDeadlock(scene, trails[0]) : null
+  if (deadlock !== null) return deadlock
+  const unrest = trails[0]?.isOpen ? null : describeUnrest(scene)
+  if (unrest !== null) return unrest
+  if (leader !== undefined) return describeRequests(scene, trails, null) ?? describeLeader(scene, leader)
+  const election = describeElection(scene)
+  if (election.isRoutine) return election
+  return (
+    describeRequests(scene, trails, election) ?? {
+      ...election,
+      draft: [...changePhases(scene), ...(election.draft ?? [])],
+    }
+  )
 }

@@ -8,7 +8,8 @@ import { lateSnapshot } from './questions/late-snapshot.ts'
 import { lostDisk } from './questions/lost-disk.ts'
 import { replacedLeader } from './questions/replaced-leader.ts'
 import { someDown } from './questions/some-down.ts'
-import { MOST_ENTRIES, readState } from './read.ts'
+import { MOST_ENTRIES } from './read-logs.ts'
+import { readState } from './read.ts'
 
 type Model = StartModel<Raft, Start>
 

@@ -1,17 +1,14 @@
 import { type Given, listOf, type ProcessId } from '../../../../kit/index.ts'
 import type { Start } from '../../protocol/start.ts'
 import { HIGHEST_TERM, withPossibleTerms } from './open-terms.ts'
+import { isBlank, MOST_ENTRIES, readLogs } from './read-logs.ts'
 import { completed } from './reigns.ts'
-
-export const MOST_ENTRIES = 40
-
-const isBlank = ({ text }: Given): boolean => /^([-–—_.·∅]*|none|nobody|null|empty)$/i.test(text)
 
 export function readState(given: Given, servers: readonly ProcessId[]): Start {
   const names = given.field('names').perServer(servers, readName, 'word')
   for (const [id, name] of Object.entries(names)) if (!servers.includes(name)) given.names.add(name, id)
   const server = (one: Given) => (isBlank(one) ? null : readServer(one, { names }, servers))
-  const logs = Object.entries(given.field('logs').perServer(servers, readLog))
+  const logs = Object.entries(readLogs(given.field('logs'), servers))
   const terms = given.field('terms').perServer(servers, (term) => term.integer(0, HIGHEST_TERM, 'a term'), 'word')
   const votes = Object.entries(given.field('votes').perServer(servers, server, 'word'))
   const leader = server(given.field('leader'))
@@ -74,15 +71,3 @@ const readName = (name: Given): string =>
 /** A server by its given name or its id. */
 export const readServer = (word: Given, { names }: Pick<Start, 'names'>, servers: readonly ProcessId[]): ProcessId =>
   servers.find((id) => names?.[id]?.toLowerCase() === word.text.toLowerCase()) ?? word.server(servers)
-
-/** Blanks at the end are a table's empty cells. Any other is a hole. */
-function readLog(row: Given): number[] {
-  if (/[:=]|\d[\s,]+\d+[\])][\s,]*[[(]/.test(row.text)) row.expected('only the term of each entry')
-  if (/\d \d/.test(row.text) && /\d *[|;\t] *\d/.test(row.text)) row.note('all its cells are one log')
-  if (/\d\t{2,}\d/.test(row.text)) row.note('skipped an empty cell; write _ for a hole')
-  const log = row
-    .part(row.text.replaceAll(/(?<=[,|]) *(?=[,|].*\d)/g, '_'))
-    .words(MOST_ENTRIES, 'entries')
-    .map((one) => (isBlank(one) ? 0 : one.integer(1, HIGHEST_TERM, 'a term')))
-  return log.slice(0, log.findLastIndex((term) => term > 0) + 1)
-}

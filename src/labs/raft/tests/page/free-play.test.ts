@@ -8,6 +8,7 @@ import { viewWorld } from '../../../../engine/worker/world-view.ts'
 import type { World } from '../../../../kernel/types.ts'
 import { lab } from '../../lab.ts'
 import type { Raft } from '../../types.ts'
+import { sizeControl } from '../../view-model/cluster-size.ts'
 import { observe } from '../../view-model/observe.ts'
 import { askAt, invoke } from '../../view-model/requests.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
@@ -41,7 +42,7 @@ function cluster() {
     return old
   }
   wait()
-  return { view, write, lose, linksOf, timeline }
+  return { view, write, lose, linksOf, timeline, wait, world }
 }
 
 it('terms that are on stage together have different hues, and the earlier one keeps its own', () => {
@@ -123,4 +124,25 @@ it('a long entry keeps its key, except in a narrow cell', () => {
   const last = (text: string, width: number) => cellWords(text, false, width).at(-1)
   expect([128, 40].map((width) => last('pet = hippopotamus', width))).toEqual(['pet = hippopotamus', 'hippopotamus'])
   expect(last('temperature = 21', 128)).toBe('temp… = 21')
+  expect(last('add n6 (learner)', 128)).toBe('learner')
+})
+
+it('the size control shrinks the cluster to one server and grows it to nine, without an election or a loss', () => {
+  const { view, write, timeline, wait, world } = cluster()
+  const control = () => sizeControl(view(), viewWorld(lab, world(), []))
+  write('7')
+  const term = view().servers[0]?.term
+  for (const size of [4, 3, 2, 1, 2, 3, 4, 5, 6, 7, 8, 9]) {
+    const option = control().options.find(({ value }) => value === `${size}`)
+    expect(option?.disabled ?? null).toBeNull()
+    for (const command of option?.commands ?? []) timeline.act(command)
+    expect(control().value).toBe(`${size}`)
+    wait()
+    expect(view().membership?.config.voters).toHaveLength(size)
+  }
+  expect(view().servers.map((one) => [one.term, one.store])).toEqual(
+    Array.from({ length: 9 }, () => [term, [['x', '7']]]),
+  )
+  timeline.act({ type: 'crash', process: view().leader as string })
+  expect(control().options.filter(({ disabled }) => !disabled)).toEqual([])
 })

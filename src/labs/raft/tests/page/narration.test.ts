@@ -13,7 +13,8 @@ import { situate } from '../../narration/situation/situation.ts'
 import type { Message } from '../../protocol/messages.ts'
 import type { Action, Raft } from '../../types.ts'
 import { observe } from '../../view-model/observe.ts'
-import { invoke, joinServer } from '../../view-model/requests.ts'
+import { invoke } from '../../view-model/requests.ts'
+import { stripOf } from '../../../../tests/labs/free-play/raft-sandbox.testing.ts'
 
 /** A cluster that n1 leads, and in which nobody times out. */
 function cluster(settings: object = {}) {
@@ -27,13 +28,13 @@ function cluster(settings: object = {}) {
   const timeline = new Timeline(lab, freshRun(lab, defaultSetup(lab, 1, 5, config)), { recorders })
   const view = () => observe(timeline.world as World<Raft>, {})
   const player = new Player(lab, {} as never, timeline, situate as never, 1)
-  /** Plays 200 ms after a command, and returns the headlines and reasons of that time. */
+  /** Plays 200 ms after a command, and returns the headlines, phases and reasons of that time. */
   const after = (...command: Parameters<Timeline['act']>) => {
     timeline.act(...command)
     return Array.from({ length: 40 }, () => {
       timeline.seek(timeline.world.now + ms(5))
-      const { text, why = '' } = player.look().situation
-      return `${text} ${why}`
+      const { situation } = player.look()
+      return `${situation.text} ${stripOf(situation)} ${situation.why ?? ''}`
     }).join('\n')
   }
   const act = (process: string, action: Action) => after({ type: 'act', process, action })
@@ -49,10 +50,10 @@ it('tells a handover, the refusal and the step back, and blames the cut for the 
   const { timeline, after, act, links, replaceLeader, told } = cluster()
   replaceLeader()
   const handover = act('n4', { type: 'transfer', to: 'n3' })
-  expect(handover).toMatch(/n4 hands its leadership to n3[^]*n3 was asked to take over/)
-  expect(handover).not.toMatch(/timed out|no heartbeats/)
+  expect(handover).toMatch(/n4 hands its leadership to n3[^]*✓ n3 campaigns/)
+  expect(handover).not.toMatch(/times out|no heartbeats/)
   const refusal = 'n1 refuses n3: prevLogIndex 2, prevLogTerm 2, but its entry 2 is of term 1'
-  expect(after({ type: 'mend', links })).toMatch(new RegExp(`${refusal}[^]*^n3 lowers n1’s nextIndex to 2`, 'm'))
+  expect(after({ type: 'mend', links })).toMatch(new RegExp(`${refusal}[^]*▶ n1’s nextIndex is 2`))
   expect(told()).toEqual(expect.arrayContaining([refusal, 'n3 lowers n1’s nextIndex from 3 to 2, and tries again']))
   const seq = timeline.chronicle.stories.find(({ text }) => text.includes('n1 drops'))?.seq ?? 0
   const { reason, sections } = await explain(timeline, { type: 'event', seq })
@@ -61,8 +62,8 @@ it('tells a handover, the refusal and the step back, and blames the cut for the 
 })
 
 it.each([
-  ['dirty', 'from its own data, without asking', 'waits'],
-  ['readIndex', 'waits at a leader without a majority', 'without asking'],
+  ['dirty', 'from its own data, unchecked', 'waits'],
+  ['readIndex', 'waits on a side without a majority', 'unchecked'],
 ])('says what an old leader does with a %s read', (readMode, right, wrong) => {
   const { after, replaceLeader } = cluster({ readMode, clientTimeout: ms(300) })
   replaceLeader()
@@ -76,10 +77,9 @@ it('says why a candidate is refused, and counts only the candidates of one term'
   after({ type: 'crash', process: 'n5' })
   write('n1', '1')
   const said = after({ type: 'restart', process: 'n5' }, [{ type: 'fire', process: 'n5', timer: 'election' }])
-  expect(said).toContain(
-    'n5 is refused by n1, n2, n3 and n4: n5’s log is behind. n5’s log ends with entry 1 of term 1, and n1’s with entry 2',
-  )
-  expect(act('n2', { type: 'campaign' })).not.toContain('2 candidates')
+  expect(said).toContain('✗ n5’s log is behind')
+  expect(said).toContain('n1 refuses n5. n5’s log ends with entry 1 of term 1, and n1’s with entry 2')
+  expect(act('n2', { type: 'campaign' })).not.toContain('2 time out')
 })
 
 it('calls a refusal a refusal, and explains its fields', () => {
@@ -93,8 +93,9 @@ it('shows a snapshot’s data, and names no client that is off stage when a serv
   const { view, after, write, told } = cluster({ snapshotThreshold: 2 })
   write('n1', '5')
   expect(view().servers[0]?.snapshot).toMatchObject({ index: 2, term: 1, values: [['x', '5']] })
-  const { command, also } = joinServer(view())
-  after(command, also)
+  after({ type: 'join', process: { id: 'n6', role: 'server' } }, [
+    { type: 'join', process: { id: 'c6', role: 'client', beside: 'n6' } },
+  ])
   expect(told()).toContain('You added a client beside n6')
 })
 

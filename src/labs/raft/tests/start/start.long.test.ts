@@ -5,6 +5,7 @@ import { violationsOf } from '../../scripting/start/open-terms.ts'
 import { safeIndex, serversOf } from '../../scripting/start/outlook.ts'
 import { completed } from '../../scripting/start/reigns.ts'
 import { Cluster } from '../cluster.testing.ts'
+import { IS_EXHAUSTIVE } from '../../../../kit/testing/exhaustive.testing.ts'
 
 const IDS = ['n1', 'n2', 'n3', 'n4', 'n5']
 const config = { ...lab.defaults.config, maxEntriesPerMessage: 1 }
@@ -53,5 +54,5 @@ it('a state that a run reaches breaks no invariant; a run from it raises no alar
     expect(prefixes.size).toBeLessThan(2)
     expect(second.watch.violations.filter(({ monitor }) => monitor !== 'A Leader Is Elected')).toEqual([])
   })
-  fc.assert(property, { numRuns: 150 })
+  fc.assert(property, { numRuns: IS_EXHAUSTIVE ? 150 : 30 })
 })

@@ -13,6 +13,7 @@ import { violationsOf } from '../../scripting/start/open-terms.ts'
 import { startModel } from '../../scripting/start/model.ts'
 import { readState } from '../../scripting/start/read.ts'
 import { Cluster } from '../cluster.testing.ts'
+import { runsOf } from '../../../../kit/testing/sample.testing.ts'
 
 await loadStart(lab)
 const judged = (file: Record<string, unknown>, count: number) =>
@@ -182,5 +183,5 @@ it('answers and plays any state, whatever it breaks', () => {
     expect(findings().length).toBeGreaterThan(2)
     expect(cluster().run(600).sim.now).toBe(600_000)
   })
-  fc.assert(property, { numRuns: 150, seed: 1 })
+  fc.assert(property, { numRuns: runsOf(150), seed: 1 })
 })

@@ -20,7 +20,7 @@ import {
 } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { answerWords, requestWords } from '../stage/client-words.ts'
-import { rulesOf } from '../stage/Settings.tsx'
+import { rulesOf } from '../stage/rules.ts'
 import { partsOf } from '../stage/Shelf.tsx'
 import { type Columns, columnsOf, isInView, xOf } from './columns.ts'
 import { cellWidth, SPELLED } from './Entries.tsx'

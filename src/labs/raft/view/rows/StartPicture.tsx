@@ -3,7 +3,7 @@ import { type CSSProperties, type PointerEvent, useRef, useState } from 'react'
 import { hueColor, hueSoft, type StartPictureProps } from '../../../../ui/index.ts'
 import type { Start } from '../../protocol/start.ts'
 import { HIGHEST_TERM } from '../../scripting/start/open-terms.ts'
-import { MOST_ENTRIES } from '../../scripting/start/read.ts'
+import { MOST_ENTRIES } from '../../scripting/start/read-logs.ts'
 import { distinctHues } from '../../view-model/term-hue.ts'
 import './start-picture.css'
 

@@ -15,7 +15,9 @@ const SAYS = {
 /** Over each side, how many voters it has and what they can do. A whole cluster that runs has no banner. */
 export function Banners({ view, world, layout }: { view: RaftView; world: WorldView; layout: SandboxLayout }) {
   const [sides, voters, leader] = [sidesOf(world), votersIn(view), workingLeader(view, world)]
-  const { step } = layout.sizes
+  const { step, font, stands } = layout.sizes
+  // A wide banner ends before Ben's bubble.
+  const end = layout.sizes.width - (stands[1].isOnBridge ? stands[1].room + 2 * font + 8 : 0)
   return sides.map((ids) => {
     const members = view.servers.filter(({ id }) => ids.includes(id) && voters.includes(id))
     const up = members.filter(({ status }) => status === 'up').length
@@ -26,15 +28,20 @@ export function Banners({ view, world, layout }: { view: RaftView; world: WorldV
     const says = SAYS[way ?? can]
     const xs = ids.map((id) => layout.spots.get(id)?.x ?? 0)
     const span = step * ids.length - Math.min(14, step * 0.06)
-    const width = Math.min(span, 440)
+    const middle = (Math.min(...xs) + Math.max(...xs)) / 2
+    const width = Math.min(span, 440, Math.max(150, 2 * (end - middle)))
     const count = width < 60 ? `${up}/${voters.length}` : `${up} of ${voters.length}`
     return (
       <g key={ids[0]} role="img" aria-label={`${ids.join(', ')}: ${up} of ${voters.length}, ${says[0]}`}>
         {width >= 48 && (
           <SideBanner
-            box={{ x: (Math.min(...xs) + Math.max(...xs) - width) / 2, width, ...layout.bands.banner }}
+            box={{ x: middle - width / 2, width, ...layout.bands.banner }}
             tone={can === 'commits' ? 'good' : can === 'elects' ? 'plain' : 'allowed'}
-            title={up < members.length && width > 130 ? `${count} ${up === 1 ? 'is' : 'are'} up` : count}
+            title={
+              sides.length === 1 && up < members.length && width > 130
+                ? `${count} ${up === 1 ? 'is' : 'are'} up`
+                : count
+            }
             says={says}
           />
         )}

@@ -1,11 +1,12 @@
 import { memo } from 'react'
 import type { WorldView } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, LogCell, Marks, memoByValue, useInputs } from '../../../../ui/index.ts'
+import { type Box, Label, LogCell, Marks, memoByValue, onDemand, useInputs, useShows } from '../../../../ui/index.ts'
 import { entryText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { hasCommand, looksCommitted, valuesText } from '../describe.ts'
 import { type Note, noteOf } from '../stage/notes.ts'
-import { Footnote, type Grid } from '../stage/Tape.tsx'
+import { Footnote } from './Footnote.tsx'
+import { type Grid, gridOf } from './grid.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
 import { cellWords, type DataWords, dataWords, rowsOf } from './rows.ts'
 
@@ -16,40 +17,29 @@ interface Props {
   isFast: boolean
 }
 
-function gridOf({ sizes: { step, font }, bands: { logs } }: SandboxLayout): Grid & { most: number } {
-  const foot = font * (logs.height >= 140 && font > 13 ? 3.2 : 1.95)
-  const most = clamp(Math.floor((logs.height - foot) / (font > 14 ? 36 : 25.5)), 1, 7)
-  const rowStep = Math.min(40, (logs.height - foot) / most)
-  const paper = step - clamp((step - 60) * 0.28, 3, 44)
-  return {
-    step,
-    rowStep,
-    paper,
-    foot,
-    font,
-    most,
-    cell: { width: paper - clamp(paper * 0.1, 2, 14), height: rowStep - 2 },
-  }
-}
+const Copies = onDemand(async () => (await import('./Copies.tsx')).Copies)
+
+const entriesAt = (rows: readonly number[], { recent, atFork }: ServerView) =>
+  rows.map((index) => (atFork?.index === index ? atFork : recent.find((one) => one.index === index)))
 
 /** Below each server, the end of its log and the data that it has applied. Entries of one index are level. */
-export const Columns = memo(function Columns({ view, world, layout, isFast }: Props) {
-  const { sizes, bands, spots } = layout
-  const { most, ...grid } = gridOf(layout)
-  const rows = rowsOf(isFast ? { ...view, fork: null } : view, most)
-  const isBroken = (rows[1] ?? 0) - (rows[0] ?? 0) > 1
+export const Columns = memo(function Columns(props: Props) {
+  const { view, world, layout, isFast } = props
+  const { sizes, bands, spots, parts } = layout
+  const [showsNotes, showsCopies] = [useShows('notes'), useShows('copies', false)]
+  const grid = gridOf(layout, view.lastIndex, showsNotes || showsCopies)
+  const rows = rowsOf(isFast ? { ...view, fork: null } : view, grid.most)
   const key = useInputs((inputs) => inputs['key'] ?? 'x')
   const dataOf = dataWords(view.servers, key, !isFast)
-  const entriesOf = ({ recent, atFork }: ServerView) =>
-    rows.map((index) => (atFork?.index === index ? atFork : recent.find((one) => one.index === index)))
   const ids = view.servers.flatMap((one) =>
-    entriesOf(one).flatMap((entry) => (entry ? `${one.id}:${entry.index}` : [])),
+    entriesAt(rows, one).flatMap((entry) => (entry ? `${one.id}:${entry.index}` : [])),
   )
+  const hasTerms = useShows('entry-terms', !parts.isStaged || view.servers.some(({ term }) => term > 1))
   const left = sizes.first - grid.paper / 2
-  const top = sizes.floor + sizes.shelf
+  const [pier] = sizes.piers
   return (
     <g className="raft-logs">
-      {sizes.piers[0] && <Key pier={sizes.piers[0]} hidden={Math.max(0, view.lastIndex - most)} {...{ bands }} />}
+      {pier && <Key hidden={Math.max(0, view.lastIndex - grid.most)} {...{ pier, bands, hasTerms }} />}
       {left > 16 && (
         <Indexes
           x={left - (left > 30 ? 9 : 3)}
@@ -59,23 +49,10 @@ export const Columns = memo(function Columns({ view, world, layout, isFast }: Pr
         />
       )}
       <Marks label="Log entries" ids={ids}>
-        {view.servers.map((server) => {
-          const note = isFast ? null : noteOf(server, view, world, (isBroken ? rows[1] : rows[0]) ?? 1)
-          return (
-            <g key={server.id} className="raft-column" style={{ translate: `${spots.get(server.id)?.x}px` }}>
-              <Sheet {...{ top, bands, grid, isBroken }} hasEarlier={rows[0] !== 1} />
-              <g transform={`translate(0 ${bands.logs.y})`}>
-                {entriesOf(server).map((entry, row) => (
-                  <g key={rows[row]} transform={`translate(0 ${(row + 0.5) * grid.rowStep})`}>
-                    <Cell index={rows[row] ?? 0} {...{ entry, server, view, grid }} />
-                  </g>
-                ))}
-                <Footnote
-                  note={note === null || note.isPast ? null : withEntry(note)}
-                  end={rowsAbove(note, server, rows) * grid.rowStep - 4}
-                  grid={{ ...grid, step: grid.paper + 2 }}
-                />
-              </g>
+        {view.servers.map((server) => (
+          <g key={server.id} className="raft-column" style={{ translate: `${spots.get(server.id)?.x}px` }}>
+            <Log {...props} {...{ server, rows, grid, hasTerms }} hasNote={showsNotes && !showsCopies && !isFast} />
+            {parts.applied && (
               <Data
                 id={server.id}
                 said={server.status === 'down' ? null : valuesText(server.store) || 'none'}
@@ -83,22 +60,52 @@ export const Columns = memo(function Columns({ view, world, layout, isFast }: Pr
                 band={bands.data}
                 width={grid.paper}
               />
-            </g>
-          )
-        })}
+            )}
+          </g>
+        ))}
       </Marks>
+      {showsCopies && <Copies {...{ view, world, layout, rows, grid }} />}
     </g>
   )
 })
 
+interface LogProps {
+  view: RaftView
+  server: ServerView
+  grid: Grid
+  hasTerms: boolean
+}
+
+function Log(props: Props & LogProps & { rows: readonly number[]; hasNote: boolean }) {
+  const { view, world, server, rows, grid, hasTerms } = props
+  const { sizes, bands, parts } = props.layout
+  const isBroken = (rows[1] ?? 0) - (rows[0] ?? 0) > 1
+  const note = props.hasNote ? noteOf(server, view, world, (isBroken ? rows[1] : rows[0]) ?? 1) : null
+  return (
+    <>
+      <Sheet top={sizes.floor + sizes.shelf} {...{ bands, grid, isBroken }} hasEarlier={rows[0] !== 1} />
+      <g transform={`translate(0 ${bands.logs.y})`}>
+        {entriesAt(rows, server).map((entry, row) => (
+          <g key={rows[row]} transform={`translate(0 ${(row + 0.5) * grid.rowStep})`}>
+            <Cell index={rows[row] ?? 0} isStaged={parts.isStaged} {...{ entry, server, view, grid, hasTerms }} />
+          </g>
+        ))}
+        {note !== null && (parts.isStaged || !note.isPast) && (
+          <Footnote note={withEntry(note)} y={rowsAbove(note, server, rows) * grid.rowStep} grid={grid} />
+        )}
+      </g>
+    </>
+  )
+}
+
 const withEntry = (note: Note): Note =>
   note.entry === undefined
     ? note
-    : { ...note, head: [...note.head.map((count) => `${note.entry}: ${count}`), ...note.head] }
+    : { ...note, head: [...note.head.slice(0, -1).map((count) => `${note.entry}: ${count}`), ...note.head] }
 
 /** A leader's tally hangs on its entry. Other notes stand below all rows. */
-const rowsAbove = (note: Note | null, { role, lastIndex }: ServerView, rows: readonly number[]): number =>
-  role === 'leader' && note?.votes !== undefined ? rows.filter((index) => index <= lastIndex).length : rows.length
+const rowsAbove = (note: Note, { role, lastIndex }: ServerView, rows: readonly number[]): number =>
+  role === 'leader' && note.votes !== undefined ? rows.filter((index) => index <= lastIndex).length : rows.length
 
 /** The paper of one log. Dots stand where rows are left out. */
 const Sheet = memoByValue(function Sheet(props: {
@@ -123,7 +130,7 @@ const Sheet = memoByValue(function Sheet(props: {
   )
 })
 
-function Cell(props: { index: number; entry: EntryView | undefined; server: ServerView; view: RaftView; grid: Grid }) {
+function Cell(props: LogProps & { index: number; entry: EntryView | undefined; isStaged: boolean }) {
   const { index, entry, server, view, grid } = props
   const { id, snapshot } = server
   if (entry === undefined) {
@@ -136,7 +143,7 @@ function Cell(props: { index: number; entry: EntryView | undefined; server: Serv
   const { term, kind, hue } = entry
   const committed = looksCommitted(entry, server, view)
   const text = entryText(entry.text)
-  const isTagged = grid.cell.width >= 76 && hasCommand(kind)
+  const isTagged = props.hasTerms && grid.cell.width >= 76 && hasCommand(kind)
   const isClash = committed && view.servers.some(({ recent }) => recent.some((one) => isOther(one, entry)))
   const { width, height } = grid.cell
   const terms = [`term ${term}`, `t${term}`]
@@ -151,6 +158,8 @@ function Cell(props: { index: number; entry: EntryView | undefined; server: Serv
               ? [`term ${term} begins`, ...terms]
               : terms
         }
+        hasTick={props.isStaged}
+        isHeading={props.isStaged && kind === 'noop'}
         tag={isTagged ? `t${term}` : undefined}
         label={`${id}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`}
         why={{ type: 'item', process: id, name: String(index) }}
@@ -185,6 +194,7 @@ const Data = memoByValue(function Data({ id, said, lines, lag, band, width }: Da
       className="raft-data"
       role="img"
       aria-label={`${id}’s data: ${label}`}
+      data-stage-part="applied"
       data-data={id}
       data-lag={lag ?? undefined}
     >
@@ -236,7 +246,8 @@ const Indexes = memoByValue(function Indexes(props: { rows: number[]; x: number;
 })
 
 /** Names the logs and the data on the left pier, with the two looks of an entry. */
-const Key = memoByValue(function Key({ pier, bands, hidden }: { pier: Box; bands: Bands; hidden: number }) {
+const Key = memoByValue(function Key(props: { pier: Box; bands: Bands; hidden: number; hasTerms: boolean }) {
+  const { pier, bands, hidden, hasTerms } = props
   const { logs, data } = bands
   const hasRoom = pier.width >= 124
   return (
@@ -255,9 +266,13 @@ const Key = memoByValue(function Key({ pier, bands, hidden }: { pier: Box; bands
             <LogCell id={text} text={text} label={text} hue={0} committed={i === 0} width={112} height={28} />
           </g>
         ))}
-      {hasRoom && logs.height >= 140 && <Label text="t1 means term 1" className="note" y={logs.y + 112} size={14} />}
-      <Label text="Data" y={data.y + data.height / 2 - (hasRoom ? 9 : 0)} size={17} weight={700} />
-      {hasRoom && <Label text="what is applied" className="note" y={data.y + data.height / 2 + 11} size={14} />}
+      {hasRoom && hasTerms && logs.height >= 140 && (
+        <Label text="t1 means term 1" className="note" y={logs.y + 112} size={14} />
+      )}
+      {data.height > 0 && <Label text="Data" y={data.y + data.height / 2 - (hasRoom ? 9 : 0)} size={17} weight={700} />}
+      {data.height > 0 && hasRoom && (
+        <Label text="what is applied" className="note" y={data.y + data.height / 2 + 11} size={14} />
+      )}
     </g>
   )
 })

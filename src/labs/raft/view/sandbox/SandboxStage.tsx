@@ -1,27 +1,40 @@
-import { type ReactNode, useCallback } from 'react'
-import { bySides, formatDuration, type Micros, MS, type WorldView } from '../../../../kit/index.ts'
+import { useCallback } from 'react'
+import { bySides } from '../../../../kit/index.ts'
 import { type LabProps, NextPaint, onDemand, type Room, Scene, StagePart } from '../../../../ui/index.ts'
-import { dueAt, isLonely } from '../../view-model/reach.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { describeServer } from '../describe.ts'
-import type { RaftLayout, Sizes } from '../stage/layout.ts'
+import type { RaftView } from '../../view-model/view-types.ts'
+import type { RaftLayout } from '../stage/layout.ts'
 import { Followings, lookOf } from '../stage/links.tsx'
-import { markOf, RaftMark } from '../stage/RaftMark.tsx'
 import { partsOf, Shelf } from '../stage/Shelf.tsx'
-import { layOutSandbox, leastRoom } from './layout.ts'
+import { layOutBare, leastBare } from './bare-layout.ts'
+import { layOutSandbox, leastRoom, type SandboxLayout } from './layout.ts'
+import { type Parts, useParts } from './parts.ts'
+import { outsidersOf, Servers } from './Servers.tsx'
 import './sandbox.css'
 
 const Columns = onDemand(async () => (await import('./Columns.tsx')).Columns)
 const People = onDemand(async () => (await import('./People.tsx')).People)
 const Banners = onDemand(async () => (await import('./Banners.tsx')).Banners)
 const Corner = onDemand(async () => (await import('./Corner.tsx')).Corner)
+const DeadEnds = onDemand(async () => (await import('./DeadEnds.tsx')).DeadEnds)
+const RuleSign = onDemand(async () => (await import('./RuleSign.tsx')).RuleSign)
+const Board = onDemand(async () => (await import('../boards/Board.tsx')).Board)
+const Signs = onDemand(async () => (await import('../stage/Signs.tsx')).Signs)
+const Timers = onDemand(async () => (await import('../stage/Timers.tsx')).Timers)
+const Complaint = onDemand(async () => (await import('../stage/Timers.tsx')).Complaint)
 const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks.tsx')).VersionMarks)
 
-/** The stage of free play: roles, terms, timers, logs and data, always in the same places. Colour stands for the term. */
-export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over(): ReactNode }) {
-  const { view, world, at, playing, isFast } = props
-  const order = orderOf(view, world)
-  const layOut = useLayout(order.join())
+type Props = LabProps<RaftView> & { isFast: boolean }
+
+/** The servers on their bridge, in free play, stories and lessons. A beat may hide parts. Colour stands for the term. */
+export function SandboxStage(props: Props) {
+  const { view, world, at, playing, isFast, bare = false } = props
+  const { parts, picture, signs } = useParts(props)
+  // A lesson may be about servers that disagree on who is a member.
+  const outside = parts.isStaged ? [] : outsidersOf(view)
+  const order = bySides(
+    view.servers.map(({ id }) => id),
+    world,
+  )
   /** The view with its servers from left to right. */
   const row = { ...view, servers: view.servers.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)) }
   return (
@@ -29,30 +42,34 @@ export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over
       {...props}
       label="The cluster"
       className="raft-stage raft-sandbox"
-      layout={layOut}
-      least={leastRoom(order.length, props.presenting)}
-      message={(flight, layout) => lookOf(flight, row, world, layout as RaftLayout)}
+      layout={useLayout(bare ? layOutBare : layOutSandbox, order.join(), parts)}
+      least={bare ? leastBare : leastRoom(order.length, parts, props)}
+      message={(flight, layout) => (signs ? null : lookOf(flight, row, world, layout as RaftLayout))}
       island="none"
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
-          <Shelf parts={partsOf(row, world)} sizes={sizes} height={height} isPlain />
-          <Followings view={view} world={world} />
+          <Shelf parts={partsOf(row, world)} sizes={sizes} height={height} hasTrees={!parts.clients} />
+          <StagePart name="links">{!signs && <Followings view={view} world={world} />}</StagePart>
         </g>
       )}
-      over={(layout) => <Corner {...{ view, world, layout }}>{props.over()}</Corner>}
+      over={(layout) => !parts.isStaged && <Corner {...{ view, world, layout }} guide={props.guide} />}
     >
       {(layout) => (
         <>
-          <Banners view={row} {...{ world, layout }} />
-          <Servers {...{ view, world }} sizes={layout.sizes} at={playing ? null : at} />
-          <StagePart name="clients">
-            <People {...{ view, world, layout, isFast }} />
-          </StagePart>
-          <StagePart name="logs">
-            <NextPaint defers={isFast}>
-              <Columns {...{ view, world, layout, isFast }} />
-            </NextPaint>
-          </StagePart>
+          <g data-stage-part="banners">{parts.banners && <Banners view={row} {...{ world, layout }} />}</g>
+          {!parts.banners && !signs && world.cuts.length > 0 && <DeadEnds view={row} {...{ world, layout }} />}
+          <Servers {...{ view, world, layout, picture, outside, bare }} at={playing ? null : at} />
+          {signs && <Signs kind={signs} view={row} sizes={layout.sizes} />}
+          {picture === 'logs' && !isFast && !parts.banners && !signs && (
+            <StagePart name="complaint">
+              <Complaint view={row} world={world} sizes={layout.sizes} />
+            </StagePart>
+          )}
+          <g data-stage-part="clients">
+            {parts.clients && <People {...{ view, world, layout, isFast }} isScripted={props.guide === 'script'} />}
+          </g>
+          <Below {...props} {...{ row, layout, picture }} />
+          {parts.rules && layout.bands.rules !== 'controls' && <RuleSign {...{ view, world, layout }} />}
           {view.versions.length > 0 && <VersionMarks {...props} layout={layout} />}
         </>
       )}
@@ -60,43 +77,33 @@ export function SandboxStage(props: LabProps<RaftView> & { isFast: boolean; over
   )
 }
 
-function Servers({ view, world, sizes, at }: { view: RaftView; world: WorldView; sizes: Sizes; at: Micros | null }) {
-  const outside = outsidersOf(view)
-  return view.servers.map((server) => (
-    <RaftMark
-      key={server.id}
-      {...markOf(server, sizes)}
-      {...(outside.includes(server.id) && server.status === 'up' && { words: OUTSIDE, voteless: true })}
-      label={describeServer(view, world, server.id) + timerText(server, world, at)}
-      leads={server.id === view.leader}
-      lonely={isLonely(server, view, world)}
-      timeout={view.settings.electionTimeoutMax}
-      held={null}
-      showsTerm
-      isPlain
-    />
-  ))
+/** The slot below the bridge: the logs, the timers, or a lesson's board. */
+function Below(props: Props & { row: RaftView; layout: SandboxLayout; picture: string }) {
+  const { view, row, world, at, playing, bare = false, layout, picture, isFast } = props
+  const { sizes } = layout
+  if (picture === 'timers')
+    return (
+      <StagePart name="timers">
+        <Timers view={row} {...{ world, sizes, at, playing, bare }} />
+      </StagePart>
+    )
+  if (sizes.below === 0) return null
+  if (picture !== 'logs') return <Board view={row} {...{ world, sizes, picture }} />
+  return (
+    <StagePart name="logs">
+      <NextPaint defers={isFast}>
+        <Columns {...{ view, world, layout, isFast }} />
+      </NextPaint>
+    </StagePart>
+  )
 }
 
-function orderOf(view: RaftView, world: WorldView): string[] {
-  const outside = outsidersOf(view)
-  return bySides([...view.servers.flatMap(({ id }) => (outside.includes(id) ? [] : id)), ...outside], world)
-}
-
-const useLayout = (order: string) => useCallback((room: Room) => layOutSandbox(room, order.split(',')), [order])
-
-const OUTSIDE = ['not a member', 'outside', 'out']
-
-/** The servers that the leader does not count as members. They stand at the end of the row, and are pale. */
-function outsidersOf({ servers, leader: id }: RaftView): string[] {
-  const followers = servers.find((one) => one.id === id)?.followers
-  if (followers === undefined) return []
-  return servers.flatMap((one) => (one.id === id || followers.some((member) => member.id === one.id) ? [] : one.id))
-}
-
-/** The time that is left is given only while the run stands still. */
-function timerText({ id, status }: ServerView, world: WorldView, at: Micros | null): string {
-  const due = dueAt(world, id, 'election')
-  if (due === undefined || status !== 'up') return ''
-  return `, election timer ${at === null ? 'running' : `at ${formatDuration(Math.max(0, Math.round((due - at) / MS)) * MS)}`}`
-}
+const useLayout = (
+  layOut: typeof layOutSandbox,
+  order: string,
+  { isStaged, banners, clients, applied, rules }: Parts,
+) =>
+  useCallback(
+    (room: Room) => layOut(room, order.split(','), { isStaged, banners, clients, applied, rules }),
+    [layOut, order, isStaged, banners, clients, applied, rules],
+  )

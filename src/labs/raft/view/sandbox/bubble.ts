@@ -36,7 +36,7 @@ export function bubbleOf(
         : words
   }
   if (answer.verdict !== 'unknown') return words
-  if (ended.text.startsWith('read ')) return { ...words, brief: 'no answer' }
+  if (ended.isRead) return { ...words, brief: 'no answer' }
   const isOwn = (one: { client: string; serial: number }) => `${one.client}#${one.serial}` === answer.operation
   const counts = entries.some(isOwn) || view.servers.some(({ sessions }) => sessions.some(isOwn))
   // A long log may hold it further back.

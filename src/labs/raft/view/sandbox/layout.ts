@@ -1,20 +1,22 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { type Box, clamp, type Room } from '../../../../ui/index.ts'
+import { type Box, clamp, type LabProps, type Room } from '../../../../ui/index.ts'
 import { bridgeLayout, type RaftLayout, type Sizes } from '../stage/layout.ts'
+import type { Parts } from './parts.ts'
 
-/** The measures that the sandbox adds to the bridge's. */
+/** The places of the parts above and below the bridge. */
 export interface Bands {
   /** The line of the sides' banners. */
   banner: Pick<Box, 'y' | 'height'>
   /** From the first row of the logs to the end of the notes below them. */
   logs: Pick<Box, 'y' | 'height'>
   data: Pick<Box, 'y' | 'height'>
-  /** Whether the settings stand on the right pier. Otherwise they have the last line. */
-  hasPier: boolean
+  /** Where the unusual settings are named. */
+  rules: 'controls' | 'pier' | 'line'
 }
 
 export interface SandboxLayout extends RaftLayout {
   bands: Bands
+  parts: Parts
 }
 
 /** The heights of the clients' corners, of the settings' line, of a narrow stage's legend, and of the scissors' line where they need their own. */
@@ -24,26 +26,49 @@ const LEGEND = 18
 const SCISSORS = 24
 /** Messages begin this far above the aerials, clear of the timers and power buttons. */
 const LIFT = 10
+/** The height of a client in a corner. */
+const SMALL_PERSON = 44
+/** In a lower room, a beat without banners takes their place. */
+const LOW = 360
 
 export const leastRoom =
-  (servers: number, isPresented = false) =>
-  (narrow: boolean) =>
-    narrow
-      ? { width: servers > 7 ? 360 : 320, height: 440, isRigid: true }
-      : { width: servers > 5 ? 760 : 620, height: isPresented ? 480 : 380 }
+  (
+    servers: number,
+    { banners, applied }: Parts,
+    { presenting, scale = 1 }: Pick<LabProps<unknown>, 'presenting' | 'scale'>,
+  ) =>
+  (narrow: boolean) => {
+    const isEnlarged = presenting || scale > 1
+    const width = narrow
+      ? servers > 7
+        ? 360
+        : 320
+      : servers > 5
+        ? isEnlarged
+          ? servers > 6
+            ? 700
+            : 680
+          : 760
+        : 620
+    if (!banners && !applied) return { width: narrow ? width : clamp(100 * servers, 500, 680), height: 320 }
+    return narrow ? { width, height: 440, isRigid: true } : { width, height: presenting ? 480 : isEnlarged ? 340 : 380 }
+  }
 
 /** The bridge with everything in a fixed place. `ids` are the servers from left to right. */
-export function layOutSandbox(room: Room, ids: readonly ProcessId[]): SandboxLayout {
-  const { sizes, bands, sky } = measure(room, ids.length)
+export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Parts): SandboxLayout {
+  const { sizes, bands, sky } = measure(room, ids.length, parts)
   const { first, step, size, floor, shelf } = sizes
   const y = floor + (hasTightGaps(step) ? shelf + SCISSORS / 2 + 1 : step < 130 ? shelf - 5 : shelf / 2 + 1)
-  const top = room.narrow ? bands.banner.y : 0
+  const top = sizes.piers.length === 0 ? bands.banner.y : 0
+  // A lesson's board needs the scissors' own line, so there they are in the sky.
+  const isInSky = parts.isStaged && hasTightGaps(step)
   return {
-    ...bridgeLayout(room, ids, sizes, sky - LIFT, LIFT),
+    ...bridgeLayout(room, ids, sizes, sky - LIFT + (parts.banners ? 0 : bands.banner.height * 0.6), LIFT),
     bands,
+    parts,
     area: { x: 0, y: top, width: room.width, height: floor - top },
     gaps: ids.slice(1).map((_, i) => ({
-      at: { x: first + (i + 0.5) * step, y },
+      at: { x: first + (i + 0.5) * step, y: isInSky ? bands.banner.y + 14 : y },
       left: ids.slice(0, i + 1),
       right: ids.slice(i + 1),
     })),
@@ -54,64 +79,69 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[]): SandboxLay
 /** Whether *Heal* would touch the terms on the bridge. */
 const hasTightGaps = (step: number): boolean => step < 102
 
-function measure({ width, height, narrow }: Room, count: number): { sizes: Sizes; bands: Bands; sky: number } {
-  const side = narrow ? 0 : Math.round(clamp(width * 0.14, width >= 800 ? 150 : 104, 200))
-  const [left, right] = narrow ? [count > 5 ? 3 : 20, 5] : [side + 26, side + 6]
+/** Hidden parts move the bridge only where room is short: on a narrow or a low stage. */
+function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
+  const hasEnds = !narrow && width >= (parts.clients ? 620 : 800)
+  const side = hasEnds ? Math.round(clamp(width * 0.14, width >= 800 ? 150 : 104, 200)) : 0
+  const [left, right] = hasEnds ? [side + 26, side + 6] : [count > 5 ? 3 : 20, 5]
   const step = Math.min(210, (width - left - right) / count)
   const first = (left + width - right - step * (count - 1)) / 2
-  const hasPier = side >= 150
-  const room = height - (hasPier ? 0 : SETTINGS) - (narrow ? CORNERS : 0)
-  const banner = { y: narrow ? CORNERS : 10, height: step < 140 && room > 400 - (narrow ? 50 : 0) ? 44 : 30 }
-  const size = Math.round(Math.min(step * (step < 68 ? 0.8 : 0.64), room * 0.18, 150))
+  const isShort = !parts.banners && (narrow || height < LOW)
+  const corners = !hasEnds && parts.clients ? CORNERS : 0
+  const room = height - (hasEnds || parts.isStaged ? 0 : SETTINGS) - corners
+  const tall = step < 140 && room > (narrow ? 350 : 400) ? 44 : 30
+  const banner = { y: corners || 10, height: isShort ? clamp(room - LOW + 30, 20, 30) : tall }
+  const size = Math.round(
+    Math.min(
+      step * (step < 68 || (narrow && isShort && step < 90) ? 0.8 : 0.64),
+      Math.max(room * 0.18, isShort ? Math.min(65, room * 0.2) : 0),
+      150,
+    ),
+  )
   const sky = Math.round(clamp((room - 260) * (narrow ? 0.28 : 0.24), 26, 130))
   const floor = banner.y + banner.height + 4 + sky + Math.round(size * 1.15)
-  const font = narrow ? 13 : step >= 180 && height >= 600 ? 17 : 14
-  const shelf = Math.round(font * (narrow ? 3.1 : 3.45))
-  const card = room >= 470 ? 52 : 40
-  const data = { y: height - (hasPier ? 12 : SETTINGS + 4) - (narrow ? LEGEND : 0) - card, height: card }
-  const top = floor + shelf + (hasTightGaps(step) ? SCISSORS + 6 : 10)
-  const person = narrow ? 44 : Math.min(Math.max(size * 1.1, 70), floor - font * 5.6)
-  const stand = (way: 1 | -1) => standAt(way, { width, floor, person, side })
+  const font =
+    narrow && !(parts.isStaged && width >= 480) ? 13 : step >= 180 && height >= (parts.applied ? 600 : 420) ? 17 : 14
+  const shelf = Math.round(font * (font < 14 ? 3.1 : 3.45))
+  const hasPier = side >= 150 && (parts.isStaged || height - floor - shelf >= 235)
+  const rules = !parts.isStaged && (hasPier || !hasEnds) ? 'controls' : hasPier ? 'pier' : 'line'
+  const line = !hasEnds && !parts.isStaged ? SETTINGS + LEGEND : parts.rules && !hasPier ? LEGEND + 4 : 0
+  const card = parts.applied ? (room >= 470 ? 52 : 40) : 0
+  const data = { y: height - line - (side >= 150 && line === 0 && parts.applied ? 12 : 4) - card, height: card }
+  const top = floor + shelf + (hasTightGaps(step) && !parts.isStaged ? SCISSORS + 6 : 10)
+  const person = !hasEnds ? SMALL_PERSON : Math.min(Math.max(size * 1.1, 70), floor - font * 5.6)
+  // A bubble ends before the banner or sign of the first server.
+  const words = parts.banners ? Math.min(side - 14, 150) : first - step / 2 - 2 * font
+  const stand = (way: 1 | -1) =>
+    !hasEnds ? cornerStand(way, width) : endStand(way, { width, floor, person, side, words })
   const pier = { x: 0, y: floor + shelf, width: side * 0.96, height: height - floor - shelf }
-  const piers = narrow ? [] : [pier, { ...pier, x: width - pier.width }]
-  return {
-    sky,
-    bands: { banner, logs: { y: top, height: data.y - 4 - top }, data, hasPier },
-    sizes: {
-      width,
-      size,
-      step,
-      first,
-      floor,
-      shelf,
-      below: pier.height,
-      person,
-      font,
-      piers,
-      stands: [stand(1), stand(-1)],
-    },
-  }
+  const piers = !hasEnds ? [] : [pier, { ...pier, x: width - pier.width }]
+  const [below, stands] = [pier.height - line, [stand(1), stand(-1)] as const]
+  const sizes: Sizes = { width, size, step, first, floor, shelf, below, person, font, piers, stands }
+  const bands: Bands = { banner, logs: { y: top, height: data.y - 4 - top }, data, rules }
+  return { sky, bands, sizes }
 }
 
-/** A client stands at its end of the bridge, or on a narrow stage in its upper corner. */
-function standAt(
+/** On a narrow stage, a client stands in an upper corner. */
+export function cornerStand(way: 1 | -1, width: number): Sizes['stands'][0] {
+  const [x, y] = [way > 0 ? 37 : width - 37, SMALL_PERSON + 4]
+  const bubble = { to: { x: x + way * 17, y: y - SMALL_PERSON / 2 }, side: way > 0 ? 'right' : 'left' } as const
+  return { x, y, isOnBridge: false, hand: { x: x + way * 16, y }, bubble, room: width / 2 - 91, behind: null }
+}
+
+/** Otherwise it stands at its end of the bridge. */
+function endStand(
   way: 1 | -1,
-  { width, floor, person, side }: Pick<Sizes, 'width' | 'floor' | 'person'> & { side: number },
+  { width, floor, person, side, words }: Pick<Sizes, 'width' | 'floor' | 'person'> & { side: number; words: number },
 ): Sizes['stands'][0] {
-  const from = side === 0 ? 37 : side * 0.5
-  const x = way > 0 ? from : width - from
-  if (side === 0) {
-    const y = person + 4
-    const bubble = { to: { x: x + way * 17, y: y - person * 0.5 }, side: way > 0 ? 'right' : 'left' } as const
-    return { x, y, isOnBridge: false, hand: { x: x + way * 16, y }, bubble, room: width / 2 - 91, behind: null }
-  }
+  const x = way > 0 ? side / 2 : width - side / 2
   return {
     x,
     y: floor,
     isOnBridge: true,
     hand: { x: x + way * 0.26 * person, y: floor - person * 0.55 },
     bubble: { to: { x, y: floor - person - 6 } },
-    room: Math.min(side - 14, 150),
+    room: words,
     behind: side < 160 ? null : x + way * (side * 0.4),
   }
 }

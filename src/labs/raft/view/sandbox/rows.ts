@@ -46,7 +46,11 @@ export function dataWords(servers: readonly ServerView[], docked: string, compar
 export function cellWords(text: string, isRead: boolean, width: number): string[] {
   const last = text.split(' ').at(-1) ?? ''
   const [key = '', value] = text.split(' = ')
-  if (value === undefined) return [text, isRead ? `${last}?` : text]
+  if (value === undefined) {
+    if (isRead) return [text, `${last}?`]
+    const [, server, remark] = /(\S+) \((\S+)\)$/.exec(text) ?? []
+    return remark === undefined ? [text] : [text, `${remark} ${server}`, remark]
+  }
   const letters = width >= 104 ? 6 : width >= 60 ? 3 : 0
   const short = key.length <= letters ? text : letters > 3 ? `${key.slice(0, letters - 2)}… = ${value}` : last
   return [text, text.replaceAll(' ', ''), short]

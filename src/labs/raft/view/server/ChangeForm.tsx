@@ -2,7 +2,6 @@ import { useState } from 'react'
 import type { ProcessId } from '../../../../kit/index.ts'
 import { type LabProps, Tool } from '../../../../ui/index.ts'
 import type { ConfigChange } from '../../protocol/membership/conf-change.ts'
-import { joinServer } from '../../view-model/requests.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { Part } from '../describe.ts'
 import { changeConfig, partOf, whyNot } from '../membership-actions.ts'
@@ -18,7 +17,6 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
   const [wanted, setWanted] = useState<Readonly<Record<ProcessId, Part>>>({})
   const [autoLeave, setAutoLeave] = useState(true)
   const changes = changesOf(view, wanted)
-  const join = joinServer(view)
   const single = singleRefusal(view, changes)
   const joint = changes.length === 0 ? NOTHING : whyNot(view, view.membership?.enterJoint)
   const isJoint = (view.membership?.config.outgoing.length ?? 0) > 0
@@ -62,11 +60,6 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
             act={() => ask({ op: 'leaveJoint' })}
           />
         )}
-        <ActionButton
-          label={`Add a server, ${join.id}`}
-          why={join.disabled}
-          act={() => dispatch(join.command, join.also)}
-        />
       </div>
       <p className="raft-note" role="status">
         {noteOf(changes.length, single, joint)}

@@ -43,7 +43,8 @@ function sentenceOf(server: ServerView, view: RaftView): string {
   if (status === 'down') return `${id} is down. When it restarts it has what its disk kept.`
   if (status === 'paused') return `${id} is paused: it does nothing, and incoming messages wait.`
   if (status === 'stalled') return `${id} is stalled: its timers run, and messages wait.`
-  if (role === 'leader' && stale) return `${id} believes that it leads term ${term}; ${view.leader} leads a later term.`
+  if (role === 'leader' && stale)
+    return `${id} believes that it leads term ${term}; ${view.leader === id ? 'another server has won' : `${view.leader} leads`} a later term.`
   if (role === 'leader') return `${id} leads term ${term}.`
   if (role === 'preCandidate')
     return `${id} asks whether it could win term ${term + 1}: it has ${tallyOf(server)} pre-votes.`

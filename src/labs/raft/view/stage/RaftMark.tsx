@@ -1,9 +1,9 @@
 import type { Micros } from '../../../../kit/index.ts'
-import { fitLine, hueColor, Machine, memoByValue, Server, Tally, useShows, type Votes } from '../../../../ui/index.ts'
+import { fitLine, hueColor, Machine, memoByValue, Server, Tally, type Votes } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns } from '../../view-model/reach.ts'
 import { type Condition, conditionOf, standingOf, votesOf } from '../describe.ts'
-import { isRoomy, type Sizes } from './layout.ts'
+import type { Sizes } from './layout.ts'
 import { Plate } from './Shelf.tsx'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
 
@@ -24,12 +24,16 @@ interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'sta
   tally: string
   /** Whether it is a learner or not a member. */
   voteless: boolean
+  /** Whether it is removed and switched off. That is no fault, so it does not look crashed. */
+  isRetired?: boolean
   /** The longest election timeout; null if the timers are drawn elsewhere. */
   timeout: Micros | null
   /** The last key that it has applied, with its value, to be written on its chest in place of its name. */
   held: readonly string[] | null
-  /** Always shows its term and its running timer, and leaves the votes to the notes. */
-  isPlain?: boolean
+  /** Whether a candidate has its votes as dots on the bridge. */
+  showsVotes: boolean
+  /** Whether a candidate shows that its timer has run out, in place of its new one. */
+  rings: boolean
 }
 
 export function markOf(server: ServerView, sizes: Sizes) {
@@ -66,27 +70,34 @@ const WORDS: Partial<Record<Condition, string>> = {
 
 const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', stale: 'old' }
 
-/** A server. A leader is filled and crowned. One that hears no leader holds up its election timer. */
+const RETIRED = { color: 'var(--dim)', face: 'asleep', status: 'up' } as const
+
+/** A server. A leader is filled and crowned. */
 export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
-  const { id, sizes, label, held, showsTerm, leads, lonely, role, status, term, votes, timeout, isPlain } = props
+  const { id, sizes, label, held, showsTerm, leads, lonely, role, status, term, votes, timeout, rings } = props
   const { size, step } = sizes
   const color = hueColor(props.hue)
   const words = held === null ? props.words : [`${id}, ${props.words[0]}`, id]
   const chest = held === null ? id : fitLine([held.join(' = '), held.join('='), held.at(-1) ?? ''], size * 0.74, 14)
   const isLeader = role === 'leader'
   const face = isLeader ? 'happy' : votes !== null ? 'calling' : lonely ? 'worried' : 'calm'
-  const hasSign = useShows('ballots', false)
-  const hasDots = votes !== null && !hasSign && !isPlain && sizes.below > 0 && !(timeout !== null && isRoomy(sizes))
+  const hasDots = votes !== null && props.showsVotes
   const terms = showsTerm ? [`term ${term}`, `t${term}`] : null
   const sub = props.tally !== '' && sizes.below === 0 ? [`${props.tally} votes`, props.tally] : terms
   return (
     <Server id={id} label={label} status={status} data={dataOf(props, leads)}>
-      <g className="raft-mark" data-voteless={props.voteless || undefined}>
-        <Machine {...{ size, color, face, status }} text={chest} crowned={isLeader} filled={isLeader} />
-        {(sizes.below === 0 || isPlain ? status === 'up' && !isLeader : lonely) && timeout !== null && (
+      <g className="raft-mark" data-voteless={props.voteless || undefined} data-retired={props.isRetired || undefined}>
+        <Machine
+          {...{ size, color, face, status }}
+          {...(props.isRetired && RETIRED)}
+          text={chest}
+          crowned={isLeader}
+          filled={isLeader}
+        />
+        {status === 'up' && !isLeader && timeout !== null && (
           <g transform={`translate(${size * 0.49} ${size * -0.52})`}>
-            {votes === null || isPlain ? (
-              <Stopwatch id={id} r={Math.max(isPlain ? 8 : 0, size * 0.17)} full={timeout} color={color} />
+            {votes === null || !rings ? (
+              <Stopwatch id={id} r={Math.max(8, size * 0.17)} full={timeout} color={color} />
             ) : (
               <Alarm r={size * 0.17} color={color} />
             )}

@@ -30,9 +30,9 @@ export const Shelf = memoByValue(function Shelf(props: {
   parts: readonly Part[]
   sizes: Sizes
   height: number
-  isPlain?: boolean
+  hasTrees: boolean
 }) {
-  const { parts, sizes, height, isPlain = false } = props
+  const { parts, sizes, height, hasTrees } = props
   const { width, first, step, floor, shelf, size } = sizes
   const gap = Math.min(24, step * 0.12)
   const edges = [-60, ...parts.slice(1).map(({ from }) => first + (from - 0.5) * step), width + 60]
@@ -40,9 +40,9 @@ export const Shelf = memoByValue(function Shelf(props: {
     <>
       <Outdoors {...{ width, height }} horizon={floor} hills={size * 0.62} />
       {width > 1200 &&
-        !isPlain &&
+        hasTrees &&
         [44, width - 44].map((x) => <Tree key={x} x={x} y={floor + 2} size={1.05} shape="slim" />)}
-      <Valley {...{ sizes, height, isPlain }} />
+      <Valley {...{ sizes, height }} />
       {edges.slice(1, -1).map((x) => (
         <path key={x} className="cut-dots" d={`M${x} ${floor}V${height}`} />
       ))}

@@ -18,6 +18,7 @@ const TERMS = 'Each election starts a new term, with a new number and colour.'
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
 export function Timers(props: Props & { at: Micros; playing: boolean; bare: boolean }) {
   const { view, world, sizes, at, playing, bare } = props
+  if (sizes.below === 0) return <Speech {...{ view, sizes }} />
   const leftOf = (server: string) => {
     const due = dueAt(world, server, 'election')
     return due === undefined ? '' : `${Math.max(0, Math.round((due - at) / MS))} ms`
@@ -88,7 +89,8 @@ const Timer = memo(function Timer(
         : { title: term > 1 ? 'I lead now!' : 'I am still here!', text: 'I send heartbeats.' }
     const to = { x, y: Math.max(floor + shelf + 4, y - font * 3.6) }
     const isShown = status === 'up' && step > 60
-    return isShown && <Bubble to={to} side="below" hue={hue} size={font} maxWidth={step + 8} {...words} />
+    const within = { x: 3, y: floor, width: sizes.width - 6, height: shelf + sizes.below }
+    return isShown && <Bubble {...{ to, within }} side="below" hue={hue} size={font} maxWidth={step + 8} {...words} />
   }
   if (status === 'down') return null
   const color = hueColor(hue)
@@ -128,7 +130,7 @@ export function Complaint({ view, world, sizes }: Props) {
 }
 
 /** Where nothing fits below the shelf, a leader or a lone candidate speaks from above, if its messages stay clear. */
-export function Speech({ view: { servers }, sizes }: Omit<Props, 'world'>) {
+function Speech({ view: { servers }, sizes }: Omit<Props, 'world'>) {
   const { first, step, floor, size, font, width } = sizes
   const speakers = servers.filter((one) => campaigns(one) || (one.role === 'leader' && one.status === 'up'))
   const [speaker] = speakers

@@ -2,11 +2,11 @@ import { land } from '../../../../ui/index.ts'
 import type { Sizes } from './layout.ts'
 
 /** The river under the bridge, with a pier at each end. It is plain, because the logs hang in front of it. */
-export function Valley({ sizes, height, isPlain }: { sizes: Sizes; height: number; isPlain: boolean }) {
+export function Valley({ sizes, height }: { sizes: Sizes; height: number }) {
   const { width, floor, shelf, piers } = sizes
   const side = piers[0]?.width ?? 0
   const [top, depth] = [floor + shelf, height - floor - shelf]
-  const pier = `M0 ${floor}H${isPlain ? side + 14 : (side * 4) / 3}V${top}Q${side} ${top + depth * (isPlain ? 0.03 : 0.12)} ${side} ${top + depth * (isPlain ? 0.25 : 0.6)}V${height}H0z`
+  const pier = `M0 ${floor}H${side + 14}V${top}Q${side} ${top + depth * 0.03} ${side} ${top + depth * 0.25}V${height}H0z`
   const level = (share: number, rise: number, length: number) =>
     land(width, (x) => top + depth * share + rise * Math.sin(x / length + 9 * share), height)
   return (

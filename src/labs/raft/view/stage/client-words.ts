@@ -35,13 +35,14 @@ export function requestWords(
   }
 }
 
-export function answerWords({ last }: ClientView, answer: JudgedAnswer | undefined): Words | null {
+export function answerWords({ last, ended }: ClientView, answer: JudgedAnswer | undefined): Words | null {
   if (answer === undefined) return null
   const { verdict } = answer
   const bubble = answerBubble(answer)
   const source = last === null ? undefined : last.isDone ? `${last.from} said “ok”.` : `says ${last.from}`
   const brief =
     verdict === 'right' && last?.isDone ? plainText(last.text) : verdict === 'stale' && last && `Old: ${last.result}`
-  const short = brief ? answerBubble({ ...answer, title: brief }).title : answer.title
+  const isOpen = verdict === 'unknown' && ended?.isRead === false
+  const short = brief || isOpen ? answerBubble({ ...answer, title: brief || 'Saved?' }).title : answer.title
   return { ...bubble, short, text: bubble.text ?? source, verdict, mood: verdict === 'right' ? 'happy' : 'worried' }
 }

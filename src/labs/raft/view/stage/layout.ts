@@ -25,7 +25,7 @@ export interface Sizes {
 }
 
 /** The ground under a client. */
-export interface Stand extends Point {
+interface Stand extends Point {
   isOnBridge: boolean
   hand: Point
   bubble: { to: Point; side?: 'left' | 'right' }
@@ -84,9 +84,6 @@ export function bridgeLayout(
 
 /** The room below the bridge, between the piers. */
 export function boxBelow({ width, floor, shelf, below, piers }: Sizes): Box {
-  const x = (piers[0]?.width ?? 0) * 1.25 + 6
+  const x = piers[0] ? piers[0].width + 14 : 6
   return { x, y: floor + shelf + 8, width: width - 2 * x, height: below - 14 }
 }
-
-/** Whether there is room for a row of votes and two lines of words below the logs. */
-export const isRoomy = ({ below }: Sizes): boolean => below > 250

@@ -6,16 +6,16 @@ import { factsOf, isReply } from '../../view-model/message-facts.ts'
 import { isCut } from '../../view-model/reach.ts'
 import { termHue } from '../../view-model/term-hue.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { endOf, sideOf } from '../describe.ts'
+import { endOf } from '../describe.ts'
 import { HEART, TICK } from './icons.ts'
 import type { RaftLayout } from './layout.ts'
 
-/** A link from each leader to the servers on its side of any cut. It is dashed to one that does not follow it. */
+/** A link from each leader to the members on its side of any cut. It is dashed to one that does not follow it. */
 export function Followings({ view: { servers }, world }: { view: RaftView; world: WorldView }) {
   const leaders = servers.filter(({ role, status }) => role === 'leader' && status !== 'down')
-  return leaders.flatMap(({ id: from, hue }) =>
+  return leaders.flatMap(({ id: from, hue, followers }) =>
     servers.map(({ id, leaderId, role }) => {
-      if (id === from || isCut(world, from, id)) return null
+      if (id === from || !followers.some((one) => one.id === id) || isCut(world, from, id)) return null
       const dashed = role !== 'follower' || leaderId !== from
       return <Following key={from + id} to={id} color={hueColor(hue)} {...{ from, dashed }} />
     }),
@@ -59,11 +59,7 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
   if (!layout.spots.has(from) || !layout.spots.has(to)) {
     const isRequest = layout.spots.has(to)
     const [client, server]: ProcessId[] = isRequest ? [from, to] : [to, from]
-    const route = layout.clientRoute(
-      'bands' in layout ? endOf(client ?? '', world) : sideOf(client ?? '', view, world),
-      server ?? '',
-      isRequest,
-    )
+    const route = layout.clientRoute(endOf(client ?? '', world), server ?? '', isRequest)
     return { text: text ?? undefined, color: 'var(--ink)', ink: hollow ? undefined : 'var(--stage)', hollow, route }
   }
   // On a phone, a pill at the cut would cover the cut's name.

@@ -2,6 +2,7 @@ import type { WorldView } from '../../../../kit/index.ts'
 import type { Votes } from '../../../../ui/index.ts'
 import { entryText, plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
+import { isVoter } from '../../protocol/membership/config-entry.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { campaigns, hasMajority, holds, reachedBy } from '../../view-model/reach.ts'
 import { hasCommand, votesOf } from '../describe.ts'
@@ -29,11 +30,11 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
   if (votes?.yes === 0 && server.disk.term < server.term)
     return { head: ['saves its vote', 'saving', 'disk'], line: ['not on disk yet', 'to disk', ''], hue }
   if (votes !== null) {
-    const count = `${votes.yes} of ${votes.of}`
     const isLost = 2 * (votes.no ?? 0) >= votes.of || !hasMajority(server, view.servers, world)
+    const outlook = isLost ? ['it cannot win', 'too few', 'few'] : ['it needs a majority', 'so far']
     return {
-      head: [`${count} votes`, count],
-      line: isLost ? ['it cannot win', 'too few', 'few'] : ['it needs a majority', 'so far'],
+      head: countWords(votes, 'votes'),
+      line: [...oldVotersLine(server, view), ...outlook],
       votes,
       hue,
     }
@@ -56,6 +57,25 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
   const note = leaderNote(server, view, world)
   return note && { ...note, isPast: isSettled(server, view, world) }
 }
+
+/** A candidate that has missed a change of the members counts to another total than the rest of the stage. */
+function oldVotersLine({ configuration: own }: ServerView, { servers }: RaftView): string[] {
+  const [latest] = servers.flatMap(({ configuration }) => configuration ?? []).toSorted((a, b) => b.index - a.index)
+  if (own === null || latest === undefined || own.index >= latest.index) return []
+  const gone = own.voters.find((id) => !isVoter(latest, id))
+  if (gone !== undefined) return [`still counts ${gone}`]
+  const added = latest.voters.find((id) => !isVoter(own, id))
+  return added === undefined ? [] : [`not counting ${added}`]
+}
+
+const SINGULAR = { votes: 'vote', copies: 'copy', confirm: 'confirms' }
+
+/** A count gives up its total before its unit. */
+const countWords = ({ yes, of }: Votes, what: keyof typeof SINGULAR): string[] => [
+  `${yes} of ${of} ${what}`,
+  `${yes} ${yes === 1 ? SINGULAR[what] : what}`,
+  `${yes} of ${of}`,
+]
 
 /** Whether a leader has nothing open, and every follower that it reaches knows that. */
 function isSettled(leader: ServerView, { servers }: RaftView, world: WorldView): boolean {
@@ -99,9 +119,9 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
   const last = recent.findLast(({ committed, kind }) => !committed && hasCommand(kind)) ?? recent.at(-1)
   if (last === undefined || configuration === null) return null
   const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
-  const counted = (yes: number, what: string, line: readonly string[]): Note => {
-    const count = `${yes} of ${voters.length}`
-    return { head: [`${count} ${what}`, count], line, votes: { yes, of: voters.length }, hue }
+  const counted = (yes: number, what: keyof typeof SINGULAR, line: readonly string[]): Note => {
+    const votes = { yes, of: voters.length }
+    return { head: countWords(votes, what), line, votes, hue }
   }
   const isStuck = !hasMajority(server, servers, world)
   if (confirmedBy !== null)

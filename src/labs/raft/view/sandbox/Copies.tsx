@@ -5,17 +5,20 @@ import type { RaftConfig } from '../../protocol/config.ts'
 import { holds } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { hasCommand } from '../describe.ts'
-import type { Grid } from './Tape.tsx'
+import type { Grid } from './grid.ts'
+import type { SandboxLayout } from './layout.ts'
 
 interface CopiesProps {
   view: RaftView
   world: WorldView
-  first: number
+  layout: SandboxLayout
+  /** The indexes that the logs show. */
+  rows: readonly number[]
   grid: Grid
 }
 
 /** Frames every copy of one entry, and counts them: a committed entry that the leader lacks, or the one that it counts. */
-export function Copies({ view: { servers, leader: id, lastIndex }, world, first, grid }: CopiesProps) {
+export function Copies({ view: { servers, leader: id }, world, layout, rows, grid }: CopiesProps) {
   const leader = servers.find((one) => one.id === id)
   if (leader?.status !== 'up') return null
   const { recent, term } = leader
@@ -25,8 +28,8 @@ export function Copies({ view: { servers, leader: id, lastIndex }, world, first,
   const countsOld = (world.config as RaftConfig).mistakes.commitEarlierTerms
   const old = countsOld ? recent.findLast((one) => one.term < term && hasCommand(one.kind)) : undefined
   const entry = lost ?? old ?? recent.at(-1)
-  if (entry === undefined || entry.index < first) return null
-  const columns = servers.flatMap((one, column) => (holds(one, entry) ? column : []))
+  if (entry === undefined || !rows.includes(entry.index)) return null
+  const columns = servers.flatMap((one) => (holds(one, entry) ? (layout.spots.get(one.id)?.x ?? []) : []))
   const name = entry.kind === 'noop' ? `“term ${entry.term} begins”` : plainText(entry.text)
   const count = `${columns.length} of ${servers.length}`
   const [verdict, color] = lost
@@ -37,12 +40,12 @@ export function Copies({ view: { servers, leader: id, lastIndex }, world, first,
   const { step, rowStep, paper, foot } = grid
   const size = Math.max(14, Math.min(24, foot * 0.5))
   return (
-    <g data-stage-part="copies">
+    <g data-stage-part="copies" transform={`translate(0 ${layout.bands.logs.y})`}>
       {(lost ? [] : columns).map((column) => (
         <rect
           key={column}
-          x={column * step - paper / 2}
-          y={(entry.index - first) * rowStep}
+          x={column - paper / 2}
+          y={rows.indexOf(entry.index) * rowStep}
           width={paper}
           height={rowStep}
           rx={10}
@@ -52,8 +55,8 @@ export function Copies({ view: { servers, leader: id, lastIndex }, world, first,
       <Label
         className="raft-outlined"
         text={[`${name} is in ${count} logs: ${verdict}`, `${count} logs: ${verdict}`]}
-        x={(step * (servers.length - 1)) / 2}
-        y={(lastIndex - first + 1) * rowStep + 11 + size * 0.75}
+        x={layout.sizes.first + (step * (servers.length - 1)) / 2}
+        y={rows.length * rowStep + foot / 2}
         width={step * servers.length - 8}
         weight={700}
         {...{ size, color }}

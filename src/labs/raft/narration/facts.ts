@@ -1,0 +1,84 @@
+import type { ProcessId, Sentence, ToldEvent, World } from '../../../kit/index.ts'
+import type { ClusterConfig, ConfigChange, JoinAs } from '../protocol/membership/conf-change.ts'
+import type { ReadMode } from '../protocol/messages.ts'
+import type { Note, Occasion } from '../protocol/notes.ts'
+import { commandText } from '../protocol/store.ts'
+import type { Raft } from '../types.ts'
+import { serverState } from '../view-model/observe.ts'
+
+/** What an event line means to the situation. The line's `about` begins with the process at which it happened. */
+export type Fact =
+  | { type: 'campaigned'; term: number; after: Occasion }
+  | { type: 'elected'; term: number; votes: number }
+  /** A voter has refused a candidate whose log is behind. */
+  | { type: 'refusedVote'; term: number }
+  /** A leader is deposed by a higher term. It resigns if it loses its quorum or its membership. */
+  | { type: 'deposed' | 'resigned' | 'handsOver' | 'keptLead' }
+  | { type: 'retried' | 'redirected' | 'ended' | 'askedIndex' | 'heldRead' | 'gaveIndex'; operation: string }
+  | { type: 'servedRead'; operation: string; mode: ReadMode }
+  | { type: 'logged'; operation: string; index: number; term: number }
+  | { type: 'committed'; operations: readonly string[]; index: number; term: number }
+  /** Every follower within the leader's reach has applied the entries up to `index`. */
+  | { type: 'applied' | 'caughtUp'; index: number }
+  | { type: 'refusedEntries' | 'steppedBack' | 'installedSnapshot' }
+  | { type: 'erased'; term: number; writes: readonly ErasedWrite[] }
+  | { type: 'asksToJoin'; as: JoinAs }
+  | { type: 'changeLogged'; changes: readonly ConfigChange[]; config: ClusterConfig }
+  | { type: 'changeCommitted'; config: ClusterConfig }
+
+interface ErasedWrite {
+  operation: string
+  text: string
+}
+
+export type Line<T extends Fact['type'] = Fact['type']> = ToldEvent & { details: Fact & { type: T } }
+
+export const withFact = (sentence: Sentence, details: Fact): Sentence => ({ ...sentence, fact: details.type, details })
+
+/** The lines with one of these facts. */
+export const linesOf = <T extends Fact['type']>(events: readonly ToldEvent[], ...types: T[]): Line<T>[] =>
+  events.filter((event): event is Line<T> => types.includes((event as Partial<Line<T>>).details?.type as T))
+
+/** The id of the operation that an entry or a message belongs to. */
+export const operationOf = ({ client, serial }: { client: ProcessId; serial: number }): string => `${client}#${serial}`
+
+export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | null {
+  switch (note.type) {
+    case 'becamePreCandidate':
+      return { type: 'campaigned', term: note.term, after: 'timeout' }
+    case 'becameCandidate':
+      return { type: 'campaigned', term: note.term, after: note.after }
+    case 'becameLeader':
+      return { type: 'elected', term: note.term, votes: note.votes.length }
+    case 'refusedVote':
+      return note.why === 'notUpToDate' ? { type: 'refusedVote', term: note.term } : null
+    case 'steppedDown':
+      if (note.was !== 'leader') return null
+      return { type: note.because === id || note.because === null ? 'resigned' : 'deposed' }
+    case 'transferBegun':
+      return { type: 'handsOver' }
+    case 'transferAborted':
+    case 'transferGivenUp':
+      return { type: 'keptLead' }
+    case 'askedAgain':
+      return { type: 'retried', operation: note.operation }
+    case 'redirected':
+      return note.to === null ? null : { type: 'redirected', operation: note.operation }
+    case 'truncated': {
+      const writes = (serverState(world, id)?.erased?.writes ?? [])
+        .filter(({ index, term, client }) => client !== '' && note.entries[index - note.from]?.term === term)
+        .map((entry) => ({ operation: operationOf(entry), text: commandText(entry.command) }))
+      return { type: 'erased', term: note.term, writes }
+    }
+    case 'installedSnapshot':
+      return { type: 'installedSnapshot' }
+    case 'asksToJoin':
+      return note
+    case 'configProposed':
+      return { type: 'changeLogged', changes: note.changes, config: note.config }
+    case 'configCommitted':
+      return { type: 'changeCommitted', config: note.config }
+    default:
+      return null
+  }
+}

@@ -1,0 +1,107 @@
+import { type Event, plural, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import type { Message } from '../protocol/messages.ts'
+import type { Note } from '../protocol/notes.ts'
+import type { ServerState } from '../protocol/state.ts'
+import { commandText } from '../protocol/store.ts'
+import { votersOf } from '../protocol/voters.ts'
+import type { Raft } from '../types.ts'
+import { serverState } from '../view-model/observe.ts'
+import { operationOf, withFact } from './facts.ts'
+import { entryText } from './labels.ts'
+
+/* The steps between a request and its answer. Under a workload they are not told, as they would bury all other lines. */
+
+/** The sends and deliveries that take a request or a lagging follower a step further. */
+export function tellProgress(event: Event<Raft>, world: World<Raft>): Sentence | null {
+  if (event.type === 'delivered' && event.message.type === 'AppendEntries')
+    return tellFollower(event.process, event.from, world)
+  if (world.workload !== null) return null
+  if (event.type === 'sent') return tellReadSent(event.process, event.to, event.message)
+  return event.type === 'delivered' ? tellRequestTaken(event.process, event.message, world) : null
+}
+
+/** Only commits of clients' requests are told. */
+export function tellCommit(
+  id: ProcessId,
+  { index, term, entries }: Extract<Note, { type: 'committed' }>,
+  world: World<Raft>,
+): Sentence | null {
+  const state = world.workload === null ? serverState(world, id) : null
+  const operations = state === null ? [] : operationsBetween(state, index - entries, index)
+  if (state === null || operations.length === 0) return null
+  const voters = votersOf(state)
+  const copies = voters.filter(
+    (one) => (one === id ? state.syncedIndex : (state.progress.get(one)?.match ?? 0)) >= index,
+  ).length
+  const told = say(
+    `${id} knows of ${copies} of ${plural(voters.length, 'copy', 'copies')} of entry ${index}, so it is committed`,
+    [id],
+  )
+  return withFact(told, { type: 'committed', index, term, operations })
+}
+
+/** The sessions still know the requests whose entries a snapshot has just replaced. */
+function operationsBetween({ log, store }: ServerState, after: number, upTo: number): string[] {
+  const sessions = [...store.sessions].map(([client, { serial, index }]) => ({ client, serial, index }))
+  const all = [...log.slice(after, upTo), ...sessions]
+  return [
+    ...new Set(all.filter(({ client, index }) => client !== '' && index > after && index <= upTo).map(operationOf)),
+  ]
+}
+
+function tellRequestTaken(id: ProcessId, message: Message, world: World<Raft>): Sentence | null {
+  if (message.type !== 'ClientRequest' && message.type !== 'ReadIndex') return null
+  const state = serverState(world, id)
+  if (state?.role !== 'leader') return null
+  const [operation, name] = [operationOf(message), who(message.client)]
+  if (state.reads.some((read) => operationOf(read) === operation))
+    return withFact(say(`${id} holds ${name}’s read, and checks that it still leads`, [id]), {
+      type: 'heldRead',
+      operation,
+    })
+  const advance = world.decision(id)?.advance
+  if (advance?.type !== 'logged' || operationOf(advance.entry) !== operation) return null
+  const { index, term, command } = advance.entry
+  const text = `${id} logs ${name}’s request as entry ${index}: ${entryText(commandText(command))}`
+  return withFact(say(text, [id]), { type: 'logged', operation, index, term })
+}
+
+function tellReadSent(id: ProcessId, to: ProcessId, message: Message): Sentence | null {
+  if (message.type === 'ReadIndex')
+    return withFact(say(`${id} asks ${to} for a read index`, [id, to]), {
+      type: 'askedIndex',
+      operation: operationOf(message),
+    })
+  if (message.type === 'ReadIndexReply')
+    return withFact(say(`${id} gives ${to} the read index ${message.index}`, [id, to]), {
+      type: 'gaveIndex',
+      operation: operationOf(message),
+    })
+  if (message.type !== 'ClientReply' || message.served.mode === 'log') return null
+  const { serial, served } = message
+  const told = say(`${id} reads its own data for ${who(to)}, as of entry ${served.index}`, [id])
+  return withFact(told, { type: 'servedRead', operation: operationOf({ client: to, serial }), mode: served.mode })
+}
+
+/** A follower has caught up, or is the last within the leader's reach to apply a request. */
+function tellFollower(id: ProcessId, leader: ProcessId, world: World<Raft>): Sentence | null {
+  const advance = world.decision(id)?.advance
+  if (advance?.type !== 'accepted' || (world.workload !== null && !advance.hasCaughtUp)) return null
+  const index = appliedByFollowers(leader, world)
+  if (advance.hasCaughtUp)
+    return withFact(say(`${id} is up to date with ${leader}`, [id, leader]), { type: 'caughtUp', index })
+  const state = index > advance.commitBefore ? serverState(world, id) : null
+  if (state === null || operationsBetween(state, advance.commitBefore, index).length === 0) return null
+  const text = `Every follower that ${leader} reaches has applied entry ${index}`
+  return withFact(say(text, [id, leader]), { type: 'applied', index })
+}
+
+function appliedByFollowers(id: ProcessId, world: World<Raft>): number {
+  const leader = serverState(world, id)
+  if (leader?.role !== 'leader') return 0
+  const apart = world.cuts().flatMap(({ from, to }) => (from === id ? to : to === id ? from : []))
+  const reached = [...leader.progress.keys()].filter(
+    (one) => world.has(one) && world.status(one) === 'up' && !apart.includes(one),
+  )
+  return Math.min(leader.commitIndex, ...reached.map((one) => serverState(world, one)?.lastApplied ?? 0))
+}

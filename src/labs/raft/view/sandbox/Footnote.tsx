@@ -1,0 +1,30 @@
+import { hueColor, Label, memoByValue } from '../../../../ui/index.ts'
+import type { Note } from '../stage/notes.ts'
+import type { Grid } from './grid.ts'
+
+/** The words below a log, from `y` on: two lines, or one on a low stage. */
+export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note: Note; y: number; grid: Grid }) {
+  const { paper, font, foot } = grid
+  const size = font > 14 ? font + 2 : font
+  const isLow = foot < 2 * font
+  const head = y + 1 + size * 0.85
+  const color = note.isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
+  const [first, second] = [note.head, note.line].map((wordings) => wordings[1] ?? wordings[0])
+  const oneLine = note.isErased
+    ? [`${note.head[0]} erased`, `${note.head.at(-1)} lost`, `✗${note.head.at(-1)}`, '']
+    : [`${first}${note.votes ? ',' : ''} ${second}`, ...note.head.slice(1)]
+  return (
+    <g className={note.isErased && 'raft-dropped'} style={{ color }}>
+      <Label
+        className={note.isErased && !isLow ? 'raft-struck' : undefined}
+        text={isLow ? oneLine : note.head}
+        y={head}
+        size={size}
+        width={paper}
+        weight={700}
+        color="currentColor"
+      />
+      {!isLow && <Label text={note.line} y={head + font * 1.3} size={font} width={paper} />}
+    </g>
+  )
+})

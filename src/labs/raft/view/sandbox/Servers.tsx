@@ -1,0 +1,65 @@
+import { formatDuration, type Micros, MS, type ProcessId, type WorldView } from '../../../../kit/index.ts'
+import { useShows } from '../../../../ui/index.ts'
+import { clusterOf } from '../../view-model/cluster-size.ts'
+import { dueAt, isLonely } from '../../view-model/reach.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import { describeServer } from '../describe.ts'
+import { markOf, RaftMark } from '../stage/RaftMark.tsx'
+import type { SandboxLayout } from './layout.ts'
+
+interface Props {
+  view: RaftView
+  world: WorldView
+  layout: SandboxLayout
+  picture: string
+  outside: readonly ProcessId[]
+  bare: boolean
+  /** Null while the run plays. */
+  at: Micros | null
+}
+
+const OUTSIDE = ['not a member', 'outside', 'out']
+const REMOVED = ['removed', 'out']
+
+export function Servers({ view, world, layout: { sizes, parts }, picture, outside, bare, at }: Props) {
+  const isFree = !parts.isStaged
+  const isAboutTerms = picture === 'timers' || picture === 'roles' || view.servers.some(({ term }) => term > 1)
+  const showsTerm = useShows('terms', isFree || (!bare && isAboutTerms))
+  const [showsData, showsNotes, showsBallots] = [useShows('data', false), useShows('notes'), useShows('ballots', false)]
+  const showsCountdowns = useShows('countdowns')
+  return view.servers.map((server) => {
+    const lonely = isLonely(server, view, world)
+    const hasTimer = showsCountdowns && (isFree || sizes.below === 0 || (lonely && picture !== 'timers'))
+    return (
+      <RaftMark
+        key={server.id}
+        {...markOf(server, sizes)}
+        {...(outside.includes(server.id) && { words: server.status === 'down' ? REMOVED : OUTSIDE, voteless: true })}
+        {...{ lonely, showsTerm }}
+        isRetired={outside.includes(server.id) && server.status === 'down'}
+        label={describeServer(view, world, server.id) + (isFree ? timerText(server, world, at) : '')}
+        leads={server.id === view.leader}
+        timeout={hasTimer ? view.settings.electionTimeoutMax : null}
+        held={showsData ? (server.store.at(-1) ?? ['–']) : null}
+        showsVotes={sizes.below > 0 && !showsBallots && !(picture === 'logs' && showsNotes)}
+        rings={!isFree}
+      />
+    )
+  })
+}
+
+/** The servers that the leader does not count as members. They are pale. */
+export function outsidersOf(view: RaftView): ProcessId[] {
+  const { servers, leader } = view
+  const followers = servers.find(({ id }) => id === leader)?.followers
+  const cluster = followers ? [leader, ...followers.map(({ id }) => id)] : clusterOf(view)
+  // Without a leader, a running server shows what it takes itself for.
+  return servers.flatMap(({ id, status }) => (cluster.includes(id) || (!followers && status !== 'down') ? [] : id))
+}
+
+/** The time that is left is given only while the run stands still. */
+function timerText({ id, status }: ServerView, world: WorldView, at: Micros | null): string {
+  const due = dueAt(world, id, 'election')
+  if (due === undefined || status !== 'up') return ''
+  return `, election timer ${at === null ? 'running' : `at ${formatDuration(Math.max(0, Math.round((due - at) / MS)) * MS)}`}`
+}

@@ -1,0 +1,48 @@
+import { type LabProps, useIsStaged, usePicture, useShows } from '../../../../ui/index.ts'
+import type { RaftView } from '../../view-model/view-types.ts'
+import { rulesOf } from '../stage/rules.ts'
+
+/** The parts that take room on the stage. */
+export interface Parts {
+  /** Whether a beat has chosen them. Otherwise the stage is that of free play. */
+  isStaged: boolean
+  banners: boolean
+  clients: boolean
+  /** The boxes with each server's data, below the logs. */
+  applied: boolean
+  /** The unusual settings, in words. */
+  rules: boolean
+}
+
+/** Free play keeps the picture of its story. If that is the logs, it is the whole stage again. */
+export function useIsFree({ guide, bare }: LabProps<RaftView>): boolean {
+  const [isStaged, picture] = [useIsStaged(), usePicture()]
+  return !bare && (!isStaged || (picture === 'logs' && guide !== 'beats'))
+}
+
+const WITHOUT_CLIENTS = new Set(['timers', 'roles', 'properties', 'race'])
+const SIGNS = ['ballots', 'last-terms', 'stores'] as const
+
+/** The parts, the picture below the bridge, and the signs that replace the messages while the run stands still. */
+export function useParts(props: LabProps<RaftView>) {
+  const { view, world, playing, bare = false } = props
+  const isFree = useIsFree(props)
+  const picture = usePicture() ?? (isFree || hasData(view) ? 'logs' : 'timers')
+  const shown = [useShows('ballots', false), useShows('last-terms', false), useShows('stores', false)]
+  const parts: Parts = {
+    isStaged: !isFree,
+    banners: useShows('banners', isFree) && !bare && !shown.includes(true),
+    clients: useShows('clients', !WITHOUT_CLIENTS.has(picture)) && !bare,
+    applied: useShows('applied', isFree) && !bare,
+    rules: useShows('settings') && !bare && rulesOf(view, world).some(({ isUsual }) => !isUsual),
+  }
+  return { parts, picture, signs: playing ? undefined : SIGNS[shown.indexOf(true)] }
+}
+
+/** Whether a client has asked anything, or a log holds more than the no-ops of new leaders. */
+const hasData = ({ clients, servers }: RaftView): boolean =>
+  clients.some(({ text, ended }) => text !== null || ended !== null) ||
+  servers.some(
+    ({ recent, store, snapshot }) =>
+      store.length > 0 || snapshot !== null || recent.some(({ kind }) => kind !== 'noop'),
+  )
