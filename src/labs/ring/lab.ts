@@ -32,8 +32,8 @@ import { facts } from './view-model/facts.ts'
 
 const common: CommonParts<Ring> = {
   id: 'ring',
-  version: '6',
-  earlier: { '3': { handling: 0 }, '4': {}, '5': {} },
+  version: '7',
+  earlier: { '3': { handling: 0 }, '4': {}, '5': {}, '6': {} },
   handling: ms(1),
   about: {
     title: 'Ring',

@@ -41,6 +41,8 @@ export type Timer =
   /** The replica timeout and the overall request timeout. */
   | `replica ${RequestId}`
   | `request ${RequestId}`
+  /** The wait for an owner to accept a forwarded write. */
+  | `forward ${RequestId}`
   /** The client timeout. */
   | `patience ${string}`
 

@@ -18,7 +18,7 @@ import { hasRightFingers, knowsNeighbours, viewNodes } from '../view-model/chord
 export const plan: FaultPlan<Ring> = {
   stream: 'ring chaos',
   // In this run every disk was wiped, and the servers formed two rings.
-  harsh: { mayWipe: () => true, failedSeeds: [20_261_553] },
+  harsh: { mayWipe: () => true, notDrawn: ['streamCopies', 'dropMoved'], failedSeeds: [20_261_553] },
   script: (draw) => (draw.config.protocol === 'chord' ? chordScript(draw) : script(draw)),
   minCoverage: {
     hints: { counter: 'keepsHint', share: 0.2 },
@@ -27,6 +27,7 @@ export const plan: FaultPlan<Ring> = {
     'anti-entropy': { counter: 'healed', share: 0.2 },
     'a join': { counter: 'joined', share: 0.2 },
     'a leave': { counter: 'left', share: 0.2 },
+    'a dropped copy': { counter: 'droppedCopies', share: 0.1 },
     'a session that did not read its writes': { counter: 'read-your-writes', share: 0.02 },
     'a session that read backwards': { counter: 'monotonic-reads', share: 0.02 },
     '20 operations': { counter: 'answered', times: 20, share: 0.2 },
@@ -40,9 +41,11 @@ export const plan: FaultPlan<Ring> = {
 
 function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring> {
   const hints = version === undefined && new Random(stream(seed, 'ring hints')).chance(0.25) ? 'coordinator' : 'next'
+  const dice = new Random(stream(seed, 'ring rebalancing'))
+  const rebalancing = version === undefined && { streamCopies: dice.chance(0.4), dropMoved: dice.chance(0.4) }
   const operations = new History()
   return {
-    setup: drawnSetup(seed, random, { hints, ...config }),
+    setup: drawnSetup(seed, random, { hints, ...rebalancing, ...config }),
     schedule: { from: ms(600), until: seconds(10), gap: { min: ms(150), max: ms(850) } },
     odds: { restart: 0.3, resume: 0.4, mend: 0.55, crash: 0.7, pause: 0.75 },
     extraFault,
@@ -105,6 +108,8 @@ function drawnSetup(seed: number, random: Random, change: Partial<RingConfig>): 
 
 function extraFault({ random, simulation }: FaultRun<Ring>, target: ProcessId, dice: number): Command<Ring> | null {
   const servers = simulation.ids('server')
+  const { streamCopies, r, w } = simulation.config
+  if (streamCopies && dice < 0.78) return { type: 'configure', config: { n: Math.max(r, w, 2 + random.int(3)) } }
   if (dice < 0.8) return { type: 'clock', process: target, offset: random.int(seconds(2)) - seconds(1) }
   if (dice < 0.84) return { type: 'join', process: { id: `n${servers.length + 1}`, role: 'server' } }
   if (dice < 0.87 && servers.length > 4) return { type: 'act', process: target, action: { type: 'leave' } }

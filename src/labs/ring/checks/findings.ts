@@ -1,8 +1,9 @@
-import type { LabFindings, ServerFact } from '../../../kit/index.ts'
+import type { LabFindings, ServerFact, World } from '../../../kit/index.ts'
 import { valuesOf } from '../protocol/store/versions.ts'
+import { keysMovedBy } from '../scripting/predicates.ts'
 import type { Ring } from '../types.ts'
 import { commonView } from '../view-model/cluster.ts'
-import { viewKey, viewKeys } from '../view-model/key-view.ts'
+import { allKeys, viewKey, viewKeys } from '../view-model/key-view.ts'
 import type { KeyView } from '../view-model/view-types.ts'
 
 export const findings: LabFindings<Ring> = (world, pattern, args) => {
@@ -10,6 +11,18 @@ export const findings: LabFindings<Ring> = (world, pattern, args) => {
   if (place >= 0) return [copiesOf(viewKey(world, commonView(world), args[place] as string))]
   if (!/^(all replicas|every key)|hints/.test(pattern)) return []
   return viewKeys(world, commonView(world)).filter(isUnsettled).map(copiesOf)
+}
+
+export function clusterFindings(world: World<Ring>, pattern: string, [id = '']: readonly string[]): string[] {
+  if (!pattern.startsWith('the join of')) return []
+  const all = allKeys(world).length
+  if (all === 0) return []
+  const share = ({ length }: readonly string[]) =>
+    `${length} of ${all} keys (${Math.round((1000 * length) / all) / 10}%)`
+  return [
+    `${share(keysMovedBy(world, id))} change an owner, counting every replica, as the sentence does`,
+    `${share(keysMovedBy(world, id, 1))} change their first owner`,
+  ]
 }
 
 const isUnsettled = ({ agreed, owners, copies }: KeyView): boolean =>

@@ -27,5 +27,6 @@ export const effects: SettingEffect<Ring>[] = [
     run: 'chord-a-node-fails',
     change: { fingers: false, successors: 1, peerTimeout: 1000, stabilizeInterval: 50_000 },
   },
-  { run: fourthServer, change: { streamBatch: 1 } },
+  { run: { ...replicaAway, setup: { workload: { rate: 20 } } }, change: { repairDelay: 2_000_000 } },
+  { run: fourthServer, change: { streamBatch: 1, streamCopies: true, dropMoved: true } },
 ]

@@ -50,3 +50,15 @@ export const since6 = {
   /** A server that knows only other newcomers still gossips with all servers, so that no two rings form. */
   keepsSeeds: isVersion6,
 }
+
+const isVersion7 = (run: Versioned): boolean => run.rules >= 7
+
+/** Behaviour that version 7 introduced. */
+export const since7 = {
+  /** If an owner does not accept a forwarded write, the next one is tried (Riak, `riak_kv_put_fsm`). */
+  triesNextCoordinator: isVersion7,
+  /** If a stand-in does not answer, the suspected owner is asked after all. */
+  asksSuspectedOwner: isVersion7,
+  /** The note of a transfer says what it was for. */
+  notesWhyStreamed: isVersion7,
+}

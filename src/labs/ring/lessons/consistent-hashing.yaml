@@ -16,7 +16,7 @@ fixedSeed: true
 servers: 4
 speed: 0.05
 setup:
-  config: { n: 1, r: 1, w: 1, tokens: 1, hash: md5, routing: owner, versions: lastWrite, gossipInterval: 20ms, replicaTimeout: 60ms, antiEntropyInterval: 0s }
+  config: { n: 1, r: 1, w: 1, tokens: 1, hash: md5, routing: owner, versions: lastWrite, gossipInterval: 20ms, replicaTimeout: 60ms, antiEntropyInterval: 0s, dropMoved: true, handoffInterval: 20ms }
   network: { latency: 15ms }
   disk: { sync: 0.1ms }
 
@@ -48,7 +48,8 @@ beats:
         tell: n3 keeps all its keys.
         say: Going clockwise from 41 and 47, the first server must be n5.
 
-  - tell: Any position from 47 to 52 works, because a key belongs to the first server at or after it.
+  - delay: 140ms
+    tell: Any position from 47 to 52 works, because a key belongs to the first server at or after it.
     say: Wherever n5 lands, it splits just one arc. On average, the fifth server takes a fifth of the keys, and the hundredth a hundredth.
     stage: { show: [moves] }
     check: [n5 owns 41, n5 owns 47, n3 owns 53]
@@ -66,10 +67,9 @@ beats:
     notes: Let somebody trace the key clockwise with a finger, skipping n3.
 
   - when: n3 has left the ring
-    delay: 40ms
+    delay: 140ms
     reveal: n2 is nearer, but n4 is the next server clockwise. It gets all of n3’s keys.
     say: Few keys move, but one neighbour takes the whole burden. n4 now owns almost half of the ring.
-    stage: { hide: [moves] }
     check: [n4 owns 46 percent of the ring]
     next: Spread the burden
 
@@ -92,9 +92,10 @@ beats:
     notes: Trace each key clockwise, skipping both positions of n3.
 
   - when: n3 has left the ring
-    delay: 40ms
+    delay: 140ms
     reveal: Key 20 goes on to n2 at 35, and key 53 to n1 at 73.
     say: The two arcs had different neighbours, so two servers share the burden.
+    stage: { show: [moves] }
     next: A second benefit
 
   - run: { setup: { config: { hash: fnv1a-finished } } }
@@ -107,14 +108,14 @@ beats:
   - run: { setup: { config: { hash: fnv1a-finished, tokens: 16 } } }
     tell: With 16 virtual nodes each, every server gets some long arcs and some short ones.
     say: The positions are still random, but luck evens out. The shares range from 21 % to 29 %.
-    stage: { picture: ring, hide: [clients, moves, followed, middle, numbers], show: [inside] }
+    stage: { picture: ring, hide: [clients, moves, followed, middle, numbers] }
     check: [n4 owns 20 percent of the ring, not n1 owns 30 percent of the ring]
     next: Give each 256
 
   - run: { setup: { config: { hash: fnv1a-finished, tokens: 256 } } }
     tell: With 256 each, every server owns close to a quarter.
     say: The price is a list of 1,024 hashes, which every server must store.
-    stage: { picture: ring, hide: [clients, moves, followed, middle, numbers], show: [inside] }
+    stage: { picture: ring, hide: [clients, moves, followed, middle, numbers] }
     check: [n1 owns 23 percent of the ring, not n4 owns 27 percent of the ring]
 
 recap:

@@ -2,6 +2,14 @@ import { plural, type ProcessId, who } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import { payload, valuesText } from './labels.ts'
 
+const REASONS = {
+  hint: 'which kept it as a hint',
+  join: 'because the ring changes',
+  leave: 'because the ring changes',
+  copies: 'because N was raised',
+  leftover: 'which is no longer an owner',
+}
+
 /** Tells the arrival of a message that carries a request, a value or an answer. */
 export function arrival(message: Ring['message'], sender: ProcessId, receiver: ProcessId): string | null {
   const [from, to, data] = [who(sender), who(receiver), payload(message)]
@@ -17,10 +25,7 @@ export function arrival(message: Ring['message'], sender: ProcessId, receiver: P
     case 'ReplicaValue':
       return `${to} learns that ${from} has ${message.key} = ${valuesText(message.versions)}`
     case 'HandOff':
-      return (
-        data &&
-        `${to} receives ${data} from ${from}, ${message.why === 'hint' ? 'which kept it as a hint' : 'because the ring changes'}`
-      )
+      return data && `${to} receives ${data} from ${from}, ${REASONS[message.why]}`
     case 'Exchange':
       return data && `${to} receives ${data} from ${from} by anti-entropy`
     case 'Found':

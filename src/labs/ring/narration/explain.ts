@@ -92,6 +92,12 @@ function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operat
     const request = [...(serverState(world, id)?.open.values() ?? [])].find((it) => it.operation === operation)
     if (request !== undefined) return [first, ...ofRequest(world, id, request)]
   }
+  const forwarded = [...(serverState(world, server)?.forwarded.values() ?? [])]
+  const owner = forwarded.find(({ message }) => message.operation === operation)?.tried.at(-1)
+  if (owner !== undefined) {
+    const text = `${server} has passed it on to ${owner}, and waits for ${owner} to accept it.`
+    return [first, { text, about: [server, owner] }, ...blocked(world, server, [owner]).reasons]
+  }
   return [first, { text: 'No server works on it: the request or the answer is on its way.', about: [client, server] }]
 }
 

@@ -57,6 +57,8 @@ export function label(message: Message): string {
       return valuesText(message.versions)
     case 'PutReply':
       return 'written'
+    case 'PutAccepted':
+      return 'accepted'
     case 'Refusal':
       return message.maybe ? 'timed out' : 'refused'
     case 'WriteReplica':
@@ -79,6 +81,10 @@ export function label(message: Message): string {
       return 'ring'
     case 'StreamRequest':
       return 'my ranges?'
+    case 'CheckCopies':
+      return `have ${plural(message.copies.length, 'key')}?`
+    case 'CopiesChecked':
+      return `have ${message.held.length}`
     case 'Tree':
       return `tree ${message.depth}`
     case 'Exchange':

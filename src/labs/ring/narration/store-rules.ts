@@ -45,10 +45,10 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
       },
       {
         id: 'put.stamp',
-        code: 'stamp the value with my clock; keep the later timestamp',
+        code: 'stamp the value with my clock, unless it has a stamp; keep the later timestamp',
         applies: isLastWrite,
         says: ({ stamp, after }) =>
-          `my clock shows ${Math.floor(stamp / 1000)} ms: I hold ${versionedText(after, true)}`,
+          `its timestamp is ${Math.floor(stamp / 1000)} ms: I hold ${versionedText(after, true)}`,
       },
       {
         id: 'put.quorum',

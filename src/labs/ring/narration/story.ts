@@ -1,9 +1,20 @@
-import { type Event, type EventOf, listOf, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  type Event,
+  type EventOf,
+  listOf,
+  onPage,
+  plural,
+  say,
+  type Sentence,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import type { Ring } from '../types.ts'
 import { diskOf, keyOfLast, serverState } from '../view-model/cluster.ts'
 import { viewKeys } from '../view-model/key-view.ts'
+import { factOf } from './facts.ts'
 import { operationText, values } from './labels.ts'
 import { type Missed, missedBy, standsFor } from './stand-ins.ts'
 import { sameDot } from '../protocol/store/versions.ts'
@@ -14,51 +25,24 @@ type Read = Extract<Outcome, { type: 'read' }>
 export function story(event: Event<Ring>, world: World<Ring>): Sentence | null {
   switch (event.type) {
     case 'noted':
-      return withBrief(tell(event.process, event.note, world), event.process, event.note)
+      return tellNote(event, world)
     case 'invoked':
-      return say(`${who(event.process)} asks: ${operationText(event.what)}`, [event.process])
+      return tellRequest(event, world)
     case 'completed':
-      return withOutcome(tellOutcome(event, world), event.outcome)
+      return { ...tellOutcome(event, world), details: { type: 'completed' } }
     default:
       return null
   }
 }
 
-/** Adds the event's words for the chain of causes. Gossip suspects the same servers again and again. */
-function withBrief(sentence: Sentence | null, id: string, note: Ring['note']): Sentence | null {
+/** Gossip suspects the same servers again and again, so that is routine. */
+function tellNote({ process: id, note }: EventOf<Ring, 'noted'>, world: World<Ring>): Sentence | null {
+  const sentence = tell(id, note, world)
   if (sentence === null) return null
   if (note.type === 'suspects' || note.type === 'waitsFor') return { ...sentence, isRoutine: true }
-  const brief = briefOf(id, note)
+  const keys = 'key' in note ? [note.key] : 'keys' in note && typeof note.keys !== 'number' ? note.keys : []
   const isTurn = sentence.tone === 'bad' || note.type === 'joined' || note.type === 'left'
-  return brief === null ? sentence : { ...sentence, brief, isTurn }
-}
-
-function briefOf(id: string, note: Ring['note']): string | null {
-  const keys = (all: readonly string[]) => (all.length === 1 ? all[0] : plural(all.length, 'key'))
-  switch (note.type) {
-    case 'wrote':
-      return note.beside > 0 ? `${id} kept siblings` : null
-    case 'passedOn':
-      return `${id} passed it on to ${note.to}`
-    case 'keepsHint':
-      return `${id} kept a hint for ${note.server}`
-    case 'handedBack':
-      return `${id} handed its hint to ${note.to}`
-    case 'repaired':
-      return `a read repaired ${list(note.servers)}`
-    case 'healed':
-      return `${id} got ${keys(note.keys)} by anti-entropy`
-    case 'streamed':
-      return `${id} sent ${keys(note.keys)} to ${note.to}`
-    case 'overruled':
-      return `${id} dropped ${note.lost.value ?? 'a deletion'}`
-    case 'joined':
-    case 'left':
-    case 'moved':
-      return `${id} ${note.type}`
-    default:
-      return null
-  }
+  return { ...sentence, keys, isTurn, details: factOf(id, note, world) }
 }
 
 /** Describes an action, as a phrase that follows “You”. */
@@ -71,12 +55,12 @@ export function actionText(action: Ring['action'], on: string): string {
   return action.type === 'leave' ? `let ${on} leave the ring` : `moved ${on} along the ring`
 }
 
-function withOutcome(sentence: Sentence, outcome: Outcome): Sentence {
-  if (outcome.type === 'failed' || outcome.type === 'unknown') return { ...sentence, brief: outcome.why, isTurn: true }
-  return {
-    ...sentence,
-    brief: outcome.type === 'written' ? `${list(outcome.acks)} confirmed` : `${list(outcome.from)} answered`,
-  }
+/** Only three servers have a client beside them, so a request with `via` may have to cross a cut. */
+function tellRequest({ process: id, what }: EventOf<Ring, 'invoked'>, world: World<Ring>): Sentence {
+  const asks = `${who(id)} asks: ${operationText(what)}`
+  if (what.via === undefined || !world.isCut(id, what.via)) return say(asks, [id])
+  const fix = onPage('', `; first put it on that side with “move: ${id} to ${what.via}”`)
+  return say(`${asks}, but is cut off from ${what.via}${fix}`, [id])
 }
 
 function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'completed'>, world: World<Ring>): Sentence {
@@ -140,7 +124,8 @@ function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | nu
     case 'handedBack':
       return say(`${who(id)} hands ${list(note.keys)} back to ${note.to}`, [id, note.to], 'good')
     case 'streamed':
-      return say(`${who(id)} sends ${list(note.keys)} on to ${note.to}`, [id, note.to])
+      if (note.why === 'copies') return say(`${who(id)} copies ${list(note.keys)} to ${note.to}`, [id, note.to])
+      return say(`${who(id)} hears that ${note.to} has received ${list(note.keys)}`, [id, note.to])
     case 'repaired':
       return say(
         `${who(id)} repairs ${note.key} on ${list(note.servers)}, where a version was missing`,
@@ -177,6 +162,8 @@ function tellMembership(id: string, note: Ring['note'], world: World<Ring>): Sen
       return say(`${who(id)} asks to join the ring`, [id])
     case 'joined':
       return tellJoined(id, note.keys, world)
+    case 'droppedCopies':
+      return say(`${who(id)} drops ${list(note.keys)}: it is no longer an owner, and every owner has a copy`, [id])
     case 'waitsFor':
       return say(`${who(id)} still waits for ${list(note.servers)}`, [id, ...note.servers])
     case 'leaving':

@@ -2,7 +2,7 @@ import { type Env, type Micros, mix, type ProcessId, SECOND } from '../../../kit
 import type { Ring } from '../types.ts'
 import { isHealingOn } from './config.ts'
 import { mergeItems } from './disk.ts'
-import { isSuspected } from './failure-detection.ts'
+import { mayRepair } from './failure-detection.ts'
 import type { RingMessage } from './messages.ts'
 import { placement, type PlacementRules } from './placement.ts'
 import type { Durable, ServerState } from './state.ts'
@@ -27,7 +27,7 @@ export function antiEntropy(self: ServerState, env: Env<Ring>): void {
   members.sort()
   const from = members.indexOf(self.comparedWith ?? env.self)
   const around = members.map((_, i) => members[(from + 1 + i) % members.length] as ProcessId)
-  const peer = around.find((id) => id !== env.self && !isSuspected(self, id, env))
+  const peer = around.find((id) => id !== env.self && mayRepair(self, id, env))
   if (peer === undefined) return
   self.comparedWith = peer
   compareWith(self, peer, env)
@@ -101,7 +101,7 @@ export function sharedLeaves(
 ): Segment[] {
   const isShared = ({ key, place }: Item): boolean => {
     const { owners, coming } = placement(at, view, servers, key, place)
-    const all = coming === null ? owners : [...owners, ...coming]
+    const all = coming === null || at.config.streamCopies ? owners : [...owners, ...coming]
     return all.includes(peer) && all.includes(self)
   }
   return shelf.segments.map((segment) => segment.filter(isShared))

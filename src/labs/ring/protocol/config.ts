@@ -41,7 +41,7 @@ export interface RingConfig {
   hash: HashName
   /** Servers are spread over this many racks, in turn; 0 for none. */
   racks: number
-  /** Versions that are concurrent are kept side by side, or the last write wins by the coordinator's clock. */
+  /** Versions that are concurrent are kept side by side, or the last write wins by its timestamp. */
   versions: 'siblings' | 'lastWrite'
   /** The next server on the ring replaces an unreachable owner and counts towards the quorum. */
   sloppyQuorum: boolean
@@ -52,6 +52,8 @@ export interface RingConfig {
   antiEntropyInterval: Micros
   /** The interval between hinted handoff attempts. */
   handoffInterval: Micros
+  /** Hints and anti-entropy wait this long after a silent server has answered again. */
+  repairDelay: Micros
   gossipInterval: Micros
   /** After this timeout, a coordinator considers a replica unreachable and may ask a stand-in. */
   replicaTimeout: Micros
@@ -70,6 +72,10 @@ export interface RingConfig {
   loadBound: number
   /** Keys per message when streaming a range. */
   streamBatch: number
+  /** Whether new owners get their keys by streaming, also when N rises, and not by anti-entropy. */
+  streamCopies: boolean
+  /** Whether a former owner drops its copy once all owners have confirmed theirs. */
+  dropMoved: boolean
   mistakes: RingMistakes
 }
 
@@ -122,6 +128,7 @@ export const DEFAULT_CONFIG: RingConfig = {
   readRepair: true,
   antiEntropyInterval: seconds(2),
   handoffInterval: ms(500),
+  repairDelay: 0,
   gossipInterval: ms(500),
   replicaTimeout: ms(120),
   suspectFor: ms(1000),
@@ -130,6 +137,8 @@ export const DEFAULT_CONFIG: RingConfig = {
   routing: 'beside',
   loadBound: 125,
   streamBatch: 8,
+  streamCopies: false,
+  dropMoved: false,
   mistakes: NO_MISTAKES,
 }
 
@@ -145,3 +154,4 @@ export const isLastWrite = ({ versions, mistakes }: RingConfig): boolean =>
 /** Whether stand-ins count towards the quorum. There are none if the coordinator keeps the hints. */
 export const isSloppy = ({ sloppyQuorum, hints }: RingConfig): boolean => sloppyQuorum && hints === 'next'
 export const isHealingOn = ({ mistakes }: RingConfig): boolean => !mistakes.noHealing
+export const isStreamingCopies = ({ layout, streamCopies }: RingConfig): boolean => layout === 'ring' && streamCopies

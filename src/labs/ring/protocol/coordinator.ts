@@ -1,21 +1,20 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
-import { since4 } from '../legacy/versions.ts'
+import { since4, since7 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { isLastWrite, isSloppy } from './config.ts'
-import { erase, localVersions, save } from './disk.ts'
-import { isSuspected } from './failure-detection.ts'
-import { learnView } from './gossip.ts'
-import type { ClientMessage, ReplicaMessage, RequestId } from './messages.ts'
+import { actorFor, erase, localVersions, save } from './disk.ts'
+import { isSuspected, suspect } from './failure-detection.ts'
+import { learnView, sendView } from './gossip.ts'
+import type { ClientMessage, Put, ReplicaMessage, RequestId } from './messages.ts'
 import { keyPlace, type Placement, placementOf } from './placement.ts'
 import { distinct, includesReplica, targetsOf } from './quorum.ts'
 import { ask, askOwner, mayStandIn, replanWrites } from './replica-selection.ts'
 import { open, progress, refuse } from './request.ts'
-import type { Asked, GetRequest, PutRequest, ServerState } from './state.ts'
+import type { Asked, Forwarded, GetRequest, PutRequest, ServerState } from './state.ts'
 import { put } from './store/shelf.ts'
-import { NOTHING, sameDot, type Version, type Versions, write, writeLast, writeWithoutDot } from './store/versions.ts'
+import { NOTHING, sameWrite, type Version, type Versions, write, writeLast, writeWithoutDot } from './store/versions.ts'
 
 type Get = Extract<ClientMessage, { type: 'Get' }>
-type Put = Extract<ClientMessage, { type: 'Put' }>
 type Stored = Extract<ReplicaMessage, { type: 'ReplicaStored' }>
 
 /** Any server can coordinate a read. It asks the preference list and replies after R answers (Dynamo §4.5). */
@@ -43,26 +42,62 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
 
 /**
  * An owner of the key coordinates a write, because the new dot counts that server's events on the key. Other servers
- * forward to the first reachable owner. If none is reachable, they stand in if allowed.
+ * forward to one owner after another, until one accepts (Riak, `riak_kv_put_fsm`). If none does, they stand in if allowed.
  */
-export function coordinatePut(self: ServerState, message: Put, env: Env<Ring>): void {
-  const { key } = message
+export function coordinatePut(self: ServerState, from: ProcessId, message: Put, env: Env<Ring>): void {
+  const { key, attempt } = message
   const place = keyPlace(env.config, key)
   const where = placementOf(env, self.disk.view, key, place)
-  const all = [...where.owners, ...(where.coming ?? [])]
-  const isMine = isCoordinator(where, env)
-  env.trace?.('put.owner', !isMine, { key, owners: env.config.layout === 'replicas' ? all.slice(0, 1) : distinct(all) })
-  if (isMine) return begin(self, message, place, where, null, env)
+  const owners = coordinatorsOf(where, env)
+  const isMine = owners.includes(env.self)
+  env.trace?.('put.owner', !isMine, { key, owners })
+  if (isMine) {
+    if (attempt !== undefined) env.send(from, { type: 'PutAccepted', request: attempt.request }, { beforeSync: true })
+    return begin(self, message, place, where, null, env)
+  }
+  // The two rings differ. The sender will try another owner.
+  if (attempt !== undefined) return sendView(self, from, env)
   if (message.passedOn) {
     return refuse(message.operation, message.client, `${env.self} does not hold ${key} by its own ring`, false, env)
   }
-  const leader = env.config.layout === 'replicas' ? all.slice(0, 1) : all
-  const reachable = leader.find((id) => !isSuspected(self, id, env))
+  if (where.owners.length === 0) return refuse(message.operation, message.client, 'nobody holds this key', false, env)
+  const mayRetry = env.config.layout === 'ring' && since7.triesNextCoordinator(env)
+  const retry = mayRetry && { attempt: { request: `${self.life}-${++self.requests}`, stamp: stampOf(self, env) } }
+  forward(self, { message: { ...message, passedOn: true, ...retry }, tried: [] }, env)
+}
+
+/** Sends a write to an owner that has not had it. With none left, the client's timeout ends it: one may just be slow. */
+function forward(self: ServerState, { message, tried }: Forwarded, env: Env<Ring>): void {
+  const { key, attempt } = message
+  const place = keyPlace(env.config, key)
+  const where = placementOf(env, self.disk.view, key, place)
+  const untried = coordinatorsOf(where, env).filter((id) => !tried.includes(id))
+  // The ring may have changed since the last attempt.
+  if (untried.includes(env.self)) return begin(self, message, place, where, null, env)
+  const reachable = untried.find((id) => !isSuspected(self, id, env))
   const [first] = where.owners
-  if (first === undefined) return refuse(message.operation, message.client, 'nobody holds this key', false, env)
-  if (reachable === undefined && mayStandIn(env)) return begin(self, message, place, where, first, env)
-  env.note({ type: 'passedOn', key, to: reachable ?? first })
-  env.send(reachable ?? first, { ...message, passedOn: true })
+  if (reachable === undefined && first !== undefined && mayStandIn(env))
+    return begin(self, message, place, where, first, env)
+  const to = reachable ?? untried[0]
+  if (to === undefined) return
+  env.note({ type: 'passedOn', key, to })
+  env.send(to, message)
+  if (attempt === undefined) return
+  self.forwarded.set(attempt.request, { message, tried: [...tried, to] })
+  const awaits = { from: to, types: ['PutAccepted'], asked: ['Put'] }
+  env.setTimer(`forward ${attempt.request}`, env.config.replicaTimeout, awaits)
+}
+
+export function onPutAccepted(self: ServerState, id: RequestId, env: Env<Ring>): void {
+  if (self.forwarded.delete(id)) env.cancelTimer(`forward ${id}`)
+}
+
+export function onForwardTimeout(self: ServerState, id: RequestId, env: Env<Ring>): void {
+  const forwarded = self.forwarded.get(id)
+  if (forwarded === undefined) return
+  self.forwarded.delete(id)
+  suspect(self, forwarded.tried.at(-1) as ProcessId, env)
+  forward(self, forwarded, env)
 }
 
 /** Records a replica's answer to a read. */
@@ -130,12 +165,7 @@ function begin(
     strict,
   })
   const [winner] = versions.siblings
-  if (
-    since4.notesLostWrites(env) &&
-    isLastWrite(env.config) &&
-    winner !== undefined &&
-    !sameDot(winner.dot, made.dot)
-  ) {
+  if (since4.notesLostWrites(env) && isLastWrite(env.config) && winner !== undefined && !sameWrite(winner, made, env)) {
     self.dropped = { key, lost: made, by: winner }
     env.note({ type: 'overruled', key, lost: made, by: winner, seen: true })
   }
@@ -148,15 +178,15 @@ function begin(
 /** Adds the new version to the object. A stand-in uses a fresh actor id, because it drops its data after handoff. */
 function newVersion(
   self: ServerState,
-  { key, value, context }: Put,
+  { key, value, context, attempt }: Put,
   place: number,
   standsIn: boolean,
   env: Env<Ring>,
 ): { versions: Versions; made: Version } {
-  const actor = standsIn ? `${self.disk.actor}~${self.disk.standIns + 1}` : self.disk.actor
+  const actor = standsIn ? `${self.disk.actor}~${self.disk.standIns + 1}` : actorFor(self.disk, key)
   if (standsIn) save(self, { standIns: self.disk.standIns + 1 }, env)
   const current = standsIn ? NOTHING : localVersions(self, key, place, env)
-  const stamp = stampOf(self, env)
+  const stamp = attempt?.stamp ?? stampOf(self, env)
   const versions = written(current, context, value, actor, stamp, env)
   const made = versions.siblings.find((v) => v.dot.by === actor && v.dot.n === versions.clock[actor])
   env.trace?.(isLastWrite(env.config) ? 'put.stamp' : 'put.vector', true, {
@@ -189,7 +219,7 @@ function written(
   return by(current, context, value, actor, stamp)
 }
 
-function isCoordinator(where: Placement, env: Env<Ring>): boolean {
-  if (env.config.layout === 'replicas') return where.owners[0] === env.self
-  return where.owners.includes(env.self) || (where.coming?.includes(env.self) ?? false)
+/** The servers that may coordinate a write: the leader of read replicas, or else the present and future owners. */
+function coordinatorsOf({ owners, coming }: Placement, env: Env<Ring>): ProcessId[] {
+  return env.config.layout === 'replicas' ? owners.slice(0, 1) : distinct([...owners, ...(coming ?? [])])
 }

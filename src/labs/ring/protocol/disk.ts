@@ -12,6 +12,7 @@ import {
   NOTHING,
   sameDot,
   sameVersions,
+  sameWrite,
   type Version,
   type Versions,
 } from './store/versions.ts'
@@ -93,6 +94,21 @@ export function dropHints(self: ServerState, server: ProcessId, items: readonly 
   save(self, { hints: shelf.size === 0 ? others : { ...self.disk.hints, [server]: shelf } }, env)
 }
 
+/** Drops copies that other servers own and hold. */
+export function dropCopies(self: ServerState, items: readonly Item[], env: Env<Ring>): void {
+  const { disk } = self
+  const shelf = items.reduce((rest, { key, place }) => remove(rest, key, place), disk.shelf)
+  const written = items.filter(({ key, versions }) => actorFor(disk, key) in versions.clock)
+  save(self, { shelf, forgotten: [...(disk.forgotten ?? []), ...written.map(({ key }) => key)] }, env)
+  env.note({ type: 'droppedCopies', keys: items.map(({ key }) => key) })
+}
+
+/** A dropped copy takes the server's count of its writes with it. A new actor id keeps it from using a dot twice. */
+export function actorFor({ actor, forgotten }: Durable, key: string): string {
+  const times = forgotten?.filter((other) => other === key).length ?? 0
+  return times === 0 ? actor : `${actor}.${times}`
+}
+
 /** Deliberate bug: deletes the key without a tombstone. */
 export function erase(self: ServerState, key: string, env: Env<Ring>): void {
   save(self, { shelf: remove(self.disk.shelf, key, keyPlace(env.config, key)) }, env)
@@ -110,7 +126,7 @@ function noteOverruled(
   if (!isLastWrite(env.config)) return
   const winner = after.siblings[0]
   if (winner === undefined) return
-  const losers = [...before.siblings, ...incoming.siblings].filter((v) => !sameDot(v.dot, winner.dot))
+  const losers = [...before.siblings, ...incoming.siblings].filter((v) => !sameWrite(v, winner, env))
   for (const lost of losers) {
     if (!isConcurrent(lost, before, incoming, env)) continue
     self.dropped = { key, lost, by: winner }

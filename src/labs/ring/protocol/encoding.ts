@@ -13,6 +13,7 @@ export function size(message: Ring['message']): number {
     case 'GetReply':
     case 'PutReply':
       return 48 + versionsBytes(message.versions)
+    case 'PutAccepted':
     case 'Refusal':
     case 'HandOffStored':
     case 'StreamRequest':
@@ -29,6 +30,10 @@ export function size(message: Ring['message']): number {
     case 'HandOff':
     case 'Exchange':
       return 48 + message.items.reduce((sum, item) => sum + item.key.length + versionsBytes(item.versions), 0)
+    case 'CheckCopies':
+      return 48 + message.copies.reduce((sum, { key, clock }) => sum + key.length + clockBytes(clock), 0)
+    case 'CopiesChecked':
+      return 48 + [...message.held, ...message.missing].join('').length
     case 'Find':
       return 48 + message.value.length
     case 'Found':

@@ -11,8 +11,16 @@ export function suspect(self: ServerState, server: ProcessId, env: Env<Ring>): v
   self.suspects.set(server, env.elapsed() + env.config.suspectFor)
 }
 
-export function clearSuspicion(self: ServerState, server: ProcessId): void {
-  self.suspects.delete(server)
+export function clearSuspicion(self: ServerState, server: ProcessId, env: Env<Ring>): void {
+  if (self.suspects.delete(server) && env.config.repairDelay > 0)
+    self.returns = { ...self.returns, [server]: env.elapsed() }
+}
+
+/** Whether hints and anti-entropy may go to a server. Only a ring has the gossip that tells of a return. */
+export function mayRepair(self: ServerState, server: ProcessId, env: Env<Ring>): boolean {
+  const { repairDelay, layout } = env.config
+  if (repairDelay === 0 || layout !== 'ring') return !isSuspected(self, server, env)
+  return !self.suspects.has(server) && env.elapsed() >= (self.returns[server] ?? -Infinity) + repairDelay
 }
 
 export const isSuspected = (self: ServerState, server: ProcessId, env: Env<Ring>): boolean =>

@@ -2,7 +2,7 @@ import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since6 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { save } from './disk.ts'
-import { clearSuspicion, suspect } from './failure-detection.ts'
+import { suspect } from './failure-detection.ts'
 import type { ServerState } from './state.ts'
 import { type Member, mergeViews, type RingView } from './store/view.ts'
 
@@ -20,7 +20,6 @@ export function gossip(self: ServerState, env: Env<Ring>): void {
 
 /** Handles gossip. Returns whether the local ring view changed. */
 export function onGossip(self: ServerState, from: ProcessId, view: RingView, answer: boolean, env: Env<Ring>): boolean {
-  clearSuspicion(self, from)
   if (answer && self.gossipedTo === from) {
     self.gossipedTo = null
     env.cancelTimer('gossipAnswer')

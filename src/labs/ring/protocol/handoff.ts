@@ -1,11 +1,14 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
+import { since7 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { dropHints, mergeItems } from './disk.ts'
-import { isSuspected } from './failure-detection.ts'
+import { isSuspected, mayRepair } from './failure-detection.ts'
 import { sendView } from './gossip.ts'
 import { onRangeReceived, onRangeStored, refusesData } from './membership.ts'
 import type { ReplicaMessage } from './messages.ts'
 import { placementOf } from './placement.ts'
+import { endCheckOf } from './rebalance/cleanup.ts'
+import { onCopiesStored } from './rebalance/new-copies.ts'
 import type { ParcelPurpose, ServerState } from './state.ts'
 import { type Item, items } from './store/shelf.ts'
 import { sendParcel } from './streaming.ts'
@@ -22,7 +25,7 @@ export function handHintsBack(self: ServerState, env: Env<Ring>): void {
     if (shelf === undefined || underWay) continue
     if (self.disk.view[id]?.status === 'left') forwardHints(self, id, [...items(shelf)], env)
     else {
-      const isDue = !isSuspected(self, id, env)
+      const isDue = mayRepair(self, id, env)
       env.trace?.('hint.handOff', isDue, { owner: id, count: shelf.size })
       if (isDue) sendParcel(self, id, [...items(shelf)], { why: 'hint', hintFor: id }, env)
     }
@@ -56,6 +59,10 @@ function forwardHints(self: ServerState, id: ProcessId, all: readonly Item[], en
 export function onHandOff(self: ServerState, from: ProcessId, message: HandOff, env: Env<Ring>): void {
   if (refusesData(self, env)) return sendView(self, from, env)
   const changed = mergeItems(self, message.items, env)
+  endCheckOf(
+    self,
+    message.items.map(({ key }) => key),
+  )
   env.send(from, { type: 'HandOffStored', request: message.request }, { channel: 'stream' })
   if (message.why === 'join') onRangeReceived(self, from, changed.length, message.last, env)
 }
@@ -70,9 +77,10 @@ export function onHandOffStored(self: ServerState, request: string, env: Env<Rin
     dropHints(self, errand.hintFor, parcel.items, env)
     env.note({ type: 'handedBack', to, keys })
   } else if (keys.length > 0) {
-    env.note({ type: 'streamed', to, keys })
+    env.note({ type: 'streamed', to, keys, ...(since7.notesWhyStreamed(env) && { why: errand.why }) })
   }
   if (rest.length > 0) sendParcel(self, to, rest, errand, env)
+  if (errand.why === 'copies' && rest.length === 0) onCopiesStored(self, to, env)
   if (errand.why === 'leave') onRangeStored(self, to, keys, rest.length === 0, env)
 }
 

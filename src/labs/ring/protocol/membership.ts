@@ -19,9 +19,16 @@ import { sendParcel } from './streaming.ts'
  * acknowledgements from the future owners anyway.
  */
 
+/** The circumstances of a change of the ring. */
+export const momentOf = (env: Env<Ring>) => ({
+  at: env.elapsed(),
+  n: env.config.n,
+  servers: env.peers('server').length,
+})
+
 /** Starts joining an existing ring with an empty disk. */
 export function beginJoin(self: ServerState, env: Env<Ring>): void {
-  self.changed = { type: 'join', server: env.self, at: env.elapsed() }
+  self.changed = { type: 'join', server: env.self, ...momentOf(env) }
   env.note({ type: 'joining' })
   announce(self, 'join', env)
 }
@@ -38,7 +45,7 @@ export function moveToken(self: ServerState, token: number, to: number, env: Env
   const streams = since5.streamsOnMove(env)
   const isMember = member.status === 'normal'
   setMember(self, env.self, streams && isMember ? { movingTo: moved } : { tokens: moved }, env)
-  self.changed = { ...(self.changed?.type === 'join' ? self.changed : change), at: env.elapsed() }
+  self.changed = { ...(self.changed?.type === 'join' && !isMember ? self.changed : change), ...momentOf(env) }
   env.note({ type: 'movedToken', from: token, to: to >>> 0 })
   if (streams) announce(self, isMember ? 'move' : 'join', env)
 }
@@ -59,7 +66,7 @@ export function leaveRefusal({ moving, disk: { view } }: ServerState, id: Proces
 
 export function beginLeave(self: ServerState, env: Env<Ring>): void {
   setStatus(self, 'leaving', env)
-  self.changed = { type: 'leave', server: env.self, at: env.elapsed() }
+  self.changed = { type: 'leave', server: env.self, ...momentOf(env) }
   env.note({ type: 'leaving' })
   announce(self, 'leave', env)
 }

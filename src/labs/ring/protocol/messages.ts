@@ -28,6 +28,8 @@ export type ClientMessage =
       readonly context: VersionVector
       /** Whether a non-owner forwarded it. It is not forwarded again. */
       readonly passedOn: boolean
+      /** Set if the sender waits for `PutAccepted`. All attempts share one timestamp, so a late one beats no newer write. */
+      readonly attempt?: { readonly request: RequestId; readonly stamp: number }
     }
   | {
       readonly type: 'GetReply'
@@ -47,8 +49,12 @@ export type ClientMessage =
   /** With `maybe`, the write may have reached a replica and may appear later. */
   | { readonly type: 'Refusal'; readonly operation: string; readonly why: string; readonly maybe: boolean }
 
+export type Put = Extract<ClientMessage, { type: 'Put' }>
+
 /** Messages between a coordinator and replicas. */
 export type ReplicaMessage =
+  /** An owner coordinates the write that was forwarded to it. */
+  | { readonly type: 'PutAccepted'; readonly request: RequestId }
   | { readonly type: 'ReadReplica'; readonly request: RequestId; readonly key: string }
   | { readonly type: 'ReplicaValue'; readonly request: RequestId; readonly key: string; readonly versions: Versions }
   | {
@@ -72,15 +78,21 @@ export type ReplicaMessage =
       readonly hintFor: ProcessId | null
       readonly view: RingView | null
     }
-  /** Transfers hints, or part of a range during a join or leave. The receiver stores and acknowledges the items. */
+  /** Transfers hints, or keys for a new owner. The receiver stores and acknowledges the items. */
   | {
       readonly type: 'HandOff'
       readonly request: RequestId
-      readonly why: 'hint' | 'join' | 'leave'
+      readonly why: 'hint' | Transfer
       readonly items: readonly Item[]
       readonly last: boolean
     }
   | { readonly type: 'HandOffStored'; readonly request: RequestId }
+
+/**
+ * Why keys go to a new owner: it fetches them (`join`), their owner gives them up (`leave`), N has risen (`copies`), or a
+ * former owner wants to drop them (`leftover`). A server that moves its token does the first two.
+ */
+export type Transfer = 'join' | 'leave' | 'copies' | 'leftover'
 
 /** Membership and anti-entropy messages. */
 export type RingMessage =
@@ -88,6 +100,19 @@ export type RingMessage =
   | { readonly type: 'Gossip'; readonly view: RingView; readonly answer: boolean }
   /** A joining server requests its future ranges. */
   | { readonly type: 'StreamRequest'; readonly request: RequestId }
+  /** A former owner asks whether the receiver has seen all that its copies have. */
+  | {
+      readonly type: 'CheckCopies'
+      readonly request: RequestId
+      readonly copies: readonly { readonly key: string; readonly clock: VersionVector }[]
+    }
+  /** A key that the sender does not own is in neither list. */
+  | {
+      readonly type: 'CopiesChecked'
+      readonly request: RequestId
+      readonly held: readonly string[]
+      readonly missing: readonly string[]
+    }
   /** The hashes of `nodes`, on one level of the Merkle tree over both servers' shared keys. */
   | {
       readonly type: 'Tree'

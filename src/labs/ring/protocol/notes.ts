@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../kit/index.ts'
+import type { Transfer } from './messages.ts'
 import type { Version, VersionVector } from './store/versions.ts'
 
 /** Events that servers report. `narration/story.ts` turns them into sentences. */
@@ -18,7 +19,9 @@ export type Note =
   | { readonly type: 'keepsHint'; readonly key: string; readonly server: ProcessId }
   | { readonly type: 'handedBack'; readonly to: ProcessId; readonly keys: readonly string[] }
   /** A batch of a range reached its new owner. */
-  | { readonly type: 'streamed'; readonly to: ProcessId; readonly keys: readonly string[] }
+  | { readonly type: 'streamed'; readonly to: ProcessId; readonly keys: readonly string[]; readonly why?: Transfer }
+  /** A former owner has dropped these keys, because all their owners hold them. */
+  | { readonly type: 'droppedCopies'; readonly keys: readonly string[] }
   | { readonly type: 'repaired'; readonly key: string; readonly servers: readonly ProcessId[] }
   | { readonly type: 'healed'; readonly from: ProcessId; readonly keys: readonly string[] }
   /**

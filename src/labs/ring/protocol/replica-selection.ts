@@ -1,5 +1,5 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
-import { since4, since5 } from '../legacy/versions.ts'
+import { since4, since5, since7 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { isSloppy } from './config.ts'
 import { keepHint, localVersions, mergeItems } from './disk.ts'
@@ -50,11 +50,21 @@ export function onReplicaTimeout(self: ServerState, id: RequestId, env: Env<Ring
   for (const asked of late) {
     if (asked.server === env.self || hasAnswered(request, asked)) continue
     suspect(self, asked.server, env)
-    const owner = asked.inSteadOf ?? asked.server
-    if (!askStandIn(self, id, request, owner, env)) keepHintHere(self, request, owner, env)
+    replace(self, id, request, asked, env)
   }
   if (request.asked.length > request.judged && since4.triesNextStandIn(env)) awaitReplicas(id, env)
   progress(self, id, request, env)
+}
+
+/** Asks a stand-in in place of a silent server. An owner that was skipped as a suspect may be back, so it is asked too. */
+function replace(self: ServerState, id: RequestId, request: Request, silent: Asked, env: Env<Ring>): void {
+  const owner = silent.inSteadOf ?? silent.server
+  if (since7.asksSuspectedOwner(env)) {
+    if (silent.inSteadOf === null && request.asked.some(({ inSteadOf }) => inSteadOf === owner)) return
+    if (!request.replied && !request.asked.some(({ server }) => server === owner))
+      ask(self, id, request, owner, null, env)
+  }
+  if (!askStandIn(self, id, request, owner, env)) keepHintHere(self, request, owner, env)
 }
 
 function askStandIn(self: ServerState, id: RequestId, request: Request, owner: ProcessId, env: Env<Ring>): boolean {

@@ -3,7 +3,14 @@ import * as v3 from '../legacy/v3.ts'
 import { since4, since5 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { antiEntropy, antiEntropyDelay, compareWith, onExchange, onTree } from './anti-entropy.ts'
-import { coordinateGet, coordinatePut, onReplicaStored, onReplicaValue } from './coordinator.ts'
+import {
+  coordinateGet,
+  coordinatePut,
+  onForwardTimeout,
+  onPutAccepted,
+  onReplicaStored,
+  onReplicaValue,
+} from './coordinator.ts'
 import { clearSuspicion } from './failure-detection.ts'
 import { gossip, onGossip, onGossipTimeout } from './gossip.ts'
 import { handHintsBack, loseParcels, onHandOff, onHandOffStored } from './handoff.ts'
@@ -18,7 +25,10 @@ import {
   onStreamRequest,
   rackOf,
   setMember,
+  momentOf,
 } from './membership.ts'
+import { checkLeftovers, onCheckCopies, onCopiesChecked } from './rebalance/cleanup.ts'
+import { hasCopiesToPlan, sendNewCopies } from './rebalance/new-copies.ts'
 import { onReplicaTimeout, replanWrites } from './replica-selection.ts'
 import { onReadReplica, onWriteReplica } from './replica.ts'
 import { onRequestTimeout } from './request.ts'
@@ -36,6 +46,7 @@ export const server: Process<Ring, ServerState> = {
     const self = boot(durable ?? firstDisk(env), env)
     if (durable === null) env.persist(self.disk)
     setTimers(env)
+    sendNewCopies(self, env)
     const { status, movingTo } = self.disk.view[env.self] as Member
     if (status === 'joining') beginJoin(self, env)
     else if (status === 'leaving') beginLeave(self, env)
@@ -44,12 +55,14 @@ export const server: Process<Ring, ServerState> = {
   },
 
   receive(self, from, message, env) {
-    clearSuspicion(self, from)
+    clearSuspicion(self, from, env)
     switch (message.type) {
       case 'Get':
         return coordinateGet(self, message, env)
       case 'Put':
-        return coordinatePut(self, message, env)
+        return coordinatePut(self, from, message, env)
+      case 'PutAccepted':
+        return onPutAccepted(self, message.request, env)
       case 'ReadReplica':
         return onReadReplica(self, from, message.request, message.key, env)
       case 'ReplicaValue':
@@ -67,6 +80,10 @@ export const server: Process<Ring, ServerState> = {
         return
       case 'StreamRequest':
         return onStreamRequest(self, from, env)
+      case 'CheckCopies':
+        return onCheckCopies(self, from, message, env)
+      case 'CopiesChecked':
+        return onCopiesChecked(self, from, message, env)
       case 'Tree':
         return onTree(self, from, message, env)
       case 'Exchange':
@@ -93,7 +110,7 @@ export const server: Process<Ring, ServerState> = {
         return beginLeave(self, env)
       case 'remove':
         setMember(self, action.server, { status: 'left' }, env)
-        self.changed = { type: 'leave', server: action.server, at: env.elapsed() }
+        self.changed = { type: 'leave', server: action.server, ...momentOf(env) }
         return env.note({ type: 'removed', server: action.server })
       case 'moveToken':
         return moveToken(self, action.token, action.to, env)
@@ -105,6 +122,7 @@ export const server: Process<Ring, ServerState> = {
   },
 
   refusal,
+  dueOnConfigure: (self, place) => (hasCopiesToPlan(self, place) ? 'handoff' : null),
   unreachable: loseParcels,
   copy: copyServer,
 }
@@ -119,11 +137,15 @@ function boot(disk: Durable, env: Env<Ring>): ServerState {
     writes: 0,
     lastStamp: Number.MIN_SAFE_INTEGER,
     open: new Map(),
+    forwarded: new Map(),
     suspects: new Map(),
     parcels: new Map(),
     gossipedTo: null,
     comparedWith: null,
+    returns: {},
     moving: null,
+    copying: null,
+    cleanup: null,
     changed: null,
     dropped: null,
   }
@@ -152,11 +174,14 @@ function setTimers(env: Env<Ring>): void {
 function onHandoffTimer(self: ServerState, env: Env<Ring>): void {
   env.setTimer('handoff', env.config.handoffInterval)
   handHintsBack(self, env)
+  sendNewCopies(self, env)
+  checkLeftovers(self, env)
 }
 
 function onRequestTimer(self: ServerState, timer: Ring['timer'], env: Env<Ring>): void {
   const request = timer.slice(timer.indexOf(' ') + 1)
   if (timer.startsWith('replica ')) onReplicaTimeout(self, request, env)
+  else if (timer.startsWith('forward ')) onForwardTimeout(self, request, env)
   else onRequestTimeout(self, request, env)
 }
 

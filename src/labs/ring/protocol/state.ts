@@ -1,5 +1,5 @@
 import type { Micros, OpenRequest, OperationId, ProcessId } from '../../../kit/index.ts'
-import type { RequestId } from './messages.ts'
+import type { Put, RequestId, Transfer } from './messages.ts'
 import type { Operation, Outcome } from './operations.ts'
 import type { Item, Shelf } from './store/shelf.ts'
 import type { Dot, Version, Versions, VersionVector } from './store/versions.ts'
@@ -15,6 +15,10 @@ export interface Durable {
   readonly hints: Readonly<Record<ProcessId, Shelf>>
   /** The number of writes it coordinated as a stand-in. Each used its own actor id. */
   readonly standIns: number
+  /** With `streamCopies`: the N for which it has sent all copies. */
+  readonly copies?: number
+  /** A key for each time that it dropped a copy which counted its own writes. See `actorFor`. */
+  readonly forgotten?: readonly string[]
 }
 
 export interface ServerState {
@@ -30,6 +34,8 @@ export interface ServerState {
   /** The last timestamp it assigned as a coordinator. */
   lastStamp: number
   open: Map<RequestId, Request>
+  /** Forwarded writes that no owner has accepted yet. */
+  forwarded: Map<RequestId, Forwarded>
   /** The time until which each server is considered unreachable. */
   suspects: Map<ProcessId, Micros>
   /** Parcels sent but not yet acknowledged. */
@@ -38,11 +44,21 @@ export interface ServerState {
   gossipedTo: ProcessId | null
   /** The last anti-entropy partner. Partners are taken in ring order. */
   comparedWith: ProcessId | null
+  /** With `repairDelay`: when each server that it had suspected was heard again. */
+  returns: Readonly<Record<ProcessId, Micros>>
   moving: Moving | null
+  copying: Copying | null
+  cleanup: Cleanup | null
   /** The latest change that it made to the ring, for the picture. */
   changed: RingChange | null
   /** The latest version that it dropped for a later timestamp, for the picture. */
   dropped: Dropped | null
+}
+
+export interface Forwarded {
+  readonly message: Put
+  /** The owners that it was sent to, in order. */
+  readonly tried: readonly ProcessId[]
 }
 
 export interface Dropped {
@@ -55,6 +71,9 @@ export interface RingChange {
   readonly type: 'join' | 'leave' | 'move'
   readonly server: ProcessId
   readonly at: Micros
+  /** N and the number of servers at that time. */
+  readonly n: number
+  readonly servers: number
   /** Its tokens before a move. */
   readonly tokens?: readonly number[]
 }
@@ -107,11 +126,28 @@ export interface Parcel {
   readonly sentAt: Micros
 }
 
-/** The purpose of a parcel: hinted handoff, or streaming for a join or leave. */
-export type ParcelPurpose =
-  | { readonly why: 'hint'; readonly hintFor: ProcessId }
-  | { readonly why: 'join' }
-  | { readonly why: 'leave' }
+/** The purpose of a parcel: hinted handoff, or streaming to a new owner. */
+export type ParcelPurpose = { readonly why: 'hint'; readonly hintFor: ProcessId } | { readonly why: Transfer }
+
+/** The further owners that have yet to confirm their copies, for this N and this digest of the ring. */
+export interface Copying {
+  readonly n: number
+  readonly ring: number
+  readonly waitsFor: readonly ProcessId[]
+}
+
+/** Its latest question to the owners of the copies that it wants to drop. */
+export interface Cleanup {
+  readonly request: RequestId
+  readonly sentAt: Micros
+  readonly leftovers: readonly Leftover[]
+}
+
+export interface Leftover {
+  readonly item: Item
+  readonly owners: readonly ProcessId[]
+  readonly confirmed: readonly ProcessId[]
+}
 
 /** A join, a leave or a move of a token that is under way. */
 export interface Moving {
@@ -181,11 +217,15 @@ export function copyServer(self: ServerState): ServerState {
     writes: self.writes,
     lastStamp: self.lastStamp,
     open: new Map(Array.from(self.open, ([id, request]) => [id, copyRequest(request)])),
+    forwarded: new Map(self.forwarded),
     suspects: new Map(self.suspects),
     parcels: new Map(self.parcels),
     gossipedTo: self.gossipedTo,
     comparedWith: self.comparedWith,
     moving: self.moving === null ? null : copyMoving(self.moving),
+    returns: self.returns,
+    copying: self.copying,
+    cleanup: self.cleanup,
     changed: self.changed,
     dropped: self.dropped,
   }

@@ -17,3 +17,6 @@ export function sendParcel(
   self.parcels.set(request, { to, items, rest, errand, sentAt: env.elapsed() })
   env.send(to, { type: 'HandOff', request, why: errand.why, items, last: rest.length === 0 }, { channel: 'stream' })
 }
+
+export const isStreamingTo = (self: ServerState, server: ProcessId, why: ParcelPurpose['why']): boolean =>
+  [...self.parcels.values()].some(({ to, errand }) => to === server && errand.why === why)

@@ -39,9 +39,9 @@ beats:
             - write: aubergine = 3kg
             - write: broccoli = 4kg
             - write: banana = 8kg
-            - write: peach = 9kg
+            - write: orange = 9kg
             - write: mango = 1kg
-            - write: chillies = 5kg
+            - write: pepper = 5kg
             - write: corn = 6kg
             - write: lime = 7kg
             - write: tomato = 7kg
@@ -69,9 +69,10 @@ beats:
     why: >-
       A key stays only if its hash leaves the same remainder by 4 and by 5, which is true of one number in five. Most
       of the moves are between old servers, and do nothing to fill the new one. The more servers, the worse it gets.
+      This fails the check “Only its share moves”, which Inspect marks in red.
 
   - run:
-      setup: { mistakes: [] }
+      setup: { mistakes: [], config: { dropMoved: true, streamCopies: true } }
       expect: [always no violation]
       script:
         - at: 0ms
@@ -80,9 +81,9 @@ beats:
             - write: aubergine = 3kg
             - write: broccoli = 4kg
             - write: banana = 8kg
-            - write: peach = 9kg
+            - write: orange = 9kg
             - write: mango = 1kg
-            - write: chillies = 5kg
+            - write: pepper = 5kg
             - write: corn = 6kg
             - write: lime = 7kg
             - write: tomato = 7kg
@@ -107,7 +108,7 @@ beats:
     notes: Let somebody walk backwards from 9 to the previous server, and count the keys on the way.
 
   - when: n5 is in the ring
-    delay: 40ms
+    delay: 160ms
     reveal: n5 takes the arc from 92 to 9, so only the mango and the apples move.
     say: Every other key still meets the same server first. This is **consistent hashing**.
     stage: { show: [followed] }

@@ -1,4 +1,5 @@
 import {
+  noServerRuns,
   act,
   count,
   duration,
@@ -125,11 +126,13 @@ export const predicates: readonly Predicate<Ring>[] = [
   {
     pattern: 'all nodes know their neighbours',
     says: 'Chord: every running node has the right successor and predecessor.',
+    vacuous: noServerRuns,
     holds: (world) => viewNodes(world).every(knowsNeighbours),
   },
   {
     pattern: 'all fingers are right',
     says: 'Chord: no running node has an outdated finger.',
+    vacuous: noServerRuns,
     holds: (world) => viewNodes(world).every(hasRightFingers),
   },
   {

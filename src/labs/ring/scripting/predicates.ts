@@ -1,4 +1,4 @@
-import type { Predicate, Seen, World } from '../../../kit/index.ts'
+import { noServerRuns, type Predicate, type Seen, type World } from '../../../kit/index.ts'
 import { answersNeeded } from '../protocol/config.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { valuesOf, type Versions } from '../protocol/store/versions.ts'
@@ -6,7 +6,7 @@ import { presentCircle, tokensFor } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { sharesOf, viewCircle, viewRanges } from '../view-model/circle-view.ts'
 import { allKnowOneRing, commonView, copyOn, diskOf, serverState } from '../view-model/cluster.ts'
-import { allAgree, allKeys, ownersHoldAllKeys, viewKey } from '../view-model/key-view.ts'
+import { allAgree, allKeys, ownersHoldAllKeys, viewKey, viewKeys } from '../view-model/key-view.ts'
 import { CUSTOMERS } from './workload.ts'
 import { sentByLetter } from '../view-model/client-view.ts'
 
@@ -31,6 +31,7 @@ export const predicates: readonly Predicate<Ring>[] = [
   {
     pattern: 'SERVER owns KEY',
     says: 'The key’s preference list has the server, by the ring that most servers know.',
+    anyName: true,
     holds: (world, [id, key]) => viewKey(world, commonView(world), key as string).owners.includes(id as string),
   },
   {
@@ -46,11 +47,13 @@ export const predicates: readonly Predicate<Ring>[] = [
   {
     pattern: 'the join of SERVER moves at least NUMBER percent of the keys',
     says: 'Of all keys that there are, so many have other owners with this server in the ring than without it.',
+    vacuous: noJoin,
     holds: (world, [id, percent]) => movedBy(world, id as string) * 100 >= Number(percent),
   },
   {
     pattern: 'the join of SERVER moves at most NUMBER percent of the keys',
     says: 'Of all keys that there are, no more than this many have other owners with this server in the ring than without it.',
+    vacuous: noJoin,
     holds: (world, [id, percent]) => movedBy(world, id as string) * 100 <= Number(percent),
   },
   {
@@ -61,11 +64,13 @@ export const predicates: readonly Predicate<Ring>[] = [
   {
     pattern: 'some server is asked NUMBER percent of its share',
     says: 'Clients ask it at least this many per cent of the mean of all servers.',
+    vacuous: noRequests,
     holds: (world, [percent]) => busiest(world) * 100 >= Number(percent),
   },
   {
     pattern: 'no server is asked NUMBER percent of its share',
     says: 'Clients ask none this many per cent of the mean of all servers, or more.',
+    vacuous: noRequests,
     holds: (world, [percent]) => busiest(world) * 100 < Number(percent),
   },
   {
@@ -170,16 +175,19 @@ export const predicates: readonly Predicate<Ring>[] = [
   {
     pattern: 'all servers know the same ring',
     says: 'No server that is up knows another ring than the rest.',
+    vacuous: noServerRuns,
     holds: (world) => allKnowOneRing(world),
   },
   {
     pattern: 'all replicas agree',
     says: 'For every key all its owners that are up hold the same versions, and nobody keeps a hint.',
+    vacuous: (world) => noKeys(world) ?? noReplicaRuns(world),
     holds: (world) => allAgree(world),
   },
   {
     pattern: 'every key lies with its owners',
     says: 'Of every key all its owners hold a copy, on disk if they are down.',
+    vacuous: noKeys,
     holds: (world) => ownersHoldAllKeys(world),
   },
   {
@@ -220,15 +228,36 @@ export const predicates: readonly Predicate<Ring>[] = [
   },
 ]
 
-/** The share of keys whose owners depend on this server being in the ring. */
-function movedBy(world: World<Ring>, id: string): number {
+/** The keys whose first `owners` owners depend on this server being in the ring. */
+export function keysMovedBy(world: World<Ring>, id: string, owners = Infinity): string[] {
   const view = commonView(world)
   const member = view[id]
-  const keys = allKeys(world)
-  if (member === undefined || keys.length === 0) return 0
-  const owners = (key: string, status: 'normal' | 'left'): string =>
-    viewKey(world, { ...view, [id]: { ...member, status } }, key).owners.join()
-  return keys.filter((key) => owners(key, 'normal') !== owners(key, 'left')).length / keys.length
+  if (member === undefined) return []
+  const ownersIf = (status: 'normal' | 'left') => {
+    const changed = { ...view, [id]: { ...member, status } }
+    return (key: string) => viewKey(world, changed, key, []).owners.slice(0, owners).join()
+  }
+  const [before, after] = [ownersIf('left'), ownersIf('normal')]
+  return allKeys(world).filter((key) => before(key) !== after(key))
+}
+
+const movedBy = (world: World<Ring>, id: string): number => keysMovedBy(world, id).length / (allKeys(world).length || 1)
+
+function noKeys(world: World<Ring>): string | null {
+  return allKeys(world).length === 0 ? 'there are no keys' : null
+}
+
+function noJoin(world: World<Ring>, [id = '']: readonly string[]): string | null {
+  return noKeys(world) ?? (commonView(world)[id] === undefined ? `most servers do not know ${id}` : null)
+}
+
+function noReplicaRuns(world: World<Ring>): string | null {
+  const owners = viewKeys(world, commonView(world)).flatMap((key) => key.owners)
+  return owners.every((id) => world.status(id) === 'down') ? 'no replica is running' : null
+}
+
+function noRequests(world: World<Ring>): string | null {
+  return busiest(world) === 0 ? 'clients have sent no request' : null
 }
 
 const loadOf = (world: World<Ring>, id: string): number =>

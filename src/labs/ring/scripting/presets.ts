@@ -53,19 +53,19 @@ export const PRESETS: readonly Preset<Ring>[] = [
     label: 'Chord',
     says: 'Lookups use the fingers, and every node stabilises by itself.',
     source: 'Stoica et al. 2003, Figures 5 and 6',
-    config: { fingers: true, stabilizeInterval: ms(60) },
+    config: { protocol: 'chord', fingers: true, stabilizeInterval: ms(60) },
   },
   {
     name: 'chord-successors',
     label: 'Successors only',
     says: 'A lookup walks round the ring, from each node to the next.',
     source: 'Stoica et al. 2003, Figure 3',
-    config: { fingers: false, stabilizeInterval: ms(60) },
+    config: { protocol: 'chord', fingers: false, stabilizeInterval: ms(60) },
   },
   {
     name: 'chord-by-hand',
     label: 'Stabilise by hand',
     says: 'Pointers stay outdated until you let a node stabilise.',
-    config: { fingers: true, stabilizeInterval: 0 },
+    config: { protocol: 'chord', fingers: true, stabilizeInterval: 0 },
   },
 ]

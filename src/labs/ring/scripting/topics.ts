@@ -54,6 +54,30 @@ const sandboxOf = (servers: number, picture: string, key: string, commands: NonN
   inputs: { followed: key, picture },
 })
 
+/** A fifth server leaves the same two in place under modulo, whether it divides full hashes or positions. */
+const STORY_STOCK = 'apples aubergine broccoli banana orange mango pepper corn lime tomato'.split(' ')
+const KILOS = [2, 3, 4, 8, 9, 1, 5, 6, 7, 7]
+
+/** The story's servers and stock. Repairs wait, so that one can see and read an old copy first. */
+const MARKET = {
+  name: 'market',
+  servers: 4,
+  config: {
+    ...WATCHABLE,
+    n: 1,
+    r: 1,
+    w: 1,
+    dropMoved: true,
+    streamCopies: true,
+    antiEntropyInterval: ms(300),
+    repairDelay: ms(140),
+  },
+  speed: 0.04,
+  commands: [ask('c1', 'n4'), ask('c2', 'n3'), ...writes(STORY_STOCK, (i) => `${KILOS[i]}kg`)],
+  headStart: ms(300),
+  inputs: { followed: 'mango', picture: 'ring' },
+}
+
 /** Every server holds every key, so placement does not matter. */
 const isFullyCopied: Topic<Ring>['includes'] = ({ config: { protocol, layout, n }, processes }) =>
   protocol !== 'chord' && layout === 'ring' && n > 1 && n >= processes.filter(({ role }) => role === 'server').length
@@ -76,6 +100,7 @@ export const topics: readonly Topic<Ring>[] = [
       inputs: { followed: 'tomato' },
     },
     sandbox: sandboxOf(5, 'ring', 'tina', [LOPSIDE, ask('c1', 'n4'), ask('c2', 'n2'), ...writes(PEOPLE, () => '1')]),
+    namedSandbox: MARKET,
     includes: (setup) => setup.config.protocol !== 'chord' && setup.config.layout === 'ring' && !isFullyCopied(setup),
   },
   {

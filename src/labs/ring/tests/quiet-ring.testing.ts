@@ -25,12 +25,12 @@ export function quietRing(servers: number, change: Partial<RingConfig>, version?
   const told: string[] = []
   const refused: string[] = []
   const notes: Ring['note'][] = []
-  let last: Outcome | null = null
+  const outcomes: Outcome[] = []
   const world = new Simulation<Ring>(engine, { setup, commands: [] }, undefined, {
     wants: watch.wants | eventSet(['completed', 'noted', 'refused']),
     observe(event, at) {
       watch.observe(event, at)
-      if (event.type === 'completed') last = event.outcome
+      if (event.type === 'completed') outcomes.push(event.outcome)
       if (event.type === 'refused') refused.push(event.why)
       if (event.type === 'noted') notes.push(event.note)
       const sentence = lab.story(event, at)
@@ -39,9 +39,10 @@ export function quietRing(servers: number, change: Partial<RingConfig>, version?
   })
   const wait = (time: number): void => world.advanceTo(world.now + time)
   function ask(client: ProcessId, operation: Operation): Outcome | null {
+    const before = outcomes.length
     world.apply({ type: 'invoke', client, operation })
     wait(seconds(1))
-    return last
+    return outcomes.slice(before).at(-1) ?? null
   }
   wait(ms(600))
   return {
@@ -70,6 +71,7 @@ export function quietRing(servers: number, change: Partial<RingConfig>, version?
     /** The run's stories. */
     told,
     notes,
+    outcomes,
     refused,
   }
 }

@@ -4,7 +4,8 @@ import type { Ring } from '../types.ts'
 import { viewCircle } from './circle-view.ts'
 import { clientStates } from './client-view.ts'
 import { serverState } from './cluster.ts'
-import type { ChangeView } from './view-types.ts'
+import { moduloTransfers, transfersBetween } from './table/transfers.ts'
+import type { ChangeView, KeyView } from './view-types.ts'
 
 /** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
 export function newestView(world: World<Ring>, common: RingView): RingView {
@@ -15,22 +16,36 @@ export function newestView(world: World<Ring>, common: RingView): RingView {
 }
 
 /** The latest change of the ring. A client's own request ends it, and a workload does not. */
-export function viewChange(world: World<Ring>, view: RingView, onCircle: boolean): ChangeView | null {
+export function viewChange(
+  world: World<Ring>,
+  view: RingView,
+  onCircle: boolean,
+  keys: readonly KeyView[],
+): ChangeView | null {
   const ids = world.ids('server')
-  const [change] = ids.flatMap((id) => serverState(world, id)?.changed ?? []).toSorted((a, b) => b.at - a.at)
+  const [change] = ids
+    .toReversed()
+    .flatMap((id) => serverState(world, id)?.changed ?? [])
+    .toSorted((a, b) => b.at - a.at)
   const member = change && view[change.server]
   if (change === undefined || member === undefined) return null
+  // With another N or further servers, its counts would no longer be those of what happened.
+  if (change.n !== world.config.n || change.servers !== ids.length) return null
   // A token that moves together with the first writes only shapes the first ring.
   const endsIt = (at: number) => at > change.at || (at === change.at && change.type === 'move')
   if (world.workload === null && clientStates(world).some(({ sentAt }) => endsIt(sentAt))) return null
   const { type, server, tokens = member.tokens } = change
   const former: Member = { ...afterMove(member), tokens, status: type === 'join' ? 'left' : 'normal' }
-  const [before, after] = [comingCircle({ ...view, [server]: former }), comingCircle(view)]
+  const rings = [{ ...view, [server]: former }, view] as const
+  const [before, after] = [comingCircle(rings[0]), comingCircle(view)]
+  const members = [before, after].map(({ servers }) => ids.filter((id) => servers.some(({ name }) => name === id)))
   return {
     type,
     server,
     before: before.servers.map(({ name }) => name),
     after: after.servers.map(({ name }) => name),
     circle: onCircle ? viewCircle(before, ids) : null,
+    transfers: transfersBetween(world, rings, ids, keys),
+    byModulo: type === 'move' ? null : moduloTransfers(world.config, members, keys),
   }
 }

@@ -2,7 +2,7 @@ import { mix, type ProcessId } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import { rangeOf } from '../protocol/placement.ts'
 import type { Circle } from '../protocol/store/view.ts'
-import type { CircleView } from './view-types.ts'
+import type { CircleView, KeyView, RingLabView } from './view-types.ts'
 
 /** The tokens used for lookups, with owners as indices into `ids`. */
 export function viewCircle(circle: Circle, ids: readonly ProcessId[]): CircleView {
@@ -58,3 +58,25 @@ export function tokenAt({ at }: CircleView, place: number): number {
 
 /** The owner of a position, as an index into the view's servers. */
 export const ownerAt = (circle: CircleView, place: number): number => circle.owner[tokenAt(circle, place)] as number
+
+export interface PassedToken {
+  index: number
+  id: ProcessId
+  owner: number
+  /** Whether its server or its rack already has a copy. */
+  isSkipped: boolean
+}
+
+/** The tokens clockwise from a key, up to that of its last owner. */
+export function tokensAfter({ place, owners }: KeyView, { circle, servers }: RingLabView): PassedToken[] {
+  if (circle === null) return []
+  const [first, wanted] = [tokenAt(circle, place), new Set(owners)]
+  const passed: PassedToken[] = []
+  while (wanted.size > 0 && passed.length < circle.at.length) {
+    const index = (first + passed.length) % circle.at.length
+    const owner = circle.owner[index] ?? 0
+    const id = servers[owner]?.id ?? ''
+    passed.push({ index, id, owner, isSkipped: !wanted.delete(id) })
+  }
+  return passed
+}

@@ -102,17 +102,3 @@ function cutBetweenClients({ servers, clients, coming }: RingLabView, world: Wor
     commands: [{ type: 'cut', links: linksBetween(side, others, world) }],
   }
 }
-
-/** Why servers cannot join or leave in this layout, or null. */
-export function whyFixed(view: RingLabView): string | null {
-  switch (view.layout) {
-    case 'ring':
-      return null
-    case 'single':
-      return 'one server holds everything: there is nothing to hand over to'
-    case 'replicas':
-      return 'the copies of a leader are fixed when the run begins'
-    case 'ranges':
-      return 'ranges are fixed when the run begins: another number of servers would move nearly every key'
-  }
-}

@@ -15,6 +15,8 @@ function valueAfter(value: string | null | undefined): string | undefined {
   return number === undefined ? undefined : `${nextValue(number)}${unit}`
 }
 
+export const isKey = (text: string): boolean => /^[\w:-]{1,24}$/.test(text)
+
 /** The next request, which the dock, the stage and the servers' menus share. By default it is for the key on stage. */
 export function draftOf(view: RingLabView, world: WorldView, inputs: Inputs) {
   const isShop = inputs['picture'] === 'copies'
@@ -30,7 +32,7 @@ export function draftOf(view: RingLabView, world: WorldView, inputs: Inputs) {
   return {
     key,
     value,
-    badKey: /^[\w:-]{1,24}$/.test(key) ? null : 'A key is 1 to 24 letters, digits, _, : or -.',
+    badKey: isKey(key) ? null : 'A key is 1 to 24 letters, digits, _, : or -.',
     badValue: /^\S{1,24}$/.test(value) ? null : 'A value is 1 to 24 characters without spaces.',
   }
 }

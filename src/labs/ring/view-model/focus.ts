@@ -1,6 +1,6 @@
 import type { ProcessId, WorldView } from '../../../kit/index.ts'
 import { covers, sameDot, type Version } from '../protocol/store/versions.ts'
-import type { Receipt } from '../protocol/state.ts'
+import type { Dropped, Receipt } from '../protocol/state.ts'
 import type { KeyView, RequestView, RingLabView } from './view-types.ts'
 import { copyOf, isInConflict, standingOf, valuesText } from './standing.ts'
 
@@ -131,6 +131,22 @@ export function isOverwritten({ keys }: RingLabView, { what, outcome }: Receipt)
     )
   )
 }
+
+/** The write that last write wins has dropped for the key's present value, while it is still its client's latest request. */
+export function lossOf(key: KeyView, view: RingLabView): Dropped | null {
+  const drops = view.servers.flatMap(({ id, dropped }) => (dropped && holdingOf(key, id, view).dropped ? dropped : []))
+  return drops.find(({ lost }) => writerOf(key, lost, view) !== undefined) ?? null
+}
+
+/** The client whose latest answer confirmed this version. */
+export const writerOf = ({ key }: KeyView, { dot }: Version, { clients }: RingLabView): ProcessId | undefined =>
+  clients.find(
+    ({ receipt }) =>
+      receipt?.outcome.type === 'written' &&
+      'key' in receipt.what &&
+      receipt.what.key === key &&
+      sameDot(receipt.outcome.dot, dot),
+  )?.id
 
 /** The servers that answered the latest read, and have since got a version that it did not return. */
 export function updatedSince(view: RingLabView, focus: Focus): ProcessId[] {

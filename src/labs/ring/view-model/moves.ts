@@ -24,9 +24,12 @@ export interface TokenDrag {
   to: number
 }
 
-/** The moves of the drag in progress, or else of the latest change. A newcomer is compared with the ring without it. */
+/** The moves of the drag in progress, or else of the latest change. A server still joining is compared with the ring without it. */
 export function movesOf(view: RingLabView, circle: CircleView | null, drag: TokenDrag | null): Moves | null {
-  const isNewcomer = view.change?.type === 'join' && view.change.server === drag?.server
+  const isNewcomer =
+    view.change?.type === 'join' &&
+    view.change.server === drag?.server &&
+    view.servers.some(({ id, member }) => id === drag.server && member === 'joining')
   const dragged = drag && { type: 'move' as const, server: drag.server, circle: view.coming, before: [], after: [] }
   const change = isNewcomer ? view.change : (dragged ?? view.change)
   if (change === null) return null

@@ -25,6 +25,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
   const newest = newestView(world, view)
   const views = viewKeys(world, view)
   const firstKey = Math.max(0, Math.min(window['firstKey'] ?? 0, views.length - KEYS_SHOWN))
+  const shown = views.slice(firstKey, firstKey + KEYS_SHOWN)
   const { config } = world
   const { layout, n, r, w } = config
   const onCircle = layout === 'ring' && !config.mistakes.moduloPlacement
@@ -47,18 +48,17 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     servers,
     circle,
     coming: onCircle ? viewCircle(comingCircle(newest), ids) : null,
-    change: layout === 'ring' ? viewChange(world, newest, onCircle) : null,
+    change: layout === 'ring' ? viewChange(world, newest, onCircle, shown) : null,
     ranges: viewRanges(config, ids.length),
     agreed: allKnowOneRing(world),
-    keys: views
-      .slice(firstKey, firstKey + KEYS_SHOWN)
-      .map((key) => (isLastWrite(config) ? key : withWrites(key, made, config))),
+    keys: shown.map((key) => (isLastWrite(config) ? key : withWrites(key, made?.writes, config))),
     unstored: unstoredKeys(world, view, views),
     keyCount: views.length,
     firstKey,
     disputed: views.filter(({ agreed }) => !agreed).length,
     stranded: views.filter(({ owners, copies }) => !copies.some(({ server }) => owners.includes(server))).length,
     requests: viewRequests(world, view, views),
+    route: made?.route ?? null,
     customers,
     customerOwners: layout === 'ring' ? customers.map((key) => viewKey(world, view, key, []).owners[0]) : [],
     sent: sentByLetter(world),
@@ -104,6 +104,7 @@ function viewServer(
     status: world.status(id),
     member: member?.status ?? null,
     rack: member?.rack ?? null,
+    token: member?.tokens[0],
     keys: disk?.shelf.size ?? 0,
     hints: Object.entries(disk?.hints ?? {}).map(([server, shelf]) => ({
       for: server,
@@ -118,6 +119,7 @@ function viewServer(
     moving: self?.moving
       ? { type: self.moving.type, waitsFor: self.moving.waitsFor.slice(), keys: self.disk.shelf.size }
       : null,
+    copiesTo: self?.copying?.waitsFor ?? [],
     differs: disk !== null && ring !== digest,
     ring,
     root: rootOf(disk?.shelf ?? EMPTY_SHELF),

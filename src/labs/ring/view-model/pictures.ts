@@ -17,7 +17,7 @@ export const pictures: readonly Picture[] = [
       keys: 'the keys on the ring',
       numbers: 'the positions of servers and keys',
       followed: 'the marks on the key that was asked for last',
-      board: 'the board with the keys that moved, a key’s copies, or the servers’ shares',
+      board: 'the table of who stores what, or the board beside the stalls',
       moves: 'the keys that the latest join, departure or drag has moved',
       settings: 'the values of N, W and R',
       inside: 'the servers in a row inside the ring; usually hidden',

@@ -13,6 +13,8 @@ import { givenRing } from '../protocol/store/positions.ts'
 import { addServerAt } from './add-server.ts'
 import { pictureOf } from './pictures.ts'
 import { noteShares } from './shares.ts'
+import { removeServer } from './table/remove-server.ts'
+import { restocker } from './table/restock.ts'
 import type { RingLabView } from './view-types.ts'
 
 const RUSH = { rate: 60, readShare: 0.8, keys: 24, distribution: 'uniform' } as const
@@ -30,9 +32,16 @@ export function settingControls(view: RingLabView, context: ControlContext): Con
     list.map((one) => (one && !one.place && picture !== shown ? { ...one, place: 'more' } : one))
   const ring = isRing
     ? [
-        ...quorumChoices(view),
-        ...shownIn('copies', switches(view, context)),
+        ...quorumChoices(view, world.config as RingConfig),
+        ...switches(view, context).map((one) =>
+          one && one.setting && picture !== 'copies' ? { ...one, setting: false, place: 'named' as const } : one,
+        ),
         ...shownIn('ring', placement(view, context)),
+        {
+          ...removeServer(view, world),
+          outlastsStory: true,
+          ...(picture === 'ring' ? { setting: true } : { place: 'named' as const }),
+        },
       ]
     : []
   const isShards = picture === 'shards'
@@ -87,26 +96,38 @@ const pictureChoice = (picture: string, isRing: boolean): Control => ({
 
 /** Plays the run again. A replay leaves no trace in the run, so the inputs tell the headline what was changed, and when. */
 const replayWith = (config: object, at: Micros, inputs = {}): Effect => ({
-  begin: { config, replay: true },
+  begin: { config, replay: true, fromFirstSettings: true },
   inputs: { ...inputs, replayed: Object.keys(config)[0], replayedAt: `${at}` },
 })
 
-/** Lowering N takes R and W along. */
-function quorumChoices({ n, r, w, servers }: RingLabView): Control[] {
+/** Lowering N takes R and W along. Where new copies are sent at once, any change of N sets both to a majority. */
+function quorumChoices({ n, r, w, servers }: RingLabView, { streamCopies }: RingConfig): Control[] {
   const choice = (id: string, value: number, title: string, max: number, change: (to: number) => object): Control => ({
     type: 'select',
     id,
     label: `${id.toUpperCase()}: ${title}`,
     setting: true,
     value: `${value}`,
+    disabled: n === 1 ? 'W and R apply from two copies on.' : null,
     options: numberOptions(1, max, (to) => ({ ...configures(change(to)), label: `${id.toUpperCase()} ${to}` })),
   })
+  const withCopies = (to: number) => {
+    const majority = Math.floor(to / 2) + 1
+    return streamCopies
+      ? { n: to, r: majority, w: majority }
+      : { n: to, ...(r > to && { r: to }), ...(w > to && { w: to }) }
+  }
+  const most = Math.min(9, Math.max(n, servers.filter(({ member }) => member !== 'left').length))
   return [
-    choice('n', n, 'the copies of each key', Math.min(9, Math.max(n, servers.length)), (to) => ({
-      n: to,
-      ...(r > to && { r: to }),
-      ...(w > to && { w: to }),
-    })),
+    {
+      type: 'stepper',
+      id: 'n',
+      label: 'Copies',
+      title: `N: the copies of each key${streamCopies ? '. It also sets W and R to a majority' : ''}`,
+      setting: true,
+      value: `${n}`,
+      options: numberOptions(1, most, (to) => ({ ...configures(withCopies(to)), label: `N ${to}` })),
+    },
     choice('w', w, 'the servers that must confirm a write', n, (to) => ({ w: to })),
     choice('r', r, 'the servers that must answer a read', n, (to) => ({ r: to })),
   ]
@@ -163,7 +184,11 @@ function placement(view: RingLabView, context: ControlContext): Controls {
   const { tokens } = config
   const plainShares = noteShares(view, config, context.inputs['plainShares'])
   const disabled = view.givenSize === undefined ? null : 'The positions that you set up decide this.'
-  const withTokens = (to: number) => replayWith({ tokens: to }, context.at, { plainShares })
+  const replay = (to: number) => replayWith({ tokens: to }, context.at, { plainShares })
+  // Writing the keys again takes all of them in view, and a network that loses none.
+  const canRestock =
+    view.keyCount === view.keys.length && context.world.workload === null && context.world.network.loss === 0
+  const withTokens = canRestock ? restocker(view, context) : replay
   return [
     view.circle !== null && {
       type: 'slider',
@@ -181,8 +206,8 @@ function placement(view: RingLabView, context: ControlContext): Controls {
       ...toggle('virtual-nodes', 'Virtual nodes', 'Gives each server 64 positions on the ring', tokens > 1),
       place: 'named',
       disabled,
-      ...withTokens(tokens > 1 ? 1 : 64),
+      ...replay(tokens > 1 ? 1 : 64),
     },
-    { ...addServerAt(view, context), setting: true },
+    { ...addServerAt(view, context), setting: true, outlastsStory: true },
   ]
 }

@@ -44,6 +44,7 @@ export interface RingLabView {
   stranded: number
   /** Some of the requests in progress; those that have reached a coordinator come first. */
   requests: readonly RequestView[]
+  route: RequestRoute | null
   /** The keys that the shop's workload draws from; empty for other workloads. */
   customers: readonly string[]
   /** On a ring, the first owner of each of them, stored or not. */
@@ -77,6 +78,16 @@ export interface ChangeView extends Pick<RingChange, 'type' | 'server'> {
   after: readonly ProcessId[]
   /** Token ownership before it; null if placement does not use tokens. */
   circle: CircleView | null
+  /** The copies of `keys` that get a new server. */
+  transfers: readonly Transfer[]
+  /** Those that would, if modulo divided the hashes that the table shows. Null for a token's move. */
+  byModulo: readonly Transfer[] | null
+}
+export interface Transfer {
+  key: string
+  /** The owner that gives its copy up. There is none while the servers are fewer than N. */
+  from: ProcessId | undefined
+  to: ProcessId
 }
 export interface RequestView {
   type: 'read' | 'write'
@@ -95,6 +106,8 @@ export interface ServerView {
   status: Status
   member: MemberStatus | null
   rack: string | null
+  /** Its first token, also after it has left. */
+  token: number | undefined
   /** The number of keys it stores, read from disk while it is down. */
   keys: number
   hints: readonly { for: ProcessId; keys: readonly string[] }[]
@@ -107,6 +120,8 @@ export interface ServerView {
   /** How far its clock was set ahead. */
   clockOffset: Micros
   moving: { type: RingChange['type']; waitsFor: readonly ProcessId[]; keys: number } | null
+  /** The further owners that it still has to send copies to, after N was raised. */
+  copiesTo: readonly ProcessId[]
   /** Whether its ring view differs from the most common one. */
   differs: boolean
   /** A digest of its ring view. */
@@ -165,4 +180,29 @@ export interface TreeNode {
   hash: number
   /** The keys in a leaf; none above the leaves. */
   keys: readonly string[]
+}
+/** A message that carried a request onwards. */
+export interface Leg {
+  from: ProcessId
+  to: ProcessId
+  /** The coordinator's id for the request, on the way to a replica. */
+  request: string | null
+  /** The replica's answer, once the coordinator has it. */
+  answer: string | null
+  /** Whether that answer came too late to count. */
+  isLate: boolean
+  blocker: 'cut' | 'down' | null
+}
+
+/** The way of the latest request. It lasts until the first command after its end. */
+export interface RequestRoute {
+  /** Null for requests that began together. */
+  operation: string | null
+  at: Micros
+  key: string
+  isRead: boolean
+  /** Whether the coordinator has replied. */
+  isDecided: boolean
+  isDone: boolean
+  legs: readonly Leg[]
 }

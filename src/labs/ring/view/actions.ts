@@ -9,11 +9,10 @@ import {
 import { type Action, useInputs } from '../../../ui/index.ts'
 import type { KeyOperation } from '../protocol/operations.ts'
 import type { Action as RingAction } from '../types.ts'
-import { whyFixed } from '../view-model/controls.ts'
+import { clientMoves, removerOf, whyNotLeave, whyNotRemove } from '../view-model/table/remove-server.ts'
 import { draftOf, inputsAfter } from '../view-model/draft.ts'
-import type { RingLabView, ServerView } from '../view-model/view-types.ts'
+import type { RingLabView } from '../view-model/view-types.ts'
 import { onlyToken, serverOf } from './describe.ts'
-import { UNDER_WAY } from '../protocol/membership.ts'
 
 export const act = (process: ProcessId, action: RingAction): Command<LabTypes> => ({ type: 'act', process, action })
 
@@ -33,6 +32,11 @@ export function ringActions(view: RingLabView, id: ProcessId, world: WorldView):
   })
   const token = onlyToken(view, id)
   const by = removerOf(view, id)
+  // The departure comes last, because the headline tells the last command.
+  const depart = (departure: Command<LabTypes>): Pick<Action, 'command' | 'also'> => {
+    const [first, ...others] = clientMoves(view, world, server)
+    return first ? { command: first, also: [...others, departure] } : { command: departure }
+  }
   return [
     {
       id: 'write',
@@ -58,33 +62,17 @@ export function ringActions(view: RingLabView, id: ProcessId, world: WorldView):
             asksFirst: true,
           },
         ]),
-    { id: 'leave', label: 'Leave the ring', disabled: whyNotLeave(view, server), command: act(id, { type: 'leave' }) },
+    {
+      id: 'leave',
+      label: 'Leave the ring',
+      disabled: whyNotLeave(view, server),
+      ...depart(act(id, { type: 'leave' })),
+    },
     {
       id: 'remove',
       label: by === undefined ? 'Remove from the ring' : `Remove from the ring, by ${by.id}`,
       disabled: whyNotRemove(view, server, by),
-      command: act(by?.id ?? id, { type: 'remove', server: id }),
+      ...depart(act(by?.id ?? id, { type: 'remove', server: id })),
     },
   ]
 }
-
-function whyNotLeave(view: RingLabView, { id, status, member, moving }: ServerView): string | null {
-  const fixed = whyFixed(view)
-  if (fixed !== null) return fixed
-  if (status !== 'up') return `${id} is ${status}: a server hands its ranges on itself`
-  if (moving !== null) return `${id} is ${UNDER_WAY[moving.type]}`
-  if (member === 'left') return `${id} has left`
-  return view.servers.filter((server) => server.member === 'normal').length < 2 ? `${id} is the last server` : null
-}
-
-function whyNotRemove(view: RingLabView, server: ServerView, by: ServerView | undefined): string | null {
-  const fixed = whyFixed(view)
-  if (fixed !== null) return fixed
-  if (server.status !== 'down') return `${server.id} runs: let it leave`
-  if (server.member === 'left' || server.member === null) return `${server.id} is not in the ring`
-  return by === undefined ? 'no other server is up' : null
-}
-
-/** The server that removes a dead one from the ring: the first running member. */
-const removerOf = (view: RingLabView, id: ProcessId): ServerView | undefined =>
-  view.servers.find((server) => server.id !== id && server.status === 'up' && server.member === 'normal')

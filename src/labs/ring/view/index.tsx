@@ -31,6 +31,7 @@ const storePanel = (id: string, title: string, Panel: ComponentType<LabProps<Rin
 })
 
 export const view: LabView<View> = {
+  fitsProjector: true,
   Stage: ({ view, ...props }) =>
     view.layout === 'chord' ? <ChordStage {...props} view={view} /> : <RingStage {...props} view={view} />,
   replicas: (view, world, key) =>

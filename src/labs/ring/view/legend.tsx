@@ -18,7 +18,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: <Plate name="" size={14} color={ownerColor(0)} />,
-    says: 'A key, in the colour of its first server. Click it to see its copies at the next servers clockwise.',
+    says: 'A key, in the colour of its first server. Click it, or its row in the table, to see its way clockwise to its owners.',
   },
   { sign: band(WRITE), says: 'The servers that confirmed the latest write. In Shards, blue blocks are writes.' },
   {

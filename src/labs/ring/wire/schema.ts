@@ -29,6 +29,9 @@ export const schema: Schema = {
     { name: "Notify", number: 22, type: "Notify" },
     { name: "Ping", number: 23, type: "Ping" },
     { name: "Ack", number: 24, type: "Ack" },
+    { name: "PutAccepted", number: 25, type: "PutAccepted" },
+    { name: "CheckCopies", number: 26, type: "CheckCopies" },
+    { name: "CopiesChecked", number: 27, type: "CopiesChecked" },
   ] },
   Get: { kind: "record", tag: "Get", fields: [
     { name: "operation", number: 1, type: "string" },
@@ -42,6 +45,7 @@ export const schema: Schema = {
     { name: "value", number: 4, type: "string", absent: "null" },
     { name: "context", number: 5, type: "ContextEntry", repeated: true },
     { name: "passedOn", number: 6, type: "bool" },
+    { name: "attempt", number: 7, type: "Attempt", absent: "undefined" },
   ] },
   GetReply: { kind: "record", tag: "GetReply", fields: [
     { name: "operation", number: 1, type: "string" },
@@ -53,6 +57,9 @@ export const schema: Schema = {
     { name: "versions", number: 2, type: "Versions" },
     { name: "dot", number: 3, type: "PutReplyDot" },
     { name: "acks", number: 4, type: "string", repeated: true },
+  ] },
+  PutAccepted: { kind: "record", tag: "PutAccepted", fields: [
+    { name: "request", number: 1, type: "string" },
   ] },
   Refusal: { kind: "record", tag: "Refusal", fields: [
     { name: "operation", number: 1, type: "string" },
@@ -97,6 +104,15 @@ export const schema: Schema = {
   ] },
   StreamRequest: { kind: "record", tag: "StreamRequest", fields: [
     { name: "request", number: 1, type: "string" },
+  ] },
+  CheckCopies: { kind: "record", tag: "CheckCopies", fields: [
+    { name: "request", number: 1, type: "string" },
+    { name: "copies", number: 2, type: "Copy", repeated: true },
+  ] },
+  CopiesChecked: { kind: "record", tag: "CopiesChecked", fields: [
+    { name: "request", number: 1, type: "string" },
+    { name: "held", number: 2, type: "string", repeated: true },
+    { name: "missing", number: 3, type: "string", repeated: true },
   ] },
   Tree: { kind: "record", tag: "Tree", fields: [
     { name: "request", number: 1, type: "string" },
@@ -145,6 +161,10 @@ export const schema: Schema = {
     { name: "key", number: 1, type: "string" },
     { name: "value", number: 2, type: "int64" },
   ] },
+  Attempt: { kind: "record", fields: [
+    { name: "request", number: 1, type: "string" },
+    { name: "stamp", number: 2, type: "int64" },
+  ] },
   Versions: { kind: "record", fields: [
     { name: "clock", number: 1, type: "ContextEntry", repeated: true },
     { name: "siblings", number: 2, type: "Version", repeated: true },
@@ -180,12 +200,16 @@ export const schema: Schema = {
   ViewEntryList: { kind: "box", fields: [
     { name: "value", number: 1, type: "ViewEntry", repeated: true },
   ] },
-  HandOffWhy: { kind: "enum", values: ["hint", "join", "leave"] },
+  HandOffWhy: { kind: "enum", values: ["hint", "join", "leave", "copies", "leftover"] },
   Item: { kind: "record", fields: [
     { name: "key", number: 1, type: "string" },
     { name: "place", number: 2, type: "int64" },
     { name: "versions", number: 3, type: "Versions" },
     { name: "digest", number: 4, type: "sint64" },
+  ] },
+  Copy: { kind: "record", fields: [
+    { name: "key", number: 1, type: "string" },
+    { name: "clock", number: 2, type: "ContextEntry", repeated: true },
   ] },
   Query: { kind: "record", fields: [
     { name: "id", number: 1, type: "int64" },

@@ -93,6 +93,7 @@ const CHANGES = new Set([
   'healed',
   'handedBack',
   'streamed',
+  'droppedCopies',
   'repaired',
   'overruled',
   'joined',

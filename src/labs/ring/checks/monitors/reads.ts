@@ -12,6 +12,8 @@ interface ReadMemory {
   acknowledged: Map<string, Dot[]>
   /** The writes that were acknowledged before each open read began. */
   begun: Map<string, Dot[]>
+  /** The N under which these were made. */
+  n: number | null
   lie: string | null
 }
 
@@ -20,17 +22,21 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
   name: 'Reads meet acknowledged writes',
   says: 'With R + W > N, strict quorums and a ring that does not change, a read that begins after an acknowledged write has seen it.',
   source: 'DeCandia et al. 2007 §4.5; Gifford 1979',
-  on: ['invoked', 'completed', 'crashed'],
-  begin: () => ({ keys: new Map(), acknowledged: new Map(), begun: new Map(), lie: null }),
-  copy: ({ keys, acknowledged, begun, lie }) => ({
+  on: ['invoked', 'completed', 'crashed', 'changed'],
+  begin: () => ({ keys: new Map(), acknowledged: new Map(), begun: new Map(), n: null, lie: null }),
+  copy: ({ keys, acknowledged, begun, n, lie }) => ({
     keys: new Map(keys),
     acknowledged: new Map(Array.from(acknowledged, ([key, dots]) => [key, dots.slice()])),
     begun: new Map(begun),
+    n,
     lie,
   }),
   unpromised: ({ lie }) => lie,
   watch(memory, event, world) {
     memory.lie ??= brokenByLie(event, world)
+    // Quorums of different N need not overlap.
+    if (memory.n !== world.config.n) for (const known of [memory.keys, memory.acknowledged, memory.begun]) known.clear()
+    memory.n = world.config.n
     const key = completedKey(memory.keys, event)
     if (event.type === 'invoked') {
       if (event.what.type === 'get') {
@@ -92,8 +98,9 @@ export const deletedStayDeleted = monitor<Ring, DeletionMemory>({
       const deletion = memory.contexts.get(`${key} ${dotText(dot)}`)
       // Skip stand-ins: they store the deletion as a hint and may still have an old copy of their own.
       const servers = acks.filter((id) => deletion?.owners.includes(id))
-      if (key !== undefined && deletion !== undefined) memory.deletions.push({ key, ...deletion, servers })
+      if (deletion !== undefined) memory.deletions.push({ ...deletion, servers })
     }
+    if (event.type === 'noted' && event.note.type === 'droppedCopies') release(memory, event.process, event.note.keys)
     if (event.type !== 'noted' || (event.note.type !== 'healed' && event.note.type !== 'repaired')) return null
     return returned(memory, world)
   },
@@ -101,8 +108,18 @@ export const deletedStayDeleted = monitor<Ring, DeletionMemory>({
 
 interface DeletionMemory {
   keys: OpenKeys
-  contexts: Map<string, { context: VersionVector; version: Version; owners: readonly string[] }>
+  contexts: Map<string, { key: string; context: VersionVector; version: Version; owners: readonly string[] }>
   deletions: { key: string; context: VersionVector; version: Version; servers: readonly string[] }[]
+}
+
+/** A former owner has dropped its tombstones with these keys. The owners keep theirs. */
+function release(memory: DeletionMemory, server: string, keys: readonly string[]): void {
+  const others = (ids: readonly string[]) => ids.filter((id) => id !== server)
+  for (const [name, one] of memory.contexts)
+    if (keys.includes(one.key)) memory.contexts.set(name, { ...one, owners: others(one.owners) })
+  memory.deletions = memory.deletions.map((one) =>
+    keys.includes(one.key) ? { ...one, servers: others(one.servers) } : one,
+  )
 }
 
 function returned(memory: DeletionMemory, world: World<Ring>): { text: string; nodes: string[] } | null {

@@ -13,6 +13,7 @@ import type { RingConfig } from '../../protocol/config.ts'
 import { nameOf, successorOf } from '../../protocol/chord/ids.ts'
 import { hasRightFingers, knowsNeighbours } from '../../view-model/chord/observe.ts'
 import type { ChordView } from '../../view-model/chord/view-types.ts'
+import type { Facts } from '../../view-model/facts.ts'
 import { list, verb } from './words.ts'
 
 const LOOKUP = { control: 'lookup', label: 'Look the key up' }
@@ -79,9 +80,7 @@ function aboutLookup(
       waitsUntil: call.dueAt,
       suggestions: [],
     }
-  const isMoving = world.flights.some(
-    ({ payload, sentAt }) => sentAt >= actedAt && payload?.includes(`has ${query.id}`),
-  )
+  const isMoving = world.flights.some(({ facts, sentAt }) => sentAt >= actedAt && lookupOf(facts) === query.id)
   if (!isMoving)
     return {
       state: 'calm',
@@ -138,3 +137,5 @@ function aboutPointers({ nodes, isAutomatic }: ChordView, { world }: SuggestionC
         ],
   }
 }
+
+const lookupOf = (facts: Facts | undefined) => facts?.lookup

@@ -1,6 +1,5 @@
 import {
   asks,
-  chainOf,
   crashOf,
   percent,
   plural,
@@ -16,9 +15,13 @@ import { isBusy, keyOnStage } from '../../view-model/focus.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
 import { plainShares, shownShares } from '../../view-model/shares.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
-import { aboutCopies, aboutFaults } from './copies.ts'
+import { aboutCopies, aboutFaults, aboutNewCopies } from './copies.ts'
 import { aboutMembership } from './membership.ts'
-import { aboutAnswer, aboutOpenRequest, requestText } from './request.ts'
+import { actionPhase, arrangedPhases, type Draft } from './phases.ts'
+import { aboutQuorums } from './quorums.ts'
+import { repairPhases } from './repair-phases.ts'
+import { aboutAnswer, aboutOpenRequest, isOffStage } from './request.ts'
+import { requestPhases } from './request-phases.ts'
 import { aboutShards } from './shards.ts'
 import { clip, list, type Now, type Teller, verb } from './words.ts'
 
@@ -41,31 +44,39 @@ export function situateStore(view: RingLabView, context: SuggestionContext): Sit
     aboutAnswer,
     aboutMembership,
     ...(isShards ? [aboutShards] : []),
+    aboutNewCopies,
     aboutCopies,
     aboutFaults,
+    ...(isShards ? [] : [aboutQuorums]),
   ]
   const told =
     tellers.reduce<Situation | null>((found, tell) => found ?? tell(now), null) ??
     (isShards ? aboutLoad(now) : aboutPlacement(now))
   return {
-    causes:
-      context.last === undefined ? [] : chainOf({ ...context, events: eventsAbout(now) }, requestText(context.request)),
     ...told,
+    phases: told.causes === undefined ? phasesOf(told, now) : undefined,
     suggestions: [...told.suggestions, ...(isShards ? forShards(now) : forRing(now)), ...EXPERIMENTS],
   }
 }
 
-/** Repairs of other keys go on all the time, and none of them is a cause of a read's answer. */
-function eventsAbout({ events, view, key, request, last }: Now): Now['events'] {
-  const asked = last?.type === 'invoke' ? (request?.operation as Operation | undefined) : undefined
-  const name = asked === undefined ? key?.key : asked.type === 'put' || asked.type === 'delete' ? asked.key : undefined
-  const subjects = [...view.clients.map(({ id }) => id), view.change?.server]
-  return events.filter(
-    ({ tone, text, about }) =>
-      tone === 'user' ||
-      about.some((id) => subjects.includes(id)) ||
-      (name !== undefined && text.split(/[,:]? /).includes(name)),
-  )
+/** A change of the settings is named even while the headline is about something else. */
+function phasesOf({ phases }: Situation, now: Now): Situation['phases'] {
+  const isUntold = now.last?.type === 'configure' && !phases?.some(({ at }) => at === now.actedAt)
+  return phases === undefined || isUntold ? arrangedPhases(lastActionPhases(now)) : phases
+}
+
+/** The user's last action, the request that it began or interrupted, and the repairs of the key on stage. */
+function lastActionPhases(now: Now): Draft {
+  const { request, last, actedAt, key, world, view } = now
+  if (last === undefined) return []
+  const mending = key === null || world.workload !== null ? [] : repairPhases(now, key)
+  const isOpen =
+    request?.verdict === 'waiting' && view.clients.some(({ id, open }) => id === request.client && open > 0)
+  if (request === undefined || isOffStage(now) || !(isOpen || (request.answeredAt ?? 0) > actedAt))
+    return [actionPhase(now), ...mending]
+  const what = request.operation as Operation
+  const isMended = !isOpen && what.type !== 'find' && what.key === key?.key
+  return [...requestPhases(now, request), ...(isMended ? mending : [])]
 }
 
 const aboutOutage: Teller = ({ view, world }) =>
@@ -80,11 +91,22 @@ const aboutOutage: Teller = ({ view, world }) =>
         suggestions: repairs(world),
       }
 
-/** A setting that played the run again is told until the user acts. */
+const FEW_KEYS =
+  'A share counts all possible hashes. A few keys fall unevenly even on fair shares, like a few throws of a die. Thousands would follow the bars.'
+
+/** Whether there are at most three keys a server, and one server stores over twice as many as another. */
+function hasUnevenKeys({ servers, keyCount }: RingLabView): boolean {
+  const counts = servers.flatMap(({ member, keys }) => (member === 'normal' ? keys : []))
+  return keyCount > 1 && keyCount <= 3 * counts.length && Math.max(...counts) > 2 * Math.min(...counts)
+}
+
+/** A setting that began the run again is told until the user acts. */
 const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => {
   const since = Number(inputs['replayedAt'])
   if (!(actedAt < since && since <= at)) return null
-  const wrong = answers.findLast((one) => one.at >= actedAt && (one.verdict === 'lost' || one.verdict === 'stale'))
+  const isFresh = inputs['replayed'] === 'restocked'
+  // A wrong answer anywhere in the replay would take the headline, unless this tells it.
+  const wrong = answers.findLast((one) => one.at <= at && (one.verdict === 'lost' || one.verdict === 'stale'))
   const told = (text: string, did: string, why: string): Situation => ({
     state: 'calm',
     text:
@@ -93,7 +115,10 @@ const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => 
         : `${text} In this replay, ${wrong.verdict === 'lost' ? 'a write is lost' : 'a read is stale'}.`,
     tells: wrong,
     why,
-    causes: [{ text: did }, { text: 'the run was played again from its start' }],
+    causes: [
+      { text: did },
+      { text: isFresh ? 'a new run with the same servers and values' : 'the run was played again from its start' },
+    ],
     suggestions: [],
   })
   if (inputs['replayed'] === 'versions')
@@ -106,18 +131,25 @@ const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => 
         ? 'A server keeps only the value with the latest timestamp, whatever its writer had read.'
         : 'A write replaces only the versions that its client has read. The others stay until a client merges them.',
     )
-  if (inputs['replayed'] !== 'tokens' || view.coming === null) return null
+  if (!(isFresh || inputs['replayed'] === 'tokens') || view.coming === null) return null
   const [before = 0, after = 0] = [
     plainShares(view, config, inputs['plainShares']),
     shownShares(view.coming, view.servers.length, view.size),
   ].map((shares) => Math.round(100 * Math.max(...shares)))
-  const change = after === before ? 'stays at' : `${after < before ? 'falls' : 'rises'} from ${before} % to`
+  const luck =
+    after >= before
+      ? before > Math.ceil(100 / view.servers.filter(({ member }) => member !== 'left').length)
+        ? ' That is chance.'
+        : ''
+      : hasUnevenKeys(view)
+        ? ' Few keys fall unevenly.'
+        : ''
   return told(
     config.tokens === 1
       ? `With one position each, the largest share is ${after} %.`
-      : `With ${config.tokens} positions each, the largest share ${change} ${after} %.`,
+      : `Largest share: ${before} % with one position each, ${after} % with ${config.tokens}.${wrong === undefined ? luck : ''}`,
     `You set ${plural(config.tokens, 'virtual node')}`,
-    'Hashes fall at random, so one arc can be very long. The sum of many arcs is closer to the fair share, though chance can still make a few positions worse than one.',
+    `Positions fall at random, so a few can be worse than one. With more, long and short arcs average out: four times as many halve the usual gap to the fair share.\n${FEW_KEYS}`,
   )
 }
 
@@ -138,7 +170,10 @@ function aboutLoad({ view: { servers, layout, keyCount }, world }: Now): Situati
   const isHot = most * servers.length > total * 1.5
   // In a rush, the numbers would change faster than anybody can read them.
   if (isBusy(world))
-    return calm(isHot ? `${id} serves far more than its share: a hot shard.` : 'The work is shared.', why)
+    return {
+      ...calm(isHot ? `${id} serves far more than its share: a hot shard.` : 'The work is shared.', why),
+      isRoutine: true,
+    }
   const busiest = `${id} serves ${most} of ${plural(total, 'request')}`
   const shared = layout === 'ranges' ? 'The work is shared' : 'Hashes spread the work'
   return calm(isHot ? `${busiest}: a hot shard.` : `${shared}: at most, ${busiest}.`, why)
@@ -179,23 +214,28 @@ function forShards({ view, world, done }: Now): Situation['suggestions'] {
   ]
 }
 
-/** A tour: write, crash, cut, even out the shares, and add a server. What the user has done is left out. */
+/** A tour. With one copy: add a server, crash one, and keep three copies. Then write, crash, cut, and even out the shares. */
 function forRing({ view, world, key, done, config }: Now): Situation['suggestions'] {
-  const did = (type: string) => done.some((command) => command.type === type)
+  // Each fault is worth another try with another number of copies.
+  const since = done.slice(done.findLastIndex((one) => one.type === 'configure' && 'n' in one.config) + 1)
+  const did = (type: string, among: typeof done = since) => among.some((command) => command.type === type)
+  const add = !did('join', done) && { control: 'add-server', label: 'Add a server' }
   const askedBy = new Set(view.clients.slice(0, 2).map(({ id }) => homeOf(world, id)))
   const up = key?.owners.filter((id) => view.servers.some((one) => one.id === id && one.status === 'up')) ?? []
   const victim = up.find((id) => !askedBy.has(id)) ?? up.at(-1)
   const write = { control: 'write', label: 'Write a new value' }
   return [
     { control: 'use-ring' },
-    !did('invoke') && write,
+    view.n > 1 && !did('invoke', done) && write,
     ...repairs(world).slice(0, 1),
+    view.n === 1 && add,
     !did('crash') && victim !== undefined && crashOf(victim),
+    view.n === 1 && { control: 'n=3', label: 'Keep 3 copies' },
     !did('cut') && { control: 'cut-clients', label: 'Cut the ring in two' },
     config.tokens === 1 && view.n < view.servers.length && { control: 'tokens=64', label: 'Use 64 virtual nodes' },
-    view.n === 1 && { control: 'n=3', label: 'Keep 3 copies' },
-    !did('join') && { control: 'add-server' },
-    view.lastWrite && { control: 'siblings' },
+    add,
+    !did('act', done) && view.servers.length > view.n && { control: `remove-server=${victim}` },
+    view.lastWrite && !config.streamCopies && { control: 'siblings' },
     write,
   ]
 }

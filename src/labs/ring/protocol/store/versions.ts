@@ -1,4 +1,4 @@
-import { since4, type Versioned } from '../../legacy/versions.ts'
+import { since4, since7, type Versioned } from '../../legacy/versions.ts'
 import { utf8 } from '../../../../kit/index.ts'
 
 /**
@@ -24,7 +24,7 @@ export interface Version {
   readonly dot: Dot
   /** Null is a tombstone. */
   readonly value: string | null
-  /** The coordinator's clock at the write, in microseconds. Decides under last write wins. */
+  /** The clock of the server that the client asked, in microseconds. Decides under last write wins. */
   readonly stamp: number
 }
 
@@ -143,6 +143,10 @@ export function sameVersions(a: Versions, b: Versions): boolean {
 }
 
 export const sameDot = (a: Dot, b: Dot): boolean => a.by === b.by && a.n === b.n
+
+/** A write that was forwarded to two owners has two dots, but one timestamp and value. */
+export const sameWrite = (a: Version, b: Version, at: Versioned): boolean =>
+  sameDot(a.dot, b.dot) || (since7.triesNextCoordinator(at) && a.stamp === b.stamp && a.value === b.value)
 
 /** `n3:2`, as people write a dot. */
 export const dotText = ({ by, n }: Dot): string => `${by}:${n}`

@@ -20,7 +20,7 @@ export const model: StartModel<Ring, RingStart> = {
     {
       name: 'size',
       label: 'Size of the ring',
-      says: 'The number of positions, such as 100, 2^9 or m = 9. The default is 100, and 64 in Chord.',
+      says: 'The number of positions, such as 100, 0–99, 2^9 or 9 bits. The default is 100, and 64 in Chord.',
       size: 'short',
     },
     {

@@ -73,9 +73,20 @@ export const givenText = ({ value, version }: GivenVersion): string =>
 
 function readSize(given: Given, isChord: boolean): number {
   if (given.isEmpty) return isChord ? 64 : 100
-  const [, bits] = /^(?:2\s*\^|m\s*[=:])\s*([1-9]|1[0-6])$/i.exec(given.text) ?? []
-  const size = bits === undefined ? given.integer(2, LIMITS.size, 'a size, such as 100 or 2^9,') : 1 << Number(bits)
+  const size = sizeIn(given)
   return isChord && (size & (size - 1)) !== 0 ? given.expected('a power of two for Chord, such as 64 or m = 6') : size
+}
+
+/** `100`, `N = 100`, `0–99`, `2^4`, `m = 4` or `4 bits`. */
+function sizeIn(given: Given): number {
+  const text = given.text.replace(/^n\s*=\s*/i, '')
+  const [, power, bits, unit] = /^(2\s*\^|m\s*[=:])?\s*([1-9]|1[0-6])([ -]?bits?)?$/i.exec(text) ?? []
+  if (power ?? unit) return 1 << Number(bits)
+  const [, last] = /^0\s*(?:[-–—…]|\.{2,3}|to)\s*(\d+)$/.exec(text) ?? []
+  if (last === undefined) return given.part(text).integer(2, LIMITS.size, 'a size, such as 100 or 2^9,')
+  const size = given.part(last).integer(1, LIMITS.size - 1, 'a last position') + 1
+  given.note(`took ${size} positions, with both 0 and ${last}`)
+  return size
 }
 
 /** A position, or as in the Chord paper `N8` or `K54`. */
@@ -99,6 +110,8 @@ function listedWords(given: Given, max: number, what: string): Given[] {
     .replaceAll(/\b(server|node|key|host) (?=\d+ *(?:[:=@→]|->|at ))/gi, '$1')
     .replaceAll(/(?<=\w) *(?:@|→|->| at ) *(?=\d)/g, ': ')
     .replaceAll(/(?<![\w.-])(\d+) *[:=](?! *(?:;|$))/g, `$1${NAME_MARK} `)
+  if (/^(?:[<⟨{([] *\d+, *\d+ *[>⟩})\]][\s,;]*){2,}$/.test(text))
+    given.note('read both numbers of each pair as positions; write “1: 10” for a name and its position')
   return given.part(text).words(max, what)
 }
 
@@ -111,7 +124,7 @@ function readServers(given: Given, size: number, isChord: boolean): number[][] {
   const value = isInBrackets ? given.text.match(/(?<=\[)[^[\]]*(?=\])/g)?.map((own) => [own]) : given.value
   const isNested = Array.isArray(value) && value.length > 1 && value.every(Array.isArray) && !isChord
   const listed = isNested ? given.part(value.map((own, i) => `n${i + 1}: ${own.join(' ')}`).join('; ')) : given
-  const words = listedWords(listed, LIMITS.servers * (LIMITS.tokens + 1), 'positions')
+  const words = listedWords(listed, 2 * LIMITS.servers * LIMITS.tokens, 'positions')
   const isBare = [/^-?[\d.]+$/, /^n\d+$/i].some((form) => words.every(({ text }) => form.test(text)))
   const servers = isBare || isChord ? words.map((word) => [readPosition(word, size)]) : readNamed(given, words, size)
   if (isChord && !isBare) given.expected('only the ids of the nodes, such as 1 8 14')
@@ -122,7 +135,8 @@ function readServers(given: Given, size: number, isChord: boolean): number[][] {
   return isChord ? servers.toSorted(([a = 0], [b = 0]) => a - b) : servers
 }
 
-function readNamed(given: Given, words: readonly Given[], size: number): number[][] {
+/** A ring that is listed in order names a server once for each of its virtual nodes. */
+function positionsByName(words: readonly Given[], size: number) {
   const rows: { name: Given; positions: number[] }[] = []
   for (const word of words) {
     if (/^\p{L}/u.test(word.text) || word.text.endsWith(NAME_MARK))
@@ -132,12 +146,18 @@ function readNamed(given: Given, words: readonly Given[], size: number): number[
         readPosition(word, size),
       )
   }
-  for (const [i, { name, positions }] of rows.entries()) {
-    if (positions.length === 0 || positions.length > LIMITS.tokens)
-      name.refuse(`expected 1 to ${LIMITS.tokens} positions for ${name.text.slice(0, 24)}, found ${positions.length}`)
-    if (rows.findIndex((row) => row.name.text === name.text) < i)
-      name.expected('each server once, with all its positions')
-  }
+  const firsts = rows.filter((row) => row === rows.find(({ name }) => name.text === row.name.text))
+  return firsts.map(({ name }) => {
+    const own = rows.filter((row) => row.name.text === name.text).map((row) => row.positions)
+    const count = own.some(({ length }) => length === 0) ? 0 : own.flat().length
+    if (count === 0 || count > LIMITS.tokens)
+      name.refuse(`expected 1 to ${LIMITS.tokens} positions for ${name.text.slice(0, 24)}, found ${count}`)
+    return { name, positions: own.flat() }
+  })
+}
+
+function readNamed(given: Given, words: readonly Given[], size: number): number[][] {
+  const rows = positionsByName(words, size)
   const [all, typed] = [names(rows.length), rows.map(({ name }) => name.text)]
   const numbers = typed.map((name) => Number(/\d+$/.exec(name)?.[0]))
   // n2 stays n2 wherever it is listed. Other names count in their order: `B`, `db7`, or `N8` for the server at 8.
@@ -189,10 +209,31 @@ function readVersions(given: Given, servers: number): GivenVersion[] {
     given.note('a value without a key belongs to x')
   return new Set(all.map(({ version }) => typeof version)).size > 1
     ? given.refuse('expected vectors on all values or timestamps on all, found both')
-    : all
+    : withSmallStamps(all, given)
 }
 
-function readVersion(text: string, row: Given): Omit<GivenVersion, 'server'> {
+/** A Unix time in nanoseconds does not fit a number. */
+type TypedVersion = Omit<GivenVersion, 'version'> & { version: bigint | Exclude<GivenVersion['version'], number> }
+
+const LATEST_STAMP = 999_999
+
+/** The run's clocks start at 0, so a Unix time would beat every later write. Such timestamps keep only their order. */
+function withSmallStamps(all: readonly TypedVersion[], given: Given): GivenVersion[] {
+  const typed = all.flatMap(({ version }) => (typeof version === 'bigint' ? version : []))
+  const stamps = [...new Set(typed)].toSorted((a, b) => Number(a - b))
+  const isRanked = stamps.some((stamp) => stamp > LATEST_STAMP)
+  const small = (stamp: bigint) => (isRanked ? stamps.indexOf(stamp) + 1 : Number(stamp))
+  if (isRanked)
+    given.note(
+      `only the order of timestamps matters, so ${listOf(
+        stamps.map((stamp) => `${stamp} is t=${small(stamp)}`),
+        { max: 6 },
+      )}`,
+    )
+  return all.map(({ version, ...one }) => ({ ...one, version: typeof version === 'bigint' ? small(version) : version }))
+}
+
+function readVersion(text: string, row: Given): Omit<TypedVersion, 'server'> {
   const malformed = () =>
     row.expected(
       'a value and its version, such as “latte [2,1,0]”, “x = latte [n1:2, n2:1]” or “latte t=5”, with | between siblings',
@@ -200,7 +241,12 @@ function readVersion(text: string, row: Given): Omit<GivenVersion, 'server'> {
   const [, key = 'x', value = '', rest = ''] =
     /^(?:([\w-]{1,24})\s*[=:]\s*)?([^\s,=@[(<⟨{]{1,24})(?=[\s,@[(<⟨{])[\s,]*(.+)$/.exec(text) ?? malformed()
   const [, stamp] = /^(?:@|[tv]\s*=?)?\s*(\d+)$/i.exec(rest) ?? []
-  if (stamp !== undefined) return { key, value, version: row.part(stamp).integer(0, 999_999, 'a timestamp') }
+  if (stamp !== undefined)
+    return {
+      key,
+      value,
+      version: stamp.length <= 20 ? BigInt(stamp) : row.expected('a timestamp of at most 20 digits'),
+    }
   const words = rest.split(/[\s,:=()[\]<>⟨⟩{}]+/).filter((word) => word !== '')
   const entries = words.every((word) => /^\d+$/.test(word))
     ? words.map((count, i) => [`n${i + 1}`, count])

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { CircleView } from '../../view-model/view-types.ts'
 import { ownerAt } from '../../view-model/circle-view.ts'
 import { CIRCLE } from '../../view/arcs.ts'
-import { changes } from '../../view/circle/changes.ts'
+import { changes } from '../../view/picture/changes.ts'
 
 const circle = fc.uniqueArray(fc.integer({ min: 0, max: 4000 }), { minLength: 1, maxLength: 12 }).chain((places) =>
   fc.array(fc.integer({ min: 0, max: 3 }), { minLength: places.length, maxLength: places.length }).map(

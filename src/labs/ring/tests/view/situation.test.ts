@@ -8,6 +8,7 @@ import { lab } from '../../lab.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { isOverwritten } from '../../view-model/focus.ts'
 import { observe } from '../../view-model/observe.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
 import { quietRing } from '../quiet-ring.testing.ts'
 
 /** A topic's sandbox. Each move returns the headline a while later. */
@@ -25,11 +26,11 @@ async function sandbox(topic = 'hashing') {
     return after(time)
   }
   const cut = (...side: string[]) => {
-    player.press(cutOff(side, player.look().context.world) as never)
+    player.press(cutOff(side, player.look().context.world))
     return after(ms(1))
   }
-  const chain = () => player.look().situation.causes?.map(({ text }) => text)
-  return { player, after, press, cut, chain, why: () => player.look().situation.why }
+  const phases = () => player.look().situation.phases?.map(({ text }) => text)
+  return { player, after, press, cut, phases, why: () => player.look().situation.why }
 }
 
 it('tells what each side of a cut can do, and that the copies agree soon after the heal', async () => {
@@ -38,9 +39,34 @@ it('tells what each side of a cut can do, and that the copies agree soon after t
   expect(cut('n3', 'n4')).toBe('The network is cut into 2 sides. Only n1, n2 and n5 can read and write tina.')
   expect(press('write', { client: 'c2' })).toBe('Ben’s tina = Paris is saved: n2 and n5 confirmed it.')
   expect(press('read', { client: 'c1' }, ms(50))).toBe('Ada’s read needs 2 answers, and n4 can get only 1.')
-  expect(after(ms(150))).toBe('Ada’s read is refused: it needs 2 copies of tina, and n4 reaches only 1.')
-  expect(press('heal', {}, ms(1))).toBe('n2 has kept Paris as a hint, and hands it to n4.')
+  expect(after(ms(150))).toBe('Ada’s read is refused: 2 owners of tina must answer, and only 1 can.')
+  expect(press('heal', {}, ms(1))).toBe('n4 has missed a write.')
   expect(after(ms(200))).toBe('All 3 copies agree: tina = Paris.')
+})
+
+it('says that both sides can read if R is 1, and names only running servers', async () => {
+  const { player, press, cut, after } = await sandbox()
+  cut('n3', 'n4')
+  press('r=1')
+  player.press({ commands: [{ type: 'crash', process: 'n1' }] })
+  expect(after(0)).toBe('The network is cut into 2 sides. Both can read tina; only n2 and n5 can write it.')
+})
+
+it('follows the key that the user chooses after a write', async () => {
+  const { player, press, after, phases } = await sandbox()
+  expect(press('write', { key: 'plum' })).toMatch(/^Ada’s plum = .* is saved/)
+  player.press({ inputs: { followed: 'alice' } })
+  expect(after(0)).toMatch(/^The key “alice” hashes to/)
+  expect(phases()).toEqual([])
+})
+
+it('tells all that a leaver hands over, and offers its client another server', async () => {
+  const { player, after, phases } = await sandbox()
+  const held = player.look<RingLabView>().view.servers.find(({ id }) => id === 'n4')?.keys
+  player.press({ commands: [{ type: 'act', process: 'n4', action: { type: 'leave' } }] })
+  expect(after(ms(400))).toMatch(/^n4 has left\. \d+ of 42 copies moved, to n/)
+  expect(phases()?.join()).toContain(`n4 sends ${held} copies to`)
+  expect(player.look().offers[0]?.label).toBe('Let Ada ask n1')
 })
 
 it('says which of two conflicting writes wins, and why', async () => {
@@ -52,27 +78,32 @@ it('says which of two conflicting writes wins, and why', async () => {
 })
 
 it('lets a newcomer halve the longest arc of a lopsided ring', async () => {
-  const { press, chain } = await sandbox()
-  expect(press('add-server', {}, ms(400))).toMatch(/^n6 has joined, and 3 of 14 keys/)
-  expect(chain()).toEqual(['You added n6 at 43', 'it takes over 23 to 43 from n4'])
-  expect(press('tokens=256')).toMatch(/^With 256 positions each, the largest share falls from 21 % to/)
+  const { press, phases } = await sandbox()
+  expect(press('add-server', {}, ms(400))).toMatch(/^n6 has joined\. 6 of 42 copies moved, from n/)
+  expect(phases()).toEqual([
+    'You added n6 at 43',
+    expect.stringMatching(/^n6 gets 6 copies, \d by anti-entropy$/),
+    'it takes 23 to 43 from n4',
+  ])
+  expect(press('tokens=256')).toMatch(/^Largest share: 21 % with one position each/)
 })
 
 it('blames no other key for a read, and says that nobody stores its key', async () => {
-  const { press, cut, chain, why } = await sandbox()
+  const { press, cut, phases, why } = await sandbox()
   cut('n3', 'n4')
   press('write', { client: 'c1', value: 'Oslo' })
   press('write', { client: 'c2', value: 'Lima' })
   press('heal', {}, ms(1))
   press('read', { key: 'nope' })
-  expect(chain()).toEqual(['Ben asked for nope at n2', expect.stringMatching(/ answered$/)])
+  expect(phases()).toEqual(['Ben asks n2', '2 answered, 2 needed', 'answer to Ben'])
   expect(why()).toMatch(/^No server stores nope\./)
 })
 
-it('starts lopsided, evens out with virtual nodes, and says that the run was played again', async () => {
+it('starts lopsided, evens out with virtual nodes, and finds its old positions again', async () => {
   const { press, player } = await sandbox()
-  expect(press('tokens=64')).toBe('With 64 positions each, the largest share falls from 41 % to 23 %.')
-  expect(player.look().situation.causes?.at(-1)?.text).toBe('the run was played again from its start')
+  expect(press('tokens=64')).toBe('Largest share: 41 % with one position each, 23 % with 64.')
+  expect(player.look().situation.causes?.at(-1)?.text).toBe('a new run with the same servers and values')
+  expect(press('tokens=1')).toBe('With one position each, the largest share is 41 %.')
   expect(press('read')).toMatch(/^Ada reads tina = Rome/)
 })
 
@@ -112,7 +143,7 @@ it.each([
   if (isSloppy) press('sloppy')
   cut('n4')
   press('write', { client: 'c2' })
-  expect(press('heal', {}, ms(1))).toContain('as a hint')
+  expect(press('heal', {}, ms(1))).toBe('n4 has missed a write.')
   expect(why()).toMatch(reason)
 })
 
@@ -129,7 +160,7 @@ it('cures the hot shard with hashes, and tells who has a key that got no answer'
   expect(press('layout=ring', {}, seconds(2))).toBe('Hashes spread the work: at most, n2 serves 9 of 24 requests.')
   for (const process of ['n1', 'n2']) player.press({ commands: [{ type: 'crash', process }] })
   press('read', { key: 'tom' }, seconds(3))
-  expect(why()).toMatch(/^Ada asks only n1, and gives up after a timeout\. n\d stores tom, with no second copy/)
+  expect(why()).toMatch(/^Ada asks only n1, and gives up after a timeout\. n\d owns tom, with no second copy/)
 })
 
 it('names the keys that crashed and unreachable shards take away', async () => {

@@ -1,8 +1,8 @@
-import { Label, Mark, onDemand, type Point, setInputs } from '../../../../ui/index.ts'
+import { Label, Mark, type Point } from '../../../../ui/index.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
-import { follow, hover, useFollowed } from '../selection.ts'
+import { choose, hover, useFollowed } from '../selection.ts'
 
-const Produce = onDemand(async () => (await import('./Produce.tsx')).Produce)
+import { isProduce, Produce } from './Produce.tsx'
 
 /** Below this size a key is a dot. */
 const DRAWN = 20
@@ -10,13 +10,15 @@ const DRAWN = 20
 /** A key on a plate whose rim has its first owner's colour. */
 export function Plate({ name, size, color }: { name: string; size: number; color: string }) {
   if (size < DRAWN) return <circle r={size / 2} style={{ fill: color, stroke: 'var(--panel)' }} />
+  // Keys such as k17 differ in their numbers.
+  const letters = /^\d{1,4}$|^\w\d$|\d\d?$/.exec(name)?.[0] ?? name.slice(0, size >= 34 ? 3 : 2)
   return (
     <>
       <circle r={size / 2} fill="#fffaf0" strokeWidth={size / 11} style={{ stroke: color }} />
-      {/^(\d{1,4}|\w{1,2})$/.test(name) || (name.length === 3 && size >= 34) ? (
-        <Label text={name} size={size * (name.length > 2 ? 0.38 : 0.5)} weight={700} color="#3c2d1c" />
-      ) : (
+      {isProduce(name) ? (
         <Produce name={name} size={size * 0.7} />
+      ) : (
+        <Label text={letters} size={size * (letters.length > 2 ? 0.38 : 0.46)} weight={700} color="#3c2d1c" />
       )}
     </>
   )
@@ -46,10 +48,7 @@ export function Key({ of, position, at, size, color, isFaint }: KeyProps) {
       selected={isChosen}
       data={{ 'data-key': key, 'data-disputed': !agreed || undefined, 'data-faint': isFaint || undefined }}
       onPoint={(pointed) => hover(pointed ? key : null)}
-      onPress={() => {
-        follow(isChosen ? null : key)
-        setInputs({ key: isChosen ? undefined : key })
-      }}
+      onPress={() => choose(key)}
     >
       <circle r={Math.max(10, size / 2)} fill="transparent" />
       <Plate name={key} {...{ size, color }} />

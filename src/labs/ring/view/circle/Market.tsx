@@ -1,7 +1,7 @@
 import type { WorldView } from '../../../../kit/index.ts'
 import { Cloud, Label, onDemand, Outdoors, type Room, StagePart, useShows } from '../../../../ui/index.ts'
 import { type Focus, isBusy } from '../../view-model/focus.ts'
-import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
 import { settingsText } from '../describe.ts'
 import { Speaker } from '../stage/Speaker.tsx'
 import { SharesList } from './lists.tsx'
@@ -25,13 +25,13 @@ interface AroundProps {
   layout: Market
   view: RingLabView
   world: WorldView
-  circle: CircleView | null
+
   focus: Focus | null
   moves: Moves | null
 }
 
 /** The settings, the client and the board. The board lists the keys that moved, a key's copies, or the shares. */
-export function Around({ layout, view, world, circle, focus, moves }: AroundProps) {
+export function Around({ layout, view, world, focus, moves }: AroundProps) {
   const { board, stand, settings, sharesBoard } = layout
   const hasClients = useShows('clients')
   const isQuiet = isBusy(world) || focus === null
@@ -50,12 +50,12 @@ export function Around({ layout, view, world, circle, focus, moves }: AroundProp
             <g data-theme="night">
               {moves !== null ? (
                 <MovesList {...{ box, moves }} total={view.keys.length} />
-              ) : focus !== null && circle === null && view.n === 1 ? (
+              ) : focus !== null && view.n === 1 ? (
                 <RemainderList {...{ box, view, focus }} />
               ) : focus !== null && view.n > 1 ? (
                 <CopiesList {...{ box, view, focus }} />
               ) : (
-                <SharesList {...{ box, view, circle }} />
+                <SharesList {...{ box, view }} />
               )}
             </g>
           </g>

@@ -103,12 +103,15 @@ const PARCEL: Drawing = [
   ['M-4-16h8v18l-4-3-4 3z', '#fff3d9'],
 ]
 
+const singular = (name: string): string => name.replace(/(?<=[io])es$|s$/, '')
+
+export const isProduce = (name: string): boolean => Object.hasOwn(DRAWINGS, singular(name))
+
 /** What a key names, centred on the origin and `size` wide. Any other key is a parcel. */
 export const Produce = memo(function Produce({ name, size }: { name: string; size: number }) {
-  const known = name.replace(/(?<=[io])es$|s$/, '')
   return (
     <g transform={`scale(${size / 48})`} strokeLinecap="round">
-      {((Object.hasOwn(DRAWINGS, known) && DRAWINGS[known]) || PARCEL).map(([d, color, width]) => (
+      {((isProduce(name) && DRAWINGS[singular(name)]) || PARCEL).map(([d, color, width]) => (
         <path key={d} d={d} fill={width ? 'none' : color} stroke={width ? color : 'none'} strokeWidth={width} />
       ))}
     </g>

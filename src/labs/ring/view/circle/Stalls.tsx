@@ -82,7 +82,7 @@ export function Stalls(props: LabProps<RingLabView>) {
           {moves?.byRemainder && view.servers.length <= 8 && (
             <Removals layout={layout} moves={moves.byRemainder} server={moves.server} />
           )}
-          <Around {...{ layout, view, world, focus, moves }} circle={null} />
+          <Around {...{ layout, view, world, focus, moves }} />
         </>
       )}
     </Scene>
@@ -134,7 +134,7 @@ function Stall({ box, color, remainder }: { box: Box; color: string; remainder: 
         <>
           <rect x={-width * 0.46} y={y + height - 29} width={width * 0.92} height={25} rx={6} fill="#fffaf0" />
           <Label
-            text={[`remainder ${remainder}`, `${remainder}`]}
+            text={width >= 102 && remainder < 10 ? `remainder ${remainder}` : `${remainder}`}
             y={y + height - 16}
             width={width * 0.88}
             size={17}

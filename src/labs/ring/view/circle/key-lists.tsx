@@ -1,4 +1,4 @@
-import { type Box, Label, middleOf, row } from '../../../../ui/index.ts'
+import { type Box, Label, middleOf } from '../../../../ui/index.ts'
 import { type Focus, holdingOf, setsOf } from '../../view-model/focus.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
@@ -77,23 +77,18 @@ export function CopiesList({ box, view, focus }: { box: Box; view: RingLabView; 
   )
 }
 
-/** The keys that the latest change moves on the ring, beside those that it would move by remainder. */
+/** The keys that the latest change moves. */
 export function MovesList({ box, moves, total }: { box: Box; moves: Moves; total: number }) {
-  const counts = [
-    { rule: 'by remainder (modulo)', moved: moves.byRemainder, color: 'var(--warn)' },
-    { rule: 'on the ring', moved: moves.onRing, color: 'var(--ok)' },
-  ].flatMap(({ moved, ...rest }) => (moved === null ? [] : [{ moved, ...rest }]))
-  const room = below(box)
-  const height = room.height / counts.length
-  const cells = isLow(box)
-    ? row(room, counts.length)
-    : counts.map((_, i) => ({ ...room, y: room.y + i * height, height }))
   return (
     <>
       <Heading box={box} text={`${moves.server} ${moves.type}s`} />
-      {counts.map((count, i) => (
-        <Count key={count.rule} {...count} total={total} box={cells[i] as Box} />
-      ))}
+      <Count
+        rule="by remainder (modulo)"
+        moved={moves.byRemainder ?? []}
+        color="var(--warn)"
+        total={total}
+        box={below(box)}
+      />
     </>
   )
 }

@@ -1,7 +1,7 @@
-import { percent, plural } from '../../../../kit/index.ts'
+import { plural } from '../../../../kit/index.ts'
 import { type Box, Label, middleOf } from '../../../../ui/index.ts'
-import { shownShares } from '../../view-model/shares.ts'
-import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
+
+import type { RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
 
 export const isLow = ({ height }: Box): boolean => height < 140
@@ -14,21 +14,19 @@ export const Heading = ({ box, text }: { box: Box; text: string }) =>
 
 export const below = (box: Box): Box => (isLow(box) ? box : { ...box, y: box.y + 44, height: box.height - 44 })
 
-/** Each server's share of the ring, or under modulo placement of the keys. */
-export function SharesList({ box, view, circle }: { box: Box; view: RingLabView; circle: CircleView | null }) {
+/** Each server's share of the keys. */
+export function SharesList({ box, view }: { box: Box; view: RingLabView }) {
   const { servers, keyCount } = view
-  const shares =
-    circle === null
-      ? servers.map(({ first }) => first / Math.max(1, keyCount))
-      : shownShares(circle, servers.length, view.size)
+  const shares = servers.map(({ first }) => first / Math.max(1, keyCount))
+
   const room = below(box)
   const step = Math.min(76, room.height / servers.length)
   const isNamed = step >= 17
-  const [left, right] = isNamed ? [38, circle === null ? 64 : 54] : [0, 0]
+  const [left, right] = isNamed ? [38, 64] : [0, 0]
   const full = Math.max(...shares, 2 / servers.length)
   return (
     <>
-      <Heading box={box} text={circle === null ? 'Keys' : 'Share of the ring'} />
+      <Heading box={box} text="Keys" />
       {servers.map(({ id, first }, i) => {
         const [y, share] = [room.y + step * (i + 0.5), shares[i] ?? 0]
         const line = { y, size: step > 30 ? 18 : 14, weight: 700 }
@@ -47,7 +45,7 @@ export function SharesList({ box, view, circle }: { box: Box; view: RingLabView;
             {isNamed && (
               <Label
                 {...line}
-                text={circle === null ? plural(first, 'key') : percent(share)}
+                text={plural(first, 'key')}
                 x={room.x + room.width}
                 width={right - 4}
                 least={14}

@@ -86,8 +86,9 @@ const LEAST_STAND = 64
 export function layoutOf(cast: Cast, { width, height, narrow }: Room, processes: readonly Placed[]): CopiesLayout {
   // Beside a panel, the clients' words need the width more than the board does.
   const isAbove = narrow || (width < 860 && height >= 400 && !cast.hasVectors)
-  const { margin, forClients, forClocks, cardGap, spotGap, frameGap, standIn } = narrow ? NARROW : WIDE
   const { left, top, ...boards } = isAbove ? boardsAbove(cast, width, height) : boardsBeside(cast, width, height)
+  const isSlim = narrow || (left > 0 && width - left < 480 && height >= 310)
+  const { margin, forClients, forClocks, cardGap, spotGap, frameGap, standIn } = isSlim ? NARROW : WIDE
   const main = { x: left + margin, y: top, width: width - left - 2 * margin, height: height - top }
   const all = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const ids =

@@ -69,16 +69,20 @@ function roleOf({ layout, servers }: RingLabView, id: string): string {
 
 function ServerFacts({ view, server, at }: { view: RingLabView; server: ServerView; at: number }) {
   const { suspects, coordinating, differs, ring, root, keys, share, behind, rack } = server
-  const facts: [string, string][] = [
+  const facts: [name: string, text: string, isBad?: boolean][] = [
     ['Holds', `${plural(keys, 'key')}${server.first > 0 ? `, first owner of ${server.first}` : ''}`],
   ]
   if (share !== null) facts.push(['Share', `${(share * 100).toFixed(1)} % of the circle`])
   if (behind !== null)
-    facts.push(['Lag', behind === 0 ? 'has all that the leader has' : `${plural(behind, 'key')} behind the leader`])
+    facts.push([
+      'Lag',
+      behind === 0 ? 'has all that the leader has' : `${plural(behind, 'key')} behind the leader`,
+      behind > 0,
+    ])
   if (rack !== null) facts.push(['Rack', rack])
   facts.push(['Coordinates', plural(coordinating, 'request')])
   if (view.layout === 'ring')
-    facts.push(['Its ring', `${hex(ring)}${differs ? ', another than most know' : ', as most know it'}`])
+    facts.push(['Its ring', `${hex(ring)}${differs ? ', another than most know' : ', as most know it'}`, differs])
   facts.push(['Merkle root', hex(root)])
   const avoided = suspects.filter(({ until }) => until > at)
   if (avoided.length > 0) {
@@ -87,9 +91,7 @@ function ServerFacts({ view, server, at }: { view: RingLabView; server: ServerVi
     )
     facts.push(['Avoids', text.join(', ')])
   }
-  return (
-    <Facts facts={facts} isBad={(name) => (name === 'Its ring' && differs) || (name === 'Lag' && (behind ?? 0) > 0)} />
-  )
+  return <Facts facts={facts} />
 }
 
 const hex = (digest: number): string => (digest >>> 0).toString(16).padStart(8, '0')

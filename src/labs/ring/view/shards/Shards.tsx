@@ -24,7 +24,7 @@ import { layoutOf, type ShardsLayout } from './layout.ts'
 import { Shelf } from './Shelf.tsx'
 import { Workers } from './Workers.tsx'
 
-const least = (narrow: boolean) => (narrow ? { width: 340, height: 340 } : { width: 760, height: 300 })
+const least = (narrow: boolean) => (narrow ? { width: 340, height: 340 } : { width: 680, height: 300 })
 
 /** A row of servers, each with the pile of its work, over a shelf of the keys in order. */
 export function Shards(props: LabProps<RingLabView>) {

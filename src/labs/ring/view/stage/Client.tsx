@@ -48,6 +48,7 @@ export function useWords({ asking, receipt, written }: ClientView, view: RingLab
   if (fault !== undefined)
     return {
       ...answerBubble(fault),
+      ...(fault.verdict === 'stale' && fault.note !== '' && { text: [fault.note, 'out of date'] }),
       ...shortOf(fault.verdict, fault === lost ? written : receipt),
       ...((fault.verdict === 'unknown' || (fault.verdict === 'refused' && receipt.what.type === 'get')) &&
         silenceOf(receipt)),
@@ -77,7 +78,7 @@ const isOvertaken = ({ what, at, outcome }: Receipt, { clients }: RingLabView): 
 function requestOf(what: Operation, server: ProcessId): Pick<Words, 'title' | 'text'> {
   if (what.type === 'find') return { title: `Who likes ${what.value}?`, text: 'waiting for answers' }
   const title = { get: `Read ${what.key}`, delete: `Delete ${what.key}`, put: `Write ${'value' in what && what.value}` }
-  return { title: `${title[what.type]}…`, text: `waiting for ${server}` }
+  return { title: title[what.type], text: `waiting for ${server}` }
 }
 
 function answerOf({ what, outcome }: Receipt): Pick<Words, 'title' | 'short' | 'text'> {
@@ -143,28 +144,29 @@ export function Client({ id, stand, words }: { id: ProcessId; stand: Stand; word
   )
 }
 
-/** A bubble that keeps to its box. Buttons may take the place of its second line. */
-export function Speech(props: { box: Box; from: Point; words: Words; hasButtons?: boolean }) {
-  const { box, from, words, hasButtons = false } = props
+/** A bubble that keeps to its box.  */
+export function Speech(props: { box: Box; from: Point; words: Words }) {
+  const { box, from, words } = props
   const { title, short = title, color, unseen } = words
   const text = box.height < 44 ? undefined : words.text
   const { x, y, width, height } = box
   const isTall = height >= 72
   const tail =
     from.x < x
-      ? `M${x + 1} ${y + 14}l-11 9 11 9`
+      ? `M${x + 1} ${y + Math.min(14, height / 2 - 9)}l-11 9 11 9`
       : from.x > x + width
-        ? `M${x + width - 1} ${y + 14}l11 9 -11 9`
+        ? `M${x + width - 1} ${y + Math.min(14, height / 2 - 9)}l11 9 -11 9`
         : `M${from.x - 8} ${from.y < y ? y + 1 : y + height - 1}l8 ${from.y < y ? -9 : 9} 8 ${from.y < y ? 9 : -9}`
   const line = { x: x + width / 2, width: width - 12 }
   return (
     <g className="ring-speech" style={{ stroke: color }}>
-      <rect {...box} rx={14} />
+      <rect {...box} rx={height < 30 ? 7 : 14} />
       <path d={tail} />
       <Label
         {...line}
         text={[title, short]}
-        y={y + (text ? (isTall || hasButtons ? 19 : height * 0.33) : height / 2)}
+        lines={!text && height >= 44 ? 2 : 1}
+        y={y + (text ? (isTall ? 19 : height * 0.33) : height / 2)}
         size={height < 50 ? 15 : isTall ? 20 : 18}
         least={13}
         weight={700}
@@ -179,7 +181,7 @@ export function Speech(props: { box: Box; from: Point; words: Words; hasButtons?
           color={unseen.color}
         />
       )}
-      {text && !hasButtons && !(unseen && isTall) && (
+      {text && !(unseen && isTall) && (
         <Label
           {...line}
           text={text}

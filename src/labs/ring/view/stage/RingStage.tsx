@@ -6,8 +6,7 @@ import { hover } from '../selection.ts'
 import './ring-stage.css'
 
 const PICTURES = {
-  sandbox: onDemand(async () => (await import('../sandbox/Sandbox.tsx')).Sandbox),
-  ring: onDemand(async () => (await import('../circle/Circle.tsx')).Circle),
+  ring: onDemand(async () => (await import('../picture/RingPicture.tsx')).RingPicture),
   stalls: onDemand(async () => (await import('../circle/Stalls.tsx')).Stalls),
   copies: onDemand(async () => (await import('../copies/Copies.tsx')).Copies),
   shards: onDemand(async () => (await import('../shards/Shards.tsx')).Shards),
@@ -15,12 +14,12 @@ const PICTURES = {
 }
 const MoveForm = onDemand(async () => (await import('./MoveForm.tsx')).MoveForm)
 
-/** The market belongs to beats, and the café to scenarios. Free play on a ring has one picture for both topics. */
+/** The café belongs to scenarios. Free play on a ring has one picture for both topics. */
 function drawingOf({ view, guide }: LabProps<RingLabView>, chosen: string | undefined): keyof typeof PICTURES {
   const picture = pictureOf(view, chosen)
-  if (picture === 'copies') return guide === undefined && view.circle !== null ? 'sandbox' : picture
+  if (picture === 'copies') return guide === undefined && view.circle !== null ? 'ring' : picture
   if (picture !== 'ring') return picture
-  return view.circle === null ? 'stalls' : guide === 'beats' ? 'ring' : 'sandbox'
+  return view.circle === null ? 'stalls' : 'ring'
 }
 
 /** The picture that the lesson or the topic has chosen. */

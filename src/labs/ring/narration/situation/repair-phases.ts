@@ -1,0 +1,61 @@
+import { obstacle, type Phase, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
+import type { Facts } from '../../view-model/facts.ts'
+import { valuesText } from '../../view-model/standing.ts'
+import type { KeyView } from '../../view-model/view-types.ts'
+import { type Line, linesOf, receiversOf } from '../facts.ts'
+import { differingOwners, isAntiEntropyOn } from './copies.ts'
+import { type Draft, phase } from './phases.ts'
+import { clip, list, type Now, valueAt, verb } from './words.ts'
+
+const unique = (ids: readonly ProcessId[]): ProcessId[] => [...new Set(ids)]
+
+/** The hints, transfers and repairs of a key since the user's last action, and the repair that is still due. */
+export function repairPhases(now: Now, key: KeyView): Draft {
+  const lines = now.events.filter(({ at, keys }) => at >= now.actedAt && keys?.includes(key.key))
+  const [kept, sent] = [linesOf(lines, 'keepsHint'), linesOf(lines, 'repaired')]
+  const keepers = unique(kept.flatMap(({ about }) => about.slice(0, 1)))
+  const repairs = key.owners.flatMap((id) => repairOf(lines, key, id) ?? []).toSorted((a, b) => a.seq - b.seq)
+  const isSending = now.world.flights.some(({ facts }: { facts?: Facts | undefined }) => facts?.isRepair)
+  const ended = [
+    summary(
+      'hint',
+      kept,
+      (ids) => `${list(keepers)} kept the write for ${list(ids)} (${verb(ids, 'a hint', 'hints')})`,
+    ),
+    summary('readRepair', sent, (ids) => `read repair sent to ${list(ids)}`),
+    summary('copy', linesOf(lines, 'streamed'), (ids) => `${clip(key.key)} copied to ${list(ids)}`),
+    summary('handoff', linesOf(repairs, 'handedBack'), (ids) => `a hint reached ${list(ids)}`),
+    summary('antiEntropy', linesOf(repairs, 'healed'), (ids) => `anti-entropy repaired ${list(ids)}`),
+  ]
+  return ended
+    .flat()
+    .toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0))
+    .map((one) => (one.id === 'readRepair' && isSending ? phase(one.id, one.text) : one))
+    .concat(isSending ? [] : duePhase(now, key, [...sent, ...repairs].flatMap(receiversOf)))
+}
+
+const summary = (id: string, lines: readonly Line[], textOf: (receivers: ProcessId[]) => string): Phase[] =>
+  lines.length === 0 ? [] : [phase(id, textOf(unique(lines.flatMap(receiversOf))), lines.at(-1))]
+
+/** The repair that brought a server its value. Anti-entropy is noted only if it changes a copy, but a hint always is. */
+function repairOf(lines: readonly ToldEvent[], key: KeyView, id: ProcessId): Line | undefined {
+  const fitting = linesOf(lines, 'healed', 'handedBack', 'repaired').filter((line) => {
+    const value = line.details.values?.[line.keys?.indexOf(key.key) ?? -1]
+    return receiversOf(line).includes(id) && (value === undefined || value === valueAt(key, id))
+  })
+  return linesOf(fitting, 'healed')[0] ?? fitting[0]
+}
+
+/** Hints and anti-entropy race, so neither is promised while the other may win. */
+function duePhase(now: Now, key: KeyView, repaired: readonly ProcessId[]): Phase[] {
+  const { world, view } = now
+  if (view.requests.some((one) => one.key.key === key.key)) return []
+  const hint = key.copies.find(
+    ({ server, hintFor }) => hintFor !== null && !repaired.includes(hintFor) && !obstacle(world, server, hintFor),
+  )
+  const willCompare = isAntiEntropyOn(now) && differingOwners(now, key).length > 0
+  if (hint === undefined) return willCompare ? [phase('repair', 'waiting for anti-entropy')] : []
+  if (valuesText(hint.versions) === valueAt(key, hint.hintFor ?? '') && !willCompare)
+    return [phase('repair', `${hint.server} hands its hint to ${hint.hintFor}`)]
+  return [phase('repair', `waiting for ${hint.server}’s hint${willCompare ? ', or anti-entropy' : ''}`)]
+}

@@ -1,0 +1,191 @@
+import { expect, it } from 'vitest'
+import { must } from '../../../../base/assert.ts'
+import { ms } from '../../../../base/units.ts'
+import { findControl } from '../../../../contract/controls/find-control.ts'
+import type { AnyLab } from '../../../../contract/definition/definition.ts'
+import { asks, type Effect } from '../../../../kit/index.ts'
+import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
+import { lab } from '../../lab.ts'
+import { lossOf } from '../../view-model/focus.ts'
+import { quorumsOf } from '../../view-model/table/quorums.ts'
+import { valuesText } from '../../view-model/standing.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
+
+const order = (type: 'crash' | 'restart', process: string): Effect => ({ commands: [{ type, process }] })
+
+/** Each move returns the headline a while later. */
+async function market(seed = 1) {
+  const found = must(
+    sandboxesOf(lab as AnyLab).find(({ id }) => id === 'ring market'),
+    'the market',
+  )
+  const player = await Player.open(found.lab, found.topic, { seed })
+  const play = (move: Effect | string, time = ms(600)) => {
+    expect(
+      player.press(typeof move === 'string' ? must(findControl(player.look().controls, move), move) : move),
+    ).toEqual([])
+    player.wait(time)
+    return player.look().situation.text
+  }
+  return { player, play }
+}
+
+it('leads from a join through a crash and three copies to a stale read', async () => {
+  const { player, play } = await market()
+  const tour = Array.from({ length: 17 }, () => play(must(player.look().offers[0], 'a suggestion')))
+  expect(tour.slice(0, 5)).toEqual([
+    'n5 has joined. Only apples and mango moved, from n2. Modulo would move 8 keys.',
+    'n5 is down. Nobody can reach the only copy of apples and mango.',
+    'Ada’s read failed: only n5 stores mango, and n5 is down.',
+    'n5 is back, with apples and mango still on its disk.',
+    'Each key is now on the next 3 servers clockwise from its hash. Now W = 2 and R = 2.',
+  ])
+  expect(tour).toContain('Ada got the old 2kg. The write reached n3 and n2, but the read only n5.')
+  expect(tour.at(-1)).toBe('All 3 copies agree: mango = 3kg.')
+})
+
+it('does not say that the keys of a crashed server have moved', async () => {
+  const { play } = await market()
+  play(order('crash', 'n4'))
+  expect(play('remove-server=n4')).toBe(
+    'n4 was removed while down, and took the only copy of corn, orange and tomato with it.',
+  )
+})
+
+it('tells the outcome of a join that had to wait for a restart', async () => {
+  const { play } = await market()
+  play(order('crash', 'n1'))
+  expect(play('add-server')).toBe('n5 cannot finish joining: n1 is down.')
+  expect(play(order('restart', 'n1'))).toMatch(/^n5 has joined/)
+})
+
+it('says that the ring has too few servers for W', async () => {
+  const { play } = await market()
+  for (const move of ['n=3', 'remove-server=n1', 'remove-server=n2', 'remove-server=n3']) play(move)
+  expect(play('write')).toBe('Ada’s write needs 2 copies, but the ring has only 1 server.')
+})
+
+it.each([1, 2, 3])('leaves time to read an old copy, with seed %i', async (seed) => {
+  const { play } = await market(seed)
+  for (const move of ['n=3', order('crash', 'n2'), 'write']) play(move)
+  expect(play(order('restart', 'n2'), ms(140))).toBe('n2 has missed a write.')
+  expect(play({})).toBe('All 3 copies agree: mango = 2kg.')
+})
+
+it('tells a removal that strands keys while a join waits', async () => {
+  const { play } = await market()
+  for (const move of [order('crash', 'n2'), 'add-server', 'read']) play(move)
+  expect(play('remove-server=n2')).toMatch(/^n2 was removed while down, and took the only copy of/)
+})
+
+it('does not credit a read with a conflict that was settled before it', async () => {
+  const { player, play } = await market()
+  const put = (client: string, via: string, value: string) => asks(client, { type: 'put', key: 'mango', value, via })
+  for (const move of ['n=3', 'w=1', 'cut-clients', put('c2', 'n3', '3kg'), put('c1', 'n4', '4kg')]) play(move)
+  play(
+    must(
+      player.look().offers.find(({ label }) => label.startsWith('Heal')),
+      'Heal',
+    ),
+    ms(1500),
+  )
+  const { view } = player.look<RingLabView>()
+  expect(view.keys.flatMap((key) => lossOf(key, view) ?? [])).toMatchObject([
+    { lost: { value: '3kg' }, by: { value: '4kg' } },
+  ])
+  expect(play('read')).toMatch(/^Ada reads mango = 4kg: .* answered\.$/)
+})
+
+it('gives the modulo count that a check with the table’s hashes finds', async () => {
+  const { player, play } = await market()
+  const hashes = [4, 14, 31, 47, 53, 60, 68, 74, 83, 97]
+  for (let servers = 4; servers < 11; servers++) {
+    const byHand = hashes.filter((hash) => hash % servers !== hash % (servers + 1)).length
+    expect(play('add-server')).toContain(`Modulo would move ${byHand} keys.`)
+    if (servers === 4)
+      expect(player.look().situation.why).toContain(
+        '53 mod 4 = 1, then 53 mod 5 = 3. It would leave corn and pepper in place.',
+      )
+  }
+})
+
+it('says when the dropped copies belong to several joins', async () => {
+  const { player, play } = await market()
+  play('n=3')
+  for (const time of [0, 0, 0, 2000]) play('add-server', ms(time))
+  expect(player.look().situation.phases?.at(-1)?.text).toMatch(/^\d+ dropped, also for other changes$/)
+})
+
+it('says that a failed write is not undone', async () => {
+  const { player, play } = await market()
+  for (const move of ['n=3', 'cut-clients', 'write']) play(move)
+  const heal = must(
+    player.look().offers.find(({ label }) => label.startsWith('Heal')),
+    'Heal',
+  )
+  expect(play(heal, ms(1500))).toBe('All 3 copies agree: mango = 2kg. The unconfirmed write was not undone.')
+  expect(play('read')).toBe('Ada reads mango = 2kg: the unconfirmed write was not undone.')
+  play('write')
+  expect(play('read')).toMatch(/answered\.$/)
+})
+
+it('names a key that more copies cannot bring back', async () => {
+  const { play } = await market()
+  for (const move of ['add-server', order('crash', 'n2')]) play(move)
+  expect(play('n=3')).toBe('n2 is down. No running server has a copy of aubergine.')
+})
+
+it('says that few keys fall unevenly', async () => {
+  const { play } = await market()
+  play('add-server')
+  expect(play('tokens=256')).toMatch(/Few keys fall unevenly\.$/)
+})
+
+it('replays a change of the copies at its own instant', async () => {
+  const { player, play } = await market()
+  for (const move of ['add-server', 'n=3', 'siblings']) play(move)
+  expect(player.look().view).toMatchObject({ n: 3, change: null })
+  player.timeline.seek(ms(500))
+  expect(player.look().view).toMatchObject({ n: 1 })
+})
+
+it('keeps the members and values for virtual nodes, and leaves the faults behind', async () => {
+  const { player, play } = await market()
+  for (const move of ['add-server', 'remove-server=n1', 'n=3', order('crash', 'n2'), 'write', 'cut-clients']) play(move)
+  expect(play('tokens=64', 0)).toMatch(/^Largest share: \d+ % with one position each/)
+  const { view, context } = player.look<RingLabView>()
+  expect([view.keyCount, context.world.cuts]).toEqual([10, []])
+  expect(view.servers.map(({ member }) => member)).toEqual(['left', 'normal', 'normal', 'normal', 'normal'])
+  const copies = view.keys.find(({ key }) => key === 'mango')?.copies
+  expect(copies?.map(({ versions }) => valuesText(versions))).toEqual(['2kg', '2kg', '2kg'])
+})
+
+it('names the new W and R while a join waits, and counts owners that have no copy yet', async () => {
+  const { player, play } = await market()
+  for (const move of [order('crash', 'n2'), 'add-server', 'n=2']) play(move)
+  expect(player.look().situation.phases?.[0]?.text).toMatch(/W to 2/)
+  expect(play('read')).toBe('Ada’s read is refused: 2 owners of mango must answer, and only 1 can.')
+})
+
+it('keeps the route of a request, with each replica’s answer', async () => {
+  const { player, play } = await market()
+  for (const move of ['add-server', 'n=3', order('crash', 'n2'), 'write']) play(move)
+  const legs = player.look<RingLabView>().view.route?.legs
+  expect(legs?.map(({ from, to, answer }) => `${from} ${to} ${answer}`)).toEqual([
+    'c1 n4 null',
+    'n4 n5 null',
+    'n5 n2 null',
+    'n5 n3 stored',
+  ])
+})
+
+it('blames the crashed owners for a failed write, and shows only what counted for the next read', async () => {
+  const { player, play } = await market()
+  for (const move of ['add-server', 'n=3', order('crash', 'n5'), 'write', order('crash', 'n2'), 'write']) play(move)
+  const failed = player.look().situation.phases?.find(({ state }) => state === 'failed')
+  expect(failed?.text).toMatch(/^no answer from n[25] and n[25]$/)
+  for (const move of [order('restart', 'n5'), order('restart', 'n2'), 'read']) play(move, ms(1500))
+  const { view } = player.look<RingLabView>()
+  expect(view.route?.legs.filter(({ isLate }) => isLate)).toHaveLength(1)
+  expect(view.keys.flatMap((key) => quorumsOf(key, view))).toMatchObject([{ type: 'read', values: ['3kg'] }])
+})

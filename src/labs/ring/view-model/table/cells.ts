@@ -1,0 +1,91 @@
+import type { Flying, ProcessId } from '../../../../kit/index.ts'
+import { stampText, type Version } from '../../protocol/store/versions.ts'
+import type { Facts } from '../facts.ts'
+import { type Holding, holdingOf } from '../focus.ts'
+import { isInConflict } from '../standing.ts'
+import type { KeyView, RingLabView } from '../view-types.ts'
+
+/** A `conflict` was written without seeing another copy. `moved`: the latest change of the ring took the copy away. */
+export type CellKind =
+  | 'fresh'
+  | 'old'
+  | 'conflict'
+  | 'unconfirmed'
+  | 'siblings'
+  | 'deleted'
+  | 'leftover'
+  | 'hint'
+  | 'coming'
+  | 'missing'
+  | 'moved'
+  | 'empty'
+
+/** What one server's disk holds of one key. */
+export interface Cell {
+  server: ProcessId
+  kind: CellKind
+  /** Its own copy. Null is a tombstone. */
+  values: readonly (string | null)[]
+  /** Its timestamp, if that will decide a conflict. */
+  stamp: string | undefined
+  hints: readonly { for: ProcessId; value: string }[]
+  /** The server that takes this copy over in the latest change of the ring. */
+  movesTo: ProcessId | undefined
+  /** Whether that change brings the copy here. */
+  isNew: boolean
+}
+
+export function cellOf(key: KeyView, server: ProcessId, view: RingLabView, flights: readonly Flying[]): Cell {
+  const holding = holdingOf(key, server, view)
+  const transfers = view.change?.transfers.filter((one) => one.key === key.key) ?? []
+  const movesTo = transfers.find(({ from }) => from === server)?.to
+  const isNew = transfers.some(({ to }) => to === server)
+  const belongs = holding.isOwner || isNew || key.coming?.includes(server) === true
+  const isLastCopy = !key.copies.some((copy) => key.owners.includes(copy.server)) && isStranded(key, view)
+  const lack = (): CellKind => {
+    if (holding.hints.length > 0) return 'hint'
+    if (!belongs) return movesTo === undefined ? 'empty' : 'moved'
+    if (isDown(server, view)) return 'missing'
+    return flights.some((flight) => flight.to === server && carries(flight, key.key)) ? 'coming' : 'missing'
+  }
+  const [rival] = holding.isOwner && isInConflict(key, server, view) ? holding.versions : []
+  const kind = rival && isUnconfirmed(key, rival, view) ? 'unconfirmed' : kindOfCopy(holding)
+  return {
+    server,
+    kind: holding.versions.length === 0 ? lack() : belongs || isLastCopy ? kind : 'leftover',
+    stamp: rival && view.lastWrite ? stampText(rival) : undefined,
+    values: holding.versions.map(({ value }) => value),
+    hints: holding.hints.map((hint) => ({ for: hint.for, value: hint.value })),
+    movesTo,
+    isNew,
+  }
+}
+
+const isUnconfirmed = ({ key }: KeyView, { value }: Version, { clients }: RingLabView): boolean =>
+  clients.some(
+    ({ receipt }) =>
+      receipt?.outcome.type === 'unknown' &&
+      receipt.what.type === 'put' &&
+      receipt.what.key === key &&
+      receipt.what.value === value,
+  )
+
+function carries(flight: Flying, key: string): boolean {
+  const { keys = [] }: Facts = flight.facts ?? {}
+  return keys.includes(key)
+}
+
+function kindOfCopy({ versions, lag }: Holding): CellKind {
+  if (lag !== null && lag !== 'missing') return lag
+  return versions.length > 1 ? 'siblings' : versions[0]?.value === null ? 'deleted' : 'fresh'
+}
+
+const isDown = (server: ProcessId, { servers }: RingLabView): boolean =>
+  servers.some(({ id, status }) => id === server && status === 'down')
+
+const isStranded = ({ copies }: KeyView, view: RingLabView): boolean =>
+  copies.every(({ server }) => isDown(server, view))
+
+/** Whether a key is stored, and all its owners or all its copies are down. */
+export const isOutOfReach = (key: KeyView, view: RingLabView): boolean =>
+  key.copies.length > 0 && (key.owners.every((id) => isDown(id, view)) || isStranded(key, view))

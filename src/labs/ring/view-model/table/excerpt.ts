@@ -1,0 +1,48 @@
+import type { KeyView, RingLabView, ServerView } from '../view-types.ts'
+
+/** The `count` items that rank highest, in their own order. */
+function highest<T>(items: readonly T[], count: number, rankOf: (item: T) => number): readonly T[] {
+  if (items.length <= count) return items
+  const ranked = items.map((item) => ({ item, rank: rankOf(item) })).toSorted((a, b) => b.rank - a.rank)
+  const kept = new Set(ranked.slice(0, count).map(({ item }) => item))
+  return items.filter((item) => kept.has(item))
+}
+
+/** The stored keys and the chosen one, by hash. */
+export const keysByHash = ({ keys }: RingLabView, chosen: KeyView | null): KeyView[] =>
+  [...keys, ...(chosen === null || keys.some(({ key }) => key === chosen.key) ? [] : [chosen])].toSorted(
+    (a, b) => a.place - b.place,
+  )
+
+const writtenAt = ({ copies }: KeyView): number =>
+  Math.max(0, ...copies.flatMap(({ versions }) => versions.siblings.map(({ stamp }) => stamp)))
+
+/** The rows that fit: the chosen key, the moved ones, those whose copies differ, and then the latest written. */
+export function keysInView(keys: readonly KeyView[], count: number, chosen: KeyView | null, { change }: RingLabView) {
+  const moved = new Set(change?.transfers.map(({ key }) => key))
+  const latest = Math.max(1, ...keys.map(writtenAt))
+  return highest(keys, count, (one) =>
+    one.key === chosen?.key ? 4 : moved.has(one.key) ? 3 : one.agreed ? writtenAt(one) / latest : 2,
+  )
+}
+
+/** The servers that have a column: all but those that have left and hold nothing. */
+export const storingServers = ({ servers, change }: RingLabView): ServerView[] =>
+  servers.filter(({ id, member, keys, hints }) => member !== 'left' || keys + hints.length > 0 || id === change?.server)
+
+/** The columns that fit: first those of the chosen key and of the latest change. */
+export function serversInView(
+  servers: readonly ServerView[],
+  count: number,
+  chosen: KeyView | null,
+  { change }: RingLabView,
+) {
+  const involved = new Set([
+    change?.server,
+    ...(change?.transfers.flatMap(({ from, to }) => [from, to]) ?? []),
+    ...(chosen?.copies.map(({ server }) => server) ?? []),
+  ])
+  return highest(servers, count, ({ id, keys }) =>
+    chosen?.owners.includes(id) ? 3 : involved.has(id) ? 2 : Math.min(1, keys),
+  )
+}

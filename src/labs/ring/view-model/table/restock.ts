@@ -1,0 +1,53 @@
+import { type ControlContext, type Effect, ms, type ProcessId } from '../../../../kit/index.ts'
+import type { RingConfig } from '../../protocol/config.ts'
+import { valuesOf } from '../../protocol/store/versions.ts'
+import { tokensFor } from '../../protocol/store/view.ts'
+import type { Action } from '../../types.ts'
+import { noteShares } from '../shares.ts'
+import { standingOf } from '../standing.ts'
+import type { KeyView, RingLabView } from '../view-types.ts'
+
+/** The ring takes its shape first. Then the keys are written, and then the run is shown. */
+const [SHAPED, STOCKED] = [ms(1500), ms(1800)]
+
+const act = (process: ProcessId, action: Action) => ({ type: 'act', process, action }) as const
+
+/** The values that no other copy has replaced. */
+function currentValues(key: KeyView, view: RingLabView): string[] {
+  const copies = key.copies.map(({ versions }, i) => ({ server: `${i}`, versions, hintFor: null }))
+  const current = copies.filter(({ server }) => standingOf({ ...key, copies }, server, view) !== 'behind')
+  return [...new Set(current.flatMap(({ versions }) => valuesOf(versions)))]
+}
+
+/** Moves each server back to the position that it had without virtual nodes. */
+const movesBack = (places: string, { servers }: RingLabView, config: RingConfig) =>
+  servers.flatMap(({ id, member }, i) => {
+    const [token = 0] = tokensFor(id, { ...config, tokens: 1 })
+    const to = Number(places.split(',')[i]) || token
+    return to === token || member === 'left' ? [] : act(id, { type: 'moveToken', token, to })
+  })
+
+/** A new run with another number of virtual nodes. It has the same members, keys and values, and none of the faults. */
+export function restocker(view: RingLabView, { world, inputs, playing }: ControlContext): (tokens: number) => Effect {
+  const config = world.config as RingConfig
+  const plainPlaces =
+    config.tokens === 1 ? view.servers.map(({ token }) => token).join() : (inputs['plainPlaces'] ?? '')
+  const plainShares = noteShares(view, config, inputs['plainShares'])
+  const shape = [
+    ...view.servers.flatMap(({ id, member }) => (member === 'left' ? act(id, { type: 'leave' }) : [])),
+    ...world.processes.flatMap(({ id, beside }) =>
+      beside === null ? [] : ({ type: 'move', process: id, beside } as const),
+    ),
+  ]
+  const writes = view.keys
+    .flatMap((key) => currentValues(key, view).map((value) => ({ type: 'put', key: key.key, value })))
+    .map((operation) => ({ at: SHAPED, command: { type: 'invoke', client: 'c1', operation } as const }))
+  return (tokens) => {
+    const first = [...shape, ...(tokens === 1 ? movesBack(plainPlaces, view, config) : [])]
+    const commands = [...first.map((command) => ({ at: ms(10), command })), ...writes]
+    return {
+      begin: { config: { tokens }, paused: !playing, prepared: { commands, from: STOCKED } },
+      inputs: { plainPlaces, plainShares, replayed: 'restocked', replayedAt: `${STOCKED}` },
+    }
+  }
+}

@@ -1,0 +1,92 @@
+import { group } from 'd3'
+import { memo } from 'react'
+import type { ProcessId } from '../../../../kit/index.ts'
+import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
+import { angleOf, bandPath, slices, type TokenRange } from '../arcs.ts'
+import { ownerColor } from '../colours.ts'
+import { changes } from './changes.ts'
+import type { RingLayout } from './layout.ts'
+
+/** With more tokens than this, the band has no drag handles. The server panel can still move any token. */
+const MAX_HANDLES = 160
+
+interface BandProps {
+  layout: RingLayout
+  isPlain: boolean
+  view: RingLabView
+  circle: CircleView
+  /** The server whose arcs stand out. */
+  lit: ProcessId | undefined
+}
+
+/** The circle of hashes, each arc in its owner's colour. An arc that changes hands glows, and is dashed until it has. */
+export const Band = memo(
+  function Band({ layout: { centre, radius, band }, view, circle, lit, isPlain }: BandProps) {
+    const outline = (parts: readonly TokenRange[]) =>
+      parts.map((part) => bandPath(part, radius - band / 2, radius + band / 2)).join('')
+    const hasHandles = !isPlain && circle.at.length <= MAX_HANDLES
+    const pending = view.circle && view.coming ? changes(view.circle, view.coming) : []
+    const moved = view.change?.circle ? changes(view.change.circle, circle) : []
+    return (
+      <g className="ring-disc" aria-hidden="true" transform={`translate(${centre.x} ${centre.y})`}>
+        <circle r={radius + band / 2 + 4} opacity={0.8} style={{ fill: 'var(--panel)' }} />
+        <Glow parts={moved} {...{ radius, band }} />
+        <g className="ring-band" data-fine={circle.at.length > MAX_HANDLES || undefined}>
+          {Array.from(
+            group(slices(circle), ({ owner }) => owner),
+            ([owner, parts]) => {
+              const id = view.servers[owner]?.id
+              return (
+                <path
+                  key={owner}
+                  d={outline(parts)}
+                  fill={ownerColor(owner)}
+                  data-owner={id}
+                  data-faint={(lit && lit !== id) || undefined}
+                />
+              )
+            },
+          )}
+        </g>
+        <g className="ring-coming">{pending.length > 0 && <path d={outline(pending)} />}</g>
+        {hasHandles &&
+          Array.from(circle.at, (token, i) => (
+            <g
+              key={`${token} ${circle.owner[i]}`}
+              className="ring-handle"
+              data-token={token}
+              data-drag
+              transform={`rotate(${(angleOf(token) * 180) / Math.PI})`}
+            >
+              <title>{`A token of ${view.servers[circle.owner[i] ?? 0]?.id}. Drag it along the ring.`}</title>
+              <path d={`M${radius - band / 2} 0h${band + 6}`} stroke="transparent" strokeWidth={12} />
+              <path
+                d={`M${radius - band / 2} 0h${band + 6}`}
+                stroke={ownerColor(circle.owner[i] ?? 0)}
+                strokeWidth={2.5}
+              />
+            </g>
+          ))}
+      </g>
+    )
+  },
+  (a, b) =>
+    a.layout === b.layout &&
+    a.lit === b.lit &&
+    a.view.change?.circle?.digest === b.view.change?.circle?.digest &&
+    a.circle.digest === b.circle.digest &&
+    a.view.circle?.digest === b.view.circle?.digest,
+)
+
+const Glow = ({ parts, radius, band }: { parts: readonly TokenRange[]; radius: number; band: number }) =>
+  Array.from(
+    group(parts, ({ owner }) => owner),
+    ([owner, own]) => (
+      <path
+        key={owner}
+        d={own.map((part) => bandPath(part, radius - band * 1.25, radius + band * 1.25)).join('')}
+        fill={ownerColor(owner)}
+        opacity={0.3}
+      />
+    ),
+  )

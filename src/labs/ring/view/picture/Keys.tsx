@@ -1,0 +1,127 @@
+import { Arrow, Label, Marks, memoByValue, type Point, polar } from '../../../../ui/index.ts'
+import { useMemo } from 'react'
+import { ownerAt, tokensAfter } from '../../view-model/circle-view.ts'
+import { isOutOfReach } from '../../view-model/table/cells.ts'
+import { ahead, angleOf, CIRCLE } from '../arcs.ts'
+import { Key } from '../circle/Key.tsx'
+import { spread } from '../circle/layout.ts'
+import { ownerColor } from '../colours.ts'
+import { type Drawn, positionIn } from './subject.ts'
+
+/** The keys inside the ring, each with a line to its place. Where plates would crowd, only the lit keys keep theirs. */
+export function Keys({ layout: { centre, radius, band, plate, keyOrbit }, subject }: Drawn) {
+  const { view, circle, keys, litKeys, chosen, dragged } = subject
+  const most = (keyOrbit * 5) / plate
+  const named = keys.length <= most ? keys : litKeys.size <= most ? keys.filter(({ key }) => litKeys.has(key)) : []
+  const aside = useApart(
+    JSON.stringify(named.map(({ key, place }) => ({ key, place }))),
+    (plate * 1.1) / (2 * Math.PI * keyOrbit),
+  )
+  const isChanging = view.change !== null || dragged !== null
+  return (
+    <Marks label="Keys" ids={keys.map(({ key }) => key)}>
+      {keys.map((one) => {
+        const [place, isLit, isGone] = [aside.get(one.key), litKeys.has(one.key), isOutOfReach(one, view)]
+        const at = polar(centre, angleOf(place ?? one.place), place === undefined ? radius - band / 2 - 9 : keyOrbit)
+        const end = polar(centre, angleOf(one.place), radius - band / 2)
+        const color = isGone ? 'var(--dim)' : ownerColor(ownerAt(circle, one.place))
+        const isFaint = (isChanging && !isLit) || (isGone && one !== chosen)
+        return (
+          <g key={one.key}>
+            <path
+              d={`M${at.x} ${at.y}L${end.x} ${end.y}`}
+              strokeWidth={isLit ? 3 : 1.5}
+              opacity={isFaint ? 0.3 : 0.9}
+              style={{ stroke: color }}
+            />
+            {isLit && place !== undefined && (
+              <circle cx={at.x} cy={at.y} r={plate * 0.56 + 7} opacity={0.25} style={{ fill: color }} />
+            )}
+            <Key
+              of={one}
+              position={positionIn(subject, one.place)}
+              {...{ at, color, isFaint }}
+              size={place === undefined ? 9 : plate * (isLit ? 1.12 : 0.94)}
+            />
+          </g>
+        )
+      })}
+    </Marks>
+  )
+}
+
+/** Plates with almost the same hash step aside until they are this share of the ring apart, and keep their order. */
+const useApart = (keys: string, gap: number) =>
+  useMemo(
+    () =>
+      new Map(
+        spread<{ key: string; place: number }>(JSON.parse(keys), gap * CIRCLE).map(({ key, place }) => [key, place]),
+      ),
+    [keys, gap],
+  )
+
+/** Whether the walk has room inside the ring, where it numbers the owners. Otherwise their labels do. */
+export const isWalkInside = ({ layout, subject }: Drawn): boolean =>
+  layout.clearing >= 108 &&
+  subject.route === null &&
+  subject.loss === null &&
+  subject.isPlain &&
+  subject.sides.length < 2 &&
+  subject.seats.length <= 12
+
+/** The way from the chosen key clockwise to its owners. */
+export function Walk({ layout, subject }: Drawn) {
+  const { centre, radius, band, robot, clearing, sectors } = layout
+  const { chosen, isPlain } = subject
+  if (chosen === null || subject.route !== null || subject.loss !== null || subject.sides.length > 1) return null
+  if (!isPlain) return <Clockwise {...{ layout, subject }} />
+  const isInside = isWalkInside({ layout, subject })
+  const r = isInside ? clearing - 14 : radius + band / 2 + 12
+  const margin = isInside ? 0 : ((robot * 0.62) / (2 * Math.PI * r)) * CIRCLE
+  const seatOf = (id: string | undefined) => sectors.find((one) => one.id === id)?.place ?? 0
+  const shortest = (from: number, to: number) => ahead(from, to + CIRCLE / 2) - CIRCLE / 2
+  // A robot may have stepped aside from its token, even past the key.
+  const reach = ({ id, place }: (typeof subject.seats)[number]) =>
+    chosen.owners.includes(id) ? ahead(chosen.place, place) + shortest(place, seatOf(id)) : 0
+  const length = Math.max(...subject.seats.map(reach)) - (margin || (13 / (2 * Math.PI * r)) * CIRCLE)
+  const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), r)
+  return (
+    <g className="ring-walk" aria-hidden="true">
+      {length > CIRCLE / 70 && <Arrow route={route} width={2} color="var(--ink)" dashed />}
+      <circle cx={route(0).x} cy={route(0).y} r={3.5} />
+      {isInside &&
+        [...new Set(chosen.owners)].map((id, i) => (
+          <Stop
+            key={id}
+            rank={i + 1}
+            at={polar(centre, angleOf(seatOf(id)), r)}
+            to={polar(centre, angleOf(seatOf(id)), radius - robot / 2)}
+          />
+        ))}
+    </g>
+  )
+}
+
+/** The walk past virtual nodes. A short one is drawn long enough to show its direction. */
+function Clockwise({ layout: { centre, clearing }, subject: { chosen, view } }: Drawn) {
+  if (chosen === null || clearing < 80) return null
+  const last = view.circle?.at[tokensAfter(chosen, view).at(-1)?.index ?? -1] ?? chosen.place
+  const length = Math.max(ahead(chosen.place, last), CIRCLE / 16)
+  const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), clearing - 8)
+  return (
+    <g className="ring-walk" aria-hidden="true">
+      <Arrow route={route} width={2} color="var(--ink)" dashed />
+      <circle cx={route(0).x} cy={route(0).y} r={3.5} />
+    </g>
+  )
+}
+
+const Stop = memoByValue(function Stop({ rank, at, to }: { rank: number; at: Point; to: Point }) {
+  return (
+    <>
+      <line x1={at.x} y1={at.y} x2={to.x} y2={to.y} />
+      <circle cx={at.x} cy={at.y} r={11} />
+      <Label text={`${rank}`} {...at} size={14} weight={700} color="var(--panel)" />
+    </>
+  )
+})

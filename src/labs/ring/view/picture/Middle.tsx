@@ -1,0 +1,142 @@
+import { listOf, percent, plural, type ProcessId, who } from '../../../../kit/index.ts'
+import { fitText, Label, type Wordings } from '../../../../ui/index.ts'
+import type { Dropped } from '../../protocol/state.ts'
+import { stampText, type Version } from '../../protocol/store/versions.ts'
+import { writerOf } from '../../view-model/focus.ts'
+import { tokensAfter } from '../../view-model/circle-view.ts'
+import { isOutOfReach } from '../../view-model/table/cells.ts'
+import { arrivedOf } from '../../view-model/table/transfers.ts'
+import type { ChangeView, KeyView, RingLabView } from '../../view-model/view-types.ts'
+import { handoverOf } from './Handover.tsx'
+import { isWalkInside } from './Keys.tsx'
+import { NextTokens, stripWidth } from './NextTokens.tsx'
+import { type Drawn, positionIn, type Subject } from './subject.ts'
+
+interface Statement {
+  title: Wordings
+  text: Wordings
+  end?: Wordings | undefined
+  /** Whether the title is a count, and the last line a warning. */
+  isCount?: boolean
+  /** The key whose next tokens replace the last line, if they fit. */
+  magnified?: KeyView | undefined
+}
+
+/** One short statement: about the server under the pointer, the keys that move, or the chosen key. */
+export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessId | undefined }) {
+  const { centre, clearing } = layout
+  const { title, text, end, isCount, magnified } = statementOf(subject, pointed)
+  const hasArrow = subject.chosen ? isWalkInside({ layout, subject }) : handoverOf({ layout, subject }) !== null
+  const width = 2 * clearing - (hasArrow ? 58 : 16)
+  const isLarge = clearing >= 100
+  if (clearing < 46) return null
+  const passed = magnified ? tokensAfter(magnified, subject.view) : []
+  const tokens = [passed, passed.filter(({ isSkipped }) => !isSkipped)].find(
+    (some) => some.length > 0 && stripWidth(some) <= width,
+  )
+  const big = isCount ? (isLarge ? 36 : 22) : isLarge ? 19 : 16
+  const lines = [
+    ...linesOf(title, width * 0.95, big, 700, 1, 'var(--ink)'),
+    ...linesOf(text, width, isLarge ? 16 : 14, 450, 1, isCount ? 'var(--ink)' : 'var(--dim)'),
+    ...(end && !tokens
+      ? linesOf(end, width * 0.9, isLarge ? 16 : 14, 700, clearing < 60 ? 1 : 2, isCount ? 'var(--warn)' : 'var(--ink)')
+      : []),
+  ]
+  const heightOf = (some: typeof lines) => some.reduce((sum, { size }) => sum + size + (isLarge ? 7 : 3), 0)
+  const top = centre.y - (heightOf(lines) + (tokens ? 28 : 0)) / 2
+  return (
+    <>
+      {lines.map((line, i) => (
+        <Label key={line.text} {...line} x={centre.x} y={top + heightOf(lines.slice(0, i)) + heightOf([line]) / 2} />
+      ))}
+      {magnified && tokens && (
+        <NextTokens name={magnified.key} tokens={tokens} x={centre.x} y={top + heightOf(lines) + 15} />
+      )}
+    </>
+  )
+}
+
+function linesOf(wordings: Wordings, width: number, most: number, weight: number, count: number, color: string) {
+  const { lines, size } = fitText(wordings, { width, size: most, least: 14, font: weight, lines: count })
+  return lines.map((text) => ({ text, size, weight, color }))
+}
+
+function statementOf(subject: Subject, pointed: ProcessId | undefined): Statement {
+  const { view, circle, chosen, dragged, shares } = subject
+  const count = (some: number) => ({ title: `${some} of ${view.keys.length}`, isCount: true })
+  if (dragged)
+    return {
+      ...count(dragged.length),
+      text: view.n > 1 ? ['keys get a new first server', 'change hands'] : ['keys would move', 'would move'],
+    }
+  const index = view.servers.findIndex(({ id }) => id === pointed)
+  if (index >= 0) {
+    const [arcs, share] = [
+      plural(circle.owner.filter((owner) => owner === index).length, 'arc'),
+      percent(shares[index] ?? 0),
+    ]
+    return { title: [`${pointed} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
+  }
+  const gone = view.keys.filter((key) => isOutOfReach(key, view))
+  const holders = new Set(gone.flatMap(({ owners, copies }) => [...owners, ...copies.map(({ server }) => server)]))
+  const down = view.servers.flatMap(({ id, status }) => (status === 'down' && holders.has(id) ? id : []))
+  if (view.change && !down.includes(view.change.server)) return aboutChange(view, view.change)
+  if (gone.length > 0 && (chosen === null || gone.includes(chosen))) {
+    return {
+      ...count(gone.length),
+      text: ['keys are out of reach', 'out of reach'],
+      end: `${listOf(down, { max: 3 })} ${down.length > 1 ? 'are' : 'is'} down`,
+    }
+  }
+  if (chosen) return subject.loss ? aboutLoss(chosen, subject.loss, view) : aboutKey(chosen, subject)
+  return {
+    title: plural(view.keyCount, 'key'),
+    text: `on ${plural(view.servers.filter(({ member }) => member !== 'left').length, 'server')}`,
+    isCount: true,
+  }
+}
+
+function aboutChange(view: RingLabView, { transfers, byModulo }: ChangeView): Statement {
+  const total = view.keys.reduce((sum, { owners, coming }) => sum + (coming ?? owners).length, 0)
+  const verb = arrivedOf(view).length === transfers.length ? 'moved' : 'must move'
+  return {
+    title: `${transfers.length} of ${total}`,
+    text: [`${view.n > 1 ? 'copies' : 'keys'} ${verb}`, verb],
+    end: byModulo === null ? undefined : [`modulo would move ${byModulo.length}`, `modulo: ${byModulo.length}`],
+    isCount: true,
+  }
+}
+
+function aboutLoss(key: KeyView, { lost, by }: Dropped, view: RingLabView): Statement {
+  const line = (version: Version, mark: string, fate: string) => {
+    const [writer, write] = [writerOf(key, version, view), `${version.value ?? 'deletion'}, ${stampText(version)}`]
+    return [
+      `${writer ? `${who(writer)}’s ` : ''}${write}: ${fate}`,
+      `${mark} ${write}`,
+      `${mark} ${stampText(version)}`,
+    ]
+  }
+  return {
+    title:
+      lost.stamp === by.stamp
+        ? ['Equal timestamps', 'A tie']
+        : ['The later timestamp wins', 'Last write wins', 'Later wins'],
+    text: line(lost, '✕', 'lost'),
+    end: line(by, '✓', 'kept'),
+  }
+}
+
+function aboutKey(chosen: KeyView, subject: Subject): Statement {
+  const { key, owners, place } = chosen
+  const position = positionIn(subject, place)
+  const ids = [...new Set(owners)]
+  const next = ids.length > 1 ? `next ${ids.length} servers` : 'next server'
+  return {
+    title: [`${key} hashes to ${position}`, `${key} at ${position}`, `hash ${position}`],
+    text: subject.isPlain
+      ? [`${next} clockwise:`, `${next}:`, 'belongs to']
+      : [`next virtual ${ids.length > 1 ? 'nodes' : 'node'}:`, 'belongs to'],
+    magnified: subject.isPlain ? undefined : chosen,
+    end: [listOf(ids, { max: 5 }), ids.join(' ')],
+  }
+}

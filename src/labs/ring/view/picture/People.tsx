@@ -1,0 +1,200 @@
+import { chosenClient, plural, type ProcessId, repairs, who, type WorldView } from '../../../../kit/index.ts'
+import {
+  type Box,
+  Client,
+  Label,
+  type LabProps,
+  Mark,
+  setInputs,
+  SideSign,
+  useInputs,
+  Wire,
+} from '../../../../ui/index.ts'
+import type { RingConfig } from '../../protocol/config.ts'
+import { valuesOf } from '../../protocol/store/versions.ts'
+import { homeOf, requestBy } from '../../view-model/controls.ts'
+import { mergesOf } from '../../view-model/draft.ts'
+import { isBusy } from '../../view-model/focus.ts'
+import { copyOf } from '../../view-model/standing.ts'
+import type { ClientView, KeyView, RingLabView } from '../../view-model/view-types.ts'
+import { Speech, timeOf, useWords, type Words } from '../stage/Client.tsx'
+import type { RingLayout } from './layout.ts'
+
+interface PeopleProps extends Pick<LabProps<RingLabView>, 'view' | 'world' | 'at' | 'dispatch'> {
+  layout: RingLayout
+  of: KeyView | null
+}
+
+/** Ada and Ben. Cleo joins Ada once she is chosen or has asked, and where room is short she takes her place. */
+export function People(props: PeopleProps) {
+  const { view, layout } = props
+  const chosen = useInputs((inputs) => chosenClient(inputs, view.clients)?.id)
+  const [ada, ben, cleo] = view.clients
+  const isCleo = cleo !== undefined && (chosen === cleo.id || timeOf(cleo) > (ada ? timeOf(ada) : -1))
+  const hasRoom = layout.kind === 'roomy'
+  const isThere = cleo !== undefined && (isCleo || (hasRoom && timeOf(cleo) >= 0))
+  return (
+    <>
+      {ada && (hasRoom || !isCleo) && <Asker {...props} client={ada} box={isCleo ? null : layout.speech[0]} />}
+      {ben && <Asker {...props} client={ben} box={layout.speech[1]} />}
+      {isThere && <Asker {...props} client={cleo} box={isCleo ? layout.speech[0] : null} />}
+    </>
+  )
+}
+
+/** The server that a client's next request goes to. */
+function serverOf({ id, asking }: ClientView, world: WorldView, of: KeyView | null): ProcessId {
+  const [{ routing }, home = ''] = [world.config as RingConfig, homeOf(world, id)]
+  return routing === 'beside' ? home : (asking?.server ?? (routing === 'inTurn' ? home : (of?.owners[0] ?? home)))
+}
+
+/** The lines from Ada and Ben to their servers, which lie behind everything else. */
+export const Wires = ({ view, world, of }: Pick<PeopleProps, 'view' | 'world' | 'of'>) =>
+  view.clients
+    .slice(0, 2)
+    .map((client) => <Wire key={client.id} from={client.id} to={serverOf(client, world, of)} dashed />)
+
+/** An answer leaves once the copies have moved on from it, and a failure once its cause is gone. */
+function isOutdated({ asking, receipt }: ClientView, { world, at, of }: PeopleProps): boolean {
+  if (asking !== null || receipt === null || at - receipt.at < (world.config as RingConfig).clientTimeout) return false
+  const { outcome, what } = receipt
+  if (outcome.type === 'failed' || outcome.type === 'unknown') return repairs(world).length === 0
+  if (outcome.type !== 'read' || !('key' in what) || what.key !== of?.key) return false
+  return of.copies.length > 0 && of.copies.every(({ versions }) => valuesOf(versions).join() !== outcome.values.join())
+}
+
+function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
+  const { view, world, dispatch, layout, of, client, box } = props
+  const { id, asking, receipt } = client
+  const said = useWords(client, view)
+  const spot = layout.spots.get(id)
+  if (spot === undefined || 'r' in spot) return null
+  const { routing } = world.config as RingConfig
+  const home = homeOf(world, id) ?? ''
+  const asks = serverOf(client, world, of)
+  const what = (asking ?? receipt)?.what
+  const isHeard =
+    what !== undefined &&
+    !isBusy(world) &&
+    (asking !== null || of !== null || view.change === null) &&
+    (!('key' in what) || what.via !== undefined || what.key === of?.key)
+  const siblings = asking === null && of !== null ? siblingsOf(client, of) : []
+  const words = isHeard && said && !isOutdated(client, props) ? withKey(said, client, view, siblings) : null
+  const side = layout.sectors.find((one) => one.id === home)?.side ?? 0
+  const isLeft = spot.x < layout.centre.x
+  const ask = (beside: ProcessId) =>
+    dispatch(
+      { type: 'move', process: id, beside },
+      routing === 'beside' ? [] : [{ type: 'configure', config: { routing: 'beside' } }],
+    )
+  return (
+    <g data-says={id}>
+      <Client
+        id={id}
+        name={who(id)}
+        asks={asks}
+        onAsk={ask}
+        mood={words?.mood ?? 'calm'}
+        facing={isLeft ? 'right' : 'left'}
+      />
+      {layout.sectors.some((one) => one.side > 0) && (
+        <SideSign
+          of={who(id)}
+          side={side}
+          x={spot.x + (isLeft ? -1 : 1) * (spot.width / 2 + 14)}
+          y={spot.y + spot.height / 2 - 14}
+        />
+      )}
+      {words && box && (
+        <Speech
+          box={box}
+          words={box.width < 140 && words.mood !== 'happy' ? { ...words, text: undefined } : words}
+          from={{ x: spot.x, y: spot.y - spot.height / 4 }}
+        />
+      )}
+      {words && box && layout.kind === 'roomy' && siblings.length > 1 && of && (
+        <Merges {...props} {...{ box, of }} values={siblings} />
+      )}
+    </g>
+  )
+}
+
+/** The siblings that a client has been told of, as long as a server still keeps them. */
+function siblingsOf({ receipt }: ClientView, key: KeyView): readonly string[] {
+  if (receipt === null || !('values' in receipt.outcome) || !('key' in receipt.what) || receipt.what.key !== key.key)
+    return []
+  return key.owners.some((id) => (copyOf(key, id)?.siblings.length ?? 0) > 1) ? receipt.outcome.values : []
+}
+
+/** A bubble names its key, and counts the answers to an open request. */
+function withKey(
+  words: Words,
+  { id, asking, receipt }: ClientView,
+  view: RingLabView,
+  siblings: readonly string[],
+): Words {
+  const what = (asking ?? receipt)?.what
+  if (what === undefined || what.type === 'find') return words
+  if (siblings.length > 1)
+    return {
+      title: `${siblings.length} siblings. Keep which?`,
+      short: `${siblings.length} siblings`,
+      text: siblings.join(' | '),
+      color: 'var(--warn)',
+      mood: 'worried',
+    }
+  const short = words.short ?? words.title
+  if (asking !== null) {
+    const open = view.requests.find(({ client, coordinator }) => client === id && coordinator !== null)
+    const needed = what.type === 'get' ? view.needs.r : view.needs.w
+    const title = what.type === 'put' ? `Write ${what.key} = ${what.value}` : words.title
+    const count =
+      open &&
+      `${Math.min(needed, open.answered.length)} of ${plural(needed, what.type === 'get' ? 'answer' : 'confirmation')}`
+    return { ...words, title, short, text: count ?? words.text }
+  }
+  const outcome = receipt?.outcome
+  if (words.mood !== 'happy') return words
+  if (outcome?.type === 'read' && outcome.values.length === 1)
+    return { ...words, title: `✓ ${what.key} = ${outcome.values[0]}`, short }
+  return what.type === 'put' ? { ...words, title: `✓ Saved ${what.key} = ${what.value}`, short: words.title } : words
+}
+
+const mergeBox = ({ centre }: RingLayout, { x, y, width }: Box, buttons: number): Box => ({
+  x: x < centre.x ? x : x + width - 100,
+  y: y - 2 - 29 * buttons,
+  width: 100,
+  height: 29 * buttons,
+})
+
+/** The room that the clients' buttons for merging take. */
+export const mergeBoxes = (layout: RingLayout, { clients }: RingLabView, key: KeyView | null): Box[] =>
+  clients.flatMap((client, i) => {
+    const values = key && layout.kind === 'roomy' ? siblingsOf(client, key) : []
+    return values.length > 1 ? mergeBox(layout, layout.speech[i === 1 ? 1 : 0], mergesOf(values).slice(-4).length) : []
+  })
+
+/** A button above the bubble for each way to merge. */
+function Merges(props: PeopleProps & { client: ClientView; box: Box; of: KeyView; values: readonly string[] }) {
+  const { world, dispatch, client, box, of, values } = props
+  const merges = mergesOf(values).slice(-4)
+  const { x, y } = mergeBox(props.layout, box, merges.length)
+  const merge = (value: string) => {
+    const { commands: [write] = [], inputs = {} } = requestBy(world, client.id, { type: 'put', key: of.key, value })
+    setInputs(inputs)
+    if (write !== undefined) dispatch(write)
+  }
+  return merges.map(({ label, short, value }, i) => (
+    <Mark
+      key={value}
+      id={`${client.id} ${label}`}
+      label={`${who(client.id)}: ${label.replace('K', 'k')}`}
+      className="ring-merge"
+      at={{ x: x + 50, y: y + 13 + 29 * i }}
+      onPress={() => merge(value)}
+    >
+      <rect x={-50} y={-13} width={100} height={26} rx={13} />
+      <Label text={[label, short]} width={90} size={14} weight={640} color="var(--accent)" />
+    </Mark>
+  ))
+}

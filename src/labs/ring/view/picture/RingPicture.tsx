@@ -1,0 +1,204 @@
+import { type SyntheticEvent, useCallback, useRef, useState } from 'react'
+import type { Flying, ProcessId, WorldView } from '../../../../kit/index.ts'
+import {
+  Card,
+  Cloud,
+  Label,
+  type LabProps,
+  type Look,
+  Outdoors,
+  type Placed,
+  type Room,
+  Scene,
+  StagePart,
+  useInputs,
+  useShows,
+} from '../../../../ui/index.ts'
+import type { Facts } from '../../view-model/facts.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
+import { settingsText } from '../describe.ts'
+import { lookOf } from '../stage/messages.ts'
+import { useTokenDrag } from '../stage/use-token-drag.ts'
+import { SpokenTable } from '../table/SpokenTable.tsx'
+import { StoreTable } from '../table/StoreTable.tsx'
+import { Band } from './Band.tsx'
+import { Handover } from './Handover.tsx'
+import { Keys, Walk } from './Keys.tsx'
+import { type Cast, layoutOf, type RingLayout, withWholeTable } from './layout.ts'
+import { Middle } from './Middle.tsx'
+import { People, Wires } from './People.tsx'
+import { Replicas } from './Replicas.tsx'
+import { Route } from './Route.tsx'
+import { Settings, useToolRows } from './Settings.tsx'
+import { Slices, Verdicts } from './Sides.tsx'
+import { type Drawn, type Subject, useSubject } from './subject.ts'
+import './picture.css'
+
+const least = (narrow: boolean) => (narrow ? { width: 350, height: 340 } : { width: 680, height: 280 })
+
+/** The ring with its servers and keys, and beside it the table of who stores what. */
+export function RingPicture(props: LabProps<RingLabView>) {
+  const root = useRef<HTMLDivElement>(null)
+  const subject = useSubject(props, useTokenDrag(root, props))
+  const { view, isPlain } = subject
+  // A server with one arc stands at it, so only virtual nodes need pointing out.
+  const [server, setServer] = useState<ProcessId>()
+  const pointed = isPlain ? undefined : server
+  const point = ({ target }: SyntheticEvent) => {
+    const mark = target as Element
+    setServer(mark.closest<SVGElement>('[data-server]')?.dataset['server'])
+    root.current?.toggleAttribute('data-pointed', mark.closest('.ring-disc, .scissors') !== null)
+  }
+  const cast = useCast(subject)
+  const [layout, toggleTable] = useLayout(cast)
+  const under = (laid: RingLayout, room: Room) => (
+    <Ground layout={laid} world={props.world} {...{ room, subject, pointed }} />
+  )
+  const over = (laid: RingLayout) => (
+    <>
+      {cast.hasTable && <SpokenTable subject={subject} />}
+      <Settings frame={laid} view={view} rows={cast.toolRows} />
+    </>
+  )
+  return (
+    <div
+      ref={root}
+      className="ring-surface ring-picture"
+      onPointerOver={point}
+      onPointerLeave={() => setServer(undefined)}
+      onFocus={point}
+      onBlur={() => setServer(undefined)}
+      data-cut={subject.sides.length > 1 || undefined}
+    >
+      <Scene
+        {...props}
+        {...{ layout, under, over, least, message }}
+        label="The ring"
+        island="none"
+        mostPills={subject.isBusy ? 0 : 12}
+      >
+        {(laid) => (
+          <>
+            {!laid.isUnfolded && <Parts {...props} {...{ subject, pointed }} layout={laid} />}
+            <StagePart name="board">
+              <Card {...laid.card} rx={16} />
+              <StoreTable layout={laid} subject={subject} onFold={toggleTable} />
+            </StagePart>
+          </>
+        )}
+      </Scene>
+    </div>
+  )
+}
+
+function Ground({
+  layout,
+  subject,
+  room,
+  world,
+  pointed,
+}: Drawn & { room: Room; world: WorldView; pointed: ProcessId | undefined }) {
+  const { view, circle, chosen, isPlain } = subject
+  return (
+    <>
+      <Outdoors width={room.width} height={room.height} horizon={layout.horizon} hills={70} ground="sand" />
+      {layout.kind === 'roomy' && layout.banners.length === 0 && <Cloud x={76} y={70} size={0.6} />}
+      {!layout.isUnfolded && (
+        <>
+          {layout.hasClients && <Wires {...{ view, world }} of={chosen} />}
+          <Band {...{ layout, view, circle, isPlain }} lit={pointed} />
+          <Slices layout={layout} />
+        </>
+      )}
+    </>
+  )
+}
+
+/** The layout, and the switch between the ring and the whole table. */
+function useLayout(cast: Cast) {
+  const [wantsTable, setWantsTable] = useState(false)
+  const [json, isWhole] = [JSON.stringify(cast), wantsTable && cast.hasTable]
+  const layout = useCallback(
+    (room: Room, all: readonly Placed[]) => {
+      const laid = layoutOf(JSON.parse(json), room, all)
+      return isWhole ? withWholeTable(laid) : laid
+    },
+    [json, isWhole],
+  )
+  return [layout, () => setWantsTable(!wantsTable)] as const
+}
+
+function useCast({ seats, sides, isPlain }: Subject): Cast {
+  return {
+    seats,
+    sides,
+    isPlain,
+    isInside: useShows('inside', false),
+    hasClients: useShows('clients'),
+    hasTable: useShows('board'),
+    toolRows: useToolRows(useInputs((inputs) => inputs['picture'] === 'copies')),
+  }
+}
+
+function Parts({
+  layout,
+  subject,
+  pointed,
+  ...props
+}: Drawn & LabProps<RingLabView> & { pointed: ProcessId | undefined }) {
+  const { view, chosen, sides, flights, isBusy } = subject
+  const [drawn, isStory] = [{ layout, subject }, props.guide === 'beats']
+  const isServer = (id: ProcessId) => view.servers.some((one) => one.id === id)
+  const hasSettings = useShows('settings', isStory && view.n > 1)
+  const corners = hasSettings || chosen === null ? [] : layout.banners
+  const isCrossed =
+    corners.length === 0 &&
+    !isBusy &&
+    (props.playing || !isStory) &&
+    flights.some((one) => isServer(one.from) && isServer(one.to) && message(one)?.text)
+  return (
+    <>
+      <StagePart name="walk">
+        <Walk {...drawn} />
+        {pointed === undefined && <Route {...drawn} />}
+      </StagePart>
+      <StagePart name="keys">
+        <Handover {...drawn} />
+        <Keys {...drawn} />
+      </StagePart>
+      <StagePart name="middle" usually={!useShows('inside', false)}>
+        <g className="ring-middle" data-yields={isCrossed || undefined}>
+          {sides.length > 1 && chosen ? (
+            <Verdicts {...drawn} of={chosen} corners={corners} />
+          ) : (
+            (subject.route === null || pointed !== undefined) && <Middle {...drawn} pointed={pointed} />
+          )}
+        </g>
+      </StagePart>
+      <Replicas {...drawn} />
+      <StagePart name="clients">
+        <People {...props} layout={layout} of={chosen} />
+      </StagePart>
+      <StagePart name="settings" usually={isStory && view.n > 1}>
+        <Label
+          className="ring-settings"
+          text={settingsText(view)}
+          x={10}
+          y={14}
+          width={layout.plaza.width * 0.3}
+          anchor="start"
+          weight={700}
+        />
+      </StagePart>
+    </>
+  )
+}
+
+/** Hints, repairs and moving keys travel with their names. Comparisons of hashes are not drawn. */
+function message(flight: Flying): Look | null {
+  const look = flight.type === 'Tree' ? null : lookOf(flight)
+  const { errand, keys = [] }: Facts = flight.facts ?? {}
+  if (!look || !errand || !flight.payload) return look
+  const names = keys.length > 2 ? `${keys[0]} and ${keys.length - 1} more` : keys.join(', ')
+  return { color: 'var(--green)', text: `${errand}: ${keys.length > 1 ? names : flight.payload}` }
+}

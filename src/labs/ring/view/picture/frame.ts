@@ -1,0 +1,110 @@
+import { type Box, clamp, type Room, type Spot } from '../../../../ui/index.ts'
+
+/** The parts that take room from the ring. */
+export interface Parts {
+  hasClients: boolean
+  hasTable: boolean
+  /** The rows of settings, where none is folded away. */
+  toolRows: number
+}
+
+/** The places around the ring. Nothing in the run moves them. */
+export interface Frame {
+  /** Only `roomy` shows all settings at once. `narrow` has the table below the ring. */
+  kind: 'roomy' | 'tight' | 'narrow'
+  /** The room for the ring and its servers. */
+  plaza: Box
+  /** The card, and in it the table and the settings. */
+  card: Box
+  table: Box
+  tools: Box
+  horizon: number
+  /** Ada, Ben and Cleo. */
+  people: readonly Spot[]
+  /** The bubble on the left, and that on the right. */
+  speech: readonly [Box, Box]
+}
+
+const person = (x: number, feet: number, height: number): Spot => ({
+  x,
+  y: feet - height / 2,
+  width: height * 0.5,
+  height,
+})
+
+function inCard(card: Box, padding: number, tools: number) {
+  const table = {
+    x: card.x + padding,
+    y: card.y + 6,
+    width: card.width - 2 * padding,
+    height: card.height - 12 - tools,
+  }
+  return { card, table, tools: { ...table, y: table.y + table.height + 2, height: tools } }
+}
+
+export function frameOf(room: Room, parts: Parts): Frame {
+  if (room.narrow) return narrowFrame(room, parts)
+  const { width, height } = room
+  const isRoomy = width >= 1140 && height >= 430
+  const [margin, size] = isRoomy ? [10, 80] : [6, 54]
+  const wide = isRoomy ? clamp(width * 0.405, 500, 680) : clamp(width * 0.43, 346, 500)
+  const tall = Math.min(height - 2 * margin, isRoomy ? 700 : 540)
+  const card = { x: width - wide - margin, y: (height - tall) / 2, width: wide, height: tall }
+  const right = parts.hasTable || parts.toolRows > 0 ? card.x : width
+  const bubble = { width: clamp(right * 0.2, 104, 200), height: isRoomy ? 56 : 44 }
+  const feet = height - 46
+  const speech = { ...bubble, y: feet - size - bubble.height - 10 }
+  return {
+    kind: isRoomy ? 'roomy' : 'tight',
+    plaza: { x: 0, y: 0, width: right, height },
+    ...inCard(card, isRoomy ? 14 : 9, isRoomy ? parts.toolRows * 42 : Math.min(1, parts.toolRows) * 38),
+    horizon: height - 72,
+    people: [52, right - 52, isRoomy ? 140 : 52].map((x) => person(x, feet, size)),
+    speech: [
+      { ...speech, x: 6 },
+      { ...speech, x: right - bubble.width - 6 },
+    ],
+    // Bubbles on both flanks would squeeze the ring.
+    ...(!isRoomy &&
+      right < Math.max(height * 1.3, height + 2 * bubble.width - STREET) &&
+      withStreet(right, height, parts.hasClients)),
+  }
+}
+
+const STREET = 62
+
+/** The clients stand below the ring, with their bubbles between them. */
+function withStreet(
+  width: number,
+  ground: number,
+  hasClients: boolean,
+): Pick<Frame, 'plaza' | 'horizon' | 'people' | 'speech'> {
+  const speech = { x: 86, width: width - 172, height: 27 }
+  return {
+    plaza: { x: 0, y: 0, width, height: ground - (hasClients ? STREET : 0) },
+    horizon: ground - 54,
+    people: [42, width - 42, 42].map((x) => person(x, ground - 44, 44)),
+    speech: [
+      { ...speech, y: ground - STREET },
+      { ...speech, y: ground - STREET / 2 },
+    ],
+  }
+}
+
+/** A narrow frame whose card takes the ring's room too, below the button that leads back. */
+export function unfolded({ card, tools }: Frame) {
+  const top = 46
+  return inCard({ ...card, y: top, height: card.y + card.height - top }, 8, tools.height)
+}
+
+/** The card lies below the ring, and has a few rows. */
+function narrowFrame({ width, height }: Room, { hasClients, hasTable, toolRows }: Parts): Frame {
+  const [tools, street] = [Math.min(1, toolRows) * 46, hasClients ? STREET : 0]
+  const tall = tools + (hasTable ? Math.max(60, height - tools - street - Math.min(width * 0.8, 380)) : 0)
+  const ground = height - tall - 4
+  return {
+    kind: 'narrow',
+    ...withStreet(width, ground, hasClients),
+    ...inCard({ x: 4, y: ground, width: width - 8, height: tall }, 8, tools),
+  }
+}

@@ -1,0 +1,108 @@
+import {
+  add,
+  between,
+  type Box,
+  boxAround,
+  distance,
+  middleOf,
+  type Point,
+  polar,
+  steps,
+} from '../../../../ui/index.ts'
+import { NAMED } from '../stage/Robot.tsx'
+import type { RingLayout } from './layout.ts'
+
+const shared = (a: Box, b: Box): number =>
+  Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
+  Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y))
+
+/** Finds free places for labels. A server can stand anywhere on the ring, so no rule of thumb keeps them apart. */
+export class Placer {
+  readonly #layout: RingLayout
+  readonly #room: Box
+  readonly #taken: Box[]
+  readonly #band: Box[]
+
+  constructor(layout: RingLayout, taken: readonly Box[]) {
+    const {
+      centre,
+      radius,
+      band,
+      spots,
+      sectors,
+      plaza: { width, height },
+      speech,
+      hasClients,
+      cutLines = [],
+    } = layout
+    this.#layout = layout
+    this.#room = { x: 2, y: 2, width: width - 4, height: height - 4 }
+    this.#band = [
+      ...steps(0, 6.28, 0.1).map((angle) => polar(centre, angle, radius)),
+      ...cutLines.flatMap(([from, to]) => steps(0, 1, 0.04).map((share) => between(from, to, share))),
+    ]
+      .map((point) => boxAround(point, band / 2, band / 2))
+      .concat(layout.gaps.map(({ at }) => boxAround(at, 14, 14)))
+    this.#taken = [
+      ...taken,
+      ...layout.banners,
+      boxAround(centre, radius * 0.8, radius * 0.45),
+      boxAround(centre, radius * 0.45, radius * 0.8),
+      ...(hasClients ? speech : []),
+      ...sectors.flatMap(({ sign }) =>
+        layout.robot < NAMED || layout.heals.length === 0 ? [] : boxAround(sign, 12, 12),
+      ),
+      ...sectors.map(({ id }) => boxAround(add(spots.get(id) ?? centre, layout.powerAt(id), 1), 12, 12)),
+      ...steps(0, 6.28, 0.2).map((angle) =>
+        boxAround(polar(centre, angle, layout.keyOrbit), layout.plate / 2, layout.plate / 2),
+      ),
+      ...layout.heals.map((at) => boxAround(at, 28, 15)),
+      ...Array.from(spots.values(), (spot) =>
+        'r' in spot
+          ? boxAround({ ...spot, y: spot.y - 4 }, spot.r + 2, spot.r + 8)
+          : boxAround({ ...spot, y: spot.y + 22 }, 46, spot.height / 2 + 22),
+      ),
+    ]
+  }
+
+  /** The best box of this size beside a mark: free, outside the ring and close. It is taken from then on. Null if none is free. */
+  beside(mark: Point, reach: number, width: number, height: number): Box | null {
+    const { centre, radius } = this.#layout
+    const boxes = [0, 12, 30].flatMap((further) =>
+      WAYS.map(([dx, dy], rank) => {
+        const at = { x: mark.x + dx * (reach + further + width / 2), y: mark.y + dy * (reach + further + height / 2) }
+        const box = boxAround(at, width / 2, height / 2)
+        const covered = (all: readonly Box[]) => all.reduce((sum, other) => sum + shared(box, other), 0)
+        const outside = width * height - shared(box, this.#room)
+        const isInside = distance(middleOf(box), centre) < radius
+        const hidden = covered(this.#taken) + outside
+        const cost = (hidden > 20 ? Infinity : 20 * hidden) + 2 * covered(this.#band) + (isInside ? 700 : 0)
+        return { box, cost: cost + further * 8 + rank * 14 }
+      }),
+    )
+    const { box, cost } = boxes.reduce((best, one) => (one.cost < best.cost ? one : best))
+    if (cost === Infinity) return null
+    this.#taken.push(box)
+    return box
+  }
+}
+
+/** Directions from a mark, the preferred ones first. */
+const WAYS = [
+  [1, 0],
+  [-1, 0],
+  [1, 0.45],
+  [-1, 0.45],
+  [1, -0.45],
+  [-1, -0.45],
+  [0, 1],
+  [0, -1],
+  [0.5, 1],
+  [-0.5, 1],
+  [0.5, -1],
+  [-0.5, -1],
+  [0.9, 0.9],
+  [-0.9, 0.9],
+  [0.9, -0.9],
+  [-0.9, -0.9],
+] as const

@@ -1,0 +1,182 @@
+import { fitText, Label, memoByValue, SideSign, sideTint, Tag } from '../../../../ui/index.ts'
+import type { Cell } from '../../view-model/table/cells.ts'
+import type { Quorum } from '../../view-model/table/quorums.ts'
+import { Produce } from '../circle/Produce.tsx'
+import { choose } from '../selection.ts'
+import { READ, WRITE } from '../stage/messages.ts'
+import { cellWordings, describeCell, KINDS, NO_QUORUM, quorumWordings, REPLIES } from './cell-words.ts'
+import { type Columns, LINE, middleOfColumn } from './grid.ts'
+import type { Column, Row } from './table-model.ts'
+
+interface Line {
+  grid: Columns
+  columns: readonly Column[]
+  y: number
+}
+
+/** The servers' names and positions. A cut tints their columns down to `bottom`. */
+export const Head = memoByValue(function Head({
+  grid,
+  columns,
+  y,
+  bottom,
+  isTall,
+}: Line & { bottom: number; isTall: boolean }) {
+  const { pitch } = grid
+  return columns.map((column, i) => {
+    const { id, color, status, hasLeft, side } = column
+    const x = middleOfColumn(grid, i)
+    const sign = side === undefined ? null : pitch >= 58 ? 'beside' : isTall ? 'below' : null
+    return (
+      <g key={id} data-column={id}>
+        {side !== undefined && (
+          <rect
+            x={x - pitch / 2}
+            y={y - 2}
+            width={pitch}
+            height={bottom - y + 4}
+            opacity={0.13}
+            style={{ fill: sideTint(side) }}
+          />
+        )}
+        {i > 0 && (sign === null || pitch >= 36) && side !== columns[i - 1]?.side && (
+          <path className="ring-table-cut" d={`M${x - pitch / 2} ${y}V${bottom}`} />
+        )}
+        {pitch < 36 ? (
+          <>
+            <Label text={id} x={x} y={y + 10} size={14} weight={700} />
+            <rect x={x - 10} y={y + 19} width={20} height={3} style={{ fill: color }} />
+          </>
+        ) : (
+          <Tag
+            text={id}
+            x={x - (sign === 'beside' ? 11 : 0)}
+            y={y + 12}
+            color={color}
+            dashed={status === 'down' || hasLeft}
+          />
+        )}
+        {side !== undefined && sign && (
+          <SideSign side={side} {...(sign === 'beside' ? { x: x + 18, y: y + 12 } : { x, y: y + 33 })} />
+        )}
+        {isTall && sign !== 'below' && (
+          <Label
+            text={noteOf(column)}
+            x={x}
+            y={y + 34}
+            width={pitch - 2}
+            size={14}
+            color={status === 'up' ? 'var(--dim)' : 'var(--bad)'}
+          />
+        )}
+      </g>
+    )
+  })
+})
+
+function noteOf({ status, hasLeft, position }: Column): string[] {
+  if (status !== 'up') return [status, status === 'down' ? '✕' : '‖']
+  if (hasLeft) return ['has left', 'left']
+  return position ? [`at ${position}`, position, `${Math.floor(Number(position))}`, ''] : ['']
+}
+
+/** A narrower cell would keep too little of a value that is cut off. */
+const LEAST_FOR_A_PART = 56
+
+/** A cell's text, which is its mark if no wording fits. */
+export const cellText = (cell: Cell, { areMarks, pitch }: Columns): string =>
+  areMarks
+    ? KINDS[cell.kind][0]
+    : fitText([...cellWordings(cell), ...(pitch < LEAST_FOR_A_PART ? [KINDS[cell.kind][0]] : [])], {
+        width: Math.min(pitch, 150) - 6,
+        size: 14,
+        least: 14,
+        font: weightOf(cell),
+      }).lines.join(' ')
+
+const weightOf = ({ kind, values }: Cell): number => (values.length === 0 || kind === 'leftover' ? 450 : 640)
+
+/** One key. Below it stand the servers that replied to its last write and read. */
+export const KeyRow = memoByValue(function KeyRow(
+  props: Line & { row: Row; height: number; quorums: readonly Quorum[]; isChosen: boolean },
+) {
+  const { grid, columns, y, row, height, quorums, isChosen } = props
+  const { left, right, start, pitch } = grid
+  const [width, tall] = [Math.min(pitch, 150) - 4, Math.min(26, height - 3)]
+  const color = row.isOutOfReach ? 'var(--bad)' : row.lacksQuorum ? 'var(--warn)' : undefined
+  return (
+    <g
+      className="ring-row"
+      data-row={row.name}
+      data-lit={row.isLit || undefined}
+      transform={`translate(0 ${y + height / 2})`}
+      onClick={() => choose(row.name)}
+    >
+      <rect x={left - 4} y={-height / 2} width={right - left + 8} height={height + quorums.length * LINE} rx={8} />
+      <g transform={`translate(${left + 10} 0)`}>
+        {row.isOutOfReach || row.lacksQuorum ? (
+          <Label text={row.isOutOfReach ? '✕' : NO_QUORUM} weight={700} color={color} />
+        ) : (
+          <Produce name={row.name} size={Math.min(21, height - 2)} />
+        )}
+      </g>
+      <Label
+        text={row.name}
+        x={left + 23}
+        width={start - left - 29 - row.hash.length * 8.5}
+        anchor="start"
+        weight={row.isLit ? 700 : 500}
+        color={color}
+      />
+      <Label text={row.hash} x={start - 4} size={14} anchor="end" color="var(--dim)" />
+      {row.cells.map(
+        (cell, i) =>
+          cell.kind !== 'empty' && (
+            <g
+              key={cell.server}
+              className="ring-cell"
+              data-cell={cell.server}
+              data-kind={cell.kind}
+              data-lit={isChosen || cell.isNew || undefined}
+              data-down={columns[i]?.status === 'down' || undefined}
+              transform={`translate(${middleOfColumn(grid, i)} 0)`}
+            >
+              <title>{describeCell(cell)}</title>
+              <rect x={-width / 2} y={-tall / 2} width={width} height={tall} rx={6} />
+              <Label text={cellText(cell, grid)} size={14} weight={weightOf(cell)} />
+            </g>
+          ),
+      )}
+      {quorums.map((quorum, i) => (
+        <Replies key={quorum.type} {...{ grid, columns, quorum }} y={height / 2 + LINE * (i + 0.45)} />
+      ))}
+    </g>
+  )
+})
+
+function Replies({ grid, columns, y, quorum }: Line & { quorum: Quorum }) {
+  const line = { y, size: 14, weight: 560, color: quorum.type === 'write' ? WRITE : READ }
+  return (
+    <g data-quorum={quorum.type} data-servers={quorum.servers.toSorted().join(' ')}>
+      <Label
+        {...line}
+        text={quorumWordings(quorum)}
+        x={grid.start - 4}
+        width={grid.start - grid.left - 4}
+        anchor="end"
+      />
+      {columns.map(
+        ({ id }, i) =>
+          quorum.servers.includes(id) && (
+            <Label
+              key={id}
+              {...line}
+              text={grid.pitch >= 76 ? REPLIES[quorum.type] : ['✓ here', '✓']}
+              x={middleOfColumn(grid, i)}
+              width={grid.pitch - 8}
+            />
+          ),
+      )}
+    </g>
+  )
+}

@@ -1,0 +1,145 @@
+import { useState } from 'react'
+import { plural } from '../../../../kit/index.ts'
+import { type Box, clamp, Label, Mark, type Point } from '../../../../ui/index.ts'
+import { keysInView, storingServers } from '../../view-model/table/excerpt.ts'
+import type { Drawn, Subject } from '../picture/subject.ts'
+import { KINDS, NO_QUORUM } from './cell-words.ts'
+import { type Columns, columnsOf, LINE, rowsOf } from './grid.ts'
+import { cellText, Head, KeyRow } from './Rows.tsx'
+import { Shares } from './Shares.tsx'
+import { type Row, tableColumns, tableRow } from './table-model.ts'
+import './table.css'
+
+const SMALL = { size: 14, anchor: 'end', color: 'var(--dim)' } as const
+
+/** Who stores what. It is drawn in SVG, so that exported pictures have it. Screen readers get `SpokenTable`. */
+export function StoreTable({ layout, subject, onFold }: Drawn & { onFold(): void }) {
+  const { table: box, kind, isUnfolded } = layout
+  const { view, keys, chosen, quorums, shares } = subject
+  const [first, scrollTo] = useScroll(subject)
+  const { grid, columns, rows, note, hasTitle, head, top, pitch, bottom, count, ...lines } = excerptOf(
+    box,
+    subject,
+    first,
+  )
+  const title = keys.length > 0 ? 'Who stores what' : 'Who owns how much'
+  const open = lines.hasQuorums ? rows.findIndex(({ name }) => name === chosen?.key) : -1
+  const scroll = (by: number) => scrollTo(clamp((first ?? 0) + by, 0, keys.length - count))
+  const isCut = count < keys.length
+  const isFolded = isCut && kind === 'narrow' && !isUnfolded
+  const corner = { x: hasTitle ? grid.right - 118 : box.x - 2, y: box.y + 12 }
+  const fair = 1 / Math.max(1, shares.filter(Boolean).length)
+  const total = Math.max(keys.length, view.keyCount)
+  return (
+    <g className="ring-table" onWheel={({ deltaY }) => isCut && scroll(deltaY / 40)}>
+      <g aria-hidden="true">
+        {hasTitle && <Label text={title} x={box.x} y={box.y + 12} size={18} weight={700} anchor="start" />}
+        {keys.length > 0 && (hasTitle || !isCut) && (
+          <>
+            <Label text="key" x={box.x} y={top - 11} {...SMALL} anchor="start" />
+            <Label text="hash" x={grid.start - 4} y={top - 11} {...SMALL} />
+          </>
+        )}
+        <Head {...{ grid, columns, bottom }} y={head} isTall={hasTitle} />
+        {rows.map((row, i) => (
+          <KeyRow
+            key={row.name}
+            {...{ grid, columns, row }}
+            y={top + i * pitch + (open >= 0 && i > open ? quorums.length * LINE : 0)}
+            height={pitch}
+            quorums={i === open ? quorums : []}
+            isChosen={row.name === chosen?.key}
+          />
+        ))}
+        {lines.hasNote && <Label text={note} x={grid.right} y={bottom + 10} width={box.width} {...SMALL} />}
+        {lines.shares.height > 0 && (
+          <Shares {...{ grid, columns }} {...lines.shares} fair={fair} hasCopies={view.n > 1} />
+        )}
+      </g>
+      {isCut && !isFolded && <Pager at={corner} {...{ count, total, scroll }} />}
+      {(isFolded || isUnfolded) && (
+        <FoldButton
+          at={isFolded ? corner : { x: box.x, y: 24 }}
+          text={isFolded ? `All ${total} keys` : 'Show the ring'}
+          onPress={onFold}
+        />
+      )}
+    </g>
+  )
+}
+
+/** The columns and rows that fit. A note takes its room from the rows. */
+function excerptOf(box: Box, subject: Subject, first: number | null) {
+  const { view, keys, chosen, quorums, isPlain } = subject
+  const servers = storingServers(view).length
+  const grid = columnsOf(box, servers)
+  const columns = tableColumns(subject, grid.count)
+  const fit = (hasNote: boolean) => {
+    const lines = rowsOf(box, { keys: keys.length, quorums: quorums.length, isSplit: !isPlain, hasNote })
+    const from = clamp(Math.round(first ?? 0), 0, keys.length - lines.count)
+    const shown = first === null ? keysInView(keys, lines.count, chosen, view) : keys.slice(from, from + lines.count)
+    const rows = shown.map((key) => tableRow(subject, key, columns))
+    return { ...lines, grid, columns, rows, note: noteOn(rows, grid, servers) }
+  }
+  const plain = fit(grid.areMarks)
+  return plain.note === '' || grid.areMarks ? plain : fit(true)
+}
+
+/** The first row that the user has scrolled to, until the subject changes. Under a workload, rows keep their places. */
+function useScroll({ litKeys, keys, chosen, isBusy }: Subject) {
+  const about = [...litKeys].join()
+  const [scrolled, setScrolled] = useState<{ about: string; first: number } | null>(null)
+  const resting = isBusy
+    ? Math.max(
+        0,
+        keys.findIndex(({ key }) => key === chosen?.key),
+      )
+    : null
+  return [
+    scrolled?.about === about ? scrolled.first : resting,
+    (first: number) => setScrolled({ about, first }),
+  ] as const
+}
+
+/** The columns that are left out, and the meaning of the marks in view. */
+function noteOn(rows: readonly Row[], grid: Columns, servers: number): string {
+  const marked = rows
+    .flatMap(({ cells }) => cells)
+    .filter((cell) => cell.kind !== 'empty' && cellText(cell, grid).split(' ').includes(KINDS[cell.kind][0]))
+  const legend = new Set(marked.map(({ kind }) => KINDS[kind].join(' ')))
+  if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} no quorum`)
+  if (grid.right - grid.left > 420 && marked.some(({ stamp }) => stamp)) legend.add('the later timestamp t wins')
+  return [...(servers > grid.count ? [plural(servers - grid.count, 'more server')] : []), ...legend].join(' · ')
+}
+
+function FoldButton({ at, text, onPress }: { at: Point; text: string; onPress(): void }) {
+  return (
+    <Mark id="fold" label={text} className="ring-fold" data={{ 'data-picture': 'none' }} {...{ at, onPress }}>
+      <path d="M0-18h116v36H0z" fill="transparent" />
+      <rect y={-12} width={116} height={24} rx={12} />
+      <Label text={text} x={58} width={108} size={14} weight={640} color="var(--accent)" />
+    </Mark>
+  )
+}
+
+function Pager({ at, count, total, scroll }: { at: Point; count: number; total: number; scroll(rows: number): void }) {
+  return (
+    <>
+      <Label text={`${total - count} more`} x={at.x + 59} y={at.y} width={68} size={14} color="var(--dim)" />
+      {[-1, 1].map((way) => (
+        <Mark
+          key={way}
+          id={`rows ${way}`}
+          label={`Scroll the keys ${way < 0 ? 'up' : 'down'}`}
+          className="ring-pager"
+          data={{ 'data-picture': 'none' }}
+          at={{ x: at.x + 59 + way * 47, y: at.y }}
+          onPress={() => scroll(way * count)}
+        >
+          <circle r={12} />
+          <path d={`M-4 ${-2 * way}l4 ${4 * way} 4 ${-4 * way}`} />
+        </Mark>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,76 @@
+import type { Cell, CellKind } from '../../view-model/table/cells.ts'
+import type { Quorum } from '../../view-model/table/quorums.ts'
+import { who } from '../../../../kit/index.ts'
+
+/** Each kind's mark, for a cell without room for its value, and its name. */
+export const KINDS: Readonly<Record<CellKind, readonly [mark: string, name: string]>> = {
+  fresh: ['●', 'stored'],
+  old: ['!', 'old'],
+  conflict: ['*', 'in conflict'],
+  unconfirmed: ['?', 'unconfirmed'],
+  siblings: ['+', 'siblings'],
+  deleted: ['†', 'deleted'],
+  leftover: ['○', 'left over'],
+  hint: ['h', 'hint'],
+  coming: ['…', 'on its way'],
+  missing: ['–', 'missing'],
+  moved: ['→', 'moved away'],
+  empty: ['', ''],
+}
+
+export const valueText = ({ values }: Cell): string => values.map((value) => value ?? 'deleted').join(' | ')
+
+/** A cell's text, from long to short. */
+export function cellWordings(cell: Cell): string[] {
+  const [value, [mark, name]] = [valueText(cell), KINDS[cell.kind]]
+  switch (cell.kind) {
+    case 'fresh':
+      return [value]
+    case 'old':
+      return [`old: ${value}`, `old ${value}`, 'old']
+    case 'conflict':
+      return [`${value}, ${name}`, `${value} ${mark}`]
+    case 'unconfirmed':
+      return [`${value}, ${name}`, `${mark} ${value}`]
+    case 'siblings':
+      return [value, `${cell.values.length} siblings`, `${cell.values.length} ${mark}`]
+    case 'hint':
+      return [`hint for ${cell.hints.map((hint) => hint.for).join(', ')}`, name]
+    case 'moved':
+      return [`moved to ${cell.movesTo}`, `to ${cell.movesTo}`, mark]
+    case 'leftover':
+      return [name, ...(cell.movesTo ? [`${mark} to ${cell.movesTo}`, `to ${cell.movesTo}`] : []), mark]
+    case 'coming':
+      return [name, 'coming', mark]
+    case 'missing':
+      return cell.isNew ? ['not yet', mark] : [name, 'none', mark]
+    default:
+      return [name, mark]
+  }
+}
+
+/** All that a cell says, for screen readers and tooltips. */
+export function describeCell(cell: Cell): string {
+  const { kind, hints, movesTo } = cell
+  const isSaid = ['fresh', 'deleted', 'hint', 'moved'].includes(kind)
+  return [
+    valueText(cell),
+    !isSaid && KINDS[kind][1],
+    cell.stamp,
+    movesTo && `${kind === 'moved' || kind === 'leftover' ? 'moved' : 'moves'} to ${movesTo}`,
+    ...hints.map((hint) => `hint for ${hint.for}: ${hint.value}`),
+  ]
+    .filter(Boolean)
+    .join(', ')
+}
+
+export const NO_QUORUM = '⚠\uFE0E'
+
+export const REPLIES = { write: 'confirmed', read: 'answered' }
+
+export function quorumWordings({ type, client, values }: Quorum): string[] {
+  const short = `${who(client)}’s ${type}`
+  if (values === undefined) return [short]
+  if (type === 'write' && values.length === 0) return [`${who(client)}’s delete`]
+  return [`${who(client)} ${type === 'write' ? 'wrote' : 'read'} ${values.join(' | ') || 'nothing'}`, short]
+}

@@ -1,0 +1,67 @@
+import { sort } from 'd3'
+import type { ProcessId, Status } from '../../../../kit/index.ts'
+import { quorumOn } from '../../view-model/sides.ts'
+import { type Cell, cellOf, isOutOfReach } from '../../view-model/table/cells.ts'
+import { serversInView, storingServers } from '../../view-model/table/excerpt.ts'
+import type { KeyView } from '../../view-model/view-types.ts'
+import { ownerColor } from '../colours.ts'
+import { positionIn, type Subject } from '../picture/subject.ts'
+
+export interface Column {
+  id: ProcessId
+  color: string
+  status: Status
+  hasLeft: boolean
+  /** Undefined with virtual nodes. */
+  position: string | undefined
+  /** Undefined without a cut. */
+  side: number | undefined
+  share: number
+  formerShare: number | undefined
+}
+
+export interface Row {
+  name: string
+  hash: string
+  /** Whether too few of its servers can reach each other for a read or for a write. */
+  lacksQuorum: boolean
+  /** Whether it is chosen or has moved. */
+  isLit: boolean
+  isOutOfReach: boolean
+  cells: readonly Cell[]
+}
+
+/** At most `count` servers, by position. */
+export function tableColumns(subject: Subject, count: number): Column[] {
+  const { view, chosen, tokens, seats, sides, shares, formerShares } = subject
+  const places = new Map(seats.map(({ id, place }) => [id, place]))
+  const servers = sort(storingServers(view), ({ id }) => places.get(id))
+  return serversInView(servers, count, chosen, view).map((server) => {
+    const { id, status, member } = server
+    const [index, token] = [view.servers.indexOf(server), tokens.get(id)]
+    return {
+      id,
+      status,
+      color: status === 'down' || member === 'left' ? 'var(--dim)' : ownerColor(index),
+      hasLeft: member === 'left',
+      position: token === undefined ? undefined : positionIn(subject, token),
+      side: sides.length > 1 ? sides.findIndex((side) => side.includes(id)) : undefined,
+      share: shares[index] ?? 0,
+      formerShare: formerShares?.[index],
+    }
+  })
+}
+
+const hasQuorum = ({ sides, view }: Subject, key: KeyView): boolean =>
+  (sides.length > 1 ? sides : [view.servers.map(({ id }) => id)])
+    .map((ids) => quorumOn(ids, key, view))
+    .some(({ canRead, canWrite }) => canRead && canWrite)
+
+export const tableRow = (subject: Subject, key: KeyView, columns: readonly Column[]): Row => ({
+  name: key.key,
+  hash: positionIn(subject, key.place),
+  lacksQuorum: !isOutOfReach(key, subject.view) && !hasQuorum(subject, key),
+  isLit: subject.litKeys.has(key.key),
+  isOutOfReach: isOutOfReach(key, subject.view),
+  cells: columns.map(({ id }) => cellOf(key, id, subject.view, subject.flights)),
+})
