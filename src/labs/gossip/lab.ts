@@ -4,6 +4,7 @@ import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { arrival } from './narration/arrival.ts'
 import { facts, payload } from './narration/payload.ts'
+import { routineText } from './narration/routine-words.ts'
 import { actionText, story } from './narration/story.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { givenLatency } from './protocol/heartbeats.ts'
@@ -22,8 +23,8 @@ import { observe } from './view-model/observe.ts'
 
 export const lab: Lab<Gossip> = {
   id: 'gossip',
-  version: '5',
-  earlier: { '2': { handling: 0 }, '3': {}, '4': {} },
+  version: '6',
+  earlier: { '2': { handling: 0 }, '3': {}, '4': {}, '5': {} },
   handling: ms(1),
   about: {
     title: 'Gossip',
@@ -80,6 +81,7 @@ export const lab: Lab<Gossip> = {
   aliases: {},
   story,
   arrival,
+  routineText,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   explain: async () => (await import('./narration/explain.ts')).explainer,

@@ -1,4 +1,4 @@
-import type { Random } from '../../../base/random.ts'
+import { Random, stream } from '../../../base/random.ts'
 import { type Micros, ms, SECOND } from '../../../base/units.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { Link, ProcessId, Setup, World } from '../../../kernel/types.ts'
@@ -57,6 +57,7 @@ function drawSetup(seed: number, random: Random, config: Partial<GossipConfig>):
     buddySystem: lifeguard,
     bootstrap: random.pick(['formed', 'formed', 'join']),
     joinRetry: 5 * SECOND,
+    rounds: new Random(stream(seed, 'gossip rounds')).chance(0.3),
   }
   return {
     ...base,

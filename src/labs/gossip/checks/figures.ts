@@ -223,19 +223,15 @@ function spread(n: number, long: number, short: number): FigureCheck {
   }
 }
 
-/** Synchronous rounds: with timers disabled, all informed servers gossip at one instant, then all messages arrive. */
+/** With the setting `rounds`. It looks in the middle of each round, when that round's messages have arrived. */
 function roundsInStep(seed: number, servers: number): number {
-  const never = 3_600 * SECOND
-  const config = { probeInterval: never, probeTimeout: SECOND, gossipInterval: never, pushPullInterval: 0 }
-  const simulation = begin(seed, { servers, config, on: [], see: () => {} })
+  const simulation = begin(seed, { servers, config: { rounds: true }, on: [], see: () => {} })
   simulation.apply({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'r1' } })
-  const ids = simulation.ids('server')
   for (let round = 1; round <= MAX_ROUNDS; round++) {
-    const telling = ids.filter((id) => (simulation.state(id)?.events.length ?? 0) > 0)
-    for (const process of telling) simulation.apply({ type: 'fire', process, timer: 'gossip' })
-    simulation.advanceTo(simulation.now + ms(1))
-    if (ids.every((id) => simulation.state(id)?.rumours.has('r1') === true)) return round
-    if (telling.length === 0) break
+    simulation.advanceTo((round + 0.5) * simulation.config.gossipInterval)
+    const states = simulation.ids('server').map((id) => simulation.state(id))
+    if (states.every((state) => state?.rumours.has('r1'))) return round
+    if (states.every((state) => state?.events.length === 0)) break
   }
   return Number.POSITIVE_INFINITY
 }

@@ -26,3 +26,10 @@ export const since5 = {
   /** Links have the delays that a given state names. Before, those only set the timeouts. */
   usesGivenDelays: (run: Run) => run.rules >= 5,
 }
+
+export const since6 = {
+  /** All servers have the same seeds. Before, a seed took the next server in place of itself. */
+  sharesSeeds: (run: Run) => run.rules >= 6,
+  /** `nobody repeats` also knows written news, which travels with a timestamp. */
+  repeatsWrittenNews: (run: Run) => run.rules >= 6,
+}

@@ -83,7 +83,7 @@ beats:
         - { at: 800ms, do: { release: all } }
         - { at: 800.002ms, do: { hold: all } }
     at: 800.002ms
-    ask: Each dot is now one of 1,000 servers, and 16 know after four rounds. After which round will half of them know?
+    ask: Now there are 1,000 servers, and 16 know after four rounds. After which round will half of them know?
     choices: [About round 10, About round 30, About round 125]
     answer: About round 10
     notes: Let the room continue the bars aloud.

@@ -21,14 +21,14 @@ setup:
 
 beats:
   - story: intro
-    next: Back to 30 servers
+    next: Try 30 servers
 
   # Pings would carry copies too, so the runs that count copies have none.
   - run: { setup: { config: { probeInterval: 3600s } }, script: [{ at: 0ms, do: { tell: deploy, to: g1 } }] }
     when: rumour deploy has reached everyone
     delay: 1ms
     tell: No server can see that all the others know. So each one sends 8 copies of a rumour, and then falls silent.
-    say: Each server shows how many copies it has left. With a **fan-out** of 3, it counts down 8, 5, 2, 0.
+    say: These 30 servers call on their own timers, with a **fan-out** of 3. Each shows the copies that it has left, from 8 down to 0.
     stage: { picture: membership, show: [copies] }
     why: >-
       The limit grows slowly with the cluster. This lab follows the library memberlist, which allows 4 copies for each
@@ -39,11 +39,12 @@ beats:
     choices: [A third as many, Just as many, Three times as many]
     answer: Just as many
     notes: Ask what makes a server stop.
+    speed: 0.4
     next: Try fan-out 1
 
   - run: { setup: { config: { probeInterval: 3600s, gossipNodes: 1 } }, script: [{ at: 0ms, do: { tell: deploy, to: g1 } }] }
-    when: rumour deploy has reached everyone
-    delay: 1ms
+    when: rumour deploy has reached everyone and nobody repeats deploy
+    delay: 50ms
     reveal: Each server sends 8 copies in all, as before, which makes 30 × 8 = 240 messages.
     say: But it sends them one at a time, so the **rumour** spreads more slowly. The fan-out sets the speed, and the number of copies sets the cost.
     stage: { picture: membership, show: [copies] }
@@ -75,7 +76,7 @@ beats:
     choices: [As soon as the cut heals, Within a few seconds, Never]
     answer: Never
     notes: Let the room work out how long 8 copies last, at 3 in each 0.2 seconds.
-    stage: { picture: membership, show: [copies], hide: [curve] }
+    stage: { picture: membership, show: [copies] }
     speed: 0.8
     then: [{ at: 1500ms, title: The cut heals., do: { heal: all } }]
 

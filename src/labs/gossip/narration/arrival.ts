@@ -19,7 +19,7 @@ export function arrival(message: Message, from: ProcessId, to: ProcessId, world:
   const [newest] = learnt.length === 0 ? [] : rumoursOf(world)
   const heard = newest && state.rumours.get(newest.id)
   if (newest && heard && learnt.includes(newest.id))
-    return `${to} hears “${valueIn(newest.id)}” from ${from}, in round ${roundOf(newest, heard)}`
+    return `${to} hears “${valueIn(newest.id)}” from ${from}${heard.pace.inStep ? `, in round ${roundOf(newest, heard)}` : ''}`
   const changed = state.touched.filter((id) => id !== to)
   const [about] = changed
   if (about === undefined || (updates.length === 0 && message.type !== 'PushPull' && message.type !== 'Counters'))

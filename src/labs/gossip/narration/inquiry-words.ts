@@ -10,10 +10,24 @@ export interface Words {
   tone?: 'good' | 'allowed'
 }
 
-/** The step that the stage shows, in words. */
-export function inquiryWords(view: GossipView, inquiry: Inquiry, world: WorldView): Words {
-  if (inquiry.refutedWith !== null) return unheardRefutation(inquiry)
-  return stepWords(view, inquiry, world)
+/**
+ * One headline lasts until the outcome, and *Why?* tells the present step.
+ * @param isResumed The user has just resumed the target, so an earlier verdict is no outcome.
+ */
+export function inquiryWords(view: GossipView, inquiry: Inquiry, world: WorldView, isResumed: boolean): Words {
+  const { step, refutedWith, witness, truth } = inquiry
+  const words = refutedWith === null ? stepWords(view, inquiry, world) : unheardRefutation(inquiry)
+  const isOver = step === 'reached' || step === 'cleared' || (step === 'dead' && refutedWith === null && !isResumed)
+  if (isOver || (witness === null && truth === 'running')) return words
+  return { text: openText(inquiry), why: words.text, hint: words.hint }
+}
+
+function openText(inquiry: Inquiry): string {
+  const { target, truth, isLinkCut } = inquiry
+  if (truth === 'running' || truth === 'restarted') return `${target} is running, but not everyone is sure of that.`
+  if (truth === 'cut off')
+    return `${isLinkCut ? 'One link' : 'The network'} is cut, so some pings to ${target} get no ack.`
+  return `${target} ${factOf(inquiry)}. The others find out by pings, then by gossip.`
 }
 
 function unheardRefutation({ target, witness, step, incarnation, refutedWith }: Inquiry): Words {
@@ -23,8 +37,6 @@ function unheardRefutation({ target, witness, step, incarnation, refutedWith }: 
     hint: waits
       ? `${witness} still waits for an earlier ping, which can accuse only incarnation ${incarnation}.`
       : `That news has not reached ${witness}, which still holds “${step === 'dead' ? 'dead' : 'suspect'} #${incarnation}”.`,
-    why: `${target} heard that it was accused, and raised its incarnation. The higher number wins wherever gossip takes it.`,
-    tone: step === 'dead' ? 'allowed' : 'good',
   }
 }
 
@@ -71,7 +83,6 @@ function stepWords(view: GossipView, inquiry: Inquiry, world: WorldView): Words 
       return {
         text: `${witness} suspects ${target}: ${helpers.length === 0 ? 'its ping got no ack' : 'neither it nor its helpers got an ack'}.`,
         hint: `${truth === 'cut off' && !inquiry.isLinkCut ? 'The cut lies between them. ' : ''}Unless ${target} refutes in time, it is declared dead.${view.settings.patience[0] < view.settings.patience[1] ? ' More missed pings shorten the countdown.' : ''}`,
-        why,
       }
     case 'dead':
       return {
@@ -100,7 +111,9 @@ function deathWords(view: GossipView, inquiry: Inquiry, world: WorldView): Words
       pingedAt === null || deadAt === null ? '' : `, ${secondsText(deadAt - pingedAt)} after the first missed ping`
     const who =
       news.at.length === news.of
-        ? `All others knew ${secondsText(Math.max(0, last - (deadAt ?? last)))} later.`
+        ? deadAt === null || last < deadAt
+          ? 'All others know.'
+          : `All others knew ${secondsText(last - deadAt)} later.`
         : 'Gossip tells the others.'
     return {
       text: `${target} is rightly declared dead${after}.`,

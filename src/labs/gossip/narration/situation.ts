@@ -1,7 +1,5 @@
 import {
-  asCause,
-  type Cause,
-  chainOf,
+  type Headline,
   listOf,
   plural,
   type Situate,
@@ -12,19 +10,24 @@ import type { GossipConfig } from '../protocol/config.ts'
 import { FEW } from '../scripting/topics.ts'
 import { isGone } from '../view-model/beliefs.ts'
 import type { GossipView, Inquiry } from '../view-model/view-types.ts'
-import { countText, followedIn, secondsText } from '../view-model/words.ts'
+import { countText, followedIn, isFalseDeath, secondsText } from '../view-model/words.ts'
 import { counterWords, heartbeatWords } from './heartbeat-words.ts'
 import { inquiryWords, type Words } from './inquiry-words.ts'
-import { everyoneKnows, readTold, spreading, stuckNews, type Told } from './news-words.ts'
+import { lostNews, newSetting, readTold, retriedPings, rivalSides, spreading, stuckNews } from './news-words.ts'
+import { everyoneKnows } from './outcome.ts'
+import { coming, cutPhases, done, inOrder, newsPhases, probePhases } from './phases.ts'
+import { recovery, REFUTATION } from './recovery.ts'
 import { lastAction, suggest } from './suggestions.ts'
 
 export const situate: Situate<GossipView> = (view, context) => {
   const told = tell(view, context)
-  return { ...told, causes: causesOf(view, context, told), suggestions: suggest(view, context, told.state === 'stuck') }
+  // Heartbeat detectors keep the chain of causes.
+  const phases = told.phases ?? (view.heartbeats === null ? [] : undefined)
+  return { ...told, phases, suggestions: suggest(view, context, told.state === 'stuck') }
 }
 
-function tell(view: GossipView, context: SuggestionContext): Told {
-  const { servers, rumours, read, outlook, viewpoint } = view
+function tell(view: GossipView, context: SuggestionContext): Headline {
+  const { servers, rumours, read, outlook } = view
   const { world } = context
   const [rumour] = rumours
   if (servers.every(({ status }) => status !== 'up'))
@@ -35,7 +38,6 @@ function tell(view: GossipView, context: SuggestionContext): Told {
     }
   if (view.counters !== null) return toldOf('calm', counterWords(view, world))
   if (view.heartbeats !== null) return toldOf('calm', heartbeatWords(view, view.heartbeats, world))
-  if (viewpoint !== null) return seenBy(view, viewpoint)
   const action = lastAction(context)
   if (read !== null && (context.last === undefined || action?.type === 'read')) {
     const own = view.answers.find(
@@ -43,35 +45,58 @@ function tell(view: GossipView, context: SuggestionContext): Told {
     )
     return readTold(view, own ?? read, world)
   }
-  if (rumour !== undefined && outlook !== null && !view.isPicked) return spreading(view, rumour, world)
-  // After healing, agreement on the news is the outcome that the user waits for.
-  const isHealed = context.last?.type === 'mend' && world.cuts.length === 0 && !view.isPicked
-  const staysApart = view.split !== null && (world.config as GossipConfig).reconnectInterval === 0
-  if (rumour && rumour.at.length >= rumour.of && isHealed && !staysApart) return everyoneKnows(view, rumour)
+  const outcome = view.isPicked ? null : (lostNews(view, context) ?? recovery(view, context))
+  if (outcome !== null) return outcome
+  const ofNews = (headline: Headline) => ({ ...headline, phases: rumour && newsPhases(view, rumour, context.at) })
+  if (rumour !== undefined && outlook !== null && !view.isPicked) return ofNews(spreading(view, rumour, world))
+  const resumed = resumedIn(view, context)
+  if (resumed !== null) return probed(view, resumed, context)
   const reunion = rumour === undefined ? reunited(view, world) : null
   if (reunion !== null) return reunion
   const inquiry = followedIn(view)
   if (inquiry !== null) return probed(view, inquiry, context)
-  if (rumour !== undefined && rumour.at.length < rumour.of && outlook === null) return stuckNews(view, rumour, world)
+  if (rumour !== undefined && rumour.at.length < rumour.of && outlook === null)
+    return rivalSides(view, context) ?? ofNews(stuckNews(view, rumour, world))
   const isAfterWrite = rumour !== undefined && action?.type === 'write'
   return (
-    divided(view) ??
+    divided(view, context) ??
     apart(view, world) ??
+    retriedPings(view, context) ??
+    newSetting(view, context) ??
     (isAfterWrite ? null : stopped(view)) ??
-    (rumour === undefined ? idle(view) : everyoneKnows(view, rumour))
+    (rumour === undefined ? idle(view) : ofNews(everyoneKnows(view, rumour)))
   )
 }
 
-const toldOf = (state: Told['state'], { text, hint, why, tone }: Words): Told => ({
+/** The probe of the server that the user has just resumed. */
+function resumedIn({ inquiry, sides }: GossipView, { last }: SuggestionContext): Inquiry | null {
+  return last?.type === 'resume' && last.process === inquiry?.target && sides.length === 0 ? inquiry : null
+}
+
+const toldOf = (state: Headline['state'], { text, hint, why, tone }: Words): Headline => ({
   state,
   text,
   tone,
   why: why === undefined ? hint : `${why}\n${hint}`,
 })
 
-function probed(view: GossipView, inquiry: Inquiry, { world, at }: SuggestionContext): Told {
-  const { step, truth, dueAt, target, witness, refutedWith } = inquiry
-  const told = (state: Told['state']) => ({ ...toldOf(state, inquiryWords(view, inquiry, world)), about: [target] })
+function probed(view: GossipView, inquiry: Inquiry, context: SuggestionContext): Headline {
+  const { world, at, last, actedAt } = context
+  const { step, truth, dueAt, target, witness, refutedWith, pingedAt } = inquiry
+  // A running server is missed again and again, as long as messages are lost.
+  const isRoutine = truth === 'running' && !view.isPicked && (pingedAt ?? 0) > actedAt
+  const isResumed = last?.type === 'resume' && last.process === target && !isRoutine
+  const own = inquiryWords(view, inquiry, world, isResumed)
+  const words =
+    isRoutine && world.network.loss > 0 && !isFalseDeath(inquiry)
+      ? {
+          text: 'The network loses messages, so some pings to running servers get no ack.',
+          why: own.text,
+          hint: own.hint,
+        }
+      : own
+  const phases = probePhases(view, inquiry, context)
+  const told = (state: Headline['state']) => ({ ...toldOf(state, words), about: [target], phases, isRoutine })
   // A witness that stands still never comes to a verdict.
   if (view.servers.some(({ id, status }) => id === witness && status !== 'up')) return told('calm')
   if (step === 'suspected' && refutedWith === null && dueAt !== null && dueAt >= at)
@@ -80,31 +105,41 @@ function probed(view: GossipView, inquiry: Inquiry, { world, at }: SuggestionCon
   return told(step === 'ping' || step === 'helpers' || step === 'suspected' ? 'busy' : 'calm')
 }
 
-function divided({ sides, servers }: GossipView): Told | null {
+function divided(view: GossipView, context: SuggestionContext): Headline | null {
+  const { sides, servers } = view
   if (sides.length === 0) return null
   const live = sides.filter(({ running }) => running > 0)
   const lone = sides.length === 2 ? sides.find(({ ids }) => ids.length === 1 && servers.length > 2)?.ids[0] : undefined
   const sizes =
-    sides.length > 4 ? `${sides.length} sides` : `sides of ${listOf(sides.map(({ ids }) => `${ids.length}`))}`
+    sides.length > 4
+      ? `${sides.length} sides`
+      : `sides of ${listOf(sides.map(({ running }) => `${running}`))}${servers.every(({ status }) => status === 'up') ? '' : ' running servers'}`
   const cut = lone === undefined ? `The network is cut into ${sizes}.` : `${lone} is cut off.`
   const why =
     'No ack crosses the cut, and to a server that looks just like a crash. So each side suspects the other, and then declares it dead. No timeout helps while the cut lasts.'
   if (sides.some(({ isHeard }) => isHeard)) return { state: 'stuck', text: `${cut} Messages cross one way only.`, why }
   if (live.length < 2) return { state: 'stuck', text: `${cut} Only one side has a running server.`, why }
+  const phases = cutPhases(view, context)
+  if (lone !== undefined && live.some(({ ids, dead }) => ids.length > 1 && dead === 1))
+    return {
+      state: 'stuck',
+      text: `${lone} is declared dead, but it is only cut off.`,
+      about: [lone],
+      why,
+      phases: [...phases.slice(0, -1), done('dead', `${lone} believed dead`)],
+    }
   if (live.every(({ dead, others }) => dead === others))
-    return { state: 'stuck', text: `${cut} Each side believes the other${sides.length > 2 ? 's' : ''} dead.`, why }
-  if (lone !== undefined && live.some(({ others, dead }) => others === 1 && dead === 1))
-    return { state: 'stuck', text: `${lone} is declared dead, but it is only cut off.`, about: [lone], why }
-  const isNoticed = live.some(({ dead, doubted }) => dead + doubted > 0)
-  return {
-    state: 'busy',
-    text: `${cut} ${isNoticed ? 'Pings across it fail, so suspicion grows.' : 'Nobody has noticed yet.'}`,
-    why,
-  }
+    return {
+      state: 'stuck',
+      text: `${cut} Each side believes the other${sides.length > 2 ? 's' : ''} dead.`,
+      why,
+      phases,
+    }
+  return { state: 'busy', text: `${cut} No ping gets across.`, why, phases }
 }
 
 /** Running servers that are believed dead while the network is whole. */
-function apart({ servers, split }: GossipView, { config, cuts, network }: WorldView): Told | null {
+function apart({ servers, split }: GossipView, { config, cuts, network }: WorldView): Headline | null {
   const calls = (config as GossipConfig).reconnectInterval > 0
   if (split !== null && !calls && cuts.length === 0)
     return {
@@ -124,14 +159,15 @@ function apart({ servers, split }: GossipView, { config, cuts, network }: WorldV
     accused.length === 0 ? 'Some running servers have forgotten each other.' : `Some still believe ${names} dead.`
   return {
     state: mends ? 'busy' : 'calm',
+    isRoutine: true,
     tone: mends ? 'plain' : 'allowed',
     text: mends ? `The servers are finding each other again. ${fact}` : fact,
-    why: `A server that hears of its own death refutes it with a higher incarnation number.${calls ? ' It hears of it because servers keep calling those that they have lost.' : ''}`,
+    why: `${REFUTATION}${calls ? ' It hears of it because servers keep calling those that they have lost.' : ''}`,
   }
 }
 
 /** After a split, most servers have had to refute. */
-function reunited({ servers, wrong }: GossipView, { cuts, network }: WorldView): Told | null {
+function reunited({ servers, wrong }: GossipView, { cuts, network }: WorldView): Headline | null {
   const refuters = servers.filter(({ incarnation }) => incarnation > 1).length
   const isWhole = cuts.length === 0 && network.loss === 0 && servers.every(({ status }) => status === 'up')
   if (!isWhole || wrong?.beliefs !== 0 || 2 * refuters <= servers.length) return null
@@ -140,7 +176,7 @@ function reunited({ servers, wrong }: GossipView, { cuts, network }: WorldView):
 }
 
 /** Several servers that have crashed or stand still. */
-function stopped({ servers, matrix, rumours }: GossipView): Told | null {
+function stopped({ servers, matrix, rumours }: GossipView): Headline | null {
   const out = servers.flatMap(({ id, status, phase }, i) =>
     status === 'up' || phase === 'left' ? [] : { id, status, i },
   )
@@ -152,60 +188,24 @@ function stopped({ servers, matrix, rumours }: GossipView): Told | null {
   if (matrix === null) return { state: 'calm', text: `${fact} The others go on.`, why }
   const rows = matrix.filter((_, i) => servers[i]?.status === 'up')
   const buried = out.filter(({ i }) => rows.every((row) => isGone(row[i]))).length
-  if (buried === out.length) return { state: 'calm', tone: 'good', text: `${fact} All running servers know that.`, why }
+  const missed = out.filter(({ i }) => rows.some((row) => row[i] !== 'a')).length
+  const counted = (id: string, count: number) =>
+    (count === out.length ? done : coming)(id, `${count} of ${out.length} ${id}`)
+  const phases = inOrder([counted('suspected', missed), counted('dead to all', buried)])
+  if (buried === out.length)
+    return { state: 'calm', tone: 'good', text: `${fact} All running servers know that.`, why, phases }
   const unknown = out.length === 1 ? 'that' : out.length === 2 ? 'about both' : 'about all of them'
-  return { state: 'busy', text: `${fact} Not everyone knows ${unknown} yet.`, why }
+  return { state: 'busy', text: `${fact} Not everyone knows ${unknown} yet.`, why, phases }
 }
 
-function idle({ servers, settings }: GossipView): Told {
+function idle({ servers, settings }: GossipView): Headline {
   const pings = `Every ${secondsText(settings.probeInterval)}, each server pings one other.`
   const isQuiet = servers.every(({ suspectedBy }) => suspectedBy === 0)
   return servers.length > FEW
     ? {
         state: 'calm',
-        text: `${countText(servers.length)} servers, and no news yet. Write some, and watch it spread.`,
+        text: `${countText(servers.length)} servers, and no news yet.`,
         why: pings,
       }
     : { state: 'calm', text: `${pings}${isQuiet ? ' Nobody is suspected.' : ''}` }
 }
-
-function seenBy({ servers }: GossipView, viewpoint: string): Told {
-  const counts = (['alive', 'suspect', 'dead', 'left', 'unknown'] as const).flatMap((belief) => {
-    const count = servers.filter(({ id, believed }) => id !== viewpoint && believed === belief).length
-    return count === 0 ? [] : [`${count} ${belief}`]
-  })
-  return {
-    state: 'calm',
-    text: `${viewpoint}’s list of the others: ${counts.join(', ')}.`,
-    why: 'Each server keeps its own list.',
-  }
-}
-
-const REQUEST = /^You let (\S+) (write|read) /
-
-/** News and failure detection run side by side, so a headline about one has no causes from the other. */
-function causesOf({ rumours: [rumour] }: GossipView, context: SuggestionContext, told: Told): Cause[] {
-  const { events, world, actedAt } = context
-  const isNews = isAboutNews(told.text)
-  const hasWaited = rumour !== undefined && (rumour.at.length < rumour.of || (rumour.at.at(-1) ?? 0) > actedAt)
-  const contact =
-    hasWaited && context.last?.type === 'mend'
-      ? events.find(({ at, brief = '' }) => at >= actedAt && brief.includes(' contacted '))
-      : undefined
-  const concerns = (event: (typeof events)[number]) =>
-    event.tone === 'user' || isAboutNews(event.brief ?? event.text) === isNews || event === contact
-  const [first, ...rest] = chainOf({ ...context, events: events.filter(concerns) })
-  if (first === undefined) return []
-  if (!REQUEST.test(first.text)) return [first, ...rest]
-  // A client's request is told as theirs, and follows the fault that is in force.
-  const text = first.text.replace(REQUEST, (_, name, verb) => `${name} ${verb === 'write' ? 'wrote' : 'read'} `)
-  const kind = world.cuts.length > 0 ? /^You (cut|split)/ : world.network.loss > 0 ? /^You [^“]*\blos[se]/ : null
-  const fault = events.findLast((one) => one.tone === 'user' && kind?.test(one.text))
-  const own = isNews ? [{ ...first, text }] : []
-  if (fault === undefined) return [...own, ...rest]
-  const cause = asCause(fault)
-  const loss = `You set the loss to ${Math.round(world.network.loss * 100)}%`
-  return [world.cuts.length > 0 ? cause : { ...cause, text: loss }, ...own, ...rest.slice(-1)]
-}
-
-const isAboutNews = (text: string): boolean => /“|no news/.test(text)

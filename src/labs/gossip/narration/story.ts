@@ -15,6 +15,7 @@ import { beliefOf, isLive, MAX_MATRIX } from '../view-model/beliefs.ts'
 import { lastRead, readText } from '../view-model/read.ts'
 import { rumoursOf } from '../view-model/spread.ts'
 import { stampOf, valueIn } from '../protocol/stamps.ts'
+import { FACT } from './facts.ts'
 import { unreachableDoubters } from './reachability.ts'
 import type { Action, Gossip, Note } from '../types.ts'
 
@@ -31,16 +32,16 @@ function linkOf(id: ProcessId, note: Note): Partial<Sentence> {
     case 'probeFailed':
       return { brief: `${id} got no ack from ${note.node}` }
     case 'suspects':
-      return { brief: `${id} suspected ${note.node}` }
+      return { brief: `${id} suspected ${note.node}`, fact: FACT.suspected }
     case 'declares':
     case 'misses':
-      return { brief: `${id} declared ${note.node} dead`, isTurn: true }
+      return { brief: `${id} declared ${note.node} dead`, isTurn: true, fact: FACT.declared }
     case 'refutes':
-      return { brief: `${id} refuted` }
+      return { brief: `${id} refuted`, fact: FACT.refuted }
     case 'joined':
-      return { brief: `${id} joined through ${note.via}`, isTurn: true }
+      return { brief: `${id} joined through ${note.via}`, isTurn: true, fact: FACT.joined }
     case 'reconnects':
-      return { brief: `${id} contacted ${note.to} again`, isTurn: true }
+      return { brief: `${id} contacted ${note.to} again`, isTurn: true, fact: FACT.reconnected }
     case 'gone':
       return { brief: `${id} left`, isTurn: true }
     default:
@@ -84,6 +85,7 @@ function noteSentence(id: ProcessId, note: Note, world: World<Gossip>): Sentence
     case 'believes':
       return agreementSentence(id, note, world)
     case 'joins':
+      if (note.seeds.length === 0) return say(`${id} is the only seed, so it has nobody to ask`, [id])
       return say(`${id} asks ${listOf(note.seeds, { max: 6 })} to let it join`, [id])
     case 'joined':
       return say(

@@ -35,7 +35,18 @@ export function suggest(view: GossipView, context: SuggestionContext, isStuck: b
     ...(world.cuts.length > 0 ? repairs(world) : []),
     ...(view.servers.length <= FEW ? faultsOfFew(view, context) : amongMany(view, context)),
   ]
-  return [...(isStuck ? waysOut(view, context) : []), ...tour, ...repairs(world).slice(0, 2), ...FURTHER]
+  return [
+    ...(isNewCut(view, context) ? acrossCut(view, context) : []),
+    ...(isStuck ? waysOut(view, context) : []),
+    ...tour,
+    ...repairs(world).slice(0, 2),
+    ...FURTHER,
+  ]
+}
+
+/** A cut is worth one write and one read before it is healed. */
+function isNewCut({ sides, servers }: GossipView, { done }: SuggestionContext): boolean {
+  return sides.length > 0 && servers.length > FEW && done.slice(-2).some(({ type }) => type === 'cut')
 }
 
 function waysOut(view: GossipView, context: SuggestionContext): Suggestions {
@@ -86,7 +97,7 @@ function acrossCut(view: GossipView, context: SuggestionContext): Suggestions {
 
 function amongMany(view: GossipView, context: SuggestionContext): Suggestions {
   const { servers, rumours, outlook } = view
-  const { world, done, inputs } = context
+  const { world, done, inputs, last } = context
   const clients = requestsOf(view, context)
   const writer = clients.find(({ id }) => id === chosenClient(inputs, CLIENTS)?.id) ?? clients[0]
   const hasDone = (type: string) => done.some((one) => one.type === type)
@@ -96,11 +107,13 @@ function amongMany(view: GossipView, context: SuggestionContext): Suggestions {
     world.cuts.length === 0 &&
     cutOff(side, world, side.length > 5 ? 'Cut it in halves' : `Cut ${side.length} servers off`)
   return [
-    rumours.length === 0 && writer?.write,
+    (rumours.length === 0 || last?.type === 'configure' || last?.type === 'network') && writer?.write,
     outlook !== null && lastAction(context)?.type !== 'read' && clients.find(({ server }) => !server.knows)?.read,
     !hasDone('cut') && cut,
     !hasDone('crash') && { control: 'crash' },
     lastAction(context)?.type !== 'write' && writer?.write,
+    !hasDone('configure') && view.settings.gossipNodes < 4 && { control: 'fan-out=4', label: 'Raise the fan-out to 4' },
+    hasDone('network') && world.network.loss === 0 && { control: 'other-size' },
     world.network.loss === 0
       ? { control: 'loss=50', label: 'Lose half of the messages' }
       : { control: 'loss=0', label: 'Stop the loss' },

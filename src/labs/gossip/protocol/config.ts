@@ -19,6 +19,8 @@ export interface GossipConfig {
   streamProbe: boolean
   gossipInterval: Micros
   gossipNodes: number
+  /** All servers gossip at the same ticks, and a rumour travels one hop in each. */
+  rounds: boolean
   retransmitMult: number
   suspicionMult: number
   suspicionMaxMult: number
@@ -78,6 +80,7 @@ export const DEFAULT_CONFIG: GossipConfig = {
   streamProbe: true,
   gossipInterval: ms(200),
   gossipNodes: 3,
+  rounds: false,
   retransmitMult: 4,
   suspicionMult: 4,
   suspicionMaxMult: 6,
@@ -106,11 +109,19 @@ export const DEFAULT_CONFIG: GossipConfig = {
 export interface Pace {
   readonly mode: GossipConfig['rumourMode']
   readonly round: Micros
+  /** Whether rounds begin at common ticks. Otherwise a round is only a span of time. */
+  readonly inStep: boolean
   /** The number of servers that each informed server reaches per round, early in the spread. */
   readonly fanout: number
 }
 
-export const paceOf = ({ rumourMode: mode, gossipInterval, gossipNodes, rumourInterval }: GossipConfig): Pace =>
+export const paceOf = ({
+  rumourMode: mode,
+  gossipInterval,
+  gossipNodes,
+  rumourInterval,
+  rounds,
+}: GossipConfig): Pace =>
   mode === 'memberlist'
-    ? { mode, round: gossipInterval, fanout: gossipNodes }
-    : { mode, round: rumourInterval, fanout: mode === 'push-pull' ? 2 : 1 }
+    ? { mode, round: gossipInterval, inStep: rounds, fanout: gossipNodes }
+    : { mode, round: rumourInterval, inStep: rounds, fanout: mode === 'push-pull' ? 2 : 1 }

@@ -1,7 +1,8 @@
 import { type Env, ms, type ProcessId, toMs } from '../../../kit/index.ts'
 import type { MemberList } from './member-list.ts'
 import { hearDead, isMember, merge } from './membership.ts'
-import { since3, since4 } from '../legacy/versions.ts'
+import { since3, since4, since6 } from '../legacy/versions.ts'
+import { isGossiping } from './rumours.ts'
 import { pick, sendStream } from './sending.ts'
 import type { ServerState } from './state.ts'
 import { pushPullScale } from './timing.ts'
@@ -14,16 +15,18 @@ import type { Update } from './messages.ts'
 export function join(self: ServerState, env: Env<Gossip>, via?: ProcessId): void {
   const seeds = via === undefined ? seedsOf(env) : [via]
   env.note({ type: 'joins', seeds })
+  // The only seed has nobody to wait for: it is a cluster of one until somebody calls it.
+  if (seeds.length === 0 && self.phase === 'joining' && since6.sharesSeeds(env)) self.phase = 'member'
   for (const seed of seeds) offer(self, seed, true, env)
   if (self.phase === 'joining' && env.config.joinRetry > 0) env.setTimer('join', env.config.joinRetry)
 }
 
 /** The first servers of the cluster, excluding this one. */
-export function seedsOf(env: Pick<Env<Gossip>, 'self' | 'config' | 'peers'>): readonly ProcessId[] {
+export function seedsOf(env: Pick<Env<Gossip>, 'self' | 'config' | 'peers' | 'rules'>): readonly ProcessId[] {
   const { seeds } = env.config
   const others = env
     .peers('server')
-    .slice(0, seeds + 1)
+    .slice(0, since6.sharesSeeds(env) ? seeds : seeds + 1)
     .filter((name) => name !== env.self)
   return others.slice(0, seeds)
 }
@@ -67,10 +70,12 @@ export function onPushPull(
 /** Serf keeps this many recent user events (`EventBuffer`). */
 const RECENT_RUMOURS = 512
 
-/** Anti-entropy: sends the recent rumours, however often they have been told. */
+/** Anti-entropy: sends the recent rumours, however often they have been told. It must not overtake the rounds. */
 function sendRumours(self: ServerState, to: ProcessId, env: Env<Gossip>): void {
   const all: Update[] = []
-  self.rumours.forEach((_, rumour) => void all.push({ type: 'rumour', rumour }))
+  self.rumours.forEach((_, rumour) => {
+    if (!env.config.rounds || !isGossiping(self, rumour)) all.push({ type: 'rumour', rumour })
+  })
   if (all.length > 0) sendStream(self, to, { type: 'Gossip', updates: all.slice(-RECENT_RUMOURS) }, env)
 }
 

@@ -25,6 +25,10 @@ export class Queue {
     return this.#items
   }
 
+  has(update: Update): boolean {
+    return this.#byName.has(nameOf(update))
+  }
+
   add(update: Update): void {
     const name = nameOf(update)
     const old = this.#byName.get(name)
@@ -32,13 +36,13 @@ export class Queue {
     this.#insert({ update, times: 0, bytes: sizeOf(update), n: ++this.#count })
   }
 
-  /** Takes the updates that fit in `bytes` and counts a transmit for each. Drops an update after `limit` transmits. */
-  take(bytes: number, limit: number): Updates {
+  /** Takes the due updates that fit in `bytes` and counts a transmit for each. Drops an update after `limit` transmits. */
+  take(bytes: number, limit: number, isDue?: (update: Update) => boolean): Updates {
     const taken: Telling[] = []
     let free = bytes
     for (let i = 0; i < this.#items.length; ) {
       const item = this.#items[i] as Telling
-      if (item.bytes > free) {
+      if (item.bytes > free || isDue?.(item.update) === false) {
         if (free < SMALLEST) break
         i++
         continue

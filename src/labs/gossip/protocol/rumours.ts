@@ -1,6 +1,6 @@
 import { type Env, LayeredMap, type ProcessId } from '../../../kit/index.ts'
 import { type GossipConfig, paceOf } from './config.ts'
-import { broadcast, pick, sendDatagram, untilTick } from './sending.ts'
+import { broadcast, mayPassOn, pick, sendDatagram, untilGossip } from './sending.ts'
 import type { Rumour, ServerState } from './state.ts'
 import type { Gossip } from '../types.ts'
 
@@ -30,7 +30,7 @@ export function hearRumour(self: ServerState, rumour: string, from: ProcessId, e
 export function startAsking(self: ServerState, env: Env<Gossip>): void {
   if (self.asking || !asks(env.config)) return
   self.asking = true
-  env.setTimer('rumour', untilTick(self.phaseOfGossip, env.config.rumourInterval, env.elapsed()))
+  env.setTimer('rumour', untilGossip(self, env.config.rumourInterval, env))
 }
 
 /** One cycle: pushes hot rumours to a random partner, pulls from it, or both. */
@@ -40,8 +40,8 @@ export function onRumourTick(self: ServerState, env: Env<Gossip>): void {
   countRedundantCycle(self, env)
   const hot = hotRumours(self)
   if (hot.length > 0 || asks(env.config)) {
-    env.setTimer('rumour', untilTick(self.phaseOfGossip, rumourInterval, env.elapsed()))
-    const rumours = rumourMode === 'pull' ? [] : hot
+    env.setTimer('rumour', untilGossip(self, rumourInterval, env))
+    const rumours = rumourMode === 'pull' ? [] : due(self, hot, env)
     const [to] = pick(self, 1, ({ standing }) => standing === 'alive', env)
     if (to === undefined) return
     env.trace?.('round.push', rumours.length > 0, { node: to, rumours })
@@ -56,7 +56,7 @@ export function onRumours(
   { rumours, ask }: { rumours: readonly string[]; ask: boolean },
   env: Env<Gossip>,
 ): void {
-  const mine = ask ? hotRumours(self).filter((rumour) => !rumours.includes(rumour)) : []
+  const mine = ask ? due(self, hotRumours(self), env).filter((rumour) => !rumours.includes(rumour)) : []
   const fresh = rumours.filter((rumour) => hearRumour(self, rumour, from, env))
   const known = rumours.filter((rumour) => !fresh.includes(rumour))
   if (rumours.length > 0) sendDatagram(self, from, { type: 'Feedback', known, fresh }, env)
@@ -80,6 +80,13 @@ export function onFeedback(
   for (const rumour of fresh) change(self, rumour, (it) => ({ ...it, needed: true }))
 }
 
+/** Whether the server has yet to finish passing this rumour on. */
+export const isGossiping = (self: ServerState, rumour: string): boolean =>
+  self.rumours.get(rumour)?.hot === true || self.events.has({ type: 'rumour', rumour })
+
+const due = (self: ServerState, rumours: readonly string[], env: Env<Gossip>): string[] =>
+  rumours.filter((rumour) => mayPassOn(self, rumour, env.config.rumourInterval, env))
+
 const asks = ({ rumourMode }: GossipConfig): boolean => rumourMode === 'pull' || rumourMode === 'push-pull'
 
 function learn(self: ServerState, rumour: string, from: ProcessId, env: Env<Gossip>): void {
@@ -96,7 +103,7 @@ function learn(self: ServerState, rumour: string, from: ProcessId, env: Env<Goss
     known: false,
   })
   if (!classic) broadcast(self, { type: 'rumour', rumour }, env)
-  else if (!asks(env.config)) env.setTimer('rumour', untilTick(self.phaseOfGossip, env.config.rumourInterval, heardAt))
+  else if (!asks(env.config)) env.setTimer('rumour', untilGossip(self, env.config.rumourInterval, env))
 }
 
 /** Ends a pull cycle: raises the counter of each rumour that no partner needed, and resets the others. */

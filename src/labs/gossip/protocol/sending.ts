@@ -22,19 +22,21 @@ export function broadcast(self: ServerState, update: Update, env: Env<Gossip>): 
   else self.news.add(update)
   if (self.gossiping) return
   self.gossiping = true
-  env.setTimer('gossip', untilTick(self.phaseOfGossip, env.config.gossipInterval, env.elapsed()))
+  env.setTimer('gossip', untilGossip(self, env.config.gossipInterval, env))
 }
 
-/** The updates that fit on a message of `used` bytes. Membership news has priority over rumours. */
-export function piggyback(self: ServerState, used: number, env: Env<Gossip>): Updates {
+/** The updates that fit on a message of `used` bytes. Membership news has priority. In rounds, only a tick carries rumours. */
+export function piggyback(self: ServerState, used: number, env: Env<Gossip>, isTick = false): Updates {
   // Fast path: the queues are empty unless the server is gossiping.
   if (!self.gossiping) return NO_UPDATES
   const limit = limitOf(self, env)
   const room = env.config.packet - used
   const news = self.news.take(room, limit)
-  if (self.events.length === 0) return news
+  if (self.events.length === 0 || (env.config.rounds && !isTick)) return news
   const left = news.reduce((sum, update) => sum - sizeOf(update), room)
-  return [...news, ...self.events.take(left, limit)]
+  const isDue = (update: Update) =>
+    update.type !== 'rumour' || mayPassOn(self, update.rumour, env.config.gossipInterval, env)
+  return [...news, ...self.events.take(left, limit, isDue)]
 }
 
 /** Sends queued updates to a few random servers on each tick, until the queues are empty. */
@@ -44,13 +46,13 @@ export function onGossipTick(self: ServerState, env: Env<Gossip>): void {
   const hears = ({ standing, since }: Member): boolean =>
     standing === 'alive' || standing === 'suspect' || (standing === 'dead' && now - since <= gossipToTheDead)
   for (const to of pick(self, gossipNodes, hears, env)) {
-    const updates = piggyback(self, COMPOUND, env)
+    const updates = piggyback(self, COMPOUND, env, true)
     if (updates.length === 0) break
     env.trace?.('round.gossip', true, { node: to, updates, limit: limitOf(self, env) })
     sendDatagram(self, to, { type: 'Gossip', updates }, env)
   }
   self.gossiping = self.news.length + self.events.length > 0
-  if (self.gossiping) env.setTimer('gossip', untilTick(self.phaseOfGossip, gossipInterval, now))
+  if (self.gossiping) env.setTimer('gossip', untilGossip(self, gossipInterval, env))
 }
 
 /**
@@ -81,6 +83,17 @@ function take(picked: ProcessId[], name: ProcessId, { members }: ServerState, fi
 export function untilTick(phase: number, interval: number, now: number): number {
   const since = (now - phase) % interval
   return since < 0 ? -since : interval - since
+}
+
+/** The time until its next gossip. Rounds count from the start of the run, so a restarted server is in step too. */
+export const untilGossip = (self: ServerState, interval: number, env: Env<Gossip>): number =>
+  untilTick(env.config.rounds ? 0 : self.phaseOfGossip, interval, env.elapsed())
+
+/** A rumour waits for the next round, even if a pause has made this round's tick late, or a partner asks for it. */
+export function mayPassOn(self: ServerState, rumour: string, interval: number, env: Env<Gossip>): boolean {
+  if (!env.config.rounds) return true
+  const now = env.elapsed()
+  return (self.rumours.get(rumour)?.heardAt ?? now) < now - (now % interval)
 }
 
 const STREAM = { channel: 'stream' } as const

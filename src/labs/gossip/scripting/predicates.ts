@@ -1,9 +1,9 @@
-import { type Predicate, type ProcessId, SECOND, type World } from '../../../kit/index.ts'
+import { type Predicate, type ProcessId, SECOND, unquoted, type World } from '../../../kit/index.ts'
 import { beliefOf, holdsBeliefs, isLive, phaseOf } from '../view-model/beliefs.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import { lastRead } from '../view-model/read.ts'
 import { type Standing, STANDINGS } from '../protocol/roster.ts'
-import { since3, since4 } from '../legacy/versions.ts'
+import { since3, since4, since6 } from '../legacy/versions.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Gossip } from '../types.ts'
 import { watchedBy } from '../protocol/heartbeats.ts'
@@ -16,6 +16,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'everyone believes SERVER is WORD',
     says: 'All live servers but itself.',
+    vacuous: (world, [about]) => nobodyLive(world, about),
     noted: true,
     words: BELIEFS,
     holds: (world, [about, word]) => believers(world, about, word).length === others(world, about).length,
@@ -23,6 +24,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'somebody believes SERVER is WORD',
     says: 'At least one live server other than itself.',
+    vacuous: (world, [about]) => nobodyLive(world, about),
     noted: true,
     words: BELIEFS,
     holds: (world, [about, word]) => world.ids('server').some((id) => believes(world, id, about, word)),
@@ -67,6 +69,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'all live servers agree',
     says: 'Every live server believes just those alive that are, in their present incarnations.',
+    vacuous: (world) => nobodyLive(world),
     holds: agree,
   },
   {
@@ -78,6 +81,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'rumour WORD has reached everyone',
     says: 'Every live server knows it.',
+    vacuous: (world) => nobodyLive(world),
     noted: true,
     holds: (world, [rumour]) => live(world).every((id) => knows(world, id, rumour as string)),
   },
@@ -91,11 +95,8 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'nobody repeats WORD',
     says: 'No live server still passes this rumour on.',
-    holds: (world, [rumour]) =>
-      !isRepeated(
-        live(world).map((id) => world.state(id)),
-        rumour as string,
-      ),
+    vacuous: (world) => nobodyLive(world),
+    holds: (world, [word]) => !live(world).some((id) => repeats(world, id, word as string)),
   },
   {
     pattern: 'servers ask NUMBER helpers',
@@ -114,6 +115,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'the last read was stale',
     says: 'The server that was read last had not heard the newest rumour then.',
+    vacuous: (world) => (lastRead(world) ? null : 'nobody has read'),
     noted: true,
     holds: (world) => (lastRead(world)?.missing ?? null) !== null,
   },
@@ -144,6 +146,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'nobody suspects anybody',
     says: 'No live server has a suspicion.',
+    vacuous: (world) => nobodyLive(world),
     noted: true,
     holds: (world) => live(world).every((id) => world.state(id)?.suspicions.size === 0),
   },
@@ -188,6 +191,7 @@ export const predicates: readonly Predicate<Gossip>[] = [
   {
     pattern: 'some live server is believed dead',
     says: 'A running, paused or stalled server believes that a live one is dead.',
+    vacuous: (world) => nobodyLive(world),
     noted: true,
     holds: (world) => holders(world).some((id) => holdsDead(world, id)),
   },
@@ -267,5 +271,21 @@ function believeEachOther(world: World<Gossip>, a: ProcessId, b: ProcessId): boo
 /** A written value counts under any timestamp. */
 export function knows(world: World<Gossip>, id: ProcessId, word: string): boolean {
   const rumours = world.state(id)?.rumours
-  return rumours !== undefined && (rumours.has(word) || [...rumours.keys()].some((one) => valueIn(one) === word))
+  return (
+    rumours !== undefined &&
+    (rumours.has(word) || [...rumours.keys()].some((one) => unquoted(valueIn(one)) === unquoted(word)))
+  )
+}
+
+function repeats(world: World<Gossip>, id: ProcessId, word: string): boolean {
+  const state = world.state(id) as ServerState
+  const written = since6.repeatsWrittenNews(world)
+    ? [...state.rumours.keys()].filter((one) => unquoted(valueIn(one)) === unquoted(word))
+    : []
+  return [word, ...written].some((rumour) => isRepeated([state], rumour))
+}
+
+function nobodyLive(world: World<Gossip>, except?: ProcessId): string | null {
+  if (world.ids('server').some((id) => id !== except && isLive(world, id))) return null
+  return except === undefined ? 'no server is running' : 'no other server is running'
 }

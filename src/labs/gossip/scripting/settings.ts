@@ -213,6 +213,14 @@ export const SETTINGS: readonly Setting<Gossip>[] = [
     applies: isSwim,
   },
   {
+    key: 'rounds',
+    label: 'Gossip in rounds',
+    says: 'All servers gossip at the same ticks, and a rumour travels one hop in each, never on a ping. Off: each server has its own ticks, as in memberlist.',
+    source: 'Demers et al. 1987 (cycles)',
+    kind: toggle,
+    live: true,
+  },
+  {
     key: 'rumourMode',
     label: 'Rumours spread by',
     says: 'memberlist: on the back of messages and gossip. Or one of the classic protocols, one partner at a time.',

@@ -19,7 +19,7 @@ export const HEARTBEAT_FIELDS: StartModel['fields'] = [
   {
     name: 'heartbeats',
     label: 'Or heartbeats',
-    says: '“g2 > g1”, “g1 - g2” for both ways, or ring, central, tree or all-to-all. Add the least and greatest delay in seconds, “2 to 7”, to set the watcher’s timeout.',
+    says: '“g2 > g1, g3”, “g1 - g2” for both ways, or ring, central, tree or all-to-all. Add the least and greatest delay in seconds, “2 to 7”, to set the watcher’s timeout.',
     size: 'lines',
   },
   { name: 'period', label: 'Period', says: 'Seconds between heartbeats; 1 by default.', size: 'short' },
@@ -27,6 +27,7 @@ export const HEARTBEAT_FIELDS: StartModel['fields'] = [
 
 const PATTERNS = ['all-to-all', 'ring', 'central', 'tree'] as const
 const PAIR = /^(\w+) ?(?:(->|→|>)|<->|[-–—↔, ]) ?(\w+)(.*)$/
+const MORE_WATCHERS = /^(?:[ ,&]+[a-z]\w*)*/
 const BOUNDS = /^[ :,=([]*([\d.]+) ?(ms|s)?(?: to | ?[-–—,] ?| )([\d.]+) ?(ms|s)?[)\]]?[.,]?$/
 
 export function readHeartbeats(given: Given, servers: readonly ProcessId[]): GivenHeartbeats | null {
@@ -53,9 +54,13 @@ function readLine(line: Given, servers: readonly ProcessId[]): Route[] {
   const [, first = '', oneWay, second = '', rest = ''] =
     PAIR.exec(line.text) ?? line.expected(`two servers, such as “g2 > g1”, or one of ${PATTERNS.join(', ')}`)
   const server = (name: string) => line.part(name).server(servers)
-  const [from, to, delay] = [server(first), server(second), readBounds(line.part(rest))]
-  if (from === to) line.expected('two different servers')
-  return [{ from, to, delay }, ...(oneWay ? [] : [{ from: to, to: from, delay }])]
+  const [more = ''] = MORE_WATCHERS.exec(rest) ?? []
+  const others = more.match(/\b(?!and\b)\w+/g) ?? []
+  if (!oneWay && others.length > 0) line.expected('two servers, or an arrow to several, such as “g1 > g2, g3”')
+  const [from, watchers] = [server(first), [second, ...others].map(server)]
+  const delay = readBounds(line.part(rest.slice(more.length)))
+  if (watchers.includes(from)) line.expected('two different servers')
+  return watchers.flatMap((to) => [{ from, to, delay }, ...(oneWay ? [] : [{ from: to, to: from, delay }])])
 }
 
 /** In the binary tree, each server sends to its parent. */

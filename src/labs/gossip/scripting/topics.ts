@@ -4,28 +4,32 @@ import type { Gossip } from '../types.ts'
 /** Up to this many servers are drawn large, each with what it believes. */
 export const FEW = 8
 
+const SANDBOX = {
+  setupOf: 'rumour-in-thirty',
+  servers: 15,
+  speed: 0.25,
+  inputs: { client: 'c1' },
+  // Anti-entropy, reconnects and verdicts come within seconds, so that one can watch them.
+  config: {
+    gossipNodes: 2,
+    suspicionMult: 2,
+    dynamicSuspicion: false,
+    localHealth: false,
+    pushPullRumours: true,
+    pushPullInterval: seconds(3),
+    reconnectInterval: seconds(1),
+    joinRetry: seconds(2),
+  },
+}
+
 export const topics: readonly Topic<Gossip>[] = [
   {
     id: 'membership',
     title: 'Spreading news',
     opening: 'intro',
-    experiment: { speed: 0.25, config: { dynamicSuspicion: false } },
-    sandbox: {
-      servers: 15,
-      speed: 0.25,
-      inputs: { client: 'c1' },
-      // Anti-entropy, reconnects and verdicts come within seconds, so that one can watch them.
-      config: {
-        gossipNodes: 2,
-        suspicionMult: 2,
-        dynamicSuspicion: false,
-        localHealth: false,
-        pushPullRumours: true,
-        pushPullInterval: seconds(3),
-        reconnectInterval: seconds(1),
-        joinRetry: seconds(2),
-      },
-    },
+    experiment: { setupOf: 'rumour-in-thirty', speed: 0.25, config: { dynamicSuspicion: false } },
+    sandbox: SANDBOX,
+    namedSandbox: { ...SANDBOX, name: 'rounds', config: { ...SANDBOX.config, rounds: true } },
     includes: ({ processes }) => processes.length > FEW,
   },
   {
@@ -41,7 +45,7 @@ export const topics: readonly Topic<Gossip>[] = [
 export const pictures: readonly Picture[] = [
   {
     id: 'membership',
-    says: 'The servers. It follows the latest rumour, or the detection of one failure.',
+    says: 'The servers with the calls of the present round or one probe, and the record: who told whom, or who seems alive.',
     parts: {
       steps: 'the steps from the ping to the verdict, with their settings',
       probes: 'the paths of the ping and of the helpers’ pings',

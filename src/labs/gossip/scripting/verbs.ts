@@ -54,7 +54,12 @@ export const verbs: readonly Verb<Gossip>[] = [
       if (via !== undefined && (via === value || !world.ids('server').includes(via)))
         return { error: `via: expected another server, found “${via}”` }
       if (world.has(value) && world.status(value) === 'down' && phaseOf(world, value) === 'left') {
-        const seeds = seedsOf({ self: value, config: world.configOf(value), peers: (role) => world.ids(role) })
+        const seeds = seedsOf({
+          self: value,
+          config: world.configOf(value),
+          rules: world.rules,
+          peers: (role) => world.ids(role),
+        })
         return via === undefined || seeds.includes(via)
           ? { command: { type: 'restart', process: value } }
           : { error: `via: ${value} has left and shut down, and ${via} is not one of its seeds; restart it first` }

@@ -123,3 +123,17 @@ it.each([
   simulation.advanceTo(seconds(6))
   expect(simulation.status('g3')).toBe(status)
 })
+
+it.each([
+  ['5', 3],
+  ['6', 1],
+])('in version %s, the only seed knows %d members after it was forgotten and restarts', (version, known) => {
+  const setup = defaultSetup(lab, 1, 3, { ...lab.defaults.config, seeds: 1 })
+  const simulation = new Simulation(labAt(lab, version), { setup, commands: [] })
+  simulation.apply({ type: 'crash', process: 'g1' })
+  simulation.advanceTo(seconds(100))
+  simulation.apply({ type: 'restart', process: 'g1' })
+  simulation.advanceTo(seconds(140))
+  expect(simulation.state('g1')?.members.known).toBe(known)
+  expect(simulation.state('g1')?.phase).toBe('member')
+})

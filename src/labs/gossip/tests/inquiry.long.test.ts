@@ -58,14 +58,13 @@ it.each([6, 30, 100])('follows a crash among %i servers from the ping to the ver
   expect(said().text).toBe('g4 has restarted, and is a member again.')
 })
 
-it('stays with a server that is cut off, and takes its viewpoint only on request', () => {
+it('stays with a server that is cut off, and follows its probe on request', () => {
   const { view, cut, play, said } = open(30, {})
   cut(['g5'])
   expect(play(20).filter((step) => !step.startsWith('g5 '))).toEqual([])
   expect(said()).toMatchObject({ text: 'g5 is declared dead, but it is only cut off.', state: 'stuck' })
+  expect([view({ focus: 4 }).viewpoint, view({ focus: 4, sees: 1 }).viewpoint]).toEqual([null, 'g5'])
   expect(view({ focus: 4, follows: 1 })).toMatchObject({ isPicked: true, inquiry: { target: 'g5', step: 'dead' } })
-  expect(view({ focus: 4 }).viewpoint).toBeNull()
-  expect(view({ focus: 4, sees: 1 }).viewpoint).toBe('g5')
 })
 
 it('shows the helper that gets round a cut link, and a suspicion without helpers', () => {
@@ -149,7 +148,8 @@ it.each([1, 2, 3, 4, 5, 6])('tells a refutation from the moment it happens, with
   play(1)
   timeline.act({ type: 'resume', process: 'g4' })
   while (view().totals.refutations === 0) timeline.seek(timeline.world.now + ms(5))
-  for (let i = 0; i < 30; i++, play(0.05)) expect(said().text).toMatch(/^g4 (has )?refuted/)
+  for (let i = 0; i < 30; i++, play(0.05))
+    expect(said().phases).toContainEqual({ id: 'refute', text: 'g4 refutes', state: 'done' })
 })
 
 it('keeps the settings with which each rumour spread', () => {

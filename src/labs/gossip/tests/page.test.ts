@@ -12,7 +12,6 @@ import { lab } from '../lab.ts'
 import { observe } from '../view-model/observe.ts'
 import { predicates } from '../scripting/predicates.ts'
 import { act, gossipActions } from '../view/actions.ts'
-import { tellingsOf } from '../view/stage/tellings.ts'
 import { truthText } from '../view/describe.ts'
 import type { Gossip } from '../types.ts'
 
@@ -94,13 +93,4 @@ it('a suspicion is as old as it is, however often its timer was set again', asyn
     ) ?? []
   expect(declared?.text.startsWith(id)).toBe(true)
   expect(Number(span)).toBeGreaterThanOrEqual(4)
-})
-
-it('draws one branch to each hearer', () => {
-  const { timeline, view } = open(30)
-  const ids = view().servers.map(({ id }) => id)
-  timeline.act(act('g1', { type: 'tell', rumour: 'deploy' }))
-  timeline.seek(seconds(3))
-  const tellings = tellingsOf(view().servers, 0, Infinity)
-  expect(tellings.map(([, to]) => to).toSorted()).toEqual(ids.slice(1).toSorted())
 })

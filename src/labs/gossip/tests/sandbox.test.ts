@@ -8,8 +8,7 @@ import { lab } from '../lab.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import { reads, writes } from '../view-model/clients.ts'
 import type { GossipView } from '../view-model/view-types.ts'
-import { fieldLayout } from '../view/field/field-layout.ts'
-import { pathTo } from '../view/field/pointed.ts'
+import { pathTo } from '../view/stage/pointed.ts'
 
 async function open(seed = 1) {
   const player = await Player.open(lab as AnyLab, lab.topics?.[0] as unknown as Topic<LabTypes>, { seed })
@@ -39,8 +38,8 @@ it.each([1, 2, 3].flatMap((seed) => [1, 15, 90].map((apart) => ({ seed, apart })
     expect(look().situation.text).toBe('Ben read the old “sushi” at g15, but the newest was “pizza”.')
     heal(seconds(4))
     expect(news()).toEqual(['pizza'])
-    expect(look().situation.text).toBe('All 15 servers know “pizza”. It replaced the older “sushi”.')
-    expect(JSON.stringify(look().situation.causes)).not.toContain('sushi')
+    expect(look().situation.text).toBe('All 15 servers know “pizza”. The confirmed write “sushi” is overwritten.')
+    expect(JSON.stringify(look().situation.phases)).not.toContain('sushi')
     press({}, seconds(12))
     expect(look().view.wrong?.beliefs).toBe(0)
   },
@@ -74,31 +73,30 @@ it('keeps the rounds when the first server crashes, and counts every copy', asyn
   expect(look().view.cost.sent).toBe(16 * 8)
 })
 
-it('tells message loss in the headline, its causes and its reason', async () => {
+it('tells message loss in the headline and its reason', async () => {
   const { look, press } = await open()
   press({ commands: [{ type: 'network', settings: { loss: 0.7 } }] })
   press(writes('c1', 'g1', 'pizza'), ms(600))
   const { situation, view } = look()
   expect(situation.text).toBe('“pizza” is spreading, but the network loses 70% of the messages.')
   expect(situation.why).toContain(`Of ${view.cost.sent} messages with this news, ${view.cost.lost} were lost.`)
-  expect(situation.causes).toMatchObject([{ text: 'You set the loss to 70%' }, { text: 'Ada wrote “pizza” at g1' }])
 })
 
-it('gives a crash no causes from the news', async () => {
+it('gives a crash its own phases after news', async () => {
   const { look, press } = await open()
   press(writes('c1', 'g1', 'pizza'), ms(300))
   for (const process of ['g1', 'g9']) press({ commands: [{ type: 'crash', process }] })
   press({}, ms(1800))
   expect(look().situation.text).toBe('g1 and g9 have crashed. Not everyone knows about both yet.')
-  expect(JSON.stringify(look().situation.causes)).not.toContain('pizza')
+  expect(JSON.stringify(look().situation.phases)).toContain('of 2 dead to all')
 })
 
-it('says how many rounds fell into a cut', async () => {
+it('says how much of the time fell into a cut', async () => {
   const { look, press, cut, heal } = await open()
   cut(0)
   press(writes('c1', 'g1', 'pizza'), seconds(4))
   heal(seconds(4))
-  expect(look().situation.why).toMatch(/^The network was cut for 20 of the 2\d rounds/)
+  expect(look().situation.why).toMatch(/^The network was cut for 4 s while “pizza” spread\.$/)
 })
 
 it.each(['tacos', 'pizza at noon'])('takes the user’s “%s” to another size', async (value) => {
@@ -109,15 +107,6 @@ it.each(['tacos', 'pizza at noon'])('takes the user’s “%s” to another size
   expect(news()).toEqual([value])
 })
 
-it('spreads a crowd over the whole stage, clear of the cards and the clients', () => {
-  const ids = Array.from({ length: 1000 }, (_, i) => `g${i + 1}`)
-  const { places, card, clients } = fieldLayout({ width: 1240, height: 510, narrow: false }, ids, [])
-  const spots = [...places.values()]
-  expect(Math.max(...spots.map(({ x }) => x)) - Math.min(...spots.map(({ x }) => x))).toBeGreaterThan(1180)
-  for (const { x, y, width, height } of [card, ...clients.map(({ bubble }) => bubble)])
-    expect(spots.filter((one) => one.x > x && one.x < x + width && one.y > y && one.y < y + height)).toEqual([])
-})
-
 it('sums up each side of a cut', async () => {
   const { look, cut } = await open()
   cut(seconds(15))
@@ -126,21 +115,4 @@ it('sums up each side of a cut', async () => {
     { running: 9, dead: 6 },
   ])
   expect(look().situation.text).toBe('The network is cut into sides of 6 and 9. Each side believes the other dead.')
-})
-
-it.each([
-  { width: 1240, height: 510, narrow: false },
-  { width: 374, height: 460, narrow: true },
-])('keeps each side on its island, with room for names, in $width × $height', (room) => {
-  const ids = Array.from({ length: 15 }, (_, i) => `g${i + 1}`)
-  for (let size = 1; size < 15; size++) {
-    const sides = [ids.slice(0, size), ids.slice(size)]
-    const { places, islands } = fieldLayout(room, ids, sides)
-    for (const [i, { box }] of islands.entries())
-      for (const id of sides[i] ?? []) {
-        const { x = 0, r = 0 } = places.get(id) ?? {}
-        expect(r).toBeGreaterThanOrEqual(15)
-        expect(Math.abs(x - box.x - box.width / 2) + r).toBeLessThan(box.width / 2)
-      }
-  }
 })

@@ -37,10 +37,10 @@ export function controls(view: GossipView, context: ControlContext): Controls {
   const rumour = nextRumour(view)
   const config = world.config as GossipConfig
   const faults = [{ ...crashButton(target), disabled }, down !== undefined && restartButton(down)]
-  const [pause, loss] = [pauseButton(servers, target, disabled), lossSlider(world.network.loss)]
+  const [pause, loss] = [pauseButton(servers, target, disabled), lossMenu(world.network.loss)]
   if (view.heartbeats !== null) return [pause, ...faults, ...detectorControls(config, mayBegin), loss]
-  const spread = config.rumourMode === 'memberlist' ? fanOutSlider(config) : modeSelect(config)
-  const timeout = timeoutSlider(view, config)
+  const spread = config.rumourMode === 'memberlist' ? fanOutStepper(config) : modeSelect(config)
+  const timeout = timeoutMenu(view, config)
   return [
     ...requestSlot(view, context, running),
     ...faults,
@@ -56,8 +56,10 @@ export function controls(view: GossipView, context: ControlContext): Controls {
     view.tables.length > 0 && { ...MORE, id: 'table', label: 'Show a member table', inputs: { drawn: 'table' } },
     isFew ? timeout : spread,
     !isFew && inquiry !== null && { ...timeout, place: 'named', setting: false },
-    isFew && servers.length > 2 && helpersSlider(view),
+    isFew && servers.length > 2 && helpersStepper(view),
     loss,
+    !isFew && roundsSwitch(config),
+    !isFew && mayBegin && sizeMenu(servers.length, ownNews(view, context)),
     !isFew && mayBegin && sizeButton(servers.length, ownNews(view, context)),
   ]
 }
@@ -93,6 +95,8 @@ function pauseButton(servers: readonly ServerView[], process: string, disabled: 
     : { id: 'resume', label: `Resume ${still}`, commands: [{ type: 'resume', process: still }] }
 }
 
+const MENU = { type: 'menu', setting: true } as const
+const STEPPER = { type: 'stepper', setting: true } as const
 const SLIDER = { type: 'slider', setting: true } as const
 
 /** The usual values and the present one, in order. */
@@ -101,16 +105,15 @@ const including = (values: readonly number[], value: number): number[] =>
 
 export const MULTIPLIERS = [1, 2, 4, 8, 12, 20, 30, 60]
 
-const timeoutSlider = ({ settings }: GossipView, { suspicionMult }: GossipConfig): Control => ({
-  ...SLIDER,
+const timeoutMenu = ({ settings }: GossipView, { suspicionMult }: GossipConfig): Control => ({
+  ...MENU,
   id: 'timeout',
   label: 'Suspicion timeout',
-  short: 'Timeout',
   title: 'The least time that a suspect has to refute. It applies from the next suspicion on.',
   value: `${suspicionMult}`,
   options: including(MULTIPLIERS, suspicionMult).map((mult) => ({
     value: `${mult}`,
-    label: secondsText((settings.patience[0] / suspicionMult) * mult),
+    label: `Timeout ${secondsText((settings.patience[0] / suspicionMult) * mult)}`,
     ...configures({ suspicionMult: mult }),
   })),
 })
@@ -192,33 +195,30 @@ const modeSelect = ({ rumourMode }: GossipConfig): Control => ({
   })),
 })
 
-const helpersSlider = ({ settings, servers }: GossipView): Control => ({
-  ...SLIDER,
+const helpersStepper = ({ settings, servers }: GossipView): Control => ({
+  ...STEPPER,
   id: 'helpers',
-  label: 'Helpers: servers asked to ping a silent one',
-  short: 'Helpers',
+  label: 'Helpers',
   value: `${settings.helpers}`,
   options: numberOptions(0, servers.length - 2, (indirectChecks) => configures({ indirectChecks })),
 })
 
-const fanOutSlider = ({ gossipNodes }: GossipConfig): Control => ({
-  ...SLIDER,
+const fanOutStepper = ({ gossipNodes }: GossipConfig): Control => ({
+  ...STEPPER,
   id: 'fan-out',
-  label: 'Fan-out: servers told at a time',
-  short: 'Fan-out',
+  label: 'Fan-out',
   value: `${gossipNodes}`,
   options: numberOptions(1, Math.max(6, gossipNodes), (n) => configures({ gossipNodes: n })),
 })
 
-const lossSlider = (loss: number): Control => ({
-  ...SLIDER,
+const lossMenu = (loss: number): Control => ({
+  ...MENU,
   id: 'loss',
   label: 'Message loss',
-  short: 'Loss',
   value: `${Math.round(loss * 100)}`,
   options: including([0, 10, 20, 30, 50, 70, 90], Math.round(loss * 100)).map((share) => ({
     value: `${share}`,
-    label: `${share}%`,
+    label: `Loss ${share}%`,
     commands: [{ type: 'network' as const, settings: { loss: share / 100 } }],
   })),
 })
@@ -229,11 +229,37 @@ function ownNews({ rumours }: GossipView, { inputs }: ControlContext): string {
   return rumours.find(({ id }) => stampOf(id) !== null)?.text ?? (valueProblem(typed) === null ? typed : 'deploy')
 }
 
+const roundsSwitch = ({ rounds }: GossipConfig): Control => ({
+  type: 'switch',
+  setting: true,
+  id: 'rounds',
+  label: 'Rounds',
+  title:
+    'On: all servers gossip at the same ticks. Off: memberlist’s timing, where each has its own ticks and news also rides on pings.',
+  on: rounds,
+  ...configures({ rounds: !rounds }),
+})
+
+const sizeMenu = (servers: number, news: string): Control => ({
+  ...MENU,
+  id: 'size',
+  label: 'Start again with',
+  value: `${servers}`,
+  options: including(
+    SIZES.filter((n) => n > FEW),
+    servers,
+  ).map((n) => ({
+    value: `${n}`,
+    label: `${countText(n)} servers`,
+    ...withSize(n, news),
+  })),
+})
+
 function sizeButton(servers: number, news: string): Control {
   const other = servers < 1000 ? 1000 : 15
   return {
     id: 'other-size',
-    setting: true,
+    place: 'named',
     label: `Try ${countText(other)} servers`,
     short: `Try ${countText(other)}`,
     ...withSize(other, news),

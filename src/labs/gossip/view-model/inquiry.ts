@@ -55,7 +55,7 @@ export function inquiryOf(world: World<Gossip>, lead: Lead): Inquiry {
 
 function stepOf(world: World<Gossip>, { target, best, doubters }: Lead): Inquiry['step'] {
   if (best === null) {
-    if (doubters === 0) return 'unnoticed'
+    if (doubters === 0 && !isForgotten(world, target)) return 'unnoticed'
     return world.ids('server').some((id) => world.state(id)?.suspicions.has(target)) ? 'suspected' : 'dead'
   }
   const { witness, probe, rank } = best
@@ -64,6 +64,13 @@ function stepOf(world: World<Gossip>, { target, best, doubters }: Lead): Inquiry
   if (rank === OVER) return 'cleared'
   return world.state(witness)?.suspicions.has(target) ? 'suspected' : 'dead'
 }
+
+/** Whether some server has declared it dead, and has since dropped its row. */
+const isForgotten = (world: World<Gossip>, target: ProcessId): boolean =>
+  world.ids('server').some((id) => {
+    const state = world.state(id)
+    return holdsBeliefs(state) && state.lost.has(target) && state.members.get(target) === undefined
+  })
 
 function truthOf(world: World<Gossip>, { target, best, cuts }: Lead): Inquiry['truth'] {
   const status = world.status(target)

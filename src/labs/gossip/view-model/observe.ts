@@ -27,10 +27,13 @@ import {
 } from './beliefs.ts'
 import { viewFocus } from './focus-view.ts'
 import { chooseInquiry, endOf, isOpen, pickInquiry } from './leads.ts'
+import { lossOf } from './lost-write.ts'
 import { outlookOf } from './outlook.ts'
+import { viewRecord } from './record.ts'
+import { viewRetries } from './retries.ts'
 import { viewSides } from './sides.ts'
 import { answersOf } from './read.ts'
-import { suspicionTimeout } from '../protocol/timing.ts'
+import { retransmitLimit, suspicionTimeout } from '../protocol/timing.ts'
 import { copiesLeft, isRepeated, latestNews, roundOf, rumoursOf } from './spread.ts'
 import { MAX_TABLE, type ServerState } from '../protocol/state.ts'
 import { trafficOf } from './traffic.ts'
@@ -43,8 +46,7 @@ import { viewHeartbeats } from './heartbeats.ts'
 const MAX_RUMOURS = 4
 
 /**
- * `window.focus` is the index of the selected server, if any. With `window.sees` the stage takes its viewpoint, and with
- * `window.follows` it follows the probe of it.
+ * `window.focus` is the index of the selected server, if any. With `window.follows` the stage follows the probe of it.
  */
 export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 'shown'>): GossipView {
   const isSwim = world.config.detector === 'swim'
@@ -66,9 +68,8 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
   const read = last !== null && world.now - last.at < READ_STAYS && last.at >= (rumours[0]?.at[0] ?? 0) ? last : null
   const inquiry = read === null && isSwim ? chooseInquiry(world, doubts) : null
   const leftAt = news?.standing === 'left' ? (news.at[0] ?? 0) : 0
-  const { costs = [], pastCuts = [] } = shownBy(past, boundedRetelling) ?? {}
+  const { costs = [], trails = [], pastCuts = [], lastWrite = null } = shownBy(past, boundedRetelling) ?? {}
   return {
-    viewpoint: window['sees'] === 1 ? focus : null,
     inquiry: picked ?? (inquiry !== null && isInFront(inquiry, rumours[0], leftAt, world.now) ? inquiry : null),
     isPicked: picked !== null,
     sides: viewSides(world),
@@ -80,6 +81,7 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
     isRepeated: latest !== undefined && isRepeated(states, latest),
     servers: ids.map((id, i) => viewServer(seen, id, i)),
     focus,
+    viewpoint: window['sees'] === 1 ? focus : null,
     focused: focus === null ? null : viewFocus(world, focus),
     tables: isSwim && ids.length <= MAX_TABLE ? states.map((state) => tableOf(state, ids)) : [],
     heartbeats: isSwim ? null : viewHeartbeats(world, past),
@@ -87,10 +89,13 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
     matrix,
     rumours: rumours.slice(0, MAX_RUMOURS),
     cost: costs.findLast(([rumour]) => rumour === latest)?.[1] ?? NO_COST,
+    record: viewRecord(trails, rumours, world),
     pastCuts,
+    lostWrite: lastWrite && lossOf(world, lastWrite, rumours, costs),
     news,
     wrong: matrix === null ? null : countWrong(world, ids, matrix),
     totals: totalsOf(states),
+    retries: viewRetries(world),
     traffic: trafficOf(world, states),
     settings: settingsOf(world),
   }
@@ -159,11 +164,19 @@ function viewServer(seen: Seen, id: ProcessId, index: number): ServerView {
         : null,
     suspectedBy: suspects,
     deadTo: dead,
+    isReviving: matrix !== null && dead > 0 && hasRefuted(world, id),
     patience: matrix !== null && suspects > 0 ? shortestPatience(world, id) : null,
     suspects: state?.suspicions.size ?? 0,
+    hasLost: (state?.lost.size ?? 0) > 0,
     score: state?.score ?? 0,
   }
 }
+
+const hasRefuted = (world: World<Gossip>, id: ProcessId): boolean =>
+  world.ids('server').every((holder) => {
+    const row = world.state(holder)?.members.get(id)
+    return row?.standing !== 'dead' || row.incarnation < (world.state(id)?.incarnation ?? 0)
+  })
 
 function shortestPatience(world: World<Gossip>, about: ProcessId): ServerView['patience'] {
   let first: ServerView['patience'] = null
@@ -202,6 +215,7 @@ function settingsOf(world: World<Gossip>): GossipView['settings'] {
     patience,
     gossipInterval,
     gossipNodes,
+    mostCalls: retransmitLimit(config.retransmitMult, servers),
     mode,
     rumourInterval,
     pace: paceOf(config),

@@ -27,6 +27,6 @@ function calls(world: World<Gossip>, from: ProcessId, to: ProcessId): boolean {
   const [state, config] = [world.state(from), world.configOf(from)]
   if (config.pushPullInterval > 0 && beliefOf(world, from, to) === 'alive') return true
   if (config.reconnectInterval > 0 && state?.lost.has(to)) return true
-  const seeds = () => seedsOf({ self: from, config, peers: (role) => world.ids(role) })
+  const seeds = () => seedsOf({ self: from, config, rules: world.rules, peers: (role) => world.ids(role) })
   return config.joinRetry > 0 && state?.phase === 'joining' && seeds().includes(to)
 }

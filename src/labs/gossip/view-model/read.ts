@@ -4,6 +4,7 @@ import type { Request, ServerState } from '../protocol/state.ts'
 import type { Gossip } from '../types.ts'
 import { rumoursOf } from './spread.ts'
 import type { AnswerView, RumourView } from './view-types.ts'
+import { isTie } from './words.ts'
 
 /** The latest request of each client that a running server remembers. `ranked` holds all rumours, the newest first. */
 export function answersOf(world: World<Gossip>, ranked: readonly RumourView[]): AnswerView[] {
@@ -40,9 +41,11 @@ export function lastRead(world: World<Gossip>, among: readonly ProcessId[] = wor
 
 export function readText({ server, client, answer, missing }: AnswerView): string {
   const [value, newest] = [answer, missing].map((rumour) => rumour && `“${valueIn(rumour)}”`)
+  if (value && value === newest) return `${server} answered ${value}, but had not heard its latest write`
+  if (isTie(answer, missing)) return `${server} answered ${value}, which loses a tie with ${newest}`
   if (client !== null) {
     const got = value ? `${missing === null ? '' : 'the old '}${value}` : 'nothing'
-    const verdict = newest ? `, but the newest was ${newest}` : value ? ', the newest news' : ': there is no news yet'
+    const verdict = newest ? `, but the newest was ${newest}` : value ? ', the newest news' : ': no server has any news'
     return `${castName(client)} read ${got} at ${server}${verdict}`
   }
   if (missing === null)

@@ -1,14 +1,16 @@
 import type { Micros, ProcessId, World } from '../../../kit/index.ts'
 import { holdsBeliefs } from './beliefs.ts'
 import type { Member } from '../protocol/member-list.ts'
+import { isGossiping } from '../protocol/rumours.ts'
 import { stampOf, valueIn } from '../protocol/stamps.ts'
 import type { Rumour, ServerState } from '../protocol/state.ts'
 import type { Gossip } from '../types.ts'
 import type { NewsView, RumourView } from './view-types.ts'
+import { numbered, roundAt } from './words.ts'
 import type { Pace } from '../protocol/config.ts'
 import { retransmitLimit } from '../protocol/timing.ts'
 
-type Gathered = { at: Micros[]; pace: Pace | null; origin: ProcessId | null }
+type Gathered = { at: Micros[]; starts: Micros[]; pace: Pace | null; origin: ProcessId | null }
 
 /**
  * All rumours and their spread among running servers, the newest first. Timestamps decide, and then the text. A bare
@@ -23,39 +25,45 @@ export function rumoursOf(world: World<Gossip>): RumourView[] {
     of++
     if (state.rumours.size === 0) continue
     state.rumours.forEach(({ heardAt, pace, from }, id) => {
-      const spread = spreads.get(id) ?? { at: [], pace, origin: null }
+      const spread = spreads.get(id) ?? { at: [], starts: [], pace, origin: null }
       spread.at.push(heardAt)
+      spread.starts.push(state.startedAt)
       if (from === server) spread.origin ??= server
       if (!isSamePace(spread.pace, pace)) spread.pace = null
       spreads.set(id, spread)
     })
   }
-  const all = [...spreads].map(([id, spread]) => {
+  const all = [...spreads].map(([id, { starts, ...spread }]) => {
     const at = spread.at.toSorted((x, y) => x - y)
     const [first = 0] = at
     const stamp = stampOf(id)
     const begunAt = spread.origin === null ? Math.min(first, stamp ?? first) : first
-    return { rumour: { ...spread, at, id, text: valueIn(id), of, begunAt }, rank: stamp ?? first }
+    const lastAt = spread.at.reduce(
+      (last, one, i) => ((starts[i] ?? 0) > begunAt ? last : Math.max(last, one)),
+      begunAt,
+    )
+    return { rumour: { ...spread, at, id, text: valueIn(id), of, begunAt, lastAt }, rank: stamp ?? first }
   })
   const ranked = all.toSorted((x, y) => y.rank - x.rank || (x.rumour.id < y.rumour.id ? 1 : -1))
-  return ranked.map(({ rumour }, i) => ({ ...rumour, hue: ranked.length - 1 - i }))
+  const written = new Map<string, number>()
+  const named = ranked.toReversed().map(({ rumour }, hue) => {
+    const before = written.get(rumour.text) ?? 0
+    written.set(rumour.text, before + 1)
+    return { ...rumour, hue, name: numbered(rumour.text, before) }
+  })
+  return named.toReversed()
 }
 
 /** The gossip interval in which a server heard a rumour, counted from its start. The first server has round 0. */
 export const roundOf = ({ begunAt }: RumourView, { heardAt, pace }: Pick<Rumour, 'heardAt' | 'pace'>): number =>
-  Math.ceil((heardAt - begunAt) / pace.round)
+  roundAt(heardAt, begunAt, pace)
 
 const isSamePace = (a: Pace | null, b: Pace): boolean =>
-  a?.mode === b.mode && a.round === b.round && a.fanout === b.fanout
+  a?.mode === b.mode && a.round === b.round && a.fanout === b.fanout && a.inStep === b.inStep
 
 /** Whether a running server still passes the rumour on. */
 export const isRepeated = (states: readonly (ServerState | null)[], rumour: string): boolean =>
-  states.some(
-    (state) =>
-      holdsBeliefs(state) &&
-      (state.rumours.get(rumour)?.hot === true ||
-        state.events.items.some(({ update }) => update.type === 'rumour' && update.rumour === rumour)),
-  )
+  states.some((state) => holdsBeliefs(state) && isGossiping(state, rumour))
 
 export function copiesLeft(state: ServerState | null, rumour: string | undefined, mult: number): number {
   const queued = state?.events.items.find(({ update }) => update.type === 'rumour' && update.rumour === rumour)

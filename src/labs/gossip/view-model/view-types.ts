@@ -1,4 +1,4 @@
-import type { Micros, ProcessId, Status } from '../../../kit/index.ts'
+import type { MessageId, Micros, ProcessId, Status } from '../../../kit/index.ts'
 import type { Standing } from '../protocol/roster.ts'
 import type { Arrival, Comparison, Counters, Merge, ServerState } from '../protocol/state.ts'
 import type { Pace } from '../protocol/config.ts'
@@ -9,7 +9,7 @@ export interface GossipView {
   servers: readonly ServerView[]
   /** The selected server, whose beliefs the panels show. Null if it is down or has left. */
   focus: ProcessId | null
-  /** The same, if the user has asked to see the stage as that server does. */
+  /** The same, if the window has `sees`. It is for programs: the stage shows each server's beliefs as a row. */
   viewpoint: ProcessId | null
   /** The failure detection that the stage follows. Null while a rumour or a read is the later matter. */
   inquiry: Inquiry | null
@@ -40,6 +40,10 @@ export interface GossipView {
   matrix: readonly string[] | null
   /** The latest few, the newest first. */
   rumours: readonly RumourView[]
+  /** The latest write, if no server and no message has it any more. */
+  lostWrite: (Write & { name: string; wasSent: boolean }) | null
+  /** Who told whom the newest rumour. */
+  record: RecordView | null
   /** What the newest rumour has cost. */
   cost: Cost
   /** The latest times during which some link was cut, if they have ended. */
@@ -49,6 +53,7 @@ export interface GossipView {
   /** Beliefs that are not true, and how many beliefs there are; null above `MAX_MATRIX`. */
   wrong: { beliefs: number; of: number } | null
   totals: { suspicions: number; deaths: number; refutations: number; probes: number; failedProbes: number }
+  retries: Retries | null
   traffic: Traffic
   settings: {
     probeInterval: Micros
@@ -58,6 +63,8 @@ export interface GossipView {
     patience: readonly [Micros, Micros]
     gossipInterval: Micros
     gossipNodes: number
+    /** How often memberlist's queue sends one rumour, at most. */
+    mostCalls: number
     mode: string
     rumourInterval: Micros
     pace: Pace
@@ -92,6 +99,10 @@ export interface Inquiry {
   /** Up to `MAX_MATRIX` servers: what each other server believes about the target. */
   beliefs: Readonly<Record<ProcessId, { standing: Standing; incarnation: number }>>
 }
+/** Pings that got no ack in time: those that are being retried, and how the recent ones ended. */
+export interface Retries extends Record<'byHelper' | 'byTcp' | 'late' | 'failed', number> {
+  open: Pick<Call, 'from' | 'to'>[]
+}
 export interface TableView {
   rows: readonly (Row | undefined)[]
   /** The latest news about each member, the oldest first. */
@@ -118,12 +129,17 @@ export interface CountersView {
 export interface SideView {
   ids: readonly ProcessId[]
   running: number
-  /** The servers on other sides; those that most here believe dead; and the further ones that somebody here doubts. */
+  /** Servers on other sides that are not down; those that most here believe dead; the further ones doubted here. */
   others: number
   dead: number
   doubted: number
   /** Whether its messages reach another side, because the cut is one-way. */
   isHeard: boolean
+}
+export interface Write {
+  rumour: string
+  server: ProcessId
+  at: Micros
 }
 export interface AnswerView {
   server: ProcessId
@@ -155,10 +171,14 @@ export interface ServerView {
   /** How many suspect it, and how many believe it dead. */
   suspectedBy: number
   deadTo: number
+  /** Whether it has refuted a death in which some still believe. False above `MAX_MATRIX` servers. */
+  isReviving: boolean
   /** The suspicion against it that expires first. */
   patience: { dueAt: Micros; full: Micros } | null
   /** How many it suspects itself. */
   suspects: number
+  /** Whether it has given up on a member. If not, it has never heard of those that it does not know. */
+  hasLost: boolean
   score: number
 }
 export interface SuspicionView {
@@ -194,7 +214,11 @@ export interface SpreadView {
 export interface RumourView extends SpreadView {
   /** As it travels, with its timestamp if it has one. */
   id: string
+  /** Its text, numbered if that was written before: `deploy (2)`. */
+  name: string
   begunAt: Micros
+  /** When the last server heard it, apart from those that started after it began. */
+  lastAt: Micros
   /** The running server that began it. */
   origin: ProcessId | null
   /** Its place among all rumours, from the oldest. */
@@ -222,4 +246,59 @@ export interface Sent {
 /** Traffic per second of running servers: the means, and the maximum bytes. */
 export interface Traffic extends Sent {
   mostBytes: number
+}
+/** Who told whom one rumour, and what each round achieved. Without real rounds, a round is one gossip interval. */
+export interface RecordView {
+  /** What sets it apart from the rumour before. */
+  name: string
+  hasOtherSettings: boolean
+  begunAt: Micros
+  interval: Micros
+  inRounds: boolean
+  /** The present round, and its calls that have ended. */
+  round: number
+  calls: readonly Call[]
+  /** Every round from 0 on, and then those after a restart or a heal in which somebody learned it. */
+  rounds: readonly RoundCount[]
+  late: readonly RoundCount[]
+  learners: readonly Learner[]
+  /** The messages in flight that carry any rumour as anti-entropy. */
+  syncs: readonly MessageId[]
+  /** The round in which all running servers first knew. */
+  doneIn: number | null
+  /** The first of `earlier`, if that reached all without a lull, and the settings in which it differed. */
+  rival: { settings: string; doneIn: number } | null
+  /** A write that was still spreading, and loses to it. `held` counts its servers in each column; a crowd has none. */
+  loser: {
+    id: string
+    name: string
+    held: readonly number[]
+    learners: readonly Learner[]
+    calls: readonly Call[]
+  } | null
+  /** The calls after the last of `rounds`. */
+  laterCalls: number
+  /** The undisturbed rumours before it, the latest first, with the servers that knew after each round. */
+  earlier: readonly { id: string; name: string; known: readonly number[] }[]
+}
+/** The servers that knew at the end of a round, those that learned it or crashed with it, and its calls by outcome. */
+export type RoundCount = Readonly<
+  Record<'round' | 'known' | 'learned' | 'crashed' | 'useful' | 'repeated' | 'lost', number>
+>
+/** A server that restarts learns again. */
+export interface Learner {
+  id: ProcessId
+  /** The index of the learner that told it, or −1. */
+  teller: number
+  at: Micros
+  round: number
+  byAntiEntropy: boolean
+  crashedAt?: Micros
+}
+export interface Call {
+  seq: number
+  from: ProcessId
+  to: ProcessId
+  at: Micros
+  outcome: 'useful' | 'anti-entropy' | 'repeated' | 'lost' | 'cut' | 'down'
 }

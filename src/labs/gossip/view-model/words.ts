@@ -1,4 +1,5 @@
 import type { Micros } from '../../../kit/index.ts'
+import { stampOf, valueIn } from '../protocol/stamps.ts'
 import { FEW } from '../scripting/topics.ts'
 import type { GossipView, Inquiry, RumourView, SpreadView } from './view-types.ts'
 import type { Pace } from '../protocol/config.ts'
@@ -24,10 +25,6 @@ export const patienceText = ({ patience: [least, most] }: GossipView['settings']
 export const isFalseDeath = ({ step, truth, deadAt }: Inquiry): boolean =>
   truth !== 'crashed' && truth !== 'restarted' && (step === 'dead' || (step === 'cleared' && deadAt !== null))
 
-/** Among a few servers, a split is shown as each server's list of the dead, and not as the fate of one server. */
-export const showsSplit = ({ split, inquiry, viewpoint, servers }: GossipView): boolean =>
-  split !== null && inquiry !== null && viewpoint === null && servers.length <= FEW
-
 /**
  * The probe that free play follows: one that the user has picked, or that of the only server at fault. Among a few
  * servers, any probe is followed while the network is whole.
@@ -37,7 +34,8 @@ export function followedIn({ inquiry, isPicked, sides, servers, split, rumours }
   const stopped = servers.filter(({ status, phase }) => status !== 'up' && phase !== 'left')
   if (sides.length > 0 || split !== null || stopped.length > 1) return null
   // News that has arrived since the ping is the later matter.
-  if (servers.length > FEW && (rumours[0]?.at.at(-1) ?? 0) > (inquiry.pingedAt ?? Infinity)) return null
+  const pingedAt = inquiry.pingedAt ?? (inquiry.step === 'dead' ? 0 : Infinity)
+  if (servers.length > FEW && (rumours[0]?.at.at(-1) ?? 0) > pingedAt) return null
   const isAtFault = stopped[0]?.id === inquiry.target || inquiry.truth === 'restarted' || inquiry.isLinkCut
   return isAtFault || servers.length <= FEW ? inquiry : null
 }
@@ -50,6 +48,16 @@ export const excuseOf = ({ truth, isLinkCut }: Inquiry): string =>
 export const expiredTimeout = ({ suspectedAt, deadAt }: Inquiry): Micros | null =>
   suspectedAt === null || deadAt === null || deadAt <= suspectedAt ? null : deadAt - suspectedAt
 
+/** Tells the writes of one text apart. */
+export const numbered = (text: string, before: number): string => (before === 0 ? text : `${text} (${before + 1})`)
+
+export const nameIn = (rumours: readonly RumourView[], id: string): string =>
+  rumours.find((one) => one.id === id)?.name ?? valueIn(id)
+
+/** Whether two writes have the same timestamp. */
+export const isTie = (one: string | null, other: string | null): boolean =>
+  one !== null && other !== null && stampOf(one) !== null && stampOf(one) === stampOf(other)
+
 /** `fan-out 3`, `pull`. */
 export const paceText = (pace: Pace | null): string =>
   pace === null ? 'mixed settings' : pace.mode === 'memberlist' ? `fan-out ${pace.fanout}` : pace.mode
@@ -61,16 +69,37 @@ export const durationOf = ({ at }: SpreadView): Micros => (at.at(-1) ?? 0) - (at
 export const rowText = (row: Row | undefined): string =>
   row === undefined ? 'unknown' : `${row.standing} #${row.incarnation}`
 
-/** The round of the last server so far. */
-export const lastRoundOf = ({ at, begunAt, pace }: RumourView, usual: Pace): number =>
-  Math.ceil(((at.at(-1) ?? begunAt) - begunAt) / (pace ?? usual).round)
+/** The last instant of a rumour's round. With common ticks, round 1 begins at the first tick after the rumour. */
+export const endOfRound = (count: number, begunAt: Micros, { round, inStep }: Pace): Micros =>
+  count * round + (inStep ? begunAt - (begunAt % round) + round - 1 : begunAt)
+
+export const roundAt = (time: Micros, begunAt: Micros, pace: Pace): number =>
+  Math.max(0, Math.ceil((time - endOfRound(0, begunAt, pace)) / pace.round))
+
+/** The round of the last server so far. One that has restarted since does not count. */
+export const lastRoundOf = ({ lastAt, begunAt, pace }: RumourView, usual: Pace): number =>
+  roundAt(lastAt, begunAt, pace ?? usual)
 
 /** The times of a rumour's spread that fell into cuts which have healed, in rounds from its start. */
 export function cutRoundsOf({ pastCuts, settings }: GossipView, rumour: RumourView): [from: number, until: number][] {
-  const [{ round }, last] = [rumour.pace ?? settings.pace, lastRoundOf(rumour, settings.pace)]
-  const roundAt = (time: Micros) => Math.max(0, Math.min(last, Math.round((time - rumour.begunAt) / round)))
-  return pastCuts.flatMap(([from, until]) => (roundAt(from) < roundAt(until) ? [[roundAt(from), roundAt(until)]] : []))
+  const [pace, last] = [rumour.pace ?? settings.pace, lastRoundOf(rumour, settings.pace)]
+  const start = endOfRound(0, rumour.begunAt, pace)
+  const nearest = (time: Micros) => Math.max(0, Math.min(last, Math.round((time - start) / pace.round)))
+  return pastCuts.flatMap(([from, until]) => (nearest(from) < nearest(until) ? [[nearest(from), nearest(until)]] : []))
 }
 
 export const roundsIn = (spans: readonly (readonly [number, number])[]): number =>
   spans.reduce((sum, [from, until]) => sum + until - from, 0)
+
+/** How the recent pings without an ack ended. Null if no retry has got through. */
+export function retriesText({ retries }: GossipView): string | null {
+  if (retries === null || retries.byHelper + retries.byTcp === 0) return null
+  const { byHelper, byTcp, late, failed } = retries
+  const ends = [
+    byHelper && `helpers saved ${byHelper}`,
+    byTcp && `TCP saved ${byTcp}`,
+    late && `${late} came late`,
+    `${failed} failed`,
+  ]
+  return `Recent pings to running servers with no ack: ${ends.filter(Boolean).join(', ')}`
+}

@@ -1,11 +1,11 @@
-import { type PointerEvent, useEffect, useRef } from 'react'
-import { Facts, type LabProps, useSize } from '../../../ui/index.ts'
+import { Facts, type LabProps, PanelDrawing } from '../../../ui/index.ts'
 import type { GossipView } from '../view-model/view-types.ts'
 import { truthText } from './describe.ts'
 import { Doubted } from './Doubted.tsx'
-import { layoutMatrix, paintMatrix } from './matrix-painter.ts'
+import { Matrix } from './record/Matrix.tsx'
+import { verdictRows } from './record/verdicts.ts'
 
-/** The belief matrix. Agreement is pale and doubts are highlighted. */
+/** The beliefs in words, and their matrix, for which a phone's stage has no room. */
 export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
   return (
     <>
@@ -16,10 +16,13 @@ export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
         ) : (
           <>
             <p className="gossip-read">
-              A row is what one server believes, a column what the others believe of it.
-              {view.sides.length > 0 && ' Lines divide the sides of the cut.'} {truthText(view)}
+              {view.sides.length > 0 && 'Lines divide the sides of the cut.'} {truthText(view)}
             </p>
-            <Matrix {...bySides(view, view.matrix)} selected={selected} onSelect={onSelect} />
+            <PanelDrawing height={360}>
+              {(width) => (
+                <Matrix rows={verdictRows(view)} box={{ x: 0, y: 0, width, height: 356 }} pointed={selected} />
+              )}
+            </PanelDrawing>
           </>
         )}
       </section>
@@ -34,81 +37,7 @@ export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
   )
 }
 
-/** Rows and columns in the order of the sides, so that each side's beliefs form a block. */
-function bySides(view: GossipView, matrix: readonly string[]): { view: GossipView; matrix: readonly string[] } {
-  if (view.sides.length === 0) return { view, matrix }
-  const order = view.sides.flatMap(({ ids }) => ids.map((id) => view.servers.findIndex((one) => one.id === id)))
-  return {
-    view: { ...view, servers: order.flatMap((i) => view.servers[i] ?? []) },
-    matrix: order.map((i) => order.map((j) => matrix[i]?.[j]).join('')),
-  }
-}
-
-type Select = Pick<LabProps<GossipView>, 'selected' | 'onSelect'>
-
-function Matrix({ view, matrix, selected, onSelect }: { view: GossipView; matrix: readonly string[] } & Select) {
-  const box = useRef<HTMLDivElement>(null)
-  const canvas = useRef<HTMLCanvasElement>(null)
-  const width = useSize(box)?.width ?? 0
-  const n = matrix.length
-  const { cell, edge } = layoutMatrix(n, width)
-  const beside = width - edge - n * cell >= LEGEND
-  const at = (event: PointerEvent<HTMLCanvasElement>) => {
-    const rect = event.currentTarget.getBoundingClientRect()
-    const place = (offset: number) => Math.floor((offset - edge) / cell)
-    return { row: place(event.clientY - rect.y), column: place(event.clientX - rect.x) }
-  }
-  // Use a canvas: 3,600 cells are too many to update as DOM elements on every frame.
-  useEffect(() => {
-    if (canvas.current !== null && width > 0) paintMatrix(canvas.current, view, matrix, { cell, edge }, selected)
-  }, [view, matrix, cell, edge, width, selected])
-  return (
-    <div ref={box} className="gossip-matrix">
-      <canvas
-        ref={canvas}
-        role="img"
-        aria-label={`Beliefs of ${n} servers, a row for each; in words below`}
-        onPointerMove={(event) => {
-          const { row, column } = at(event)
-          event.currentTarget.title = cellText(view, matrix, row, column)
-        }}
-        onPointerUp={(event) => onSelect(view.servers[at(event).row]?.id ?? null)}
-      />
-      <Legend beside={beside} />
-    </div>
-  )
-}
-
-/** Width of the legend beside the matrix. */
-const LEGEND = 92
-
-/** One belief in words; empty where there is none. */
-function cellText({ servers }: GossipView, matrix: readonly string[], row: number, column: number): string {
-  const letter = matrix[row]?.[column]
-  if (letter === undefined || letter === '-' || row === column) return ''
-  return `To ${servers[row]?.id}, ${servers[column]?.id} is ${words(letter)}`
-}
-
 const NAMES = ['alive', 'suspect', 'dead', 'left', 'unknown'] as const
-
-const SIGNS: Partial<Record<(typeof NAMES)[number], string>> = { suspect: '?', dead: '×', left: '–', unknown: '·' }
-
-function Legend({ beside }: { beside: boolean }) {
-  return (
-    <ul className="gossip-legend" data-beside={beside || undefined}>
-      {NAMES.map((name) => (
-        <li key={name} data-standing={name}>
-          <i>{SIGNS[name]}</i>
-          {name}
-        </li>
-      ))}
-      <li data-standing="wrong">
-        <i />
-        wrong belief
-      </li>
-    </ul>
-  )
-}
 
 const MAX_LINES = 12
 

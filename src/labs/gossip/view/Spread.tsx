@@ -1,16 +1,20 @@
 import { range, scaleLinear } from 'd3'
-import { formatDuration } from '../../../kit/index.ts'
+import { capitalize, formatDuration } from '../../../kit/index.ts'
 import { Chart, type LabProps, PanelDrawing } from '../../../ui/index.ts'
 import type { GossipView, RumourView } from '../view-model/view-types.ts'
-import { durationOf, paceText } from '../view-model/words.ts'
+import { durationOf } from '../view-model/words.ts'
 import { inStep, serfsEstimate, unsynchronizedSpread } from './theory.ts'
 
 type Plotted = Pick<RumourView, 'text' | 'at' | 'of' | 'pace'>
 
 /** Plots the spread of recent rumours and news against the theoretical curve. */
 export function Spread({ view, at }: LabProps<GossipView>) {
-  const { rumours, news, settings } = view
-  const told = rumours.map((rumour) => ({ ...rumour, text: `Rumour ${rumour.text}, ${paceText(rumour.pace)}` }))
+  const { rumours, news, settings, record } = view
+  const names = [{ id: rumours[0]?.id, name: record?.name }, ...(record?.earlier ?? [])]
+  const told = rumours.map((one) => ({
+    ...one,
+    text: capitalize(names.find(({ id }) => id === one.id)?.name ?? `“${one.name}”`),
+  }))
   const all = [...(news === null ? [] : [{ ...news, pace: null }]), ...told].toSorted(
     (x, y) => (y.at[0] ?? 0) - (x.at[0] ?? 0),
   )
@@ -30,13 +34,11 @@ export function Spread({ view, at }: LabProps<GossipView>) {
         <section className="section" key={`${spread.text} ${spread.at[0]}`}>
           <h3 className="section-title">{spread.text}</h3>
           <Curve {...{ spread, round, rounds }} now={at} />
-          <p className="gossip-caption">{captionOf(spread, round)}</p>
+          <p className="gossip-caption">{captionOf(spread)}</p>
         </section>
       ))}
       <section className="section">
-        <p className="gossip-read">
-          Servers that know, over rounds of {formatDuration(round)}, counted from the first of them.
-        </p>
+        <p className="gossip-read">Servers that know, over the time since the first of them.</p>
         <Legend serf={rumours.some(({ pace }) => pace?.mode === 'memberlist')} />
       </section>
     </>
@@ -46,7 +48,7 @@ export function Spread({ view, at }: LabProps<GossipView>) {
 function Legend({ serf }: { serf: boolean }) {
   const entries: [string, string][] = [
     ['measured', 'this run'],
-    ['theory', 'expected, if all rounds were in step'],
+    ['theory', 'expected, if all servers tick together'],
     ['own', 'expected, if each server ticks at its own times'],
     ...(serf ? [['serf', 'Serf’s estimate, by its simulator'] as [string, string]] : []),
   ]
@@ -72,7 +74,7 @@ function lengthOf(spread: Plotted, round: number): number {
   return Math.max(durationOf(spread), pace === null ? 0 : (inStep(of, pace.fanout).length - 1) * pace.round) / round
 }
 
-/** Informed servers by gossip round: actual, and expected with the rumour's own settings. */
+/** Informed servers over time: actual, and expected with the rumour's own settings. */
 function Curve({ spread, round, rounds, now }: { spread: Plotted; round: number; rounds: number; now: number }) {
   const { pace } = spread
   const [fanout, stretch] = [pace?.fanout ?? 0, (pace?.round ?? round) / round]
@@ -89,9 +91,9 @@ function Curve({ spread, round, rounds, now }: { spread: Plotted; round: number;
     <PanelDrawing height={130}>
       {(width) => (
         <Chart
-          box={{ x: 40, y: 8, width: Math.max(1, width - 48), height: 100 }}
+          box={{ x: 40, y: 8, width: Math.max(1, width - 60), height: 100 }}
           label={`${spread.at.length} of ${spread.of} servers know`}
-          x={{ scale: scaleLinear().domain([0, rounds]), format: String }}
+          x={{ scale: scaleLinear().domain([0, rounds]), format: (n) => `${Number(((n * round) / 1e6).toFixed(2))} s` }}
           y={{ scale: scaleLinear().domain([0, spread.of]), ticks: [0, spread.of], format: String, grid: true }}
           className="gossip-spread"
         >
@@ -110,9 +112,8 @@ function Curve({ spread, round, rounds, now }: { spread: Plotted; round: number;
   )
 }
 
-/** Describes the progress of the spread, in time and in rounds. */
-function captionOf({ at, of }: Plotted, round: number): string {
+function captionOf({ at, of }: Plotted): string {
   const time = (at.at(-1) ?? 0) - (at[0] ?? 0)
-  const took = `${formatDuration(Math.round(time / 1000) * 1000)}, ${(time / round).toFixed(1)} rounds`
+  const took = formatDuration(Math.round(time / 1000) * 1000)
   return at.length >= of ? `All ${of} within ${took}.` : `${at.length} of ${of} after ${took}.`
 }

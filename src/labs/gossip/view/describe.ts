@@ -1,6 +1,7 @@
-import type { ProcessId, WorldView } from '../../../kit/index.ts'
+import type { ProcessId } from '../../../kit/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import type { GossipView, ServerView } from '../view-model/view-types.ts'
+import { secondsText } from '../view-model/words.ts'
 
 export const serverOf = (view: GossipView, id: ProcessId | null): ServerView | undefined =>
   view.servers.find((server) => server.id === id)
@@ -30,8 +31,7 @@ export function truthText({ wrong, servers }: Pick<GossipView, 'wrong' | 'server
   const { beliefs, of } = wrong
   const still = servers.filter((server) => truthOf(server) === 'open')
   const about = still.length === 0 ? 'beliefs' : 'beliefs about the others'
-  const counted =
-    beliefs === 0 ? `All ${of} ${about} are true.` : `${beliefs} of ${of} ${about} ${areWrong(beliefs)}, framed in red.`
+  const counted = beliefs === 0 ? `All ${of} ${about} are true.` : `${beliefs} of ${of} ${about} ${areWrong(beliefs)}.`
   const doubts = still.map((server) => `${server.id} is ${server.status}${doubtOf(server)}`)
   return still.length === 0 ? counted : `${doubts.join('; ')}: nobody can know whether it will go on. ${counted}`
 }
@@ -54,16 +54,19 @@ export function describeServer(view: GossipView, id: ProcessId): string {
   const reputation = reputationOf(server)
   const inAll = reputation === '' ? '' : `, ${seen === '' ? '' : 'in all '}${reputation}`
   const incarnation = server.status === 'down' || view.heartbeats !== null ? '' : `, incarnation ${server.incarnation}`
-  const round = server.heard === null ? '' : ` since round ${server.heard.round}`
+  const round = server.heard === null ? '' : `, heard ${heardText(view, id)}`
   const news = server.news === null ? '' : `, knows ${server.knows ? '' : 'the old '}${valueIn(server.news)}${round}`
   return `${id}${news}, ${conditionOf(server)}${incarnation}${seen}${inAll}`
 }
 
 const areWrong = (beliefs: number): string => (beliefs === 1 ? 'is wrong' : 'are wrong')
 
-/** The server that is cut off from all others, if no other link is cut. */
-export function loneServer({ cuts, processes }: WorldView): string | null {
-  const [link] = cuts
-  if (link === undefined || processes.length < 3 || cuts.length !== 2 * (processes.length - 1)) return null
-  return [link.from, link.to].find((id) => cuts.every(({ from, to }) => from === id || to === id)) ?? null
+/** When a server heard the newest news: `in round 3`, `after 0.4 s`. */
+export function heardText(view: GossipView, id: ProcessId): string {
+  const { record, rumours } = view
+  const learner = record?.learners.findLast((one) => one.id === id)
+  const { at = 0, round = 0 } = learner ?? serverOf(view, id)?.heard ?? {}
+  const time = secondsText(at - ((record ?? rumours[0])?.begunAt ?? 0))
+  const when = record?.inRounds && round < record.rounds.length ? `in round ${round}` : `after ${time}`
+  return learner?.byAntiEntropy ? `by anti-entropy ${when}` : when
 }

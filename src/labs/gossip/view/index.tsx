@@ -11,6 +11,7 @@ const GossipServer = onDemand(async () => (await import('./GossipServer.tsx')).G
 
 export const view: LabView<GossipView> = {
   Stage: GossipStage,
+  fitsProjector: true,
   panels: [
     { id: 'beliefs', title: 'Beliefs', Component: Beliefs },
     { id: 'spread', title: 'Spread', Component: Spread },

@@ -1,25 +1,32 @@
 import { Pill, type Sign, straight } from '../../../ui/index.ts'
-import { branchPath } from './stage/Branches.tsx'
-import { type Face, Seat } from './stage/Seat.tsx'
+import type { CallArrow } from './stage/call-arrows.ts'
+import { CallShape } from './stage/Calls.tsx'
+import { type Face, LETTER, Seat } from './stage/Seat.tsx'
 
-const PLAIN: Face = { r: 20, name: '', status: 'up', believed: 'alive', heard: null, colour: '--gossip-amber' }
+const PLAIN: Face = { r: 20, name: '', status: 'up', isDoubted: false, heard: null, colour: '--gossip-named' }
+
+const call = (kind: CallArrow['kind']) => (
+  <g className="gossip-calls" color="var(--gossip-amber)">
+    <CallShape route={straight({ x: -22, y: 0 }, { x: 22, y: 0 })} kind={kind} girth={5} />
+  </g>
+)
 
 export const legend: readonly Sign[] = [
-  { sign: <Seat {...PLAIN} />, says: 'A server. Point at it to see who told it, and whom it believes dead.' },
+  { sign: <Seat {...PLAIN} />, says: 'A server. Point at it to see who told it.' },
+  { sign: <Seat {...PLAIN} heard="newest" colour="--gossip-amber" />, says: 'It knows the newest news.' },
+  { sign: call('useful'), says: 'A call that has just brought the news.' },
+  { sign: call('repeated'), says: 'A wasted call: its server already knew.' },
   {
-    sign: <Seat {...PLAIN} heard="rumour" />,
-    says: 'It knows the news of this colour. Its number is the round in which it heard.',
+    sign: <path d={LETTER} fill="var(--gossip-unlit)" />,
+    says: 'A call on its way that brings nothing new.',
   },
+  { sign: call('lost'), says: 'A call that was lost, was stopped by a cut, or found its server crashed.' },
+  { sign: call('anti-entropy'), says: 'Anti-entropy: two servers compared all that they know.' },
   {
-    sign: <path d={branchPath(straight({ x: -22, y: 0 }, { x: 26, y: 0 }), 5)} fill="var(--gossip-amber)" />,
-    says: 'Who first told whom. The arrows stay until the next news.',
-  },
-  {
-    sign: <Seat {...PLAIN} heard="news" colour="--orange" />,
+    sign: <Seat {...PLAIN} heard="other" colour="--orange" />,
     says: 'It believes the latest news about another server.',
   },
-  { sign: <Seat {...PLAIN} believed="suspect" />, says: 'A suspect. It is declared dead when its ring runs out.' },
-  { sign: <Seat {...PLAIN} believed="dead" />, says: 'A server that is believed dead, or has left.' },
+  { sign: <Seat {...PLAIN} isDoubted />, says: 'A suspect. It is declared dead when its ring runs out.' },
   { sign: <Seat {...PLAIN} status="down" />, says: 'A server that has really crashed.' },
   {
     sign: <Pill text="ping" color="var(--blue)" />,

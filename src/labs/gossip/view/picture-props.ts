@@ -1,9 +1,19 @@
+import type { ProcessId } from '../../../kit/index.ts'
 import type { LabProps } from '../../../ui/index.ts'
-import type { GossipView } from '../view-model/view-types.ts'
-import type { Subject } from './subject.ts'
+import type { GossipView, Inquiry } from '../view-model/view-types.ts'
+import type { GossipLayout } from './stage/layout.ts'
 
 export interface PictureProps extends LabProps<GossipView> {
-  subject: Subject | null
-  /** A story then sees the stage as the selected server does, and free play follows its probe. */
-  toggleViewpoint(): void
+  /** The name that a beat or the user has asked for. */
+  picture: string | undefined
+  /** Follows the probe of the selected server. */
+  onFollow(): void
+}
+
+/** What the parts of the cluster's picture share. */
+export interface PartProps extends PictureProps {
+  layout: GossipLayout
+  pointed: ProcessId | null
+  /** The probe that is drawn. */
+  inquiry: Inquiry | null
 }

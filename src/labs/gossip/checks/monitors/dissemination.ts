@@ -2,7 +2,8 @@ import { type Event, HANDLED, type Micros, monitor, type ProcessId, type World }
 import { updateText } from '../../protocol/messages.ts'
 import { retransmitLimit } from '../../protocol/timing.ts'
 import type { Gossip } from '../../types.ts'
-import type { Cost, Period } from '../../view-model/view-types.ts'
+import type { Cost, Period, Write } from '../../view-model/view-types.ts'
+import { copyTrail, extendTrails, type Trail } from '../../view-model/trails.ts'
 import { changedBy } from './memory.ts'
 
 interface Memory {
@@ -10,6 +11,8 @@ interface Memory {
   counts: Map<ProcessId, number>
   /** By rumour. A server could not keep this, because a crash erases its memory. */
   costs: Map<string, Cost>
+  trails: Trail[]
+  lastWrite: Write | null
   cutSince: Micros | null
   pastCuts: readonly Period[]
 }
@@ -17,17 +20,32 @@ interface Memory {
 export const NO_COST: Cost = { sent: 0, lost: 0 }
 const MOST_CUTS = 20
 
-export const boundedRetelling = monitor<Gossip, Memory, { costs: [string, Cost][]; pastCuts: readonly Period[] }>({
+export const boundedRetelling = monitor<
+  Gossip,
+  Memory,
+  { costs: [string, Cost][] } & Pick<Memory, 'pastCuts' | 'lastWrite' | 'trails'>
+>({
   name: 'Bounded retelling',
   says: 'No server tells an update more often than the multiplier × ⌈log10(n + 1)⌉ times.',
   source: 'SWIM §4.1; memberlist queue.go',
-  on: [...HANDLED, 'sent', 'lost', 'cut', 'mended'],
-  begin: () => ({ counts: new Map(), costs: new Map(), cutSince: null, pastCuts: [] }),
-  copy: (memory) => ({ ...memory, counts: new Map(memory.counts), costs: new Map(memory.costs) }),
-  shows: ({ costs, pastCuts }) => ({ costs: [...costs], pastCuts }),
+  on: [...HANDLED, 'sent', 'lost', 'cut', 'mended', 'noted', 'crashed'],
+  begin: () => ({ counts: new Map(), costs: new Map(), trails: [], lastWrite: null, cutSince: null, pastCuts: [] }),
+  copy: (memory) => ({
+    ...memory,
+    counts: new Map(memory.counts),
+    costs: new Map(memory.costs),
+    trails: memory.trails.map(copyTrail),
+  }),
+  shows: ({ costs, pastCuts, lastWrite, trails }) => ({ costs: [...costs], pastCuts, lastWrite, trails }),
   watch(memory, event, world) {
+    extendTrails(memory.trails, event, world)
     if (event.type === 'sent' || event.type === 'lost') return countCopy(memory, event)
     if (event.type === 'cut' || event.type === 'mended') return timeCut(memory, world)
+    if (event.type === 'noted') {
+      if (event.note.type === 'tells')
+        memory.lastWrite = { rumour: event.note.rumour, server: event.process, at: world.now }
+      return null
+    }
     const changed = changedBy(event, world)
     if (changed === null) return null
     const { id, self } = changed

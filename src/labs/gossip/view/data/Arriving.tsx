@@ -3,7 +3,7 @@ import { Arrow, type Box, Label, type LabProps, Mark, middleOf, Table, Tag, tagW
 import { updatesIn } from '../../narration/payload.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
 import { rowText } from '../../view-model/words.ts'
-import { NEWS_COLOURS } from '../subject.ts'
+import { NEWS_COLOURS } from '../colours.ts'
 import { rowIn } from './comparison-words.ts'
 
 const MOST = 3

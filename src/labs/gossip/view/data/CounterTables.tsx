@@ -11,7 +11,7 @@ import { isRise } from '../../protocol/counters.ts'
 import { type Counter, MAX_TABLE } from '../../protocol/state.ts'
 import type { CountersView, GossipView, ServerView } from '../../view-model/view-types.ts'
 import { timeText } from '../../view-model/words.ts'
-import { NEWS_COLOURS } from '../subject.ts'
+import { NEWS_COLOURS } from '../colours.ts'
 import { PlainScene, robotOf, useHolder } from './parts.tsx'
 
 function layoutOf({ width, height, narrow }: Room) {

@@ -37,15 +37,16 @@ export function Robot(props: { view: GossipView; server: ServerView; size: numbe
   )
 }
 
-/** The place of the server whose table is shown. A beat shows the first server's. */
+/** The place of the server whose table is shown: the one clicked last, unless it is down. A beat shows the first. */
 export function useHolder({ view, world, selected }: LabProps<GossipView>): number {
   const isFree = usePicture() === undefined
   const [clicked, setClicked] = useState(selected)
   if (selected !== null && selected !== clicked) setClicked(selected)
   const given = givenState(world.config as GossipConfig)
   const [firstGiven] = Object.keys((given?.counters ?? given)?.tables ?? {})
-  const place = view.servers.findIndex(({ id }) => id === (clicked ?? firstGiven))
-  return isFree ? Math.max(0, place) : 0
+  const place = view.servers.findIndex(({ id, status }) => id === (clicked ?? firstGiven) && status !== 'down')
+  const survivor = view.servers.findIndex(({ status }) => status !== 'down')
+  return isFree ? Math.max(0, place, survivor) : 0
 }
 
 export const robotOf = (view: GossipView, server: ServerView): Cell => ({

@@ -1,17 +1,15 @@
-import type { ProcessId, WorldView } from '../../../../kit/index.ts'
-import { Arrow, distance, type Layout, type Route, routeIn, straight, edgeOf, StagePart } from '../../../../ui/index.ts'
+import type { WorldView } from '../../../../kit/index.ts'
+import { Arrow, distance, type Layout, type Route, routeIn, StagePart } from '../../../../ui/index.ts'
 import type { Inquiry } from '../../view-model/view-types.ts'
 import { legsOf } from './legs.ts'
 
-type GossipLayout = Layout & { isRing?: boolean }
-
 /** The ping, the helpers' pings and the first ack. They stay drawn, so that one can see why a server was accused. */
-export function Probes({ inquiry, world, layout }: { inquiry: Inquiry; world: WorldView; layout: GossipLayout }) {
+export function Probes({ inquiry, world, layout }: { inquiry: Inquiry; world: WorldView; layout: Layout }) {
   return (
     <StagePart name="probes">
       <g className="gossip-probes" data-step={inquiry.step} aria-hidden="true">
         {legsOf(inquiry, world).map(({ from, to, state, isDirect }) => {
-          const route = routeOf(layout, from, to)
+          const route = routeIn(layout, from, to)
           return (
             route && (
               <g key={from + to} data-leg={state}>
@@ -29,14 +27,6 @@ export function Probes({ inquiry, world, layout }: { inquiry: Inquiry; world: Wo
       </g>
     </StagePart>
   )
-}
-
-/** On the hillside, the arcs of rumours would cross each other and leave the stage. */
-function routeOf(layout: GossipLayout, from: ProcessId, to: ProcessId): Route | null {
-  const [a, b] = [from, to]
-    .map((id) => layout.spots.get(id))
-    .map((spot) => spot && { ...spot, r: Math.max('r' in spot ? spot.r : 0, 22) })
-  return layout.isRing !== false || !a || !b ? routeIn(layout, from, to) : straight(edgeOf(a, b, 4), edgeOf(b, a, 6))
 }
 
 /** No ack came back on this path. */

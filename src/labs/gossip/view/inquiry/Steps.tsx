@@ -2,7 +2,6 @@ import { type Micros, plural } from '../../../../kit/index.ts'
 import { type Box, clamp, Label, memoByValue, row, StagePart } from '../../../../ui/index.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
 import { countdownText, isFalseDeath, patienceText, secondsText } from '../../view-model/words.ts'
-import type { Areas } from '../stage/layout.ts'
 
 interface Step {
   /** Wordings, from the longest. */
@@ -19,12 +18,7 @@ const IDLE: Progress = { outcome: [''], state: 'idle' }
 const NO_ACK: Progress = { outcome: ['✕ no ack'], state: 'failed' }
 
 /** The four steps from a ping to a verdict, with their settings, as the server that first missed an ack sees them. */
-export function Steps(props: {
-  view: GossipView
-  now: Micros
-  areas: Pick<Areas, 'style' | 'sky' | 'head' | 'steps'>
-}) {
-  const { view, now, areas } = props
+export function Steps({ view, now, box }: { view: GossipView; now: Micros; box: Box }) {
   const { inquiry, settings } = view
   const helpers = inquiry?.helpers.length || settings.helpers
   const patience = patienceText(settings)
@@ -37,8 +31,13 @@ export function Steps(props: {
     },
     { title: ['Verdict'], ...verdictOf(inquiry) },
   ]
-  const { sky: box, head, style } = areas
-  const cells = row(areas.steps, steps.length)
+  const isStacked = box.height > 60
+  const style = box.width > 700 ? { head: 16, step: 15, outcome: 16 } : { head: 14, step: 13, outcome: 14 }
+  const head = isStacked ? { ...box, height: 22 } : { ...box, width: Math.max(90, box.width * 0.15) }
+  const rest = isStacked
+    ? { y: box.y + 24, height: box.height - 24 }
+    : { x: box.x + head.width, width: box.width - head.width }
+  const cells = row({ ...box, ...rest }, steps.length)
   return (
     <StagePart name="steps">
       <g className="gossip-steps">
@@ -67,7 +66,7 @@ function headOf(inquiry: Inquiry | null): string {
   return step === 'unnoticed' ? `Who will ping ${target}?` : `The others’ view of ${target}`
 }
 
-const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Areas['style'] }) {
+const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Record<'step' | 'outcome', number> }) {
   const { title, outcome, state, left, box, style } = props
   const [x, width] = [box.x + 2, box.width - 4]
   const text = { x: x + width / 2, width: width - 6 }

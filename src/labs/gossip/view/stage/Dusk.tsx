@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { memo, useId } from 'react'
-import { land } from '../../../../ui/index.ts'
+import { type Box, land } from '../../../../ui/index.ts'
 
 /** From back to front: each slope's top as a share of the land's height, and its colour. */
 const SLOPES = [
@@ -28,16 +28,11 @@ export const Dusk = memo(function Dusk({ width, height, horizon }: Record<'width
     <g aria-hidden="true" pointerEvents="none">
       <linearGradient id={id} x2={0} y2={1}>
         <stop stopColor="#2b2d68" />
-        <stop offset={0.42} stopColor="#6c529b" />
+        <stop offset={0.46} stopColor="#5f4b94" />
         <stop offset={0.72} stopColor="#d4849c" />
         <stop offset={0.92} stopColor="#ffbf94" />
       </linearGradient>
       <rect width={width} height={horizon + 16} fill={`url(#${id})`} />
-      <path
-        transform={`translate(${width * 0.88} ${horizon * 0.33}) scale(${horizon / 126})`}
-        d="M2,-17a17,17 0 1 0 14,25a15,15 0 0 1 -14,-25z"
-        fill="#fff1d6"
-      />
       <path d={land(width, peaks(0.42, 120, 1), horizon + 16)} fill="#8d659f" />
       <path d={firs.join('')} fill="#655091" />
       <path d={land(width, peaks(0.2, 170, 3.4), horizon + depth * 0.2)} fill="#655091" />
@@ -58,3 +53,17 @@ export const Light = ({ colour }: { colour: string }) => (
     <stop offset={1} stopColor="currentColor" stopOpacity={0} />
   </radialGradient>
 )
+
+/** A patch of moonlight on the ground, without an edge: nothing joins the servers round it. */
+export function Clearing({ x, y, width, height }: Box) {
+  const id = useId()
+  return (
+    <g aria-hidden="true" pointerEvents="none">
+      <radialGradient id={id}>
+        <stop offset={0.4} stopColor="#a9a2ff" stopOpacity={0.11} />
+        <stop offset={1} stopColor="#a9a2ff" stopOpacity={0} />
+      </radialGradient>
+      <rect {...{ x, y, width, height }} fill={`url(#${id})`} />
+    </g>
+  )
+}

@@ -3,7 +3,7 @@ import { clearCanvas, type ColourName, paletteOf, type Point, type Size } from '
 
 interface MultitudeProps extends Size {
   spots: readonly (Point & { r: number })[]
-  /** A letter for each spot: `L` if it is lit, `o` if it has older news, `u` if neither, and anything else to leave it out. */
+  /** A letter for each spot: `L` if it is lit, `o` if it has older news, `u` if neither, and `d` if it is down. */
   states: string
   colour: ColourName
   older: ColourName | undefined
@@ -25,6 +25,7 @@ export const Multitude = memo(function Multitude({ spots, states, colour, older,
     const stamps: Record<string, HTMLCanvasElement> = {
       L: stamp(palette(colour), true, pixels),
       o: stamp(palette(older ?? colour), false, pixels),
+      d: stamp('#8b8c99', false, pixels, true),
       u: stamp(palette('--gossip-unlit'), false, pixels),
     }
     for (const [i, { x, y, r }] of spots.entries()) {
@@ -37,7 +38,7 @@ export const Multitude = memo(function Multitude({ spots, states, colour, older,
 })
 
 /** Drawn in 36 units, with as many pixels as the largest server takes on the screen. */
-function stamp(colour: string, isLit: boolean, pixels: number): HTMLCanvasElement {
+function stamp(colour: string, isLit: boolean, pixels: number, isDown = false): HTMLCanvasElement {
   const image = Object.assign(document.createElement('canvas'), { width: pixels, height: pixels })
   const context = image.getContext('2d') as CanvasRenderingContext2D
   context.scale(pixels / 36, pixels / 36)
@@ -51,7 +52,9 @@ function stamp(colour: string, isLit: boolean, pixels: number): HTMLCanvasElemen
   box(colour, alpha, 17, 2, 2, 6, 1)
   box(colour, alpha, 7, 7, 22, 23, 6)
   box('#1d2536', 1, 10.5, 10, 15, 9, 4)
-  for (const x of [13, 20.5]) box('#eaf6ff', isLit ? 1 : 0.3, x, 12.5, 2.5, 3.5, 1)
+  context.strokeStyle = '#eaf6ff'
+  if (isDown) context.stroke(new Path2D('M12.5 12.5l4 4m0 -4l-4 4M19.5 12.5l4 4m0 -4l-4 4'))
+  else for (const x of [13, 20.5]) box('#eaf6ff', isLit ? 1 : 0.3, x, 12.5, 2.5, 3.5, 1)
   if (isLit) box('#fff8e4', 1, 13, 22, 10, 5, 2)
   return image
 }

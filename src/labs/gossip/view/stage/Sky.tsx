@@ -1,46 +1,137 @@
-import { type Micros, percent, plural, type WorldView } from '../../../../kit/index.ts'
-import { Label, StagePart } from '../../../../ui/index.ts'
+import { type Box, fitLine, Label, middleOf, onDemand, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
-import type { GossipView } from '../../view-model/view-types.ts'
-import { Steps } from '../inquiry/Steps.tsx'
-import { paceText, secondsText, showsSplit } from '../../view-model/words.ts'
-import type { Areas } from './layout.ts'
-import { buttonBox, PictureButton } from './StageButton.tsx'
+import { countText } from '../../view-model/words.ts'
+import { beliefColour, isNewsDimmed, litBelief, newestColour, rumourColour } from '../colours.ts'
+import { serverOf } from '../describe.ts'
+import type { PartProps } from '../picture-props.ts'
+import { pointedText } from './pointed.ts'
+import { rivalsOf, ruleOf } from './sky-words.ts'
+import { buttonBox, PictureButton, StageButton } from './StageButton.tsx'
 
-const COMPARE = 'Compare rumours'
+const Steps = onDemand(async () => (await import('../inquiry/Steps.tsx')).Steps)
 
-/** The top of the stage says whose view it shows, and with which settings. */
-export function Sky(props: { view: GossipView; world: WorldView; now: Micros; areas: Areas }) {
-  const { view, world, now, areas } = props
-  const box = areas.rule
-  const { viewpoint, inquiry, rumours, servers, settings } = view
-  const at = { x: box.x + 6, y: box.y + 12, anchor: 'start', width: box.width } as const
-  if (viewpoint !== null) return <Label {...at} text={`As ${viewpoint} sees it`} size={22} weight={700} />
-  if (showsSplit(view)) return <Label {...at} text="Whom each server believes dead" size={22} weight={700} />
-  if (inquiry !== null || (rumours.length === 0 && servers.length <= FEW)) return <Steps {...{ view, now, areas }} />
-  const { loss } = world.network
-  const lost = loss > 0 ? `, ${percent(loss)} of messages lost` : ''
-  const [rumour] = rumours
-  const rule =
-    rumour !== undefined && !view.isRepeated
-      ? [
-          `“${rumour.text}” spread with ${paceText(rumour.pace)}. Nobody repeats it any more`,
-          'Nobody repeats the rumour any more',
-        ]
-      : settings.mode === 'memberlist'
-        ? [
-            `Fan-out ${settings.gossipNodes}: each tells ${plural(settings.gossipNodes, 'other')} every ${secondsText(settings.gossipInterval)}${lost}`,
-            `Fan-out ${settings.gossipNodes}${lost}`,
-          ]
-        : `Rumours spread by ${settings.mode}${lost}`
-  const { sky } = areas
-  const button = buttonBox(COMPARE, box.x + box.width, sky.y + sky.height - 14)
+/** The count, and beside it one remark. A story about a probe has its steps here, because its caption has none. */
+export function Sky(props: PartProps) {
+  const { view, layout, inquiry, guide, at, picture } = props
+  const { sky } = layout
+  const isProbing = inquiry !== null || (view.rumours.length === 0 && view.servers.length <= FEW)
+  if (useShows('steps') && guide === 'beats' && isProbing) return <Steps view={view} now={at} box={sky} />
+  const isStacked = layout.room.narrow
+  const width = isStacked || picture === 'rounds' ? sky.width : Math.max(sky.width * 0.45, 170)
+  const rest = isStacked
+    ? { ...sky, y: sky.y + 28, height: 36 }
+    : { ...sky, x: sky.x + width + 6, width: sky.width - width - 6 }
+  const { isSheet, isCanvas, record } = layout
+  const hasSwitch = isSheet || (isStacked && !isCanvas && guide !== 'beats' && picture !== 'rounds')
+  const button = buttonBox('Servers', isStacked ? sky.x + sky.width : record.x + record.width, sky.y + 12)
   return (
     <>
-      <StagePart name="rule">
-        <Label {...at} text={rule} size={areas.style.rule} className="gossip-rule" />
+      {hasSwitch && (
+        <PictureButton
+          picture={isSheet ? 'membership' : 'record'}
+          text={isSheet ? 'Servers' : 'Record'}
+          box={{ ...button, y: button.y + 2, height: 28 }}
+        />
+      )}
+      <StagePart name="count">
+        <Count
+          {...props}
+          box={{
+            ...sky,
+            width: hasSwitch ? Math.min(width, button.x - sky.x - 6) : width,
+            height: isStacked ? 26 : sky.height,
+          }}
+        />
       </StagePart>
-      {rumours.length > 1 && <PictureButton picture="rounds" text={COMPARE} box={button} />}
+      {picture !== 'rounds' && <Remark {...props} box={rest} />}
     </>
+  )
+}
+
+function Count(props: PartProps & { box: Box }) {
+  const { view, box } = props
+  const { rumours, servers } = view
+  const belief = litBelief(props)
+  const spread = belief ?? (isNewsDimmed(props) ? undefined : rumours[0])
+  const count = spread?.at.length ?? servers.filter(({ status }) => status === 'up').length
+  const all = countText(spread?.of ?? servers.length)
+  const s = count === 1 ? 's' : ''
+  const says = spread
+    ? `${belief ? 'believe' : 'know'}${s} “${belief?.text ?? rumours[0]?.name}”`
+    : 'servers are running'
+  const size = Math.min(box.height * 0.95, box.width / (all.length + 4))
+  const x = box.x + textWidth(countText(count).replaceAll(/\d/g, '0'), size, 700) + 6
+  const [width, { y }] = [box.x + box.width - x, middleOf(box)]
+  const line = { x, width, anchor: 'start' } as const
+  const color = `var(${belief ? beliefColour(belief) : spread ? newestColour(view) : '--ink'})`
+  return (
+    <g className="gossip-tally">
+      <Label
+        className="gossip-count"
+        text={countText(count)}
+        anchor="end"
+        x={x - 7}
+        {...{ y, size, color }}
+        weight={700}
+      />
+      {box.height < 40 ? (
+        <Label {...line} text={fitLine(`of ${all} ${says}`, width, 15, 600)} y={y + 2} weight={600} />
+      ) : (
+        <>
+          <Label {...line} text={`of ${all}`} y={y - 10} size={17} weight={700} />
+          <Label {...line} text={spread ? says : [says, 'are running']} y={y + 10} size={17} weight={500} />
+        </>
+      )}
+    </g>
+  )
+}
+
+function Remark(props: PartProps & { box: Box }) {
+  const { view, selected, pointed, inquiry, guide, layout, box, onFollow } = props
+  const [right, { y }] = [box.x + box.width, middleOf(box)]
+  const chosen = serverOf(view, selected)
+  const rivals = rivalsOf(view)
+  const showsPings = useShows('pings') && !layout.isSheet
+  const inner = { x: box.x + 10, width: box.width - 20, anchor: 'start', size: layout.room.narrow ? 13 : 15 } as const
+  const plate = <rect className="gossip-card" {...box} rx={12} />
+  const mayFollow = guide !== 'beats' && inquiry === null && chosen && chosen.suspectedBy + chosen.deadTo > 0
+  if (pointed !== null && serverOf(view, pointed)?.news && !(mayFollow && pointed === selected))
+    return (
+      <g className="gossip-pointed">
+        {plate}
+        <Label {...inner} text={pointedText(view, pointed)} y={y} lines={2} weight={600} />
+      </g>
+    )
+  if (rivals.length > 0)
+    return (
+      <g className="gossip-rivals">
+        {plate}
+        {rivals.map(({ rumour, words }, i) => (
+          <Label
+            key={rumour.id}
+            {...inner}
+            text={words}
+            y={y + (i - 0.5) * box.height * 0.44}
+            color={`var(${rumourColour(rumour)})`}
+            weight={640}
+          />
+        ))}
+      </g>
+    )
+  const follow = `Follow the probe of ${selected}`
+  if (mayFollow) return <StageButton id="follow" text={follow} box={buttonBox(follow, right, y)} onPress={onFollow} />
+  const place = layout.room.narrow ? { x: box.x } : ({ x: right, anchor: 'end' } as const)
+  return (
+    <StagePart name="rule">
+      <Label
+        {...inner}
+        {...place}
+        text={ruleOf(props, showsPings)}
+        y={box.y + 12}
+        from="first"
+        lines={2}
+        weight={500}
+      />
+    </StagePart>
   )
 }

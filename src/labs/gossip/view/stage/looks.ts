@@ -3,45 +3,45 @@ import type { Look } from '../../../../ui/index.ts'
 import { standingIn, type Updates } from '../../protocol/messages.ts'
 import { FEW } from '../../scripting/topics.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
-import { NEWS_COLOURS, rumourColour, type Subject } from '../subject.ts'
-import { MOST_ON_RING } from './layout.ts'
+import { NEWS_COLOURS, rumourColour } from '../colours.ts'
 import { LETTER } from './Seat.tsx'
 import { updatesIn } from '../../narration/payload.ts'
 
 const PROBES: Readonly<Record<string, string>> = { Ping: 'ping', Ack: 'ack', IndirectPing: 'ping for me' }
 const PING = 'var(--gossip-ping)'
-export const FAINT: Look = { color: 'var(--gossip-unlit)', hollow: true }
+const FAINT: Look = { color: 'var(--gossip-unlit)', hollow: true }
 
-/** A rumour travels as a letter. Only a small cluster shows pills, repeats, and pings that are answered. */
-export function lookOf(flight: Flying, view: GossipView, subject: Subject | null, showsPings: boolean): Look | null {
-  const { type, to, payload = null } = flight
+/** With more servers, routine messages would hide the news. */
+const MOST_WITH_ROUTINE = 20
+
+/** Too many pings to name are dots. They are drawn only while the top of the stage is free to say what they are. */
+export const hasPingDots = ({ servers, rumours }: GossipView): boolean =>
+  servers.length > FEW && servers.length <= MOST_WITH_ROUTINE && rumours.length === 0
+
+/** News travels as a letter, which is grey if its receiver knows already. Pings give way to news and to a probe. */
+export function lookOf(flight: Flying, view: GossipView, inquiry: Inquiry | null, showsPings: boolean): Look | null {
+  const { servers, rumours, isRepeated, isSpreading } = view
+  const { type, to } = flight
   const updates = updatesIn(flight)
-  const isRing = view.servers.length <= MOST_ON_RING
-  const routine = showsPings && isRing ? FAINT : null
-  if (view.inquiry !== null) return inquiryLook(flight, updates, view.inquiry, view.servers.length <= FEW) ?? routine
-  const isRumourSpreading = subject?.news === null && view.isSpreading
-  if (payload === null)
-    return routine && (isRumourSpreading ? routine : { text: PROBES[type], color: PING, hollow: type === 'Ack' })
-  const shown = updates.find((update) => update.type === 'rumour') ?? updates[0]
-  const standing = shown && shown.type !== 'rumour' ? standingIn(shown) : undefined
-  const rumour = view.rumours.find(({ text }) => text === payload)
-  const color = `var(${standing ? NEWS_COLOURS[standing] : rumour ? rumourColour(rumour) : '--gossip-amber'})`
-  // A rumour is news only to a running server that has not heard it.
-  const isRepeat =
-    payload === view.rumours[0]?.text &&
-    view.servers.some(({ id, knows, status }) => id === to && (knows || status === 'down'))
-  if (standing !== undefined) return subject?.news ? { text: payload, color } : routine
-  if (!isRing) return !isRepeat && payload === subject?.words ? { icon: LETTER, color } : null
-  return { text: isRepeat ? undefined : payload.slice(0, 16), color }
+  const showsRoutine = servers.length <= MOST_WITH_ROUTINE
+  const followed = inquiry && inquiryLook(flight, updates, inquiry, showsRoutine)
+  const rank = rumours.findIndex(({ id }) => updates.some((one) => one.type === 'rumour' && one.rumour === id))
+  if (rumours[rank]) {
+    const color = `var(${rumourColour(rumours[rank])})`
+    const { news, status } = servers.find(({ id }) => id === to) ?? {}
+    const isNews = status !== 'down' && !rumours.slice(0, rank + 1).some(({ id }) => id === news)
+    if (view.record?.syncs.includes(flight.id))
+      return isNews ? { text: 'anti-entropy', color: 'var(--ok)', hollow: true } : followed
+    if (isNews) return { icon: LETTER, color }
+    if (showsRoutine && inquiry === null && isSpreading) return { icon: LETTER, color: 'var(--gossip-unlit)' }
+  }
+  if (followed || !showsPings || inquiry !== null || isRepeated || (type !== 'Ping' && type !== 'Ack')) return followed
+  if (servers.length <= FEW) return { text: PROBES[type], color: PING, hollow: type === 'Ack' }
+  return hasPingDots(view) ? FAINT : null
 }
 
 /** The messages of the probe that the stage follows, and gossip that changes its receiver's mind. */
-export function inquiryLook(
-  { type, from, to }: Flying,
-  updates: Updates,
-  inquiry: Inquiry,
-  isFew: boolean,
-): Look | null {
+function inquiryLook({ type, from, to }: Flying, updates: Updates, inquiry: Inquiry, isFew: boolean): Look | null {
   const { target, witness, helpers, beliefs, step } = inquiry
   const isProber = (id: string) => id === witness || helpers.includes(id)
   if (step === 'ping' || step === 'helpers') {

@@ -1,0 +1,96 @@
+import { type Box, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import type { Verdict, verdictRows } from './verdicts.ts'
+
+/** Each verdict's words, and its sign as a relative path from the middle of a cell of 20 units. */
+const LOOKS: Readonly<Record<Verdict, readonly [words: string, sign: string]>> = {
+  alive: ['alive', 'h0'],
+  suspected: ['suspected', 'm-3 -2.6c0 -3.6 6 -3.6 6 0c0 2 -3 2 -3 4.2m0 3.4h0'],
+  dead: ['dead', 'm0 -5v10m-3.2 -7h6.4'],
+  wrong: ['wrongly held dead', 'm-3.6 -3.6l7.2 7.2m0 -7.2l-7.2 7.2'],
+  unnoticed: ['crash not noticed', 'm0 -4a4 4 0 1 0 .01 0'],
+  left: ['has left', 'm-4 0h8m-3 -3l3 3l-3 3'],
+  unknown: ['unknown or forgotten', 'm-3 0h6'],
+}
+const VERDICTS = Object.keys(LOOKS) as Verdict[]
+const PLATE = 'm-6 -9h12q3 0 3 3v12q0 3 -3 3h-12q-3 0 -3 -3v-12q0 -3 3 -3'
+const [NAMES, HEAD, LINE] = [34, 42, 20]
+
+/** All cells of one verdict are two paths, because 3,600 elements would be too many. */
+const Cells = ({ verdict, moves }: { verdict: Verdict; moves: readonly string[] }) => (
+  <g data-verdict={verdict} data-count={moves.length}>
+    <path d={moves.map((move) => move + PLATE).join('')} />
+    <path d={moves.map((move) => move + LOOKS[verdict][1]).join('')} />
+  </g>
+)
+
+function legendOf(verdicts: readonly Verdict[], width: number) {
+  let [end, line] = [0, 0]
+  return verdicts.map((verdict) => {
+    const own = textWidth(LOOKS[verdict][0], 14, 400) + 22
+    if (end + own > width) [end, line] = [0, line + 1]
+    const x = end
+    end += own + 12
+    return { verdict, x, line }
+  })
+}
+
+/** Who seems alive: a row for each server's member table. */
+export const Matrix = memoByValue(function Matrix(props: {
+  rows: ReturnType<typeof verdictRows>
+  box: Box
+  pointed: string | null
+}) {
+  const { rows, box, pointed } = props
+  const movesOf = (verdict: Verdict) =>
+    rows.flatMap(({ cells }, i) =>
+      cells.flatMap((cell, j) => (cell === verdict && i !== j ? `M${20 * j + 10} ${20 * i + 10}` : [])),
+    )
+  const shown = VERDICTS.filter((verdict, i) => (i < 4 && box.width > 380) || movesOf(verdict).length > 0)
+  const legend = legendOf(shown, box.width)
+  const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
+  const cell = Math.min(46, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
+  const side = cell * rows.length
+  const [x, y] = [box.x + (box.width + NAMES - side) / 2, box.y + HEAD]
+  const [down, across] = [Math.ceil(13 / cell), Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / cell)]
+  const label = shown.map((verdict) => `${movesOf(verdict).length} ${LOOKS[verdict][0]}`).join(', ')
+  return (
+    <g className="gossip-matrix" role="img" aria-label={`What the servers believe about each other: ${label}`}>
+      <Label
+        text={['Each row: what that server believes about …', 'What each believes about …']}
+        className="note"
+        x={box.x + box.width / 2}
+        y={box.y + 9}
+        width={box.width}
+        size={14}
+      />
+      {rows.map(({ id, absence, side: own }, i) => (
+        <g key={id} transform={`translate(${x} ${y})`}>
+          {id === pointed && (
+            <rect className="gossip-present" x={-NAMES} y={i * cell} width={side + NAMES + 4} height={cell} rx={6} />
+          )}
+          {i % down === 0 && <Label text={id} anchor="end" x={-6} y={(i + 0.5) * cell - 1} size={14} weight={600} />}
+          {i % across === 0 && (
+            <Label text={cell > 28 ? id : id.slice(1)} x={(i + 0.5) * cell} y={-11} size={14} weight={500} />
+          )}
+          {absence && down === 1 && (
+            <Label text={absence} className="note" x={side / 2} y={(i + 0.5) * cell} size={14} />
+          )}
+          {i > 0 && own !== rows[i - 1]?.side && (
+            <path className="gossip-border" d={`M0 ${i * cell}h${side}M${i * cell} 0v${side}`} />
+          )}
+        </g>
+      ))}
+      <g transform={`translate(${x} ${y}) scale(${cell / 20})`}>
+        {shown.map((verdict) => (
+          <Cells key={verdict} verdict={verdict} moves={movesOf(verdict)} />
+        ))}
+      </g>
+      {legend.map(({ verdict, ...at }) => (
+        <g key={verdict} transform={`translate(${box.x + at.x} ${y + side + 6 + LINE * (at.line + 0.5)})`}>
+          <Cells verdict={verdict} moves={['M9 0']} />
+          <Label text={LOOKS[verdict][0]} anchor="start" x={22} size={14} />
+        </g>
+      ))}
+    </g>
+  )
+})

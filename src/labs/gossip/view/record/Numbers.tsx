@@ -1,0 +1,52 @@
+import { Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { type Axis, xOfColumn } from './axis.ts'
+
+export interface NumberRow {
+  title: string
+  cells: readonly string[]
+  color: string
+  isBold?: boolean
+  /** How full the bar behind each cell is, from 0 to 1. */
+  shares?: readonly (number | null)[]
+}
+
+interface NumbersProps {
+  rows: readonly (NumberRow & { y: number })[]
+  axis: Axis
+  /** Where the titles begin. */
+  left: number
+  /** The column that is always written. Of narrow columns, only every few are. */
+  last: number
+}
+
+export const Numbers = memoByValue(function Numbers({ rows, axis, left, last }: NumbersProps) {
+  const widest = Math.max(...rows.flatMap(({ cells }) => cells.map((text) => textWidth(text, 14, 600))))
+  const stride = Math.ceil((widest + 2) / axis.pitch)
+  const bar = Math.min(52, axis.pitch * 0.86)
+  return rows.map(({ title, cells, color, isBold, shares = [], y }) => (
+    <g key={y} data-row={title}>
+      {[...shares.entries()].map(
+        ([i, share]) =>
+          share !== null && (
+            <g key={i} className="gossip-share" transform={`translate(${xOfColumn(axis, i) - bar / 2} ${y - 8})`}>
+              <rect width={bar} height={16} rx={3} />
+              <rect width={bar * share} height={16} rx={3} />
+            </g>
+          ),
+      )}
+      <Label text={title} anchor="start" x={left} {...{ y, color }} size={14} />
+      {[...cells.entries()].map(
+        ([i, text]) =>
+          (last - i) % stride === 0 && (
+            <Label
+              key={i}
+              {...{ text, y, color }}
+              x={xOfColumn(axis, i)}
+              size={isBold && axis.pitch > widest * 1.8 ? 18 : 13}
+              weight={isBold ? 700 : 500}
+            />
+          ),
+      )}
+    </g>
+  ))
+})

@@ -1,0 +1,234 @@
+import { range } from 'd3'
+import { type Box, clamp, Label, StagePart, textWidth } from '../../../../ui/index.ts'
+import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
+import { colourOf, newestColour } from '../colours.ts'
+import { serverOf } from '../describe.ts'
+import type { PartProps } from '../picture-props.ts'
+import { inStep } from '../theory.ts'
+import { type Axis, axisOf, xOfColumn, xOfLearner } from './axis.ts'
+import { Curve } from './Curve.tsx'
+import { type NumberRow, Numbers } from './Numbers.tsx'
+import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
+
+const LINE = 19
+const DASHES = ['6 5', '1 5', '10 4 1 4']
+
+type Props = PartProps & { record: RecordView; box: Box }
+
+/** The tree, or a comparison with other settings. A crowd has no tree, and only a tall story has both. */
+function contentOf({ view, layout, picture, record, box, guide }: Props) {
+  const hasOne = box.height < 320 || guide !== 'beats'
+  const hasTree = layout.isGroup && box.height > 190 && picture !== 'rounds' && !(hasOne && record.hasOtherSettings)
+  const loser = picture === 'rounds' || record.hasOtherSettings ? null : record.loser
+  const isAlone = hasTree && (loser ? box.height < 320 : hasOne)
+  const earlier = (loser ? [{ ...loser, known: loser.held }] : record.earlier)
+    .filter(({ known }) => known.length > 0)
+    .slice(0, picture === 'rounds' ? undefined : isAlone ? 0 : 1)
+    .map((one, i) => ({
+      ...one,
+      color: `var(${colourOf(view, one.id)})`,
+      dash: loser && hasTree ? '' : (DASHES[i] ?? ''),
+    }))
+  return { hasTree, loser, earlier }
+}
+
+/** What fits, and where. */
+function planOf(props: Props) {
+  const { view, layout, record, box, guide } = props
+  const { hasTree, loser, earlier } = contentOf(props)
+  const [isTiny, isLow, all] = [box.height < 120, box.height < 320, view.servers.length]
+  const indent = isTiny ? 46 : 58
+  const plot = { x: box.x + indent, width: box.width - indent }
+  const expected = clamp(inStep(all, view.rumours[0]?.pace?.fanout ?? 2).length, 4, hasTree ? 6 : 11)
+  const axis = axisOf(record, Math.max(expected, ...earlier.map(({ known }) => known.length)), plot)
+  const columns = [...record.rounds, ...record.late]
+  const [known, ...calls] = countRows(columns, view.settings.mode.includes('pull'))
+  const before = earlier.map(({ known: counts, color }) => ({
+    title: loser ? 'rival' : 'before',
+    cells: counts.slice(0, loser ? undefined : axis.early).map(String),
+    color,
+  }))
+  // A race or a comparison is about who knows, so it leaves out the calls.
+  const isBrief = before.length > 0 && (loser !== null || (layout.isGroup && guide !== 'beats'))
+  const rows = isTiny ? [known] : [known, ...before, ...(isBrief ? [] : calls)]
+  const keys = isTiny
+    ? []
+    : keyLines(
+        [
+          ...(earlier.length > 0 ? [{ name: record.name, color: 'currentColor', dash: '' }, ...earlier] : []),
+          ...(hasTree && record.learners.some((one) => one.byAntiEntropy)
+            ? [antiEntropyKey(box.width > 400 && !isLow)]
+            : []),
+        ],
+        box.width,
+      )
+  const [top, bottom] = [box.y + LINE + 4, box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)]
+  const foot = bottom - LINE * rows.length - 4
+  const branches = hasTree ? Math.max(all * 0.54, rowsOf(nodesOf(view, record, axis), axis.pitch)) : 0
+  const belowTree = isBrief ? 0 : curveHeight(foot - top - 6, branches, isLow ? 15 : 19)
+  const tall = hasTree ? belowTree : foot - top - (isTiny ? 0 : 10)
+  return { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall }
+}
+
+/** The curve takes the room that the tree's rows leave. They close up before it gets flat, and a flat one is left out. */
+function curveHeight(room: number, rows: number, leastRow: number): number {
+  // The names would not fit anyway, and dots need little room.
+  if (room < rows * LEAST_ROW) return room * 0.4
+  const height = Math.max(Math.min(180, room - rows * 21), Math.min(100, room - rows * leastRow))
+  return height < 2 * leastRow ? 0 : height
+}
+
+/** The tree, the curve and the counts of the newest news, on one axis. */
+export function Tellings(props: Props) {
+  const { view, layout, pointed, record, box } = props
+  const { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(props)
+  const all = Math.max(view.rumours[0]?.of ?? 1, ...columns.map(({ known }) => known))
+  const most = Math.max(all, ...earlier.flatMap(({ known }) => known))
+  const head = { ...headRow(record, axis), y: box.y + LINE / 2 }
+  return (
+    <g style={{ color: `var(${newestColour(view)})` }}>
+      <Columns {...{ record, axis }} box={{ ...box, height: bottom - box.y }} />
+      {hasTree && (
+        <Tree
+          nodes={nodesOf(view, record, axis)}
+          pitch={axis.pitch}
+          pointed={pointed}
+          box={{ ...plot, y: top, height: foot - tall - top - 6 }}
+        />
+      )}
+      <StagePart name="curve">
+        {tall > 0 && (
+          <Curve
+            known={columns.map((one) => one.known)}
+            {...{ all, most, earlier, axis }}
+            box={{ ...plot, y: foot - tall, height: tall }}
+          />
+        )}
+        {tall > 0 && !isTiny && (
+          <Label
+            text={layout.isCanvas ? 'all' : `all ${all}`}
+            className="note"
+            anchor="start"
+            x={box.x}
+            y={foot - (tall * all) / most + 2}
+            size={14}
+          />
+        )}
+      </StagePart>
+      <Numbers
+        rows={[head, ...rows.map((row, i) => ({ ...row, y: foot + 4 + LINE * (i + 0.5) }))]}
+        axis={axis}
+        left={box.x}
+        last={columns.length - 1}
+      />
+      {keys.map(({ name, color, dash, x, line }) => (
+        <g
+          key={name}
+          className="gossip-curve"
+          data-key={name}
+          transform={`translate(${box.x + x} ${bottom + LINE * (line + 0.6)})`}
+        >
+          <path d="M1 0h18" style={{ color }} strokeDasharray={dash} />
+          <Label text={name} anchor="start" x={25} width={box.width - 25} size={14} color={color} weight={600} />
+        </g>
+      ))}
+    </g>
+  )
+}
+
+const antiEntropyKey = (isRoomy: boolean) => ({
+  name: isRoomy ? 'anti-entropy: two servers compare all they know' : 'anti-entropy',
+  color: 'var(--ok)',
+  dash: '3 5',
+})
+
+/** The legend's entries, wrapped into lines. */
+function keyLines(keys: readonly ReturnType<typeof antiEntropyKey>[], width: number) {
+  let [end, line] = [0, 0]
+  return keys.map((key) => {
+    const own = textWidth(key.name, 14, 600) + 25
+    if (end > 0 && end + own > width) [end, line] = [0, line + 1]
+    const x = end
+    end += own + 14
+    return { ...key, x, line }
+  })
+}
+
+/** The tree of a rival write, and below it that of the newest news. */
+function nodesOf(view: GossipView, record: RecordView, axis: Axis) {
+  const { loser } = record
+  const rivals = (loser?.learners ?? []).map((one) => ({
+    ...one,
+    x: xOfLearner(axis, record, one),
+    hasForgotten: serverOf(view, one.id)?.news !== loser?.id,
+    color: `var(${colourOf(view, loser?.id ?? '')})`,
+  }))
+  const own = record.learners.map((one, i, all) => ({
+    ...one,
+    teller: one.teller < 0 ? -1 : one.teller + rivals.length,
+    x: xOfLearner(axis, record, one),
+    hasForgotten: !serverOf(view, one.id)?.knows || all.findLastIndex(({ id }) => id === one.id) > i,
+  }))
+  return [...rivals, ...own]
+}
+
+const headRow = ({ inRounds, interval }: RecordView, { early }: Axis): NumberRow => ({
+  title: inRounds ? 'round' : 'time',
+  cells: range(early).map((i) => (inRounds || i === 0 ? `${i}` : `${Number(((i * interval) / 1e6).toFixed(3))} s`)),
+  color: 'var(--ink)',
+})
+
+/** A pull that finds nothing carries no news, so with pulls the row counts copies, not calls. */
+function countRows(columns: readonly RoundCount[], pulls: boolean): [NumberRow, ...NumberRow[]] {
+  const callsIn = ({ useful, repeated, lost }: RoundCount) => useful + repeated + lost
+  const row = (title: string, color: string, count: (one: RoundCount) => number): NumberRow => ({
+    title,
+    color,
+    cells: columns.map((one) => (callsIn(one) > 0 ? `${count(one)}` : '')),
+  })
+  return [
+    { title: 'know', color: 'currentColor', isBold: true, cells: columns.map(({ known }) => `${known}`) },
+    ...(columns.some(({ crashed }) => crashed > 0)
+      ? [
+          {
+            title: 'crashed',
+            color: 'var(--dim)',
+            cells: columns.map(({ crashed }) => (crashed > 0 ? `−${crashed}` : '')),
+          },
+        ]
+      : []),
+    row(pulls ? 'copies' : 'calls', 'var(--ink)', callsIn),
+    {
+      ...row('wasted', 'var(--ink)', ({ repeated }) => repeated),
+      shares: columns.map((one) => (callsIn(one) > 0 ? one.repeated / callsIn(one) : null)),
+    },
+    ...(columns.some(({ lost }) => lost > 0) ? [row('lost', 'var(--gossip-lost)', ({ lost }) => lost)] : []),
+  ]
+}
+
+/** Marks the present round, and the break before those who learned the news later. */
+function Columns({ record, axis, box }: { record: RecordView; axis: Axis; box: Box }) {
+  const { rounds, late, round, inRounds } = record
+  const present = inRounds ? [...rounds, ...late].findIndex((one) => one.round === round) : -1
+  const x = (xOfColumn(axis, axis.early - 1) + xOfColumn(axis, axis.early)) / 2
+  return (
+    <>
+      {present >= 0 && (
+        <rect
+          className="gossip-present"
+          x={xOfColumn(axis, present) - axis.pitch / 2}
+          y={box.y - 2}
+          width={axis.pitch}
+          height={box.height + 3}
+          rx={8}
+        />
+      )}
+      {late.length > 0 && (
+        <path className="gossip-break" d={`M${x - 2} ${box.y}${'l4 6l-4 6'.repeat(box.height / 12)}`} />
+      )}
+      {late.length > 0 && box.x + box.width - x > 32 && (
+        <Label text="later" anchor="start" x={x + 9} y={box.y + LINE / 2} size={13} weight={500} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,149 @@
+import { type Inputs, type Micros, ms } from '../../../../kit/index.ts'
+import {
+  between,
+  type Box,
+  Bubble,
+  Client,
+  fitLine,
+  middleOf,
+  Person,
+  setInputs,
+  useInputs,
+} from '../../../../ui/index.ts'
+import { askedBy, asksInput, CLIENTS, whySilent } from '../../view-model/clients.ts'
+import type { GossipView, ServerView } from '../../view-model/view-types.ts'
+import { isTie, nameIn } from '../../view-model/words.ts'
+import type { PartProps } from '../picture-props.ts'
+import type { Sign } from './sign-words.ts'
+
+/** An answer stays this long, and after that while it still holds. */
+const STAYS = ms(1500)
+
+interface Speech {
+  title: readonly string[]
+  text: readonly string[]
+  tone: 'ok' | 'warn' | 'bad' | 'dim'
+  isWrite?: boolean
+}
+
+function clientsOf({ view, layout, at }: PartProps, inputs: Inputs) {
+  return layout.clients.map((place, i) => {
+    const client = CLIENTS[i] as (typeof CLIENTS)[number]
+    const server = askedBy(client.id, view.servers, inputs)
+    const usual = view.servers.at(i === 0 ? 0 : -1) as ServerView
+    const detour = inputs[asksInput(client.id)] === undefined && place.bubble ? whySilent(usual) : null
+    const moved: Speech | null =
+      detour === null ? null : { title: [detour], text: [`so I ask ${server.id}`], tone: 'dim' }
+    return { ...client, ...place, asks: server.id, speech: speechOf(view, client.id, server, at) ?? moved }
+  })
+}
+
+/** Ada and Ben, each with the answer to their last request. */
+export function Clients(props: PartProps) {
+  return clientsOf(props, useInputs()).map(({ id, name, spot, asks, speech, bubble }, i) => (
+    <g key={id}>
+      <Client
+        {...{ id, name, spot, asks }}
+        mood={speech === null ? 'calm' : speech.tone === 'ok' ? 'happy' : 'worried'}
+        facing={i === 0 ? 'right' : 'left'}
+        onAsk={(server) => setInputs({ [asksInput(id)]: server, client: id })}
+      />
+      {speech && bubble && <Answer {...{ id, speech }} within={bubble} />}
+    </g>
+  ))
+}
+
+/** In a story they make no requests, and watch from the corners that a crowd leaves them. */
+export const Onlookers = ({ layout }: Pick<PartProps, 'layout'>) =>
+  layout.clients.map(({ spot, box }, i) => (
+    <Person
+      key={spot.x}
+      who={CLIENTS[i]?.name ?? ''}
+      x={spot.x}
+      y={box.y + box.height - 14}
+      size={76}
+      facing={i === 0 ? 'right' : 'left'}
+    />
+  ))
+
+/** Without room for a bubble, the answer to a read is a sign in the nearest free place. */
+export function answerSigns(props: PartProps, inputs: Inputs): Sign[] {
+  if (props.guide === 'beats') return []
+  return clientsOf(props, inputs).flatMap(({ id, name, box, speech, bubble }): Sign[] => {
+    if (speech === null || speech.isWrite || bubble) return []
+    const [head, middle] = [{ x: middleOf(box).x, y: box.y - 22 }, middleOf(props.layout.field)]
+    const at = [0, 0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1].map((share) => between(head, middle, share))
+    const title = speech.title.at(-1) ?? ''
+    const words = [
+      `${name}: ${fitLine(title, 110, 14, 700)}\n${speech.text.at(-1)}`,
+      `${name}\n${fitLine(title, 74, 14, 500)}`,
+    ]
+    return [
+      {
+        kind: 'answer',
+        id,
+        at: [...at, { ...middle, y: middle.y - 30 }],
+        words,
+        tone: speech.tone === 'ok' ? 'right' : 'wrong',
+      },
+    ]
+  })
+}
+
+function speechOf(
+  { answers, rumours, lostWrite, record }: GossipView,
+  client: string,
+  server: ServerView,
+  now: Micros,
+): Speech | null {
+  const silence = whySilent(server)
+  if (silence !== null) return { title: ['✕ No answer'], text: [silence], tone: 'bad' }
+  const last = answers.find((one) => one.client === client && one.server === server.id)
+  if (last === undefined) return null
+  const { answer, missing, isWrite, at } = last
+  const holds = answer === server.news && (missing ?? answer) === (rumours[0]?.id ?? null)
+  const value = answer === null ? 'nothing' : `“${nameIn(rumours, answer)}”`
+  const isRival = isWrite && answer === record?.loser?.id
+  if (isRival && server.knows) return { title: [`⚠\uFE0E ${value}`], text: ['overwritten'], tone: 'warn', isWrite }
+  if (!holds && !isRival && now - at > STAYS) return null
+  if (isWrite)
+    return {
+      title: [`✓ Wrote ${value}`, `✓ ${value}`, nameIn(rumours, answer ?? '')],
+      text: [`${server.id} has it`],
+      tone: 'ok',
+      isWrite,
+    }
+  const title = [`⚠\uFE0E Got ${value}`, `⚠\uFE0E ${value}`]
+  if (missing === null && lostWrite !== null && at >= lostWrite.at)
+    return { title, text: [`“${lostWrite.name}” is lost`, 'a write is lost'], tone: 'warn' }
+  if (missing === null)
+    return {
+      title: [`✓ Got ${value}`, `✓ ${value}`],
+      text: [answer === null ? 'no news yet' : 'the newest news'],
+      tone: 'ok',
+    }
+  return {
+    title,
+    text:
+      answer === null
+        ? [`${server.id} has not heard yet`, 'not heard yet']
+        : [`“${nameIn(rumours, missing)}” ${isTie(answer, missing) ? 'wins the tie' : 'is newer'}`, 'out of date'],
+    tone: 'warn',
+  }
+}
+
+function Answer({ id, speech: { title, text, tone }, within }: { id: string; speech: Speech; within: Box }) {
+  const size = 14
+  const width = within.width - 2 * size
+  const to = { x: middleOf(within).x, y: within.y + within.height - 3 }
+  return (
+    <g data-theme="paper" data-answer={id} data-tone={tone}>
+      <Bubble
+        {...{ to, size, within }}
+        title={fitLine(title, width, size * 1.17, 700)}
+        text={fitLine(text, width, size, 400)}
+        color={`var(--${tone})`}
+      />
+    </g>
+  )
+}

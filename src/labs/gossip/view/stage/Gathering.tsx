@@ -1,0 +1,154 @@
+import { type FocusEvent, type PointerEvent, useCallback, useEffect, useState } from 'react'
+import type { ProcessId } from '../../../../kit/index.ts'
+import {
+  NextPaint,
+  onDemand,
+  pathThrough,
+  type Room,
+  Scene,
+  setInputs,
+  type Standing,
+  useInputs,
+  useShows,
+} from '../../../../ui/index.ts'
+import { FEW } from '../../scripting/topics.ts'
+import { followedIn } from '../../view-model/words.ts'
+import { Probes } from '../inquiry/Probes.tsx'
+import type { PartProps, PictureProps } from '../picture-props.ts'
+import { RecordPanel, Settings } from '../record/RecordPanel.tsx'
+import { Calls } from './Calls.tsx'
+import { Clients, Onlookers } from './Clients.tsx'
+import { Clearing, Dusk } from './Dusk.tsx'
+import { asSheet, type GossipLayout, layoutOf } from './layout.ts'
+import { lookOf } from './looks.ts'
+import { Servers } from './Servers.tsx'
+import { Signs } from './Signs.tsx'
+import { Sky } from './Sky.tsx'
+
+const least = (narrow: boolean) => (narrow ? { width: 330, height: 400 } : { width: 680, height: 320 })
+
+const Crowd = onDemand(async () => (await import('./Crowd.tsx')).Crowd)
+
+/** The cluster with the calls of the present round, and beside it the record. */
+export function Gathering(props: PictureProps) {
+  const { view, world, playing, selected, guide, picture } = props
+  const isTold = guide === 'beats'
+  const hasClient = useInputs(({ client }) => client !== undefined)
+  // With the clients on the stage, the dock's requests are theirs.
+  useEffect(() => void (hasClient || isTold || setInputs({ client: 'c1' })), [hasClient, isTold])
+  const [hovered, pointing] = usePointed()
+  const showsPings = useShows('pings')
+  const isCanvas = view.matrix === null
+  const isSheet = picture === 'record' && !isCanvas && !isTold
+  const inquiry = isTold ? view.inquiry : followedIn(view)
+  const isFleeting = playing && (props.speed ?? 0) >= 2
+  const partsOf = (layout: GossipLayout): PartProps => ({
+    ...props,
+    layout,
+    inquiry,
+    pointed: isCanvas ? selected : hovered,
+  })
+  return (
+    <div className="gossip-gathering" data-many={view.servers.length > FEW || undefined} {...pointing}>
+      <Scene<GossipLayout>
+        {...props}
+        world={isCanvas || isSheet || picture === 'calls' ? { ...world, flights: [], lost: [] } : world}
+        label="The cluster"
+        layout={useLayout(props, isSheet)}
+        least={least}
+        cuts={isCanvas || isSheet ? 'none' : 'drawn'}
+        island="none"
+        message={(flight) => (isFleeting ? null : lookOf(flight, view, inquiry, showsPings))}
+        under={(layout, { width, height }) => (
+          <>
+            <Dusk {...{ width, height }} horizon={layout.field.y + (layout.isGroup ? 44 : 14)} />
+            {!isSheet && <Floor {...partsOf(layout)} isFleeting={isFleeting} />}
+          </>
+        )}
+        over={(layout) => (
+          <>
+            {isCanvas && <Crowd {...partsOf(layout)} />}
+            <Settings {...partsOf(layout)} />
+          </>
+        )}
+      >
+        {(layout) => (
+          <>
+            {!isCanvas && !isSheet && <Figures {...partsOf(layout)} isFleeting={isFleeting} />}
+            <Sky {...partsOf(layout)} />
+            {isTold ? isCanvas && <Onlookers layout={layout} /> : !isSheet && <Clients {...partsOf(layout)} />}
+            <RecordPanel {...partsOf(layout)} />
+          </>
+        )}
+      </Scene>
+    </div>
+  )
+}
+
+type LayerProps = PartProps & { isFleeting: boolean }
+
+function Floor(props: LayerProps) {
+  const { view, world, layout, inquiry, guide, isFleeting } = props
+  // Once all know the verdict, free play clears the stage for the next news.
+  const isSettled =
+    guide !== 'beats' &&
+    view.rumours.length > 0 &&
+    inquiry?.step === 'dead' &&
+    inquiry.news.at.length >= inquiry.news.of
+  return (
+    <>
+      {layout.clearing && <Clearing {...layout.clearing} />}
+      {layout.isCanvas && <path className="cut-dots" d={layout.cutLines.map(pathThrough).join('')} />}
+      {inquiry && !isSettled && <Probes {...{ inquiry, world, layout }} />}
+      {!isFleeting && (layout.clearing || layout.isCanvas) && <Calls {...props} />}
+    </>
+  )
+}
+
+/** Without a clearing, calls pass in front of the servers. One that passed behind a server would seem to start there. */
+const Figures = (props: LayerProps) => (
+  <>
+    <NextPaint defers={props.isFleeting}>
+      <Servers {...props} />
+    </NextPaint>
+    {!props.isFleeting && !props.layout.clearing && (
+      <g className="gossip-overhead">
+        <Calls {...props} />
+      </g>
+    )}
+    <Signs {...props} />
+  </>
+)
+
+function useLayout({ view, picture }: PictureProps, isSheet: boolean) {
+  const sides = view.sides.map(({ ids }) => ids.join()).join(' ')
+  const isChart = picture === 'rounds'
+  return useCallback(
+    (room: Room, processes: readonly Standing[]) => {
+      const layout = layoutOf(
+        room,
+        processes.map(({ id }) => id),
+        sides === '' ? [] : sides.split(' ').map((side) => side.split(',')),
+        isChart,
+      )
+      return isSheet ? asSheet(layout) : layout
+    },
+    [sides, isChart, isSheet],
+  )
+}
+
+/** The server under the pointer, under the last touch, or with the keyboard's focus. */
+function usePointed() {
+  const [pointed, setPointed] = useState<ProcessId | null>(null)
+  const serverAt = (target: EventTarget) => {
+    const data = (target as Element).closest<SVGElement>('[data-server], [data-power], [data-learner]')?.dataset
+    return data?.['server'] ?? data?.['power'] ?? data?.['learner'] ?? null
+  }
+  const handlers = {
+    onPointerOver: ({ target }: PointerEvent) => setPointed(serverAt(target)),
+    onPointerLeave: ({ pointerType }: PointerEvent) => pointerType !== 'touch' && setPointed(null),
+    onFocus: ({ target }: FocusEvent) => target.matches(':focus-visible') && setPointed(serverAt(target)),
+    onBlur: ({ target }: FocusEvent) => target.matches(':hover') || setPointed(null),
+  }
+  return [pointed, handlers] as const
+}

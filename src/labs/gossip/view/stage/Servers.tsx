@@ -1,0 +1,89 @@
+import { memo } from 'react'
+import type { Micros, ProcessId } from '../../../../kit/index.ts'
+import { Arc, Server, SideSign, useShows } from '../../../../ui/index.ts'
+import { valueIn } from '../../protocol/stamps.ts'
+import { beliefColour, colourOf, isNewsDimmed, litBelief, newestColour } from '../colours.ts'
+import { describeServer } from '../describe.ts'
+import type { PartProps } from '../picture-props.ts'
+import { LIGHT, Light } from './Dusk.tsx'
+import { letterX } from './layout.ts'
+import { type Face, Seat } from './Seat.tsx'
+
+/** A smaller server's plate has no room for a name. */
+const LEAST_NAMED = 14
+
+/** Each server in the colour of its news. */
+export function Servers(props: PartProps) {
+  const { view, layout, inquiry } = props
+  const [belief, isDimmed] = [litBelief(props), isNewsDimmed(props)]
+  const showsCopies = useShows('copies', false)
+  return (
+    <>
+      <Light colour={belief ? beliefColour(belief) : newestColour(view)} />
+      {view.servers.map((server) => {
+        const { id, status, phase, news, knows, reputed } = server
+        const r = layout.places.get(id)?.r ?? 0
+        const believes = belief?.holders.includes(id) === true
+        const patience = inquiry?.target === id ? server.patience : null
+        return (
+          <Robot
+            key={id}
+            {...{ id, status, phase, reputed, r }}
+            label={describeServer(view, id)}
+            name={showsCopies && knows ? `${server.copiesLeft}` : r < LEAST_NAMED ? '' : id}
+            news={news === null ? undefined : valueIn(news)}
+            colour={belief && believes ? beliefColour(belief) : colourOf(view, isDimmed ? null : news)}
+            heard={knows ? 'newest' : news !== null || believes ? 'other' : null}
+            glows={(knows && !isDimmed) || believes}
+            isDoubted={patience !== null}
+            side={layout.hasLetters ? view.sides.findIndex(({ ids }) => ids.includes(id)) : -1}
+            signX={letterX(layout, id)}
+            hand={layout.showsPower ? Math.sign(letterX(layout, id)) : 1}
+            dueAt={patience?.dueAt ?? null}
+            full={patience?.full ?? 1}
+          />
+        )
+      })}
+    </>
+  )
+}
+
+/** Plain values only, so that a mark is redrawn only when it changes. */
+interface RobotProps extends Face {
+  id: ProcessId
+  label: string
+  phase: string
+  reputed: string
+  news: string | undefined
+  glows: boolean
+  /** The index of its side, if that needs a letter; otherwise −1. */
+  side: number
+  signX: number
+  /** When the suspicion against it runs out, and its whole length. */
+  dueAt: Micros | null
+  full: Micros
+}
+
+const Robot = memo(function Robot({
+  id,
+  label,
+  phase,
+  reputed,
+  news,
+  glows,
+  side,
+  signX,
+  dueAt,
+  full,
+  ...face
+}: RobotProps) {
+  const { r, status } = face
+  return (
+    <Server {...{ id, label, status }} data={{ 'data-believed': reputed, 'data-phase': phase, 'data-news': news }}>
+      {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${LIGHT})`} />}
+      {dueAt !== null && <Arc radius={r * 1.3 + 4} {...{ dueAt, full }} color="var(--orange)" />}
+      <Seat {...face} />
+      {side >= 0 && r >= LEAST_NAMED && <SideSign side={side} x={signX} y={7} />}
+    </Server>
+  )
+})

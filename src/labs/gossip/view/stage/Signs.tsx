@@ -1,0 +1,151 @@
+import { range, sort } from 'd3'
+import { memo } from 'react'
+import {
+  add,
+  type Box,
+  boxAround,
+  clamp,
+  between,
+  Label,
+  middleOf,
+  overlaps,
+  type Point,
+  type Size,
+  textWidth,
+  unit,
+  useInputs,
+  useShows,
+} from '../../../../ui/index.ts'
+import type { PartProps } from '../picture-props.ts'
+import { answerSigns } from './Clients.tsx'
+import { outlineOf, type Place } from './ground.ts'
+import { type GossipLayout, letterX } from './layout.ts'
+import { type Sign, signsOf, valueSigns } from './sign-words.ts'
+
+/** The words among the servers. Each takes the first free place, so none covers another, or a server's name. */
+export function Signs(props: PartProps) {
+  const signs = [...valueSigns(props), ...answerSigns(props, useInputs()), ...signsOf(props, useShows('beliefs'))]
+  return <Placed signs={signs} layout={props.layout} hasClients={props.guide !== 'beats'} />
+}
+
+/** Round a wide clearing, values stand beside their servers. Elsewhere they hang below them. */
+const hasRoomOutside = ({ clearing, field, places }: GossipLayout): boolean =>
+  Boolean(clearing) && field.width > 600 && places.size <= 20
+
+const weightOf = (line: number): number => (line === 0 ? 700 : 500)
+
+const Placed = memo(
+  function Placed({
+    signs,
+    layout,
+    hasClients,
+  }: {
+    signs: readonly Sign[]
+    layout: GossipLayout
+    hasClients: boolean
+  }) {
+    const usual = layout.room.narrow ? 13 : layout.places.size <= 8 && layout.field.width > 700 ? 16 : 14
+    const taken = textsOf(layout, hasClients)
+    const bodies = bodiesOf(layout)
+    return (
+      <g pointerEvents="none" data-stage-part="beliefs">
+        {signs.map((sign) => {
+          const size = sign.kind === 'shared' && layout.field.width > 600 ? 22 : usual
+          const avoided = sign.kind === 'value' && !hasRoomOutside(layout) ? taken : [...taken, ...bodies]
+          // A banner on a cut's line would belong to neither side.
+          const found = placeOf(
+            sign,
+            size,
+            layout,
+            ['banner', 'shared'].includes(sign.kind) ? [...avoided, ...linesOf(layout)] : avoided,
+          )
+          if (found === undefined) return null
+          taken.push(found.box)
+          const { kind, id, tone, colour } = sign
+          const { x, y } = middleOf(found.box)
+          return (
+            <g key={kind + id} className="gossip-tag" {...{ [`data-${kind}`]: id }} data-tone={tone}>
+              <rect {...found.box} rx={size * 0.72} style={colour && { fill: `var(${colour})` }} />
+              {found.lines.map((text, i, { length }) => (
+                <Label
+                  key={text}
+                  {...{ text, x, size }}
+                  y={y + size * 1.25 * (i - (length - 1) / 2)}
+                  weight={weightOf(i)}
+                />
+              ))}
+            </g>
+          )
+        })}
+      </g>
+    )
+  },
+  (a, b) =>
+    a.layout === b.layout && a.hasClients === b.hasClients && JSON.stringify(a.signs) === JSON.stringify(b.signs),
+)
+
+/** In a crowd, a sign may cover anything of a server but its name. */
+const bodiesOf = (layout: GossipLayout): Box[] =>
+  (layout.clearing ? [...layout.places] : []).flatMap(([id, place]) => [
+    outlineOf(place),
+    boxAround(add(place, layout.powerAt(id)), 8, 9),
+  ])
+
+const linesOf = ({ cutLines }: GossipLayout): Box[] =>
+  cutLines.flatMap(([a, b]) => range(0, 1, 0.08).map((share) => boxAround(between(a, b, share), 1, 1)))
+
+function textsOf(layout: GossipLayout, hasClients: boolean): Box[] {
+  const { places, clients, gaps, isCanvas, hasLetters } = layout
+  const servers = (isCanvas ? [] : [...places]).flatMap(([id, { x, y, r }]) => [
+    boxAround({ x, y: y + r * 0.4 }, 13, 6),
+    ...(hasLetters ? [boxAround({ x: x + letterX(layout, id), y: y + 7 }, 7, 6)] : []),
+  ])
+  return [
+    ...servers,
+    ...gaps.map(({ at }) => boxAround(at, layout.cutLines.length > 0 || hasLetters ? 28 : 10, 12)),
+    ...(hasClients ? clients.flatMap(({ box, bubble }) => (bubble ? [box, bubble] : [box])) : []),
+  ]
+}
+
+function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, taken: readonly Box[]) {
+  const { field, places, clearing } = layout
+  const place = typeof at === 'string' ? places.get(at) : undefined
+  for (const lines of words.map((text) => text.split('\n'))) {
+    // All digits count alike, so that a countdown keeps its place.
+    const width = size + Math.max(...lines.map((line, i) => textWidth(line.replaceAll(/\d/g, '0'), size, weightOf(i))))
+    const height = size * (0.3 + 1.25 * lines.length)
+    const outwards = place && clearing ? unit(middleOf(field), place) : { x: 0, y: 1 }
+    const points = place
+      ? kind === 'value' && !hasRoomOutside(layout)
+        ? [{ x: place.x, y: place.y + place.r * 0.8 + 2 + height / 2 }]
+        : around(place, outwards, { width, height })
+      : (at as readonly Point[])
+    const box = points
+      .map(({ x, y }) => ({
+        x: clamp(x - width / 2, 4, field.width - width - 2),
+        y: clamp(y - height / 2, field.y, field.y + field.height - height),
+        width,
+        height,
+      }))
+      .find((one) => !taken.some((other) => overlaps(one, other)))
+    if (box) return { box, lines }
+  }
+  return undefined
+}
+
+/** The places beside a server: those straight beside it first, and among them the outer ones. */
+function around(place: Place, outwards: Point, { width, height }: Size): Point[] {
+  const [dx, dy] = [Math.max(place.r * 1.3 + 8, place.r + 17) + width / 2, place.r + 3 + height / 2]
+  const [up, down] = [-dy - Math.max(8, place.r * 0.25), dy]
+  const straight = [
+    { x: dx, y: 4 },
+    { x: -dx, y: 4 },
+    { x: 0, y: up },
+    { x: 0, y: down },
+  ]
+  const slanted = [0.4, -0.4, 0.8, -0.8].flatMap((share) => [up, down].map((y) => ({ x: share * dx, y })))
+  const further = [...straight, ...slanted].map(({ x, y }) => ({ x: x * 1.2, y: y * 1.4 }))
+  return [straight, slanted, further]
+    .flatMap((offsets) => sort(offsets, ({ x, y }) => -(x * outwards.x + y * (outwards.y + 0.2)) / Math.hypot(x, y)))
+    .map((offset) => add(place, offset))
+}

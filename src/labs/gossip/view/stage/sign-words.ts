@@ -1,0 +1,234 @@
+import { range } from 'd3'
+import { type Micros, plural, type ProcessId } from '../../../../kit/index.ts'
+import { type ColourName, fitLine, type Point } from '../../../../ui/index.ts'
+import { valueIn } from '../../protocol/stamps.ts'
+import { FEW } from '../../scripting/topics.ts'
+import type { AnswerView, Inquiry, ServerView, SideView } from '../../view-model/view-types.ts'
+import { countdownText, excuseOf, isFalseDeath, nameIn } from '../../view-model/words.ts'
+import { colourOf } from '../colours.ts'
+import type { PartProps } from '../picture-props.ts'
+import { arrowsOf, type CallArrow, wayOf } from './call-arrows.ts'
+
+/** A few words on a plate. Its first line is bold. */
+export interface Sign {
+  /** What it is about. A sign of the kind `tag` or `value` has its server's id. */
+  kind: 'tag' | 'value' | 'shared' | 'answer' | 'banner' | 'outcome'
+  id: string
+  /** The server that it stands beside, or the places that it may take. */
+  at: ProcessId | readonly Point[]
+  /** Wordings from the longest, with `\n` between lines. */
+  words: readonly string[]
+  tone: 'plain' | 'suspect' | 'dead' | 'right' | 'wrong' | 'lost' | 'value'
+  colour?: ColourName
+}
+
+const tag = (id: ProcessId, tone: Sign['tone'], ...words: string[]): Sign => ({ kind: 'tag', id, at: id, tone, words })
+
+/** With more servers in trouble than this, their tags would hide a crowd. */
+const MOST_TROUBLED = 6
+
+/** The signs of the stage, the most important first. Later ones are left out where there is no room. */
+export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
+  const { view, inquiry, layout, at, guide, pointed } = props
+  const { servers, read, rumours, sides } = view
+  // After a heal, a tag on every accused server would hide the calls that bring the news.
+  const isCut = sides.length > 0 || (view.pastCuts.length > 0 && view.outlook !== null)
+  const troubled = servers.flatMap(
+    (server) => troubleTag(server, isCut, !layout.isGroup || (server.status !== 'up' && servers.length > FEW)) ?? [],
+  )
+  const [rumour] = rumours
+  const isFresh = guide === 'beats' && rumour?.at.length === 1 && props.picture !== 'calls'
+  // In a clearing, the banners would hide the calls.
+  const banners = layout.clearing && guide !== 'beats' && view.isSpreading && view.isRepeated ? [] : layout.banners
+  const tags = [
+    ...(inquiry ? [targetTag(inquiry, at)] : []),
+    ...(read && (guide === 'beats' || read.client === null) ? [answerTag(read)] : []),
+    ...(guide !== 'beats' && sides.length === 0 ? revivalTags(servers) : []),
+    ...(layout.isGroup || troubled.length <= MOST_TROUBLED ? troubled : []),
+    ...(inquiry && showsBeliefs && servers.length <= FEW ? beliefTags(inquiry) : []),
+    ...(inquiry && (servers.length <= FEW || ['ping', 'helpers'].includes(inquiry.step)) ? proberTags(inquiry) : []),
+    ...(inquiry && guide !== 'beats'
+      ? [...accuserTags(inquiry), ...(inquiry.step === 'suspected' ? proberTags(inquiry) : [])]
+      : []),
+    ...(isFresh && rumour.origin
+      ? [{ ...tag(rumour.origin, 'value', `“${rumour.text}”\nPass it on!`), colour: colourOf(view, rumour.id) }]
+      : []),
+    ...(layout.isCanvas && pointed ? [tag(pointed, 'plain', pointed)] : []),
+  ]
+  return [
+    ...tags.filter(({ id }, i) => tags.findIndex((one) => one.id === id) === i),
+    ...banners.flatMap((point, i) => (sides[i] ? bannerOf(sides[i], point) : [])),
+    ...outcomeSigns(props),
+  ]
+}
+
+/** While several values are about, each server names its own. A large side of a cut that agrees names its value once. */
+export function valueSigns({ view, layout }: PartProps): Sign[] {
+  const values = [...new Set(view.servers.flatMap(({ news }) => news ?? []))].map((id) => nameIn(view.rumours, id))
+  if (layout.isCanvas || values.length < 2) return []
+  const wordsOf = (news: string, widths: number[]) =>
+    widths.map((width) => shortValue(nameIn(view.rumours, news), values, width))
+  const agreed = view.sides.flatMap(({ ids }, i) => {
+    const [news, ...others] = new Set(
+      view.servers.filter(({ id, status }) => status !== 'down' && ids.includes(id)).map((one) => one.news),
+    )
+    const point = layout.clearing && ids.length >= Math.max(5, view.servers.length / 3) && layout.banners[i]
+    return point && news && others.length === 0 ? { ids, news, point } : []
+  })
+  const shared = agreed.map(
+    ({ ids: [id = ''], news, point }): Sign => ({
+      kind: 'shared',
+      id,
+      at: near({ ...point, y: point.y - 40 }),
+      words: wordsOf(news, [100, 72, 60, 42]),
+      tone: 'value',
+      colour: colourOf(view, news),
+    }),
+  )
+  const own = view.servers.flatMap(({ id, news }): Sign[] => {
+    if (news === null || agreed.some(({ ids }) => ids.includes(id))) return []
+    const words = [
+      ...wordsOf(news, layout.field.width > 600 ? [layout.clearing ? 90 : 60, 60, 42] : [42]),
+      Array.from(news)[0] ?? '',
+    ]
+    return [{ kind: 'value', id, at: id, words, tone: 'value', colour: colourOf(view, news) }]
+  })
+  return [...own, ...shared]
+}
+
+const near = ({ x, y }: Point): Point[] =>
+  [0, -24, 24, -48, 48].flatMap((dy) => [0, -14, 14, -28, 28].map((dx) => ({ x: x + dx, y: y + dy })))
+
+/** Values that would be cut to the same beginning show where they differ instead: `…one`, `…two`. */
+function shortValue(value: string, all: readonly string[], width: number): string {
+  const fit = (...texts: string[]) => fitLine(texts, width, 14, 700)
+  const twins = all
+    .filter((one) => one !== value && fit(value) !== value && one.startsWith(fit(value).slice(0, -1)))
+    .map((one) => Array.from(one))
+  const letters = Array.from(value)
+  const first = letters.findIndex((letter, i) => twins.some((twin) => twin[i] !== letter))
+  if (first < 0) return fit(value)
+  return fit(...[letters.lastIndexOf(' ', first) + 1, first].map((from) => `…${letters.slice(from).join('')}`))
+}
+
+const OUTCOMES: readonly [CallArrow['kind'], string, Sign['tone']][] = [
+  ['anti-entropy', 'anti-entropy', 'right'],
+  ['cut', 'stopped by the cut', 'lost'],
+  ['lost', 'lost', 'lost'],
+  ['unanswered', 'ping: no ack', 'lost'],
+  ['down', 'nobody there', 'lost'],
+  ['repeated', 'wasted\nalready knew', 'plain'],
+  ['wasted', 'wasted', 'plain'],
+]
+
+/** One arrow of each kind says what it means. */
+function outcomeSigns(props: PartProps): Sign[] {
+  const arrows = props.playing && (props.speed ?? 0) >= 1 ? [] : arrowsOf(props)
+  const bright = arrows
+    .filter(({ kind }) => kind === 'useful' || kind === 'traced')
+    .flatMap((arrow) => wayOf(arrow, props.layout) ?? [])
+    .flatMap((way) => range(0, 1, 0.07).map(way))
+  // On a useful call, the words would seem to be about that one.
+  const isClear = ({ x, y }: Point) => !bright.some((one) => Math.abs(one.x - x) < 52 && Math.abs(one.y - y) < 16)
+  return OUTCOMES.flatMap(([id, text, tone]): Sign[] => {
+    const ways = arrows
+      .filter(({ kind }) => kind === id)
+      .slice(0, 8)
+      .flatMap((arrow) => wayOf(arrow, props.layout) ?? [])
+    const at = [0.6, 0.45, 0.75, 0.3].flatMap((share) => ways.map((way) => way(share))).filter(isClear)
+    return at.length === 0 ? [] : [{ kind: 'outcome', id, at, words: [text], tone }]
+  })
+}
+
+function bannerOf(side: SideView, point: Point): Sign {
+  const { ids, running, dead } = side
+  const title = running < ids.length ? `${running} running` : plural(running, 'server')
+  return {
+    kind: 'banner',
+    id: ids[0] ?? '',
+    at: near(point),
+    words: beliefOf(side).map((says) => `${title}\n${says}`),
+    tone: dead > 0 ? 'suspect' : 'plain',
+  }
+}
+
+function beliefOf({ running, dead, doubted }: SideView): string[] {
+  const s = running === 1 ? 's' : ''
+  if (running === 0) return ['all down']
+  if (dead > 0) return [`wrongly think${s}\n${dead} ${dead === 1 ? 'is' : 'are'} dead`, `“${dead} dead”`]
+  return doubted > 0
+    ? [`suspect${s} ${plural(doubted, 'other')}`, `suspect${s} ${doubted}`]
+    : [`see${s} no cut yet`, 'unaware']
+}
+
+function answerTag({ server: id, answer, missing }: AnswerView): Sign {
+  const said = answer === null ? 'no news' : `“${valueIn(answer)}”`
+  return missing === null
+    ? tag(id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${said}`)
+    : tag(id, 'wrong', `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`, '! Stale read')
+}
+
+function targetTag(inquiry: Inquiry, now: Micros): Sign {
+  const { target: id, step, truth, dueAt, incarnation, beliefs, isLinkCut, refutedWith } = inquiry
+  const state = isLinkCut && truth === 'cut off' ? 'running' : truth
+  const fact = `${id} ${truth === 'crashed' || truth === 'restarted' ? '' : 'is '}${state}`
+  if (step === 'cleared' || (refutedWith !== null && step !== 'dead')) {
+    const raised = refutedWith ?? Math.max(incarnation + 1, ...Object.values(beliefs).map((one) => one.incarnation))
+    return tag(id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `alive #${raised}`)
+  }
+  if (step === 'suspected')
+    return tag(
+      id,
+      'suspect',
+      `${dueAt === null ? 'Suspected' : `Suspect, ${countdownText(dueAt - now)} left`}\n${fact}`,
+      'suspected',
+    )
+  if (step !== 'dead') return tag(id, 'plain', fact, state)
+  return isFalseDeath(inquiry)
+    ? tag(id, 'wrong', `! Declared dead\nbut ${excuseOf(inquiry)}`, '! dead')
+    : tag(id, 'dead', `Declared dead\n${fact}`, 'dead')
+}
+
+function beliefTags({ step, target, beliefs }: Inquiry): Sign[] {
+  if (!['suspected', 'dead', 'cleared'].includes(step)) return []
+  return Object.entries(beliefs).map(([id, { standing, incarnation }]) => {
+    const held = `${standing}${standing === 'dead' ? '' : ` #${incarnation}`}`
+    const tone =
+      standing === 'alive' ? (step === 'cleared' ? 'right' : 'plain') : standing === 'suspect' ? standing : 'dead'
+    return tag(id, tone, `${target}: ${held}`, held)
+  })
+}
+
+/** Two examples, because a tag on every server would hide the calls. */
+const revivalTags = (servers: readonly ServerView[]): Sign[] =>
+  servers
+    .filter(({ isReviving, status }) => isReviving && status === 'up')
+    .slice(0, 2)
+    .map(({ id, deadTo }) => tag(id, 'right', `${id}: “I am alive!”\nstill dead to ${deadTo}`, `${id}: “Alive!”`))
+
+function accuserTags({ witness, step, target }: Inquiry): Sign[] {
+  if (witness === null || step !== 'suspected') return []
+  return [tag(witness, 'suspect', `${witness} suspects ${target}`, `suspects ${target}`)]
+}
+
+function proberTags({ witness, helpers, step, target }: Inquiry): Sign[] {
+  if (witness === null || step === 'cleared') return []
+  return [
+    tag(witness, 'plain', `${step === 'ping' ? 'pings' : 'pinged'} ${target}`),
+    ...helpers.map((id) => tag(id, 'plain', 'helper')),
+  ]
+}
+
+/** Across a cut everybody is doubted by somebody, which the banners say. */
+function troubleTag({ id, status, phase, reputed }: ServerView, isCut: boolean, isNamed: boolean): Sign | null {
+  const who = isNamed ? `${id} ` : ''
+  if (phase === 'left') return tag(id, 'plain', `${who}has left`, 'left')
+  if (status === 'up' && phase !== 'member') return tag(id, 'plain', who + phase)
+  if (status === 'up' && (isCut || (reputed !== 'suspect' && reputed !== 'dead'))) return null
+  const fact = status === 'down' ? 'crashed' : status === 'up' ? 'running' : status
+  if (reputed === 'alive' || reputed === 'left') return tag(id, 'plain', who + fact, fact)
+  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${who}${fact}`, 'suspected')
+  return status === 'down'
+    ? tag(id, 'dead', `${who}${fact},\ndeclared dead`, `${who}dead`, 'dead')
+    : tag(id, 'wrong', `! Declared dead\nbut ${who}${fact}`, '! dead')
+}

@@ -1,0 +1,83 @@
+import { capitalize, plural } from '../../../../kit/index.ts'
+import { fitLine } from '../../../../ui/index.ts'
+import { stampOf } from '../../protocol/stamps.ts'
+import type { GossipView, RumourView } from '../../view-model/view-types.ts'
+import { countText, isTie, secondsText } from '../../view-model/words.ts'
+import type { PartProps } from '../picture-props.ts'
+import { heldCalls } from './call-arrows.ts'
+import { hasPingDots } from './looks.ts'
+
+/** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone, unless they tie. */
+export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView; words: string[] }[] {
+  const [newest, ...older] = rumours
+  const rival = older.find(({ id }) => isTie(id, newest?.id ?? null) || servers.some(({ news }) => news === id))
+  if (newest === undefined || rival === undefined) return []
+  const timeOf = ({ id, begunAt }: RumourView, digits: number) => ((stampOf(id) ?? begunAt) / 1e6).toFixed(digits)
+  const digits = [1, 3, 6].find((n) => timeOf(newest, n) !== timeOf(rival, n))
+  const verdicts = digits
+    ? [
+        ['newer, so it wins', 'newer'],
+        ['older', 'older'],
+      ]
+    : [
+        ['sorts last, so it wins the tie', 'wins the tie'],
+        ['a tie', 'a tie'],
+      ]
+  return [newest, rival].map((rumour, i) => {
+    const [[long, short] = [], time] = [verdicts[i], `${timeOf(rumour, digits ?? 3)} s`]
+    const named = (width: number) => `“${fitLine(rumour.text, width, 14, 640)}${rumour.name.slice(rumour.text.length)}”`
+    return {
+      rumour,
+      words: [
+        `${named(200)} written at ${time}: ${long}`,
+        `${named(120)} at ${time}: ${long}`,
+        `${named(56)} ${time}: ${short}`,
+      ],
+    }
+  })
+}
+
+/** How news spreads here, or what the held calls of this round will do. Wordings, from the longest. */
+export function ruleOf(props: PartProps, showsPings: boolean): string[] {
+  const { view, picture, inquiry } = props
+  const { mode, fanout, round, inStep } = view.settings.pace
+  if (picture === 'calls') {
+    const calls = heldCalls(props)
+    const useful = calls.filter(({ isUseful }) => isUseful).length
+    return [
+      `${mode === 'memberlist' ? 'Gossip' : capitalize(mode)}: ${plural(useful, 'useful call')}, ${calls.length - useful} wasted`,
+    ]
+  }
+  if (props.guide !== 'beats' && view.rumours.length > 0 && view.matrix !== null && inquiry?.step === 'suspected')
+    return inquiry.news.at.length < inquiry.news.of
+      ? [`Orange messages gossip the suspicion of ${inquiry.target}`, 'The suspicion spreads']
+      : [`All others suspect ${inquiry.target}`]
+  const retries = props.guide === 'beats' || inquiry !== null || view.isRepeated ? null : view.retries
+  if (retries?.byTcp)
+    return ['A ping with no ack is retried over TCP, which resends lost packets', 'TCP resends lost pings']
+  if (retries?.byHelper) return ['A ping with no ack is retried through helpers', 'Helpers retry lost pings']
+  if (showsPings && inquiry === null && hasPingDots(view))
+    return ['The small dots are pings and their acks: servers check who is alive', 'The dots are pings']
+  if (inquiry !== null || view.rumours.length === 0) return ['']
+  if (!view.isRepeated) return costOf(view)
+  if (mode !== 'memberlist') return [`Rumours spread by ${mode}`]
+  if (view.rumours[0]?.at.length === view.rumours[0]?.of)
+    return ['No server can see that all know, so the calls go on for a while', 'The calls go on for a while']
+  const when = inStep ? 'per round' : `every ${secondsText(round)}`
+  const rule = `Each server that knows calls ${plural(fanout, 'other')} at random ${when}`
+  const limited = props.guide === 'beats' ? [] : [`${rule}, and stops after ${plural(view.settings.mostCalls, 'call')}`]
+  return [...limited, rule, `Each calls ${fanout} at random`, `Fan-out ${fanout}`]
+}
+
+/** The calls go on after the record's last round, so the total names those too. */
+function costOf({ cost, record, settings }: GossipView): string[] {
+  const total = `Gossip has stopped after ${plural(cost.sent, 'call')}`
+  if (!record?.laterCalls) return [total]
+  const last = record.rounds.length - 1
+  const split = `${total}, ${countText(record.laterCalls)} of them after ${record.inRounds ? `round ${last}` : secondsText(last * record.interval)}`
+  return [
+    ...(settings.mode === 'memberlist' ? [`${split}. A server makes up to ${settings.mostCalls}.`] : []),
+    split,
+    total,
+  ]
+}
