@@ -62,6 +62,7 @@ export const lab: Lab<Clocks> = {
   operationText,
   outcomeText,
   label,
+  facts: (message) => (message.type === 'Ask' ? message.what : undefined),
   hue: () => null,
   observe,
   controls,

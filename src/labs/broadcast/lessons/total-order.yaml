@@ -23,7 +23,7 @@ beats:
     tell: Each server keeps a copy of a shared score, which is 100. Ada will add 10, and at the same instant Ben will double it.
     say: The servers broadcast these commands, and deliver them in **causal order**.
     stage: { picture: chats, show: [values], hide: [vectors] }
-    check: [all values agree, n1 has the value 100]
+    check: [n1 has the value 100, n2 has the value 100, n3 has the value 100]
     after: [{ post: Add 10, by: n1 }, { post: Double it, by: n2 }]
     next: Send both
 

@@ -14,12 +14,17 @@ const sentence = (pattern: string, says: string, holds: Holds): Predicate<Broadc
 const textsOf = (world: World<Broadcast>, id = ''): string[] =>
   chatOf(world, id)?.lines.map(({ post }) => post.text) ?? []
 
-const broken = (monitor: typeof fifo, order: string) =>
-  sentence(
+const noBroadcast = (world: World<Broadcast>, _args: unknown, seen: Seen): string | null =>
+  broadcastsIn(world, seen) === 0 ? 'nothing was broadcast' : null
+
+const broken = (monitor: typeof fifo, order: string) => ({
+  ...sentence(
     `${order} was broken`,
     `A delivery has broken ${monitor.name}, whether the setting promises it or not.`,
     (_world, _args, seen) => (shownBy(seen, monitor) ?? []).length > 0,
-  )
+  ),
+  vacuous: noBroadcast,
+})
 
 export const commonPredicates = [
   sentence(
@@ -57,12 +62,18 @@ export const chatPredicates = [
     'The result of the commands that it has delivered, starting from 100.',
     (world, [id = '', value]) => chatOf(world, id)?.value === Number(value),
   ),
-  sentence('all values agree', 'All servers have the same value.', (world) => {
-    return new Set(world.ids('server').map((id) => chatOf(world, id)?.value)).size === 1
-  }),
-  sentence('everything is delivered', 'Every server has delivered every message so far.', (world, _args, seen) =>
-    world.ids('server').every((id) => distinctDeliveries(world, id) >= broadcastsIn(world, seen)),
-  ),
+  {
+    ...sentence('all values agree', 'All servers have the same value.', (world) => {
+      return new Set(world.ids('server').map((id) => chatOf(world, id)?.value)).size === 1
+    }),
+    vacuous: noBroadcast,
+  },
+  {
+    ...sentence('everything is delivered', 'Every server has delivered every message so far.', (world, _args, seen) =>
+      world.ids('server').every((id) => distinctDeliveries(world, id) >= broadcastsIn(world, seen)),
+    ),
+    vacuous: noBroadcast,
+  },
   sentence(
     'a message is stranded',
     'A server is down, and a message that one running server has delivered will not reach another by itself.',

@@ -1,4 +1,4 @@
-import type { Predicate, World } from '../../../kit/index.ts'
+import { noServerRuns, type Predicate, type World } from '../../../kit/index.ts'
 import { coinOf, firstBits, workOf } from '../protocol/block.ts'
 import { MERCHANT } from '../protocol/config.ts'
 import { shareOf } from '../protocol/power.ts'
@@ -97,7 +97,12 @@ export const predicates: readonly Predicate<Chain>[] = [
     holds: ({ config }, [part, whole]) =>
       overtakes(config.power / 100, config.confirmations).ahead < Number(part) / Number(whole),
   },
-  { pattern: 'all nodes follow one tip', says: 'All running nodes have the same last block.', holds: followOneTip },
+  {
+    pattern: 'all nodes follow one tip',
+    says: 'All running nodes have the same last block.',
+    vacuous: noServerRuns,
+    holds: followOneTip,
+  },
   ofNode(
     'SERVER follows a lighter branch',
     'Another node follows more work.',

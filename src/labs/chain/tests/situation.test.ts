@@ -44,7 +44,7 @@ it('tells of a double spend that Ben cannot see', async () => {
   const player = await Player.open(lab as never, lab.topics?.find(({ id }) => id === 'attacks') as never)
   player.press(player.look().offers[0] ?? {})
   player.wait(seconds(30))
-  player.press(cutOff(['n1', 'n2'], player.look().context.world) as object)
+  player.press(cutOff(['n1', 'n2'], player.look().context.world))
   for (const id of ['n1', 'n2']) player.press(crashOf(id) as object)
   player.wait(seconds(120))
   expect(player.look().situation.text).toBe(
@@ -56,7 +56,7 @@ it('tells of a double spend that Ben cannot see', async () => {
 it('tells of a cut beside an edited copy', async () => {
   const player = await Player.open(lab as never, lab.topics?.find(({ id }) => id === 'work') as never)
   player.press(player.look().offers[0] ?? {})
-  player.press(cutOff(['n1', 'n2'], player.look().context.world) as object)
+  player.press(cutOff(['n1', 'n2'], player.look().context.world))
   player.wait(seconds(1))
   expect(player.look().situation.text).toMatch(/The network is cut, and 2 sides mine on their own.$/)
   expect(player.look().situation.why).toMatch(/^n1 and n2 have 50.% of the power. n3 and n4 have 50/)
@@ -72,7 +72,7 @@ it('does not warn of a branch without the payment if both have it', async () => 
   const player = await Player.open(lab as never, lab.topics?.find(({ id }) => id === 'attacks') as never)
   player.press(player.look().offers[0] ?? {})
   player.wait(seconds(30))
-  player.press(cutOff(['n1', 'n2'], player.look().context.world) as object)
+  player.press(cutOff(['n1', 'n2'], player.look().context.world))
   player.wait(seconds(60))
   for (const id of ['n4', 'n1']) player.press(crashOf(id) as object)
   player.wait(seconds(40))

@@ -6,6 +6,7 @@ import type { Note } from '../protocol/notes.ts'
 import { isTooDistant } from '../protocol/ntp/time-keeping.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import type { Clocks } from '../types.ts'
+import { FACT } from './facts.ts'
 import { aheadText, lossText, operationText, roughly, valuesText, withNames } from './labels.ts'
 import { diagramOf } from '../protocol/diagram.ts'
 import { diagramStory } from './diagram-story.ts'
@@ -17,9 +18,6 @@ export function story(event: Event<Clocks>, world: World<Clocks>): Sentence | nu
   const sentence = tell(event, world)
   return sentence && { ...sentence, text: spell(sentence.text, world) }
 }
-
-/** The `fact` of a friend's refusal. */
-export const REFUSAL = 'stamp too far ahead'
 
 /** Letters are told when they are read. With several time servers, a poll is routine. */
 export function arrival({ type }: Message, from: string, to: string, world: World<Clocks>): string | null {
@@ -66,7 +64,7 @@ function tellNote(id: string, note: Note, world: World<Clocks>): Sentence | null
     case 'refused': {
       const ahead = formatDuration(roughly(note.ahead))
       const text = `${who(id)} refuses a message from ${who(note.from)}: its timestamp is ${ahead} ahead`
-      return { ...say(text, [id, note.from], 'bad'), fact: REFUSAL, brief: `${who(id)} refused it`, isTurn: true }
+      return { ...say(text, [id, note.from], 'bad'), fact: FACT.refused, brief: `${who(id)} refused it`, isTurn: true }
     }
     case 'corrected':
       return Math.abs(note.by) < 10_000 ? null : tellCorrected(id, note)

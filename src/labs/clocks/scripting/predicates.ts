@@ -1,4 +1,4 @@
-import { type Micros, MS, type Predicate, type Seen, type World } from '../../../kit/index.ts'
+import { noServerRuns, type Micros, MS, type Predicate, type Seen, type World } from '../../../kit/index.ts'
 import { recentVectorClock } from '../legacy/v1.ts'
 import { type Version, versionId } from '../protocol/conflicts.ts'
 import { compareHybrid, compareVectors } from '../protocol/logical-clocks.ts'
@@ -69,6 +69,9 @@ export const predicates: readonly Predicate<Clocks>[] = [
   {
     pattern: 'all friends agree',
     says: 'Everybody who runs holds the same versions of all notes.',
+    vacuous: (world) =>
+      noServerRuns(world) ??
+      (world.ids('server').some((id) => notesOf(world, id).length > 0) ? null : 'there are no notes'),
     noted: true,
     holds: (world) => allAgree(world),
   },

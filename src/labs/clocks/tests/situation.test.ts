@@ -50,7 +50,7 @@ it('tells which stamp has cost a newer plan', async () => {
 
 it('makes a plan at once, and names every fault that keeps its letter away', async () => {
   const { player, press } = await open('conflicts')
-  player.press(cutOff(['alice'], player.look().context.world) as never)
+  player.press(cutOff(['alice'], player.look().context.world))
   player.press(must(findControl(player.look().controls, 'propose'), 'propose'))
   player.wait(seconds(0.1))
   expect(press().text).toBe('Ben cannot hear of Alice’s Pizza: Ben is cut off from Alice.')
@@ -73,7 +73,7 @@ it.each(['logical', 'conflicts'])('%s has no time server, since it draws none', 
 it('does not miss a plan that an earlier letter has brought', async () => {
   const { player, press } = await open('logical')
   press('propose', 'tell')
-  player.press(cutOff(['alice'], player.look().context.world) as never)
+  player.press(cutOff(['alice'], player.look().context.world))
   expect(press('tell').text).toBe('Ben already knows what Alice plans. Only a further letter has not arrived.')
   for (const id of ['ben', 'alice']) player.press(crashOf(id) as never)
   expect(press().text).toBe('No friend is running.')

@@ -8,12 +8,12 @@ import type { CrdtView, DeviceView } from '../view-model/view-types.ts'
 import { mergeRule } from './rules.ts'
 import { authorOf, idText, quote, sumText } from './words.ts'
 
-type Told = { text: string; why: string } | null
+type MergeWords = { text: string; why: string } | null
 
 const IDS = 'An id is a number and its author’s initial. The number counts first, and the author breaks a tie.'
 
 /** What the merge has made of competing updates, once all laptops agree. */
-export function merged(view: CrdtView, { done, last }: SuggestionContext): Told {
+export function merged(view: CrdtView, { done, last }: SuggestionContext): MergeWords {
   const [device] = view.devices
   if (device === undefined) return null
   if (view.data === 'map') return conflict(device)
@@ -31,7 +31,7 @@ export function merged(view: CrdtView, { done, last }: SuggestionContext): Told 
 const whose = ({ actor }: Id, value: string): string =>
   `${authorOf(actor)}’s ${value === DELETED ? 'deletion' : quote(value, 12)}`
 
-function conflict({ fields }: DeviceView): Told {
+function conflict({ fields }: DeviceView): MergeWords {
   const [winner, other] = fields.find(({ writes }) => writes.length > 1)?.writes ?? []
   if (winner === undefined || other === undefined) return null
   const [shown, kept] = [winner, other].map(({ id, value }) => whose(id, value))
@@ -42,7 +42,7 @@ function conflict({ fields }: DeviceView): Told {
 }
 
 /** The item of the user's latest update, if one laptop has removed it and another's add keeps it. */
-function survivor({ items }: DeviceView, done: SuggestionContext['done']): Told {
+function survivor({ items }: DeviceView, done: SuggestionContext['done']): MergeWords {
   const updates = done.flatMap((one) => {
     const action = one.type === 'act' ? (one.action as Action) : null
     return one.type === 'act' && action !== null && 'item' in action ? { ...action, by: one.process } : []
@@ -66,7 +66,7 @@ function typedFrom(first: Char, chars: DeviceView['chars']): string {
 }
 
 /** The latest two characters that different people typed at one place. */
-function neighbours({ chars }: DeviceView): Told {
+function neighbours({ chars }: DeviceView): MergeWords {
   const firstAfter = new Map<string, Char>()
   let pair: [Char, Char] | undefined
   for (const char of chars) {

@@ -1,11 +1,11 @@
 import {
   castName,
+  type Headline,
   listOf,
   must,
   obstacle,
   repairs,
   type Situate,
-  type Situation,
   type SuggestionContext,
   timerOf,
   who,
@@ -18,8 +18,6 @@ import type { CrdtView, DeviceView } from '../view-model/view-types.ts'
 import { merged } from './merged.ts'
 import { mergeRule, OVERSOLD } from './rules.ts'
 import { idText, NOUNS, quote } from './words.ts'
-
-type Told = Omit<Situation, 'suggestions'>
 
 const ALONE = 'A laptop saves each update by itself. It needs the others only to merge.'
 const HOW = {
@@ -65,7 +63,7 @@ function apart(a: DeviceView, b: DeviceView, world: WorldView): string | null {
   return offline ? `${castName(offline.id)} is offline` : cause && 'the network is cut'
 }
 
-function tell(view: CrdtView, context: SuggestionContext): Told {
+function tell(view: CrdtView, context: SuggestionContext): Headline {
   const { world } = context
   const { devices, data, agreement } = view
   const why = mergeRule(view)
@@ -102,7 +100,7 @@ function tell(view: CrdtView, context: SuggestionContext): Told {
 }
 
 /** `gaps` are the pairs in which one laptop lacks an update of the other. */
-function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Told {
+function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Headline {
   const open = gaps.filter(({ from, to }) => apart(from, to, world) === null)
   const behind = [...new Set((open.length > 0 ? open : gaps).map(({ to }) => castName(to.id)))].toSorted()
   const lacks = `${listOf(behind, { max: 3 })} ${behind.length === 1 ? 'lacks an update' : 'lack updates'}`
@@ -110,11 +108,11 @@ function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceVie
     const { from, to } = must(gaps[0], 'a laptop that is behind')
     const cause = apart(from, to, world)
     const offline = [from, to].find((one) => one.offline && one.status === 'up')
-    const rest =
-      offline && !cause?.endsWith('offline') ? `, and ${castName(offline.id)} is offline.` : '. Editing goes on.'
+    const areUp = from.status === 'up' && to.status === 'up'
+    const rest = offline && !areUp ? `, and ${castName(offline.id)} is offline.` : '. Editing goes on.'
     const [clash] = view.devices.flatMap((a) => view.devices.flatMap((b) => clashOf(a, b)))
     // Working offline is the purpose. Only a fault, or updates on both sides, call for a way out.
-    const isOneSided = cause?.endsWith('offline') && gaps.every((gap) => covers(gap.from.seen, gap.to.seen))
+    const isOneSided = offline && areUp && gaps.every((gap) => covers(gap.from.seen, gap.to.seen))
     return {
       state: isOneSided ? 'calm' : 'stuck',
       tone: 'plain',

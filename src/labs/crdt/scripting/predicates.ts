@@ -21,19 +21,24 @@ export const predicates: readonly Predicate<Crdt>[] = [
   {
     pattern: 'all devices agree',
     says: 'All devices have seen the same updates and hold the same value.',
+    vacuous: noUpdates,
     holds: (world) => agreementOf(world) === 'same',
   },
   {
     pattern: 'all updates have arrived',
     says: 'All devices have seen the same updates.',
+    vacuous: noUpdates,
     holds: (world) => agreementOf(world) !== 'pending',
   },
   { pattern: 'tickets are oversold', says: 'A counter of tickets is below zero on some device.', holds: isOversold },
-  ofDevice(
-    'SERVER shows VALUE',
-    'The device’s text or counter is exactly this. Put a text with spaces in double quotes.',
-    (saved, [value], { config }) => valueOf(saved, config) === value,
-  ),
+  {
+    ...ofDevice(
+      'SERVER shows VALUE',
+      'The device’s text or counter is exactly this. Put a text with spaces in double quotes.',
+      (saved, [value], { config }) => valueOf(saved, config) === value,
+    ),
+    anyName: true,
+  },
   ofDevice('SERVER lists VALUE', 'The item is in the device’s set.', ({ tags }, [item = '']) =>
     itemsOf(tags).includes(item),
   ),
@@ -70,3 +75,8 @@ export const predicates: readonly Predicate<Crdt>[] = [
     holds: (world, [id = '', count]) => replicaState(world, id)?.waiting.length === Number(count),
   },
 ]
+
+function noUpdates(world: World<Crdt>): string | null {
+  const hasUpdates = (id: string) => Object.values(savedBy(world, id).seen).some((count) => count > 0)
+  return world.ids('server').some(hasUpdates) ? null : 'no device has made an update'
+}

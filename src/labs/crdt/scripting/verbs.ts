@@ -1,4 +1,4 @@
-import { act, type Verb, type VerbResult, withServer, type World } from '../../../kit/index.ts'
+import { act, pairWarning, type Verb, type VerbResult, withServer, type World } from '../../../kit/index.ts'
 import { savedBy } from '../checks/values.ts'
 import { ownerOf } from '../narration/words.ts'
 import { NOT_FOUND } from '../protocol/refusal.ts'
@@ -11,7 +11,7 @@ type Read = VerbResult<Crdt>
 
 /** A verb for the device that `via` names. */
 function onDevice(
-  verb: Pick<Verb<Crdt>, 'name' | 'says' | 'example'> & { options?: string[] },
+  verb: Pick<Verb<Crdt>, 'name' | 'says' | 'example' | 'warning'> & { options?: string[] },
   read: (value: string, device: string, options: Options, world: World<Crdt>) => Read,
 ): Verb<Crdt> {
   return {
@@ -94,6 +94,7 @@ export const verbs: readonly Verb<Crdt>[] = [
       name: 'write',
       says: 'The device’s owner writes a key of the map.',
       example: { write: 'time = 7 pm', via: 'n1' },
+      warning: pairWarning,
     },
     (text, device) => {
       const [key = '', ...rest] = text.split('=')

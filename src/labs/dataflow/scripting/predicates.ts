@@ -161,9 +161,13 @@ export const predicates: readonly Predicate<Flow>[] = [
     'At least this many tasks have dealt their rows for a repartition.',
     (world, [n]) => tasks(world).filter(({ stage, doneOn }) => stage === 'deal' && doneOn !== null).length >= Number(n),
   ),
-  sentence('no reducer ran twice', 'No reduce task of the latest job has a second attempt.', (world) =>
-    tasks(world).every(({ stage, runs }) => stage !== 'reduce' || runs < 2),
-  ),
+  {
+    ...sentence('no reducer ran twice', 'No reduce task of the latest job has a second attempt.', (world) =>
+      tasks(world).every(({ stage, runs }) => stage !== 'reduce' || runs < 2),
+    ),
+    vacuous: (world) =>
+      tasks(world).some(({ stage, runs }) => stage === 'reduce' && runs > 0) ? null : 'no reducer has run',
+  },
   sentence(
     'NUMBER partitions are cached',
     'Running workers have exactly this many partitions in memory.',

@@ -4,6 +4,7 @@ import { plan } from '../checks/fault-plan.testing.ts'
 import { lab } from '../lab.ts'
 import { since2 } from '../legacy/versions.ts'
 import { CASES, play } from './cases.testing.ts'
+import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
 
 /** Fingerprint prefixes of `CASES`, recorded with version 1. */
 const VERSION_1 =
@@ -30,7 +31,7 @@ it('lets Jobs End catch the reducer of version 1 that never gives up', async () 
   expect((await play({ script, expect: ['violation of "Jobs End"'], until: '300s' }, 1)).problems).toEqual([])
 })
 
-it('has a fault plan that finds the faults of version 1', () => {
+it.runIf(IS_EXHAUSTIVE)('has a fault plan that finds the faults of version 1', () => {
   const failures = (isHarsh: boolean) =>
     Array.from({ length: 45 }, (_, i) => faultRun(lab, plan, i + 1, { isHarsh, version: '1' }).failure).join('\n')
   expect(failures(true)).toContain('does not finish after healing')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { netsplit, scratch } from '../../../cli/netsplit.testing.ts'
+import { netsplit, scratch } from '../../../cli/tests/netsplit.testing.ts'
 
 const { file } = scratch()
 const TEXT = 'Ворон rook\r\nворон ВОРОН rook jay\r\n'

@@ -1,6 +1,7 @@
 // The news of an instance travels from its agent over the registry to a list. This finds the step at which it waits.
 import {
   acts,
+  blockerOf,
   type Micros,
   obstacle,
   type ProcessId,
@@ -153,7 +154,7 @@ function agentStep(
   const blocked = obstacle(world, leader, agent.id)
   if (blocked !== null) {
     const why = `The registry hears of ${instance.id} only through the agent ${agent.id} on its machine, and ${blocked}. After about 7 s of silence, the leader ${leader} gives up the machine with its instance.`
-    const text = `Its agent ${blocked.replace(/^\w+ | from .*/g, '')}, so the registry ${works ? 'does not list it' : 'waits for a timeout'}.`
+    const text = `Its agent is ${blockerOf(world, leader, agent.id)?.state}, so the registry ${works ? 'does not list it' : 'waits for a timeout'}.`
     return works ? stuck(text, why, repairs(world, [agent.id])) : waiting(context, agent.lostAt, text, why)
   }
   const agentLists = agent.own?.startsWith(`${address},`) === true && agent.check !== 'critical'

@@ -3,6 +3,7 @@ import { plural, type Situation, type SuggestionContext } from '../../../kit/ind
 import { processAt } from '../protocol/rules.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
+import { FACT } from './facts.ts'
 
 /** How the registry learned of this address's death. Empty if it has not, or if a later death followed. */
 export function noticing(
@@ -13,9 +14,7 @@ export function noticing(
   if (outage?.address !== address || outage.noticedAt === null) return ''
   const { diedAt, noticedAt } = outage
   const id = processAt(address)
-  const election = context.events.findLast(
-    ({ at, brief }) => at > diedAt && at <= noticedAt && brief?.endsWith('won the election'),
-  )
+  const election = context.events.findLast(({ at, fact }) => at > diedAt && at <= noticedAt && fact === FACT.elected)
   const instance = instances.find((one) => one.id === id)
   const check = instance?.agent
     ? ` Its agent checks it every ${timeText(delays.checkInterval)}${instance.status === 'down' ? ', and a crashed machine is silent, so a timeout had to pass too' : ''}.`

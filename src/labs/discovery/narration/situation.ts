@@ -1,8 +1,11 @@
 import {
   acts,
+  blockerOf,
+  briefObstacle,
   type Cause,
   chainOf,
   crashOf,
+  eventOf,
   listOf,
   obstacle,
   repairs,
@@ -15,10 +18,12 @@ import {
 import { RESULT_TEXT } from '../protocol/callers/caller.ts'
 import type { DiscoveryConfig } from '../protocol/config.ts'
 import { processAt } from '../protocol/rules.ts'
+import type { Operation, Outcome } from '../protocol/state.ts'
 import { RACE_CLOSED } from '../view-model/controls.ts'
 import { apart, quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, ListView } from '../view-model/view-types.ts'
 import { awaited, type Mismatch } from './awaited.ts'
+import { FACT } from './facts.ts'
 import { lastOutage, noticing } from './outage.ts'
 
 type Context = SuggestionContext
@@ -42,11 +47,14 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
   const wrong = context.answers.find(({ operation, verdict }) => operation === request.id && verdict === 'stale')
   if (now.state !== 'calm' && at - request.answeredAt > ANSWER_LINGERS)
     return now.state === 'stuck' ? situation : { ...situation, tells: wrong }
+  const asked = request.operation as Operation
+  const got = asked.type === 'ask' && asked.each ? (request.outcome as Outcome).text : undefined
   const answer =
-    wrong?.text ?? events.findLast((one) => one.at === request.answeredAt && one.text.includes(' gets '))?.text
+    wrong?.text ??
+    (got && `${who(request.client)} gets ${got}.`) ??
+    events.findLast((one) => one.at === request.answeredAt && one.fact === FACT.answered)?.text
   if (now.state === 'waiting') {
     // The page appends the time that is left, so the headline must end with what is awaited.
-    const got = /\d+ of \d+ answers/.exec(answer ?? '')?.[0]
     const text = `Only ${got}: ${now.text}`
     return {
       ...situation,
@@ -59,10 +67,7 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
     ? situation
     : {
         ...situation,
-        text:
-          isDeserted(view) && wrong
-            ? `The call got ${wrong.note}: no instance of foo runs.`
-            : answer.replace(/the answer: (?=\d+ of)/, ''),
+        text: isDeserted(view) && wrong ? `The call got ${wrong.note}: no instance of foo runs.` : answer,
         tells: wrong,
         why: isDeserted(view) ? situation.why : `${now.text} ${situation.why}`,
       }
@@ -72,7 +77,9 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
 function causesOf(view: DiscoveryView, context: Context): Cause[] {
   const far = apart(view, context.world)
   const text = `You cut ${listOf(far, { max: 5 })} off from Ada`
-  return chainOf(context).map((one) => (far.length > 0 && one.text.startsWith('You cut') ? { ...one, text } : one))
+  return chainOf(context).map((one) =>
+    far.length > 0 && eventOf(context, one)?.command === 'cut' ? { ...one, text } : one,
+  )
 }
 
 /** Each leads back to the street. The sliders belong to the race, so no setting is among them. */
@@ -110,14 +117,19 @@ function mismatches({ instances, lookup, callers }: DiscoveryView, { world }: Co
   return [...failing, ...missing.map((instance) => ({ holder, address: instance.address, instance, works: true }))]
 }
 
+const isAcrossCut = ({ holder, address, instance, works }: Mismatch, { world }: Context): boolean =>
+  !works &&
+  instance?.address === address &&
+  instance.running &&
+  blockerOf(world, holder.id, instance.id)?.state === 'cut off'
+
 function factOf({ holder, address, instance, works }: Mismatch, { world }: Context): string {
   const [name, id] = [who(holder.id), processAt(address)]
   if (works)
     return holder.list.length === 0
       ? `${name} knows no address, although ${id} runs.`
       : `${id} runs, but ${name} does not call it.`
-  if (instance === undefined)
-    return `${name}’s requests fail: ${obstacle(world, holder.id, id)?.replace(/ from .*/, '')}.`
+  if (instance === undefined) return `${name}’s requests fail: ${briefObstacle(world, holder.id, id)}.`
   if (instance.address !== address) return `${name} still calls ${id}’s old address.`
   if (!instance.running) return `${name} still calls the dead ${id}.`
   if (instance.status !== 'up') return `${name} still calls the ${instance.status} ${id}.`
@@ -146,7 +158,7 @@ function standstill(view: DiscoveryView, { world }: Context): Situation | null {
     }
   const holders = [...callers, ...balancers].filter(({ status }) => status === 'up')
   const lonely = holders.find(({ id }) =>
-    [...instances, ...view.servers].every((one) => obstacle(world, id, one.id)?.includes('cut off')),
+    [...instances, ...view.servers].every((one) => blockerOf(world, id, one.id)?.state === 'cut off'),
   )
   if (lonely !== undefined)
     return {
@@ -184,7 +196,7 @@ function trouble(view: DiscoveryView, context: Context): Situation | null {
       ...step,
       text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact} ${step.text}`,
       why: [copied, step.why, `${noticing(view, context, mismatch.address)} ${also}`.trim()].filter(Boolean).join('\n'),
-      suggestions: [fact.endsWith('across a cut.') && repairs(world)[0], ...step.suggestions],
+      suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...step.suggestions],
       tone: mismatch.works && step.state !== 'stuck' ? 'plain' : 'allowed',
     }
   }
@@ -269,9 +281,7 @@ function served(view: DiscoveryView, world: Context['world'], holder: ListView):
     { max: 4 },
   )
   const absent = [...view.instances, ...view.servers].flatMap((one) =>
-    'running' in one && !one.running
-      ? `${one.id} is dead`
-      : (obstacle(world, holder.id, one.id)?.replace(/ from .*/, '') ?? []),
+    'running' in one && !one.running ? `${one.id} is dead` : (briefObstacle(world, holder.id, one.id) ?? []),
   )
   return calm(
     `${who(holder.id)} sends requests to ${used}. ${absent.length === 0 ? 'Every address works' : `${listOf(absent.slice(0, 3))}, but the list is right`}.`,

@@ -18,10 +18,12 @@ import { numberOf, versionAt } from '../protocol/rules.ts'
 import type { Action, Discovery, Note } from '../types.ts'
 import { hueOf } from '../view-model/hue.ts'
 import { isStale, stateOf } from '../view-model/states.ts'
+import { FACT } from './facts.ts'
 
 export function story(event: Event<Discovery>, world: World<Discovery>): Sentence | null {
   if (event.type === 'invoked') return say(questionText(event.process, event.what, world), [event.process])
-  if (event.type === 'completed') return say(answerText(event.process, event.outcome), [event.process])
+  if (event.type === 'completed')
+    return { ...say(answerText(event.process, event.outcome), [event.process]), fact: FACT.answered }
   if (event.type !== 'noted') return null
   const { note, process: id } = event
   if (note.type === 'list') {
@@ -41,7 +43,12 @@ export function story(event: Event<Discovery>, world: World<Discovery>): Sentenc
   const brief = (isUsed || note.type === 'ejected') && briefOf(note, id)
   return text === null
     ? null
-    : { ...say(text, [id]), ...(brief && { brief }), isRoutine: note.type === 'failed' || note.type === 'fullSync' }
+    : {
+        ...say(text, [id]),
+        ...(brief && { brief }),
+        ...(isUsed && note.type === 'elected' && { fact: FACT.elected }),
+        isRoutine: note.type === 'failed' || note.type === 'fullSync',
+      }
 }
 
 function briefOf(note: Note, id: ProcessId): string | false {
@@ -73,9 +80,10 @@ function questionText(id: ProcessId, what: Operation, world: World<Discovery>): 
   return isSnapshot ? `${asks} to ${operationText(what)} a snapshot.` : `${asks} to write ${operationText(what)}.`
 }
 
-function answerText(id: ProcessId, { text }: Outcome): string {
-  if (text === 'unknown') return `${who(id)} gets no answer, so the outcome of the write is unknown.`
-  return text === RESULT_TEXT.timeout ? `${who(id)} gets no answer.` : `${who(id)} gets the answer: ${text}.`
+function answerText(id: ProcessId, { text, verdict }: Outcome): string {
+  if (text === RESULT_TEXT.timeout) return `${who(id)} gets no answer.`
+  if (verdict === 'open') return `${who(id)} gets no answer, so the outcome of the write is unknown.`
+  return `${who(id)} gets the answer: ${text}.`
 }
 
 function listStory(

@@ -136,11 +136,14 @@ export const predicates: readonly Predicate<Discovery>[] = [
         return self !== null && self.generation > 0 && row?.address === self.address && row.status === 'passing'
       }).length >= Number(count),
   ),
-  sentence(
-    'PROCESS shows VALUE',
-    'A host of a demonstration is at this stage, such as member, ready or empty.',
-    (world, id, stage) => stateOf(world, id, 'host')?.stage === stage,
-  ),
+  {
+    ...sentence(
+      'PROCESS shows VALUE',
+      'A host of a demonstration is at this stage, such as member, ready or empty.',
+      (world, id, stage) => stateOf(world, id, 'host')?.stage === stage,
+    ),
+    anyName: true,
+  },
   {
     pattern: 'OPERATION says VALUE',
     says: 'The answer contains this text.',

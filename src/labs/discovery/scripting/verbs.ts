@@ -1,4 +1,4 @@
-import { act, invoke, type Verb, type VerbResult, type World } from '../../../kit/index.ts'
+import { act, invoke, pairWarning, type Verb, type VerbResult, type World } from '../../../kit/index.ts'
 import type { Question } from '../protocol/state.ts'
 import { LOCALITIES, MODES, TAGS } from '../protocol/config.ts'
 import type { Action, Discovery } from '../types.ts'
@@ -86,6 +86,7 @@ export const verbs: readonly V[] = [
     name: 'set',
     says: 'Writes a key of foo’s configuration. Instances obey `enabled = false`, `access = c1 c2` and `limit = 5` (requests a second). A key under features/ takes a percentage of callers.',
     example: { set: 'features/search = 25%' },
+    warning: pairWarning,
     options: ['via', 'client'],
     read(text, options, world) {
       const [, key, value] = /^([\w/.-]{1,100}) *= *(\S.{0,99})$/.exec(text.trim()) ?? []

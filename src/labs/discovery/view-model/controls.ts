@@ -72,7 +72,7 @@ const machineCuts = ({ instances }: DiscoveryView, world: WorldView): Controls =
   instances.slice(0, 3).map(({ id }) => ({
     id: `cut-${id}`,
     place: 'cut',
-    ...(cutOff([`m${numberOf(id)}`], world, `Cut ${id} off`) as Effect & { label: string }),
+    ...cutOff([`m${numberOf(id)}`], world, `Cut ${id} off`),
   }))
 
 const CALL = {

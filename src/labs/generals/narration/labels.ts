@@ -43,7 +43,7 @@ export function label(message: Message): string {
 export function payload(message: Message): string | null {
   switch (message.type) {
     case 'Word':
-      return letterText(message.n)
+      return `${message.n}. ${letterText(message.n)}`
     case 'Report':
       return message.status === 'ok' ? null : message.status
     case 'Heard':
@@ -71,7 +71,7 @@ export function payload(message: Message): string | null {
 }
 
 /** The n-th message of the two generals. */
-export const letterText = (n: number): string => `${n}. ${['Attack at dawn', 'Agreed'][n - 1] ?? 'Confirmed'}`
+export const letterText = (n: number): string => ['Attack at dawn', 'Agreed'][n - 1] ?? 'Confirmed'
 
 /** Whether a request writes a name, as in `ticket = Ada`. */
 export const isName = (digest: string): boolean => / = [A-Z][a-z]+$/.test(digest)

@@ -9,6 +9,7 @@ import { votersFor } from '../protocol/pbft/votes.ts'
 import type { TacticName } from '../protocol/state.ts'
 import type { Generals } from '../types.ts'
 import { serverState } from '../view-model/server-state.ts'
+import { FACT } from './facts.ts'
 import { outcomeText, payload } from './labels.ts'
 
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
@@ -28,7 +29,10 @@ export function story(event: Event<Generals>, world: World<Generals>): Sentence 
     case 'completed':
       return event.outcome.type === 'unknown'
         ? say(`${who(event.process)} gives up, and does not know whether it was done`, [event.process], 'bad')
-        : say(`${who(event.process)} is told: ${outcomeText(event.outcome).text}`, [event.process], 'good')
+        : {
+            ...say(`${who(event.process)} is told: ${outcomeText(event.outcome).text}`, [event.process], 'good'),
+            fact: FACT.answered,
+          }
     default:
       return null
   }

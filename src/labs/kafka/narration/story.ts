@@ -1,4 +1,5 @@
 import { type Event, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import { FACT } from './facts.ts'
 import { memberName, processOf } from './member-name.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Outcome } from '../protocol/producer/state.ts'
@@ -112,7 +113,8 @@ function tellGroup(id: string, note: Note): Sentence | null {
     case 'expelled': {
       const why = note.why === 'rebalance' ? 'did not give up its partitions in time' : 'has been silent for too long'
       const name = memberName(note.member)
-      return link(`${name} was expelled`, say(`${name} ${why} and is out of the group`, [processOf(note.member)]))
+      const line = link(`${name} was expelled`, say(`${name} ${why} and is out of the group`, [processOf(note.member)]))
+      return processOf(note.member) === note.member ? { ...line, fact: FACT.expelled } : line
     }
     case 'pollTimedOut':
       return say(

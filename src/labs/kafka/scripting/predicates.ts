@@ -89,6 +89,10 @@ export const predicates: readonly Predicate<Kafka>[] = [
   {
     pattern: 'all copies of PARTITION agree',
     says: 'Every broker that has a copy of the partition has the same records in it.',
+    vacuous: (world, [partition = '']) =>
+      world.ids('server').some((id) => replicaOf(world, id, partition)?.log.length)
+        ? null
+        : `${partition} has no records`,
     holds: (world, [partition]) => {
       const state = stateOf(world, partition)
       return state !== undefined && copiesAgree(world, state)

@@ -1,6 +1,6 @@
 import { leaderClient, type LeaderClientOptions } from '../../../kit/index.ts'
 import type { Paxos } from '../types.ts'
-import type { Request } from './operations.ts'
+import { type Request, TIMED_OUT } from './operations.ts'
 import type { ClientState } from './state.ts'
 
 type Options = Partial<LeaderClientOptions<Paxos, ClientState>> & { hasLeader?: boolean }
@@ -28,7 +28,7 @@ const clientOf = (supported: readonly Request['type'][], { hasLeader = false, ..
     onEnd(self, { what, asked }, outcome) {
       self.last = { what, server: asked, outcome }
     },
-    timedOut: ({ asked }) => ({ type: 'unknown', why: `no answer in time; last asked ${asked}` }),
+    timedOut: ({ asked }) => ({ type: 'unknown', why: `${TIMED_OUT.client}; last asked ${asked}` }),
     ...options,
   })
 

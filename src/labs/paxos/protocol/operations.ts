@@ -32,3 +32,6 @@ export type Outcome =
   | { readonly type: 'unknown'; readonly why: string }
   /** It did not happen and never will. */
   | { readonly type: 'failed'; readonly why: string }
+
+/** How the reason of an unknown outcome begins, by whose timer expired. */
+export const TIMED_OUT = { client: 'no answer in time', coordinator: 'no quorum answered in time' }

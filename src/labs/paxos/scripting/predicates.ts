@@ -1,4 +1,4 @@
-import { type Predicate, type ProcessId, type Seen, shownBy, type World } from '../../../kit/index.ts'
+import { noServerRuns, type Predicate, type ProcessId, type Seen, shownBy, type World } from '../../../kit/index.ts'
 import { readBallot, roundOf } from '../protocol/ballot.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { prepareQuorum } from '../protocol/quorum.ts'
@@ -82,12 +82,17 @@ export const logPredicates: readonly Predicate<Paxos>[] = [
   {
     pattern: 'NUMBER slots are executed everywhere',
     says: 'Every server that is up has executed at least this many slots.',
+    vacuous: noServerRuns,
     holds: (world, [count]) =>
       world.ids('server').every((id) => (logState(world, id)?.store.executed ?? Infinity) >= Number(count)),
   },
   {
     pattern: 'all stores agree',
     says: 'Every server that is up has executed the same slots, and holds the same keys and values.',
+    vacuous: (world) =>
+      world.ids('server').some((id) => logState(world, id)?.store.executed)
+        ? null
+        : 'no running server has executed a slot',
     holds: (world) => new Set(world.ids('server').flatMap((id) => storeText(world, id))).size <= 1,
   },
 ]

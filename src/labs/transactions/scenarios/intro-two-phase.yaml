@@ -122,6 +122,6 @@ beats:
       and aborting is safe. This rule is called presumed abort.
 
 expect:
-  - latte was served and second was refused and not third was served
+  - latte was served and second was refused and always not third was served
   - always no violation
 until: 2600ms

@@ -147,7 +147,29 @@ tests:
       - { at: 2400ms, do: { ask: write key=k1 value=6, client: c1, via: n2 } }
       - { at: 2800ms, do: { heal: all } }
       - { at: 4500ms, do: { ask: read key=k1, client: c2, via: n0 } }
-    until: 5s
+      # Once more, with a long log and a long stale tail, so that a program that limits its batches needs several.
+      - { at: 5s, do: { fire: n0 election } }
+      - { at: 5300ms, do: { workload: { rate: 60, readShare: 0 } } }
+      - { at: 13s, do: { workload: 'off' } }
+      - { at: 13500ms, do: [{ isolate: n0 }, { configure: { patience: 100ms } }, { fire: n1 election }] }
+      - at: 13510ms
+        do:
+          - { ask: write key=k1 value=1001, client: c0, via: n0 }
+          - { ask: write key=k1 value=1002, client: c0, via: n0 }
+          - { ask: write key=k1 value=1003, client: c0, via: n0 }
+          - { ask: write key=k1 value=1004, client: c0, via: n0 }
+          - { ask: write key=k1 value=1005, client: c0, via: n0 }
+          - { ask: write key=k1 value=1006, client: c0, via: n0 }
+          - { ask: write key=k1 value=1007, client: c0, via: n0 }
+          - { ask: write key=k1 value=1008, client: c0, via: n0 }
+          - { ask: write key=k1 value=1009, client: c0, via: n0 }
+          - { ask: write key=k1 value=1010, client: c0, via: n0 }
+          - { ask: write key=k1 value=1011, client: c0, via: n0 }
+          - { ask: write key=k1 value=1012, client: c0, via: n0 }
+      - { at: 15s, do: [{ crash: n0 }, { configure: { patience: 2s } }, { heal: all }, { workload: { rate: 60, readShare: 0 } }] }
+      - { at: 17s, do: [{ workload: 'off' }, { fire: n2 election }] }
+      - { at: 17500ms, do: { restart: n0 } }
+    until: 20s
 hints:
   - Start with elections, as in “One leader a term”. Then replicate the log, then commit.
   - Put the request `m` into its log entry, and `reply` to it when the entry commits. Do the same for reads.

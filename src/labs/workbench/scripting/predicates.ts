@@ -8,6 +8,9 @@ export const predicates: readonly Predicate<Workbench>[] = [
   {
     pattern: 'SERVER has WORD VALUE',
     says: 'This field of its program’s state is this value; a list, a map or a set is as long as the value says.',
+    anyName: true,
+    vacuous: (world, [id = '', name = '']) =>
+      lookInto(world, id, [name])[name] === undefined ? `${id} has no field “${name}”` : null,
     holds(world, [id, name, value]) {
       const { [name as string]: now } = lookInto(world, id as string, [name as string])
       return now !== undefined && (Array.isArray(now) ? String(now.length) : short(now)) === value

@@ -3,7 +3,7 @@ import { attempt, exerciseOf, firstFailure, solutionOf } from '../../../../scrip
 import { must } from '../../../base/assert.ts'
 import { rewinds, runTest } from '../../../engine/search/exercise.ts'
 import { EXERCISES } from '../protocol/exercise-names.ts'
-import { lateReplies, repeatedIds, unconfirmedCommits } from './subtle-programs.testing.ts'
+import { commitsBeyondBatch, lateReplies, repeatedIds, unconfirmedCommits } from './subtle-programs.testing.ts'
 import { type Edit, wrong } from './wrong-programs.testing.ts'
 
 describe.each(EXERCISES)('the exercise %s', (name) => {
@@ -27,7 +27,7 @@ describe.each(EXERCISES)('the exercise %s', (name) => {
 
 describe.each([
   ['acts on a late reply from an earlier term', lateReplies],
-  ['commits entries that the leader has not confirmed', unconfirmedCommits],
+  ['commits entries that the leader has not confirmed', [...unconfirmedCommits, ...commitsBeyondBatch]],
   ['repeats request ids', repeatedIds],
 ])('a program that %s', (_kind, programs) => {
   it.each(programs)('fails $exercise if it $name, and passes without that', async (program) => {

@@ -51,6 +51,14 @@ const CATCHES_UP: Edit = [
   'm.length)\n      advance(self)\n      if (self.next[m.src] < self.log.length) replicate(self, m.src)',
 ]
 
+/** Where a follower whose log does not match lets the leader go on. */
+const BACKS_UP_TO = {
+  'the start': '0',
+  'its commit index': 'self.commit',
+  'the start of its last term':
+    'Math.max(0, Math.min(m.at - 1, self.log.findIndex(({ term }) => term === lastTerm(self))))',
+}
+
 export const unconfirmedCommits: readonly Subtle[] = [
   {
     name: 'commits before it compares the logs',
@@ -155,3 +163,20 @@ export const repeatedIds: readonly Subtle[] = [
     mistake: [["self.life + '-' + ", '']],
   },
 ]
+
+/** These need longer logs than a search of every order reaches. */
+export const commitsBeyondBatch: readonly Subtle[] = Object.entries(BACKS_UP_TO).flatMap(([place, length]) =>
+  [8, 100].map(
+    (batch): Subtle => ({
+      name: `commits beyond a batch of ${batch}, after backing up to ${place}`,
+      ...SAME_LOG,
+      test: RETURNS_LATER,
+      design: [
+        CATCHES_UP,
+        ['self.log.slice(at)', `self.log.slice(at, at + ${batch})`],
+        ['length: Math.min(m.at - 1, self.log.length)', `length: ${length}`],
+      ],
+      mistake: [WHOLE_LOG],
+    }),
+  ),
+)

@@ -21,7 +21,8 @@ export function story(event: Event<Zoo>, world: World<Zoo>): Sentence | null {
         ? serverSentence(id, note as ServerNote)
         : clientSentence(id, note as ClientNote, world)
   const brief = turnOf(id, note)
-  return sentence && brief ? { ...sentence, brief, isTurn: true, fact: note.type } : sentence
+  const gain = note.type === 'acquired' && { details: { type: note.purpose === 'lock' ? 'lock' : 'lead' } }
+  return sentence && brief ? { ...sentence, brief, isTurn: true, fact: note.type, ...gain } : sentence
 }
 
 /** A change of role, a loss or a refusal, in a few words. */
@@ -148,7 +149,10 @@ function clientSentence(id: ProcessId, note: ClientNote, world: World<Zoo>): Sen
       const other = holdersOf(world, note.path).find((holder) => holder !== id)
       const what = note.purpose === 'lock' ? 'holds the lock' : 'is the leader'
       if (other !== undefined) return say(`${who(id)} ${what}, but ${who(other)} believes so too`, [id, other], 'bad')
-      return say(`${who(id)} ${what}: number ${sequenceOf(note.node)} is the lowest`, [id], 'good')
+      return {
+        ...say(`${who(id)} ${what}: number ${sequenceOf(note.node)} is the lowest`, [id], 'good'),
+        keys: [note.node],
+      }
     }
     case 'released':
       return say(`${who(id)} releases ${note.path}`, [id])

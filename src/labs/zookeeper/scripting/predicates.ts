@@ -1,4 +1,4 @@
-import { type Predicate, shownBy, type World } from '../../../kit/index.ts'
+import { noServerRuns, type Predicate, shownBy, type World } from '../../../kit/index.ts'
 import { type ClientState, lockOf, type Outcome } from '../protocol/client/state.ts'
 import { find, type Znode } from '../protocol/data/tree.ts'
 import { isServing, type ServerState } from '../protocol/server/state.ts'
@@ -78,6 +78,7 @@ const ABOUT_TREES: readonly Sentence[] = [
   {
     pattern: 'all trees agree',
     says: 'Every server that can join the leader serves, and all have applied the same transactions.',
+    vacuous: noServerRuns,
     holds: treesAgree,
   },
 ]
@@ -132,6 +133,7 @@ const ABOUT_CLIENTS: readonly Sentence[] = [
   {
     pattern: 'all clients are connected',
     says: 'Every client that is not down has a session and a server.',
+    vacuous: (world) => (clients(world).length === 0 ? 'no client is running' : null),
     holds: (world) => clients(world).every(({ phase }) => phase === 'connected'),
   },
   ofClient('CLIENT is connected', 'It has a session and a server.', ({ phase }) => phase === 'connected'),

@@ -1,6 +1,7 @@
 import {
   act,
   clientBeside,
+  pairWarning,
   parseDuration,
   type Verb,
   type VerbResult,
@@ -168,6 +169,7 @@ function request(
     says,
     example: { [name]: example },
     options: ['client', 'via', ...further],
+    warning: pairWarning,
     read(text, options, world) {
       const [before = '', ...after] = text.split('=')
       const path = before.trim()

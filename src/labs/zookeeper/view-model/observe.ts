@@ -113,6 +113,7 @@ function viewClient(world: World<Zoo>, id: ProcessId, session: ClientView['sessi
     isAhead: self !== null && isAhead(world, self),
     seen: self?.lastZxid ?? 0,
     rings: self !== null && (activityOf(self) === 'woken' || (discovery?.stale === true && self.events > 0)),
+    askedType: self?.jobs[0]?.operation.type ?? null,
     asks: self?.jobs[0] === undefined ? null : operationText(self.jobs[0].operation),
     last: last && {
       text: answerText(last.operation, last.outcome),

@@ -1,5 +1,5 @@
 import type { Micros, ProcessId, Status, TimerView } from '../../../kit/index.ts'
-import type { ClientState, TranscriptLine } from '../protocol/client/state.ts'
+import type { ClientState, Operation, TranscriptLine } from '../protocol/client/state.ts'
 import type { ZooConfig } from '../protocol/config.ts'
 import type { Mode, Watch } from '../protocol/data/requests.ts'
 import type { Zxid } from '../protocol/data/zxid.ts'
@@ -105,6 +105,7 @@ export interface ClientView {
   rings: boolean
   /** The operation that it waits for, in a few words. */
   asks: string | null
+  askedType: Operation['type'] | null
   /** Its latest operation in a few words. It is `old` if it read a value that has been replaced. */
   last: { text: string; bad: boolean; old: boolean } | null
   transcript: readonly TranscriptLine[]

@@ -1,7 +1,6 @@
-import { useEffect, useMemo, useRef } from 'react'
+import { useMemo } from 'react'
 import { bySides, type ProcessId, serversOf, sidesOf, type WorldView } from '../../../kit/index.ts'
-import { gapsInRow, type LabProps, type Layout } from '../../../ui/index.ts'
-import type { ZooView } from '../view-model/view-types.ts'
+import { gapsInRow, type Layout } from '../../../ui/index.ts'
 
 export type Sides = readonly (readonly ProcessId[])[]
 
@@ -29,14 +28,4 @@ export function gapsOf(
       ] as const
     }),
   }
-}
-
-/** Messages take milliseconds and timeouts take seconds, so free play speeds up while a server waits in silence. */
-export function usePace({ view, suggestSpeed, guide }: LabProps<ZooView>): void {
-  const isWaiting = guide === undefined && view.servers.some(({ patience }) => patience !== null)
-  const was = useRef(false)
-  useEffect(() => {
-    if (was.current !== isWaiting) suggestSpeed?.(isWaiting ? 0.75 : 0.25)
-    was.current = isWaiting
-  }, [isWaiting, suggestSpeed])
 }

@@ -1,6 +1,7 @@
 import {
   capitalize,
   cutOff,
+  type Headline,
   listOf,
   plural,
   repairs,
@@ -10,7 +11,7 @@ import {
 } from '../../../../kit/index.ts'
 import type { BankView, Owed, PhotoView } from '../../view-model/view-types.ts'
 import { coins } from '../labels.ts'
-import { blockOf, progress, type Told } from './links.ts'
+import { blockOf, progress } from './links.ts'
 
 const SURVIVES =
   'A crash or a cut only delays a snapshot: each server keeps its recording on disk, and resends its markers until they are acknowledged.'
@@ -39,7 +40,7 @@ export function ofBank(view: BankView, { world, done }: SuggestionContext): Situ
   }
 }
 
-function tell(view: BankView, world: WorldView): Told {
+function tell(view: BankView, world: WorldView): Headline {
   const { photo, servers, owed, coins: all } = view
   if (photo?.problem) {
     const why =
@@ -72,7 +73,7 @@ function tell(view: BankView, world: WorldView): Told {
   }
 }
 
-function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: WorldView): Told {
+function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: WorldView): Headline {
   const unrecorded = servers.filter((_, i) => photo.balances[i] === null).map(({ id }) => id)
   const open = photo.links.filter(({ state }) => state === 'recording')
   const isDue = ({ from, to }: Owed) =>

@@ -4,6 +4,7 @@ import {
   castName,
   crashOf,
   cutOff,
+  type Headline,
   listOf,
   obstacle,
   repairs,
@@ -15,7 +16,7 @@ import { SEQUENCER } from '../../protocol/config.ts'
 import { slowLink } from '../../view-model/requests.ts'
 import type { ChatView, Owed } from '../../view-model/view-types.ts'
 import { awaitedText, ORDER_NAMES, shortQuote } from '../labels.ts'
-import { blockOf, progress, type Told } from './links.ts'
+import { blockOf, isCutOff, progress } from './links.ts'
 
 const PROMISES = {
   none: 'Each server delivers a message as soon as it arrives.',
@@ -33,20 +34,26 @@ const REASONS = {
     'Neither message caused the other, and they reached the servers in different orders. Only total order makes all servers pick the same one.',
 }
 
+interface ChatHeadline extends Headline {
+  /** A cut holds the chat up. */
+  isCut?: boolean
+  tellsAnomaly?: boolean
+}
+
 export function ofChat(view: ChatView, { world, last: action, events }: SuggestionContext): Situation {
   const { servers, order, anomaly, slow, relay, valuesDiffer } = view
-  const told = tell(view, world)
+  const { isCut, tellsAnomaly, ...told } = tell(view, world)
   const mends = repairs(world, told.about)
   const cure = anomaly?.cure ?? (valuesDiffer ? 'total' : order)
   const isMissing = servers.some(({ pending }) => pending.some(({ kind }) => kind === 'missing'))
   const last = servers.at(-1)?.id ?? ''
   // A later crash is not the cause of what a cut holds up.
-  const isOlder = told.state === 'stuck' && told.text.includes('cut') && action?.type === 'crash'
+  const isOlder = isCut && action?.type === 'crash'
   const actions = events.filter(({ tone }) => tone === 'user').slice(-2)
   return {
     ...told,
     ...(isOlder && { causes: actions.map(asCause) }),
-    why: withMarkedLine(told, view),
+    why: tellsAnomaly ? told.why : withMarkedLine(told, view),
     suggestions: [
       ...(told.state === 'stuck' ? mends : []),
       cure !== order &&
@@ -63,8 +70,8 @@ export function ofChat(view: ChatView, { world, last: action, events }: Suggesti
 }
 
 /** A line that the chat marks is explained, also if the headline has graver news. */
-function withMarkedLine({ text, why }: Told, { anomaly, order }: ChatView): string | undefined {
-  if (anomaly?.tone !== 'allowed' || anomaly.cure === 'total' || text.includes(anomaly.text)) return why
+function withMarkedLine({ why }: Headline, { anomaly, order }: ChatView): string | undefined {
+  if (anomaly?.tone !== 'allowed' || anomaly.cure === 'total') return why
   const rule =
     order === 'total'
       ? 'Total order allows that: the sequencer numbers messages as they reach it.'
@@ -72,7 +79,7 @@ function withMarkedLine({ text, why }: Told, { anomaly, order }: ChatView): stri
   return `${why ?? ''}\nThe marked line: ${anomaly.text}. ${rule}`.trim()
 }
 
-function tell(view: ChatView, world: WorldView): Told {
+function tell(view: ChatView, world: WorldView): ChatHeadline {
   const { servers, owed, anomaly } = view
   if (anomaly?.tone === 'bad') {
     const why = 'The chosen order rules this out, but a mistake is switched on. The chat marks the wrong line.'
@@ -102,14 +109,16 @@ const receivers = (owed: readonly Owed[], message: Owed | undefined, world: Worl
   ...new Set(owed.filter((one) => one.text === message?.text && !blockOf(one, world)).map(({ to }) => castName(to))),
 ]
 
-function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world: WorldView): Told {
+function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world: WorldView): ChatHeadline {
   const { from, to, type } = owed
   const [cause, about] = [blockOf(owed, world), [to, from]]
+  const isCut = isCutOff(owed, world)
   if (type === 'Submit') {
     const why = `Under total order even its writer delivers a message only once the sequencer n1 has numbered it. ${from} keeps it on disk, but cannot get it to n1 while ${cause}. No other server may number it.`
     return {
       state: 'stuck',
       about,
+      isCut,
       text: `Nobody can deliver ${shortQuote(owed)}, which needs a number: ${cause}.`,
       why,
     }
@@ -118,19 +127,21 @@ function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world
   return {
     state: 'stuck',
     about,
+    isCut,
     text: holds ? `${holds}, but ${cause}.` : `${castName(to)} lacks ${shortQuote(owed)}: ${cause}.`,
     why: `${from} keeps the message on disk, and repeats it until ${to} acknowledges it. That cannot happen while ${cause}. ${others}`,
   }
 }
 
 /** A wrong order that the settings allow. */
-function disorder({ servers, order, anomaly, valuesDiffer, posted }: ChatView): Told | null {
+function disorder({ servers, order, anomaly, valuesDiffer, posted }: ChatView): ChatHeadline | null {
   const allowed =
     order === 'none'
       ? 'Without a delivery order, that is allowed.'
       : `${capitalize(ORDER_NAMES[order])} order allows that.`
   const why = `${REASONS[anomaly?.cure === 'fifo' || anomaly?.cure === 'causal' ? anomaly.cure : 'total']} ${allowed}`
-  if (!valuesDiffer) return anomaly?.cure ? { state: 'calm', tone: 'allowed', text: `${anomaly.text}.`, why } : null
+  if (!valuesDiffer)
+    return anomaly?.cure ? { state: 'calm', tone: 'allowed', text: `${anomaly.text}.`, why, tellsAnomaly: true } : null
   const complete = servers.filter(({ delivered }) => delivered === posted)
   const unlike = complete.filter(({ value }, i) => complete.findIndex((one) => one.value === value) === i)
   const values = listOf(
@@ -141,7 +152,7 @@ function disorder({ servers, order, anomaly, valuesDiffer, posted }: ChatView): 
 }
 
 /** Nothing waits yet, but under total order the next message would. */
-function withoutSequencer({ servers, order }: ChatView, world: WorldView): Told | null {
+function withoutSequencer({ servers, order }: ChatView, world: WorldView): ChatHeadline | null {
   if (order !== 'total') return null
   const rule = `Under total order, a server delivers a message only once ${SEQUENCER} has numbered it.`
   const status = servers[0]?.status
@@ -156,12 +167,13 @@ function withoutSequencer({ servers, order }: ChatView, world: WorldView): Told 
   if (apart.length === 0) return null
   return {
     state: 'stuck',
+    isCut: true,
     text: `The cut parts ${listOf(apart, { max: 3 })} from the sequencer ${SEQUENCER}, so only its side can go on chatting.`,
     why: `${rule} Beyond the cut, even a writer’s own message waits until the network is healed.`,
   }
 }
 
-function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Told {
+function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Headline {
   const behind = servers.find(({ delivered, status }) => status === 'up' && delivered < posted)
   if (behind) {
     const why =

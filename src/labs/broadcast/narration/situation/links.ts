@@ -1,18 +1,21 @@
-import { type Situation, timerOf, type WorldView } from '../../../../kit/index.ts'
+import { type Headline, timerOf, type WorldView } from '../../../../kit/index.ts'
 import type { BroadcastConfig } from '../../protocol/config.ts'
 import type { Owed } from '../../view-model/view-types.ts'
 
-export type Told = Omit<Situation, 'suggestions'>
-
 const isFlying = ({ from, to }: Owed, { flights }: WorldView): boolean =>
   flights.some((one) => one.from === from && one.to === to && one.type !== 'Ack')
+
+/** The receiver runs, but the link to it is cut. */
+export const isCutOff = ({ from, to }: Owed, { processes, cuts }: WorldView): boolean =>
+  processes.some(({ id, status }) => id === to && status === 'up') &&
+  cuts.some((cut) => cut.from === from && cut.to === to)
 
 /** Why the packets of this link cannot arrive, or null. Only their acknowledgements need the way back. */
 export function blockOf(owed: Owed, world: WorldView): string | null {
   const { from, to } = owed
   const [sender, receiver] = [from, to].map((id) => world.processes.find((one) => one.id === id)?.status)
   if (receiver !== 'up') return `${to} is ${receiver}`
-  if (world.cuts.some((cut) => cut.from === from && cut.to === to)) return `${to} is cut off from ${from}`
+  if (isCutOff(owed, world)) return `${to} is cut off from ${from}`
   return sender === 'up' || isFlying(owed, world) ? null : `${from} is ${sender}`
 }
 
@@ -20,8 +23,8 @@ export function blockOf(owed: Owed, world: WorldView): string | null {
 export function progress(
   all: readonly Owed[],
   world: WorldView,
-  words: { busy: Omit<Told, 'state'>; lacks(owed: Owed): string },
-): Told | null {
+  words: { busy: Omit<Headline, 'state'>; lacks(owed: Owed): string },
+): Headline | null {
   const open = all.filter((owed) => blockOf(owed, world) === null)
   if (open.some((owed) => isFlying(owed, world))) return { state: 'busy', ...words.busy }
   const [next] = open

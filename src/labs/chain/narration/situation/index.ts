@@ -1,4 +1,5 @@
 import {
+  type Headline,
   listOf,
   percent,
   plural,
@@ -15,7 +16,7 @@ import { lagOf, nextAnnouncement } from '../../view-model/announcement.ts'
 import { powerOf, runningShare } from '../../view-model/running-share.ts'
 import type { BranchView, ChainView, NodeView } from '../../view-model/view-types.ts'
 import { ofForgotten, ofPayment, ofSettled, ofUnseenRival } from './payment.ts'
-import { suggest, type Told } from './suggestions.ts'
+import { suggest } from './suggestions.ts'
 
 const HEAVIEST = 'Nobody votes. Each node mines on the valid branch with the most work that it knows.'
 
@@ -72,7 +73,10 @@ const stoppedCheat = ({ id, status }: NodeView, { world }: SuggestionContext): S
   suggestions: repairs(world, [id]),
 })
 
-function ofCopy({ edited, nodes, config, branches: [own, copy] }: ChainView, context: SuggestionContext): Told | null {
+function ofCopy(
+  { edited, nodes, config, branches: [own, copy] }: ChainView,
+  context: SuggestionContext,
+): Headline | null {
   if (config.topic !== 'work' || !own || !copy) return null
   const why =
     'Each block holds its parent’s hash, so a change breaks that block and all after it. Each needs new work, while the others keep mining. The nodes follow the copy only if it gets ahead.'
@@ -109,7 +113,7 @@ const PLANS: Partial<Record<NodeView['strategy'], string>> = {
   selfish: 'It publishes just enough to make the others’ blocks stale.',
 }
 
-function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContext): Told | null {
+function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContext): Headline | null {
   const { id, strategy, status, share } = attacker
   const { branches, payment, config } = view
   const [own, secret] = branches
@@ -132,7 +136,7 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
   return { state: 'calm', text: payment?.from === id ? race + goods : race, why }
 }
 
-function ofHealing(view: ChainView, { world }: SuggestionContext): Told | null {
+function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | null {
   const lag = lagOf(view, world)
   if (lag === null) return null
   const { heavier, lighter, ahead, behind } = lag
@@ -159,7 +163,7 @@ function ofHealing(view: ChainView, { world }: SuggestionContext): Told | null {
   }
 }
 
-function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionContext): Told | null {
+function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionContext): Headline | null {
   const lane = branches.findIndex(({ state }) => state === 'stored')
   const stored = branches[lane]
   if (stored === undefined) return null
@@ -173,7 +177,7 @@ function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionC
   }
 }
 
-function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, context: SuggestionContext): Told {
+function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, context: SuggestionContext): Headline {
   const up = nodes.filter(({ status }) => status === 'up')
   const sides = campsOf(nodes, context)
   const calm = (text: string, why = '') => ({ state: 'calm', text, why: `${HEAVIEST} ${why}`.trim() }) as const

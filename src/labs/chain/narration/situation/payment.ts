@@ -1,4 +1,5 @@
 import {
+  type Headline,
   listOf,
   obstacle,
   percent,
@@ -13,7 +14,6 @@ import {
 import { MERCHANT } from '../../protocol/config.ts'
 import { powerOf } from '../../view-model/running-share.ts'
 import type { BranchView, ChainView } from '../../view-model/view-types.ts'
-import type { Told } from './suggestions.ts'
 
 const NEVER_FINAL =
   'The block that holds a payment is its first confirmation, and each later block is one more. A heavier branch can undo them all, so no number is final.'
@@ -23,7 +23,7 @@ const bensSide = (world: WorldView) => sidesOf(world).find((ids) => ids.includes
 const lossOf = ({ answers }: SuggestionContext) => answers.findLast(({ verdict }) => verdict === 'lost')
 
 /** A payment whose coin the chain spends otherwise. */
-export function ofSettled({ payment }: ChainView, context: SuggestionContext): Told | null {
+export function ofSettled({ payment }: ChainView, context: SuggestionContext): Headline | null {
   if (payment?.isConflicted !== true || context.world.cuts.length > 0) return null
   const why =
     'The heavier branch spends the same coin otherwise, and a coin can be spent only once. No rule was broken.'
@@ -36,14 +36,14 @@ export function ofSettled({ payment }: ChainView, context: SuggestionContext): T
 export function ofUnseenRival(
   { payment, branches, nodes, config }: ChainView,
   { world }: SuggestionContext,
-): Told | null {
+): Headline | null {
   if (payment === null || config.topic !== 'attacks') return null
   const lane = branches.findIndex(({ blocks }) => blocks.some((one) => one.payment && one.payment.id !== payment.id))
   const [rival, other] = [branches[lane], branches[1 - lane]]
   if (rival?.state !== 'followed' || !other || rival.work <= other.work || nodes[1]?.branch === lane) return null
   const followers = nodes.flatMap(({ id, status, branch }) => (status === 'up' && branch === lane ? id : []))
   const side = bensSide(world)
-  const own = obstacle(world, MERCHANT, 'n2')?.replace(/^n2/, 'his node n2')
+  const own = obstacle(world, MERCHANT, 'n2', withOwner) ?? undefined
   if (followers.length === 0 || (own === undefined && followers.some((id) => side.includes(id)))) return null
   return {
     state: own === undefined ? 'calm' : 'stuck',
@@ -55,7 +55,7 @@ export function ofUnseenRival(
 }
 
 /** A payment of an attacker who has stopped, which Ben’s node lacks. */
-export function ofForgotten({ payment, nodes }: ChainView): Told | null {
+export function ofForgotten({ payment, nodes }: ChainView): Headline | null {
   const payer = nodes.find(({ id }) => id === payment?.from)
   if (payer?.strategy !== 'honest' || payment?.isAtMerchant !== false || nodes[1]?.status !== 'up') return null
   return {
@@ -65,12 +65,14 @@ export function ofForgotten({ payment, nodes }: ChainView): Told | null {
   }
 }
 
+const withOwner = (id: string): string => ({ n1: 'Ada’s node n1', n2: 'his node n2' })[id] ?? who(id)
+
 /** Why Ben cannot learn of the payment or its confirmations, and whose repair helps; null if he can. */
 function blockage({ payment, nodes }: ChainView, { world }: SuggestionContext) {
-  const own = obstacle(world, MERCHANT, 'n2')
+  const own = obstacle(world, MERCHANT, 'n2', withOwner)
   if (own !== null) {
     const why = 'Ben knows only what his node n2 reports. However many blocks the others mine, he sees none of them.'
-    return { cause: own.replace(/^n2/, 'his node n2'), why, ids: [MERCHANT, 'n2'] }
+    return { cause: own, why, ids: [MERCHANT, 'n2'] }
   }
   const side = bensSide(world)
   if (powerOf(nodes.filter(({ id }) => side.includes(id))) === 0) {
@@ -79,9 +81,9 @@ function blockage({ payment, nodes }: ChainView, { world }: SuggestionContext) {
   }
   if (payment === null || payment.isAtMerchant) return null
   const [payer, home] = [who(payment.from), payment.from === 'c1' ? 'n1' : payment.from]
-  const sender = obstacle(world, payment.from, home)
+  const sender = obstacle(world, payment.from, home, withOwner)
   const why = `The payment enters the network at ${home}, and has not reached Ben’s node n2. ${payer} repeats it every 30 s, so it gets through once the way is open.`
-  if (sender !== null) return { cause: sender.replace(/^n1/, 'Ada’s node n1'), why, ids: [payment.from, home] }
+  if (sender !== null) return { cause: sender, why, ids: [payment.from, home] }
   return side.includes(home) ? null : { cause: `${payer} is on the other side of the cut`, why, ids: [] }
 }
 
@@ -106,7 +108,7 @@ function riskOf(view: ChainView, { world }: SuggestionContext): string {
   return `Ben counts only the blocks of ${listOf(ids, { max: 3 })}, with ${percent(powerOf(near))} of the hash power. Beyond the cut, ${percent(far)} is mining. ${fate}`
 }
 
-export function ofPayment(view: ChainView, context: SuggestionContext): Told | null {
+export function ofPayment(view: ChainView, context: SuggestionContext): Headline | null {
   const { payment, config } = view
   const { world } = context
   if (payment === null || payment.isConflicted || config.topic === 'work') return null

@@ -1,8 +1,5 @@
-import { acts, cutOff, repairs, type Situation, type Suggest } from '../../../../kit/index.ts'
+import { acts, cutOff, repairs, type Suggest } from '../../../../kit/index.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
-
-/** A situation that keeps the topic's suggestions, unless it has its own. */
-export type Told = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
 
 export const suggest: Suggest<ChainView> = (view, context) => [
   ...{ work, forks, attacks }[view.config.topic](view, context),

@@ -1,6 +1,7 @@
 import {
   chainOf,
   crashOf,
+  type Headline,
   MS,
   obstacle,
   repairs,
@@ -15,7 +16,6 @@ import { clockSettings } from '../../view-model/controls.ts'
 import { errorText, isOff, spanText } from '../../view-model/times.ts'
 import type { ClocksView, FriendView } from '../../view-model/view-types.ts'
 import { obstacles } from '../../view-model/words.ts'
-import type { Told } from './outcome.ts'
 
 const ASK = { control: 'ask-time' }
 const RESET = 'NTP’s correction was only in memory, so the crash lost it. The hardware clock is as wrong as before.'
@@ -32,7 +32,7 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Situation {
     : `${who(friend.id)}’s clock is ${error}`
   const now = tell(view, friend, world, clock)
   // A slow request changes the latency and puts it back, which is no action of the user's.
-  const events = context.events.filter(({ tone, text }) => tone !== 'user' || !/latency .*from /.test(text))
+  const events = context.events.filter(({ tone, command }) => tone !== 'user' || command !== 'link')
   const why = isReset ? `${RESET}\n${now.why ?? ''}`.trim() : now.why
   const told = { about: [friend.id], ...now, why, causes: chainOf({ ...context, events }) }
   const [server] = timeServers
@@ -66,7 +66,7 @@ function blockage({ timeServers }: ClocksView, id: string, world: WorldView): st
   return all.includes(null) ? null : all.length === 1 ? (all[0] ?? null) : 'no time server is in reach'
 }
 
-function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: string): Told {
+function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: string): Headline {
   const { id, status, ahead, bound } = friend
   const name = who(id)
   if (status !== 'up') {
@@ -99,7 +99,7 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
 }
 
 /** What the latest reply has achieved. */
-function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: string): Told {
+function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: string): Headline {
   const { ahead, bound, estimate, exchanges } = friend
   const name = who(friend.id)
   if (estimate?.low === null) {

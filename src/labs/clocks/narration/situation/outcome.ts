@@ -1,4 +1,4 @@
-import { listOf, type Situation, type Suggestion, type SuggestionContext, who } from '../../../../kit/index.ts'
+import { type Headline, listOf, type Suggestion, type SuggestionContext, who } from '../../../../kit/index.ts'
 import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
 import { type Version, versionId, versionsOf } from '../../protocol/conflicts.ts'
 import { compareVectors } from '../../protocol/logical-clocks.ts'
@@ -11,8 +11,6 @@ import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import { friendOf, keyOf } from '../../view-model/words.ts'
 import { valuesText } from '../labels.ts'
 
-export type Told = Omit<Situation, 'suggestions'>
-
 const valueOf = ({ values }: EventView): string => values.join().slice(0, 20)
 
 export const planOf = (event: EventView): string => `${who(event.friend)}’s ${valueOf(event)}`
@@ -23,7 +21,7 @@ export function outcome(
   events: readonly EventView[],
   unaware: readonly string[],
   { world, inputs, request, last }: SuggestionContext,
-): Told {
+): Headline {
   const config = world.config as ClocksConfig
   const answer = request?.outcome as Outcome | undefined
   if (request && last?.type === 'invoke' && answer?.type === 'held')
@@ -65,7 +63,7 @@ export function outcome(
     : { state: 'calm', text: `${replaces}.${news}`, why }
 }
 
-function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: EventView): Told {
+function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: EventView): Headline {
   const holder = view.friends.find(({ notes }) => versionsOf(notes, keyOf(view)).length > 1)
   const rule = isLastWrite(config)
     ? 'When they meet, only the higher stamp survives.'
@@ -86,7 +84,7 @@ function latestLoss(events: readonly EventView[]): [Version, Version] | null {
   return loser && winner ? [loser, winner] : null
 }
 
-function lost(view: ClocksView, { stamp }: ClocksConfig, loser: Version, winner: Version): Told {
+function lost(view: ClocksView, { stamp }: ClocksConfig, loser: Version, winner: Version): Headline {
   const { dial, friends } = view
   const holder = friends.find(({ notes }) =>
     versionsOf(notes, keyOf(view)).some((one) => versionId(one) === versionId(loser)),

@@ -1,4 +1,6 @@
 import {
+  blockerOf,
+  type Headline,
   listOf,
   MS,
   obstacle,
@@ -9,13 +11,13 @@ import {
   who,
 } from '../../../../kit/index.ts'
 import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
-import type { Operation } from '../../protocol/operations.ts'
+import type { Operation, Request } from '../../protocol/operations.ts'
 import { friendAsks, nextPlan } from '../../view-model/controls.ts'
 import { eventsOf, idOf, orderBy } from '../../view-model/order.ts'
 import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import { friendOf, isNote, keyOf, obstacles } from '../../view-model/words.ts'
-import { REFUSAL } from '../story.ts'
-import { cureOf, outcome, planOf, type Told } from './outcome.ts'
+import { FACT } from '../facts.ts'
+import { cureOf, outcome, planOf } from './outcome.ts'
 
 /** The friends and their plans: a request or a letter that is under way or blocked, or else the latest outcome. */
 export function ofPlans(view: ClocksView, context: SuggestionContext): Situation {
@@ -41,7 +43,7 @@ export function ofPlans(view: ClocksView, context: SuggestionContext): Situation
 const knows = (own: readonly EventView[], event: EventView): boolean =>
   own.slice(-1).some((last) => idOf(last) === idOf(event) || orderBy('vector', event, last) === 'before')
 
-function openRequest({ friends }: ClocksView, { request, world }: SuggestionContext): Told | null {
+function openRequest({ friends }: ClocksView, { request, world }: SuggestionContext): Headline | null {
   const held = friends.find(({ waitsUntil, status }) => waitsUntil !== null && status === 'up')
   if (held?.waitsUntil)
     return {
@@ -74,7 +76,11 @@ function openRequest({ friends }: ClocksView, { request, world }: SuggestionCont
 }
 
 /** The latest letter, if nobody has read it and no newer plan has followed. */
-function openLetter({ friends }: ClocksView, events: readonly EventView[], context: SuggestionContext): Told | null {
+function openLetter(
+  { friends }: ClocksView,
+  events: readonly EventView[],
+  context: SuggestionContext,
+): Headline | null {
   const { world, events: lines } = context
   const isRead = (sent: EventView) =>
     events.some(({ other, kind }) => kind === 'heard' && other && idOf(other) === idOf(sent))
@@ -88,7 +94,7 @@ function openLetter({ friends }: ClocksView, events: readonly EventView[], conte
     const why = 'A letter carries the sender’s plans and logical clocks. The reader’s logical clocks jump above them.'
     return { state: 'busy', text: `${letter} is on its way to ${who(to)}.`, about, why }
   }
-  if (lines.some(({ fact, at }) => fact === REFUSAL && at >= sent.trueAt)) {
+  if (lines.some(({ fact, at }) => fact === FACT.refused && at >= sent.trueAt)) {
     const why =
       'Its hybrid stamp was further ahead than any clock may be. Accepting it would drag the reader’s hybrid clock along.'
     return {
@@ -105,9 +111,11 @@ function openLetter({ friends }: ClocksView, events: readonly EventView[], conte
     const why = `That letter holds no plan that is new to ${who(to)}, so it need not be sent again.`
     return friends.some(({ status }) => status === 'up') ? { state: 'calm', text, why } : null
   }
-  const why = blocked?.endsWith('paused')
-    ? `A paused friend neither sends nor reads letters. ${who(from)} keeps the plan on disk.`
-    : `A letter is lost at a cut, or if its reader is down, and nobody repeats it. ${who(from)} keeps the plan on disk, and must tell ${who(to)} again${blocked ? ' after the repair' : ''}.`
+  const isCut = blockerOf({ ...world, processes: [] }, from, to) !== null
+  const why =
+    !isCut && blockerOf(world, from, to)?.state === 'paused'
+      ? `A paused friend neither sends nor reads letters. ${who(from)} keeps the plan on disk.`
+      : `A letter is lost at a cut, or if its reader is down, and nobody repeats it. ${who(from)} keeps the plan on disk, and must tell ${who(to)} again${blocked ? ' after the repair' : ''}.`
   return blocked === null
     ? { state: 'calm', tone: 'allowed', text: `${letter} has not reached ${who(to)}. Nobody sends it again.`, why }
     : { state: 'stuck', text: `${letter} has not reached ${who(to)}: ${blocked}.`, about, why }
@@ -119,7 +127,7 @@ function unreached(
   latest: EventView | undefined,
   unaware: readonly string[],
   { world }: SuggestionContext,
-): Told | null {
+): Headline | null {
   if (friends.every(({ status }) => status !== 'up'))
     return { state: 'stuck', text: 'No friend is running.', why: 'Their plans and logical clocks are safe on disk.' }
   const aware = friends.filter(({ id }) => !unaware.includes(id))
@@ -136,7 +144,7 @@ function unreached(
   }
 }
 
-function fault({ friends }: ClocksView, { world }: SuggestionContext): Told | null {
+function fault({ friends }: ClocksView, { world }: SuggestionContext): Headline | null {
   const stopped = friends.find(({ status }) => status !== 'up')
   const why =
     'A friend decides alone, and saves its plan and its logical clocks on disk. It needs the others only to tell them.'
@@ -160,7 +168,8 @@ function nextSteps(
   const reader = unaware.find((id) => writer !== undefined && obstacle(world, writer, id) === null)
   const rival = running.find((id) => id !== writer) ?? running[0]
   const value = nextPlan(view)
-  const isSent = world.flights.some(isNote) || world.flights.some(({ label }) => label.startsWith('tell'))
+  const isSent =
+    world.flights.some(isNote) || world.flights.some(({ facts }) => (facts as Request | undefined)?.type === 'tell')
   const isEven = view.friends.every(({ ahead }) => Math.abs(ahead) < 50 * MS)
   const skew: Suggestion | false = isEven &&
     (!isLastWrite(config) || config.stamp === 'wall') && {

@@ -26,7 +26,7 @@ import { hueOf } from '../../view-model/words.ts'
 import { Bound, Now, type Reading } from './Bound.tsx'
 import { Beads, Bridge, type Step } from './Bridge.tsx'
 import { HadRead } from './HadRead.tsx'
-import type { ShownPlan } from './plans.ts'
+import type { ShownPlan } from './shown-plans.ts'
 import { type EndedWait, EndedWaits, type Wait, WaitBar } from './WaitBar.tsx'
 import { Words } from '../figures/Labels.tsx'
 

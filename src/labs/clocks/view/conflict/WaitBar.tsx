@@ -5,7 +5,7 @@ import { idOf } from '../../view-model/order.ts'
 import type { ClocksView, Dial } from '../../view-model/view-types.ts'
 import { hueOf } from '../../view-model/words.ts'
 import { spanText } from '../../view-model/times.ts'
-import type { ShownPlan } from './plans.ts'
+import type { ShownPlan } from './shown-plans.ts'
 import type { Look } from './look.ts'
 import { Words } from '../figures/Labels.tsx'
 

@@ -1,10 +1,10 @@
-import { formatDuration, listOf, plural, repairs, timerOf } from '../../../../kit/index.ts'
+import { formatDuration, type Headline, listOf, plural, repairs, timerOf } from '../../../../kit/index.ts'
 import { isWordCount } from '../../protocol/batch/functions.ts'
 import { PARENT, STAGES } from '../../protocol/batch/jobs.ts'
 import { MASTER } from '../../protocol/config.ts'
 import type { FlowView, TaskView } from '../../view-model/view-types.ts'
 import { taskName } from '../story.ts'
-import { awaited, hindrance, type Now, statusOf, stuck, type Told } from './words.ts'
+import { awaited, hindrance, type Now, statusOf, stuck } from './words.ts'
 
 type Job = NonNullable<FlowView['job']>
 
@@ -14,12 +14,12 @@ const LINEAGE =
   'Spark remembers how each partition was made: its lineage. It computes only the lost partitions again, from the cache or from the text.'
 
 /** A job of MapReduce or Spark. */
-export function job(now: Now): Told {
+export function job(now: Now): Headline {
   const told = standing(now)
   return { ...told, suggestions: [...(told.suggestions ?? []), ...nextSteps(now)] }
 }
 
-function standing(now: Now): Told {
+function standing(now: Now): Headline {
   const { job: latest } = now.view
   const cause = hindrance(now, MASTER, MASTER)
   const why = 'Only the master hands out tasks. Its table of tasks is in memory, so after a crash the job starts again.'
@@ -42,7 +42,7 @@ const names = (tasks: readonly TaskView[]): string =>
   tasks.length > 2 ? `${tasks.length} tasks` : listOf(tasks.map(taskName))
 
 /** `halt` says what cannot happen if the master reaches no worker. */
-function withoutWorkers(now: Now, halt: string): Told | null {
+function withoutWorkers(now: Now, halt: string): Headline | null {
   const ids = now.view.machines.filter(({ rack }) => rack !== null).map(({ id }) => id)
   if (ids.some((id) => isHeard(now, id))) return null
   const areDown = ids.every((id) => statusOf(now, id) === 'down')
@@ -63,7 +63,7 @@ function lossWhy(now: Now, lost: readonly TaskView[]): string {
 }
 
 /** Why a running job makes no progress. */
-export function jobTrouble(now: Now, { program }: Job, subject: string): Told | null {
+export function jobTrouble(now: Now, { program }: Job, subject: string): Headline | null {
   const { tasks, machines } = now.view
   const idle = withoutWorkers(now, `${subject} is stuck`)
   if (idle !== null) return idle
@@ -96,7 +96,7 @@ export function jobTrouble(now: Now, { program }: Job, subject: string): Told | 
 const holdersOf = ({ view }: Now, { part }: TaskView) =>
   view.machines.filter(({ rack, blocks, cached }) => rack !== null && [...blocks, ...cached].includes(part))
 
-function withoutBlock(now: Now, missing: TaskView, halt: string): Told {
+function withoutBlock(now: Now, missing: TaskView, halt: string): Headline {
   const holders = holdersOf(now, missing)
   const ids = holders.map(({ id }) => id)
   const block = `block ${missing.part + 1}`
@@ -109,7 +109,7 @@ function withoutBlock(now: Now, missing: TaskView, halt: string): Told {
   }
 }
 
-function progress(now: Now): Told {
+function progress(now: Now): Headline {
   const { tasks, machines, system, backup } = now.view
   const why = system === 'rdd' ? LINEAGE : REDO
   const lost = tasks.filter(({ state, stage }) => state === 'lost' && PARENT[stage] === undefined)
@@ -145,7 +145,7 @@ function progress(now: Now): Told {
   }
 }
 
-function result(now: Now, { failed, program, age, id }: Job): Told {
+function result(now: Now, { failed, program, age, id }: Job): Headline {
   const { view, world, config } = now
   const { tasks, total, system } = view
   if (failed) {
@@ -179,7 +179,7 @@ function result(now: Now, { failed, program, age, id }: Job): Told {
 }
 
 /** Lineage helps only with a worker, and with the partition's block or its cached words. */
-function lostPartitions(now: Now, lost: readonly TaskView[]): Told {
+function lostPartitions(now: Now, lost: readonly TaskView[]): Headline {
   const halt = 'The lost partitions cannot be computed again'
   const missing = lost.find((task) => !holdersOf(now, task).some(({ id }) => isHeard(now, id)))
   return (

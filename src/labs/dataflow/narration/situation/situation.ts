@@ -1,5 +1,6 @@
-import { chainOf, listOf, sidesOf, type Situate, who } from '../../../../kit/index.ts'
+import { chainOf, eventOf, listOf, sidesOf, type Situate, type Suggestion } from '../../../../kit/index.ts'
 import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
+import type { Action } from '../../types.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { job } from './job.ts'
 import { lambda, storm } from './stream.ts'
@@ -12,19 +13,23 @@ export const situate: Situate<FlowView> = (view, context) => {
   // The answer to a request is in Ada's bubble, and causes nothing.
   return {
     ...told,
-    why: told.why && told.why + (/cut off|reach/.test(told.text) ? sides(now) : ''),
-    suggestions: suggestions.map((one) => one && (one.label ? { ...one, label: byRole(now, one.label) } : one)),
-    causes: chainOf({ ...context, request: undefined }).map((cause) =>
-      view.system === 'rdd' ? cause : { ...cause, text: cause.text.replace('ran collect', `started ${run}`) },
-    ),
+    why: told.why && told.why + (told.state !== 'calm' ? sides(now) : ''),
+    suggestions: suggestions.map((one) => one && byRole(now, one)),
+    causes: chainOf({ ...context, request: undefined }).map((cause) => {
+      const event = eventOf(context, cause)
+      const action = event?.action as Action | undefined
+      const isStart = view.system !== 'rdd' && action?.type === 'run' && action.program === 'collect'
+      return isStart ? { ...cause, text: `${event?.actor} started ${run}` } : cause
+    }),
   }
 }
 
 /** A repair calls a machine what the headline calls it. */
-function byRole(now: Now, label: string): string {
-  const [verb, name] = label.split(' ')
-  const id = [MASTER, STORE, LOG].find((one) => who(one) === name)
-  return id !== undefined && (verb === 'Restart' || verb === 'Resume') ? `${verb} ${nameOf(now, id)}` : label
+function byRole(now: Now, suggestion: Suggestion): Suggestion {
+  const [command, ...more] = ('commands' in suggestion && suggestion.commands) || []
+  if (more.length > 0 || (command?.type !== 'restart' && command?.type !== 'resume')) return suggestion
+  const label = `${command.type === 'restart' ? 'Restart' : 'Resume'} ${nameOf(now, command.process)}`
+  return [MASTER, STORE, LOG].includes(command.process) ? { ...suggestion, label } : suggestion
 }
 
 /** Who is on which side of the cut. */

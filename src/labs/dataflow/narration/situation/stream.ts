@@ -1,14 +1,23 @@
-import { capitalize, crashOf, formatDuration, listOf, plural, repairs, timerOf } from '../../../../kit/index.ts'
+import {
+  capitalize,
+  crashOf,
+  formatDuration,
+  type Headline,
+  listOf,
+  plural,
+  repairs,
+  timerOf,
+} from '../../../../kit/index.ts'
 import { LOG, MASTER, STORE } from '../../protocol/config.ts'
 import { find } from '../../view-model/controls.ts'
 import { jobTrouble } from './job.ts'
-import { awaited, hindrance, masterName, type Now, quote, statusOf, stuck, type Told } from './words.ts'
+import { awaited, hindrance, masterName, type Now, quote, statusOf, stuck } from './words.ts'
 
 const REPLAY =
   'The acker keeps one checksum for a line, so it cannot tell which word is missing. The spout replays the whole line.'
 const BUG = 'The buggy code counts a word with a capital letter as another word.'
 
-export function storm(now: Now): Told {
+export function storm(now: Now): Headline {
   const { view, world } = now
   const { followed, state, hosts } = view
   const told = (view.finished ? null : (streamTrouble(now) ?? lostWord(now))) ?? counts(now)
@@ -26,7 +35,7 @@ export function storm(now: Now): Told {
   return { ...told, suggestions }
 }
 
-export function lambda(now: Now): Told {
+export function lambda(now: Now): Headline {
   const { followed, keepCapitals } = now.view
   const told = layerTrouble(now) ?? lostWord(now) ?? views(now)
   const mayRun = hindrance(now, MASTER, LOG) === null
@@ -43,7 +52,7 @@ export function lambda(now: Now): Told {
 }
 
 /** Which layer stands still, and what a query gets meanwhile. */
-function layerTrouble(now: Now): Told | null {
+function layerTrouble(now: Now): Headline | null {
   const store = hindrance(now, STORE, STORE)
   const both =
     'The store holds the batch view and the speed view, and answers a query with their sum. Neither layer can write to it now. Both views are on its disk, and come back with it.'
@@ -78,7 +87,7 @@ const dropping = ({ world }: Now) => [
 const ask = ({ view: { followed } }: Now) => ({ label: `Ask for ${quote(followed.word)}`, ...find(followed.word) })
 
 /** Why lines are not completed. */
-function streamTrouble(now: Now): Told | null {
+function streamTrouble(now: Now): Headline | null {
   const { hosts, machines, system } = now.view
   const halt = system === 'lambda' ? 'The speed view stands still' : 'The count stands still'
   const store = hindrance(now, STORE, STORE)
@@ -123,7 +132,7 @@ function streamTrouble(now: Now): Told | null {
   return stuck(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
 }
 
-function batchTrouble(now: Now): Told | null {
+function batchTrouble(now: Now): Headline | null {
   const { job } = now.view
   const other = [LOG, STORE].find((id) => hindrance(now, MASTER, id))
   const why =
@@ -133,7 +142,7 @@ function batchTrouble(now: Now): Told | null {
   return job?.done === false ? jobTrouble(now, job, 'The batch run') : null
 }
 
-function lostWord({ view: { line }, config, at }: Now): Told | null {
+function lostWord({ view: { line }, config, at }: Now): Headline | null {
   const lost = line?.tuples.find(({ state }) => state === 'lost')
   if (!line || lost === undefined) return null
   return {
@@ -149,7 +158,7 @@ function lostWord({ view: { line }, config, at }: Now): Told | null {
 const tooHigh = ({ word, count, truth }: Now['view']['followed']): string =>
   `${quote(word)} is counted ${count} times, but has occurred ${truth === 1 ? 'once' : `${truth} times`}.`
 
-function counts(now: Now): Told {
+function counts(now: Now): Headline {
   const { total, jars, line, state } = now.view
   const twice = `${REPLAY} The words that had already arrived are counted again: at least once.`
   const skips = `${REPLAY} The store keeps each count with the last line that changed it, and skips that line.`
@@ -179,10 +188,10 @@ function counts(now: Now): Told {
   return { state: 'calm', text: `${counted} ${nimbus}, but the workers go on.`, why }
 }
 
-function views({ view: { keepCapitals, followed, lambda: layers }, world }: Now): Told {
+function views({ view: { keepCapitals, followed, lambda: layers }, world }: Now): Headline {
   const why =
     'Each batch run counts the whole log anew, and replaces the speed view’s part for those lines. No earlier error survives it.'
-  const allowed = (text: string): Told => ({ state: 'calm', tone: 'allowed', text, why })
+  const allowed = (text: string): Headline => ({ state: 'calm', tone: 'allowed', text, why })
   if (keepCapitals) return allowed(BUG)
   const waitsUntil = timerOf(world, MASTER, 'submit')?.dueAt
   if (followed.count > followed.truth)

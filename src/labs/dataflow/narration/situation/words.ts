@@ -1,9 +1,9 @@
 import {
   formatDuration,
+  type Headline,
   listOf,
   obstacle,
   repairs,
-  type Situation,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
@@ -14,9 +14,6 @@ export interface Now extends SuggestionContext {
   view: FlowView
   config: Config
 }
-
-/** A situation before its topic's usual suggestions are added. */
-export type Told = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
 
 const LONGEST_WORD = 14
 
@@ -38,7 +35,7 @@ export function hindrance(now: Now, from: string, to: string): string | null {
 }
 
 /** The way out begins with the first machine that it is about and that stands still. */
-export const stuck = (now: Now, text: string, why: string, about: readonly string[]): Told => ({
+export const stuck = (now: Now, text: string, why: string, about: readonly string[]): Headline => ({
   state: 'stuck',
   text,
   why,
@@ -47,7 +44,7 @@ export const stuck = (now: Now, text: string, why: string, about: readonly strin
 })
 
 /** The master's wait for the heartbeats of these workers. `lead` says what is held up, and `then` what follows. */
-export function awaited(now: Now, workers: readonly (string | null)[], lead: string, then: string): Told | null {
+export function awaited(now: Now, workers: readonly (string | null)[], lead: string, then: string): Headline | null {
   const silent = now.view.machines.filter((one) => workers.includes(one.id) && one.timeout?.timer === 'silence')
   if (silent.length === 0) return null
   const ids = silent.map(({ id }) => id)

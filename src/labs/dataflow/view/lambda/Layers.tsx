@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { plural, seconds } from '../../../../kit/index.ts'
-import { type Box, Label, StagePart, useIsFreePlay } from '../../../../ui/index.ts'
+import { type Box, clamp, Label, StagePart, useIsFreePlay } from '../../../../ui/index.ts'
 import type { FlowView, Tally } from '../../view-model/view-types.ts'
 import { Robot } from '../parts/Cast.tsx'
 import { Plank, Tokens, verdictOf } from '../parts/marks.tsx'
@@ -126,7 +126,7 @@ interface LayerProps {
 
 function Layer({ box, name, note, age, color, tally, most, isFinal, isBuggy, children }: LayerProps) {
   const [top, bottom] = [box.y + 48, benchOf(box).y]
-  const [middle, height] = [(top + bottom) / 2, Math.min(38, bottom - top - 6)]
+  const [middle, height] = [(top + bottom) / 2, clamp(bottom - top - 6, 10, 38)]
   const isWrong = tally.count > tally.truth || (isFinal && tally.count < tally.truth)
   const isWide = box.width > 220
   const numbers = isWide ? 96 : 62

@@ -1,5 +1,6 @@
 import {
   cutOff,
+  type Headline,
   obstacle,
   repairs,
   type Situation,
@@ -13,7 +14,7 @@ import { type ElectionConfig, MISSED_HEARTBEATS } from '../../protocol/config.ts
 import type { Operation, Outcome } from '../../protocol/state.ts'
 import { starts, writeButton } from '../../view-model/controls.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
-import { all, costOf, few, type Told } from './words.ts'
+import { all, costOf, few } from './words.ts'
 
 const RULE = 'A bully leads if no higher server answers in time.'
 
@@ -59,7 +60,7 @@ export function ofBully(view: ElectionView, context: SuggestionContext): Situati
   }
 }
 
-function rivals({ holders, blame }: ElectionView, world: WorldView): Told | null {
+function rivals({ holders, blame }: ElectionView, world: WorldView): Headline | null {
   if (holders.length < 2) return null
   const both = `${few(holders)} lead at the same time`
   if (blame === 'mistake')
@@ -79,7 +80,7 @@ function rivals({ holders, blame }: ElectionView, world: WorldView): Told | null
 }
 
 /** A server whose best rival follows a still higher one, which is out of its reach. */
-function outranked(running: readonly ServerView[], world: WorldView): Told | null {
+function outranked(running: readonly ServerView[], world: WorldView): Headline | null {
   const best = (id: string) => running.findLast((one) => obstacle(world, id, one.id) === null)?.id ?? id
   const id = running.find((one) => best(best(one.id)) !== best(one.id))?.id
   if (id === undefined) return null
@@ -90,7 +91,7 @@ function outranked(running: readonly ServerView[], world: WorldView): Told | nul
   }
 }
 
-function electing(running: readonly ServerView[], world: WorldView): Told | null {
+function electing(running: readonly ServerView[], world: WorldView): Headline | null {
   const id = running.findLast(({ election }) => election !== null)?.id
   if (id === undefined) return null
   const isHighest = !running
@@ -115,7 +116,7 @@ function electing(running: readonly ServerView[], world: WorldView): Told | null
 }
 
 /** Servers whose leader sends them no heartbeats. */
-function orphaned({ holders }: ElectionView, running: readonly ServerView[], world: WorldView): Told | null {
+function orphaned({ holders }: ElectionView, running: readonly ServerView[], world: WorldView): Headline | null {
   const causeOf = ({ id, leader }: ServerView) =>
     leader === null
       ? null
@@ -135,7 +136,7 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
   return { state: 'waiting', waitsUntil: Math.min(...due), text, about: ids, why }
 }
 
-function settled(view: ElectionView, { world, request, last }: SuggestionContext): Told {
+function settled(view: ElectionView, { world, request, last }: SuggestionContext): Headline {
   const {
     holders: [leader],
     round,

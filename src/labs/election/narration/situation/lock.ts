@@ -1,6 +1,7 @@
 import {
   asCause,
   crashOf,
+  type Headline,
   listOf,
   obstacle,
   repairs,
@@ -12,7 +13,7 @@ import {
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { hindrance, starts } from '../../view-model/controls.ts'
 import type { ElectionView, Hop } from '../../view-model/view-types.ts'
-import { all, costOf, few, type Told, unread } from './words.ts'
+import { all, costOf, few, unread } from './words.ts'
 
 const RULES: Record<string, string> = {
   central: 'The manager m1 grants the lock to one server at a time.',
@@ -27,7 +28,7 @@ export function ofLock(view: ElectionView, { world, done, events }: SuggestionCo
   const free = servers.filter((server) => hindrance(server) === null).map(({ id }) => id)
   const victim = holders[0] ?? manager?.id ?? free[Math.floor(free.length / 2)]
   // The loss may be older than the user's last action.
-  const actions = events.filter(({ tone, text }) => tone === 'user' && !text.includes('ask for')).slice(-2)
+  const actions = events.filter(({ tone, command }) => tone === 'user' && command !== 'act').slice(-2)
   return {
     ...told,
     ...(told.isHopeless && { causes: actions.map(asCause) }),
@@ -46,7 +47,7 @@ export function ofLock(view: ElectionView, { world, done, events }: SuggestionCo
   }
 }
 
-function tell(view: ElectionView, world: WorldView): Told {
+function tell(view: ElectionView, world: WorldView): Headline {
   const { algorithm, holders, round, servers } = view
   const waiting = servers
     .filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
@@ -92,7 +93,7 @@ const awaited = ({ algorithm }: ElectionView): string =>
   algorithm === 'token' ? 'the token' : algorithm === 'central' ? 'the manager’s grant' : 'the replies of the others'
 
 /** Servers wait, and nothing moves. A restart helps only if no message is lost. */
-function inVain(view: ElectionView, waiting: readonly string[], world: WorldView): Told {
+function inVain(view: ElectionView, waiting: readonly string[], world: WorldView): Headline {
   const { algorithm, round, servers } = view
   const why = `${RULES[algorithm]} No server has a timeout, and a lost message is never sent again.`
   const waits = all(waiting, 'waits', 'wait')
@@ -144,7 +145,7 @@ function lacksText({ servers, algorithm }: ElectionView): string {
 }
 
 /** The token or a release is lost, although nobody may be waiting yet. */
-function lostLock({ algorithm, round, servers, manager }: ElectionView, world: WorldView): Told | null {
+function lostLock({ algorithm, round, servers, manager }: ElectionView, world: WorldView): Headline | null {
   const why = `${RULES[algorithm]} A lost message is never sent again, and nobody has a timeout.`
   if (world.flights.length > 0 || world.processes.some(({ unsynced }) => unsynced > 0)) return null
   const lost = round.hops.findLast(({ fate }) => fate === 'lost')
@@ -167,7 +168,7 @@ function lostLock({ algorithm, round, servers, manager }: ElectionView, world: W
   }
 }
 
-function newToken(world: WorldView): Told | null {
+function newToken(world: WorldView): Headline | null {
   const timer = (world.config as ElectionConfig).mistakes.newToken ? timerOf(world, 'n1', 'token') : undefined
   const why =
     'With this mistake, n1 takes a long silence for a lost token. If the token is only slow, there will be two.'

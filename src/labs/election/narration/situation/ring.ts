@@ -1,4 +1,4 @@
-import { crashOf, obstacle, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
+import { blockerOf, crashOf, obstacle, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { starts } from '../../view-model/controls.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
@@ -75,7 +75,8 @@ function stuck(view: ElectionView, context: SuggestionContext): Situation {
   const lost = view.round.hops.findLast(({ fate }) => fate === 'lost')
   const down = downIn(view)
   const own = lost && obstacle(context.world, lost.from, lost.to)
-  const cause = down.length > 1 && own?.endsWith('down') ? `${few(down)} are down` : own
+  const isDown = lost && blockerOf(context.world, lost.from, lost.to)?.state === 'down'
+  const cause = down.length > 1 && isDown ? `${few(down)} are down` : own
   const what =
     lost && `${lost.type === 'Elected' ? 'the result' : `the id ${lost.id}`} was lost on its way to ${lost.to}`
   return {

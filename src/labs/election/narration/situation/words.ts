@@ -1,8 +1,6 @@
 import { listOf, plural, repairs, type Situation, type WorldView } from '../../../../kit/index.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
 
-export type Told = Omit<Situation, 'suggestions'>
-
 export const few = (ids: readonly string[]): string => listOf(ids, { max: 4 })
 
 /** `n1 waits`, `n1 and n2 wait`. */

@@ -1,4 +1,4 @@
-import { obstacle, repairs, type Situation, type SuggestionContext, who } from '../../../../kit/index.ts'
+import { type Headline, obstacle, repairs, type Situation, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import type { ArmiesView, GeneralsView } from '../../view-model/view-types.ts'
 import { absence, nextTimer, runAgain, tooLate } from './words.ts'
@@ -51,7 +51,7 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
     }
   const [first, second] = armies.filter(({ decision }) => decision === 'attack')
   const cause = absent ?? loss
-  const outcome: Omit<Situation, 'suggestions'> = second
+  const outcome: Headline = second
     ? { state: 'calm', tone: 'good', text: 'Both armies attack at dawn, and win. Neither was sure of the other.' }
     : {
         state: first ? 'broken' : 'calm',

@@ -2,18 +2,20 @@ import {
   asCause,
   chainOf,
   cutOff,
+  type Headline,
   plural,
   repairs,
   type Situation,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
-import type { Outcome } from '../../protocol/operations.ts'
+import type { Action, Outcome } from '../../protocol/operations.ts'
 import { operationText, type StoreOperation } from '../../protocol/pbft/messages.ts'
 import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
 import { liarsOf } from '../../view-model/describe.ts'
 import { followedClient } from '../../view-model/followed.ts'
 import type { GeneralsView, LogView, Split } from '../../view-model/view-types.ts'
+import { FACT } from '../facts.ts'
 import { short } from '../labels.ts'
 import { coreOf, isMute, moreReplicas, noQuorum } from './quorum.ts'
 import { type Cluster, failureOf, ofRequest } from './request.ts'
@@ -34,7 +36,7 @@ export function ofReplicas(view: GeneralsView, log: LogView, context: Suggestion
   const client = followedClient(log)
   const told = client?.waitsFor ? ofRequest(cluster, client, client.waitsFor) : atRest(cluster)
   // While a request waits, an answer in the chain would seem to be its own.
-  const events = context.events.filter(({ text }) => !client || !text.includes(' is told: '))
+  const events = context.events.filter(({ fact }) => !client || fact !== FACT.answered)
   return { suggestions: experiments(cluster), causes: chainOf({ ...context, events }), ...told }
 }
 
@@ -48,7 +50,7 @@ function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { e
     state: 'broken',
     text: `Agreement is broken: on line ${number}, ${first} but ${second}.`,
     causes: events
-      .filter(({ kind, text }) => kind === 'command' && text.endsWith('a traitor'))
+      .filter(({ action }) => (action as Action | undefined)?.type === 'traitor')
       .slice(-3)
       .map(asCause),
     why: `${reason} An executed request cannot be taken back.`,
@@ -95,7 +97,7 @@ function lieAbout({ view, log: { numbers, replicas, quorum } }: Cluster, request
   }
 }
 
-function atRest(cluster: Cluster): Omit<Situation, 'suggestions'> {
+function atRest(cluster: Cluster): Headline {
   const { view, log, context, core, current, primary } = cluster
   const { quorum, replicas } = log
   const { request } = context

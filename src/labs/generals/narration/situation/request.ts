@@ -1,11 +1,4 @@
-import {
-  obstacle,
-  type ProcessId,
-  repairs,
-  type Situation,
-  type SuggestionContext,
-  who,
-} from '../../../../kit/index.ts'
+import { type Headline, obstacle, type ProcessId, repairs, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
 import { liarsOf, personOf } from '../../view-model/describe.ts'
@@ -13,8 +6,6 @@ import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { short } from '../labels.ts'
 import { coreOf } from './quorum.ts'
 import { names, nextTimer, they } from './words.ts'
-
-type Told = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
 
 /** A cluster that has a quorum. */
 export interface Cluster {
@@ -36,7 +27,7 @@ export function failureOf({ view, core }: Cluster, id: ProcessId): string | null
 }
 
 /** Where a client's open request stands. */
-export function ofRequest(cluster: Cluster, client: LogView['clients'][number], digest: string): Told {
+export function ofRequest(cluster: Cluster, client: LogView['clients'][number], digest: string): Headline {
   const { view, log, context, core, primary } = cluster
   const { world, at } = context
   const { clientTimeout } = world.config as GeneralsConfig
@@ -85,7 +76,7 @@ function causeOf({ view, primary }: Cluster, asked: ProcessId, failure: string |
   return liarsOf(view).includes(asked) ? `the primary ${asked} lies` : 'too few votes or replies have arrived'
 }
 
-function ofViewChange(cluster: Cluster): Told | null {
+function ofViewChange(cluster: Cluster): Headline | null {
   const { log, core, context } = cluster
   const changing = log.replicas.filter(({ id, active }) => !active && core.includes(id))
   if (changing.length <= faultsOf(log.replicas.length)) return null
@@ -104,7 +95,7 @@ function ofViewChange(cluster: Cluster): Told | null {
   return { state: 'busy', text: `View change: ${names(ids)} ask for ${next} as the primary of view ${wanted}.`, why }
 }
 
-function ofPhase({ log, primary, current }: Cluster, name: string, digest: string): Told {
+function ofPhase({ log, primary, current }: Cluster, name: string, digest: string): Headline {
   const { quorum, numbers, replicas } = log
   const what = `“${short(digest)}”`
   const row = numbers.findLast(({ cells }) => cells.some((one) => one.digest === digest && one.view === current))
@@ -119,7 +110,7 @@ function ofPhase({ log, primary, current }: Cluster, name: string, digest: strin
       : told.length > 0
         ? `So far, ${they(told, 'has', 'have')} ${what} on line ${row?.number}${rival ? ', and an honest replica votes for only one request per line' : ''}.\n`
         : ''
-  const busy = (text: string): Told => ({
+  const busy = (text: string): Headline => ({
     state: 'busy',
     text,
     why: `${sofar}The primary proposes a line (pre-prepare). ${quorum} votes (prepare) rule out any other request on it, and ${quorum} confirms (commit) make sure that the next primary learns of it.`,

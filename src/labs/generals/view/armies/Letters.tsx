@@ -12,11 +12,16 @@ type Props = { terrain: Terrain; hasRisks: boolean } & Pick<ArmiesView, 'rows' |
 interface Bundle {
   first: number
   last: number
-  risk: string
+  risk: 'both' | 'nobody' | 'A1' | 'A2'
 }
 
-const riskOf = ({ first, second }: StripRow): string =>
-  first === second ? (first ? 'both attack' : 'nobody attacks') : `${armyName(first ? 'A1' : 'A2')} attacks alone`
+const riskOf = ({ first, second }: StripRow): Bundle['risk'] =>
+  first === second ? (first ? 'both' : 'nobody') : first ? 'A1' : 'A2'
+
+function riskText(risk: Bundle['risk'], isShort: boolean): string {
+  if (risk === 'both') return 'both attack'
+  return risk === 'nobody' ? 'nobody attacks' : `${armyName(risk)} ${isShort ? 'alone' : 'attacks alone'}`
+}
 
 /** One bundle per message. Of a long plan, one per risk. */
 function bundlesOf(rows: readonly StripRow[], most: number): Bundle[] {
@@ -41,14 +46,16 @@ export const Letters = memoByValue(function Letters(props: Props) {
   return bundles.map((bundle, i) => {
     const { first, last, risk } = bundle
     const state = lost !== null && lost >= first && lost <= last ? 'lost' : arrived >= last ? 'arrived' : 'open'
-    const way = first < last ? 'to and fro' : first % 2 === 1 ? 'from Blue to Orange' : 'from Orange to Blue'
+    const [from, to] = first % 2 === 1 ? ['Blue', 'Orange'] : ['Orange', 'Blue']
+    const way = first < last ? 'to and fro' : step < 200 ? `to ${to}` : `from ${from} to ${to}`
+    const isAlone = risk === 'A1' || risk === 'A2'
     const cause = state === 'lost' ? 'Lost:' : 'If lost:'
-    const isFact = !hasRisks || (state === 'arrived' && !risk.endsWith('alone'))
+    const isFact = !hasRisks || (state === 'arrived' && !isAlone)
     const lines = isFact
-      ? [state === 'open' ? (step < 200 ? way.replace(/^from \w+ /, '') : way) : state]
+      ? [state === 'open' ? way : state]
       : step < 230
-        ? [cause, risk.replace(' attacks alone', ' alone')]
-        : [`${cause} ${risk}`]
+        ? [cause, riskText(risk, true)]
+        : [`${cause} ${riskText(risk, false)}`]
     return (
       <g
         key={first}
@@ -64,7 +71,7 @@ export const Letters = memoByValue(function Letters(props: Props) {
             y={tall / 2 + fontSize * (1.6 + 1.25 * row)}
             style={{
               fontSize: narrow ? 13 : fontSize,
-              fill: hasRisks && risk.endsWith('alone') ? '#ffc9bd' : '#eef6ee',
+              fill: hasRisks && isAlone ? '#ffc9bd' : '#eef6ee',
             }}
           >
             {line}
@@ -79,7 +86,7 @@ function Letter(props: { bundle: Bundle; state: string } & Record<'width' | 'hei
   const { bundle, state, width, height, fontSize, copies } = props
   const { first, last } = bundle
   const hue = 2 - (first % 2)
-  const whole = first < last ? `to ${last}` : letterText(first).replace(/^\d+\. /, '')
+  const whole = first < last ? `to ${last}` : letterText(first)
   const words = width > 170 || first > 1 || first < last ? whole : 'Attack'
   const hasSign = width > 130
   return (

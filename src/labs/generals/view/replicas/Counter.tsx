@@ -106,13 +106,15 @@ export const Signs = memoByValue(function Signs({
 interface ReplicaProps extends Pick<PersonView, 'id' | 'status' | 'traitor'> {
   office: Office
   role: string
+  /** The view that it asks for. */
+  wanted: number | null
   label: string
   face: Face
 }
 
 /** A replica. The primary wears a crown, and one that wants a new view says so on a card. */
 export const Replica = memoByValue(function Replica(props: ReplicaProps) {
-  const { office, id, status, traitor, role, label, face } = props
+  const { office, id, status, traitor, role, wanted, label, face } = props
   const { size, isStory, step } = office
   const half = isStory && step > 110 ? 52 : 34
   const color = hueColor(traitor === null ? 6 : 0)
@@ -120,11 +122,11 @@ export const Replica = memoByValue(function Replica(props: ReplicaProps) {
     <Server id={id} label={label} status={status} data={{ 'data-role': role }}>
       <Machine {...{ size, face, status, color }} text={id} crowned={role === 'primary'} filled={traitor !== null} />
       {traitor !== null && <MachineMask size={size} />}
-      {role.startsWith('wants') && size > 56 && (
+      {wanted !== null && size > 56 && (
         <g transform={`translate(0 ${-size * 0.64})`}>
           <rect x={-half} y={-12} width={2 * half} height={24} rx={5} fill={PAPER} />
           <text className="title mid" y={5} style={{ fontSize: 14, fill: INK }}>
-            {half > 40 ? 'new leader' : role.replace('wants ', '')}?
+            {half > 40 ? 'new leader' : `view ${wanted}`}?
           </text>
         </g>
       )}

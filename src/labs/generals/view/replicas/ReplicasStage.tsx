@@ -115,6 +115,7 @@ function Replicas(props: {
     const { id, executed, isLoyal } = of
     const { leads, active, view: number, executed: done = 0 } = log.replicas[i] ?? {}
     const { status, traitor } = personOf(view, id) as PersonView
+    const wanted = status === 'up' && !active ? (number ?? null) : null
     const role = status !== 'up' ? status : !active ? `wants view ${number}` : leads ? 'primary' : 'backup'
     const differs = differenceOf(log, id)
     const gap = done + 1 < line && log.replicas.some((one) => one.executed > done) ? done + 1 : null
@@ -123,7 +124,7 @@ function Replicas(props: {
       <g key={id}>
         <Plaque {...{ office, of, phase, role, differs, gap }} hasLiars={all.some((one) => !one.isLoyal)} />
         {office.book && <Book {...{ office, id }} lines={linesOf(log, i, line)} split={differs?.number ?? null} />}
-        <Replica {...{ office, id, status, traitor, role, face }} label={describe(view, id)} />
+        <Replica {...{ office, id, status, traitor, role, wanted, face }} label={describe(view, id)} />
       </g>
     )
   })

@@ -2,12 +2,12 @@ import { formatDuration, who } from '../../../../kit/index.ts'
 import { backlogOf, type Pending } from '../../view-model/backlog.ts'
 import type { PartitionView } from '../../view-model/view-types.ts'
 import { troubleIn } from './partition.ts'
-import { type Now, quote, quotes, type Told } from './words.ts'
+import { type Now, quote, quotes, type KafkaHeadline } from './words.ts'
 
 const LONGEST_HEADLINE = 104
 
 /** Begins a partition's trouble with what it means for the user's request. */
-export function withFate(trouble: Told | null, lead: string, why: string): Told | null {
+export function withFate(trouble: KafkaHeadline | null, lead: string, why: string): KafkaHeadline | null {
   if (trouble === null) return null
   const text = `${lead} ${trouble.cause}.`
   const fits = trouble.cause !== undefined && text.length <= LONGEST_HEADLINE
@@ -23,7 +23,7 @@ function replacedHolder({ view }: Now, partition: PartitionView): string | undef
 }
 
 /** Where the user's records are, if the trouble of one of these partitions holds them up. */
-export function heldRecords(now: Now, partitions: readonly PartitionView[]): Told | null {
+export function heldRecords(now: Now, partitions: readonly PartitionView[]): KafkaHeadline | null {
   const blocked = partitions.filter((one) => backlogOf(now.view, one).length > 0 && troubleIn(now, [one])?.cause)
   const records = blocked.flatMap((one) => backlogOf(now.view, one)).toSorted((a, b) => a.line - b.line)
   const [first] = records

@@ -5,9 +5,9 @@ import type { GroupView } from '../../view-model/view-types.ts'
 import { processOf } from '../member-name.ts'
 import { heldRecords } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { type Now, stuck, type Told, unanswered } from './words.ts'
+import { type Now, stuck, type KafkaHeadline, unanswered } from './words.ts'
 
-export function group(now: Now): Told {
+export function group(now: Now): KafkaHeadline {
   const own = now.view.groups[0] as GroupView
   const shares = sharesOf(now.view, own)
   const told =
@@ -31,7 +31,7 @@ const unread = (shares: readonly Share[]): number =>
   shares.reduce((sum, { partition, read }) => sum + Math.max(0, partition.highWatermark - read), 0)
 
 /** A member that is silent or cannot fetch, or a group without members. */
-function absence(now: Now, { members, coordinator }: GroupView, shares: readonly Share[]): Told | null {
+function absence(now: Now, { members, coordinator }: GroupView, shares: readonly Share[]): KafkaHeadline | null {
   const { view, world, config } = now
   const faultOf = (id: string) =>
     obstacle(world, id, id) ?? (obstacle(world, id, coordinator ?? id) && `${who(id)} is cut off`)
@@ -69,8 +69,12 @@ const PROTOCOLS = {
   consumer: 'In an incremental rebalance, a partition pauses only while it moves from one member to another.',
 }
 
-function rebalance({ protocol, state, moves, members }: GroupView, shares: readonly Share[]): Told | null {
-  const busy = (what: string): Told => ({ state: 'busy', text: `Rebalancing: ${what}.`, why: PROTOCOLS[protocol] })
+function rebalance({ protocol, state, moves, members }: GroupView, shares: readonly Share[]): KafkaHeadline | null {
+  const busy = (what: string): KafkaHeadline => ({
+    state: 'busy',
+    text: `Rebalancing: ${what}.`,
+    why: PROTOCOLS[protocol],
+  })
   const paused = shares.filter(({ readers }) => !members.some(({ id }) => readers.includes(id)))
   const ids = paused.map(({ partition }) => partition.id)
   if (ids.length === shares.length || state === 'joining' || state === 'syncing')
@@ -93,10 +97,14 @@ const SAVES = {
 }
 
 /** What the crash of a consumer would do to the batch that it works on. */
-function atWork({ view, world, config }: Now, { saves, members }: GroupView, shares: readonly Share[]): Told | null {
+function atWork(
+  { view, world, config }: Now,
+  { saves, members }: GroupView,
+  shares: readonly Share[],
+): KafkaHeadline | null {
   const busy = view.consumers.find(({ id, waiting }) => waiting > 0 && members.some((one) => one.id === id))
   const { twice = 0, never = 0 } = busy && (saves === 'before' || saves === 'after') ? afterCrash(busy) : {}
-  const risk = (text: string): Told => ({ state: 'busy', tone: 'allowed', text, why: SAVES[saves] })
+  const risk = (text: string): KafkaHeadline => ({ state: 'busy', tone: 'allowed', text, why: SAVES[saves] })
   const [name, them] = [who(busy?.id ?? ''), (never || twice) === 1 ? 'it' : 'them']
   if (never > 0)
     return risk(`${name} has committed ${plural(never, 'record')} before the work. A crash now skips ${them}.`)
@@ -109,7 +117,11 @@ function atWork({ view, world, config }: Now, { saves, members }: GroupView, sha
   return unanswered(view).length > 0 ? { state: 'busy', text: 'The records are on their way to the partitions.' } : null
 }
 
-function result(now: Now, { protocol, members, moves, processed, saves }: GroupView, shares: readonly Share[]): Told {
+function result(
+  now: Now,
+  { protocol, members, moves, processed, saves }: GroupView,
+  shares: readonly Share[],
+): KafkaHeadline {
   const { last, answers, actedAt, view } = now
   const tells = answers.findLast(({ at, verdict }) => at >= actedAt && (verdict === 'wrong' || verdict === 'lost'))
   const faults = [
@@ -127,7 +139,7 @@ function result(now: Now, { protocol, members, moves, processed, saves }: GroupV
     )
     .join('')
   const why = `${owners}A partition has one reader in the group, which keeps its records in order. ${PROTOCOLS[protocol]}`
-  const calm = (text: string): Told => ({ state: 'calm', text, why })
+  const calm = (text: string): KafkaHeadline => ({ state: 'calm', text, why })
   const out = view.consumers.find(({ id, readings }) => readings.length > 0 && !members.some((one) => one.id === id))
   if (out !== undefined)
     return calm(`${who(out.id)} is out of the group, but has not heard of that. Others have taken over.`)

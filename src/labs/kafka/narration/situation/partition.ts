@@ -3,10 +3,10 @@ import { countdownOf, replicaOn } from '../../view-model/chosen.ts'
 import { spellBrokers } from '../../view-model/names.ts'
 import { endangered } from '../../view-model/predict-crash.ts'
 import type { PartitionView, ReplicaView } from '../../view-model/view-types.ts'
-import { faultOf, logName, type Now, quote, stuck, type Told, unanswered } from './words.ts'
+import { faultOf, logName, type Now, quote, stuck, type KafkaHeadline, unanswered } from './words.ts'
 
 /** Why one of these partitions commits nothing, or why a record does not reach it. Timers come before dead ends. */
-export function troubleIn(now: Now, partitions: readonly PartitionView[]): Told | null {
+export function troubleIn(now: Now, partitions: readonly PartitionView[]): KafkaHeadline | null {
   const all = [
     ...partitions.map((one) => (one.leader === null ? leaderless(now, one) : withoutItsLeader(now, one, one.leader))),
     ...partitions.map((one) => withFollowers(now, one)),
@@ -14,7 +14,7 @@ export function troubleIn(now: Now, partitions: readonly PartitionView[]): Told 
   return all.find(({ state }) => state !== 'stuck') ?? all[0] ?? strandedRecord(now)
 }
 
-function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionView): Told {
+function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionView): KafkaHeadline {
   const { view, world, config } = now
   const { controller } = view
   const lead = `${capitalize(logName(id))} has no leader`
@@ -67,7 +67,7 @@ const ONLY_THE_CONTROLLER =
 const sessionWhy = (now: Now, broker: ProcessId): string =>
   `The controller gets no heartbeat from ${who(broker)}, and cannot tell a crash from a delay. After ${formatDuration(now.config.sessionTimeout)} of silence it fences the broker, which then neither leads nor counts as in sync.`
 
-function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId): Told | null {
+function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId): KafkaHeadline | null {
   const { view, world, config } = now
   const { controller } = view
   const log = logName(partition.id)
@@ -97,7 +97,7 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
   return { ...stuck(now, text, why, [controller.id, leader]), cause }
 }
 
-function withFollowers(now: Now, partition: PartitionView): Told | null {
+function withFollowers(now: Now, partition: PartitionView): KafkaHeadline | null {
   const { view, world, config } = now
   const leader = replicaOn(partition, partition.leader)
   if (leader?.status !== 'up' || leader.role !== 'leader') return null
@@ -131,7 +131,11 @@ function withFollowers(now: Now, partition: PartitionView): Told | null {
   }
 }
 
-function tooFewInSync(now: Now, { id, replicas, isr, minInsync }: PartitionView, { broker }: ReplicaView): Told | null {
+function tooFewInSync(
+  now: Now,
+  { id, replicas, isr, minInsync }: PartitionView,
+  { broker }: ReplicaView,
+): KafkaHeadline | null {
   if (isr.length >= minInsync) return null
   const { view, world } = now
   const controller = view.controller.id
@@ -155,7 +159,7 @@ function tooFewInSync(now: Now, { id, replicas, isr, minInsync }: PartitionView,
 }
 
 /** A record whose producer cannot reach the leader. A replaced leader still takes it, unless acks is `all`. */
-function strandedRecord(now: Now): Told | null {
+function strandedRecord(now: Now): KafkaHeadline | null {
   const { view, world, config } = now
   for (const record of unanswered(view)) {
     const { producer, acks } = record

@@ -5,9 +5,9 @@ import { endangered, lostRecords } from '../../view-model/predict-crash.ts'
 import type { ExposedView, PartitionView } from '../../view-model/view-types.ts'
 import { heldRecords } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { logName, type Now, quote, quotes, type Told, unanswered } from './words.ts'
+import { logName, type Now, quote, quotes, type KafkaHeadline, unanswered } from './words.ts'
 
-export function replication(now: Now): Told {
+export function replication(now: Now): KafkaHeadline {
   const partition = chosenPartition(now.view)
   const trouble = heldRecords(now, [partition]) ?? troubleIn(now, [partition])
   const told =
@@ -18,7 +18,7 @@ export function replication(now: Now): Told {
 const ownRecords = ({ view }: Now) => view.producers.flatMap(({ requests }) => requests.filter(({ isPoem }) => !isPoem))
 
 /** The poem is at risk all the time with acks=1, so only the user's own records raise the alarm. */
-function atRisk({ view, world, config }: Now, { id, leader }: PartitionView): Told | null {
+function atRisk({ view, world, config }: Now, { id, leader }: PartitionView): KafkaHeadline | null {
   if (leader === null || countdownOf(view, 'fence', leader) || obstacle(world, leader, leader)) return null
   // A copy that has left the leader survives its crash.
   const copying = view.traffic
@@ -46,7 +46,7 @@ const ACKS = {
 }
 
 /** A loss is told until the user sends again. */
-function loss(now: Now): Told | null {
+function loss(now: Now): KafkaHeadline | null {
   const { view, config, answers } = now
   const lost = latestOf(lostRecords(view).toSorted((a, b) => a.line - b.line))
   if (lost === undefined || ownRecords(now).some(({ line }) => line > lost.line)) return null
@@ -77,7 +77,7 @@ function lossText({ view }: Now, lost: ExposedView, count: number): string {
   return `${subject} ${is} lost: ${who(holder.id)} acknowledged ${them}, then ${fate} before ${it} ${was} copied.`
 }
 
-function progress(now: Now, partition: PartitionView): Told {
+function progress(now: Now, partition: PartitionView): KafkaHeadline {
   const { id, isr, replicas, highWatermark } = partition
   const leader = partition.leader as ProcessId
   const [open] = unanswered(now.view)
@@ -111,7 +111,10 @@ function remarkOn({ view, world }: Now, { replicas, isr }: PartitionView, leader
   return apart && `${who(apart.id)} cannot reach it.`
 }
 
-function nextSteps({ view, world, config, last }: Now, partition: PartitionView): NonNullable<Told['suggestions']> {
+function nextSteps(
+  { view, world, config, last }: Now,
+  partition: PartitionView,
+): NonNullable<KafkaHeadline['suggestions']> {
   const { leader, replicas } = partition
   const follower = replicas.find(({ broker, status }) => broker !== leader && status === 'up')?.broker
   const send = unanswered(view).length === 0 && view.producers[0]?.status === 'up' && { control: 'send' }

@@ -1,9 +1,10 @@
-import { chainOf, type Situate, who } from '../../../../kit/index.ts'
+import { chainOf, eventOf, type Sentence, type Situate } from '../../../../kit/index.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { Operation } from '../../protocol/producer/state.ts'
 import { readersOf } from '../../view-model/shares.ts'
 import { modeOf } from '../../view-model/stage-mode.ts'
 import type { KafkaView } from '../../view-model/view-types.ts'
+import { FACT } from '../facts.ts'
 import { group } from './group.ts'
 import { replication } from './replication.ts'
 import { transaction } from './transaction.ts'
@@ -29,14 +30,18 @@ export const situate: Situate<KafkaView> = (view, context) => {
     text: withArticles(text),
     why: why && withArticles(why),
     suggestions,
-    causes: chainOf(context, request).map((cause) => ({ ...cause, text: cause.text + sequelOf(cause.text, view) })),
+    causes: chainOf(context, request).map((cause) => ({
+      ...cause,
+      text: cause.text + sequelOf(eventOf(context, cause), view),
+    })),
   }
 }
 
 /** Why an expelled consumer is still drawn as a reader. */
-function sequelOf(cause: string, view: KafkaView): string {
+function sequelOf(event: Sentence | undefined, view: KafkaView): string {
+  if (event?.fact !== FACT.expelled) return ''
   const readers = view.partitions.flatMap((partition) => readersOf(view, partition))
-  const reader = readers.find(({ id }) => cause === `${who(id)} was expelled`)
+  const reader = readers.find(({ id }) => id === event.about[0])
   if (reader === undefined) return ''
   return view.groups[0]?.members.some(({ id }) => id === reader.id) ? ', but is a member now' : ', but does not know it'
 }

@@ -4,9 +4,9 @@ import { countdownOf, shownCopy } from '../../view-model/chosen.ts'
 import type { ProducerView, TransactionsView, TransactionView } from '../../view-model/view-types.ts'
 import { heldRecords, withFate } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { logName, type Now, quote, quotes, stuck, type Told, unanswered } from './words.ts'
+import { logName, type Now, quote, quotes, stuck, type KafkaHeadline, unanswered } from './words.ts'
 
-export function transaction(now: Now): Told {
+export function transaction(now: Now): KafkaHeadline {
   const all = now.view.transactions as TransactionsView
   const last = all.latest.at(-1)
   const producer = now.view.producers.find(({ id }) => id === last?.client) ?? now.view.producers[0]
@@ -22,7 +22,7 @@ export function transaction(now: Now): Told {
 }
 
 /** A commit or an abort that waits for the transaction log, or for its markers. */
-function heldEnd(now: Now, { ids, latest }: TransactionsView): Told | null {
+function heldEnd(now: Now, { ids, latest }: TransactionsView): KafkaHeadline | null {
   const { partitions } = now.view
   const logs = partitions.filter(({ id }) => id === TXNS)
   const entry = logs.flatMap((log) => shownCopy(log)?.cells ?? []).at(-1)
@@ -47,7 +47,7 @@ function heldEnd(now: Now, { ids, latest }: TransactionsView): Told | null {
 }
 
 /** Trouble that holds up no request. */
-function besideTrouble(now: Now, last: TransactionView | undefined): Told | null {
+function besideTrouble(now: Now, last: TransactionView | undefined): KafkaHeadline | null {
   const trouble = troubleIn(now, now.view.partitions)
   if (last?.state === 'open')
     return withFate(trouble, 'The transaction is open, and', 'Its records count only after a commit.')
@@ -56,7 +56,7 @@ function besideTrouble(now: Now, last: TransactionView | undefined): Told | null
   return withFate(trouble, 'The transaction was committed, but now', why)
 }
 
-function torn({ latest }: TransactionsView): Told | null {
+function torn({ latest }: TransactionsView): KafkaHeadline | null {
   const one = latest.find((each) => each.torn.length > 0)
   if (one === undefined) return null
   return { state: 'broken', text: `The transaction is ${one.state}, but ${quotes(one.torn)} got the opposite marker.` }
@@ -66,7 +66,7 @@ const timeoutWhy = ({ config }: Now): string =>
   `A read_committed consumer stops before the first record of an open transaction, at the last stable offset. So that it need not wait for ever, the coordinator aborts a transaction after ${formatDuration(config.transactionTimeout)}.`
 
 /** The producer cannot go on. */
-function halted(now: Now, { coordinator, latest }: TransactionsView, producer: ProducerView): Told | null {
+function halted(now: Now, { coordinator, latest }: TransactionsView, producer: ProducerView): KafkaHeadline | null {
   const { id, status, isFenced } = producer
   const timer = countdownOf(now.view, 'abort', coordinator ?? '')
   if (status !== 'up' && timer !== undefined) {
@@ -95,10 +95,10 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
   return cause ? stuck(now, `The transaction waits for its coordinator: ${cause}.`, why, [id]) : null
 }
 
-function underWay({ view }: Now, { ids, latest, coordinator }: TransactionsView): Told | null {
+function underWay({ view }: Now, { ids, latest, coordinator }: TransactionsView): KafkaHeadline | null {
   const why =
     'The coordinator logs its decision first. Then each partition gets a marker, which lets consumers read on.'
-  const busy = (text: string): Told => ({ state: 'busy', text, why })
+  const busy = (text: string): KafkaHeadline => ({ state: 'busy', text, why })
   const { state } = latest.at(-1) ?? {}
   if (ids.some(({ unmarked }) => unmarked.length > 0))
     return busy('The coordinator has logged its decision. Now each partition gets a marker.')
@@ -117,7 +117,7 @@ function underWay({ view }: Now, { ids, latest, coordinator }: TransactionsView)
   return record ? { state: 'busy', text: `${quote(record)} is on its way to its partition.` } : null
 }
 
-function open(now: Now, { coordinator }: TransactionsView, { name, values }: TransactionView): Told {
+function open(now: Now, { coordinator }: TransactionsView, { name, values }: TransactionView): KafkaHeadline {
   const why = timeoutWhy(now)
   if (values.length === 0) return { state: 'calm', text: 'A transaction is open, and has no records yet.', why }
   const timer = countdownOf(now.view, 'abort', coordinator ?? '')
@@ -137,7 +137,7 @@ function open(now: Now, { coordinator }: TransactionsView, { name, values }: Tra
     : { state: 'calm', text, why }
 }
 
-function result(now: Now, { latest, coordinator }: TransactionsView): Told {
+function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadline {
   const { view, world, config } = now
   const timer = countdownOf(view, 'abort', coordinator ?? '')
   if (timer !== undefined) {
@@ -146,7 +146,7 @@ function result(now: Now, { latest, coordinator }: TransactionsView): Told {
   }
   const why =
     'Kafka knows nothing of pairs. A read_committed consumer gets all records between Begin and Commit, or none.'
-  const calm = (text: string, tone?: Told['tone']): Told => ({ state: 'calm', text, why, tone })
+  const calm = (text: string, tone?: KafkaHeadline['tone']): KafkaHeadline => ({ state: 'calm', text, why, tone })
   const isApart = view.consumers.some(({ id }) =>
     view.partitions.some(({ leader }) => obstacle(world, id, leader ?? id)),
   )

@@ -1,9 +1,9 @@
 import {
+  type Headline,
   listOf,
   obstacle,
   type ProcessId,
   repairs,
-  type Situation,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
@@ -20,7 +20,7 @@ export interface Now extends SuggestionContext {
 }
 
 /** A situation before its topic's usual suggestions are added. */
-export interface Told extends Omit<Situation, 'suggestions'>, Partial<Pick<Situation, 'suggestions'>> {
+export interface KafkaHeadline extends Headline {
   /** A partition's trouble as a clause, which can follow the fate of a request. */
   cause?: string | undefined
 }
@@ -42,7 +42,7 @@ const INTERNAL: Readonly<Record<string, string>> = {
 export const logName = (id: PartitionId): string => INTERNAL[id] ?? who(id)
 
 /** The way out begins with the first process that it is about and that stands still. */
-export const stuck = ({ world }: Now, text: string, why: string, about: readonly ProcessId[]): Told => ({
+export const stuck = ({ world }: Now, text: string, why: string, about: readonly ProcessId[]): KafkaHeadline => ({
   state: 'stuck',
   text,
   why,

@@ -18,7 +18,7 @@ export function groupSigns(
   const wrong = counts.map(
     ([word, count]): SignText => ({
       text: [
-        `⚠\uFE0E ${count} processed ${word}`.replace('processed never', 'never processed'),
+        `⚠\uFE0E ${count} ${word === 'never' ? 'never processed' : 'processed twice'}`,
         `⚠\uFE0E ${count} ${word}`,
       ],
       tone: 'allowed',

@@ -1,6 +1,6 @@
-import { listOf, obstacle, type ProcessId, repairs, who } from '../../../../kit/index.ts'
+import { type Headline, listOf, obstacle, type ProcessId, repairs, who } from '../../../../kit/index.ts'
 import type { PaxosConfig } from '../../protocol/config.ts'
-import type { Operation, Outcome } from '../../protocol/operations.ts'
+import { type Operation, type Outcome, TIMED_OUT } from '../../protocol/operations.ts'
 import { type Claim, claimsOf, onePerPerson, ownerOf, ownersOf, tagOf } from '../../view-model/claims.ts'
 import { invoke } from '../../view-model/controls.ts'
 import type { RoundView } from '../../view-model/view-types.ts'
@@ -15,7 +15,6 @@ import {
   quorumOf,
   shortfall,
   stranded,
-  type Told,
   waiting,
 } from './reach.ts'
 
@@ -29,7 +28,7 @@ export function askedText(client: ProcessId, what: Operation): string {
 
 const ALONE = 'Fewer servers cannot even read a key, because the others may have given it away without them.'
 
-export function withKeys(now: Now): Told {
+export function withKeys(now: Now): Headline {
   const { view } = now
   const claims = claimsOf(view)
   const nameOf = (client: ProcessId) => claims.find(({ id }) => id === client)?.name ?? who(client)
@@ -55,7 +54,7 @@ export function withKeys(now: Now): Told {
 }
 
 /** Names those who got no answer, and the server that each has asked. */
-function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: ProcessId) => string): Told | null {
+function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: ProcessId) => string): Headline | null {
   const { servers, requests } = now.view
   const unsure = onePerPerson(claims, requests).filter(({ outcome }) => outcome?.type === 'unknown')
   const asked = unsure.slice(-3).map(({ name, column }) => {
@@ -66,10 +65,15 @@ function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: Proc
   const all = listOf(unsure.map(({ name }) => name))
   const namesOf = (client: ProcessId) =>
     all.length < 14 && unsure.some(({ id }) => id === client) ? all : nameOf(client)
-  return noQuorum(now, 'No key can be read or written', doubt + ALONE, namesOf)
+  return noQuorum(now, 'no key can be read or written', doubt + ALONE, namesOf)
 }
 
-function inRound(now: Now, id: ProcessId, { client, phase, count, needed, isWaiting }: RoundView, name: string): Told {
+function inRound(
+  now: Now,
+  id: ProcessId,
+  { client, phase, count, needed, isWaiting }: RoundView,
+  name: string,
+): Headline {
   const timers = now.world.processes.find((one) => one.id === id)?.timers ?? []
   const timer = (kind: string): [ProcessId, string] => [
     id,
@@ -97,7 +101,7 @@ function inRound(now: Now, id: ProcessId, { client, phase, count, needed, isWait
 }
 
 /** A request at which no coordinator works. */
-function unanswered(now: Now, { id, name, column }: Claim): Told {
+function unanswered(now: Now, { id, name, column }: Claim): Headline {
   const server = now.view.servers[column]?.id ?? ''
   const why =
     'The request or its answer was lost. Asking again is not safe: a repeated claim could find its own effect, and be told “taken”.'
@@ -107,7 +111,7 @@ function unanswered(now: Now, { id, name, column }: Claim): Told {
   return lost || busy(`${name} waits for ${server}’s answer.`)
 }
 
-function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Told {
+function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Headline {
   const { view, last, world } = now
   const newest = view.requests.at(-1)
   const latest = claims.find(({ id }) => id === newest?.client)
@@ -133,13 +137,13 @@ function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Told {
 }
 
 /** A request that has ended without a result. */
-function inDoubt(now: Now, { id, name, key, column }: Claim, reason: string): Told {
+function inDoubt(now: Now, { id, name, key, column }: Claim, reason: string): Headline {
   const { view, world } = now
   const server = view.servers[column]?.id ?? ''
-  const silent = reason.startsWith('no answer')
+  const silent = reason.startsWith(TIMED_OUT.client)
     ? `${server} did not answer in time`
     : `${server}’s round was interrupted`
-  const cause = reason.startsWith('no quorum')
+  const cause = reason.startsWith(TIMED_OUT.coordinator)
     ? `${server} found no quorum in time`
     : (obstacle(world, id, server) ?? silent)
   const { state, kind, says } = tagOf(view, key)
@@ -155,8 +159,8 @@ function inDoubt(now: Now, { id, name, key, column }: Claim, reason: string): To
   }
 }
 
-function answered({ name, key, what }: Claim, outcome: Outcome): Told {
-  const good = (text: string, why: string): Told => ({ state: 'calm', tone: 'good', text, why })
+function answered({ name, key, what }: Claim, outcome: Outcome): Headline {
+  const good = (text: string, why: string): Headline => ({ state: 'calm', tone: 'good', text, why })
   const checked =
     'A quorum promised, read the key and voted, all in one round. No other write can come between the check and the save.'
   const holder = 'value' in outcome && outcome.value !== null ? ownerOf(outcome.value) : null

@@ -1,4 +1,14 @@
-import { acts, crashOf, listOf, obstacle, type ProcessId, repairs, timerOf, who } from '../../../../kit/index.ts'
+import {
+  acts,
+  crashOf,
+  type Headline,
+  listOf,
+  obstacle,
+  type ProcessId,
+  repairs,
+  timerOf,
+  who,
+} from '../../../../kit/index.ts'
 import type { PaxosConfig } from '../../protocol/config.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { roundIn } from '../../view-model/ballots.ts'
@@ -14,11 +24,10 @@ import {
   OVERLAP,
   reachOf,
   shortfall,
-  type Told,
   waiting,
 } from './reach.ts'
 
-export function withLog(now: Now): Told {
+export function withLog(now: Now): Headline {
   const { servers, acceptQuorum } = now.view
   const [leader] = servers
     .filter(({ id, role }) => role === 'leader' && isQuorate(now, id, acceptQuorum))
@@ -27,7 +36,7 @@ export function withLog(now: Now): Told {
     ({ id, round }) => leader && round > leader.round && obstacle(now.world, leader.id, id) === null,
   )
   if (leader === undefined || isReplaced)
-    return conflict(now) ?? noQuorum(now, 'No command can be chosen', unfinished(now)) ?? electing(now)
+    return conflict(now) ?? noQuorum(now, 'no command can be chosen', unfinished(now)) ?? electing(now)
   return conflict(now) ?? gap(now, leader) ?? serving(now, leader) ?? atRest(now, leader)
 }
 
@@ -47,7 +56,7 @@ function unfinished({ view: { log, acceptQuorum } }: Now): string {
 }
 
 /** Two servers that know different commands for one slot. */
-function conflict({ view }: Now): Told | null {
+function conflict({ view }: Now): Headline | null {
   const known = (view.log?.rows ?? []).flatMap(({ id, slots }) =>
     slots.flatMap((slot) => (slot.kind === 'chosen' || slot.kind === 'executed' ? { id, ...slot } : [])),
   )
@@ -65,7 +74,7 @@ function conflict({ view }: Now): Told | null {
   return null
 }
 
-function electing(now: Now): Told {
+function electing(now: Now): Headline {
   const { view, world } = now
   const able = view.servers.filter(({ id }) => isQuorate(now, id))
   const candidate = able
@@ -99,7 +108,7 @@ function electing(now: Now): Told {
 }
 
 /** Only the mistake `leaveGaps` leaves a slot empty. */
-function gap({ view, world }: Now, { id, executed }: ServerView): Told | null {
+function gap({ view, world }: Now, { id, executed }: ServerView): Headline | null {
   const slots = view.log?.rows.find((row) => row.id === id)?.slots ?? []
   const isEmpty = slots.some(({ slot, kind }) => slot === executed + 1 && kind === 'empty')
   if (!isEmpty || !slots.some(({ kind }) => kind === 'chosen')) return null
@@ -115,7 +124,7 @@ function gap({ view, world }: Now, { id, executed }: ServerView): Told | null {
   }
 }
 
-function serving(now: Now, { id: leader }: ServerView): Told | null {
+function serving(now: Now, { id: leader }: ServerView): Headline | null {
   const { id = '', text, request } = now.view.clients.find((one) => one.text !== null) ?? {}
   if (!request) return null
   const [name, parted, silent] = [who(id), obstacle(now.world, id, leader), obstacle(now.world, id, request.server)]
@@ -138,7 +147,7 @@ function serving(now: Now, { id: leader }: ServerView): Told | null {
   return busy(`${name} waits for “${text}”. The leader ${leader} needs ${now.view.acceptQuorum} votes for its slot.`)
 }
 
-function atRest(now: Now, { id, attempt }: ServerView): Told {
+function atRest(now: Now, { id, attempt }: ServerView): Headline {
   const { view, request, last } = now
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
   const what = request && operationText(request.operation as Operation)

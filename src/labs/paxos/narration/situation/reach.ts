@@ -1,9 +1,10 @@
 import {
+  capitalize,
+  type Headline,
   listOf,
   obstacle,
   type ProcessId,
   repairs,
-  type Situation,
   type SuggestionContext,
   timerOf,
   who,
@@ -13,16 +14,14 @@ import type { PaxosView } from '../../view-model/view-types.ts'
 
 /* Who can reach a quorum, which decides every wait in Paxos. */
 
-export type Told = Omit<Situation, 'suggestions'> & Partial<Situation>
-
 export interface Now extends SuggestionContext {
   view: PaxosView
 }
 
-export const busy = (text: string): Told => ({ state: 'busy', text })
+export const busy = (text: string): Headline => ({ state: 'busy', text })
 
 /** Null unless the timer is running. */
-export function waiting({ world }: Now, [id, timer]: [ProcessId, string], text: string, why: string): Told | null {
+export function waiting({ world }: Now, [id, timer]: [ProcessId, string], text: string, why: string): Headline | null {
   const waitsUntil = timerOf(world, id, timer)?.dueAt
   return waitsUntil === undefined ? null : { state: 'waiting', text, why, waitsUntil, about: [id] }
 }
@@ -71,8 +70,9 @@ export function noQuorum(
   now: Now,
   harm: string,
   rest: string,
-  nameOf: (client: ProcessId) => string = who,
-): Told | null {
+  /** Null leaves the waiting client out. */
+  nameOf: ((client: ProcessId) => string) | null = who,
+): Headline | null {
   const { view, world, request } = now
   const running = view.servers.filter(({ status }) => status === 'up').map(({ id }) => id)
   if (running.some((id) => isQuorate(now, id))) return null
@@ -81,7 +81,7 @@ export function noQuorum(
   const absent = best === undefined ? short : absentFor(now, best)
   const isUnknown = (request?.outcome as Outcome | undefined)?.type === 'unknown'
   const fate = request?.verdict === 'waiting' ? 'waits, but' : isUnknown && 'got no answer, and'
-  const lead = request && fate && harm.startsWith('No ') ? `${nameOf(request.client)} ${fate} n${harm.slice(1)}` : harm
+  const lead = request && fate && nameOf ? `${nameOf(request.client)} ${fate} ${harm}` : capitalize(harm)
   const stopped = acceptorsOf(now).filter((id) => !running.includes(id))
   const near = stopped.filter(
     (id) => !world.cuts.some(({ from, to }) => [from, to].includes(id) && [from, to].includes(best ?? '')),
@@ -95,7 +95,7 @@ export function noQuorum(
 }
 
 /** A client that cannot reach the server that it has asked. */
-export function stranded(now: Now, nameOf: (client: ProcessId) => string = who): Told | null {
+export function stranded(now: Now, nameOf: (client: ProcessId) => string = who): Headline | null {
   for (const { id, request } of now.view.clients) {
     const fault = request?.outcome === null ? obstacle(now.world, id, request.server) : null
     if (request === null || fault === null) continue

@@ -1,22 +1,11 @@
-import { acts, capitalize, listOf, type ProcessId, repairs, who } from '../../../../kit/index.ts'
+import { acts, capitalize, type Headline, listOf, type ProcessId, repairs, who } from '../../../../kit/index.ts'
 import type { PaxosConfig } from '../../protocol/config.ts'
 import type { Outcome } from '../../protocol/operations.ts'
 import { compareBallots, roundIn, winnersOf } from '../../view-model/ballots.ts'
 import type { BallotView } from '../../view-model/view-types.ts'
-import {
-  absentFor,
-  busy,
-  isQuorate,
-  isTalking,
-  noQuorum,
-  type Now,
-  shortfall,
-  stranded,
-  type Told,
-  waiting,
-} from './reach.ts'
+import { absentFor, busy, isQuorate, isTalking, noQuorum, type Now, shortfall, stranded, waiting } from './reach.ts'
 
-export function withOneValue(now: Now): Told {
+export function withOneValue(now: Now): Headline {
   const { view, world } = now
   const winners = winnersOf(view).map(({ text }) => text)
   if (winners.length > 1)
@@ -35,10 +24,14 @@ export function withOneValue(now: Now): Told {
   if (newest !== undefined) return duel(now, able) ?? inRound(now, newest, able)
   const harm =
     view.chosen === null
-      ? 'No value can be chosen'
+      ? 'no value can be chosen'
       : `${capitalize(view.chosen.text)} stays chosen, but no round can succeed`
   return (
-    backingOff(now) ?? blocked(now, proposers) ?? noQuorum(now, harm, votesSoFar(now)) ?? stranded(now) ?? atRest(now)
+    backingOff(now) ??
+    blocked(now, proposers) ??
+    noQuorum(now, harm, votesSoFar(now), view.chosen === null ? who : null) ??
+    stranded(now) ??
+    atRest(now)
   )
 }
 
@@ -55,7 +48,7 @@ function votesSoFar({ view: { ballots, servers, chosen } }: Now): string {
     : `${votes} Every quorum includes a voter, so the next round must take ${chosen.text} too.`
 }
 
-function duel({ view, world }: Now, able: readonly ProcessId[]): Told | null {
+function duel({ view, world }: Now, able: readonly ProcessId[]): Headline | null {
   const isHasty = (world.config as PaxosConfig).retry === 'at once'
   if (!isHasty || view.chosen !== null || able.length < 2 || view.ballots.length < 3) return null
   return {
@@ -66,7 +59,7 @@ function duel({ view, world }: Now, able: readonly ProcessId[]): Told | null {
   }
 }
 
-function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: readonly ProcessId[]): Told {
+function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: readonly ProcessId[]): Headline {
   const { servers, ballots } = now.view
   const { count = 0, needed = 0 } = servers.find(({ id }) => id === owner)?.attempt ?? {}
   const why =
@@ -97,7 +90,7 @@ function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: r
   return busy(`Phase 2: ${owner} asks for votes for ${value.text}${instead}. It has ${count} of ${needed}.`)
 }
 
-function backingOff(now: Now): Told | null {
+function backingOff(now: Now): Headline | null {
   const why = 'If it retried at once, it could overtake the other proposer in turn, and neither would finish.'
   const [first = null] = now.view.servers
     .filter(({ id, attempt }) => attempt === null && isQuorate(now, id))
@@ -109,7 +102,7 @@ function backingOff(now: Now): Told | null {
 }
 
 /** Proposers that cannot reach a quorum. */
-function blocked(now: Now, ids: readonly ProcessId[]): Told | null {
+function blocked(now: Now, ids: readonly ProcessId[]): Headline | null {
   const [first] = ids
   if (first === undefined) return null
   const { view, world } = now
@@ -128,7 +121,7 @@ function blocked(now: Now, ids: readonly ProcessId[]): Told | null {
   }
 }
 
-function atRest({ view, request, last }: Now): Told {
+function atRest({ view, request, last }: Now): Headline {
   const { chosen, spread, ballots, servers, clients, acceptQuorum } = view
   const asker = clients.find(({ text }) => text !== null)
   const isKnown = servers.some(({ learned }) => learned !== null)
@@ -159,7 +152,7 @@ function atRest({ view, request, last }: Now): Told {
   }
 }
 
-function decided({ ballots, servers }: Now['view'], chosen: string, isKnown: boolean): Told {
+function decided({ ballots, servers }: Now['view'], chosen: string, isKnown: boolean): Headline {
   const why = `A quorum has voted for ${chosen} in one round. Every later quorum includes one of these voters, so every later proposer must take ${chosen}.`
   const { owner, wanted, value } = ballots[0] ?? {}
   const unaware = servers.flatMap(({ id, status, learned }) => (status === 'up' && learned === null ? id : []))

@@ -3,7 +3,7 @@ import { since2 } from '../../legacy/versions.ts'
 import type { Keys } from '../../types.ts'
 import { ballotOf, roundOf } from '../ballot.ts'
 import type { MessageOf } from '../messages.ts'
-import type { Outcome } from '../operations.ts'
+import { type Outcome, TIMED_OUT } from '../operations.ts'
 import { placeAmong, serversOf } from '../peers.ts'
 import { acceptQuorum, prepareQuorum } from '../quorum.ts'
 import { answerKey, type KeyRequest } from './acceptor.ts'
@@ -202,7 +202,7 @@ function finish(self: ReplicaState, round: Round, outcome: Outcome, env: Env<Key
 }
 
 export function giveUpRound(self: ReplicaState, round: Round, env: Env<Keys>): void {
-  finish(self, round, { type: 'unknown', why: `no quorum answered in time (${round.phase})` }, env)
+  finish(self, round, { type: 'unknown', why: `${TIMED_OUT.coordinator} (${round.phase})` }, env)
 }
 
 const later = <T extends { readonly ballot: number }>(a: T | null, b: T): T =>

@@ -3,6 +3,7 @@ import {
   capitalize,
   chainOf,
   crashOf,
+  type Headline,
   listOf,
   obstacle,
   repairs,
@@ -19,7 +20,6 @@ import { statementFacts } from '../../view-model/database/line-facts.ts'
 import { runNext } from '../../view-model/database/run-next.ts'
 import type { AnomalyView, DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
 import { meaningOf, preventedText } from '../database/words.ts'
-import type { Told } from './waits.ts'
 
 export function inDatabase(database: DatabaseView, context: SuggestionContext): Situation {
   const { sessions, lines, graph, turn } = database
@@ -51,7 +51,7 @@ export function inDatabase(database: DatabaseView, context: SuggestionContext): 
 const LONGEST_HEADLINE = 110
 
 /** Adds a commit that a crash has left without an answer. */
-function withOpenCommit({ text, why }: Told, { sessions, lines, status }: DatabaseView): Partial<Told> {
+function withOpenCommit({ text, why }: Headline, { sessions, lines, status }: DatabaseView): Partial<Headline> {
   const open = sessions
     .map(({ id }) => lines.findLast(({ session }) => session === id))
     .find(
@@ -75,7 +75,7 @@ const lostIn = (lost: readonly SessionView[]): string =>
   `${listOf(lost.map(({ id }) => `${who(id)}’s`))} open transaction${lost.length > 1 ? 's' : ''}`
 
 /** Sessions whose transactions a crash has rolled back. Each can repeat its planned statements since its last `begin`. */
-function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Told | null {
+function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Headline | null {
   const lost = sessions.filter(({ isLost }) => isLost)
   if (lost.length === 0 || sessions.some(({ busy }) => busy)) return null
   return {
@@ -96,7 +96,7 @@ function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Told
 const goesNext = (session: SessionView) => ({ label: `${who(session.id)} goes next`, commands: [runNext(session)] })
 
 /** A database that stands still, a lost connection, a deadlock or a wait for a lock. */
-function halted({ status, sessions }: DatabaseView, { world }: SuggestionContext): Told | null {
+function halted({ status, sessions }: DatabaseView, { world }: SuggestionContext): Headline | null {
   const why =
     status === 'down'
       ? 'Committed rows are on its disk. Open transactions and their locks were in memory. A session may not notice that until the database is back.'
@@ -144,7 +144,7 @@ function halted({ status, sessions }: DatabaseView, { world }: SuggestionContext
 const COMMIT = { type: 'commit' }
 
 /** An anomaly that has happened, was prevented, or may still happen. */
-function outcome(database: DatabaseView, context: SuggestionContext): Told | null {
+function outcome(database: DatabaseView, context: SuggestionContext): Headline | null {
   const { graph, ring, level, sessions } = database
   if (graph.anomaly?.final === true) return anomaly(graph.anomaly, database, context)
   if (sessions.some(({ busy }) => busy)) return null
@@ -155,7 +155,7 @@ function outcome(database: DatabaseView, context: SuggestionContext): Told | nul
   return { state: 'calm', text, why: `${graph.anomaly.says}.` }
 }
 
-function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, context: SuggestionContext): Told {
+function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, context: SuggestionContext): Headline {
   const example = exampleOf(context.world.config as TransactionsConfig)
   const isAsPlanned = example?.name.toLowerCase() === name && database.lines.length <= example.plan.split(/[|;]/).length
   const isBroken = excludedFrom !== null && LEVELS.indexOf(excludedFrom) <= LEVELS.indexOf(database.level)
@@ -171,11 +171,11 @@ function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, co
 }
 
 /** Doctors who have just counted each other. */
-function ofCount(lines: readonly LineView[], last: LineView): Told | null {
-  if (last.duty !== 'count' || last.answer !== 'count = 2') return null
+function ofCount(lines: readonly LineView[], last: LineView): Headline | null {
+  if (last.duty !== 'count' || last.count !== '2') return null
   const newest = [...new Map(lines.map((line) => [line.session, line])).values()]
-  const names = newest.flatMap(({ session, duty, answer }) =>
-    duty === 'count' && answer === last.answer ? who(session) : [],
+  const names = newest.flatMap(({ session, duty, count }) =>
+    duty === 'count' && count === last.count ? who(session) : [],
   )
   if (names.length === 0) return null
   return {
@@ -185,7 +185,7 @@ function ofCount(lines: readonly LineView[], last: LineView): Told | null {
   }
 }
 
-function latest({ sessions, lines, graph, ring, turn }: DatabaseView, { world, events }: SuggestionContext): Told {
+function latest({ sessions, lines, graph, ring, turn }: DatabaseView, { world, events }: SuggestionContext): Headline {
   const asking = sessions.find(({ busy, waitsFor }) => busy && waitsFor.length === 0)
   if (asking !== undefined) return { state: 'busy', text: `${who(asking.id)} waits for the database’s answer.` }
   const last = lines.toSorted((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0)).at(-1)

@@ -1,9 +1,10 @@
-import { listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
+import { type Headline, listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
+import { SERVICE_OF, silenceOf } from '../../protocol/shop/steps.ts'
 import type { TicketView } from '../../view-model/shop/view-types.ts'
-import { atService, DOING, isTalking, type Now, stuck, type Told, waiting } from './waits.ts'
+import { atService, DOING, isTalking, type Now, stuck, waiting } from './waits.ts'
 
 /** Where a saga stands, or null if it has ended. */
-export function sagaOrder(now: Now, ticket: TicketView): Told | null {
+export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
   const [id, name] = [desk?.awaits[0], who(customer)]
   if (desk === null || id === undefined) return null
@@ -33,7 +34,7 @@ const RESUMES =
 const isOwed = ({ cells }: TicketView): boolean =>
   cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second !== 'undone')
 
-function undoing(now: Now, ticket: TicketView, id: ProcessId): Told {
+function undoing(now: Now, ticket: TicketView, id: ProcessId): Headline {
   const name = who(ticket.customer)
   const fault = obstacle(now.world, 'desk', id)
   const undoes = id === 'till' && isOwed(ticket) ? `refunds ${name}` : 'undoes its step'
@@ -49,10 +50,13 @@ function undoing(now: Now, ticket: TicketView, id: ProcessId): Told {
   return stuck(now, text, why, ['desk', id])
 }
 
-export const failureOf = ({ why }: TicketView): string => why?.replace('does not answer', 'did not answer') ?? 'aborted'
+export function failureOf({ why }: TicketView): string {
+  const silent = Object.values(SERVICE_OF).find((id) => why === silenceOf(id))
+  return silent === undefined ? (why ?? 'aborted') : `${silent} did not answer`
+}
 
 /** The bar hears of a cup from the stock, not from the desk. */
-function withoutCup(now: Now, { order, customer, cells }: TicketView): Told | null {
+function withoutCup(now: Now, { order, customer, cells }: TicketView): Headline | null {
   const { shop, world } = now
   const isOver = cells.some(({ service, first }) => service === 'bar' && (first === 'done' || first === 'failed'))
   if (isOver || shop.cups.includes(order) || timerOf(world, 'stock', 'post') !== undefined) return null

@@ -4,6 +4,7 @@ import {
   chainOf,
   crashOf,
   cutOff,
+  type Headline,
   listOf,
   obstacle,
   repairs,
@@ -18,7 +19,7 @@ import { focusOf, isToldToAbort, isTorn } from '../../view-model/shop/focus.ts'
 import type { CustomerView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { failureOf, sagaOrder } from './saga.ts'
 import { twoPhaseOrder } from './two-phase.ts'
-import { busy, isTalking, type Now, stuck, type Told, waiting } from './waits.ts'
+import { busy, isTalking, type Now, stuck, waiting } from './waits.ts'
 
 const RANKS = ['broken', 'stuck', 'waiting', 'busy', 'calm']
 
@@ -48,7 +49,7 @@ export function inShop(shop: ShopView, context: SuggestionContext): Situation {
 
 const withArticles = (text: string): string => text.replaceAll(/(?<![Tt]he )\b(desk|till|stock|bar|shelf)\b/g, 'the $1')
 
-function torn(ticket: TicketView | undefined): Told | null {
+function torn(ticket: TicketView | undefined): Headline | null {
   if (ticket === undefined || !isTorn(ticket)) return null
   const [committed, aborted] = ['committed', 'undone'].map(
     (end) => ticket.cells.find(({ second }) => second === end)?.service,
@@ -61,7 +62,7 @@ function torn(ticket: TicketView | undefined): Told | null {
 }
 
 /** A customer whose order neither the desk nor a service is working on. */
-function ofCustomer(now: Now, { id, order, status, place }: CustomerView): Told | null {
+function ofCustomer(now: Now, { id, order, status, place }: CustomerView): Headline | null {
   if (order === null || status !== 'up') return null
   const { world, shop } = now
   const name = who(id)
@@ -102,7 +103,7 @@ function howAborted(ticket: TicketView): string {
 
 const ONLY_DESK = 'Every order goes through the desk, and no other process can take its place.'
 
-function idle(now: Now, ticket: TicketView | undefined): Told {
+function idle(now: Now, ticket: TicketView | undefined): Headline {
   const { shop, world } = now
   const isSaga = shop.commit === 'saga'
   const stopped = obstacle(world, 'desk', 'desk')
@@ -123,7 +124,7 @@ function idle(now: Now, ticket: TicketView | undefined): Told {
   return { state: 'calm', text }
 }
 
-function ended(ticket: TicketView, isSaga: boolean): Told {
+function ended(ticket: TicketView, isSaga: boolean): Headline {
   const [name, state] = [who(ticket.customer), 'calm'] as const
   if (ticket.state === 'writtenOff')
     return { state, tone: 'allowed', text: `${name} has paid, but did not fetch the drink. It is written off.` }
@@ -150,7 +151,7 @@ function ended(ticket: TicketView, isSaga: boolean): Told {
 /** Leads from a good order to each protocol's weak spot, and back. */
 function nextSteps(
   { shop, world }: Now,
-  { state }: Told,
+  { state }: Headline,
   ticket: TicketView | undefined,
   { last }: SuggestionContext,
 ): Situation['suggestions'] {

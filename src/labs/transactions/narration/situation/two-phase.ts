@@ -1,6 +1,6 @@
-import { listOf, obstacle, type ProcessId, who } from '../../../../kit/index.ts'
+import { type Headline, listOf, obstacle, type ProcessId, who } from '../../../../kit/index.ts'
 import type { CellView, TicketView } from '../../view-model/shop/view-types.ts'
-import { atService, busy, DOING, isTalking, type Now, stuck, type Told, waiting } from './waits.ts'
+import { atService, busy, DOING, isTalking, type Now, stuck, waiting } from './waits.ts'
 
 const where = ({ cells }: TicketView, test: (cell: CellView) => boolean): ProcessId[] =>
   cells.filter(test).map(({ service }) => service)
@@ -9,7 +9,7 @@ const named = (ids: readonly ProcessId[]): string =>
   ids.length > 2 ? `${ids.length > 3 ? 'all four' : 'three'} services` : listOf(ids)
 
 /** Where an order of two-phase commit stands, or null if no process works on it. */
-export function twoPhaseOrder(now: Now, ticket: TicketView): Told | null {
+export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
   const name = who(customer)
   const prepared = where(ticket, ({ second }) => second === 'due')
@@ -37,7 +37,7 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Told | null {
   return where(ticket, () => true).flatMap((id) => waiting(now, [id, `idle ${order}`], text, why) ?? [])[0] ?? null
 }
 
-function working(now: Now, ticket: TicketView, id: keyof typeof DOING): Told {
+function working(now: Now, ticket: TicketView, id: keyof typeof DOING): Headline {
   const name = who(ticket.customer)
   const fault = obstacle(now.world, 'desk', id)
   const why =
@@ -49,7 +49,7 @@ function working(now: Now, ticket: TicketView, id: keyof typeof DOING): Told {
   return atService(now, ticket, id, `${id} ${DOING[id]} for ${name}, under a lock. Nothing is committed yet.`)
 }
 
-function voting(now: Now, { order, customer }: TicketView, silent: readonly ProcessId[]): Told {
+function voting(now: Now, { order, customer }: TicketView, silent: readonly ProcessId[]): Headline {
   const told = busy(`Phase 1: desk has ${4 - silent.length} of 4 yes votes for ${who(customer)}’s order.`)
   const faults = silent.map(
     (id) => obstacle(now.world, 'desk', id) ?? (isTalking(now, 'desk', id) ? null : 'a message was lost'),
@@ -62,7 +62,7 @@ function voting(now: Now, { order, customer }: TicketView, silent: readonly Proc
 }
 
 /** Prepared participants that cannot hear the desk. */
-function inDoubt(now: Now, ticket: TicketView, parted: readonly ProcessId[], isDeskUp: boolean): Told {
+function inDoubt(now: Now, ticket: TicketView, parted: readonly ProcessId[], isDeskUp: boolean): Headline {
   const { world, config } = now
   const [first = '', name] = [parted[0], who(ticket.customer)]
   const fault = obstacle(world, 'desk', first)

@@ -1,8 +1,8 @@
 import {
+  type Headline,
   obstacle,
   type ProcessId,
   repairs,
-  type Situation,
   type SuggestionContext,
   timerOf,
   who,
@@ -13,17 +13,15 @@ import type { ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 
 /* What two-phase commit and sagas share in telling why an order waits. Services are named without their article. */
 
-export type Told = Omit<Situation, 'suggestions'> & Partial<Situation>
-
 export interface Now extends Pick<SuggestionContext, 'world'> {
   shop: ShopView
   config: TransactionsConfig
 }
 
-export const busy = (text: string): Told => ({ state: 'busy', text })
+export const busy = (text: string): Headline => ({ state: 'busy', text })
 
 /** Nothing goes on until these processes can talk. */
-export const stuck = ({ world }: Now, text: string, why: string, ids: readonly ProcessId[]): Told => ({
+export const stuck = ({ world }: Now, text: string, why: string, ids: readonly ProcessId[]): Headline => ({
   state: 'stuck',
   text,
   why,
@@ -32,7 +30,7 @@ export const stuck = ({ world }: Now, text: string, why: string, ids: readonly P
 })
 
 /** Null unless the timer is running. */
-export function waiting({ world }: Now, [id, timer]: [ProcessId, string], text: string, why: string): Told | null {
+export function waiting({ world }: Now, [id, timer]: [ProcessId, string], text: string, why: string): Headline | null {
   const waitsUntil = timerOf(world, id, timer)?.dueAt
   return waitsUntil === undefined ? null : { state: 'waiting', text, why, waitsUntil, about: [id] }
 }
@@ -43,7 +41,7 @@ export const isTalking = ({ world }: Now, ...ids: [ProcessId, ProcessId]): boole
   world.processes.some(({ id, unsynced }) => ids.includes(id) && unsynced > 0)
 
 /** The desk waits for a service that it can reach. */
-export function atService(now: Now, { order, customer, cells }: TicketView, id: ProcessId, doing: string): Told {
+export function atService(now: Now, { order, customer, cells }: TicketView, id: ProcessId, doing: string): Headline {
   const { shop, world, config } = now
   const name = who(customer)
   const isMade = shop.commit === 'twoPhase' && cells.some(({ service, first }) => service === id && first === 'ready')

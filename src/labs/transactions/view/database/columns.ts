@@ -23,7 +23,7 @@ export function columnsOf({ tables, rows, lines, sessions }: DatabaseView, table
     own.some(({ versions }) => new Set(versions.flatMap(({ cells }) => cells[index] ?? [])).size > 1),
   )
   const updates = [...lines, ...sessions.flatMap(({ next }) => next)].map(({ text }) => text.toLowerCase())
-  const set = all.filter(({ name }) => updates.some((text) => text.includes(`set ${name.toLowerCase()}`)))
+  const set = all.filter(({ name }) => updates.some((sql) => sql.includes(`set ${name.toLowerCase()}`)))
   const main = [changed, set, all.slice(-1)].find(({ length }) => length > 0) ?? []
   return {
     key: columns.filter((name, index) => isKey({ name, index })),

@@ -28,9 +28,8 @@ export function Books({ shop, onSelect }: Props) {
             ['Money', `${drawer} in the drawer + ${purses} in purses = ${drawer + purses}`],
             ['Beans', `for ${plural(beans, 'drink')}`],
             ['Drinks', `${fetched} handed over`],
-            ['Written off', `${writtenOff} not fetched, ${poured} poured away`],
+            ['Written off', `${writtenOff} not fetched, ${poured} poured away`, writtenOff + poured > 0],
           ]}
-          isBad={(name) => name === 'Written off' && writtenOff + poured > 0}
         />
       </section>
       <section className="section">

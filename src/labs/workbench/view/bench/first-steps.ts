@@ -130,7 +130,7 @@ export function failureOf(exchange: Exchange | undefined, violation: string | un
 }
 
 /** The program with the reply in its empty handler; null if it has none. */
-export function filledIn(text: string): string | null {
-  const at = text.includes('echo(self, m)') ? endOfEmptyBody(text) : null
-  return at === null ? null : `${text.slice(0, at)}${REPLY}${text.slice(at)}`
+export function filledIn(code: string): string | null {
+  const at = code.includes('echo(self, m)') ? endOfEmptyBody(code) : null
+  return at === null ? null : `${code.slice(0, at)}${REPLY}${code.slice(at)}`
 }

@@ -21,17 +21,17 @@ export function completeWords(context: CompletionContext): CompletionResult | nu
   return { from: begun?.from ?? context.pos, options: [...WORDS], validFor: /^\w*$/ }
 }
 
-function fieldsOf(owner: string, text: string, begun: string): Completion[] {
+function fieldsOf(owner: string, code: string, begun: string): Completion[] {
   const pattern = owner === 'm.' ? /\bm\.(\w+)/g : /\bself\.(\w+)/g
-  const used = [...text.matchAll(pattern)].map(([, name]) => name as string)
-  const given = owner === 'm.' ? ['type', 'src', 'msg_id'] : firstState(text)
+  const used = [...code.matchAll(pattern)].map(([, name]) => name as string)
+  const given = owner === 'm.' ? ['type', 'src', 'msg_id'] : firstState(code)
   return [...new Set([...given, ...used])]
     .filter((name) => name !== begun)
     .map((label) => ({ label, type: 'property' }))
 }
 
 /** The names in the first object that `start` returns. */
-function firstState(text: string): string[] {
-  const [, fields = ''] = /start\b[^{]*(?:=>\s*\(\{|\{[^}]*?return\s*\{)([^}]*)\}/s.exec(text) ?? []
+function firstState(code: string): string[] {
+  const [, fields = ''] = /start\b[^{]*(?:=>\s*\(\{|\{[^}]*?return\s*\{)([^}]*)\}/s.exec(code) ?? []
   return [...fields.matchAll(/(?:^|,)\s*(\w+)\s*(?=[:,]|$)/g)].map(([, name]) => name as string)
 }

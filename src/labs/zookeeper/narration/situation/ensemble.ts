@@ -1,5 +1,6 @@
 import {
   asks,
+  briefObstacle,
   formatDuration,
   listOf,
   obstacle,
@@ -98,8 +99,9 @@ export const clientAt = ({ clients }: ZooView, servers: readonly ServerView[]): 
       servers.some(({ id }) => id === one.server),
   )
 
-export function askedBy({ id, asks: words }: ClientView): string {
-  const kind = /^(set|create) /.test(words ?? '') ? 'write' : words?.startsWith('get ') ? 'read' : 'request'
+export function askedBy({ id, askedType: type }: ClientView): string {
+  const kind =
+    type === 'setData' || type === 'write' || type === 'create' ? 'write' : type === 'getData' ? 'read' : 'request'
   return `${who(id)}’s ${kind}`
 }
 
@@ -128,7 +130,7 @@ export function leaderless(view: ZooView, context: SuggestionContext): Situation
   if (first?.patience && first.leader !== null)
     return {
       state: 'waiting',
-      text: `${barrier(context, first.id, first.leader)?.replace(/ from .*/, '') ?? ''}, but ${names(patient)} still ${patient.length === 1 ? 'waits' : 'wait'} for this leader.${meanwhile}`,
+      text: `${briefObstacle(context.world, first.id, first.leader) ?? barrier(context, first.id, first.leader) ?? ''}, but ${names(patient)} still ${patient.length === 1 ? 'waits' : 'wait'} for this leader.${meanwhile}`,
       why: `${silenceRule(context)} Until then nobody votes, and no write commits.\nIf only the leader’s process crashes, its connections close and the election starts at once.`,
       waitsUntil: first.patience.dueAt,
       suggestions,

@@ -3,6 +3,7 @@ import {
   type Cause,
   chainOf,
   formatDuration,
+  type Headline,
   obstacle,
   plural,
   type Situation,
@@ -11,9 +12,8 @@ import {
 } from '../../../../kit/index.ts'
 import type { ZooConfig } from '../../protocol/config.ts'
 import type { ServerView, Ticket, ZooView } from '../../view-model/view-types.ts'
+import { FACT } from '../facts.ts'
 import { names, troubleOf, waysOut } from './ensemble.ts'
-
-type Words = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
 
 const FENCING =
   'Each write carries a fencing token, a number that grows with each holder. With fencing, the file refuses a token below the highest that it has seen.'
@@ -46,13 +46,16 @@ export function lockSituation(view: ZooView, context: SuggestionContext, leader:
 
 /** A holder that connects again reads the queue again, and finds the same number in front. */
 function causesOf(context: SuggestionContext): Cause[] {
-  const gains = context.events.filter(({ fact }) => fact === 'acquired')
-  const isRepeat = ({ seq }: Cause) => gains.some((one, i) => one.seq === seq && gains[i - 1]?.text === one.text)
-  return chainOf(context).map((one) => (isRepeat(one) ? { ...one, text: one.text.replace(' got ', ' kept ') } : one))
+  const gains = context.events.filter(({ fact }) => fact === FACT.acquired)
+  const repeats = gains.filter(({ keys }, i) => keys !== undefined && keys[0] === gains[i - 1]?.keys?.[0])
+  return chainOf(context).map((cause) => {
+    const { details, about: [holder] = [] } = repeats.find(({ seq }) => seq === cause.seq) ?? {}
+    return holder === undefined ? cause : { ...cause, text: `${who(holder)} kept the ${details?.type}` }
+  })
 }
 
 /** A znode whose session the leader no longer hears. */
-function expiring(view: ZooView, context: SuggestionContext, leader: ServerView, ticket: Ticket): Words | null {
+function expiring(view: ZooView, context: SuggestionContext, leader: ServerView, ticket: Ticket): Headline | null {
   const owner = view.clients.find(({ id }) => id === ticket.owner)
   if (owner === undefined) return null
   const name = who(owner.id)
@@ -78,7 +81,7 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   }
 }
 
-function holding(view: ZooView, context: SuggestionContext, leader: ServerView, live: readonly Ticket[]): Words {
+function holding(view: ZooView, context: SuggestionContext, leader: ServerView, live: readonly Ticket[]): Headline {
   const { queue, clients } = view
   if (queue.kind === 'register')
     return { state: 'calm', text: `${queue.path} lists ${plural(live.length, 'service')}.` }
@@ -102,7 +105,7 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
       text: `${names(holders)} each believe that they have ${prize}. Only ${name} does.`,
       why: `A holder that is paused or cut off loses its session, and is the last to know.\n${FENCING}`,
     }
-  const late = context.events.findLast(({ fact, at }) => fact === 'stored' && at >= context.actedAt)
+  const late = context.events.findLast(({ fact, at }) => fact === FACT.stored && at >= context.actedAt)
   if (late !== undefined)
     return {
       state: late.tone === 'bad' ? 'broken' : 'calm',
@@ -126,7 +129,7 @@ function vacant(
   leader: ServerView,
   head: Ticket | undefined,
   prize: string,
-): Words {
+): Headline {
   const next = view.clients.find(({ id }) => id === head?.owner)
   if (next?.activity === 'waiting' && next.number !== head?.number)
     return {

@@ -13,6 +13,7 @@ import type { Operation, Outcome } from '../../protocol/client/state.ts'
 import { epochOf, zxidText } from '../../protocol/data/zxid.ts'
 import { draftOf } from '../../view-model/controls.ts'
 import type { ServerView, ZooView } from '../../view-model/view-types.ts'
+import { FACT } from '../facts.ts'
 import { operationText, resultText, shorten } from '../words.ts'
 import { askedBy, barrier, clientAt, writeAt, isWith, names, silenceRule, troubleOf, waysOut } from './ensemble.ts'
 import { isWrite, loggersOf } from './stalled.ts'
@@ -110,7 +111,7 @@ function resultOf(view: ZooView, context: Context, leader: ServerView): Result |
   const unknown = requests.findLast((one) => one.verdict === 'open' && isWrite(one))
   const isNews =
     (unknown?.answeredAt ?? -1) >= actedAt ||
-    events.some(({ at, brief }) => at >= actedAt && / (dropped|won) /.test(brief ?? ''))
+    events.some(({ at, fact }) => at >= actedAt && (fact === FACT.truncated || fact === FACT.leading))
   const isAsked = last?.type === 'invoke' && request !== undefined && request.verdict !== 'waiting'
   if (
     unknown !== undefined &&

@@ -23,7 +23,7 @@ import { moveTo } from '../../view-model/controls.ts'
 import type { ServerView, ZooView } from '../../view-model/view-types.ts'
 import { Robot } from '../marks.tsx'
 import { clientOf, lookOf, withWaitingPlaces } from '../messages.ts'
-import { type Sides, usePace, useSides } from '../sides.ts'
+import { type Sides, useSides } from '../sides.ts'
 import { moodOf, Visitor, wordsOf } from '../Visitor.tsx'
 import { Ballot } from './Ballot.tsx'
 import { layOutZab, type ZabLayout } from './layout.ts'
@@ -60,7 +60,6 @@ export function ZabStage(props: LabProps<ZooView>) {
     (room: Room, all: readonly Standing[]) => layOutZab(room, all, sides, isFree),
     [sides, isFree],
   )
-  usePace(props)
   const under = (layout: ZabLayout, room: Room) => (
     <>
       <Indoors width={room.width} height={room.height} floor={layout.floor} panels={0} />

@@ -23,7 +23,7 @@ import type { ClientView, ZooView } from '../../view-model/view-types.ts'
 import { colorOf, SERVER_COLOR } from '../colors.ts'
 import { Robot, SessionClock } from '../marks.tsx'
 import { clientOf, lookOf, withWaitingPlaces } from '../messages.ts'
-import { usePace, useSides } from '../sides.ts'
+import { useSides } from '../sides.ts'
 import { Visitor, wordsOf } from '../Visitor.tsx'
 import { layOutZnodes, type ZnodesLayout } from './layout.ts'
 import { Tree } from './Trees.tsx'
@@ -44,7 +44,6 @@ export function ZnodesStage(props: LabProps<ZooView>) {
   const hasNumbers = useShows('numbers', false)
   const sides = useSides(props.world)
   const layOut = useCallback((room: Room, all: readonly Standing[]) => layOutZnodes(room, all, sides), [sides])
-  usePace(props)
   const under = (layout: ZnodesLayout, room: Room) => (
     <>
       <Indoors

@@ -1,0 +1,1 @@
+export const FACT = { refused: 'stamp too far ahead' } as const
