@@ -5,7 +5,6 @@ test('by keyboard alone: crash the leader, see the next, cut the network, write,
   page,
 }) => {
   await lab.open()
-  await page.keyboard.press('Space')
   const old = await lab.leader()
   await lab.server(old).focus()
   await page.keyboard.press('Enter')
@@ -46,7 +45,7 @@ test('Space plays and pauses after a button was clicked, and presses one that Ta
   lab,
   page,
 }) => {
-  await lab.open()
+  await lab.openPlaying()
   await lab.read()
   await page.keyboard.press('Space')
   await expect.poll(async () => (await lab.state()).playing).toBe(false)

@@ -38,9 +38,9 @@ test('the welcome waits, has a title, and plays when it is asked to', async ({ p
 })
 
 test('an embed, a comparison of two labs and a calculator wait, and have titles', async ({ lab, page }) => {
-  await lab.open('?embed&lab=raft&sandbox')
+  await lab.openPlaying('?embed&lab=raft&sandbox')
   await expect(button(page, 'Play')).toBeVisible()
-  await lab.open('?scenario=cap/one-cut')
+  await lab.openPlaying('?scenario=cap/one-cut')
   await expect(page.locator('.shell[data-sides]').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   await page.goto('/?calculator=cluster')
   await expect(page).toHaveTitle(/^.+ · Calculators · Netsplit$/)
@@ -48,7 +48,7 @@ test('an embed, a comparison of two labs and a calculator wait, and have titles'
 
 for (const [name, title] of Object.entries({ raft: /^Raft/, gossip: /^Gossip/, ring: /ring|hashing/i })) {
   test(`the sandbox of ${name} waits for the first action, and speaks it`, async ({ lab, page }) => {
-    await lab.open(`?lab=${name}&sandbox`)
+    await lab.openPlaying(`?lab=${name}&sandbox`)
     await expect(page).toHaveTitle(title)
     await expect(button(page, 'Play')).toBeVisible()
     await expectConformance(page)
@@ -59,10 +59,10 @@ for (const [name, title] of Object.entries({ raft: /^Raft/, gossip: /^Gossip/, r
 }
 
 test('one-letter keys can be turned off, and stay off', async ({ lab, page }) => {
-  await lab.open('?lab=raft&sandbox&theme=paper')
+  await lab.openPlaying('?lab=raft&sandbox&theme=paper')
   await page.keyboard.press('?')
   await page.getByRole('switch', { name: 'One-letter keys' }).click()
-  await lab.open('?lab=raft&sandbox&theme=paper')
+  await lab.openPlaying('?lab=raft&sandbox&theme=paper')
   for (const key of 'txi?') await page.keyboard.press(key)
   await page.keyboard.press('Space')
   await expect(button(page, 'Pause')).toBeVisible()
@@ -71,7 +71,7 @@ test('one-letter keys can be turned off, and stay off', async ({ lab, page }) =>
 })
 
 test('the focus survives a closed server and a change of picture', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/leader-crash')
+  await lab.openPlaying('?scenario=raft/leader-crash')
   await lab.seek(700)
   await lab.server('n2').press('Enter')
   await page.getByRole('menuitem', { name: 'Look inside' }).press('Enter')
@@ -79,6 +79,8 @@ test('the focus survives a closed server and a change of picture', async ({ lab,
   await button(page, 'Next decision').press('Escape')
   await expect(lab.server('n2')).toBeFocused()
   await lab.open('?lab=raft&sandbox')
+  for (let i = 0; i < 7; i++) await lab.write()
+  await lab.until('n1 holds 8 entries')
   await page.locator('.raft-switch').press('Enter')
   await expect(page.locator('.raft-switch')).toHaveAccessibleName(/^Back/)
   await expect(page.locator('.raft-switch')).toBeFocused()
@@ -88,7 +90,7 @@ test('a lesson takes the focus at its start and at a question, and its servers t
   lab,
   page,
 }) => {
-  await lab.open('?lab=raft&sandbox')
+  await lab.openPlaying('?lab=raft&sandbox')
   await button(page, 'Course').press('Enter')
   await expect(page).toHaveTitle('Course · Netsplit')
   await page.getByRole('searchbox').fill('Leader election')
@@ -105,11 +107,11 @@ test('a lesson takes the focus at its start and at a question, and its servers t
 })
 
 test('Set up speaks its answers, and Practice names its question and what was missed', async ({ lab, page }) => {
-  await lab.open('?lab=raft&sandbox')
+  await lab.openPlaying('?lab=raft&sandbox')
   await button(page, /^Set up/).click()
   await expect(page.locator('.start-finding').first()).toHaveAttribute('aria-live', 'polite')
   await expectConformance(page, 'dialog')
-  await lab.open('?practice=raft-election.medium.1.7')
+  await lab.openPlaying('?practice=raft-election.medium.1.7')
   await expect(page).toHaveTitle(/^.{5,} · Practice · Netsplit$/)
   await expectConformance(page, 'dialog')
   await button(page, 'Show the answer').click()
@@ -118,7 +120,7 @@ test('Set up speaks its answers, and Practice names its question and what was mi
 
 test('in forced colours the scrubber, a switch and the chosen tab are drawn', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' })
-  await lab.open('?lab=raft&sandbox')
+  await lab.openPlaying('?lab=raft&sandbox')
   const fill = (selector: string, part?: string) =>
     page.locator(selector).evaluate((one, pseudo) => getComputedStyle(one, pseudo).backgroundColor, part)
   const ground = await fill('.shell')
@@ -132,14 +134,14 @@ test('in forced colours the scrubber, a switch and the chosen tab are drawn', as
 
 test('at 200 % zoom a lesson shows its stage and its words together', async ({ lab, page }) => {
   await page.setViewportSize({ width: 640, height: 360 })
-  await lab.open('?scenario=raft/elections&step=3')
+  await lab.openPlaying('?scenario=raft/elections&step=3')
   await expect(lab.server('n1')).toBeInViewport({ ratio: 1 })
   await expect(lab.caption.getByRole('heading')).toBeInViewport({ ratio: 1 })
   await expect(page.locator('.beat-next')).toBeInViewport()
 })
 
 test('a click moves a shard’s handle as a drag does', async ({ lab, page }) => {
-  await lab.open('?scenario=ring/shards')
+  await lab.openPlaying('?scenario=ring/shards')
   while (!(await lab.caption.innerText()).includes('blue handles'))
     await page.evaluate(() => window.netsplit.nextBeat())
   await page.locator('[data-letter="e"]').click()

@@ -66,7 +66,8 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
 
   for (const [address, pictures] of [
     ['?receiver#/1', 1],
-    ['?print-pdf', 5],
+    ['?receiver#/3', 2],
+    ['?print-pdf', 6],
   ] as const) {
     await page.goto(`${place.url}reveal/index.html${address}`)
     await expect.poll(() => page.frames().length).toBe(1 + pictures)

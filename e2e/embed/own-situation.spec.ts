@@ -61,8 +61,8 @@ test('after a live crash in a story, the clicker goes on to its next beat', asyn
   await expect(inside(lab).locator('.beats')).toBeHidden()
   await page.keyboard.press('PageDown')
   expect((await waitingAt(lab, 2)).processes).toContainEqual({ id: 'g2', status: 'up' })
-  await expect(wordsOf(lab)).toContainText('g1 tells just three others')
-  await expect(inside(lab).locator('.gossip-count')).toHaveText('4')
+  await expect(wordsOf(lab)).toContainText('g1 tells just two others')
+  await expect(inside(lab).locator('.gossip-count')).toHaveText('3')
 })
 
 test('a missing or bad file, or a wrong server, is named in the lab’s place', async ({ page }) => {
@@ -82,13 +82,14 @@ test('a missing or bad file, or a wrong server, is named in the lab’s place', 
   }
 })
 
-test('Share’s slide code and a run file keep the moment, live and printed', async ({ lab: full, page }) => {
+test('a run’s link and a run file keep the moment, live and printed', async ({ lab: full, page }) => {
   await full.open('?lab=raft')
   const { atMs } = await full.seek(2_000)
   await full.choose('n3', /^Look inside/)
   await page.getByRole('button', { name: 'Share' }).click()
-  await page.getByRole('button', { name: 'Slide code' }).click()
-  const code = await page.getByRole('textbox', { name: 'Slide code' }).inputValue()
+  const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+  const code = `<script src="/netsplit-embed.classic.js"></script>
+    <netsplit-lab src="${link}" inside="n3" controls="play" size="slide" stepwise style="width:100%;height:540px"></netsplit-lab>`
   const saved = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save the run' }).click()
   const files = { 'run.json': readFileSync(await (await saved).path(), 'utf8') }

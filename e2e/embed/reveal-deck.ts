@@ -1,4 +1,6 @@
-import { fileURLToPath } from 'node:url'
+import { cpSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { expect, type Frame, type Locator, type Page, type Route } from '@playwright/test'
 import type { LabState } from '../../src/embed/protocol.ts'
 
@@ -17,13 +19,26 @@ interface DeckOptions {
   isPrinted?: boolean
 }
 
-/** Opens a deck of the real reveal.js with these slides. */
-export async function openDeck(page: Page, slides: readonly string[], options: DeckOptions = {}): Promise<void> {
-  const { files = {}, hasPlugin = true, isPrinted = false } = options
-  const deck = `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
+const deckOf = (slides: readonly string[], hasPlugin: boolean): string =>
+  `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
     <div class="reveal"><div class="slides">${slides.map((slide) => `<section>${slide}</section>`).join('')}</div></div>
     <script src="reveal.js"></script>${hasPlugin ? '<script src="/netsplit-embed.classic.js"></script>' : ''}
     <script>Reveal.initialize({ hash: true, transition: 'none', plugins: [${hasPlugin ? 'Netsplit.revealPlugin()' : ''}] })</script>`
+
+/** Writes a deck without the plug-in into a folder, and returns its `file:` address. */
+export function writeDeck(folder: string, slides: readonly string[]): string {
+  for (const name of ['reveal.js', 'reveal.css']) cpSync(REVEAL + name, join(folder, name))
+  writeFileSync(join(folder, 'deck.html'), deckOf(slides, false))
+  return pathToFileURL(join(folder, 'deck.html')).href
+}
+
+/** From 0. */
+export const slideNumber = (page: Page): Promise<number> => page.evaluate('Reveal.getIndices().h')
+
+/** Opens a deck of the real reveal.js with these slides. */
+export async function openDeck(page: Page, slides: readonly string[], options: DeckOptions = {}): Promise<void> {
+  const { files = {}, hasPlugin = true, isPrinted = false } = options
+  const deck = deckOf(slides, hasPlugin)
   const answer = (route: Route) => {
     const name = new URL(route.request().url()).pathname.slice('/deck/'.length)
     if (name.startsWith('reveal.')) return route.fulfill({ path: REVEAL + name })

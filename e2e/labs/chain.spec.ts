@@ -43,7 +43,6 @@ test('blocks of one height stand in one column, and an undone payment looks undo
 
 test('an undone payment is judged lost, and more confirmations are offered as the cure', async ({ lab, page }) => {
   await lab.open('?lab=chain&topic=forks&experiment')
-  await page.getByRole('button', { name: 'Pause' }).click()
   await lab.seek(10_000)
   await page.getByRole('button', { name: 'Cut n1 and n2 off' }).click()
   await page.getByRole('button', { name: 'Pay 10' }).click()

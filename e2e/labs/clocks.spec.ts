@@ -129,6 +129,7 @@ for (const [width, height] of [
 test('all tabs of Inspect fit beside the badge “not promised”', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await lab.open('?scenario=clocks/last-write-loses-the-dinner')
+  await lab.seek(1_000)
   await lab.inspect('Events')
   const tabs = page.getByRole('tablist', { name: 'Panels' })
   await expect(tabs).toContainText('not promised')

@@ -62,7 +62,7 @@ test('a replay counts words twice, and with exactly once their repeats are skipp
 })
 
 test('the caption names a dropped word', async ({ lab, page }) => {
-  await lab.open('?lab=dataflow&topic=storm&experiment')
+  await lab.openPlaying('?lab=dataflow&topic=storm&experiment')
   await page.locator('[data-control="drop"]').first().click()
   await expect(lab.caption).toContainText(/“\p{L}+” is lost, so line \d+/u)
 })

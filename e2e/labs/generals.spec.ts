@@ -170,6 +170,8 @@ test('the suggestion to try three generals shows the failure', async ({ lab, pag
   await lab.open('?lab=generals&experiment')
   await lab.chooseTopic('Byzantine generals')
   await lab.suggested('Try only 3 generals')
+  await expect(page.locator('[data-server]')).toHaveCount(3)
+  await lab.advance(1_000)
   await lab.suggested('Sign the orders')
   await expect(page.getByRole('switch', { name: 'Signatures' })).toBeChecked()
 })

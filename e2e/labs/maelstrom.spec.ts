@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { netsplitWith, scratch } from '../../src/cli/netsplit.testing.ts'
+import { netsplitWith, scratch } from '../../src/cli/tests/netsplit.testing.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 

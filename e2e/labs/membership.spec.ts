@@ -6,7 +6,7 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   page,
 }) => {
   test.slow()
-  await lab.open('?paused')
+  await lab.open()
   await lab.seek(1_000)
   const leader = await lab.leader()
   await lab.inspect('Server')
@@ -14,7 +14,7 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   const set = (name: string) => page.locator(`[data-set="${name}"]`)
 
   // A sixth server starts, asks, learns, and is promoted when it holds what is committed.
-  await form.getByRole('button', { name: 'Add a server, n6' }).click()
+  await page.getByRole('button', { name: 'Servers: one more' }).click()
   await lab.advance(150)
   await expect(set('learners')).toContainText('n6')
   await expect(form.getByRole('button', { name: 'Change one server' })).toHaveAttribute('aria-disabled', 'true')
@@ -68,20 +68,22 @@ test('a read is asked for in the way that was chosen, and its answer says where 
   lab,
   page,
 }) => {
-  await lab.open('?paused')
+  await lab.open()
   await lab.seek(1_000)
   const leader = await lab.leader()
   await lab.write()
   await lab.advance(400)
-  await page.locator('.raft-corner .stage-controls').getByRole('button').click()
+  await lab.read()
+  await lab.advance(300)
+  await page.getByRole('button', { name: /^Read mode/ }).click()
   await page.getByRole('menuitemradio', { name: /^by ReadIndex/ }).click()
   await lab.read()
   await lab.advance(300)
   await expect(lab.caption).toContainText(new RegExp(`Ada read x = 1\\..*${leader}`))
-  await expect(await lab.inspect()).toContainText(`${leader} answers Ada: 1 (by ReadIndex, as of entry 2, in term 1)`)
+  await expect(await lab.inspect()).toContainText(`${leader} answers Ada: 1 (by ReadIndex, as of entry 3, in term 1)`)
   await lab.inspect('Server')
   const answer = page.locator('[data-mode="readIndex"]')
   await expect(answer).toContainText('read x: 1')
-  await expect(answer).toContainText('as of entry 2, in term 1')
-  await expect(page.locator('[data-session]')).toContainText('no. 1')
+  await expect(answer).toContainText('as of entry 3, in term 1')
+  await expect(page.locator('[data-session]')).toContainText('no. 2')
 })

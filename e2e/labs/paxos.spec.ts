@@ -1,5 +1,5 @@
 import { expect, test } from '../support/lab-page.ts'
-import { lastingFindings } from '../support/legibility.ts'
+import { legibilityFindings } from '../support/legibility.ts'
 
 test('the board says when a value is chosen, and why a later proposer gives up its own', async ({ lab, page }) => {
   // The stairs need this height for all four rounds.
@@ -23,7 +23,7 @@ test('the board says when a value is chosen, and why a later proposer gives up i
 })
 
 test('a duel chooses nothing until the user switches on the random wait', async ({ lab, page }) => {
-  await lab.open('?scenario=paxos/duel')
+  await lab.openPlaying('?scenario=paxos/duel')
   await expect(lab.caption).toContainText('A duel: n1 wants blue, but n2 wants orange')
   await expect(page.getByRole('button', { name: 'Let n1 answer' })).toBeVisible()
   await lab.playStory()
@@ -149,7 +149,7 @@ for (const [topic, request] of [
     await page.getByRole('button', { name: request }).first().click()
     await lab.advance(400)
     await expect(page.locator('[data-server]')).toHaveCount(9)
-    expect(await lastingFindings(page, 13, 32)).toEqual([])
+    expect(await legibilityFindings(page, 13, 32)).toEqual([])
   })
 
 test('the stage shows who overtook whom, and both winners; a shortcut works in a menu', async ({ lab, page }) => {

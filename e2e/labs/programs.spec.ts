@@ -17,7 +17,7 @@ test('a link brings a program, which runs to the fingerprint that it has in Node
 })
 
 async function rewrite(program: Locator, text: string): Promise<void> {
-  await program.press('Control+a')
+  await program.press('ControlOrMeta+a')
   await program.page().keyboard.insertText(text)
 }
 
@@ -32,7 +32,7 @@ test('a program is written on the page and tested, and a failed test opens the r
   await expect(page.getByText('Line 1: Date: clock() is')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Run tests' })).toHaveAttribute('aria-disabled', 'true')
   await rewrite(program, solutionOf('broadcast').replace('save(self.seen)', ''))
-  await program.press('Control+Enter')
+  await program.press('ControlOrMeta+Enter')
   const tests = page.getByRole('region', { name: 'Tests' })
   await expect(tests).toContainText('2 of 5 tests fail')
   // The shortest failing run plays by itself, and waits at the crash.
@@ -44,10 +44,10 @@ test('a program is written on the page and tested, and a failed test opens the r
   await expect(program.locator('[data-note]')).toContainText('broadcast(self, m)')
   // The same run again with a program that saves.
   await rewrite(program, solutionOf('broadcast'))
-  await program.press('Control+Enter')
+  await program.press('ControlOrMeta+Enter')
   await expect(lab.caption).toContainText('This run now passes.')
   await expect(program).toBeFocused()
-  await program.press('Control+z')
+  await program.press('ControlOrMeta+z')
   await expect(program).not.toContainText('save(self.seen)')
 })
 
@@ -79,7 +79,9 @@ test('the first failure is one request to one server, and one click mends it', a
   await expect(page.getByRole('img', { name: /^Client \d got from n\d: 1$/ })).toHaveCount(2)
   await expect(lab.caption).toContainText('put the server’s name')
   await lab.caption.getByRole('button', { name: 'Why?' }).click()
-  await expect(page.getByRole('group', { name: 'The reason' })).toContainText(/^n\d and n\d both gave out the id 1/)
+  await expect(page.getByRole('group', { name: 'The reason' }).locator('p').first()).toContainText(
+    /^n\d and n\d both gave out the id 1/,
+  )
 })
 
 test('an echo that is right only for 7 gets the run of a failed test', async ({ lab, page }) => {
@@ -168,7 +170,7 @@ test('a list that grows without bound fails the tests, and the page names the li
   const program = page.getByRole('textbox', { name: 'Program' })
   await expect(program).toContainText('news(self, m)')
   await rewrite(program, solutionOf('broadcast').replace(/const fresh = .*/, 'const fresh = values'))
-  await program.press('Control+Enter')
+  await program.press('ControlOrMeta+Enter')
   await expect(page.getByRole('heading', { name: '5 of 5 tests fail', exact: true })).toBeVisible()
   await expect(page.getByText(/^Line 17: Message too large in n\d’s gossip: .* field “seen”/)).toBeVisible()
 })

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
-import { lastingFindings } from '../support/legibility.ts'
+import { legibilityFindings } from '../support/legibility.ts'
 
 test('the opening story shows two leaders and their logs, and healing overwrites the minority’s write', async ({
   lab,
@@ -36,7 +36,7 @@ test('a first visit on a phone has the timers below the servers, and no bubble o
 })
 
 test('an invalid key is named in the dock and nothing is sent; a valid one is written', async ({ lab, page }) => {
-  await lab.open('?lab=raft&paused')
+  await lab.open('?lab=raft')
   await lab.seek(1_000)
   await expect(page.getByRole('button', { name: /, follower of term 1, election timer at \d+ ms$/ })).toHaveCount(4)
   const key = page.getByRole('textbox', { name: 'Key' })
@@ -72,7 +72,7 @@ test('the suggestions lead to a stale read, which looks wrong, and to the read m
   await press(lab, 'Allow unchecked reads', 1)
   await press(lab, 'Read at the old leader')
   await expect(ada).toHaveAttribute('data-verdict', 'stale')
-  await expect(page.locator('.raft-corner .stage-controls').getByRole('button')).toContainText('unchecked')
+  await expect(page.getByRole('button', { name: /^Read mode/ })).toContainText('unchecked')
   await press(lab, 'Check reads (ReadIndex)', 1)
   await press(lab, 'Read at the old leader', 400)
   await expect(ada).toHaveAttribute('data-verdict', 'unknown')
@@ -83,7 +83,7 @@ test('the sides of a cut stand together under their banners, and Ada and Ben sta
   lab,
   page,
 }) => {
-  await lab.open('?lab=raft&sandbox&paused')
+  await lab.open('?lab=raft&sandbox')
   await lab.advance(100)
   const [ada, ben] = ['Ada', 'Ben'].map((name) => page.getByRole('button', { name: `Write or read as ${name}` })) as [
     Locator,
@@ -105,7 +105,7 @@ test('the sides of a cut stand together under their banners, and Ada and Ben sta
 })
 
 test('a refused vote carries its reason', async ({ lab, page }) => {
-  await lab.open('?lab=raft&sandbox&paused')
+  await lab.open('?lab=raft&sandbox')
   await lab.advance(100)
   await lab.dispatch({ type: 'crash', process: 'n5' })
   await lab.write()
@@ -139,10 +139,10 @@ for (const servers of [1, 3, 9])
   ])
     test(`${servers} servers stay legible through a cut and a crash, ${size.width} wide`, async ({ lab, page }) => {
       await page.setViewportSize(size)
-      await lab.open(`?lab=raft&servers=${servers}&paused`)
+      await lab.open(`?lab=raft&servers=${servers}`)
       await lab.until('there is a leader')
       const check = async () =>
-        expect((await lastingFindings(page, 13)).filter((one) => !one.includes('controls outside'))).toEqual([])
+        expect((await legibilityFindings(page, 13)).filter((one) => !one.includes('controls outside'))).toEqual([])
       const old = await lab.leader()
       await lab.write()
       await lab.advance(300)
@@ -188,4 +188,46 @@ test('the panels call clients by their names', async ({ lab }) => {
   const checks = await lab.inspect('Checks')
   await expect(checks).toContainText('Ada')
   await expect(checks).not.toContainText(/\bc\d\b/)
+})
+
+test('an old leader stays old when its successor crashes', async ({ lab }) => {
+  await lab.open('?scenario=raft/intro')
+  await lab.playStory()
+  await lab.dispatch({ type: 'crash', process: 'n4' })
+  await expect(lab.server('n4')).toContainText('crashed')
+  await expect(lab.server('n1')).toContainText('old leader')
+})
+
+test('the read mode and the large logs appear when they matter, and the size control stays put', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?lab=raft&sandbox')
+  await lab.advance(100)
+  const button = (name: string) => page.getByRole('button', { name })
+  const place = await button('Servers: one less').boundingBox()
+  await button('Servers: one less').click()
+  await expect(lab.server('n5')).toContainText('removed')
+  await expect(page.locator('[data-client="c4"]')).toHaveAttribute('data-asks', 'n4')
+  await expect(button('Read mode')).toBeHidden()
+  await lab.read()
+  await expect(button('Read mode')).toBeVisible()
+  await expect(button('Large logs')).toBeHidden()
+  for (let i = 0; i < 5; i++) await lab.write()
+  await lab.until('n1 holds 8 entries')
+  await expect(button('Large logs')).toBeVisible()
+  expect(await button('Servers: one less').boundingBox()).toEqual(place)
+})
+
+test('a joining server’s entries keep clear of their terms', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  await page.getByRole('button', { name: 'Servers: one more' }).click()
+  await lab.advance(900)
+  const labels = page.locator('[data-entry^="n1:"]', { hasText: 'learner' }).locator('text')
+  for (const width of [1180, 1280, 1440]) {
+    await page.setViewportSize({ width, height: 720 })
+    await lab.settled()
+    const [text, term] = await labels.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()))
+    expect(text.left - term.right, `${width} wide`).toBeGreaterThan(4)
+  }
 })

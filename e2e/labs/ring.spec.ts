@@ -30,6 +30,9 @@ async function open(lab: LabPage, page: Page, servers: number, tokens: number): 
   await lab.seek(900)
 }
 
+const tableOf = (page: Page) => page.getByRole('table', { name: 'Who stores what' })
+const rowOf = (page: Page, name: string) => tableOf(page).getByRole('row', { name })
+
 const TURN = 2 * Math.PI
 
 /** The first owner of a direction from the middle of the circle, by the engine's own lookup. */
@@ -84,7 +87,7 @@ test('an owner crashes, another keeps a hint, and the hint goes home: on the sta
   await lab.advance(500)
   const keeper = (await viewOf(lab)).servers.find(({ hints }) => hints.length > 0)?.id as string
   await expect(lab.server(keeper)).toHaveAccessibleName(/keeps 1 hint/)
-  await expect(page.getByRole('row', { name: /gamma/ }).getByText(`for ${victim}`)).toBeVisible()
+  await expect(rowOf(page, 'gamma').getByText(`for ${victim}`)).toBeVisible()
   await lab.inspect('Server')
   await page.getByRole('combobox', { name: 'Server', exact: true }).last().selectOption(keeper)
   await expect(page.getByText('Hints that wait: 1')).toBeVisible()
@@ -118,7 +121,7 @@ test('a token is dragged, a server joins and leaves, and what cannot be says why
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2)
   await page.mouse.down()
   await page.mouse.move(band.x + band.width / 2 + 3, band.y + band.height - 8, { steps: 5 })
-  await expect(page.locator('.ring-middle')).toContainText(/\d of 2 keys/)
+  await expect(page.locator('.ring-middle')).toContainText(/\d of 2keys/)
   await page.mouse.up()
   await expect.poll(async () => (await lab.state()).commands.length).toBe(3)
   await lab.advance(3000)
@@ -166,7 +169,7 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await expect(lab.server('n1')).toHaveAccessibleName(/^n1 at 92, /)
   await page.getByRole('button', { name: 'Add a server' }).last().click()
   await lab.until('n5 is in the ring and all servers know the same ring')
-  await expect(lab.caption).toContainText('n5 has joined, and 2 of 10 keys got a new first server.')
+  await expect(lab.caption).toContainText('n5 has joined. Only apples and mango moved, from n2.')
   await expect(page.getByRole('button', { name: /^key \w+ at \d+, owned by n5/ })).toHaveCount(2)
   await expect(page.getByRole('button', { name: /^key apples at 4, / })).toBeVisible()
 
@@ -175,8 +178,8 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await page.mouse.move(server.x, server.y)
   await page.mouse.down()
   await page.mouse.move(band.x + 8, band.y + band.height * 0.45, { steps: 4 })
-  await expect(page.locator('.ring-middle')).toContainText('2 of 10 keys')
-  await expect(page.locator('.ring-key:not([data-faint])').first()).toHaveAttribute('data-key', 'banana')
+  await expect(page.locator('.ring-middle')).toContainText('4 of 10keys would move')
+  await expect(page.locator('.ring-key:not([data-faint])').first()).toHaveAttribute('data-key', 'apples')
   await expect.poll(async () => (await lab.place('n5')).x).toBeLessThan(band.x + 20)
   await page.keyboard.press('Escape')
   await page.mouse.up()
@@ -185,7 +188,7 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await page.getByLabel('Position', { exact: true }).fill('50')
   await page.getByRole('button', { name: 'Add n6' }).click()
   await lab.until('n6 is in the ring')
-  await expect(lab.caption).toContainText('n6 has joined, and 0 of 10 keys')
+  await expect(lab.caption).toContainText('n6 has joined. No key needs a new server.')
 
   await lab.choose('n6', 'Move to')
   await expect(page.getByLabel('Move n6 from 50 to')).toBeFocused()
@@ -197,48 +200,82 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await expect(lab.server('n6')).toHaveAccessibleName(/^n6 at 80, /)
 })
 
+test('the table follows a join, more copies, a typed key and a departure', async ({ lab, page }) => {
+  await lab.open('?lab=ring&sandbox=market')
+  const press = async (name: string, role: 'button' | 'menuitem' = 'button') => {
+    await page.locator('.ring-tools').getByRole(role, { name }).click()
+    await lab.advance(400)
+    await lab.settled()
+  }
+  const [middle, mango] = [page.locator('.ring-middle'), rowOf(page, 'mango').getByRole('cell')]
+  await press('Add a server')
+  await expect(middle).toHaveText(/^2 of 10keys movedmodulo would\s?move\s?8$/)
+  await expect(mango).toHaveText(['97', '1kg', 'moved to n5', '', '', ''])
+  await page.locator('[data-row="corn"]').click()
+  await expect(middle).toContainText('corn hashes to 60')
+  await expect(lab.dock.getByRole('textbox', { name: 'Key' })).toHaveValue('corn')
+  await press('Copies: one more')
+  await expect(mango).toHaveText(['97', '1kg', '1kg', '', '', ''])
+  expect(await viewOf(lab)).toMatchObject({ n: 2, r: 2, w: 2 })
+  await lab.dock.getByRole('textbox', { name: 'Key' }).fill('tina')
+  await expect(middle).toContainText('tina hashes to 5')
+  await press('Remove a server')
+  await press('Remove n4', 'menuitem')
+  await expect(middle).toContainText('4 of 20copies moved')
+  await expect(page.locator('[data-client="c1"]')).toHaveAttribute('data-asks', 'n1')
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.getByRole('button', { name: 'All 10 keys' }).click()
+  await expect(page.locator('[data-row]')).toHaveCount(10)
+  await page.getByRole('button', { name: 'Show the ring' }).click()
+  await expect(lab.server('n1')).toBeVisible()
+})
+
 test('a cut shows a quorum on one side only, and the copies agree after the heal', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
   await lab.cut('Between Ada and Ben')
-  await expect(page.locator('.side-banner')).toHaveText([/a quorum2 of 3 copies/, /no quorum1 of 3 copies/])
+  await expect(page.locator('.side-banner')).toHaveText([/tina: no quorum1 owner/, /tina: read, write2 owners/])
   await expect(page.getByRole('button', { name: /^Heal the cut/ })).toHaveCount(1)
+  await expect(page.locator('[data-column]').first()).toHaveAttribute('data-column', 'n5')
   await lab.chooseClient('Ben')
   await lab.write('Bergen')
   await lab.advance(200)
   await lab.chooseClient('Ada')
   await lab.read()
   await lab.advance(200)
-  await expect(page.locator('[data-says="c2"]')).toContainText('Saved tina = Bergen')
+  await expect(page.locator('[data-says="c2"]')).toContainText(/Saved.*Bergen/)
   await expect(page.locator('[data-says="c1"]')).toContainText('Refused')
-  await expect(lab.server('n4')).toHaveAccessibleName(/tina = Rome · old/)
+  await expect(lab.server('n4')).toHaveAccessibleName(/tina: Rome, old/)
   await expect(lab.server('n2')).toHaveAccessibleName(/hint for n4: Bergen/)
   await lab.tool('heal').click()
   await lab.advance(250)
   await expect(lab.caption).toContainText('All 3 copies agree: tina = Bergen.')
-  await expect(page.locator('[data-cards] [data-kind="newest"]')).toHaveCount(3)
+  await expect(page.locator('[data-row="tina"] [data-kind="fresh"]')).toHaveCount(3)
 })
 
 test('virtual nodes even out the shares, and siblings are merged as the user chooses', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
-  const shares = page.getByRole('img', { name: /^Share of the ring/ })
-  await expect(shares).toHaveAccessibleName(/n4 41 %;/)
+  const shares = rowOf(page, 'Share of the ring')
+  await expect(shares).toContainText('41 %')
+  await page.getByRole('slider', { name: 'Virtual nodes' }).fill('3')
+  await expect(shares).toContainText('20 %, before 41 %')
+  await expect(lab.caption).toContainText('a new run with the same servers')
+  await lab.server('n4').hover()
+  await expect(page.locator('.ring-middle')).toContainText('n4 has 64 arcs')
+
+  await lab.open('?lab=ring&topic=copies&sandbox')
+  await lab.advance(1)
   await page.getByRole('switch', { name: 'Keep siblings' }).click()
   await expect.poll(async () => (await viewOf(lab)).lastWrite).toBe(false)
   await lab.chooseClient('Ben')
   await lab.write('Oslo')
   await lab.advance(200)
-  await expect(page.locator('[data-cards="n5"] [data-kind]')).toHaveText(['tina = Oslo', 'tina = Rome'])
+  await expect(rowOf(page, 'alice').getByText(/(Oslo . Rome|Rome . Oslo), siblings/)).toHaveCount(3)
   await page.getByRole('button', { name: 'Ben: keep Rome' }).click()
   await lab.advance(200)
-  await expect(page.locator('[data-cards="n5"] [data-kind]')).toHaveText(['tina = Rome'])
-
-  await page.getByRole('slider', { name: 'Virtual nodes' }).fill('3')
-  await expect(shares).toHaveAccessibleName(/n4 20 %, before 41 %;/)
-  await expect(lab.caption).toContainText('the run was played again')
-  await lab.server('n4').hover()
-  await expect(page.locator('.ring-middle')).toContainText('n4 has 64 small arcs')
+  await expect(page.locator('[data-row="alice"] [data-kind="fresh"] text')).toHaveText(['Rome', 'Rome', 'Rome'])
 })
 
 /** The café, which scenarios keep, with three copies of a drink and W = 1. */
@@ -315,7 +352,7 @@ test('a bad key is refused in words, and a read of an unknown key shows its serv
   await expect(page.getByRole('alert').filter({ hasText: 'A key is 1 to 24' })).toBeVisible()
   await lab.read('x')
   await lab.advance(400)
-  await expect(page.locator('[data-cards] [data-kind="missing"]')).toHaveText(Array(3).fill('not stored here'))
+  await expect(page.locator('[data-row="x"] [data-kind="missing"]')).toHaveCount(3)
 })
 
 test('Copies names a conflict and an unconfirmed write', async ({ lab, page }) => {
@@ -338,7 +375,7 @@ test('Copies names a conflict and an unconfirmed write', async ({ lab, page }) =
   await page.locator('[data-sets="W=2"]').click()
   await expect(lab.caption).toContainText('You set W to 2')
   await press('Cleo: write drink at n3', 1000)
-  await expect(lab.caption).toContainText('Cleo’s write is not confirmed: it needs 2 copies of drink')
+  await expect(lab.caption).toContainText('Cleo’s write is not confirmed: 2 owners of drink must answer')
   await expect(lab.server('n3')).toContainText('too few')
   await expect(lab.server('n1')).not.toContainText('old value')
 })

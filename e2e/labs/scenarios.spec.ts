@@ -1,29 +1,52 @@
 import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
 import { parse } from 'yaml'
 import type * as Library from '../../src/index.ts'
 import { builtIn, labsOnPage } from '../support/built-in.ts'
 import { expect, test } from '../support/lab-page.ts'
+import { LEAST_PX, legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
+import { must } from '../../src/base/assert.ts'
+import { parseDuration } from '../../src/base/units.ts'
+import { isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 /** The built library runs twice as fast as its source does under Playwright's compiler. */
 const LIBRARY = new URL('../../dist-node/index.js', import.meta.url).href
 
+/** Measures the open scenario at its middle and its end. */
+async function expectLegible(page: Page, id: string, until: string): Promise<void> {
+  const end = must(parseDuration(until), `the until of ${id}`) / 1000
+  for (const ms of [end / 2, end]) {
+    await page.evaluate(async (to) => void (await window.netsplit.seek(to)), ms)
+    expect.soft(await legibilityFindings(page, LEAST_PX, MOST_CONTROLS_IN_FREE_PLAY), `${id} at ${ms} ms`).toEqual([])
+  }
+}
+
 for (const name of labsOnPage) {
-  test(`the scenarios of the ${name} lab end on the page as in Node @firefox`, async ({ lab, page }) => {
+  test(`the scenarios of the ${name} lab are legible, and end as in Node @firefox`, async ({
+    lab,
+    page,
+    browserName,
+  }) => {
+    test.slow()
     const { runScenario } = (await import(LIBRARY)) as typeof Library
-    // Only the run matters here. A small window without panels saves a fifth of the time.
-    await page.setViewportSize({ width: 480, height: 320 })
-    await lab.open(`?embed&lab=${name}`)
-    for (const { id, path } of builtIn(name, 'scenarios')) {
+    const open = (id: string) => page.evaluate(async (scenario) => void (await window.netsplit.open(scenario)), id)
+    if (browserName === 'chromium') await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await lab.open(`?lab=${name}`)
+    for (const { id, path } of oneIn(isTestedInFull(name) ? 2 : 6, builtIn(name, 'scenarios'))) {
       // JSON is YAML, too.
-      const file = parse(readFileSync(path, 'utf8')) as object
-      const result = await runScenario(file)
-      await page.evaluate(async (scenario) => void (await window.netsplit.open(scenario)), id)
+      const file = parse(readFileSync(path, 'utf8')) as { until: string }
+      const result = await runScenario(file, { strict: true })
+      expect(result.warnings, id).toBeUndefined()
+      await open(id)
+      // An opening story is measured at its beats, in `page/legible.spec.ts`.
+      if (browserName === 'chromium' && !('beats' in file && id.includes('/intro'))) {
+        await expectLegible(page, id, file.until)
+        if ('beats' in file) await open(id)
+      }
       // A story in beats waits for its reader, and ends in its last run.
       if ('beats' in file) while ((await page.evaluate(() => window.netsplit.nextBeat())) !== null);
       const expected = result.runs?.at(-1) ?? result
-      // An embed does not narrate a scenario with a recap, and each seek stops at its next beat.
-      if ('recap' in file && 'beats' in file)
-        for (let left = (file.beats as unknown[]).length; left > 0; left--) await lab.seek(expected.simulatedMs)
       const end = await lab.seek(expected.simulatedMs)
       // A run on the page never ends, so an `always` clause that Node decides at the end stays open. No other may.
       const seen = (end.expectations as { ok: boolean | null }[]).map(

@@ -150,7 +150,7 @@ test('a saga refunds once, although its orchestrator crashes on the way', async 
 })
 
 test('in a presentation, Run next plays until the answer arrives', async ({ lab, page }) => {
-  await lab.open('?lab=transactions&tools=all')
+  await lab.openPlaying('?lab=transactions&tools=all')
   await page.getByRole('button', { name: 'Edit SQL' }).click()
   await page.getByRole('button', { name: 'Fill in an example' }).click()
   await page.getByRole('button', { name: 'Load into the sessions' }).click()

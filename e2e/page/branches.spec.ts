@@ -35,7 +35,7 @@ test('acting in the past keeps the future as a branch: switched to, named, delet
   await expect(dialog).toContainText('There is one future so far')
   await page.keyboard.press('Escape')
 
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await lab.state()).commands).toHaveLength(1)
   await page.getByRole('button', { name: 'redo' }).click()
   await expect.poll(async () => (await lab.state()).commands).toHaveLength(2)

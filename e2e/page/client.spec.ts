@@ -20,7 +20,6 @@ const verdict = (page: Page) => page.locator('.verdict')
 
 test('judges the run up to the moment on show, and goes on as it grows', async ({ lab, page }) => {
   await lab.open()
-  await page.keyboard.press('Space')
   await lab.dispatch({ type: 'workload', workload: WORKLOAD })
   await lab.advance(1_500)
   await lab.inspect('Clients')
@@ -36,7 +35,6 @@ test('judges the run up to the moment on show, and goes on as it grows', async (
 
 test('shows when each operation takes effect, walks by keyboard, and moves the run', async ({ lab, page }) => {
   await lab.open()
-  await page.keyboard.press('Space')
   await lab.dispatch({ type: 'workload', workload: WORKLOAD })
   await lab.advance(1_500)
   await lab.inspect('Clients')
@@ -96,7 +94,6 @@ const SKEW = `
 
 test('draws and judges a history that is dropped on the page, and gives the run back', async ({ lab, page }) => {
   await lab.open()
-  await page.keyboard.press('Space')
   await drop(page, 'etcd_000.log', jepsenLog(ETCD_000))
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'illegal')
   await expect(page.getByText(/cannot be placed\. The longest order of the others/)).toBeVisible()

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 
 test('shows a newcomer a running cluster with a leader, and says what to try', async ({ lab }) => {
-  await lab.open()
+  await lab.openPlaying()
   const { view, playing, lab: name } = await lab.state()
   expect(name).toBe('raft')
   expect(playing).toBe(true)
@@ -64,7 +64,7 @@ test('the number of servers is that of the stage, and a fresh run has as many', 
   const servers = async () => (await lab.settings()).getByRole('spinbutton', { name: 'Number of servers' })
   await expect(await servers()).toHaveValue('5')
   await lab.inspect('Server')
-  await page.getByRole('button', { name: 'Add a server, n6' }).click()
+  await page.getByRole('button', { name: 'Servers: one more' }).click()
   await expect(lab.server('n6')).toBeVisible()
   await expect(await servers()).toHaveValue('6')
 })
@@ -82,12 +82,12 @@ test('the answer to a read stays in the caption', async ({ lab }) => {
 })
 
 test('says that nobody leads while a write waits for a leader', async ({ lab }) => {
-  await lab.open()
+  await lab.openPlaying()
   await lab.dispatch({ type: 'crash', process: await lab.leader() })
   await lab.write()
-  await expect(lab.caption).toContainText(/The leader n\d is down/)
+  await expect(lab.caption).toContainText(/n\d is down, so Ada’s x = 1 depends on the leader that the others elect/)
   await lab.until('there is a leader')
-  await expect(lab.caption).not.toContainText('no heartbeats come')
+  await expect(lab.caption).toContainText(/n\d wins term/)
 })
 
 test('says that a client has given up', async ({ lab }) => {
@@ -101,7 +101,7 @@ test('says that a client has given up', async ({ lab }) => {
   await lab.seek(atMs + 50)
   await expect(lab.caption).toContainText('Ada’s x = 1 waits. Only 2 of 5 servers are up')
   await lab.seek(atMs + 700)
-  await expect(lab.caption).toContainText('Ada gave up')
+  await expect(lab.caption).toContainText('Ada’s x = 1 got no answer')
   await expect(await lab.inspect()).toContainText(/[A-Z][a-z]+ gives up waiting/)
 })
 

@@ -120,3 +120,13 @@ test('the scrubber marks important events; a press near one and the keys go to i
   await scrubber.press('End')
   await expect.poll(async () => (await lab.state()).atMs).toBe(1_000)
 })
+
+test('a press on a story’s dot opens that beat, also in another of its runs', async ({ lab, page }) => {
+  await lab.open('?scenario=ring/intro')
+  const dots = page.locator('.scrubber-stop')
+  const step = async () => (await page.evaluate(() => window.netsplit.beat()))?.step
+  await dots.last().click()
+  await expect.poll(step).toBe(await dots.count())
+  await dots.nth(1).click()
+  await expect.poll(step).toBe(2)
+})

@@ -26,7 +26,7 @@ test('held messages are let in, put in another order and dropped, by drag and by
   await chips(page, receiver).first().focus()
   await page.keyboard.press('Alt+ArrowDown')
   await expect.poll(() => ids(chips(page, receiver))).toEqual([before[1], before[0], ...before.slice(2)])
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => ids(chips(page, receiver))).toEqual(before)
 
   // By drag: the third before the first, the first onto its server, which lets it in.

@@ -3,7 +3,6 @@ import { expect, test } from '../support/lab-page.ts'
 
 test('hunts in the background, waits when told, and opens what it found on the stage', async ({ lab, page }) => {
   await lab.open()
-  await page.keyboard.press('Space')
   await lab.inspect('Checks')
   await page.getByRole('button', { name: 'Hunt …' }).click()
   const dialog = page.getByRole('dialog', { name: 'Hunt' })

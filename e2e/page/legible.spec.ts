@@ -3,7 +3,8 @@ import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { builtIn, labsOnPage } from '../support/built-in.ts'
 import { expect, test } from '../support/lab-page.ts'
-import { illegible, lastingFindings } from '../support/legibility.ts'
+import { illegible, legibilityFindings } from '../support/legibility.ts'
+import { isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
 
@@ -16,7 +17,7 @@ for (const name of labsOnPage) {
     expect(topics).not.toEqual([])
     await lab.open(`?lab=${name}`)
     const findings: string[] = []
-    for (const { opening } of topics) {
+    for (const { opening } of oneIn(4, topics, name)) {
       const { id = '', path = '' } = builtIn(name, 'scenarios').find((one) => one.id === `${name}/${opening}`) ?? {}
       await page.evaluate(async (story) => void (await window.netsplit.open(story)), id)
       const check = async () => void findings.push(...(await illegible(page, id)))
@@ -33,7 +34,7 @@ for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios
   if (!/\b(button|control): /.test(text) || /^ +wrong:/m.test(text)) continue
   test(`each control that ${id} suggests is there, and its result is legible`, async ({ lab, page }) => {
     test.slow()
-    await lab.open(`?scenario=${id}`)
+    await lab.openPlaying(`?scenario=${id}`)
     await lab.playStory()
     const findings: string[] = []
     const progress = page.locator('.beat-progress')
@@ -49,20 +50,27 @@ for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios
   })
 }
 
+/** Whether a lesson begins with this story. `teaching/every-lesson.spec.ts` presents those beats. */
+function opensLesson(id: string): boolean {
+  const [lab = '', story] = id.split('/')
+  const beat = new RegExp(`^ *- story: ${story}$`, 'm')
+  return builtIn(lab, 'lessons').some(({ path }) => beat.test(readFileSync(path, 'utf8')))
+}
+
 for (const name of labsOnPage) {
-  const stories = builtIn(name, 'scenarios').filter(({ id, path }) => id.includes('/intro') && hasStops(path))
+  const stories = builtIn(name, 'scenarios').filter(
+    ({ id, path }) => id.includes('/intro') && hasStops(path) && (isTestedInFull(name) || !opensLesson(id)),
+  )
   if (stories.length === 0) continue
   test(`the intro stories of ${name} have no text under 20 px when they are presented`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1280, height: 720 })
     const findings: string[] = []
     for (const [i, { id }] of stories.entries()) {
-      const first =
-        i === 0
-          ? null
-          : await page.evaluate((story) => window.netsplit.open(story).then(() => window.netsplit.beat()), id)
-      // `open` passes a first stop that shares its instant with the second.
-      if (first?.step !== 1) await lab.open(`?present&scenario=${id}`)
-      const check = async () => (await lastingFindings(page, 20)).forEach((found) => findings.push(`${id}: ${found}`))
+      if (i === 0) await lab.open(`?present&scenario=${id}`)
+      else await page.evaluate(async (story) => void (await window.netsplit.open(story)), id)
+      expect(await page.evaluate(() => window.netsplit.beat()), id).toMatchObject({ step: 1 })
+      const check = async () =>
+        (await legibilityFindings(page, 20)).forEach((found) => findings.push(`${id}: ${found}`))
       await lab.playStory({ atEachStop: check })
     }
     expect([...new Set(findings)]).toEqual([])
@@ -74,7 +82,7 @@ test('a presented stage keeps its labels at 20 px under a caption that is two li
   await lab.open('?present&scenario=generals/intro-pbft')
   await page.evaluate(() => window.netsplit.beat())
   await lab.caption.evaluate((caption: HTMLElement) => (caption.style.minHeight = `${caption.offsetHeight + 70}px`))
-  expect((await lastingFindings(page, 20)).filter((finding) => finding.endsWith(' px'))).toEqual([])
+  expect((await legibilityFindings(page, 20)).filter((finding) => finding.endsWith(' px'))).toEqual([])
 })
 
 test('cap/intro has no text under 20 px when it is presented', async ({ lab, page }) => {
@@ -84,7 +92,7 @@ test('cap/intro has no text under 20 px when it is presented', async ({ lab, pag
   const findings: string[] = []
   for (const words of ['get it right', 'cannot reach n1', 'or an old one']) {
     await lab.readOnTo(words)
-    findings.push(...(await lastingFindings(page, 20)))
+    findings.push(...(await legibilityFindings(page, 20)))
   }
   expect([...new Set(findings)]).toEqual([])
 })

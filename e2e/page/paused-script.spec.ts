@@ -52,7 +52,7 @@ test('a story leads from stop to stop, highlights one action, answers it and off
   await expect(page.getByRole('searchbox')).toBeVisible()
 })
 
-test('Back returns to the stop before, and Why? covers nothing of the stage', async ({ lab, page }) => {
+test('Back returns to the stop before, and Why? neither covers nor moves the stage', async ({ lab, page }) => {
   await toFirstStop(lab)
   await page.getByRole('button', { name: 'Now crash a2' }).click()
   await expect(lab.caption).toContainText('a2 is down.')
@@ -60,9 +60,14 @@ test('Back returns to the stop before, and Why? covers nothing of the stage', as
   await expect(lab.caption).toContainText('All are up.')
   await expect(lab.server('a2')).toHaveAttribute('data-status', 'up')
   const stage = page.getByRole('main', { name: 'Stage' })
+  const before = await stage.boundingBox()
   await lab.caption.getByRole('button', { name: 'Why?' }).click()
   const why = page.getByRole('dialog', { name: 'Why?' })
   await expect(why).toBeVisible()
+  expect(await stage.boundingBox()).toEqual(before)
+  expect((await why.boundingBox())?.y).toBeGreaterThanOrEqual((before?.y ?? NaN) + (before?.height ?? NaN))
+  await why.getByText('The events').click()
+  await expect(why).not.toHaveAttribute('data-at-caption')
   const right = await stage.evaluate((one) => one.getBoundingClientRect().right)
   expect((await why.boundingBox())?.x).toBeGreaterThanOrEqual(right)
 })
@@ -95,7 +100,7 @@ test('acting before the key moment drops the rest of the story, and leads back t
 })
 
 test('a control that begins the run again during the story also leads back to it', async ({ lab, page }) => {
-  await lab.open(await linkTo(GENERALS))
+  await lab.openPlaying(await linkTo(GENERALS))
   const stop = page.getByRole('button', { name: 'Let them compare orders' })
   await expect(stop).toBeAttached()
   const before = await lab.fingerprint()
@@ -117,7 +122,7 @@ test('a link to a story’s key moment keeps its question and its answer', async
 })
 
 test('a story goes on in the runs that its controls begin, and Back returns through them', async ({ lab, page }) => {
-  await lab.open(await linkTo(GENERALS))
+  await lab.openPlaying(await linkTo(GENERALS))
   await lab.playStory()
   const first = await lab.fingerprint()
   const slider = page.getByRole('slider', { name: 'Moment' })

@@ -28,7 +28,7 @@ test('a change is a command at the instant on screen, and is undone like one @jo
 })
 
 test('a number out of range gets one sentence, and the run goes on', async ({ lab }) => {
-  await lab.open()
+  await lab.openPlaying()
   const dialog = await lab.settings()
   const before = (await lab.state()).atMs
   const field = number(dialog, 'Heartbeat every')
@@ -57,7 +57,7 @@ test('a comma stands before a fraction, in every field for a number', async ({ l
   const loss = number(dialog, 'Message loss')
   const type = async (text: string) => {
     await loss.click()
-    await page.keyboard.press('Control+a')
+    await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.type(text)
     await page.keyboard.press('Enter')
   }
@@ -66,7 +66,7 @@ test('a comma stands before a fraction, in every field for a number', async ({ l
   await expect(loss).toHaveValue('0.5')
   await type('a few')
   await expect(dialog.getByText('Type a number from 0 to 100 %.')).toBeVisible()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('3')
   await page.keyboard.press('ArrowUp')
   await page.keyboard.press('Enter')
@@ -262,7 +262,7 @@ test('by keyboard alone: open, change the loss, close, and be where one was', as
     await page.keyboard.press('Tab')
   }
   await expect(loss).toBeFocused()
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('12.5')
   await page.keyboard.press('Enter')
   await expect.poll(async () => (await worldOf(lab)).network.loss).toBe(0.125)
@@ -284,15 +284,13 @@ for (const viewport of [
     await lab.open()
     await lab.seek(700)
     const dialog = await lab.settings()
-    // The stage gives way a frame after the settings open.
-    await expect(async () => {
-      const side = await dialog.boundingBox()
-      if (side === null) throw new Error('the settings have no place')
-      for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-        const { x, y } = await lab.place(id)
-        expect(x < side.x || y < side.y, `${id} is beside or above the settings`).toBe(true)
-      }
-    }).toPass({ timeout: 60_000 })
+    await lab.settled()
+    const side = await dialog.boundingBox()
+    if (side === null) throw new Error('the settings have no place')
+    for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+      const { x, y } = await lab.place(id)
+      expect(x < side.x || y < side.y, `${id} is beside or above the settings`).toBe(true)
+    }
     await lab.choose('n2', /^Crash/)
     await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
     await page.getByRole('button', { name: 'Play', exact: true }).click()

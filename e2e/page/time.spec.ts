@@ -29,9 +29,8 @@ test('shows, wound back and forth, the moments of a run that went straight', asy
 })
 
 test('plays, pauses and plays faster by key', async ({ lab, page }) => {
-  await lab.open()
+  await lab.openPlaying()
   await page.keyboard.press('Space')
-  // An early key takes effect when the shortcuts have loaded.
   await expect.poll(async () => (await lab.state()).playing).toBe(false)
   const { atMs } = await lab.state()
   await page.keyboard.press('Space')
@@ -41,7 +40,7 @@ test('plays, pauses and plays faster by key', async ({ lab, page }) => {
 test('runs as fast as it goes, and can be stopped', async ({ lab, page }) => {
   // Late answers must not make it ask for ever less time.
   await delayWorkers(page, 60)
-  await lab.open()
+  await lab.openPlaying()
   await page.getByRole('button', { name: /^Speed/ }).click()
   await page.getByRole('button', { name: 'max', exact: true }).click()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(20_000)

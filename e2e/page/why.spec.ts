@@ -7,7 +7,6 @@ test('the chain of an election leads, link by link, to the crash that the user o
 }) => {
   await lab.open('?tools=all')
   const old = await lab.leader()
-  await page.keyboard.press('Space')
   await lab.choose(old, 'Crash')
   await expect(lab.server(old)).toHaveAttribute('data-status', 'down')
   const { atMs: crashedAt } = await lab.state()
@@ -97,8 +96,8 @@ test('a stale read is told plainly, explained, shown beside its write, and cured
   await ask('c1', { type: 'put', value: '2', via: 'n1' })
   await lab.dispatch({ type: 'restart', process: 'n3' })
   await ask('c3', { type: 'get', via: 'n3' })
-  await expect(lab.caption).toContainText('Cleo got the old 1. Ada had already saved 2.')
-  await expect(lab.caption).toContainText('These settings allow that.')
+  await expect(lab.caption).toContainText('Cleo got the old 1. The write reached n1')
+  await expect(lab.caption).toContainText('but the read only n3.')
   await expect(lab.caption).toHaveAttribute('data-tone', 'allowed')
 
   await lab.caption.getByRole('button', { name: 'Why?' }).click()

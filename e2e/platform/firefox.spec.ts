@@ -45,8 +45,7 @@ test('a link of each lab comes in this browser to the fingerprint that it has in
     const { link, fingerprint } = await linkOf(id)
     if (i === 0) await lab.open(`#${link}`)
     else await page.evaluate((hash) => (location.hash = hash), link)
-    // Between two labs, nothing is open and `state` rejects.
-    await expect(async () => expect((await lab.state()).lab).toBe(id)).toPass()
+    expect((await lab.state()).lab).toBe(id)
     await expect(page.getByText('This is the moment that was shared')).toBeVisible()
     expect(await lab.fingerprint(), id).toBe(fingerprint)
     expect((await lab.state()).commands).toHaveLength(4)

@@ -74,6 +74,18 @@ test('practice, its runs, its export and Be the server work without a network', 
   await expect(page.getByRole('group', { name: 'Your decision' })).toBeVisible()
 })
 
+test('an embed installs no service worker, and stores nothing', async ({ page }) => {
+  await page.goto('/?embed&scenario=raft/leader-crash')
+  await pageReady(page)
+  await page.waitForLoadState('networkidle')
+  const stored = await page.evaluate(async () => [
+    ...(await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope),
+    ...(await caches.keys()),
+    ...Object.keys(localStorage),
+  ])
+  expect(stored).toEqual([])
+})
+
 test.describe('without a service worker', () => {
   test.use({ serviceWorkers: 'block' })
 

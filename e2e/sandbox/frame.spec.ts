@@ -32,12 +32,12 @@ test('the tabs open the main labs, and Story and Experiment lead to each other',
   const header = (name: string) => page.getByRole('banner').getByRole('button', { name, exact: true })
   await lab.open('?lab=kafka')
   await header('Hash ring').click()
-  await expect(page).toHaveURL(/lab=ring&topic=[\w-]+&sandbox$/)
+  await expect(page).toHaveURL(/lab=ring&topic=[\w-]+&sandbox=market$/)
   await expect(header('Hash ring')).toHaveAttribute('aria-pressed', 'true')
   await header('Story').click()
   await expect(page).toHaveURL(/scenario=ring\//)
   await header('Experiment').click()
-  await expect(page).toHaveURL(/sandbox$/)
+  await expect(page).toHaveURL(/sandbox=market$/)
 })
 
 test('All labs has the main labs first, nothing twice, and names consistent hashing', async ({ lab, page }) => {
@@ -85,7 +85,7 @@ test('the buttons beside Play step to the next change and back', async ({ lab })
 })
 
 test('presses on the stage fill in a one-way cut, and Crash stays armed in a crowd', async ({ lab, page }) => {
-  await lab.open('?lab=gossip&sandbox')
+  await lab.open('?lab=gossip&sandbox&servers=24')
   await lab.seek(500)
   await lab.cut('One way …')
   for (const id of ['g3', 'g5']) await lab.server(id).click()

@@ -6,7 +6,7 @@ import { expect, type LabPage, test } from '../support/lab-page.ts'
 const LABS = [
   { tab: 'Raft', id: 'raft', victim: 'n2', agreed: 'key x is Lima everywhere and all logs agree' },
   { tab: 'Gossip', id: 'gossip', victim: 'g2', agreed: 'rumour Lima has reached everyone and all live servers agree' },
-  { tab: 'Hash ring', id: 'ring', victim: 'n5', agreed: 'all replicas agree' },
+  { tab: 'Hash ring', id: 'ring', victim: 'n1', agreed: 'all replicas agree' },
 ]
 
 const MOST_ACTIONS = 15
@@ -88,6 +88,12 @@ function keyboard({ page }: LabPage): Hands {
   }
 }
 
+/** The number behind *Auto*. */
+async function idleSpeed(page: Page): Promise<number> {
+  const title = await page.getByRole('button', { name: 'Speed: Auto' }).getAttribute('title')
+  return Number(/([\d.]+)×/.exec(title ?? '')?.[1])
+}
+
 for (const { tab, id, victim, agreed } of LABS) {
   for (const hands of [mouse, keyboard]) {
     test(`by ${hands.name}, a newcomer writes, crashes, cuts, reads on both sides and heals in ${tab}${hands.name === 'mouse' ? ' @journey' : ''}`, async ({
@@ -102,7 +108,7 @@ for (const { tab, id, victim, agreed } of LABS) {
       let actions = await hand.open(tab)
       await expect(page).toHaveURL(new RegExp(`lab=${id}&.*sandbox`))
       await pageReady(page)
-      const speed = Number.parseFloat(await page.getByRole('button', { name: /^Speed/ }).innerText())
+      const speed = await idleSpeed(page)
       const { atMs: start } = await lab.advance(WATCH_MS * speed)
       const sent = async () => (await lab.state()).commands.length
       const act = async (move: () => Promise<number>) => {

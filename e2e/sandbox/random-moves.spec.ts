@@ -4,12 +4,13 @@ import { Random, stream } from '../../src/base/random.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { labsOnPage } from '../support/built-in.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
-import { coveredByPower, lastingFindings, LEAST_PX } from '../support/legibility.ts'
+import { coveredByPower, legibilityFindings, LEAST_PX } from '../support/legibility.ts'
 import { clickAny, type Move } from '../support/walk-moves.ts'
+import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 /** `MOVES=40 MOVES_SEED=2 npx playwright test random-moves -g raft` makes a shorter walk, or another. */
-const MOVES = Number(process.env['MOVES'] ?? 200)
-const TOPIC_MOVES = Number(process.env['MOVES'] ?? 12)
+const MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 200 : 50))
+const TOPIC_MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 12 : 8))
 const SEED = Number(process.env['MOVES_SEED'] ?? 1)
 
 interface Walk {
@@ -108,22 +109,23 @@ function frameBoxes(): { name: string; box: string }[] {
 }
 
 async function findingsOf(page: Page, frame: readonly { name: string; box: string }[]): Promise<string[]> {
-  const illegible = await lastingFindings(page, LEAST_PX, Infinity)
+  const illegible = await legibilityFindings(page, LEAST_PX, Infinity)
   const boxes = new Set((await page.evaluate(frameBoxes)).map(({ box }) => box))
-  const covered = () => page.evaluate(coveredByPower)
-  // The buttons give way a moment after the text has changed.
-  if ((await covered()).length > 0) await expect.poll(covered).toEqual([])
-  return [...illegible, ...frame.flatMap(({ name, box }) => (boxes.has(box) ? [] : `“${name}” has left its box`))]
+  const covered = await page.evaluate(coveredByPower)
+  return [
+    ...illegible,
+    ...covered,
+    ...frame.flatMap(({ name, box }) => (boxes.has(box) ? [] : `“${name}” has left its box`)),
+  ]
 }
 
 /** Opens a sandbox, makes random moves, and returns what was wrong after any of them. */
 async function walk(lab: LabPage, query: string, { moves, spans, from }: Walk, random: Random): Promise<string[]> {
   const { page } = lab
-  await lab.open(`?${query}&sandbox`)
-  let at = from ?? Math.round((await lab.advance(0)).atMs)
+  await lab.open(`?${query}`)
+  let at = from ?? Math.round((await lab.state()).atMs)
   await lab.seek(at)
-  await page.locator('.suggestion').waitFor()
-  await page.evaluate(() => document.fonts.ready.then(() => undefined))
+  await lab.settled()
   const frame = await page.evaluate(frameBoxes)
   const firstSeen = new Map<string, string>()
   for (let turn = 1; turn <= moves; turn++) {
@@ -151,18 +153,21 @@ for (const size of SIZES) {
     for (const [name, spans] of Object.entries(SPANS))
       test(`${MOVES} random moves in ${name} move no control and hide no text`, async ({ lab }) => {
         const random = new Random(stream(SEED, `${name} ${size.width}`))
-        expect(await walk(lab, `lab=${name}`, { moves: MOVES, spans, from: 2_000 }, random)).toEqual([])
+        const { topics = [] } = must(await labsOnDisk()[name]?.(), name)
+        const query = `lab=${name}&sandbox=${topics[0]?.namedSandbox?.name ?? ''}`
+        expect(await walk(lab, query, { moves: MOVES, spans, from: 2_000 }, random)).toEqual([])
         expect((await lab.state()).commands.length, 'the moves reach the run').toBeGreaterThan(0)
       })
 
-    for (const name of labsOnPage)
-      test(`${TOPIC_MOVES} random moves in each topic of ${name} move no control and hide no text`, async ({ lab }) => {
+    // The other labs take turns at the sizes.
+    for (const name of labsOnPage.filter((one, i) => isTestedInFull(one) || SIZES[i % SIZES.length] === size))
+      test(`${TOPIC_MOVES} random moves in the topics of ${name} move no control and hide no text`, async ({ lab }) => {
         const { topics = [], defaults } = must(await labsOnDisk()[name]?.(), name)
         const findings: string[] = []
-        for (const { id, speed = defaults.speed } of topics) {
+        for (const { id, speed = defaults.speed } of oneIn(3, topics, name)) {
           const spans = [200, 1_000, 3_000, 8_000].map((ms) => Math.ceil(ms * speed))
           const random = new Random(stream(SEED, `${name} ${id} ${size.width}`))
-          const found = await walk(lab, `lab=${name}&topic=${id}`, { moves: TOPIC_MOVES, spans }, random)
+          const found = await walk(lab, `lab=${name}&topic=${id}&sandbox`, { moves: TOPIC_MOVES, spans }, random)
           findings.push(...found.map((finding) => `${id}: ${finding}`))
         }
         expect(findings).toEqual([])

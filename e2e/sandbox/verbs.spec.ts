@@ -4,6 +4,7 @@ import type { WorldView } from '../../src/contract/narration/world-view.ts'
 import { labsOnPage } from '../support/built-in.ts'
 import { coveredByPower } from '../support/legibility.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
+import { isTestedInFull } from '../../src/kit/testing/exhaustive.testing.ts'
 
 const worldOf = async (lab: LabPage) => (await lab.state()).world as WorldView
 const expectSides = (lab: LabPage, sides: string) =>
@@ -93,7 +94,8 @@ test('a worker that is cut off is the only one with a mark', async ({ lab, page 
   await expect(page.getByRole('button', { name: /^Heal the link/ })).toHaveCount(0)
 })
 
-for (const name of labsOnPage) {
+// The random moves check this in the sandboxes of all labs.
+for (const name of labsOnPage.filter(isTestedInFull)) {
   test(`the power buttons of ${name} cover nothing`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPaused(lab, `?lab=${name}&experiment`)
@@ -103,7 +105,8 @@ for (const name of labsOnPage) {
     ]) {
       await page.setViewportSize(size)
       await lab.advance(1)
-      await expect.poll(() => page.evaluate(coveredByPower)).toEqual([])
+      await lab.settled()
+      expect(await page.evaluate(coveredByPower)).toEqual([])
     }
   })
 }

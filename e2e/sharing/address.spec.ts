@@ -25,7 +25,7 @@ test('opens what was copied out of a sentence', async ({ lab, page }) => {
 })
 
 test('shows in ?embed the stage, the caption and the dock, and nothing else', async ({ lab, page }) => {
-  await lab.open('?embed&scenario=raft/leader-crash')
+  await lab.openPlaying('?embed&scenario=raft/leader-crash')
   await expect(page.getByRole('banner')).toHaveCount(0)
   await expect(lab.server('n1')).toBeVisible()
   await expect(page.getByRole('button', { name: /pause/i })).toBeVisible()

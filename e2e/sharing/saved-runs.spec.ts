@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from '../support/lab-page.ts'
+import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 /** Runs as each release wrote them. The unit tests of `src/files/saved-runs` open them in Node. */
 const SAVED = join(import.meta.dirname, '../../src/files/saved-runs/saved')
@@ -19,7 +20,7 @@ for (const release of readdirSync(SAVED)) {
 
   test(`links that were made by ${release} open as they were`, async ({ lab, page }) => {
     const runs = links.filter((link) => !isComparison(link))
-    for (const [i, { name, link, fingerprint }] of runs.entries())
+    for (const [i, { name, link, fingerprint }] of oneIn(4, runs).entries())
       await test.step(name, async () => {
         // The first link loads the page. The others are pasted into its address bar.
         if (i === 0) await lab.open(link)

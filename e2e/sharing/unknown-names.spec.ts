@@ -38,7 +38,21 @@ test('a server that joins later may be named before it is there', async ({ lab }
     expect: ['n4 holds no x'],
     until: '5s',
   })
-  await expect(lab).not.toSatisfy('n4 holds no x')
-  await expect(lab).toSatisfy('n4 holds no x', { withinMs: 1_000 })
+  expect(await lab.holds('n4 holds no x')).toBe(false)
+  expect(await lab.reaches('n4 holds no x', { limitMs: 1_000 })).toBe(true)
   await expect(lab.page.locator('[data-server]')).toHaveCount(4)
+})
+
+test('an unknown lab, scenario or option fails with the nearest match', async ({ lab }) => {
+  await expect(lab.open('raft/votes-twise')).rejects.toThrow('did you mean raft/votes-twice?')
+  await expect(lab.open({ lab: 'gosip' })).rejects.toThrow('did you mean gossip?')
+  await expect(lab.open('raft/votes-twice', { sead: 7 } as never)).rejects.toThrow('did you mean seed?')
+  for (const [query, words] of [
+    ['?scenario=raft/votes-twise', 'did you mean raft/votes-twice?'],
+    ['?lab=gosip&sandbx&servers=99', /did you mean gossip\?\nservers: expected .*\nsandbx: .*did you mean sandbox\?/],
+    ['?embed&lab=gosip', 'did you mean gossip?'],
+  ] as const)
+    await expect(lab.visit(query)).rejects.toThrow(words)
+  await lab.visit('?lab=ping&paused&token=1', { ignore: ['token'] })
+  expect(await lab.state()).toMatchObject({ lab: 'ping', playing: false })
 })

@@ -12,7 +12,7 @@ const yaml = stringify({ ...whole, title: 'One of my own' })
 const changed = (change: object): string => JSON.stringify({ ...whole, ...change }, null, 2)
 
 /** What the page was told of files over it. */
-type Told = { dragover: number; drop: number }
+type DragCounts = { dragover: number; drop: number }
 
 /** Drags files over the page from outside, as a file manager would; what it returns ends it. */
 async function drag(page: Page, files: string[]): Promise<(end: 'drop' | 'leave') => Promise<void>> {
@@ -25,7 +25,7 @@ async function drag(page: Page, files: string[]): Promise<(end: 'drop' | 'leave'
     for (const type of ['dragover', 'drop'] as const) window.addEventListener(type, () => seen[type]++, true)
     return seen
   })
-  const arrives = async (type: keyof Told) => {
+  const arrives = async (type: keyof DragCounts) => {
     await expect.poll(async () => (await told.jsonValue())[type], { timeout: 1_000 }).toBeGreaterThan(0)
   }
   const over = async () => {
@@ -148,7 +148,7 @@ const WRONG: [name: string, content: string | Uint8Array, says: RegExp][] = [
 ]
 
 test('says in one sentence what is wrong with a file, and the run on screen goes on', async ({ lab, page }, info) => {
-  await lab.open()
+  await lab.openPlaying()
   const { seed, lab: id } = await lab.state()
   const alert = page.getByRole('alert').filter({ hasText: /\S/ })
   for (const [name, content, says] of WRONG) {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import type { ShownBeat } from '../../src/app/core/test-api.ts'
-import { lastingFindings } from './legibility.ts'
+import { legibilityFindings } from './legibility.ts'
 
 const MOST_WORDS = 70
 
@@ -15,7 +15,7 @@ export const beatName = ({ step, page, pages, kind }: ShownBeat): string =>
 
 /** What makes the beat on screen hard to read, and the number of its words. */
 export async function beatFindings(page: Page, { kind }: ShownBeat, leastPx: number, mostWords = MOST_WORDS) {
-  const findings = await (kind === 'recap' ? wholePageFindings : lastingFindings)(page, leastPx)
+  const findings = await (kind === 'recap' ? wholePageFindings : legibilityFindings)(page, leastPx)
   const { words, isScrolled } = await page.evaluate(readCaption)
   if (words === 0) findings.push('no narration found')
   if (isScrolled) findings.push('words are hidden until scrolled')
@@ -30,9 +30,9 @@ async function wholePageFindings(page: Page, leastPx: number): Promise<string[]>
   const height = await page.evaluate(
     () => document.querySelector('.shell:not([data-embedded], [data-presenting])')?.scrollHeight ?? 0,
   )
-  if (size === null || height <= size.height) return await lastingFindings(page, leastPx)
+  if (size === null || height <= size.height) return await legibilityFindings(page, leastPx)
   await page.setViewportSize({ ...size, height })
-  return await lastingFindings(page, leastPx).finally(() => page.setViewportSize(size))
+  return await legibilityFindings(page, leastPx).finally(() => page.setViewportSize(size))
 }
 
 /** Runs in the page: the words of the caption with its buttons, and whether any must be scrolled to. */

@@ -29,19 +29,14 @@ function withImports(chunks: readonly string[], pattern: RegExp): ReadonlySet<st
   return all
 }
 
-let chunkBySource: readonly (readonly [source: string, chunk: string])[] | undefined
+let index: Record<string, string[]> | undefined
 
 /** The file that a source file went into. `source` is the end of its path. */
 export function chunkOf(source: string): string {
-  chunkBySource ??= readdirSync(assets)
-    .filter((name) => name.endsWith('.js.map'))
-    .flatMap((map) => {
-      const { sources } = JSON.parse(readFileSync(assets + map, 'utf8')) as { sources: string[] }
-      return sources.map((one) => [one, map.slice(0, -'.map'.length)] as const)
-    })
-  const found = chunkBySource.find(([one]) => one.endsWith(`/${source}`))
+  index ??= JSON.parse(readFileSync(`${dist}chunks.json`, 'utf8')) as Record<string, string[]>
+  const found = Object.entries(index).find(([, sources]) => sources.some((one) => `/${one}`.endsWith(`/${source}`)))
   if (found === undefined) throw new Error(`no chunk holds ${source}`)
-  return found[1]
+  return found[0]
 }
 
 export const compressedSize = (chunk: string): number => gzipSync(readFileSync(assets + chunk)).length

@@ -2,6 +2,7 @@ import { type ConsoleMessage, expect, type Locator, type Page } from '@playwrigh
 import type { PageSnapshot, TestApi } from '../../src/app/core/test-api.ts'
 import type { RaftView } from '../../src/labs/raft/view-model/view-types.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
+import { attachRunsIfFailed } from '../../src/playwright/report.ts'
 import { delayScripts, delayWorkers } from './lag.ts'
 import { test as base } from './shared-context.ts'
 
@@ -42,11 +43,32 @@ export class LabPage {
     page.on('requestfailed', (request) => this.said.push(`failed: ${request.url()}`))
   }
 
-  async open(query = ''): Promise<this> {
+  /** Opens an address, paused at the instant at which it opens. */
+  open(query = ''): Promise<this> {
+    return this.openPlaying(`?paused${query.replace(/^\?/, '&')}`)
+  }
+
+  /** Opens an address as a visitor does. Only for tests of what playback does in real time. */
+  async openPlaying(query = ''): Promise<this> {
     await skipWelcome(this.page)
     await this.page.goto(`/${query}`)
     await pageReady(this.page)
+    await this.settled()
     return this
+  }
+
+  /** Opens another run on the loaded page as the browser's Forward does, which costs much less than loading it again. */
+  async switchTo(query: string): Promise<void> {
+    if (this.page.url() === 'about:blank') return void (await this.open(query))
+    await this.page.evaluate(async (address) => {
+      history.pushState(null, '', address)
+      dispatchEvent(new PopStateEvent('popstate'))
+      await window.netsplit.pause()
+    }, query)
+  }
+
+  settled(): Promise<void> {
+    return this.page.evaluate(() => window.netsplit.settled())
   }
 
   /** The caption: its sentence and its hint. */
@@ -58,17 +80,11 @@ export class LabPage {
   async suggested(name: string): Promise<void> {
     const group = this.page.getByRole('group', { name: 'Things to try' })
     const [offer, menu] = [group.getByRole('button', { name }), group.getByRole('button', { name: 'More experiments' })]
-    await expect(async () => {
-      if (await offer.isVisible()) return await offer.click({ timeout: 5_000 })
-      await menu.click()
-      await group
-        .getByRole('menuitem', { name })
-        .click({ timeout: 2_000 })
-        .catch(async (error: unknown) => {
-          await this.page.keyboard.press('Escape')
-          throw error
-        })
-    }).toPass()
+    // The offers change while the run plays.
+    await this.pause()
+    await this.settled()
+    if (await offer.isVisible()) await offer.click()
+    else await menu.click().then(() => group.getByRole('menuitem', { name }).click())
     // The suggestion keeps its words while the pointer is on it.
     await this.page.mouse.move(0, 0)
   }
@@ -194,6 +210,9 @@ export class LabPage {
   state(): Promise<Snapshot> {
     return this.#snapshot('state')
   }
+  pause(): Promise<Snapshot> {
+    return this.#snapshot('pause')
+  }
   seek(ms: number): Promise<Snapshot> {
     return this.#snapshot('seek', ms)
   }
@@ -268,6 +287,7 @@ export const test = base.extend<{ lab: LabPage }>({
     const lab = new LabPage(page)
     if (LAG > 0) await Promise.all([delayWorkers(page, LAG), delayScripts(page, LAG)])
     await provide(lab)
+    await attachRunsIfFailed(page)
     expect(lab.said).toEqual([])
   },
 })

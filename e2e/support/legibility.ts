@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test'
+import type { Frame, Page } from '@playwright/test'
 
 const SIZES = [
   { width: 1440, height: 900 },
@@ -7,6 +7,8 @@ const SIZES = [
 ]
 export const LEAST_PX = 13
 const MOST_CONTROLS = 26
+/** Free play adds three deciding settings and three things to try. */
+export const MOST_CONTROLS_IN_FREE_PLAY = 32
 
 interface Box {
   left: number
@@ -34,21 +36,18 @@ export async function illegible(page: Page, where: string): Promise<string[]> {
   // Starting with the current size saves one layout.
   for (const size of page.viewportSize()?.width === SIZES[0]?.width ? SIZES : SIZES.toReversed()) {
     await page.setViewportSize(size)
-    const found = await lastingFindings(page, LEAST_PX)
+    const found = await legibilityFindings(page, LEAST_PX)
     findings.push(...found.map((finding) => `${where}, ${size.width} wide: ${finding}`))
   }
   return findings
 }
 
 /** What makes the paused page hard to read at its present size, with no text under `leastPx`. */
-export async function lastingFindings(page: Page, leastPx: number, mostControls = MOST_CONTROLS): Promise<string[]> {
-  let found = await findingsOf(page, leastPx, mostControls)
-  // A stage measures itself and may ask the engine for more, so only what stays counts.
-  for (let tries = 0; found.length > 0 && tries < 6; tries++) found = await findingsOf(page, leastPx, mostControls)
-  return found
-}
-
-async function findingsOf(page: Page, leastPx: number, mostControls: number): Promise<string[]> {
+export async function legibilityFindings(
+  page: Page | Frame,
+  leastPx: number,
+  mostControls = MOST_CONTROLS,
+): Promise<string[]> {
   const { controls, isTooWide } = await page.evaluate(measurePage)
   const lines = JSON.parse(await page.evaluate(linesOnScreen)) as Line[]
   const still = lines.filter(({ moves }) => !moves)
@@ -71,14 +70,14 @@ function overlap(a: Line, b: Line): boolean {
   return across > 2 && down > 1 + (a.bottom - a.top + b.bottom - b.top) / 5
 }
 
-/** Runs in the page, after three painted frames. */
+/** Runs in the page, once it has settled. */
 async function measurePage(): Promise<{ controls: number; isTooWide: boolean }> {
-  await document.fonts.ready
-  for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame)
+  await (window as { netsplit?: { settled(): Promise<void> } }).netsplit?.settled()
   // Inspect is open only in a lesson step about one of its panels, whose rows are buttons.
   const controls = [...document.querySelectorAll('button, a[href], input, select, textarea, [role="slider"]')].filter(
     (control) =>
-      control.closest('.stage-slot, svg, #side') === null && control.checkVisibility({ visibilityProperty: true }),
+      control.closest('.stage-slot, svg, #side, .visually-hidden') === null &&
+      control.checkVisibility({ visibilityProperty: true }),
   )
   // A group of segments is one choice, and so are a button with its arrow and the answers to a question.
   const groups = '.segments, .split-button, .beat-choices'
@@ -114,7 +113,10 @@ function linesOnScreen(): string {
     const view = viewOf(element)
     if (view === null) return []
     const { a = 1, b = 0 } = (element instanceof SVGGraphicsElement && element.getScreenCTM()) || {}
-    const px = Number.parseFloat(getComputedStyle(element).fontSize) * Math.hypot(a, b)
+    // A presented stage enlarges its controls with a transform.
+    const over = element instanceof HTMLElement && element.closest('.stage-over')
+    const zoom = over ? Math.max(1, new DOMMatrix(getComputedStyle(over).transform).a) : 1
+    const px = Number.parseFloat(getComputedStyle(element).fontSize) * Math.hypot(a, b) * zoom
     const about = {
       node,
       px,

@@ -36,7 +36,7 @@ export async function serveFolder(
     if (failure !== null) return void response.writeHead(failure).end('The host is down.')
     const { pathname } = new URL(url, 'http://localhost')
     const inside = pathname.startsWith(path) ? normalize(pathname.slice(path.length)) : '..'
-    const file = join(folder, inside === '.' || inside.endsWith('/') ? join(inside, 'index.html') : inside)
+    const file = join(folder, inside === '.' || pathname.endsWith('/') ? join(inside, 'index.html') : inside)
     try {
       if (inside.startsWith('..')) throw new Error('outside')
       const plain = await readFile(file)
@@ -44,7 +44,10 @@ export async function serveFolder(
       await carry(content.length)
       const type = TYPES[extname(file)] ?? 'application/octet-stream'
       // On a slow line it matters that a real host compresses, and that a worker gets the page's files from the cache.
-      const asHost = line === null ? {} : { 'content-encoding': 'gzip', 'cache-control': 'max-age=600' }
+      const asHost =
+        line === null
+          ? { 'cache-control': 'no-cache', vary: 'Origin' }
+          : { 'content-encoding': 'gzip', 'cache-control': 'max-age=600' }
       response.writeHead(200, { 'content-type': type, ...asHost }).end(content)
     } catch {
       response.writeHead(404).end()

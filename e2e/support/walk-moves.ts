@@ -148,7 +148,7 @@ const MOVES: readonly (readonly [number, Move])[] = [
   [10, clickAny('[data-server], [role^=menuitem]')],
   [12, press(...KEYS)],
   [6, press('Escape')],
-  [5, press('Control+z', 'Control+z', 'Control+Shift+z')],
+  [5, press('ControlOrMeta+z', 'ControlOrMeta+z', 'ControlOrMeta+Shift+z')],
   [2, press('s', 'y')],
   [7, advance],
   [3, rewind],

@@ -143,7 +143,7 @@ test('the editor copies a story', async ({ lab, page }) => {
 
 test('the editor makes a lesson of a script with pauses', async ({ lab, page }) => {
   const script = [{ when: 'there is a leader', title: 'A leader.', say: 'It has the votes.', pause: true }]
-  await lab.open(await linkTo({ format: 1, lab: 'raft', title: 'T', seed: 35, speed: 1, until: '3s', script }))
+  await lab.openPlaying(await linkTo({ format: 1, lab: 'raft', title: 'T', seed: 35, speed: 1, until: '3s', script }))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await page.getByRole('button', { name: 'Make a lesson' }).click()
   await expect(page.getByRole('textbox', { name: 'Title', exact: true })).toHaveValue('A leader.')

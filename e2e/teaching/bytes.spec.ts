@@ -123,7 +123,7 @@ test('any lab’s messages can be shown, and what is pasted is compared, decoded
 })
 
 test('the Upgrade panel changes the schema, upgrades a server and measures the change', async ({ lab, page }) => {
-  await lab.open('?lab=raft')
+  await lab.openPlaying('?lab=raft')
   await lab.inspect('Upgrade')
   await page.getByRole('textbox', { name: 'Schema change' }).fill('rename AppendEntries.trem to epoch')
   await page.getByRole('button', { name: 'Use this change' }).click()

@@ -4,6 +4,7 @@ import { builtInFiles } from '../../src/cli/built-in.ts'
 import { beatFindings, beatName, beatsOn } from '../support/beat-findings.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
 import { LEAST_PX } from '../support/legibility.ts'
+import { IS_EXHAUSTIVE, isTestedInFull } from '../../src/kit/testing/exhaustive.testing.ts'
 
 const VIEWS = [
   { name: 'laptop', width: 1280, height: 720, query: '', leastPx: LEAST_PX },
@@ -12,12 +13,20 @@ const VIEWS = [
   { name: 'embedded', width: 960, height: 540, query: '&embed&card', leastPx: LEAST_PX },
 ]
 type View = (typeof VIEWS)[number]
+/** The largest text, and the narrowest window. */
+const TIGHTEST = VIEWS.filter(({ name }) => name === 'presented' || name === 'phone')
+
+/** The views of a lab's i-th lesson. */
+function viewsOf(lab: string, i: number): View[] {
+  if (!isTestedInFull(lab)) return TIGHTEST.filter((_, k) => k === i % 2)
+  return IS_EXHAUSTIVE || i === 0 ? VIEWS : TIGHTEST
+}
 
 const lessons = builtInFiles().filter(({ folder }) => folder === 'lessons')
 
 // A page load and a cold start cost as much as a lesson's beats. So a lab's first lesson opens by its address, and the others
 // follow on the same pages, always in the same order.
-for (const lab of new Set(lessons.map(({ id }) => id.split('/')[0])))
+for (const lab of new Set(lessons.map(({ id }) => id.split('/')[0] ?? '')))
   test.describe(() => {
     test.describe.configure({ mode: 'default' })
     let context: BrowserContext
@@ -29,9 +38,7 @@ for (const lab of new Set(lessons.map(({ id }) => id.split('/')[0])))
       const used = pages.get(view)
       if (used !== undefined) {
         await used.page.evaluate(async (lesson) => void (await window.netsplit.open(lesson)), id)
-        const beat = await used.page.evaluate(() => window.netsplit.beat())
-        // `open` seeks to 0 ms, which passes a first step that shares this instant with the second.
-        return beat?.step === 1 ? used : await used.open(`?scenario=${id}${view.query}`)
+        return used
       }
       const fresh = new LabPage(await context.newPage())
       pages.set(view, fresh)
@@ -39,12 +46,14 @@ for (const lab of new Set(lessons.map(({ id }) => id.split('/')[0])))
       return await fresh.open(`?scenario=${id}${view.query}`)
     }
 
-    for (const { id } of lessons.filter((lesson) => lesson.id.startsWith(`${lab}/`)))
-      test(`every beat of ${id} is legible on a laptop, presented, on a phone and embedded`, async () => {
+    for (const [i, { id }] of lessons.filter((lesson) => lesson.id.startsWith(`${lab}/`)).entries()) {
+      const views = viewsOf(lab, i)
+      test(`every beat of ${id} is legible: ${views.map(({ name }) => name).join(', ')}`, async () => {
         // A page mostly waits for its next paint, so the views run side by side.
-        const found = await Promise.all(VIEWS.map(async (view) => await findingsOf(await open(id, view), view)))
+        const found = await Promise.all(views.map(async (view) => await findingsOf(await open(id, view), view)))
         expect(found.flat()).toEqual([])
       })
+    }
   })
 
 async function findingsOf({ page, said }: LabPage, { name, leastPx }: View): Promise<string[]> {

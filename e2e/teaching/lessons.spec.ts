@@ -1,6 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { inSteps, lessonOf, logsInSteps } from './lesson-card.ts'
+import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 
 test('a lesson in steps is played page by page, by keys and by mouse; Back restores the moment, and the address opens the step', async ({
   lab,
@@ -112,16 +113,10 @@ for (const place of ['raft/safety&step=2', 'generals/two-generals&step=2']) {
   })
 }
 
-const LESSONS = [
-  'raft/elections',
-  'raft/replication',
-  'raft/safety',
-  'raft/reads',
-  'raft/membership',
-  'gossip/failure-detection',
-  'ring/consistent-hashing',
-  'ring/quorums',
-]
+/** `every-lesson.spec.ts` plays all lessons, so one of each main lab shows that the frame keeps still. */
+const LESSONS = ['raft/elections', 'gossip/failure-detection', 'ring/quorums'].concat(
+  IS_EXHAUSTIVE ? ['raft/replication', 'raft/safety', 'raft/reads', 'raft/membership', 'ring/consistent-hashing'] : [],
+)
 
 test('a lesson whose first step waits for a condition opens where it holds', async ({ lab, page }) => {
   await lab.open('?scenario=zookeeper/coordination')

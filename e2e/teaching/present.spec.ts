@@ -191,7 +191,7 @@ test('an audience is asked the questions that the speaker answered in rehearsal'
   await expect(choice).not.toBeChecked()
 })
 
-test('the clicker presses a story’s last suggestion, and then opens the next story', async ({ lab, page }) => {
+test('the clicker presses a story’s last suggestion, opens the next story, and returns', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro-groups&present')
   await lab.playStory()
   await expect
@@ -203,10 +203,14 @@ test('the clicker presses a story’s last suggestion, and then opens the next s
       { intervals: [500] },
     )
     .toContain('intro-transactions')
+  await expect(async () => {
+    await page.keyboard.press('PageUp')
+    await expect(page).toHaveURL(/intro-groups/, { timeout: 500 })
+  }).toPass()
 })
 
 test('the clicker runs the next statement of a plan', async ({ lab, page }) => {
-  await lab.open('?lab=transactions&seed=1&present')
+  await lab.openPlaying('?lab=transactions&seed=1&present')
   await expect(page.getByRole('button', { name: 'Run next', exact: true })).toBeEnabled()
   const { commands } = await lab.state()
   await page.keyboard.press('PageDown')

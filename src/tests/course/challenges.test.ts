@@ -1,10 +1,9 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
 import { sample } from '../../kit/testing/sample.testing.ts'
 import { home } from '../../cli/home.ts'
-import { parse } from 'yaml'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { runCommand } from '../../cli/run.ts'
 import { verify } from '../../cli/verify.ts'
@@ -16,6 +15,7 @@ import type { AnyLab } from '../../contract/definition/definition.ts'
 import { readScenario, type Scenario } from '../../files/scenario/scenario.ts'
 import { dataOf, ONE_FUTURE } from '../../files/saved-runs/shared-run.ts'
 import { citedHunt, huntViolations } from '../labs/support/impossible.testing.ts'
+import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 /** The long check runs all seeds of a cited hunt. */
 const FIRST_SEEDS = 3
@@ -29,11 +29,11 @@ const all = Object.keys(labs).flatMap((lab) => {
 /** The script that solves a challenge, or null if it is impossible. */
 function solutionOf({ lab, file }: { lab: string; file: string }): object[] | null {
   const path = join(home.labs, lab, 'solutions', file.replace(/\.\w+$/, '.script'))
-  return existsSync(path) ? (parse(readFileSync(path, 'utf8')) as object[]) : null
+  return existsSync(path) ? (parsedFile(path) as object[]) : null
 }
 
 async function scenarioOf(path: string, script?: object[]): Promise<{ lab: AnyLab; scenario: Scenario }> {
-  const file = { ...(parse(readFileSync(path, 'utf8')) as object), ...(script && { script }) }
+  const file = { ...(parsedFile(path) as object), ...(script && { script }) }
   const read = await readScenario(labs, file)
   if (!read.ok) throw new Error(read.error)
   return read.value
@@ -52,7 +52,7 @@ async function solved(path: string, script: object[]) {
 describe.each(sample(all, 5))('the challenge $lab/$file', (one) => {
   it('is not met by doing nothing', async () => {
     const { lab, scenario } = await scenarioOf(one.path)
-    const { result } = await runToEnd(lab, scenario)
+    const { result } = await runToEnd(lab, scenario, { strict: true })
     expect(result.expectations.filter(({ ok }) => !ok)).toEqual([])
     expect(result.outcome).toBe('passed')
     expect(scenario.challenge?.hints.length).toBeGreaterThan(0)

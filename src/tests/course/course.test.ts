@@ -1,19 +1,18 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it, test } from 'vitest'
-import { parse } from 'yaml'
 import { pagesOf, type ToldStep } from '../../app/core/lesson/pages.ts'
 import { builtInFiles } from '../../cli/built-in.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { hasSides, readSides } from '../../files/comparison/sides.ts'
 import type { BeatFile, ScenarioFile } from '../../files/scenario/scenario-schema.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
+import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 const labs = labsOnDisk()
 const files = builtInFiles()
 const lessons = await Promise.all(
   files
     .filter(({ folder }) => folder === 'lessons')
-    .map(({ id, path }) => ({ id, file: parse(readFileSync(path, 'utf8')) as ScenarioFile }))
+    .map(({ id, path }) => ({ id, file: parsedFile(path) as ScenarioFile }))
     .map(async ({ id, file }) => ({ id, file, beats: file.beats ?? [], steps: await stepsOf(id, file) })),
 )
 

@@ -4,13 +4,13 @@ import { describe, expect, it, test } from 'vitest'
 import { sample } from '../../kit/testing/sample.testing.ts'
 import { builtInFiles } from '../../cli/built-in.ts'
 import { home } from '../../cli/home.ts'
-import { parse } from 'yaml'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { runToEnd } from '../../engine/script/run-scenario.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
 import { piecesOf } from '../../contract/definition/glossary.ts'
 import { readScenario, type Scenario } from '../../files/scenario/scenario.ts'
 import { readScenarioFile } from '../../files/scenario/scenario-file.ts'
+import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 const labs = labsOnDisk()
 const lessons = Object.keys(labs).flatMap((lab) => {
@@ -24,7 +24,7 @@ const titles = new Set(
     ['scenarios', 'lessons', 'challenges'].flatMap((kind) => {
       const folder = join(home.labs, lab, kind)
       if (!existsSync(folder)) return []
-      return readdirSync(folder).map((name) => parse(readFileSync(join(folder, name), 'utf8')).title as string)
+      return readdirSync(folder).map((name) => (parsedFile(join(folder, name)) as { title: string }).title)
     }),
   ),
 )
@@ -34,11 +34,14 @@ const endingOf = ({ steps, recap, runs }: Scenario): string =>
   runs === undefined ? (steps.at(-1)?.words ?? '') : recap.join('\n')
 
 describe.each(sample(lessons, 8))('the lesson %s', (file) => {
+  let reading: ReturnType<typeof readScenarioFile> | undefined
+  const readOnce = () => (reading ??= readScenarioFile(labs, readFileSync(file, 'utf8'), file))
+
   it('comes to every step, agrees with its run in every answer, asks, tells the speaker what to say, and ends with what to read', async () => {
-    const read = await readScenarioFile(labs, readFileSync(file, 'utf8'), file)
+    const read = await readOnce()
     if (!read.ok) throw new Error(read.error)
     const { lab, scenario } = read.value
-    const { result, fired } = await runToEnd(lab, scenario)
+    const { result, fired } = await runToEnd(lab, scenario, { strict: true })
     expect(result.expectations.filter(({ ok }) => !ok)).toEqual([])
     expect(result.outcome).toBe('passed')
     expect(fired).toHaveLength(scenario.script.length)
@@ -49,7 +52,7 @@ describe.each(sample(lessons, 8))('the lesson %s', (file) => {
   })
 
   it('has a place in the course, and no number in its title', () => {
-    const { course, title } = parse(readFileSync(file, 'utf8')) as { course?: object; title: string }
+    const { course, title } = parsedFile(file) as { course?: object; title: string }
     expect(course).toHaveProperty('order')
     const { from = [], challenge = [] } = course as { from?: string[]; challenge?: string }
     expect(builtInFiles().map(({ id }) => id)).toEqual(expect.arrayContaining([from, challenge].flat()))
@@ -57,7 +60,7 @@ describe.each(sample(lessons, 8))('the lesson %s', (file) => {
   })
 
   it('names scenarios, challenges and lessons by titles that there are', async () => {
-    const read = await readScenarioFile(labs, readFileSync(file, 'utf8'), file)
+    const read = await readOnce()
     if (!read.ok) throw new Error(read.error)
     const { notes = '' } = read.value.scenario.steps.at(-1) ?? {}
     const [, onwards = ''] = endingOf(read.value.scenario).split('**Try on your own:**')
@@ -68,7 +71,7 @@ describe.each(sample(lessons, 8))('the lesson %s', (file) => {
   })
 
   it('speaks of terms that its glossary explains', async () => {
-    const read = await readScenarioFile(labs, readFileSync(file, 'utf8'), file)
+    const read = await readOnce()
     if (!read.ok) throw new Error(read.error)
     const { steps, runs, otherLabs = [] } = read.value.scenario
     const explained: number[] = []

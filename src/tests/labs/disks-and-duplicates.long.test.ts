@@ -4,13 +4,14 @@ import { readFields } from '../../contract/definition/config.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { type FaultOptions, type FaultPlan, type FaultRun, faultRun } from '../../kit/testing/fault-runs.ts'
 import { labsWithFaultPlans, loadFaultPlan, READ_DISKS } from './support/fault-plans.testing.ts'
+import { IS_EXHAUSTIVE } from '../../kit/testing/exhaustive.testing.ts'
 
 interface Condition {
   setup?(usual: Setup<LabTypes>): Partial<Setup<LabTypes>>
   begin?(run: FaultRun<LabTypes>): void
 }
 
-const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 12 : 3 }, (_, i) => i + 1)
 const takes = (value: number) => ({ type: 'constant', value }) as const
 const disks = (sync: number, lying = false): Condition => ({ setup: () => ({ disk: { sync: takes(sync), lying } }) })
 const machines = ({ simulation }: FaultRun<LabTypes>) =>

@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { runTrials } from '../../cli/figures/trials.ts'
 import { figureChecksOnDisk } from '../../cli/loaders.ts'
 import { judge } from '../../files/scenario/judge.ts'
+import { oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 const figureChecks = await figureChecksOnDisk()
 
-/** A short run of every figure check, with a fixed seed. The long check makes more trials. */
+/** A short run of figure checks, with a fixed seed. The long check makes more trials. */
 describe('the published figures', () => {
   it('are there, and each check has an id of its own', () => {
     const ids = figureChecks.map(({ lab, figureCheck }) => `${lab}/${figureCheck.id}`)
@@ -13,7 +14,7 @@ describe('the published figures', () => {
     expect(new Set(ids).size).toBe(ids.length)
   })
 
-  it.each(figureChecks)('of $lab are within 3 standard errors: $figureCheck.title', ({ figureCheck }) => {
+  it.each(oneIn(5, figureChecks))('of $lab are within 3 standard errors: $figureCheck.title', ({ figureCheck }) => {
     const columns = runTrials(figureCheck, { seed: 1, from: 0, to: figureCheck.trials.short })
     const judged = figureCheck.figures.map((figure) => judge(figure, columns[figure.column] as Float64Array))
     expect(judged.filter(({ ok }) => !ok)).toEqual([])

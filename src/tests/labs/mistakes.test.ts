@@ -1,13 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { sample } from '../../kit/testing/sample.testing.ts'
 import { home } from '../../cli/home.ts'
-import { parse } from 'yaml'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { runToEnd } from '../../engine/script/run-scenario.ts'
 import { explore } from '../../hunt/explore.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
+import { parsedFile } from './support/scenarios.testing.ts'
 
 interface Prepared {
   name: string
@@ -33,7 +33,7 @@ describe.each(withMistakes)('each mistake of the %s lab', async (id) => {
   const hints = (await lab.hunt?.()) ?? {}
   const folder = join(home.labs, id, 'scenarios')
   const prepared: Prepared[] = readdirSync(folder)
-    .map((name) => ({ name, value: parse(readFileSync(join(folder, name), 'utf8')) as Prepared['value'] }))
+    .map((name) => ({ name, value: parsedFile(join(folder, name)) as Prepared['value'] }))
     // A story that expects no violation uses its mistake only for comparison.
     .filter(({ value }) => value.setup?.mistakes !== undefined && !value.expect?.includes('always no violation'))
   const shown = new Set(prepared.flatMap(({ value }) => value.setup?.mistakes ?? []))

@@ -30,6 +30,7 @@ import { writeScenario } from '../../files/scenario/scenario-export.ts'
 import { readScenarioFile } from '../../files/scenario/scenario-file.ts'
 import { anyCommand } from '../../contract/testing/any-command.testing.ts'
 import { scenariosOf } from './support/scenarios.testing.ts'
+import { oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 trustPrograms()
 const labs = labsWithPrograms()
@@ -116,7 +117,7 @@ const WAYS: Record<string, (lab: AnyLab, shared: SharedRun) => Promise<string>> 
 describe.each(Object.keys(labs))('a run of the %s lab with random commands', (id) => {
   it.each([
     ['mode', async (lab: AnyLab) => modesOf(lab)],
-    ['scenario, lesson and challenge', () => builtInStarts(id)],
+    ['scenario, lesson and challenge', async () => oneIn(4, await builtInStarts(id))],
   ])('reopens as a file, a link, after a reload and as a scenario, in every %s', async (_, startsOf) => {
     const newest = await must(labs[id], id)()
     const starts = await startsOf(newest)

@@ -11,11 +11,14 @@ const SEEDS = sample(
 const HARSH_RUNS = 30
 
 describe.each(labsWithFaultPlans)('the %s lab under random faults', (name) => {
+  const fingerprints = new Map<number, string>()
+
   it(`keeps its properties and recovers in ${SEEDS.length} runs that reach enough situations`, async () => {
     const { lab, plan } = await loadFaultPlan(name)
     const counts = SEEDS.map((seed) => {
       const run = faultRun(lab, plan, seed)
       expect(run.failure, replayHint(name, seed)).toBeNull()
+      fingerprints.set(seed, run.fingerprint)
       return run.counts
     })
     expect(Object.keys(plan.minCoverage)).not.toEqual([])
@@ -43,6 +46,6 @@ describe.each(labsWithFaultPlans)('the %s lab under random faults', (name) => {
 
   it('repeats a seed exactly', async () => {
     const { lab, plan } = await loadFaultPlan(name)
-    expect(faultRun(lab, plan, 77).fingerprint).toBe(faultRun(lab, plan, 77).fingerprint)
+    expect(faultRun(lab, plan, 1).fingerprint).toBe(fingerprints.get(1) ?? faultRun(lab, plan, 1).fingerprint)
   })
 })

@@ -14,6 +14,7 @@ import { readScenarioOf } from '../../files/scenario/scenario.ts'
 import { labsWithFaultPlans, loadFaultPlan } from './support/fault-plans.testing.ts'
 import { scenariosOf } from './support/scenarios.testing.ts'
 import { otherValues, Sample } from './support/setting-effects.testing.ts'
+import { oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 const FAULT_SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
 /** Larger clusters are too slow for a search. */
@@ -150,6 +151,6 @@ describe.each(Object.keys(labs))('the settings of the %s lab', (name) => {
       used.set(mode, (used.get(mode) ?? 0) + 1)
       return (used.get(mode) ?? 0) <= SCENARIOS_PER_MODE
     })
-    expect(chosen.flatMap((one) => hiddenWithEffect(lab, one.sample()))).toEqual([])
+    expect(oneIn(5, chosen, name).flatMap((one) => hiddenWithEffect(lab, one.sample()))).toEqual([])
   })
 })

@@ -106,6 +106,9 @@ describe('typed states', () => {
     ],
     [[{ n3: 1 }, { n1: '1 1 2' }, { n2: [1, 1] }], 'term 2'],
     [{ n1: '<1, 1, 2>', n2: '⟨1,1⟩', n3: '<1>' }, 'term 2'],
+    [{ n1: '<1,1> <1,2> <2,3>', n2: '⟨1, 1⟩, ⟨1, 2⟩', n3: '<1,1>' }, 'as term and index'],
+    ['S1: 1,1 1,2 2,3\nS2: {1,1} {1,2}\nS3: 1,1', 'as term and index'],
+    ['S1: (1,1) (2,1) (3,2)\nS2: [(1,1), (2,1)]\nS3: (1,1)', 'as index and term'],
   ])('reads the logs %j, and says how', (typed, note) => {
     expect(read('raft', { logs: typed })).toMatchObject({
       state: read('raft', { logs }).state,
@@ -134,9 +137,27 @@ describe('typed states', () => {
       { multicasts: '| | M1 | M2 |\n|-|-|-|\n| A | 1* | 5 |\n| B | 2 | 3* |' },
       { multicasts: 'A 1* 5; B 2 3*' },
     ],
+    ['raft', { logs, leader: 'n1', commit: 'Commit = 1' }, { logs, leader: 'n1', commit: 1 }],
+    ['ring', { servers: 'B: 8, A: 21, B: 52, A: 70' }, { servers: 'B: 8 52; A: 21 70' }],
+    ['ring', { servers: 'n2: 8\nn1: 21\nn2: 52' }, { servers: 'n1: 21; n2: 8 52' }],
+    ['ring', { servers: 5, size: '0–1000' }, { servers: 5, size: 1001 }],
+    ['ring', { servers: 5, size: '4 bits' }, { servers: 5, size: 16 }],
+    ['ring', { servers: 5, size: 'N=9' }, { servers: 5, size: 9 }],
+    [
+      'ring',
+      { versions: 'n1: a t=1712000000000000001\nn2: b t=1712000000000000000\nn3: c t=1712000000' },
+      { versions: 'n1: a t=3\nn2: b t=2\nn3: c t=1' },
+    ],
+    ['gossip', { heartbeats: 'g1 > g2, g3, g2 > g1 and g3' }, { heartbeats: 'g1 > g2; g1 > g3; g2 > g1; g2 > g3' }],
+    ['gossip', { heartbeats: 'g1 > g2, g3 2 to 7' }, { heartbeats: 'g1 > g2 2 to 7; g1 > g3 2 to 7' }],
   ])('%s reads %j', (id, typed, plain) => {
     expect(read(id, plain).error).toBeUndefined()
     expect(read(id, typed)).toMatchObject({ state: read(id, plain).state })
+  })
+
+  it('says so when it reads pairs as single numbers', () => {
+    expect(read('raft', { logs: { n1: '<1,1> <3,3>' } }).notes).toContain('read every number as a term')
+    expect(read('ring', { servers: '(1,10) (2,35)' }).notes).toContain('both numbers of each pair')
   })
 
   it('keeps numbers as the names of keys', () => {
@@ -154,10 +175,12 @@ describe('typed states', () => {
     ['raft', { logs: 'Term 3\nS1 1\nS2 1' }, 'found “Term”'],
     ['raft', { logs: 'S1: 1 1\n2 2\nS2: 1' }, 'found “2 2”'],
     ['raft', { logs: 'S1 S2 S3\n1 1 1\n2 2' }, 'a cell for each of S1, S2, S3'],
-    ['raft', { logs: { n1: '(1,1) (2,1)' } }, 'only the term of each entry'],
+    ['raft', { logs: { n1: '(1,1) (3,1)' } }, 'only the term of each entry'],
     ['raft', { logs: 'a: 1 1\nb: 1 x' }, 'for b, expected a term from 1 to 99, found “x”; write it like “1 1 2”'],
     ['paxos', { accepted: 'A1: 1 X\nA4: 1 X' }, 'found “A4”'],
-    ['ring', { versions: 'n1: a t=1700000000' }, 'a timestamp from 0 to 999999'],
+    ['ring', { servers: 'A: 1, B: 2, A' }, 'positions for A, found 0'],
+    ['raft', { logs: '1', leader: 'n1', commit: 'term = 1' }, 'found “term = 1”'],
+    ['gossip', { heartbeats: 'g1 - g2, g3' }, 'an arrow to several'],
     ['gossip', { tables: { g1: 'g3 suspect v2' } }, 'found “v2”'],
     ['ring', { servers: 'n1: 10, n3: 40, n4: 70' }, 'found “n4”; number the servers without gaps'],
   ])('%s refuses %j', (id, file, why) => expect(read(id, file).error).toContain(why))

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { scratch } from '../../cli/netsplit.testing.ts'
+import { scratch } from '../../cli/tests/netsplit.testing.ts'
 import { defaultSetup, freshRun, labs, runScenario, Simulation } from '../../index.ts'
 
 const stored = JSON.parse(

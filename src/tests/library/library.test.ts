@@ -34,7 +34,7 @@ describe('docs/LIBRARY.md', () => {
   it.concurrent.each(examples)('shows what holds: $title', async ({ code }) => {
     const folder = mkdtempSync(join(tmpdir(), 'netsplit-library-'))
     const file = join(folder, 'example.mts')
-    writeFileSync(file, code.replaceAll("'netsplit'", `'${join(root, 'src/index.ts')}'`))
+    writeFileSync(file, code.replaceAll("'netsplit'", JSON.stringify(join(root, 'src/index.ts'))))
     await import(pathToFileURL(file).href)
   })
 })

@@ -6,7 +6,7 @@ import { writeAnswers } from '../../assignments/hand-in.ts'
 import type { Row } from '../../assignments/marks.ts'
 import { type Origin, type PracticeTask, referenceOf, variantsOf } from '../../assignments/practice-task.ts'
 import { catalogueOnDisk } from '../../cli/grade/catalogue.ts'
-import { netsplit, scratch } from '../../cli/netsplit.testing.ts'
+import { netsplit, scratch } from '../../cli/tests/netsplit.testing.ts'
 import { readResponse, rightResponses } from '../../practice/answer.ts'
 import { questionOf } from '../../practice/question.ts'
 

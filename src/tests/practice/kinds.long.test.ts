@@ -3,6 +3,7 @@ import { markQuestion } from '../../practice/answer.ts'
 import type { Question } from '../../practice/question.ts'
 import { DIGESTS } from './digests.testing.ts'
 import { digestOf, expectJudgeAgrees, expectRunAgrees, VERSIONS } from './questions.testing.ts'
+import { IS_EXHAUSTIVE, oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 /** The mean score of a student who answers every question like this one: the same numbers, the options in the same places. */
 function scoreOfCopying(model: Question, questions: readonly Question[]): number {
@@ -23,7 +24,7 @@ function scoreOfCopying(model: Question, questions: readonly Question[]): number
   return scores.reduce((sum, score) => sum + score) / scores.length
 }
 
-describe.each(VERSIONS)('$name', { timeout: 120_000 }, ({ name, draw }) => {
+describe.each(oneIn(8, VERSIONS))('$name', { timeout: 120_000 }, ({ name, draw }) => {
   let levels: Question[][] = []
   beforeAll(async () => void (levels = await draw(1_000)), 120_000)
 
@@ -46,10 +47,10 @@ describe.each(VERSIONS)('$name', { timeout: 120_000 }, ({ name, draw }) => {
         ).size,
       ).toBeGreaterThan(680)
   })
+})
 
-  it('has its answers confirmed by their runs', async () => {
-    for (const questions of levels)
-      for (const question of questions.filter(({ story }) => story !== undefined).slice(0, 25))
-        await expectRunAgrees(question, `n${question.variant.seed % 6}`)
-  })
+it.each(VERSIONS)('$name has its answers confirmed by their runs', async ({ draw }) => {
+  for (const questions of await draw(IS_EXHAUSTIVE ? 100 : 3))
+    for (const question of questions.filter(({ story }) => story !== undefined).slice(0, 25))
+      await expectRunAgrees(question, `n${question.variant.seed % 6}`)
 })

@@ -8,6 +8,7 @@ import { readScenario } from '../../files/scenario/scenario.ts'
 import { drawFigure } from '../../practice/picture/draw.ts'
 import { givenStateOf, type Question } from '../../practice/question.ts'
 import { VERSIONS } from './questions.testing.ts'
+import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 const kinds = await practiceKinds()
 const solvers = new Map(await Promise.all(kinds.map(async ({ id, own }) => [id, await own?.()] as const)))
@@ -156,5 +157,5 @@ it('answers or refuses any text, and never throws', () => {
       expect(solved(kind, typed)).not.toMatch(/undefined|NaN|^$/)
     },
   )
-  fc.assert(property, { seed: 1, numRuns: 1500 })
+  fc.assert(property, { seed: 1, numRuns: runsOf(1500) })
 })

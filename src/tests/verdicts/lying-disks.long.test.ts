@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { home } from '../../cli/home.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { runAtOnce, type ScenarioRun } from '../../engine/script/run-scenario.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
 import { labsWithFaultPlans, READ_DISKS } from '../labs/support/fault-plans.testing.ts'
+import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 const verdictsOf = ({ result, lost }: ScenarioRun): string[] => [
   ...new Set(result.violations.map(({ monitor }) => monitor).filter((name) => !READ_DISKS.includes(name))),
@@ -21,7 +21,7 @@ it.each(labsWithFaultPlans)(
     for (const name of readdirSync(folder)) {
       const text = readFileSync(join(folder, name), 'utf8')
       if (/\b(crash\w*|kill)"?:/.test(text)) continue
-      const read = await readScenario(labsOnDisk(), parse(text))
+      const read = await readScenario(labsOnDisk(), parsedFile(join(folder, name)))
       if (!read.ok) throw new Error(read.error)
       const { lab, scenario } = read.value
       const { setup } = scenario.run

@@ -1,7 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { ms, seconds } from '../../base/units.ts'
 import { home } from '../../cli/home.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
@@ -13,6 +12,7 @@ import type { Command } from '../../kernel/command.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { labsWithFaultPlans } from '../labs/support/fault-plans.testing.ts'
 import { NOT_SHOWN } from './not-shown.testing.ts'
+import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 const takes = (value: number) => ({ type: 'constant', value }) as const
 
@@ -55,7 +55,7 @@ async function scenariosByMistake(id: string): Promise<Map<string, Shows[]>> {
   const folder = join(home.labs, id, 'scenarios')
   const found = new Map<string, Shows[]>()
   for (const name of readdirSync(folder)) {
-    const file = parse(readFileSync(join(folder, name), 'utf8')) as ScenarioFile
+    const file = parsedFile(join(folder, name)) as ScenarioFile
     const [mistake] = file.setup?.mistakes ?? []
     if (mistake === undefined || file.expect?.includes('always no violation')) continue
     const read = await readScenario(labsOnDisk(), file)

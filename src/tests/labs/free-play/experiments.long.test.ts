@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { labsOnDisk } from '../../../cli/loaders.ts'
-import { Player } from './player.testing.ts'
+import { Player, sandboxesOf } from './player.testing.ts'
 
 const labs = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
-const experiments = labs.flatMap((lab) =>
-  (lab.topics ?? []).flatMap(({ sandbox, ...topic }) => [
-    { id: `${lab.id} ${topic.id}`, lab, topic },
-    ...(sandbox ? [{ id: `${lab.id} ${topic.id} as a sandbox`, lab, topic: { ...topic, sandbox } }] : []),
-  ]),
-)
+const experiments = labs.flatMap((lab) => [
+  ...sandboxesOf(lab),
+  ...(lab.topics ?? []).flatMap(({ sandbox, ...topic }) =>
+    sandbox ? { id: `${lab.id} ${topic.id} without its sandbox`, lab, topic } : [],
+  ),
+])
 
 describe.each(experiments)('the experiment of $id', ({ lab, topic }) => {
   it('belongs to its topic', async () => {

@@ -7,11 +7,10 @@ import type { AnyLab, Topic } from '../../../contract/definition/definition.ts'
 import { experimentRun, experimentScenario, withSandbox } from '../../../contract/definition/experiment.ts'
 import { freshRun } from '../../../contract/definition/setup.ts'
 import { namerOf } from '../../../contract/narration/namer.ts'
-import { happened } from '../../../contract/situation/happened.ts'
 import type { Situate, Situation } from '../../../contract/situation/situation.ts'
 import { suggestedButtons } from '../../../contract/situation/suggested-buttons.ts'
 import type { SuggestionContext } from '../../../contract/situation/suggestion.ts'
-import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
+import { type Narrator, situationNow } from '../../../engine/pace/situation-now.ts'
 import { pageRecorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { viewWorld } from '../../../engine/worker/world-view.ts'
@@ -29,7 +28,13 @@ export interface Screen<V = unknown> {
   offers: readonly ButtonControl[]
 }
 
-const read = new Map<string, ReturnType<typeof scenariosOf>>()
+/** A lab's topics for `Player.open`. One with a named sandbox comes twice, the second time with that as its sandbox. */
+export const sandboxesOf = (lab: AnyLab) =>
+  (lab.topics ?? []).flatMap((topic) => {
+    const [id, sandbox] = [`${lab.id} ${topic.id}`, topic.namedSandbox]
+    const named = sandbox ? [{ id: `${lab.id} ${sandbox.name}`, lab, topic: { ...topic, sandbox } }] : []
+    return [{ id, lab, topic }, ...named]
+  })
 
 /** Free play in a topic, without a browser. */
 export class Player {
@@ -43,9 +48,12 @@ export class Player {
   /** Opens the topic's sandbox. */
   static async open(lab: AnyLab, given: Topic<LabTypes>, change: { seed?: number; servers?: number } = {}) {
     const topic = withSandbox(given)
-    if (!read.has(lab.id)) read.set(lab.id, scenariosOf(lab.id))
-    const [scenarios, situate, suggest] = await Promise.all([read.get(lab.id), lab.situation?.(), lab.suggestions?.()])
-    const scenario = scenarios?.get(experimentScenario(topic)) as Scenario
+    const [scenarios, situate, suggest] = await Promise.all([
+      scenariosOf(lab.id),
+      lab.situation?.(),
+      lab.suggestions?.(),
+    ])
+    const scenario = scenarios.get(experimentScenario(topic)) as Scenario
     const run = experimentRun(lab, topic, scenario.run.setup, change)
     const speed = topic.experiment?.speed ?? topic.speed ?? scenario.speed ?? lab.defaults.speed
     const silent: Situate<unknown> = (...now) => ({ state: 'calm', text: '', suggestions: suggest?.(...now) ?? [] })
@@ -84,22 +92,16 @@ export class Player {
   }
 
   look<V = unknown>(): Screen<V> {
-    const { timeline, inputs } = this
-    const { lab, world, chronicle } = timeline
-    const view = lab.observe(world, {}, chronicle) as V
+    const { lab, world } = this.timeline
+    const { view, context, situation } = situationNow(this.timeline, this.narrator)
     return withNames(namerOf(lab, world), () => {
-      const shown = viewWorld(lab, world, timeline.witness.losses.at(world.now))
-      const now = { world: shown, at: world.now, playing: true, selected: null, inputs, mayBegin: true }
-      const context = happened(lab, now, timeline.seq, {
-        commands: timeline.run().commands,
-        stories: chronicle.stories.map((story) => ({ ...story, text: story.named ?? story.text })),
-        operations: chronicle.history.records,
-        violations: chronicle.violations,
-        answers: judgeTimeline(timeline),
-      })
-      const controls = controlsOf(lab, view, now)
-      const situation = this.#situate(view, context)
-      return { view, context, controls, situation, offers: suggestedButtons(situation.suggestions, context, controls) }
+      const controls = controlsOf(lab, view, context)
+      const offers = suggestedButtons(situation.suggestions, context, controls)
+      return { view: view as V, context, controls, situation, offers }
     })
+  }
+
+  get narrator(): Narrator {
+    return { situate: this.#situate, inputs: this.inputs, selected: null, window: {} }
   }
 }

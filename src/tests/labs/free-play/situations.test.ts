@@ -4,11 +4,11 @@ import { SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import type { Effect } from '../../../contract/controls/control.ts'
 import { chainOf } from '../../../contract/situation/chain.ts'
-import { crashOf, cutOff, pauseOf, repairs } from '../../../contract/situation/faults.ts'
 import { Random, stream } from '../../../kit/index.ts'
 import { IS_FULL } from '../../../kit/testing/sample.testing.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
-import { Player, type Screen } from './player.testing.ts'
+import { Player, sandboxesOf, type Screen } from './player.testing.ts'
+import { randomMove } from './random-move.testing.ts'
 
 const SEEDS = Number(process.env['SITUATION_SEEDS'] ?? (IS_FULL ? 12 : 1))
 const MOVES = 14
@@ -23,8 +23,8 @@ const topics = await Promise.all(
     .map(async (lab) => {
       const file = new URL(`../../../labs/${lab.id}/checks/situation.testing.ts`, import.meta.url)
       if (!existsSync(file)) throw new Error(`${lab.id}: add checks/situation.testing.ts, which exports “check”`)
-      const { check } = (await import(file.pathname)) as { check: SituationCheck }
-      return (lab.topics ?? []).map((topic) => ({ id: `${lab.id} ${topic.id}`, lab, topic, check }))
+      const { check } = (await import(file.href)) as { check: SituationCheck }
+      return sandboxesOf(lab).map((one) => ({ ...one, check }))
     }),
 )
 
@@ -97,23 +97,4 @@ function commonFindings({ situation, context, offers }: Screen): (string | false
     offer === undefined && situation.isHopeless !== true && 'there is no suggestion',
     offer !== undefined && !(offer.commands?.length || offer.begin) && `“${offer.label}” does not change the run`,
   ]
-}
-
-function randomMove({ context: { world }, controls, offers }: Screen, random: Random, spared: readonly string[]) {
-  const pick = <T>(all: readonly T[]) => all[random.int(all.length)]
-  const servers = world.processes.filter(
-    ({ beside, role }) => beside === null && role !== 'client' && !spared.includes(role),
-  )
-  const up = pick(servers.filter(({ status }) => status === 'up'))?.id
-  const side = servers.filter(() => random.int(3) === 0).map(({ id }) => id)
-  const requests = controls.filter((one) => 'commands' in one && !one.disabled && !one.setting)
-  const moves = [
-    ...[0, 1].map(() => up !== undefined && crashOf(up)),
-    up !== undefined && random.int(2) === 0 && pauseOf(up),
-    ...[0, 1].map(() => side.length > 0 && side.length < servers.length && cutOff(side, world)),
-    pick(repairs(world)),
-    ...[0, 1, 2].map(() => pick(requests)),
-    ...[0, 1].map(() => offers[0]),
-  ]
-  return pick(moves.filter(Boolean)) as (typeof offers)[number]
 }

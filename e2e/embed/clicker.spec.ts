@@ -1,0 +1,69 @@
+import { expect, test } from '../support/lab-page.ts'
+import { frameOf, openDeck, slideNumber, waitingAt, writeDeck } from './reveal-deck.ts'
+
+const STORY = '<netsplit-lab scenario="raft/intro" clicker></netsplit-lab>'
+const scriptAt = (place = ''): string => `<script src="${place}/netsplit-embed.classic.js"></script>`
+
+test('the clicker takes fragments and steps in the slide’s order, also beside the plug-in', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openDeck(page, ['Title', `<i class="fragment">a</i>${scriptAt()}${STORY}<i class="fragment">b</i>`, 'The end'])
+  const [lab, shown] = [page.locator('netsplit-lab'), page.locator('.fragment.visible')]
+  const press = (key: string) => page.keyboard.press(key)
+  await press('End')
+  await press('PageUp')
+  const steps = Number(
+    await (await page.waitForFunction('document.querySelector("netsplit-lab").state?.steps')).jsonValue(),
+  )
+  await waitingAt(lab, steps)
+  await press('PageUp')
+  await expect(shown).toHaveCount(1)
+  for (const [i, key] of ['PageUp', 'ArrowLeft'].entries()) {
+    await (await frameOf(lab)).locator('.caption h2').click()
+    await press(key)
+    await waitingAt(lab, steps - 1 - i)
+  }
+  // A dark screen takes no step.
+  for (const key of ['b', 'PageDown', 'b']) await press(key)
+  for (let step = steps - 2; step > 1; step--) await press('PageUp')
+  await waitingAt(lab, 1)
+  await expect(shown).toHaveCount(1)
+  for (const key of ['PageUp', 'PageUp']) await press(key)
+  expect(await slideNumber(page)).toBe(0)
+  for (const key of ['PageDown', 'ArrowRight', 'Space']) await press(key)
+  await waitingAt(lab, 2)
+  await expect(shown).toHaveCount(1)
+})
+
+test('a script on one slide does not change where the others load from', async ({ page }) => {
+  await page.route('**/other/*.js', async (route) =>
+    route.fulfill({ response: await route.fetch({ url: route.request().url().replace('/other', '') }) }),
+  )
+  await page.route(/\?embed/, (route) => route.fulfill({ contentType: 'text/html', body: '' }))
+  const lab = '<netsplit-lab lab="ping" still></netsplit-lab>'
+  const paths = () =>
+    page.locator('iframe').evaluateAll((all: HTMLIFrameElement[]) => all.map(({ src }) => new URL(src).pathname))
+  await openDeck(page, [scriptAt('/other') + lab, lab], { isPrinted: true })
+  await expect.poll(paths).toEqual(['/other/', '/'])
+  expect(await page.evaluate('document.querySelector("netsplit-lab") instanceof Netsplit.NetsplitLab')).toBe(true)
+
+  const pasted = `${scriptAt('/other')}<netsplit-lab src="/other/" still></netsplit-lab>`
+  await openDeck(page, [pasted, scriptAt(), lab], { hasPlugin: false })
+  await expect.poll(paths).toEqual(['/other/', '/'])
+})
+
+test('a deck from disk prints a served lab whole, although it was never on screen', async ({ page, baseURL }, info) => {
+  await page.goto(`${writeDeck(info.outputPath(), ['One', 'Two', 'Three', scriptAt(baseURL) + STORY])}?print-pdf`)
+  const lab = page.locator('.pdf-page netsplit-lab')
+  const inside = lab.frameLocator('iframe')
+  const entry = inside.locator('[data-entry="n1:3"]')
+  for (const part of [entry, inside.locator('.caption h2')]) await expect.poll(() => part.evaluate(opacityOf)).toBe(1)
+  await expect(inside.locator('.notice')).toHaveCount(0)
+  await expect(lab).not.toBeInViewport()
+})
+
+function opacityOf(part: Element): number {
+  let opacity = 1
+  for (let one: Element | null = part; one !== null; one = one.parentElement)
+    opacity *= Number(getComputedStyle(one).opacity)
+  return opacity
+}

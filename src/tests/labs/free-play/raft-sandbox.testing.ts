@@ -1,0 +1,47 @@
+import { ms } from '../../../base/units.ts'
+import type { Effect } from '../../../contract/controls/control.ts'
+import { findControl } from '../../../contract/controls/find-control.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { cutOff } from '../../../contract/situation/faults.ts'
+import type { Situation } from '../../../contract/situation/situation.ts'
+import { Player, type Screen } from './player.testing.ts'
+import { lab } from '../../../labs/raft/lab.ts'
+import type { Action } from '../../../labs/raft/types.ts'
+import type { RaftView } from '../../../labs/raft/view-model/view-types.ts'
+
+const SIGNS = { done: '✓ ', failed: '✗ ', now: '▶ ', coming: '' }
+
+export const stripOf = ({ phases = [] }: Situation): string =>
+  phases.map(({ state, text }) => SIGNS[state] + text).join(' › ')
+
+export const fault = (type: 'crash' | 'restart' | 'pause' | 'resume', process: string): Effect => ({
+  commands: [{ type, process }],
+})
+
+export const act = (process: string, action: Action): Effect => ({ commands: [{ type: 'act', process, action }] })
+
+/** Raft's sandbox, once its first leader is at rest. `watch` sees the screen every few milliseconds. */
+export async function sandbox(
+  change: { seed?: number; servers?: number } = {},
+  watch?: (screen: Screen<RaftView>) => void,
+) {
+  const raft: AnyLab = lab
+  const player = await Player.open(raft, raft.topics?.[0] as never, change)
+  const look = () => player.look<RaftView>()
+  /** Does something, and returns the successive headlines of the following milliseconds. */
+  const play = (move: string | Effect, time: number, inputs = {}) => {
+    player.press({ inputs })
+    const [refusal] = player.press(typeof move === 'string' ? (findControl(look().controls, move) as Effect) : move)
+    if (refusal !== undefined) throw new Error(refusal)
+    const told = Array.from({ length: time / 5 + 1 }, (_, i) => {
+      if (i > 0) player.wait(ms(5))
+      const screen = look()
+      watch?.(screen)
+      return screen.situation.text
+    })
+    return told.filter((text, i) => text !== told[i - 1])
+  }
+  const cut = (...ids: string[]) => cutOff(ids, look().context.world) as Effect
+  player.wait(ms(200))
+  return { player, look, play, cut, strip: () => stripOf(look().situation) }
+}
