@@ -118,6 +118,13 @@ export { asCause, chainOf, eventOf } from '../contract/situation/chain.ts'
 export { blockerOf, briefObstacle, crashOf, cutOff, obstacle, repairs, timerOf } from '../contract/situation/faults.ts'
 export type { Headline, Situate, Situation } from '../contract/situation/situation.ts'
 export type { Phase } from '../contract/situation/phase.ts'
+export {
+  actionPhase,
+  failedPhase,
+  phase,
+  type PhaseDraft,
+  phasesInOrder,
+} from '../contract/situation/phases-in-order.ts'
 export type {
   Cause,
   Request,
