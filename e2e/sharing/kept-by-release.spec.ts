@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../support/lab-page.ts'
+import { delayWorkers } from '../support/lag.ts'
 
 /** The local storage of a browser that used a release, the assignment's link, and the fingerprints of the last runs. */
 interface Kept {
@@ -122,6 +123,16 @@ test.describe('bcac9334', () => {
       answers: unknown
     }
     expect(await handIn(page)).toMatchObject({ format: 2, name: 'Zoë Müller', answers })
+  })
+
+  test('a step that is chosen while the draft’s run opens stays open', async ({ lab, page }) => {
+    await delayWorkers(page, 1_000)
+    await lab.open('?lab=ping')
+    await button(page, 'Share').click()
+    await page.getByRole('combobox', { name: 'Continue a draft' }).selectOption({ index: 1 })
+    await button(page, 'Step 1').click()
+    await lab.settled()
+    await expect(button(page, 'Step 1')).toHaveAttribute('aria-current', 'step')
   })
 
   test('the progress in Practice is kept', async ({ lab, page }) => {

@@ -110,7 +110,9 @@ async function openDraft(draft: Draft): Promise<boolean> {
   })
   setInputs({ picture })
   await frameAfter(() => client.open(run, [], [], Math.max(until, endOf(draft.steps))))
-  await openStep(Math.min(draft.open, draft.steps.length - 1))
+  // The editor is on screen while the run opens, so the writer may have chosen another step.
+  const { open, steps } = useMaker.getState().draft ?? draft
+  await openStep(Math.min(open, steps.length - 1))
   return true
 }
 
@@ -192,7 +194,7 @@ async function complete(): Promise<boolean> {
   actions.pause()
   await frameAfter(() => actions.seek(Math.max(get().reached, endOf(draft.steps))))
   await keepRun()
-  await openStep(draft.open)
+  await openStep((useMaker.getState().draft ?? draft).open)
   return true
 }
 
