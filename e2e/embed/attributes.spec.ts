@@ -31,3 +31,12 @@ test('on a slide of Marp, the clicker moves the deck while the lab has the focus
   await page.keyboard.press('PageDown')
   await expect(page).toHaveTitle('PageDown')
 })
+
+test('a lab whose height comes from a stylesheet is 16 / 10', async ({ page }) => {
+  const body = `<script src="netsplit-embed.classic.js"></script>
+    <style>netsplit-lab { height: 400px }</style><netsplit-lab lab="ping"></netsplit-lab>`
+  await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto('/host.html')
+  await page.waitForFunction('document.querySelector("netsplit-lab").state !== null')
+  expect(await page.locator('netsplit-lab').boundingBox()).toMatchObject({ width: 640, height: 400 })
+})

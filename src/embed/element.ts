@@ -9,6 +9,7 @@ import { isDocumentRead, pageFor } from './home.ts'
 import { hasClicker, isInBareReveal, isInDeck, keysOf, pressOnPage } from './keys.ts'
 import { Walk } from './walk.ts'
 import { fileFragment } from './file.ts'
+import { isSizedByPage, styles } from './styles.ts'
 
 /** The element's events by name. `detail` is the lab's message. */
 export interface LabEvents {
@@ -182,6 +183,7 @@ export class NetsplitLab extends Base {
     if (this.#frame !== null) return
     const why = whyNotHere()
     if (why !== null) return this.#fail(why)
+    if (isSizedByPage(this)) this.toggleAttribute('data-netsplit-sized', true)
     const frame = document.createElement('iframe')
     frame.title = this.#label()
     frame.allow = 'fullscreen'
@@ -315,30 +317,3 @@ export class NetsplitLab extends Base {
 }
 
 const NOTHING_ASKED = { step: null, playing: null, resting: false }
-
-/**
- * Outside a deck, a narrow lab needs more height than 16 / 10 gives. A spacer supplies it, because unlike `min-height`
- * it yields to the page's `height` and `aspect-ratio`.
- */
-const IN_A_COLUMN = ':not([size="slide"], [size="projector"], [clicker], [style*="height"])'
-
-let sheet: CSSStyleSheet | null = null
-
-/** A constructed stylesheet, which the host's Content Security Policy does not block. */
-function styles(): CSSStyleSheet {
-  if (sheet !== null) return sheet
-  sheet = new CSSStyleSheet()
-  sheet.replaceSync(`
-    :host { display: block; position: relative; box-sizing: border-box; aspect-ratio: 16 / 10; max-width: 100%; min-width: min(320px, 100%); min-height: 240px; overflow: hidden; }
-    :host([data-netsplit-deck="reveal"]) { width: 100%; aspect-ratio: 16 / 9; }
-    :host([data-netsplit-deck="slidev"]) { width: 100%; aspect-ratio: 2; }
-    :host([data-netsplit-deck="marp"]) { width: 100%; aspect-ratio: 9 / 4; }
-    :host(${IN_A_COLUMN}) { aspect-ratio: auto; }
-    :host(${IN_A_COLUMN})::before { content: ""; display: block; padding-top: max(62.5%, clamp(600px, 720px + 3 * (640px - 100%), 720px)); }
-    :host([hidden]) { display: none; }
-    iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; color-scheme: auto; }
-    div { position: absolute; inset: 0; display: grid; place-content: center; justify-items: center; gap: 0.8em; padding: 1.5em; background: Canvas; color: CanvasText; font: clamp(15px, 1em, 26px) / 1.4 system-ui, sans-serif; text-align: center; overflow-wrap: anywhere; }
-    button { font: inherit; }
-  `)
-  return sheet
-}
