@@ -101,7 +101,7 @@ async function openDraft(draft: Draft): Promise<boolean> {
   if (!read.ok || lab === null) return false
   const { run, until, picture } = read.value.scenario
   leaveLink()
-  useMaker.setState({ draft })
+  useMaker.setState({ draft, deleted: null })
   enterLab(lab, {
     mode: { type: 'editor' },
     dialog: null,
@@ -110,9 +110,12 @@ async function openDraft(draft: Draft): Promise<boolean> {
   })
   setInputs({ picture })
   await frameAfter(() => client.open(run, [], [], Math.max(until, endOf(draft.steps))))
-  // The editor is on screen while the run opens, so the writer may have chosen another step.
+  // The editor is on screen while the run opens, so the writer may have chosen or deleted a step.
   const { open, steps } = useMaker.getState().draft ?? draft
-  await openStep(Math.min(open, steps.length - 1))
+  const { deleted } = useMaker.getState()
+  const opening = openStep(Math.min(open, steps.length - 1))
+  useMaker.setState({ deleted })
+  await opening
   return true
 }
 
@@ -143,14 +146,19 @@ useStore.subscribe((state, before) => {
   if (making === 'edit' && run !== null && before.run !== null && run !== before.run) void keepRun()
 })
 
+/** Counts the calls of `openStep`, so that only the last one moves the run. */
+let turns = 0
+
 /** Opens a step in the editor and shows its moment, which is before the commands of its instant. */
 export async function openStep(open: number): Promise<void> {
+  const turn = ++turns
   change((draft) => ({ ...draft, open }))
   const at = useMaker.getState().draft?.steps[open]?.at ?? 0
   const command = get().run?.commands.find((one) => one.at === at)
   actions.pause()
   if (command === undefined) return await frameAfter(() => actions.seek(at))
   if (at > 0) await frameAfter(() => actions.seek(at - 1))
+  if (turn !== turns) return
   const before = at > 0 ? (get().frame?.moment.steps ?? 0) : 0
   await frameAfter(() => client.showMoment({ at, steps: before + (command.within ?? 0) }))
 }
