@@ -12,7 +12,9 @@ test('a run is there again after a reload, and among the last ones on a fresh pa
   await lab.dispatch({ type: 'crash', process: 'n1' })
   const crashed = await lab.seek(900)
   const fingerprint = await lab.fingerprint()
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('netsplit.runs') ?? '')).toContain('"commands":1')
+  await expect
+    .poll(() => page.evaluate(() => JSON.parse(localStorage.getItem('netsplit.runs') ?? '[]') as unknown[]))
+    .toContainEqual(expect.objectContaining({ at: 900_000, commands: 1 }))
 
   await page.reload()
   await pageReady(page)

@@ -41,6 +41,7 @@ test('the lab menu opens the story, whose message can be edited', async ({ lab, 
   await page.getByRole('menuitem', { name: /^Messages as bytes/ }).click()
   const tool = page.getByRole('region', { name: 'Bytes' })
   await expect(page.getByRole('region', { name: 'Caption' })).toHaveText(/^As JSON, this message takes 23\sbytes/)
+  await lab.settled()
   for (let beat = 1; beat < 5; beat++) await page.keyboard.press('ArrowRight')
   await expect(tool.getByRole('img', { name: 'Protocol Buffers: 7 bytes' })).toBeVisible()
   await tool.getByRole('textbox').fill('{"name": "Ada", "age": 300}')

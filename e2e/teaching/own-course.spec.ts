@@ -159,6 +159,7 @@ test('a course file names its error, counts a solved challenge, and can be rearr
   for (const process of ['n1', 'n2']) await lab.dispatch({ type: 'fire', process, timer: 'election' })
   await lab.until('violation of "Election Safety"')
   await button(page, 'Back to the course').click()
+  await lab.settled()
   await page.reload()
   await expect(button(page, /^Two leaders/)).toContainText('Done')
   await button(page, /^Homework 1/).click()
