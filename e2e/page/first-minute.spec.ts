@@ -82,9 +82,10 @@ test('the answer to a read stays in the caption', async ({ lab }) => {
 })
 
 test('says that nobody leads while a write waits for a leader', async ({ lab }) => {
-  await lab.openPlaying()
-  await lab.dispatch({ type: 'crash', process: await lab.leader() })
+  await lab.open()
+  const { atMs } = await lab.dispatch({ type: 'crash', process: await lab.leader() })
   await lab.write()
+  await lab.seek(atMs + 50)
   await expect(lab.caption).toContainText(/n\d is down, so Ada’s x = 1 depends on the leader that the others elect/)
   await lab.until('there is a leader')
   await expect(lab.caption).toContainText(/n\d wins term/)
