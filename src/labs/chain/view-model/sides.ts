@@ -1,4 +1,4 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { type ProcessId, seconds, type World } from '../../../kit/index.ts'
 import { ancestor, contains, type Entry, entryOf, forkOf } from '../protocol/block.ts'
 import type { Chain } from '../types.ts'
 import { heaviestTip, lastTip, nodeState, runningNodes, storedTip } from './states.ts'
@@ -97,4 +97,22 @@ function forkSides(world: World<Chain>, best: Entry): Sides | null {
   const isSecond = (tip: Entry | undefined): boolean =>
     tip === undefined || tip.block.height <= height ? heads[1] === best : contains(heads[1], ancestor(tip, height + 1))
   return { kind: 'fork', heads, second: world.ids('server').filter((id) => isSecond(lastTip(world, id))) }
+}
+
+/** A younger block may still be on its way. */
+const RELAY_TIME = seconds(2)
+
+/** The nodes that do not mine on the end of their branch, heaviest first, each with the last block that it shares. */
+export function straysOf(world: World<Chain>, sides: Sides | null, best: Entry) {
+  return world
+    .ids('server')
+    .flatMap((id) => {
+      const lane = Number(sides?.second.includes(id) ?? false)
+      const [tip, head] = [nodeState(world, id)?.tip, sides?.heads[lane] ?? best]
+      const isCheat = lane === 1 && (sides?.kind === 'copy' || sides?.kind === 'secret')
+      if (tip === undefined || isCheat || tip.block.id === head.block.id) return []
+      const fork = forkOf(tip, head).block.height
+      return world.now - ancestor(head, fork + 1).block.time * 1000 < RELAY_TIME ? [] : { id, tip, lane, fork }
+    })
+    .toSorted((a, b) => b.tip.work - a.tip.work)
 }
