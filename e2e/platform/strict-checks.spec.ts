@@ -1,3 +1,4 @@
+import { expectFixtureOptions } from '../../src/playwright/options.ts'
 import { expect, test } from '../../src/playwright/index.ts'
 
 test('an unknown option fails, and names the nearest', async ({ lab }) => {
@@ -10,6 +11,7 @@ test('an unknown option fails, and names the nearest', async ({ lab }) => {
   await expect(lab.open('raft/leader-crash', { sed: 3 } as never)).rejects.toThrow('did you mean seed?')
   await expect(lab.write('x = 5', { limitMS: 3 } as never)).rejects.toThrow('did you mean limitMs?')
   expect(() => test.use({ labQeury: '?lab=ring' } as never)).toThrow('did you mean labQuery?')
+  expect(() => expectFixtureOptions('use', { labQueue: 1, labScript: '' })).not.toThrow()
 })
 
 test('a strict check fails on nothing, and a failure gives the measured share', async ({ lab }) => {

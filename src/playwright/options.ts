@@ -1,4 +1,4 @@
-import { didYouMean } from '../base/did-you-mean.ts'
+import { isSlipOf } from '../base/did-you-mean.ts'
 import { optionsProblem } from '../cli/options-problem.ts'
 
 export function expectOptions(call: string, options: unknown, known: readonly string[]): void {
@@ -12,7 +12,7 @@ const OF_FIXTURE = ['labQuery', 'labStrict']
 export function expectFixtureOptions(call: string, options: object): void {
   for (const name of Object.keys(options)) {
     if (!/^lab/i.test(name) || OF_FIXTURE.some((own) => name.startsWith(own))) continue
-    const hint = didYouMean(name, OF_FIXTURE)
-    if (hint !== '') throw new TypeError(`${call}: unknown option “${name}”${hint}`)
+    const meant = OF_FIXTURE.find((own) => isSlipOf(name, own))
+    if (meant !== undefined) throw new TypeError(`${call}: unknown option “${name}”; did you mean ${meant}?`)
   }
 }
