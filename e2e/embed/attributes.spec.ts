@@ -32,11 +32,13 @@ test('on a slide of Marp, the clicker moves the deck while the lab has the focus
   await expect(page).toHaveTitle('PageDown')
 })
 
-test('a lab whose height comes from a stylesheet is 16 / 10', async ({ page }) => {
+test('a lab whose height comes from a stylesheet is 16 / 10, and so is one in a deck', async ({ page }) => {
   const body = `<script src="netsplit-embed.classic.js"></script>
-    <style>netsplit-lab { height: 400px }</style><netsplit-lab lab="ping"></netsplit-lab>`
+    <style>body > netsplit-lab { height: 400px }</style><netsplit-lab lab="ping"></netsplit-lab>
+    <div data-marpit-svg><netsplit-lab lab="ping" style="width: 480px"></netsplit-lab></div>`
   await page.route('**/host.html', (route) => route.fulfill({ contentType: 'text/html', body }))
   await page.goto('/host.html')
   await page.waitForFunction('document.querySelector("netsplit-lab").state !== null')
-  expect(await page.locator('netsplit-lab').boundingBox()).toMatchObject({ width: 640, height: 400 })
+  expect(await page.locator('div > netsplit-lab').boundingBox()).toMatchObject({ width: 480, height: 300 })
+  expect(await page.locator('body > netsplit-lab').boundingBox()).toMatchObject({ width: 640, height: 400 })
 })

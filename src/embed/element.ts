@@ -90,6 +90,7 @@ export class NetsplitLab extends Base {
   }
 
   connectedCallback(): void {
+    if (toolOf(this) !== undefined) this.toggleAttribute('data-netsplit-sized', true)
     this.#joinDeck()
     if (this.hasAttribute('waits') || (hasClicker(this) && awaitsPaper(this))) return
     this.#observer = hasClicker(this) ? awaitPreview(this, () => this.#load()) : null

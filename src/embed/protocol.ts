@@ -32,6 +32,9 @@ export type ToLab = { netsplit: typeof PROTOCOL; id?: string } & Request
 /** A message from a lab: a reply, with the request's `id` in `re`, or a subscribed event. */
 export type FromLab = { netsplit: typeof PROTOCOL; re?: string } & LabMessage
 
+/** Another released name of `LabMessage`. */
+export type Told = LabMessage
+
 export type LabMessage =
   /** The frame is Netsplit and is loading its code. */
   | { type: 'loading' }
