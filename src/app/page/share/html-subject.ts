@@ -12,9 +12,10 @@ import { isPlayedByHand, playedDraft } from '../../teach/maker/played-draft.ts'
 /** The story or lesson on screen, or else the user's actions, or else the moment that `address` opens. */
 export function htmlSubject(address: string): HtmlSubject {
   const state = useStore.getState()
-  const { lab, scenario, detour } = state
+  const { lab, scenario, detour, run } = state
   const id = lab?.engine.id ?? ''
-  const inside = chosenServer(state)?.server
+  // The file may begin before a server has joined.
+  const inside = run?.setup.processes.find((one) => one.id === chosenServer(state)?.server)?.id
   const own = (says: string, link: () => Promise<string>): HtmlSubject => ({
     name: [id, 'run'],
     says,
@@ -22,8 +23,13 @@ export function htmlSubject(address: string): HtmlSubject {
     content: async () => ({ query: { theme: state.theme, ...(inside && { inside }) }, link: await link() }),
   })
   if (!scenario?.steps.length && isPlayedByHand(state)) return own('Each click plays one of your actions.', playedLink)
-  const told = scenario ?? detour?.scenario
-  if (told && (told.id || told.source)) return toldSubject(told, [id, told.title], [id, ...labsOf(told)])
+  const hasStorySetup = JSON.stringify(detour?.run.setup) === JSON.stringify(run?.setup)
+  const told = scenario ?? (hasStorySetup ? detour?.scenario : undefined)
+  if (told && (told.id || told.source)) {
+    // A scenario that came in a link has no source, but may have another seed.
+    const seed = told.runs === undefined ? run?.setup.seed : undefined
+    return toldSubject({ ...told, seed }, [id, told.title], [id, ...labsOf(told)])
+  }
   return own('This run, waiting at this moment.', async () => linkIn(address))
 }
 
@@ -40,12 +46,14 @@ export function sidesSubject(plan: SidesPlan): HtmlSubject {
 }
 
 function toldSubject(
-  { id, source }: { id: string; source?: LessonFile | undefined },
+  told: { id: string; source?: LessonFile | undefined; seed?: number | undefined },
   name: readonly string[],
   labs: readonly string[],
 ): HtmlSubject {
+  const { id, source } = told
+  const seed = source?.seed ?? told.seed
   const file = id === '' ? source : undefined
-  const named = { scenario: id, ...(source && { seed: String(source.seed) }) }
+  const named = { scenario: id, ...(seed !== undefined && { seed: String(seed) }) }
   return {
     name,
     says: `All steps from the first${file && hasNotes(file) ? ', with your speaker notes' : ''}.`,
