@@ -26,12 +26,15 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
 
   await page.getByRole('button', { name: 'Next step' }).click()
   await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('A leader takes writes')
+  // Back must not depend on how far the run has played.
+  await page.evaluate('document.querySelector("#lab").pause()')
   await expect(page.locator('#lab iframe')).toHaveAttribute('title', 'A leader crashes')
   await page.getByRole('button', { name: 'Crash n1' }).click()
   await expect(inside.locator('[data-server="n1"]')).toHaveAccessibleName(/down/)
   await page.getByRole('button', { name: 'Back' }).click()
   await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers, no leader')
 
+  await page.evaluate('document.querySelector("#lab").play()')
   // The focus goes into the lab, and with it the keys.
   await page.locator('#lab').evaluate((one) => one.focus())
   await expect(inside.getByRole('button', { name: 'Pause', exact: true })).toBeVisible()

@@ -61,9 +61,15 @@ test('comes back at its moment, and says so, when its worker dies', async ({ lab
 
 test('plays as soon as its code can be loaded', async ({ lab, page }) => {
   let refused = 0
-  await page.route('**/assets/worker-*.js', (route) => (++refused <= 2 ? route.abort() : route.continue()))
+  let alerted = Promise.resolve()
+  await page.route('**/assets/worker-*.js', async (route) => {
+    if (++refused <= 2) return await route.abort()
+    await alerted
+    await route.continue()
+  })
   await page.goto('/')
-  await expect(page.getByRole('alert')).toContainText('could not be loaded')
+  alerted = expect(page.getByRole('alert')).toContainText('could not be loaded')
+  await alerted
   await pageReady(page)
   const { atMs } = await lab.state()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(atMs)

@@ -81,7 +81,7 @@ test.describe('in Firefox', () => {
 
   test('the one file from disk runs like the served page @firefox', async ({ lab, page }) => {
     const file = pathToFileURL(`${root}dist-single/netsplit.html`).href
-    await page.goto(`${file}?scenario=raft/leader-crash&seed=7`)
+    await page.goto(`${file}?scenario=raft/leader-crash&seed=7&paused`)
     await pageReady(page)
     await lab.until('there is a leader')
     const fromDisk = await lab.fingerprint()

@@ -29,7 +29,7 @@ test('opens again without a network after the first visit, from a folder under a
   // In Firefox a page that is left while code is on its way says so.
   const stands = async () => browserName === 'firefox' && (await page.waitForLoadState('networkidle'))
   const server = await serveFolder(`${root}dist`, '/some/where/deep/')
-  await page.goto(`${server.url}?scenario=raft/leader-crash&seed=7`)
+  await page.goto(`${server.url}?scenario=raft/leader-crash&seed=7&paused`)
   // The page that brought the worker is served by it, too: all is kept by then.
   await pageReady(page)
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
