@@ -5,7 +5,7 @@ import { compareVectors } from '../../protocol/logical-clocks.ts'
 import type { Outcome } from '../../protocol/operations.ts'
 import { idOf, orderBy } from '../../view-model/order.ts'
 import { selectionOf } from '../../view-model/selection.ts'
-import { latestPair, usualClock } from '../../view-model/subject.ts'
+import { latestPair, shownClock } from '../../view-model/subject.ts'
 import { stampOf } from '../../view-model/times.ts'
 import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import { friendOf, keyOf } from '../../view-model/words.ts'
@@ -51,7 +51,7 @@ export function outcome(
   const knew = `${who(newer.friend)} knew of ${valueOf(older)} when proposing ${valueOf(newer)}.`
   if (isLastWrite(config))
     return { state: 'calm', text: `${replaces}.${news}`, why: `${knew} The newer plan also has the higher stamp.` }
-  const clock = selectionOf(inputs).clock ?? usualClock(events, config, view.display.shown)
+  const clock = shownClock(events, config, selectionOf(inputs).clock, view.display.shown)
   const why = `${knew} The friends compare version vectors, which record that, so no wall clock can mislead them.`
   return orderBy(clock, older, newer) === 'after'
     ? {
@@ -66,14 +66,14 @@ export function outcome(
 function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: EventView): Headline {
   const holder = view.friends.find(({ notes }) => versionsOf(notes, keyOf(view)).length > 1)
   const rule = isLastWrite(config)
-    ? 'When they meet, only the higher stamp survives.'
+    ? 'The higher stamp will win.'
     : holder
       ? `${who(holder.id)} keeps both.`
       : 'Neither knew of the other.'
   return {
     state: 'calm',
-    text: `${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
-    why: 'No chain of letters leads from one proposal to the other, so each vector is ahead in one count. Wall and Lamport clocks hide that, because they put all events in one order.\nA friend who holds both settles the clash with a new proposal.',
+    text: `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
+    why: 'No chain of letters leads from one proposal to the other, so each vector is ahead in one count. Wall and Lamport clocks hide that, because they put all events in one order. To keep both, the friends compare version vectors, whichever clock is shown.\nA friend who holds both settles the clash with a new proposal.',
   }
 }
 

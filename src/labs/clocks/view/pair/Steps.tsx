@@ -80,8 +80,8 @@ const MIDDLE = { anchor: 'middle' } as const
 /** On the upper path, a letter's arrow passes below the stone. */
 const BESIDE_LETTER = {
   decided: MIDDLE,
-  told: { x: 5, anchor: 'end' },
-  heard: { x: -8, anchor: 'start' },
+  told: { x: -3, anchor: 'end' },
+  heard: { x: 6, anchor: 'start' },
 } as const
 
 const TENSES = { before: 'past', after: 'future', neither: 'neither' }
