@@ -2,7 +2,7 @@ import { hueColor, hueInk, memoByValue } from '../../../../ui/index.ts'
 import { requestHue, short, wordsOf } from '../../narration/labels.ts'
 import { INK, onPaper, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
-import type { Progress } from './progress.ts'
+import type { Progress } from '../../view-model/progress.ts'
 import { hasTrays } from './Trays.tsx'
 
 interface PlaqueProps {

@@ -5,7 +5,7 @@ import { Mask, MASK_RED } from '../figures/Mask.tsx'
 import { INK, onPaper, paint, PAPER, SEAL_GREEN } from '../figures/paint.ts'
 import { Seal } from '../figures/Paper.tsx'
 import { columnX, type Office, valueOf } from './layout.ts'
-import type { Tally } from './progress.ts'
+import type { Tally } from '../../view-model/progress.ts'
 import { hasRemarks } from './Remarks.tsx'
 
 interface VotesProps {
