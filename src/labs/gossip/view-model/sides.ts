@@ -21,13 +21,14 @@ function viewSide(world: World<Gossip>, side: readonly ProcessId[], ids: readonl
   const own = new Set(side)
   const live = side.filter((id) => isLive(world, id))
   const others = ids.filter((id) => !own.has(id))
-  let [dead, doubted] = [0, 0]
+  let [dead, doubted, forgotten] = [0, 0, 0]
   const living = others.filter((id) => world.status(id) !== 'down')
   for (const other of living) {
     const beliefs = live.map((id) => beliefOf(world, id, other))
     if (2 * beliefs.filter((one) => one !== 'alive' && one !== 'suspect').length > live.length) dead++
     else if (beliefs.some((one) => one !== 'alive')) doubted++
+    if (2 * beliefs.filter((one) => one === 'unknown').length > live.length) forgotten++
   }
   const isHeard = others.some((other) => side.some((id) => !world.isCut(id, other)))
-  return { ids: side, running: live.length, others: living.length, dead, doubted, isHeard }
+  return { ids: side, running: live.length, others: living.length, dead, doubted, forgotten, isHeard }
 }

@@ -133,6 +133,8 @@ export interface SideView {
   others: number
   dead: number
   doubted: number
+  /** Those of `dead` for which most here have no row any more. */
+  forgotten: number
   /** Whether its messages reach another side, because the cut is one-way. */
   isHeard: boolean
 }

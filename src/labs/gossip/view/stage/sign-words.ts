@@ -152,9 +152,13 @@ function bannerOf(side: SideView, point: Point): Sign {
   }
 }
 
-function beliefOf({ running, dead, doubted }: SideView): string[] {
+function beliefOf({ running, dead, doubted, forgotten }: SideView): string[] {
   const s = running === 1 ? 's' : ''
   if (running === 0) return ['all down']
+  if (forgotten > 0)
+    return forgotten === dead
+      ? [`${running === 1 ? 'has' : 'have'} forgotten\n${plural(dead, 'other')}`, `forgot ${dead}`]
+      : [`think${s} ${dead - forgotten} dead,\nforgot ${forgotten}`, `gave up ${dead}`]
   if (dead > 0) return [`wrongly think${s}\n${dead} ${dead === 1 ? 'is' : 'are'} dead`, `“${dead} dead”`]
   return doubted > 0
     ? [`suspect${s} ${plural(doubted, 'other')}`, `suspect${s} ${doubted}`]

@@ -76,7 +76,9 @@ function costOf({ cost, record, settings }: GossipView): string[] {
   const last = record.rounds.length - 1
   const split = `${total}, ${countText(record.laterCalls)} of them after ${record.inRounds ? `round ${last}` : secondsText(last * record.interval)}`
   return [
-    ...(settings.mode === 'memberlist' ? [`${split}. A server makes up to ${settings.mostCalls}.`] : []),
+    ...(settings.mode === 'memberlist'
+      ? [`${split}. Each server’s limit is ${plural(settings.mostCalls, 'call')}.`]
+      : []),
     split,
     total,
   ]
