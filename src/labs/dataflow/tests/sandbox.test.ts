@@ -88,3 +88,65 @@ it('suggests exactly once after an overcount, which no restart undoes', async ()
   expect(situation.text).toMatch(/is counted \d+ times|too many/)
   expect(offers.slice(0, 2).map(({ label }) => label)).toEqual(['Count exactly once', 'Restart w5'])
 })
+
+const stepsOf = (player: Player) => player.look().situation.phases?.map(({ id, state }) => `${id} ${state}`)
+
+it('shows a job’s stages as steps under one headline', async () => {
+  const player = await open('mapreduce')
+  const headlines = new Set<string>()
+  expect(stepsOf(player)).toEqual(['map now', 'to reduce coming', 'reduce coming'])
+  for (let i = 0; i < 50; i++) {
+    headlines.add(player.look().situation.text)
+    player.wait(seconds(0.2))
+  }
+  expect([headlines.size, stepsOf(player)]).toEqual([2, ['map done', 'to reduce done', 'reduce done']])
+})
+
+it('stalls only the words of a dead count task, and its tickets explain each wrong count', async () => {
+  const player = await open('storm')
+  player.wait(seconds(21))
+  for (const id of ['m1', 'w5']) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(20))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^w5’s words stall, and others count twice/)
+  const words = view.tickets.flatMap((ticket) => ticket.words)
+  for (const { word, count, due, task } of view.jars) {
+    const errors = words.filter((one) => one.word === word && (one.isMissing || one.count > one.truth))
+    expect(
+      errors.reduce((sum, one) => sum + one.count - one.truth, 0),
+      word,
+    ).toBe(count - due)
+    expect(Math.sign(count - due), word).toBe(task === 1 ? -1 : 1)
+  }
+})
+
+it('blames only the lines that go to a dead split task, while the speed view grows', async () => {
+  const player = await open('lambda')
+  player.wait(seconds(56))
+  for (const id of ['m1', 'w3']) player.press({ commands: [{ type: 'crash', process: id }] })
+  const before = player.look<FlowView>().view.followed.count
+  player.wait(seconds(20))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^Lines sent to w3 time out/)
+  expect(view.followed.count).toBeGreaterThan(before)
+  expect(view.log.reduce((sum, { count }) => sum + count, 0)).toBe(view.followed.count)
+})
+
+it('calls a count wrong after the bug is fixed, until a batch run has repaired it', async () => {
+  const player = await open('lambda')
+  const choose = (label: string) =>
+    player.press(
+      must(
+        player.look().offers.find((one) => one.label === label),
+        label,
+      ),
+    )
+  choose('Deploy a bug')
+  player.wait(seconds(24))
+  choose('Fix the bug')
+  expect(player.look().situation.text).toMatch(/“raven” is \d too low. It stays wrong until a batch run/)
+  expect(stepsOf(player)).toEqual(['action done', 'start now', 'recount coming', 'view coming'])
+  player.wait(seconds(14))
+  expect(player.look().situation.text).toBe('A batch run has repaired the count of “raven”.')
+  expect(stepsOf(player)).toEqual(['action done', 'start done', 'recount done', 'view done'])
+})

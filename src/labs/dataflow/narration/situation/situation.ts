@@ -1,8 +1,8 @@
-import { chainOf, eventOf, listOf, sidesOf, type Situate, type Suggestion } from '../../../../kit/index.ts'
-import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
-import type { Action } from '../../types.ts'
+import { actionPhase, listOf, phasesInOrder, sidesOf, type Situate, type Suggestion } from '../../../../kit/index.ts'
+import { type Config, isBatch, LOG, MASTER, STORE } from '../../protocol/config.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { job } from './job.ts'
+import { batchPhases, hasStartedRun, jobPhases, streamPhases } from './phases.ts'
 import { lambda, storm } from './stream.ts'
 import { nameOf, type Now } from './words.ts'
 
@@ -10,17 +10,18 @@ export const situate: Situate<FlowView> = (view, context) => {
   const now = { ...context, view, config: context.world.config as Config }
   const { suggestions = [], ...told } = { mapreduce: job, rdd: job, stream: storm, lambda }[view.system](now)
   const run = view.system === 'lambda' ? 'a batch run' : 'the job'
-  // The answer to a request is in Ada's bubble, and causes nothing.
+  const action = actionPhase(context)
+  const isStart = view.system !== 'rdd' && hasStartedRun(now)
+  const phases = [
+    action && isStart ? { ...action, text: `You started ${run}` } : action,
+    ...(isBatch(now.config) ? jobPhases(now, told) : streamPhases(now, told)),
+    ...(view.system === 'lambda' ? batchPhases(now, told) : []),
+  ]
   return {
     ...told,
     why: told.why && told.why + (told.state !== 'calm' ? sides(now) : ''),
     suggestions: suggestions.map((one) => one && byRole(now, one)),
-    causes: chainOf({ ...context, request: undefined }).map((cause) => {
-      const event = eventOf(context, cause)
-      const action = event?.action as Action | undefined
-      const isStart = view.system !== 'rdd' && action?.type === 'run' && action.program === 'collect'
-      return isStart ? { ...cause, text: `${event?.actor} started ${run}` } : cause
-    }),
+    phases: phasesInOrder(phases, ['count', 'ack', 'give-up', 'start', 'move']),
   }
 }
 
