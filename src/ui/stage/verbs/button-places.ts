@@ -1,4 +1,4 @@
-import { add, between, type Box, boxAround, distance, overlaps, type Point, steps } from '../geometry.ts'
+import { add, between, type Box, boxAround, clamp, distance, overlaps, type Point, steps } from '../geometry.ts'
 import { clearance, type Line } from '../scene/cut-lines.ts'
 import { inset, middleOf, pathThrough } from '../scene/layout.ts'
 
@@ -15,6 +15,9 @@ const PLACES = [
   [0, -1],
   [0, 1],
 ] as const
+
+/** A place's distance from the middle. One beyond the edge stays close to it, however large the mark is. */
+const offsetOf = (share: number, half: number): number => clamp(share * half, -half - 12, half + 12)
 
 /** Half the width of a finger's target, in pixels. */
 const FINGER = 22
@@ -62,8 +65,8 @@ function placePowerButtons(stage: Element): void {
       taken.filter((box) => overlaps(box, boxAround(at, r, r))).length
     const reach = (size: number) => Math.max(FINGER + 1, size / 2 - 4 * scale)
     const around = PLACES.map(([dx, dy]) => ({
-      x: middleOf(server).x + dx * reach(server.width),
-      y: middleOf(server).y + dy * reach(server.height),
+      x: middleOf(server).x + offsetOf(dx, reach(server.width)),
+      y: middleOf(server).y + offsetOf(dy, reach(server.height)),
     }))
     // It stays where it is for as long as that is free, and never moves from under the pointer.
     const now = middleOf((disc.querySelector('.verb-face') as Element).getBoundingClientRect())
@@ -92,7 +95,7 @@ function placeLetters(stage: Element): void {
     const { a: scale = 1 } = letter.getScreenCTM() ?? {}
     const [tint = room, r] = [tints[i], 11 * scale]
     const placeOf = (dx: number, dy: number) =>
-      add(middleOf(tint), { x: dx * (tint.width / 2 - 7 * scale), y: dy * (tint.height / 2 - 7 * scale) })
+      add(middleOf(tint), { x: offsetOf(dx, tint.width / 2 - 7 * scale), y: offsetOf(dy, tint.height / 2 - 7 * scale) })
     const cost = (at: Point) =>
       Number(gapTo(at, room) > -r) * 10 +
       taken.filter((box) => overlaps(box, boxAround(at, r, r))).length * 2 +
@@ -158,7 +161,7 @@ function breakWalls(stage: Element): void {
   for (const { wall, scale, points } of walls) {
     const pieces: Point[][] = [[]]
     for (const { at, onPage } of points) {
-      if (taken.some((box) => overlaps(box, boxAround(onPage, 4 * scale, 6 * scale)))) pieces.push([])
+      if (taken.some((box) => overlaps(box, boxAround(onPage, 2 * scale, 6 * scale)))) pieces.push([])
       else pieces.at(-1)?.push(at)
     }
     const d = pieces

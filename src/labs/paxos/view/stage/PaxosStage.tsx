@@ -100,7 +100,8 @@ function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasSci
   const frame = frameOf(room, ids.length, mode)
   const { size, headY } = frame
   const spot = { y: headY + size / 2, width: size, height: size }
-  const gaps = gapsInRow(ids, (i) => ({ x: columnX(frame, i - 0.5), y: frame.footY + (mode === 'keys' ? 34 : 10) }))
+  const y = mode !== 'keys' ? frame.footY + 10 : frame.footY + (room.narrow ? -14 : 34)
+  const gaps = gapsInRow(ids, (i) => ({ x: columnX(frame, i - 0.5), y }))
   return {
     frame,
     ...(hasScissors && frame.step - size > 28 && { gaps }),
@@ -110,20 +111,20 @@ function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasSci
   }
 }
 
-/** Where a cut runs, and where its label must not be: among the messages. With keys and enough room, it is a wall. */
-function cutRoomOf(frame: Frame, mode: Mode, count: number): Pick<Layout, 'area' | 'labels' | 'cutsAcross'> {
+/** Where a cut runs, and where its label must not be: among the messages. */
+function cutRoomOf(frame: Frame, mode: Mode, count: number): Pick<Layout, 'area' | 'labels'> {
   const { width, headY, footY, groundY, wall } = frame
   const area = (y: number, bottom: number) => ({ x: 0, y, width, height: bottom - y })
   const band = (top: number, bottom: number) => ({ x: width / 2, y: (top + bottom) / 2, width, height: bottom - top })
-  if (mode !== 'keys') return { area: area(headY - 28, groundY), labels: [band(footY, groundY)] }
-  if (wall === null) return { area: area(headY, footY) }
-  // The label goes to the foot of a wall, or above a server that is fenced in.
+  if (mode !== 'keys') return { area: area(0, groundY), labels: [band(footY, groundY)] }
+  if (wall === null) return { area: area(0, footY) }
+  // The label goes to the foot of a wall, or above a server in the middle.
   const gaps = Array.from({ length: count - 1 }, (_, i) => ({
     ...band(0, headY),
     x: columnX(frame, i + 0.5),
     width: 20,
   }))
-  return { area: area(wall.top, wall.bottom), labels: [band(headY, groundY), ...gaps], cutsAcross: true }
+  return { area: area(wall.top, wall.bottom), labels: [band(headY, groundY), ...gaps] }
 }
 
 const LOG_HUES: Readonly<Record<string, number>> = { Accept: OPEN_HUE, Accepted: OPEN_HUE, Chosen: CHOSEN_HUE }
