@@ -78,7 +78,7 @@ export function observe(world: World<Flow>, window: Window = {}, past?: Past): F
 }
 
 function answerIn({ now }: World<Flow>, past: Past): FlowView['answer'] {
-  const outcome = past?.history.records.findLast((record) => (record.return ?? Infinity) <= now)?.outcome as
+  const outcome = past?.history?.records.findLast((record) => (record.return ?? Infinity) <= now)?.outcome as
     | Outcome
     | undefined
   return outcome?.type === 'answer' ? outcome.count : (outcome?.type ?? null)

@@ -9,11 +9,9 @@ import { nameOf, type Now } from './words.ts'
 export const situate: Situate<FlowView> = (view, context) => {
   const now = { ...context, view, config: context.world.config as Config }
   const { suggestions = [], ...told } = { mapreduce: job, rdd: job, stream: storm, lambda }[view.system](now)
-  const run = view.system === 'lambda' ? 'a batch run' : 'the job'
   const action = actionPhase(context)
-  const isStart = view.system !== 'rdd' && hasStartedRun(now)
   const phases = [
-    action && isStart ? { ...action, text: `You started ${run}` } : action,
+    action && { ...action, text: deedOf(now) ?? action.text },
     ...(isBatch(now.config) ? jobPhases(now, told) : streamPhases(now, told)),
     ...(view.system === 'lambda' ? batchPhases(now, told) : []),
   ]
@@ -23,6 +21,15 @@ export const situate: Situate<FlowView> = (view, context) => {
     suggestions: suggestions.map((one) => one && byRole(now, one)),
     phases: phasesInOrder(phases, ['count', 'ack', 'give-up', 'start', 'move']),
   }
+}
+
+/** The user's action, where the lab has shorter words for it. */
+function deedOf(now: Now): string | undefined {
+  const { last, config } = now
+  if (last?.type === 'configure' && 'keepCapitals' in last.config)
+    return config.keepCapitals ? 'You deployed a bug' : 'You fixed the bug'
+  if (config.system === 'rdd' || !hasStartedRun(now)) return undefined
+  return `You started ${config.system === 'lambda' ? 'a batch run' : 'the job'}`
 }
 
 /** A repair calls a machine what the headline calls it. */

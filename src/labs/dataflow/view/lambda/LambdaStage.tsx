@@ -79,7 +79,7 @@ function Ribbons(drawn: Drawn) {
 function Workers({ view, layout: { bench, spots }, room }: Drawn & { room: Room }) {
   const workers = view.machines.filter(({ rack }) => rack !== null)
   const [width, y] = [bench.width / (workers.length + 1), bench.y + bench.height + 14]
-  const hasDuties = width > 120 && room.height - y > 30
+  const hasDuties = width > 150 && room.height - y > 30
   return (
     <>
       {!hasDuties && (

@@ -98,7 +98,7 @@ function Lid({ jar: { stamp, skips }, y, half, isTall }: { jar: Jar; y: number; 
       {skips !== null && (
         <Label
           {...words}
-          text={isTall ? ['repeat\nskipped', '↩'] : ['skipped', '↩']}
+          text={isTall ? ['repeat\nskipped', 'skip', '↩'] : ['skipped', 'skip', '↩']}
           lines={2}
           y={y + (isTall ? 48 : 36)}
           color="var(--ok)"

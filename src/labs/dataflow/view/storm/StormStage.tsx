@@ -101,7 +101,12 @@ type Drawn = { view: FlowView; layout: StormLayout }
 function Store({ view, layout: { jars, shelf } }: Drawn) {
   const { state } = view
   const hasRule = useAnswer('c1') === null && state === 'txid'
-  const board = shelf && { x: shelf.x + shelf.width * 0.24, y: 14, width: shelf.width * 0.6, height: shelf.y - 22 }
+  const board = shelf && {
+    x: shelf.x + shelf.width * 0.27,
+    y: 14,
+    width: shelf.width * 0.73 - 72,
+    height: shelf.y - 22,
+  }
   return (
     <>
       <Robot view={view} id="s1" title="store" color="var(--gold)" />

@@ -98,7 +98,7 @@ function Slip(props: Pick<TicketsProps, 'timeout' | 'isFlat'> & { ticket: Ticket
 function statusOf({ state, isReplay, isMoving, words }: Ticket): string[] {
   if (state !== 'open') return [state === 'next' ? 'to send' : 'done']
   if (isReplay && isMoving) return ['replay on its way', 'replaying', 'open']
-  return words.some(({ isMissing }) => isMissing) ? ['no ack: replay all in', 'replay all in', 'open'] : ['open']
+  return words.some(({ isMissing }) => isMissing) ? ['no ack: awaits replay', 'awaits replay', 'open'] : ['open']
 }
 
 const kindOf = ({ count, truth, isMissing }: Word) =>
