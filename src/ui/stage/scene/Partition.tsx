@@ -45,12 +45,14 @@ type BorderProps = { partition: Partition } & Pick<LabProps<unknown>, 'world'>
 /** The marks that get a tint and a letter. A client is on its server's side, unless it is cut off from that too. */
 function useLettered({ partition: { groups, hasLetters }, world }: BorderProps) {
   const { spots } = useScene().layout
-  return (hasLetters ? world.processes : []).flatMap(({ id, beside }) => {
+  const marks = (hasLetters ? world.processes : []).flatMap(({ id, beside }) => {
     const [spot, side] = [spots.get(id), groups.findIndex((ids) => ids.includes(beside ?? id))]
     if (spot === undefined || side < 0 || (beside && world.cuts.some(({ from, to }) => from === id && to === beside)))
       return []
     return { id, side, box: inset(boxOf(spot), -7) }
   })
+  // Processes that share a spot share its letter.
+  return marks.filter((mark) => mark === marks.find(({ box }) => box.x === mark.box.x && box.y === mark.box.y))
 }
 
 export function Tints(props: BorderProps) {
@@ -132,7 +134,7 @@ export function CutButtons({
       {!areGapsEnough &&
         partition.labels.map(({ at, sides: joined }) => (
           <Heal
-            key={`${at.x} ${at.y}`}
+            key={`${joined.join(' ')} ${at.x} ${at.y}`}
             {...{ at, isOneWay }}
             name={`Heal the cut between ${joined.map(sideNames).join(' and ')}`}
             onHeal={() => mend(joined)}
