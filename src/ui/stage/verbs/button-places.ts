@@ -112,6 +112,8 @@ function placeLetters(stage: Element): void {
 
 /** Nearby places for *Heal*, in stage units. */
 const SHIFTS = [0, -30, 30, -60, 60, -90, 90].flatMap((y) => [0, -60, 60].map((x) => ({ x, y })))
+/** The places that are tried if all nearby ones are taken. */
+const FAR_SHIFTS = steps(-150, 151, 15).flatMap((y) => steps(-360, 361, 20).map((x) => ({ x, y })))
 
 /** Moves each label of a cut that covers text to the nearest free place, on its wall if possible. */
 function placeHeals(stage: Element): void {
@@ -127,7 +129,7 @@ function placeHeals(stage: Element): void {
     const onWall = wallsIn(stage)
       .map(({ points }) => points.map(({ onPage }) => onPage))
       .find((points) => points.some((point) => distance(point, { x, y }) < now.height))
-    const at = [onWall ?? [], SHIFTS.map((shift) => add({ x, y }, shift, scale))]
+    const at = [onWall ?? [], ...[SHIFTS, FAR_SHIFTS].map((all) => all.map((shift) => add({ x, y }, shift, scale)))]
       .flatMap((places) => places.toSorted((a, b) => distance(a, { x, y }) - distance(b, { x, y })))
       .find((place) => {
         const box = boxAround(place, now.width / 2 + 2, now.height / 2 + 2)
