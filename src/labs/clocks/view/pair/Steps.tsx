@@ -76,14 +76,6 @@ export const Steps = memo(function Steps({ placed, subject, contest, notation, s
 
 const VERBS = { decided: 'plans', told: 'sends', heard: 'reads' }
 
-const MIDDLE = { anchor: 'middle' } as const
-/** On the upper path, a letter's arrow passes below the stone. */
-const BESIDE_LETTER = {
-  decided: MIDDLE,
-  told: { x: -3, anchor: 'end' },
-  heard: { x: 6, anchor: 'start' },
-} as const
-
 const TENSES = { before: 'past', after: 'future', neither: 'neither' }
 
 /** What the friend did, beside the stone. While one step is picked, the others say where they lie from it. */
@@ -117,7 +109,8 @@ function Deed(props: Pick<Props, 'placed' | 'subject' | 'contest'> & { event: Ev
           <Calendar {...page} y={-136} width={136} height={84} />
         </>
       )}
-      <Words text={text} y={radius + 22} {...(way < 0 ? BESIDE_LETTER[event.kind] : MIDDLE)} />
+      {/* The letters' arrows take the side that faces the river. */}
+      <Words text={text} y={(radius + 22) * (event.kind === 'decided' ? 1 : way)} />
     </>
   )
 }

@@ -42,7 +42,7 @@ export function ringPhases(view: ElectionView, context: SuggestionContext): Phas
   if (isOver && won === undefined) return [...start, failedPhase('lap', `the id ${best} does not come back`, last)]
   return [
     ...start,
-    phase('lap', won ? 'the ids go round' : `highest id so far: ${best}`, won),
+    phase('lap', won ? 'the ids go round' : `highest id so far: ${best}`, won !== undefined),
     phase('win', won ? all(winners, 'wins', 'win') : 'an id comes back', won),
     (isStuck ? failedPhase : phase)('announce', followers(view, winners), isOver && last),
   ]

@@ -101,6 +101,11 @@ function stopsOn(loop: Loop): [ProcessId, Stop][] {
   return places.map((place, i) => [ids[i] as ProcessId, { ...place, loop }])
 }
 
+const uprightAt = (x: number, { y, height }: Box): [Point, Point] => [
+  { x, y },
+  { x, y: y + height },
+]
+
 /** The servers stand along a closed road. Two `sides` get a road each, if there is room. */
 export function ringLayout(
   room: Room,
