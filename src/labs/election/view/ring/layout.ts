@@ -150,12 +150,7 @@ export function ringLayout(
   const route = (from: ProcessId, to: ProcessId) => (stops.has(from) && stops.has(to) ? lane(from, to, 0).route : null)
   const labels = [...stops.values()].map(({ x, y }) => ({ x, y, width: tag, height: 28 }))
   const alarm = { x: isSplit ? wall : middleOf(area).x, y: y + road / 2 + 16 }
-  const cutLines = [
-    [
-      { x: wall, y: area.y },
-      { x: wall, y: area.y + area.height },
-    ] as const,
-  ]
+  const cutLines = [uprightAt(wall, area)]
   return {
     ...frame,
     ...(isSplit && { cutLines }),

@@ -32,7 +32,7 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
   if (timer !== undefined) {
     return {
       state: 'waiting',
-      text: `${absent ?? 'Either army loses if it attacks alone'}. The armies decide at dawn.`,
+      text: `${absent ?? 'Only a joint attack wins'}. The armies decide at dawn.`,
       why: 'They must attack together, because either loses alone. At dawn, each attacks only if it has the messages that it expects. Nobody tells a general that a messenger was lost.',
       waitsUntil: timer.dueAt,
       suggestions,
