@@ -1,6 +1,6 @@
 import { plural } from '../../../../kit/index.ts'
 import { type Box, Label, middleOf, StagePart, useShows, Tag } from '../../../../ui/index.ts'
-import { busiestOf, evenShare } from '../../view-model/load.ts'
+import { busiestOf, evenShare } from '../../view-model/shards/load.ts'
 import type { EndedRequest, RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { shardColor } from '../colours.ts'
 import { conditionOf } from '../describe.ts'

@@ -1,8 +1,8 @@
-import type { ProcessId, Seen, World } from '../../../kit/index.ts'
-import type { Operation, Outcome } from '../protocol/operations.ts'
-import { covers } from '../protocol/store/versions.ts'
-import type { Ring } from '../types.ts'
-import type { EndedRequest, KeyView, RingLabView } from './view-types.ts'
+import type { ProcessId, Seen, World } from '../../../../kit/index.ts'
+import type { Operation, Outcome } from '../../protocol/operations.ts'
+import { covers } from '../../protocol/store/versions.ts'
+import type { Ring } from '../../types.ts'
+import type { EndedRequest, KeyView, RingLabView } from '../view-types.ts'
 
 const RECENT = 60
 /** A request that times out ends long after later ones, so this many are searched. */
