@@ -73,7 +73,10 @@ export class Player {
 
   /** The same run at the same moment, to play on without changing this one. */
   copy(): Player {
-    const timeline = new Timeline(this.#lab, this.timeline.run(), { recorders: pageRecorders })
+    const run = this.timeline.run()
+    // A replay holds commands that are still to come.
+    const commands = run.commands.filter(({ at }) => at <= this.timeline.moment.at)
+    const timeline = new Timeline(this.#lab, { ...run, commands }, { recorders: pageRecorders })
     const copy = new Player(this.#lab, this.#topic, timeline, this.#situate, this.speed)
     copy.inputs = this.inputs
     timeline.goTo(this.timeline.moment)
