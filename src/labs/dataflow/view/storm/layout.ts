@@ -7,6 +7,7 @@ import {
   distance,
   edgeOf,
   type Layout,
+  middleOf,
   type Point,
   type Room,
   type Route,
@@ -72,9 +73,19 @@ export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[
       return curved({ x: a.x, y: a.y + a.r + (from === 'spout' ? 24 : 0) }, { x: b.x, y: b.y - b.r }, 'y')
     return curved({ x: a.x + a.r, y: a.y }, { x: b.x - b.r, y: b.y })
   }
+  const labels = [{ ...rest.tickets, ...middleOf(rest.tickets) }]
   // A wall would leave a sign on another side than its worker.
   const hasSideLetters = [...stations].some(([task, station]) => spots.get(hosts[task] ?? '') !== station)
-  return { ...rest, stations, spots, spares, wayOf, hasSideLetters, showsPower: !room.narrow && spares.length < 4 }
+  return {
+    ...rest,
+    stations,
+    spots,
+    spares,
+    wayOf,
+    hasSideLetters,
+    labels,
+    showsPower: !room.narrow && spares.length < 4,
+  }
 }
 
 /** Acks pass under the split tasks. */
