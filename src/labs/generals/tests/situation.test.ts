@@ -83,3 +83,18 @@ it('names the same side of a cut in the headline and in the steps', async () => 
   expect(told().text).toBe('Ada’s “x = 1” waits for 3 votes, but r0 and r1 are cut off.')
   expect(told().phases?.at(-1)).toMatchObject({ text: 'prepare: 2 of 3 votes', state: 'failed' })
 })
+
+it('does not blame a liar that votes along', async () => {
+  const { player, press, told } = await open('pbft')
+  press('write', 100)
+  press('add-traitor', 0)
+  press('write', 1800)
+  player.press(crashOf('r2') as object)
+  press('write', 0)
+  expect(told().text).toMatch(/^Ada asks for/)
+  player.wait(ms(2000))
+  player.press(crashOf('r3') as object)
+  press('write', 2000)
+  player.press({ commands: [{ type: 'restart', process: 'r2' }] })
+  expect(told().text).toMatch(/waits\. A quorum of 3 now has to include a liar\.$/)
+})

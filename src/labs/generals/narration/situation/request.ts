@@ -1,7 +1,7 @@
 import { type Headline, obstacle, type ProcessId, repairs, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
-import { liarsOf, personOf } from '../../view-model/describe.ts'
+import { personOf } from '../../view-model/describe.ts'
 import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { short } from '../labels.ts'
 import { coreOf } from './quorum.ts'
@@ -47,7 +47,7 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   if (age > 3 * clientTimeout && coreOf(honest, log.quorum, context).length === 0)
     return {
       state: 'waiting',
-      text: `${waits}: it needs the votes of a liar, and ${they(liarsOf(view), 'does', 'do')} not play along.`,
+      text: `${waits}. A quorum of ${log.quorum} now has to include a liar.`,
       why: `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`,
       isRoutine: true,
       waitsUntil: giveUp?.dueAt,
@@ -60,7 +60,8 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   const isMoving = world.flights.some(
     ({ type }) => age < clientTimeout || !['Request', 'ViewChange', 'Fetch'].includes(type),
   )
-  if (failure === null && isMoving) return ofOrdering(cluster, name, digest)
+  const isWriting = world.processes.some(({ id, unsynced }) => unsynced > 0 && [client.id, ...core].includes(id))
+  if (failure === null && (isMoving || (isWriting && age < clientTimeout))) return ofOrdering(cluster, name, digest)
   const cause = causeOf(cluster, asked, failure)
   const timer = nextTimer(context, core, 'patience')
   return {
@@ -71,10 +72,10 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   }
 }
 
-function causeOf({ view, primary }: Cluster, asked: ProcessId, failure: string | null): string {
+function causeOf({ primary }: Cluster, asked: ProcessId, failure: string | null): string {
   if (asked !== primary) return `it went to ${asked}, the old primary`
   if (failure !== null) return `the primary ${asked} ${failure}`
-  return liarsOf(view).includes(asked) ? `the primary ${asked} lies` : 'too few votes or replies have arrived'
+  return 'too few votes or replies have arrived'
 }
 
 function ofViewChange(cluster: Cluster): Headline | null {

@@ -60,7 +60,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
           {phase === 2 && hasTrays(office) ? (
             <Trays {...{ office, all, quorum }} />
           ) : hasRows ? (
-            <Rows {...{ office, tallies, quorum, liars }} />
+            <Rows {...{ office, tallies, quorum, liars, line }} />
           ) : (
             <Proposals {...{ office, all }} />
           )}
@@ -106,7 +106,13 @@ function Header({ office, log, phase, line }: { office: Office; log: LogView; ph
   )
 }
 
-function Rows(props: { office: Office; tallies: readonly Tally[]; quorum: number; liars: readonly string[] }) {
+function Rows(props: {
+  office: Office
+  tallies: readonly Tally[]
+  quorum: number
+  line: number
+  liars: readonly string[]
+}) {
   const { tallies, ...common } = props
   return tallies.map((of, i) => {
     const other = tallies[1 - i]?.view ?? of.view

@@ -4,7 +4,7 @@ import { short } from '../../narration/labels.ts'
 import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { figureX, type Office } from './layout.ts'
 
-/** Each client's open request or latest answer, and the timers that lead to a retry or to the next view. */
+/** Each client's open request, the latest answer, and the timers that lead to a retry or to the next view. */
 export function Waits({ office, log, world }: LabProps<GeneralsView> & { office: Office; log: LogView }) {
   const { spots } = useScene().layout
   const answers = useAnswers()
@@ -21,7 +21,7 @@ export function Waits({ office, log, world }: LabProps<GeneralsView> & { office:
       })}
       {log.clients.map(({ id, waitsFor }) => {
         const { x = 0, y = 0 } = spots.get(id) ?? {}
-        const [answer, way] = [answers.findLast(({ client }) => client === id), x < width / 2 ? 1 : -1]
+        const [answer, way] = [answers.slice(-1).find(({ client }) => client === id), x < width / 2 ? 1 : -1]
         const words = waitsFor === null ? answer && answerBubble(answer) : { title: `${short(waitsFor)} …` }
         const to = narrow
           ? { x: (areTogether ? (spots.get('c2')?.x ?? x) : x) + way * 18, y }
