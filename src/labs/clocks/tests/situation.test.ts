@@ -105,3 +105,8 @@ it('keeps the topic, the clock and the slider when the last write wins', async (
   expect(control('skew')?.label).toBe('Alice’s clock')
   expect(control('stamp')).toMatchObject({ value: 'lamport', options: [{}, {}, { label: 'Vector' }] })
 })
+
+it('names the plan that the reader drops, not one that it never had', async () => {
+  const { press } = await open('logical')
+  expect(press('propose', 'tell', 'propose', 'propose', 'tell').text).toBe('Ben drops Pizza for Alice’s Tacos.')
+})

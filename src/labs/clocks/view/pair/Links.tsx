@@ -15,10 +15,12 @@ interface LinksProps {
   placed: Placed
   subject: Subject
   notation: Notation
+  /** A delivered letter would seem to be stuck on the cut, so it is left out. */
+  isCut: boolean
 }
 
 /** An arrow from each step to those that it led to. It is faint unless it leads to a compared step, and dotted where steps are left out. */
-export const Links = memo(function Links({ placed, subject: { first, second }, notation }: LinksProps) {
+export const Links = memo(function Links({ placed, subject: { first, second }, notation, isCut }: LinksProps) {
   const { sheet, events, along } = placed
   const { radius: r, look } = sheet
   const clear = r * look.link.clear
@@ -63,17 +65,15 @@ export const Links = memo(function Links({ placed, subject: { first, second }, n
           />
         )}
         {sent && <Link {...link} from={pointOf(placed, sent)} gaps={[r, slant]} />}
-        {sent && event === latest && (
-          <g className="before-walls">
-            <Post
-              {...{ sent, sheet, notation }}
-              at={between(
-                pointOf(placed, sent),
-                to,
-                sent.friend === sheet.friends[0] ? look.link.letterAt : 1 - look.link.letterAt,
-              )}
-            />
-          </g>
+        {sent && event === latest && !isCut && (
+          <Post
+            {...{ sent, sheet, notation }}
+            at={between(
+              pointOf(placed, sent),
+              to,
+              sent.friend === sheet.friends[0] ? look.link.letterAt : 1 - look.link.letterAt,
+            )}
+          />
         )}
       </g>
     )

@@ -68,7 +68,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
         <rect {...sheet.frame} rx={20} />
       </clipPath>
       <g clipPath={`url(#${clip})`} aria-hidden="true">
-        <Links {...{ placed, subject, notation }} />
+        <Links {...{ placed, subject, notation }} isCut={world.cuts.length > 0} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />
       <Steps {...{ placed, subject, notation, stamping }} contest={kept} />
@@ -76,7 +76,13 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
       <Gap {...{ placed, subject, notation }} />
       <Rule {...{ placed, subject, notation }} />
       {sheet.look.hasHouses && (
-        <Dinner x={card.x + card.width / 2} y={sheet.at(0, 1).y + 24} subject={kept} delayed={stamping.last} />
+        <Dinner
+          {...{ events, friends }}
+          x={card.x + card.width / 2}
+          y={sheet.at(0, 1).y + 24}
+          subject={kept}
+          delayed={stamping.last}
+        />
       )}
       <Conclusion {...{ sheet, subject, notation }} delayed={stamping.last} />
       {view.friends.map((friend) => (
