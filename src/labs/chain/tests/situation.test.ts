@@ -4,7 +4,7 @@ import { seconds } from '../../../base/units.ts'
 import { acts, crashOf, cutOff } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
-import { runningShare } from '../view-model/running-share.ts'
+import { chaseOf, runningShare } from '../view-model/running-share.ts'
 import type { ChainView } from '../view-model/view-types.ts'
 import { layoutOf } from '../view/mine/layout.ts'
 
@@ -138,4 +138,23 @@ it('tells a double spend in two headlines, with its steps', async () => {
     'n4 publishes',
     'payment undone',
   ])
+})
+
+it('says how far an attacker has fallen behind, and counts the risk from there', async () => {
+  const player = await attacks()
+  player.press({ begin: { config: { power: 10 } } })
+  player.press(DOUBLE_SPEND)
+  player.wait(seconds(120))
+  const { view, context, situation } = player.look<ChainView>()
+  const { behind, odds } = must(chaseOf(view, must(view.nodes[3], 'n4'), context.world), 'a chase')
+  expect(situation.text).toBe(`Ben has shipped, and is paid so far: n4’s branch is ${behind} blocks behind.`)
+  expect(odds * 9 ** (behind + 1)).toBeCloseTo(1)
+})
+
+it('does not draw a later fork as the double spend', async () => {
+  const player = await attacks()
+  for (let i = 0; i < 2; i++) player.press(player.look().offers[0] ?? {})
+  player.wait(seconds(150))
+  const [honest, other] = player.look<ChainView>().view.branches
+  expect(other?.isAttackers).toBe(must(honest, 'a fork').blocks.some(({ payment }) => payment !== null))
 })

@@ -35,7 +35,7 @@ export function observe(world: World<Chain>): ChainView {
   const { config } = world
   const best = heaviestTip(world) ?? storedTip(world) ?? genesis(config)
   const payment = followed(world)
-  const sides = sidesOf(world, best)
+  const sides = sidesOf(world, best, payment)
   const fork = sides === null ? best : forkOf(...sides.heads)
   const top = Math.max(fork.block.height, ...(sides?.heads ?? []).map(({ block }) => block.height))
   const strays = straysOf(world, sides, best)
@@ -178,6 +178,11 @@ function withOldLinks(copy: BlockView[], original: Entry): BlockView[] {
   })
 }
 
+/** Whether a fork lies after a finished double spend, and so is an ordinary one. */
+const isAfterAttack = ({ world, payment }: Scope, fork: Entry): boolean =>
+  payment?.isConflicted === true &&
+  runningNodes(world).every((self) => self.strategy === 'honest' && spendOf(self, payment.coin, fork) !== undefined)
+
 function viewBranch(scope: Scope, { kind, heads, second }: Sides, index: 0 | 1, fork: Entry): BranchView {
   const { world } = scope
   const head = heads[index]
@@ -203,7 +208,8 @@ function viewBranch(scope: Scope, { kind, heads, second }: Sides, index: 0 | 1, 
     state: isOwn ? kind : !isLeft ? 'followed' : head === storedTip(world) ? 'stored' : 'abandoned',
     founder,
     follower: (index === 0 ? loyal[0] : loyal.at(-1)) ?? founder,
-    isAttackers: isOwn || editor !== undefined || (index === 1 && founder === attackerOf(world)),
+    isAttackers:
+      isOwn || editor !== undefined || (index === 1 && founder === attackerOf(world) && !isAfterAttack(scope, fork)),
   }
 }
 

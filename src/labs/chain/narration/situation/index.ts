@@ -13,7 +13,7 @@ import {
 } from '../../../../kit/index.ts'
 import { GIVES_UP_AT } from '../../protocol/strategies.ts'
 import { lagOf, nextAnnouncement } from '../../view-model/announcement.ts'
-import { powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
+import { chaseOf, powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
 import type { BranchView, ChainView, NodeView } from '../../view-model/view-types.ts'
 import { ofForgotten, ofPayment, ofSettled, ofUnseenRival } from './payment.ts'
 import { chainPhases, publicationOf } from './phases.ts'
@@ -47,7 +47,7 @@ export const situate: Situate<ChainView> = (view, context) => {
 function ofAbsentAttacker(view: ChainView, { world }: SuggestionContext): string {
   const attacker = view.nodes.at(-1)
   if (view.config.topic !== 'attacks' || view.payment?.from === 'c1' || attacker?.status !== 'down') return ''
-  return `\n${attacker.id} cannot attack while it is down. The risk applies if it returns: against the miners that run now, it would find ${percent(runningShare(view, attacker, world))} of the new blocks.`
+  return `\n${attacker.id} cannot attack while it is down. The risk applies if it returns for a new attack: against the miners that run now, it would find ${percent(runningShare(view, attacker, world))} of the new blocks.`
 }
 
 const names = (ids: readonly string[]): string => listOf(ids, { max: 3 })
@@ -120,6 +120,9 @@ const PLANS: Partial<Record<NodeView['strategy'], string>> = {
   selfish: 'It publishes just enough to make the others’ blocks stale.',
 }
 
+/** A smaller gap, in blocks, comes and goes in any race. */
+const FAR_BEHIND = 4
+
 function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContext): Headline | null {
   const { id, strategy, status, share } = attacker
   if (status !== 'up') return stoppedCheat(attacker, context)
@@ -133,6 +136,13 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
       : ''
   const why = `${id} has ${percent(share)} of the hash power${gain}. ${plan}`
   if (blocked?.state === 'stuck') return { ...blocked, why: `${blocked.why}\n${why}` }
+  const behind = chaseOf(view, attacker, context.world)?.behind ?? 0
+  if (behind >= FAR_BEHIND)
+    return {
+      state: 'calm',
+      text: `Ben has shipped, and is paid so far: ${id}’s branch is ${behind} blocks behind.`,
+      why,
+    }
   if (strategy === 'doubleSpend' || strategy === 'byHand') return { state: 'calm', text: doubleSpending(id), why }
   return {
     state: 'calm',

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { percent, plural, type WorldView } from '../../../../kit/index.ts'
-import { type Box, Card, Label, StagePart } from '../../../../ui/index.ts'
-import { overtakes, safeDepth } from '../../studies/odds.ts'
-import { powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
+import { type Box, Card, Label, StagePart, useIsFreePlay } from '../../../../ui/index.ts'
+import { overtakes, SAFE, safeDepth } from '../../studies/odds.ts'
+import { chaseOf, powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
 import type { ChainView, NodeView } from '../../view-model/view-types.ts'
 import { ATTACKER, count, goalOf } from '../marks.tsx'
 import type { MineLayout } from '../mine/layout.ts'
@@ -103,24 +103,31 @@ function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: Ch
     safe === null
       ? ['No wait brings it below 0.1 %', 'never below 0.1 %']
       : [`Below 0.1 % after ${count(safe)} confirmations`, `below 0.1 % after ${count(safe)}`]
+  const wait = plural(confirmations, 'confirmation')
+  const chase = useIsFreePlay() && chaseOf(view, attacker, world)
+  const gap = chase && chase.behind > 0 ? `${plural(chase.behind, 'block')} behind` : 'level'
+  const [figure, meaning, remark] = chase
+    ? [
+        chase.odds < SAFE ? `below ${oddsText(SAFE)}` : oddsText(chase.odds),
+        [`risk now: ${attacker.id} is ${gap}`, 'risk now'],
+        [`A new attack on ${wait}: ${oddsText(odds)}`, `new attack: ${oddsText(odds)}`],
+      ]
+    : [
+        oddsText(odds),
+        attacker.status === 'down'
+          ? [`risk if ${attacker.id} returns for a new attack`, 'in a new attack']
+          : [
+              `risk if Ben ships after ${wait}`,
+              `risk if Ben ships after ${confirmations}`,
+              `risk after ${confirmations}`,
+            ],
+        reason || limit,
+      ]
   return (
     <>
-      <Label {...line} text={oddsText(odds)} y={box.y + 20} size={narrow ? 20 : 26} weight={700} color={ATTACKER} />
-      <Label
-        {...line}
-        text={
-          attacker.status === 'down'
-            ? [`risk only if ${attacker.id} returns`, `if ${attacker.id} returns`]
-            : [
-                `risk if Ben ships after ${plural(confirmations, 'confirmation')}`,
-                `risk if Ben ships after ${confirmations}`,
-                `risk after ${confirmations}`,
-              ]
-        }
-        y={box.y + box.height * 0.57}
-        weight={640}
-      />
-      <Label {...line} text={reason || limit} y={box.y + box.height * 0.82} color="var(--dim)" />
+      <Label {...line} text={figure} y={box.y + 20} size={narrow ? 20 : 26} weight={700} color={ATTACKER} />
+      <Label {...line} text={meaning} y={box.y + box.height * 0.57} weight={640} />
+      <Label {...line} text={remark} y={box.y + box.height * 0.82} color="var(--dim)" />
     </>
   )
 }
