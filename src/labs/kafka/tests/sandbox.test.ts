@@ -128,7 +128,7 @@ const film = (play: Play, move: Parameters<Play>[0], frames: number) => [
 
 it.each([
   ['replication', [], 'send', '“brown” sent, the leader stores it, receipt, copied, commit, read'],
-  ['groups', [], 'send-batch', '5 records sent, 5 of 5 stored, 5 of 5 processed, 5 of 5 behind a bookmark'],
+  ['groups', [], 'send-batch', '5 records queued, 5 of 5 stored, 5 of 5 processed, 5 of 5 behind a bookmark'],
   ['groups', [], 'add-consumer', 'You let Cleo join the group, new assignment, the members follow it'],
   [
     'transactions',
@@ -192,4 +192,16 @@ it.each([0, -1])('repeats work after the suggested crash halfway, in frame %i of
   const { text, phases } = play(must(offers[0]?.commands?.[0], 'a crash'), 4)
   expect(text).toMatch(/^So far, the group has processed \d records? twice/)
   expect(phases?.at(-1)).toMatchObject({ id: 'twice', state: 'failed' })
+})
+
+it('does not let a commit wait for a transaction that has timed out', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  cut(play, ['b1', 'b2'])
+  expect(play('commit', 7).text).toMatch(/^The transaction has timed out/)
+})
+
+it('says that the readers wait for the copies, whatever the producer waits for', async () => {
+  const play = await open('replication')
+  expect(play('send', 0).text).toContain('It can be read once every in-sync replica has it')
 })

@@ -82,7 +82,7 @@ export function batchPhases(
   const speed = isSmooth && now.config.workTime > 0 ? now.config.workTime / WORK_SHOWN_FOR : undefined
   const work = { ...passed('processed', 'processed', ({ read }) => read), speed }
   const bookmarks = passed('saved', 'behind a bookmark', ({ saved }) => saved)
-  const sent = phase('sent', `${plural(records.length, 'record')} sent`, now.request?.cause)
+  const sent = phase('sent', `${plural(records.length, 'record')} queued`, now.request?.cause)
   const failed = records.filter(isGivenUp).length
   if (failed > 0) return [sent, failedPhase('stored', `no receipt for ${failed}`)]
   const stored = passed('stored', 'stored', ({ partition }) => shownCopy(partition)?.end ?? 0)

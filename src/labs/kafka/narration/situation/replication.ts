@@ -34,15 +34,18 @@ function atRisk({ view, world, config, last }: Now, { id, leader, replicas }: Pa
       (one) => one.offset !== null && world.flights.some((f) => f.id === one.id && !f.held && f.endsAt === f.arrivesAt),
     )
     .flatMap(({ values }) => values)
-  const risk = endangered(view, leader, config.unclean).findLast(
+  const risks = endangered(view, leader, config.unclean).filter(
     ({ partition, value, operation }) => partition === id && operation !== null && !copying.includes(value),
   )
+  const risk = risks.at(-1)
   if (risk === undefined || risk.holders.length > 1) return null
+  const others = risks.filter(({ holders }) => holders.length <= 1).length - 1
+  const [more, lost] = others > 0 ? [` and ${others} more`, 'they are'] : ['', `${quote(risk)} is`]
   return {
     state: 'calm',
     tone: 'allowed',
-    text: `Only ${who(leader)} has ${quote(risk)}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${quote(risk)} is lost.`,
-    why: `${ACKS[risk.acks]} The next leader would not have this record.`,
+    text: `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`,
+    why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
     suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
   }
 }
@@ -98,7 +101,7 @@ function lossText(now: Now, lost: ExposedView, count: number): string {
 }
 
 const sending = (record: { value: string }): string =>
-  `The producer sends ${quote(record)}. It counts once every in-sync replica has it.`
+  `The producer sends ${quote(record)}. It can be read once every in-sync replica has it.`
 
 function progress(now: Now, partition: PartitionView): KafkaHeadline {
   const { id, isr, replicas, highWatermark } = partition

@@ -44,9 +44,10 @@ function unheard(
   const request = state === 'committing' ? 'its commit' : state === 'aborting' ? 'its abort' : record && quote(record)
   if (!request || blockerOf(world, client, coordinator)?.state !== 'cut off') return null
   const why = `The coordinator must learn of each partition of a transaction, and logs its outcome.\n${timeoutWhy(now)}`
-  return stuck(now, `${who(client)} cannot reach the coordinator, ${who(coordinator)}, so ${request} waits.`, why, [
-    client,
-  ])
+  const text = hasTimedOut(now)
+    ? 'The transaction has timed out, and the producer cannot reach the coordinator.'
+    : `${who(client)} cannot reach the coordinator, ${who(coordinator)}, so ${request} waits.`
+  return stuck(now, text, why, [client])
 }
 
 /** A commit or an abort that waits for the transaction log, or for its markers. */

@@ -52,11 +52,12 @@ const claims: Claim<KafkaView>[] = [
       value ? missing(copy, view).includes(value) : missing(copy, view).length >= Number(count),
   },
   {
-    says: /^Only Broker (\d) has “([^”]+)”\. If it/,
-    holds(copy, { view }, [, broker, value = '']) {
+    says: /^Only Broker (\d) has “([^”]+)”(?: and (\d+) more)?\. If it/,
+    holds(copy, { view }, [, broker, value = '', more = 0]) {
       copy.press({ commands: [{ type: 'crash', process: `b${broker}` }] })
       copy.wait(seconds(2))
-      return missing(copy, view).includes(value)
+      const lost = missing(copy, view)
+      return lost.includes(value) && lost.length > Number(more)
     },
   },
   {
@@ -116,6 +117,7 @@ testClaims(lab, check, claims)
 
 it.each([
   ['replication', 'stop-copying, send', 'If it crashes now'],
+  ['replication', 'stop-copying, send, send', 'and 1 more'],
   ['replication', 'cut b1, send', 'is lost'],
   ['replication', 'crash b2, crash b3', 'cannot commit'],
   ['replication', 'acks=all, cut b1, send', 'gets no receipt'],
