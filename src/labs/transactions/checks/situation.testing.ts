@@ -1,4 +1,4 @@
-import { type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
+import { clientName, type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { SERVICES } from '../protocol/shop/config.ts'
 import type { Shop, Transactions } from '../types.ts'
@@ -22,9 +22,9 @@ function inDatabase({ state, text }: Situation, world: World<Transactions>): str
   return state === 'calm' && isLocked && !hasEnded ? 'a statement waits for a lock' : null
 }
 
-const idOf = (name: string): ProcessId => name.replace('Barista ', 'b')
-
 function inShop({ state, text }: Situation, world: World<Shop>, latest = 'c1'): string | null {
+  const idOf = (name: string): ProcessId =>
+    world.ids('client').find((id) => clientName(id) === name) ?? name.replace('Barista ', 'b')
   const isCut = (a: ProcessId, b: ProcessId) =>
     world.cuts().some(({ from, to }) => [from, to].toSorted().join() === [a, b].toSorted().join())
   const isParted = (id: ProcessId) => world.status('desk') !== 'up' || world.status(id) !== 'up' || isCut('desk', id)

@@ -139,3 +139,12 @@ it.each(['two-phase', 'sagas'])('tells an undisturbed order of %s in two headlin
   expect(play('order', 2000)).toEqual([expect.stringMatching(/^Ada orders/), expect.stringMatching(/is committed/)])
   expect(player.look().situation.phases?.map(({ state }) => state)).toEqual(['done', 'done', 'done', 'done'])
 })
+
+it('promises no further try after the desk’s last one', async () => {
+  const { play, crash } = await sandbox('sagas')
+  play(crash('till'), 10)
+  expect(play('order', 1400).at(-1)).toMatch(/after try 3; this is try 3/)
+  expect(play({ commands: [{ type: 'restart', process: 'till' }] }, 10)).toEqual([
+    'Ada’s order waits: a message between the desk and the till was lost.',
+  ])
+})

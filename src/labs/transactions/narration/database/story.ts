@@ -100,6 +100,8 @@ function tellOutcome(session: ProcessId, outcome: DatabaseOutcome, world: World<
   if (prevented !== null) return say(prevented, [session], 'good')
   if (outcome.type === 'result' && outcome.tag === SKIPPED)
     return say(`${who(session)} has counted too few, and skips the statement`, [session])
+  if (outcome.type === 'unknown')
+    return say(`${who(session)} cannot tell whether the transaction counts`, [session], 'bad')
   if (line === undefined || !isRoutine(outcome))
     return say(`${who(session)} gets: ${text}`, [session], verdict === 'ok' ? 'plain' : 'bad')
   if (type === 'begin') return say(`${who(session)} begins a transaction`, [session])

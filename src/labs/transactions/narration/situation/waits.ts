@@ -78,7 +78,8 @@ export function atService(
   const timers = world.processes.find((one) => one.id === id)?.timers ?? []
   const isWorking = hasCup || timers.some(({ timer }) => timer.startsWith('work ') || timer === `pickup ${order}`)
   if (isWorking || isTalking(now, 'desk', id) || (id === 'bar' && isTalking(now, 'stock', id))) return doing
-  const text = `${name}’s order waits: a message between desk and ${id} was lost. The desk will ask again.`
-  const why = 'The desk cannot tell a lost request from a lost answer. It repeats the request, which does no harm.'
+  const text = `${name}’s order waits: a message between desk and ${id} was lost.`
+  const why =
+    'The desk cannot tell a lost request from a lost answer. After a timeout it repeats the request, which does no harm, unless it has run out of tries.'
   return waiting(now, ['desk', `again ${order}`], text, why) ?? doing
 }

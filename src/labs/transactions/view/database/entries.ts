@@ -86,6 +86,7 @@ function wordOf({ verb, duty, doctor, count, state }: Step): string {
   if (duty === 'lock' && doctor && state !== 'waits') return `${state === 'failed' ? '✕ ' : ''}lock ${doctor}`
   if (state === 'failed') return 'refused'
   if (state === 'waits') return 'waits'
+  if (state === 'unknown' && verb === 'commit') return 'commit?'
   return duty === 'count' && count !== undefined ? `count: ${count}` : (duty ?? fit(verb, 9))
 }
 

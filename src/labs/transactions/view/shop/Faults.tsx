@@ -83,7 +83,7 @@ function Timers({ shop, ticket, layout, world }: FaultsProps) {
   return [
     watch('desk', desk.x + size(380, 280), desk.y - size(34, 22), [
       isHeld && [`votes ${order}`, 'aborts'],
-      isHeld && [`again ${order}`, 'asks again'],
+      isHeld && [`again ${order}`, 'times out'],
     ]),
     ...layout.services.map((id, i) =>
       watch(id, foot(i).x + pitch * 0.4, foot(i).y - 146 * art - 12, [
