@@ -9,8 +9,12 @@ export function Layers({ view, layout: { batch, speed, sum } }: Drawn) {
   const sign = { y: batch.y + batch.height / 2 + 3, size: clamp(batch.width / 10, 18, 36), weight: 640 }
   return (
     <>
-      <Layer view={view} box={batch} layer="batch" note={batchNote(view)} />
-      <Layer view={view} box={speed} layer="speed" note={speedNote(view)} />
+      <StagePart name="batch">
+        <Layer view={view} box={batch} layer="batch" note={batchNote(view)} />
+      </StagePart>
+      <StagePart name="speed">
+        <Layer view={view} box={speed} layer="speed" note={speedNote(view)} />
+      </StagePart>
       <StagePart name="answer">
         <Label text="+" x={(batch.x + batch.width + speed.x) / 2} {...sign} />
         {sum.y === speed.y && <Label text="=" x={(speed.x + speed.width + sum.x) / 2} {...sign} />}
@@ -54,7 +58,7 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
   const [middle, size] = [y + height / 2 + 3, clamp(height * 0.3, 20, 40)]
   const title = { y: y + head / 2, color: 'var(--on-strong)' }
   return (
-    <StagePart name={layer}>
+    <>
       <Card {...box} rx={10} />
       <path
         d={`M${x} ${y + head}V${y + 10}q0 -10 10 -10h${width - 20}q10 0 10 10V${y + head}z`}
@@ -93,7 +97,7 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
         weight={700}
       />
       <Label text={note} x={x + 10} y={y + height - head / 2} anchor="start" width={width - 16} color="var(--dim)" />
-    </StagePart>
+    </>
   )
 }
 
