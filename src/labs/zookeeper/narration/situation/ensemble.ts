@@ -150,7 +150,7 @@ export function leaderless(view: ZooView, context: SuggestionContext): Situation
       waitsUntil: Math.min(...resends.map((timer) => timer?.dueAt ?? Infinity)),
       suggestions,
     }
-  const voting = `${names(able)} ${able.length === 1 ? 'looks for' : 'agree on'} a leader and its history`
+  const voting = `${names(able)} ${able.length === 1 ? 'is looking for' : 'are choosing'} a leader`
   return { state: 'busy', text: `${voting}.${meanwhile}`, why, suggestions }
 }
 

@@ -105,9 +105,13 @@ function ofHandover(view: ZooView, context: SuggestionContext): PhaseDraft {
   const [deleted, notified, acquired, late] = [FACT.committed, FACT.notified, FACT.acquired, FACT.stored].map(
     (fact) => ended && since(context, fact, ended.at),
   )
+  const expiries = context.events.filter(
+    ({ fact, at }) => fact === FACT.sessionExpired && at >= context.actedAt && at <= (acquired?.at ?? context.at),
+  )
+  const end = expiries.length > 1 ? `${expiries.length} sessions expired` : (ended?.brief ?? 'released')
   const hasHeir = (deleted ? head : next) !== undefined
   return [
-    phase('ended', ended ? (ended.brief ?? 'released') : `${who(owner?.id ?? '')}’s session expires`, ended),
+    phase('ended', ended ? end : `${who(owner?.id ?? '')}’s session expires`, ended),
     phase('deleted', 'znode deleted', deleted),
     hasHeir && (notified !== undefined || !acquired) && phase('watch', 'watch fires', notified),
     hasHeir && phase('acquired', acquired?.brief ?? 'next holder', acquired),

@@ -203,7 +203,7 @@ function Clients(props: Omit<QueueProps, 'view'> & { of: LabProps<ZooView>; stor
             {...layout.clock}
             client={client.id}
             session={client.session}
-            isNew={client.hasExpired && (layout.isRoomy || layout.step >= 200 || !isFree)}
+            isNew={client.hasNewSession && (layout.isRoomy || layout.step >= 200 || !isFree)}
             words={layout.step >= 160 ? 2 : layout.step >= 118 && client.session !== 'expired' ? 1 : 0}
           />
         ))}
