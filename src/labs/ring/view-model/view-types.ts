@@ -67,6 +67,8 @@ export interface EndedRequest {
   isWrite: boolean
   /** The servers that answered the read or store the write; none if it failed. */
   servers: readonly ProcessId[]
+  /** If it failed: the only server that has its key. */
+  missed: ProcessId | null
 }
 export interface ClientView {
   id: ProcessId

@@ -40,7 +40,8 @@ export const aboutShards: Teller = (now) => {
     text: `${faults.join(', and ')}. Unavailable${cut.length > 0 ? ` to ${client}` : ''}: ${count}${letters && ` (${letters})`}.`,
     why: [
       `Each key is stored on only one server, so nobody else has the keys of ${list(lost)}.`,
-      others.length > 0 && `The keys of ${list(others)} are not affected.`,
+      others.length > 0 &&
+        `The keys of ${list(others)} stay available, unless a client asks for them through ${list(lost)}.`,
       cut.length > 0 && `A client beyond the cut could still use ${list(cut)}.`,
       'To stay available, a shard needs replicas.',
     ]
@@ -63,7 +64,8 @@ const RULES = {
 }
 
 /** How the servers have shared the latest requests. */
-export function aboutLoad({ view, world }: Now): Situation {
+export function aboutLoad(now: Now): Situation {
+  const { view, world } = now
   const { layout, keyCount } = view
   const { server, most, total, isHot } = busiestOf(view)
   // In a rush, numbers would change faster than anybody can read them.
@@ -71,22 +73,31 @@ export function aboutLoad({ view, world }: Now): Situation {
   const why = `${server?.id} stores ${server?.keys} of ${plural(keyCount, 'key')}. ${RULES[layout]}`
   const calm = (text: string): Situation => ({ state: 'calm', text, why, isRoutine, suggestions: [] })
   if (layout === 'single') return calm('One server stores every key, and serves every request.')
-  if (layout === 'replicas')
-    return calm(
-      isHot
-        ? `The reads are uneven: ${server?.id} serves far more than its share.`
-        : 'Any server can answer a read, but each must store every write.',
-    )
+  if (layout === 'replicas') {
+    const text = isHot
+      ? `The reads are uneven: ${server?.id} serves far more than its share.`
+      : 'Any server can answer a read, but each must store every write.'
+    return isRoutine ? withStaleReads(calm(text), now) : calm(text)
+  }
   if (most === 0) return calm('Each server stores its own part of the keys.')
   if (isRoutine)
     return calm(
       isHot
         ? `${server?.id} has ${server?.keys} of ${plural(keyCount, 'key')}, and far more than its share of the requests: a hot shard.`
-        : 'No shard is hot.',
+        : `No shard is hot${layout === 'ring' ? ': hashes spread the work' : ''}.`,
     )
-  const busiest = `${server?.id} serves ${most} of ${plural(total, 'request')}`
+  const hasServedAll = view.recent.every(({ missed }) => missed !== server?.id)
+  const busiest = `${server?.id} ${hasServedAll ? 'serves' : 'has the keys for'} ${most} of ${plural(total, 'request')}`
   const shared = layout === 'ranges' ? 'No shard is hot' : 'Hashes spread the work'
   return calm(isHot ? `${busiest}: a hot shard.` : `${shared}: at most, ${busiest}.`)
+}
+
+/** The clients and values of a rush are not drawn, so the headline names none. */
+function withStaleReads(told: Situation, { answers, actedAt }: Now): Situation {
+  const tells = answers.findLast(({ at, promise }) => at >= actedAt && promise !== 'kept')
+  if (tells?.verdict !== 'stale' || tells.promise === 'broken') return told
+  const why = `A replica gets each write later than the leader, and answers with the old value until then.\n${told.why}`
+  return { ...told, text: `${told.text} A replica has returned an old value.`, why, tells }
 }
 
 /** Cools a hot range with boundaries that give each server about as many keys. */

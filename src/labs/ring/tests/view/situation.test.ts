@@ -180,6 +180,26 @@ it('compares all shards over the same requests after a crash', async () => {
   expect(press('layout=ring')).toBe('Hashes spread the work: at most, n2 serves 10 of 25 requests.')
 })
 
+it('still calls a shard hot whose requests failed while it was down', async () => {
+  const { player, press, after } = await sandbox('shards')
+  player.press({ commands: [{ type: 'crash', process: 'n2' }] })
+  press('rush', {}, seconds(4))
+  player.press({ commands: [{ type: 'restart', process: 'n2' }] })
+  expect(after(ms(1))).toMatch(/^n2 has 18 of 24 keys.*a hot shard/)
+})
+
+it('tells a stale read in a rush without naming a client', async () => {
+  const { player, press, after, cut } = await sandbox('shards')
+  press('layout=replicas')
+  press('rush')
+  cut('n1')
+  after(seconds(4))
+  press('heal')
+  for (let i = 0; i < 40 && !player.look().situation.tells; i++) after(ms(500))
+  expect(after(0)).toMatch(/ A replica has returned an old value\.$/)
+  expect(player.look().situation.tells?.verdict).toBe('stale')
+})
+
 it('loses no write when a hashed shard is cut off in a rush', async () => {
   const { player, press, after, cut } = await sandbox('shards')
   press('layout=ring')

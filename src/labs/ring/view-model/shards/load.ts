@@ -28,14 +28,10 @@ export function recentRequests(
       const asked = what as Operation
       const key = asked.type === 'find' ? null : asked.key
       const isWrite = asked.type === 'put' || asked.type === 'delete'
-      return {
-        key,
-        isWrite,
-        servers: serversOf(
-          outcome as Outcome,
-          keys.find((one) => one.key === key),
-        ),
-      }
+      const stored = keys.find((one) => one.key === key)
+      const servers = serversOf(outcome as Outcome, stored)
+      const [owner = null, ...others] = stored?.owners ?? []
+      return { key, isWrite, servers, missed: servers.length === 0 && others.length === 0 ? owner : null }
     })
 }
 
@@ -54,7 +50,7 @@ export const evenShare = (requests: readonly EndedRequest[], count: number): num
 /** The server with most of the work that can be shared. Every replica stores every write, so there only reads count. */
 export function busiestOf({ recent, servers, layout }: Pick<RingLabView, 'recent' | 'servers' | 'layout'>) {
   const shared = recent.filter(({ isWrite }) => layout !== 'replicas' || !isWrite)
-  const loads = servers.map(({ id }) => shared.filter((one) => one.servers.includes(id)).length)
+  const loads = servers.map(({ id }) => shared.filter((one) => one.servers.includes(id) || one.missed === id).length)
   const [most, even] = [Math.max(...loads), evenShare(shared, servers.length)]
   const isHot = layout !== 'single' && even >= LEAST_SHARE && most > even * HOT
   return { server: servers[loads.indexOf(most)], most, total: shared.length, isHot }

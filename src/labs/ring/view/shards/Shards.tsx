@@ -1,5 +1,5 @@
 import { type RefObject, useCallback, useRef } from 'react'
-import { chosenClient } from '../../../../kit/index.ts'
+import { chosenClient, who } from '../../../../kit/index.ts'
 import {
   type Box,
   Indoors,
@@ -104,12 +104,20 @@ function Shelves(props: {
 }) {
   const { boxes, view, first, ranges, lost } = props
   const owned = namesByServer(view, ranges)
-  return view.servers.map(({ id, keys }, i) => {
+  return view.servers.map(({ id, keys, status }, i) => {
     const [box, names = []] = [boxes[i], owned[i]]
     const rule = ranges ? rangeText(ranges, i, first) : view.layout === 'ring' ? 'By hash' : 'A–Z'
     const count = view.keys.length < view.keyCount ? keys : names.length
     return (
-      box && <Shelf key={id} {...{ box, names, count, rule }} color={shardColor(i)} isUnavailable={lost.includes(id)} />
+      box && (
+        <Shelf
+          key={id}
+          {...{ box, names, count, rule }}
+          color={shardColor(i)}
+          isUnavailable={lost.includes(id) || status === 'down'}
+          cutFrom={status === 'up' ? who(view.clients[0]?.id ?? '') : null}
+        />
+      )
     )
   })
 }

@@ -11,16 +11,19 @@ interface ShelfProps {
   rule: string
   color: string
   isUnavailable: boolean
+  /** The name of the client who cannot reach it although it runs. */
+  cutFrom: string | null
 }
 
 const [MARGIN, GAP] = [5, 2]
 
 /** One server's keys, below it. */
-export const Shelf = memoByValue(function Shelf({ box, names, count, rule, color: own, isUnavailable }: ShelfProps) {
+export const Shelf = memoByValue(function Shelf(props: ShelfProps) {
+  const { box, names, count, rule, color: own, isUnavailable, cutFrom } = props
   const { x, y, width, height } = box
   const [color, keys] = [isUnavailable ? 'var(--dim)' : own, plural(count, 'key')]
   const title = isUnavailable
-    ? [`${rule}: ${keys} out of reach`, `✕ ${keys}`, '✕']
+    ? [`${rule}: ${keys} ${cutFrom ? `cut off from ${cutFrom}` : 'out of reach'}`, `✕ ${keys}`, '✕']
     : [`${rule}: ${keys}`, keys, `${count}`]
   return (
     <g transform={`translate(${x} ${y})`}>

@@ -37,6 +37,7 @@ export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
         if (cell === undefined) return null
         const [pile, total] = [pileIn(cell, layout), requests.length]
         const writes = requests.filter(({ isWrite }) => isWrite).length
+        const failed = hasLimit ? 0 : recent.filter(({ missed }) => missed === server.id).length
         const grid = gridIn(pile, capacity)
         const isOver = !hasRecords && (hasLimit ? total > LIMIT : isWhole && busiest.isHot && busiest.server === server)
         const note = noteOf(view, server) ?? (isOver ? (hasLimit ? 'overloaded' : 'hot') : null)
@@ -55,9 +56,15 @@ export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
               />
             )}
             <StagePart name="piles" usually={!hasRecords}>
-              <Pile {...grid} {...{ total, writes }} color={shardColor(i)} />
+              <Pile
+                {...grid}
+                {...{ writes, failed }}
+                served={total}
+                color={server.status === 'down' ? 'var(--dim)' : shardColor(i)}
+              />
               <Level
-                {...{ grid, total, line, isOver }}
+                {...{ grid, failed, line, isOver }}
+                total={total + failed}
                 note={isBeside ? null : note}
                 width={isBeside ? pile.width : cell.width}
               />
@@ -95,16 +102,19 @@ function gridIn({ x, y, width, height }: Box, capacity: number): Grid {
 function Level(props: {
   grid: Grid
   total: number
+  failed: number
   line: number | null
   width: number
   note: string | null
   isOver: boolean
 }) {
-  const { grid, total, line, width, note, isOver } = props
+  const { grid, total, failed, line, width, note, isOver } = props
   const { box, across } = grid
   const yOf = (rows: number) => box.y + (1 - rows) * box.height
   const [half, y, level] = [(box.width * across) / 2, yOf(Math.ceil(total / across)) - 13, yOf((line ?? 0) / across)]
-  const gap = Math.abs(y - level) < 12 ? Math.min(half, 66) : 0
+  const gap = Math.abs(y - level) < 12 ? Math.min(half, failed > 0 ? 100 : 66) : 0
+  const counts =
+    failed > 0 ? [`${total - failed} served, ${failed} failed`, `${failed} failed`] : [plural(total, 'request')]
   return (
     <g transform={`translate(${box.x + half} 0)`}>
       {line !== null && (
@@ -118,7 +128,7 @@ function Level(props: {
       )}
       {width > 30 && (total > 0 || note !== null) && (
         <Label
-          text={[note ? `${total}: ${note}` : plural(total, 'request'), `${total}`]}
+          text={[...(note ? [`${total}: ${note}`] : counts), `${total}`]}
           y={y}
           width={width - 6}
           size={width > 130 ? 20 : 15}
@@ -143,7 +153,12 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'recent'> & { line: number 
       {!hasLimit && recent.length > 0 && (
         <Label
           {...style}
-          text={[`The last ${count}${fate}`, `Last ${recent.length}${fate}`, `${failed} failed`]}
+          text={[
+            `The last ${count} of all clients${fate}`,
+            `The last ${count}${fate}`,
+            `Last ${recent.length}${fate}`,
+            `${failed} failed`,
+          ]}
           x={left}
           anchor="start"
           color={failed > 0 ? 'var(--warn)' : undefined}

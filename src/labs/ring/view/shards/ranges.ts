@@ -19,11 +19,11 @@ export function moved(boundaries: readonly number[], index: number, to: number, 
 
 /** The latest requests, as these ranges would share them. */
 export const requestsUnder = ({ recent, servers }: RingLabView, ranges: readonly number[]): EndedRequest[] =>
-  recent.map((one) =>
-    one.key === null || one.servers.length === 0
-      ? one
-      : { ...one, servers: [servers[ranges[rankOf(one.key)] ?? 0]?.id ?? ''] },
-  )
+  recent.map((one) => {
+    if (one.key === null) return one
+    const owner = servers[ranges[rankOf(one.key)] ?? 0]?.id ?? ''
+    return one.servers.length === 0 ? { ...one, missed: owner } : { ...one, servers: [owner] }
+  })
 
 /** The stored keys and the shop's customers, in order. */
 export const namesOf = ({ keys, customers }: RingLabView): string[] =>
