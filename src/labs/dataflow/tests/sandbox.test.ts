@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { findControl } from '../../../contract/controls/find-control.ts'
 import { must, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
@@ -149,4 +150,41 @@ it('calls a count wrong after the bug is fixed, until a batch run has repaired i
   player.wait(seconds(14))
   expect(player.look().situation.text).toBe('A batch run has repaired the count of “raven”.')
   expect(stepsOf(player)).toEqual(['action done', 'start done', 'recount done', 'view done'])
+})
+
+it('ticks off the replay only when no line awaits one', async () => {
+  const player = await open('storm')
+  player.wait(seconds(1.5))
+  player.press({ commands: [{ type: 'crash', process: 'w5' }] })
+  const awaited = new Set<string | undefined>()
+  for (let i = 0; i < 60; i++) {
+    player.wait(seconds(0.25))
+    const { state, phases } = player.look().situation
+    if (state === 'waiting') awaited.add(phases?.find((one) => one.state === 'now')?.id)
+  }
+  expect([...awaited]).toEqual(['give-up', 'replay'])
+})
+
+it('says that a dead count task holds up all lines under exactly once', async () => {
+  const player = await open('storm')
+  player.press(must(findControl(player.look().controls, 'promise=txid'), 'the setting'))
+  player.wait(seconds(3))
+  for (const id of ['m1', 'w4']) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(9))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^A word for w4 holds up all later lines/)
+  player.wait(seconds(20))
+  expect(player.look<FlowView>().view.total).toEqual(view.total)
+})
+
+it.each([
+  ['m1', 'No job is running.'],
+  ['w1', 'The job goes on, at the cost of doing some work twice.'],
+])('after %s was down in a job, says “%s”', async (id, text) => {
+  const player = await open('mapreduce')
+  player.wait(seconds(1.5))
+  player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(7))
+  player.press({ commands: [{ type: 'restart', process: id }] })
+  expect(player.look().situation.text).toBe(text)
 })

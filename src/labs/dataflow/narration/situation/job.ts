@@ -34,7 +34,7 @@ function standing(now: Now): Headline {
   if (cause !== null) return stuck(now, `No task is handed out: ${cause}.`, why, [MASTER])
   if (latest !== null) return latest.done ? result(now, latest) : (jobTrouble(now, latest, 'The job') ?? progress(now))
   const waitsUntil = timerOf(now.world, MASTER, 'submit')?.dueAt
-  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text: 'No job has started yet.', why, waitsUntil }
+  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text: 'No job is running.', why, waitsUntil }
 }
 
 const isHeard = (now: Now, id: string | null): boolean => id !== null && hindrance(now, MASTER, id) === null
@@ -126,18 +126,17 @@ function progress(now: Now): Headline {
   const slow = machines.find(({ id, slowdown }) => slowdown > 1 && running.some(({ worker }) => worker === id))
   if (slow !== undefined) {
     const cure = backup === 'off' ? 'A backup task would run' : 'A backup task runs'
-    const text = `The job waits for ${slow.id}, which is ${slow.slowdown} times slower than the others.`
+    const text = `The job waits for ${slow.id}, which computes more slowly than usual.`
     return {
       state: 'busy',
       text,
       why: `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
     }
   }
-  const again = tasks.filter(({ runs, lostOn }) => runs > 0 && lostOn !== null)
-  if (again.length > 0)
+  if (tasks.some(({ runs, lostOn }) => runs > 0 && lostOn !== null))
     return {
       state: 'busy',
-      text: `The job goes on, and repeats ${names(again)}.`,
+      text: 'The job goes on, at the cost of doing some work twice.',
       why: system === 'rdd' ? LINEAGE : REDO,
     }
   return {

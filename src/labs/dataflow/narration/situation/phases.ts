@@ -61,8 +61,13 @@ export function streamPhases(now: Now, { state }: Headline): PhaseDraft {
   const isCounted = late.every(({ words }) => words.every(({ isMissing }) => !isMissing))
   const move = moves.at(-1)
   const moved = moves.length === 1 ? `task moved to ${move?.details.to}` : `${moves.length} tasks moved`
+  const isDue = late.some(
+    ({ isReplay, isMoving, words }) => !(isReplay && isMoving) && words.some(({ isMissing }) => isMissing),
+  )
   const recovery = [
-    phase('replay', replayed ? `${name} replayed` : `replay ${name}`, replays[0]),
+    replayed && !isDue
+      ? phase('replay', `${name} replayed`, replays.at(-1))
+      : phase('replay', lines.size === 1 ? `replay ${name}` : 'next replay'),
     phase('count', 'all counted', replayed && isCounted),
     phase('ack', 'acked', late.length === 0),
   ]

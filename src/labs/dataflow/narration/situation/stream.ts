@@ -133,12 +133,14 @@ function streamTrouble(now: Now): Headline | null {
 
 /** What the stream lacks without the machine `still`, or else through a cut. Its other tasks go on. */
 function effectOf({ view }: Now, still: string | undefined, mayMove: boolean): string {
-  const { hosts, isAssigned, tickets, system } = view
+  const { hosts, isAssigned, tickets, system, state: counting } = view
   if (still === undefined) return 'A cut divides the stream'
   if (mayMove || !isAssigned || still === LOG) return 'The stream lacks a machine'
   if (hosts['spout'] === still) return 'No line is sent'
   if (hosts['acker'] === still) return 'No line is acked'
   if (![0, 1, 2].some((task) => hosts[`count ${task}`] === still)) return `Lines sent to ${still} time out`
+  // Exactly once allows only one open line.
+  if (counting === 'txid' && system === 'stream') return `A word for ${still} holds up all later lines`
   const repeats = tickets.some(({ state, words }) => state === 'open' && words.some((one) => one.count > one.truth))
   return `${still}’s words stall${repeats && system === 'stream' ? ', and others count twice' : ''}`
 }
