@@ -177,5 +177,6 @@ function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Head
       text: `No chat lacks a message, but ${listOf(faults, { max: 3 })}.`,
       why: 'All messages were delivered before the fault. A new one reaches only the running servers on its writer’s side. Its sender keeps it on disk, and repeats it until the others are back.',
     }
-  return { state: 'calm', text: posted > 1 ? `Every chat has all ${posted} messages.` : PROMISES[order], why }
+  const alike = order === 'total' ? ', in the same order' : ''
+  return { state: 'calm', text: posted > 1 ? `Every chat has all ${posted} messages${alike}.` : PROMISES[order], why }
 }

@@ -44,7 +44,7 @@ function ofMessages({ servers, order }: ChatView, { events, world, last, actedAt
       return [
         phase(`posted ${key}`, `${castName(post.sender)} writes`, posted),
         order === 'total'
-          ? phase(`numbered ${key}`, numbered ? `number ${numbered.post.place}` : 'a number', numbered)
+          ? phase(`numbered ${key}`, numbered ? `number ${numbered.post.place}` : 'get a number', numbered)
           : [],
         held ? phase(`held ${key}`, `${held.about[0]} holds back`, held) : [],
         phase(
