@@ -91,5 +91,5 @@ test('discovery: a load balancer closes the road to a dead instance, and the oth
   await lab.crash('Crash f2’s process')
   await lab.advance(9000)
   await expect(page.locator('[data-road][data-open="false"]')).toHaveAttribute('data-road', '10.0.0.12')
-  await expect(page.locator('[data-gauge="served"]')).toHaveText(/^\d\dserved$/)
+  await expect(page.locator('[data-gauge="served"]')).toHaveText(/^\d\dserved since then$/)
 })

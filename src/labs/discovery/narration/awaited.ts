@@ -206,11 +206,9 @@ function reportStep(context: SuggestionContext, agent: ProcessId, leader: Proces
       'its agent reports',
       `${agent} has seen the change. It counts once ${leader} has copied it to a majority of the registry.`,
     )
-  return waiting(
-    context,
-    retry.dueAt,
+  return busy(
     'its agent must report again',
-    'The registry did not confirm the report. The agent then waits 15 to 30 s, and tries another server.',
+    'The registry did not confirm the report. The agent then waits 15 to 30 s, and tries another server. A new leader or a full sync can end the wait sooner.',
   )
 }
 

@@ -1,6 +1,7 @@
 import {
   cutOffServers,
   listOf,
+  obstacle,
   type Phase,
   actionPhase,
   failedPhase,
@@ -23,7 +24,7 @@ function legsOf({ lookup, fall }: DiscoveryView, { holder, address, works }: New
   if (lookup === 'hardcoded' || id === address) return [['list', `${name} drops ${id}`]]
   const last: [Leg, string] = ['list', `${name} ${works ? 'adds' : 'drops'} ${id}`]
   if (lookup !== 'balancer')
-    return [['check', works ? 'a check passes' : 'the fault is noticed'], ['report', 'the registry knows'], last]
+    return [['check', works ? 'a check passes' : `${id}’s fault is seen`], ['report', 'the registry knows'], last]
   return works
     ? [['report', `${name} knows the address`], ['check', 'checks pass'], last]
     : [['check', `${fall} checks fail`], last]
@@ -72,15 +73,27 @@ function faultPhase(context: SuggestionContext): Phase | undefined {
   const { last, world } = context
   const action = actionPhase(context)
   const isAgent = (id: string) => world.processes.some((one) => one.id === id && one.role === 'agent')
-  const names = cutOffServers(world).map((id) => (isAgent(id) ? `f${numberOf(id)}` : id))
+  const apart = cutOffServers(world)
+  const callers = world.processes.flatMap(({ id, role }) =>
+    role === 'client' && apart.some((other) => obstacle(world, id, other) === null) ? id : [],
+  )
+  const names = [...new Set([...callers, ...apart])].map((id) => (isAgent(id) ? `f${numberOf(id)}` : who(id)))
   return action && last?.type === 'cut' && names.length > 0
     ? { ...action, text: `You cut off ${listOf(names, { max: 4 })}` }
     : action
 }
 
+/** A registry server's crash can hold news up, but causes none. */
+const isBesideNews = ({ last, world }: SuggestionContext, news: PhaseDraft): boolean =>
+  last?.type === 'crash' &&
+  world.processes.some(({ id, role }) => id === last.process && role === 'server') &&
+  news.every((one) => !one || one.state !== 'failed')
+
 /** The user's last action. Beside news on its way, a call has room for only one phase. */
-export function actionPhases(context: SuggestionContext, hasNews: boolean): PhaseDraft {
+export function actionPhases(context: SuggestionContext, news: PhaseDraft): PhaseDraft {
   const { last, request } = context
+  const hasNews = news.length > 0
+  if (hasNews && isBesideNews(context, news)) return []
   if (last?.type !== 'invoke' || request === undefined) return [faultPhase(context)]
   const call = phase('action', `${who(request.client)} calls foo`, request.cause)
   if (request.answeredAt === undefined) return [call, !hasNews && phase('answer', 'the answers come back')]

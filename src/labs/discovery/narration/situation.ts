@@ -42,7 +42,7 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
     trouble(view, context) ?? { ...allWell(view, context), news: arrivedPhases(view, context) }
   const own = [...now.suggestions, ...(now.state === 'stuck' ? repairs(world) : []), ...experiments(view, context, now)]
   if (context.inputs['race'] === 'on') return { ...now, suggestions: fromRace(own) }
-  const phases = phasesInOrder([...actionPhases(context, news.length > 0), ...news], ['check', 'action'])
+  const phases = phasesInOrder([...actionPhases(context, news), ...news], ['check', 'action'])
   const situation = { ...now, why: now.why ?? METHODS[view.lookup], suggestions: own, phases }
   if (request?.verdict === 'waiting' && now.state === 'calm' && request.cause.at > at - ANSWER_LINGERS)
     return { ...situation, state: 'busy', text: `${who(request.client)} waits for an answer.` }
@@ -150,14 +150,13 @@ function standstill(view: DiscoveryView, { world }: Context): Situation | null {
       suggestions: [{ control: 'replace' }],
     }
   const holders = [...callers, ...balancers].filter(({ status }) => status === 'up')
-  const lonely = holders.find(({ id }) =>
-    [...instances, ...view.servers].every((one) => blockerOf(world, id, one.id)?.state === 'cut off'),
-  )
+  const far = view.lookup === 'balancer' ? [...instances, ...view.servers] : instances
+  const lonely = holders.find(({ id }) => far.every((one) => blockerOf(world, id, one.id)?.state === 'cut off'))
   if (lonely !== undefined)
     return {
       state: 'stuck',
       text: `${who(lonely.id)} is cut off from every instance, so ${who(lonely.id)}’s requests fail.`,
-      why: 'No list can help while no message gets through. The health checks run on the other side of the cut, so the registry sees no fault.',
+      why: 'No list can help while no message gets through. The agents check the instances from the other side of the cut, so they see no fault.',
       suggestions: repairs(world),
     }
   return null

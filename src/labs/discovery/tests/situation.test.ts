@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findControl } from '../../../contract/controls/find-control.ts'
-import { type AnyLab, crashOf, ms, seconds } from '../../../kit/index.ts'
+import { type AnyLab, crashOf, cutOff, ms, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
@@ -115,4 +115,17 @@ it('names a cut by what the stage shows, and suggests healing it', async () => {
   const { look, press } = await sandbox('balancer')
   expect(press('cut-f1').phases?.[0]?.text).toBe('You cut off f1')
   expect(look().offers[0]?.label).toBe('Heal the network')
+})
+
+it('says that a caller who is cut off with the registry reaches no instance', async () => {
+  const { look, press } = await sandbox('dns')
+  const { text, phases } = press(cutOff(['c1', 'r1', 'r2', 'r3'], look().context.world))
+  expect(text).toMatch(/^Ada is cut off from every instance/)
+  expect(phases?.[0]?.text).toBe('You cut off Ada, r1, r2 and r3')
+})
+
+it('does not blame a registry server’s crash for an earlier death', async () => {
+  const { press } = await sandbox('dns')
+  press('kill', seconds(12))
+  expect(press(crashOf('r1')).phases?.[0]?.text).toBe('f2’s fault is seen')
 })

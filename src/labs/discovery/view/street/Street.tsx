@@ -103,9 +103,7 @@ function useCast({ lookup, callers, balancers, servers, instances, plots }: Disc
     balancers: idsOf(balancers),
     servers: hasSource ? idsOf(servers) : [],
     isMerged:
-      !useShows('servers', isDetailed) &&
-      !(isFree && isCut) &&
-      servers.every(({ status }) => status === servers[0]?.status),
+      !useShows('servers', isDetailed) && !isFree && servers.every(({ status }) => status === servers[0]?.status),
     addresses: instances.map(({ address }) => address),
     hasAgents:
       useShows('agents', isDetailed) &&
@@ -157,7 +155,7 @@ function Links({
   view: DiscoveryView
   street: StreetLayout
 }) {
-  const hub = (servers.find(({ leads }) => leads) ?? servers[0])?.id ?? ''
+  const hub = (servers.find(({ leads }) => leads) ?? servers.find(({ status }) => status === 'up'))?.id ?? ''
   const agents = instances.flatMap(({ agent }) => (agent && !street.narrow && street.hasAgents ? [agent] : []))
   const isUp = servers.some(({ status }) => status === 'up')
   if (!street.spots.has(hub) || !isUp) return null

@@ -34,7 +34,9 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
   const isFree = useIsFreePlay()
   const rows = [
     { name: failedWords(view, isFree), ticks: failed, color: 'var(--bad)' },
-    ...(view.lookup === 'balancer' && isFree ? [{ name: ['served'], ticks: served, color: 'var(--ok)' }] : []),
+    ...(view.lookup === 'balancer' && isFree
+      ? [{ name: outage ? ['served since then', 'served'] : ['served'], ticks: served, color: 'var(--ok)' }]
+      : []),
     ...(view.lookup === 'dns'
       ? [{ name: [lookups.count === 1 ? 'new lookup' : 'new lookups'], ticks: lookups, color: HELPER }]
       : []),
