@@ -27,6 +27,7 @@ import { askerOf, lookOf, routeOf } from './messages.ts'
 import { Island } from './scenery/Island.tsx'
 import { Timers } from './Timers.tsx'
 import { ValueScene } from './value/ValueScene.tsx'
+import { type Wings, wingsOf } from './wings.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
 
 interface PaxosLayout extends Layout {
@@ -53,12 +54,19 @@ function OnIsland(props: LabProps<PaxosView>) {
   const { mode } = view
   const isFree = props.guide !== 'beats'
   const showsMistakes = useShows('mistakes') && view.mistakes.length > 0
+  const wings = JSON.stringify(wingsOf(world))
   const layout = useCallback(
     (room: Room, processes: readonly Standing[]) => {
       const lines = Number(showsMistakes) + Number(room.narrow && mode !== 'keys')
-      return layoutOf({ ...room, height: room.height - lines * FOOTER }, processes, mode, isFree)
+      return layoutOf(
+        { ...room, height: room.height - lines * FOOTER },
+        processes,
+        mode,
+        isFree,
+        JSON.parse(wings) as Wings,
+      )
     },
-    [mode, showsMistakes, isFree],
+    [mode, showsMistakes, isFree, wings],
   )
   // A pick lasts until the next ballot begins, or until a client asks for another key.
   const newest = view.ballots[0]?.ballot ?? claimsOf(view).find(({ outcome }) => outcome === null)?.key ?? null
@@ -95,9 +103,15 @@ function OnIsland(props: LabProps<PaxosView>) {
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 700, height: 350 })
 
-function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasScissors: boolean): PaxosLayout {
+function layoutOf(
+  room: Room,
+  processes: readonly Standing[],
+  mode: Mode,
+  hasScissors: boolean,
+  wings: Wings,
+): PaxosLayout {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const frame = frameOf(room, ids.length, mode)
+  const frame = frameOf(room, ids.length, mode, wings)
   const { size, headY } = frame
   const spot = { y: headY + size / 2, width: size, height: size }
   const y = mode !== 'keys' ? frame.footY + 10 : frame.footY + (room.narrow ? -14 : 34)
