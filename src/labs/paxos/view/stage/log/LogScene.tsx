@@ -14,7 +14,7 @@ import { isContested, OPEN_HUE, type Slot, slotsOf, speechOf, verdictOf } from '
 /** Multi-Paxos: below each server hangs its own copy of the log, and equal slots line up. */
 export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
   const { servers } = view
-  const isSwapped = useIsSwapped(view, world, frame)
+  const isLeft = useIsSwapped(view, world, frame)
   const [showsCosts, showsPromises] = [useShows('costs'), useShows('promises')]
   const { groundY, isTight, margin } = frame
   const [top, roll] = [groundY + (isTight ? 9 : 14), isTight ? 20 : 30]
@@ -33,13 +33,7 @@ export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
       <Wall frame={frame} />
       <Petitioner view={view} world={world} frame={frame} />
       <StagePart name="home">
-        <Home
-          frame={frame}
-          isLeft={isSwapped}
-          isLit={held('lamp') === 'on'}
-          isOpen={held('door') === 'open'}
-          onWrite={write}
-        />
+        <Home {...{ frame, isLeft }} isLit={held('lamp') === 'on'} isOpen={held('door') === 'open'} onWrite={write} />
       </StagePart>
       <Assembly
         {...{ view, world, frame }}
