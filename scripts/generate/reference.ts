@@ -46,9 +46,7 @@ function readme(labs: readonly AnyLab[]): string {
     ),
     undefined,
   ]
-  const first = ['raft', 'gossip', 'ring']
-  const place = ({ id, about }: AnyLab) =>
-    first.includes(id) ? first.indexOf(id) : first.length + subjects.indexOf(about.subject)
+  const place = ({ about }: AnyLab) => subjects.indexOf(about.subject)
   const items = labs
     .toSorted((a, b) => place(a) - place(b) || a.about.title.localeCompare(b.about.title, 'en'))
     .map(({ id, about }) => `- [${about.title}](src/labs/${id}/README.md): ${about.says}\n`)

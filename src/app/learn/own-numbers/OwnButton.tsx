@@ -1,4 +1,4 @@
-import { givenStateOf, type Question, solverPlaceOf } from '../../../practice/question.ts'
+import { givenStateOf, type Question } from '../../../practice/question.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
@@ -8,11 +8,9 @@ import { leave, watch } from '../practice/watch.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
 /** Opens *Set up* in the question's lab, filled with its data. */
-async function openSetUp(question: Question): Promise<void> {
-  const { askNext } = await import('../../play/start/start-run.ts')
+export async function openSetUp(question: Question): Promise<void> {
   if ((await openScenario(givenStateOf(question))) !== null) return
   leave()
-  askNext(question.asked)
   actions.openDialog('start')
 }
 
@@ -22,16 +20,15 @@ async function openSetUp(question: Question): Promise<void> {
  */
 export function OwnButton({ question }: { question: Question }) {
   const isChecked = useSession((session) => session.isChecked)
-  const kind = kindById(question.variant.kind)
-  const place = isChecked ? solverPlaceOf(question, kind) : kind?.own && 'fields'
-  const open = {
-    fields: () => useSession.setState({ isOwn: true }),
-    setUp: () => willOpen(openSetUp(question)),
-    history: () => willOpen(watch(question)),
-  }
+  const open = kindById(question.variant.kind)?.own
+    ? () => useSession.setState({ isOwn: true })
+    : isChecked &&
+      (question.history === undefined
+        ? givenStateOf(question) && (() => willOpen(openSetUp(question)))
+        : () => willOpen(watch(question)))
   return (
-    place && (
-      <Tool className="button quiet" onClick={open[place]}>
+    open && (
+      <Tool className="button quiet" onClick={open}>
         My own numbers
       </Tool>
     )

@@ -40,8 +40,7 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
       why: `Callers reach foo only through a load balancer, so each request to ${id} failed. It then started with an empty list, and had to learn and check the instances again.`,
     }
   }
-  // A caller that gets no answer through a load balancer cannot tell which instance was silent.
-  const [own, where] = view.lookup === 'balancer' ? [failed.count, 'since it died'] : [piles[address] ?? 0, 'there']
+  const own = piles[address] ?? 0
   const rest = timeText(endedAt - (noticedAt ?? diedAt))
   const copy = {
     hardcoded: '',
@@ -54,7 +53,7 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
     failed.count > own ? `\nOf the ${failed.count} failures since ${id} died, the others had other causes.` : ''
   return {
     ...told,
-    text: `${id}’s old address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`,
+    text: `${id}’s old address was dropped after ${took}. ${plural(own, 'request')} failed there.`,
     why: `${noticing(view, context, address)} ${copy}${others}`.trim(),
   }
 }

@@ -67,7 +67,6 @@ export const pose: Pose = (dice, difficulty) => {
         why: `${id} has ${plural(follower.log.length, 'entry', 'entries')}, and keeps those up to index ${match}.`,
       },
     ],
-    typed: { ...startOf(drawn), nextIndex: { [id]: next } },
     reasons: () => reasonsOf(drawn),
     story: () => storyOf(drawn),
   }
@@ -84,15 +83,7 @@ function reasonsOf({ leader, follower: { id }, refused, match, deleted }: Drawn)
   return { marks }
 }
 
-const startOf = ({ servers, leader: { id }, term }: Drawn) => ({
-  logs: givenLogs(servers),
-  terms: { [id]: term },
-  leader: id,
-})
-
-function storyOf(drawn: Drawn) {
-  const { servers, leader, follower, refused, match, deleted } = drawn
-  const { id } = follower
+function storyOf({ servers, leader, follower: { id }, term, refused, match, deleted }: Drawn) {
   const open = { server: id, rule: 'append.prevLog' }
   const beats = [
     { tell: `This is the whole cluster. Watch the row of ${id}.`, stage: STAGE, next: 'Send AppendEntries' },
@@ -107,5 +98,6 @@ function storyOf(drawn: Drawn) {
       open,
     },
   ]
-  return { ...quietRun(servers, startOf(drawn), { backtracking: 'decrement', heartbeatInterval: '1s' }), beats }
+  const start = { logs: givenLogs(servers), terms: { [leader.id]: term }, leader: leader.id }
+  return { ...quietRun(servers, start, { backtracking: 'decrement', heartbeatInterval: '1s' }), beats }
 }

@@ -97,6 +97,7 @@ function Filter() {
       </Tool>
       {open && (
         <FilterPanel
+          opener={opener}
           onClose={(back) => {
             setOpen(false)
             if (back) opener.current?.querySelector('button')?.focus()

@@ -1,5 +1,4 @@
-import type { WorldView } from '../../../../kit/index.ts'
-import { clamp, Label, type Route, useIsFreePlay, useShows } from '../../../../ui/index.ts'
+import { clamp, Label, useIsFreePlay, useShows } from '../../../../ui/index.ts'
 import { MANAGER } from '../../protocol/config.ts'
 import { idOf } from '../../protocol/ids.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
@@ -13,7 +12,7 @@ interface Props {
 }
 
 /** What the air between the servers shows besides the messages in flight. */
-export function Paths(props: Props & Pick<WorldView, 'cuts'> & { hasNoLock: boolean }) {
+export function Paths(props: Props & { hasNoLock: boolean }) {
   const { layout, view } = props
   const { algorithm, ring } = view
   const showsFile = useShows('file', props.hasNoLock)
@@ -106,16 +105,7 @@ function whyHeld({ id, lock }: ServerView): string {
   return lock.stamp === only.stamp ? `same t, and ${id} < ${only.to}` : `t = ${lock.stamp} is before ${only.stamp}`
 }
 
-/** The share of its way at which a lost message ends: at the first wall, or just before its receiver. */
-function endOf(route: Route, { gaps = [] }: LockLayout, cuts: WorldView['cuts']): number {
-  const walls = gaps.filter(({ left, right }) =>
-    left.every((a) => right.every((b) => cuts.some(({ from, to }) => from === a && to === b))),
-  )
-  const isBeyond = (share: number) => walls.some(({ at }) => (route(0).x - at.x) * (route(share).x - at.x) <= 0)
-  return Array.from({ length: 92 }, (_, i) => i / 100).find(isBeyond) ?? 0.92
-}
-
-function Losses({ layout, view: { round }, cuts }: Props & Pick<WorldView, 'cuts'>) {
+function Losses({ layout, view: { round } }: Props) {
   // Free play can lose many messages, so it draws only the latest to each server.
   const isFree = useIsFreePlay()
   const lost = new Map(
@@ -125,12 +115,11 @@ function Losses({ layout, view: { round }, cuts }: Props & Pick<WorldView, 'cuts
   return [...lost].map(([key, { type, from, to }], i) => {
     const route = layout.homeRoute(from, to)
     if (route === null) return null
-    const end = endOf(route, layout, cuts)
-    const { x, y } = route(end)
+    const { x, y } = route(0.92)
     const aside = clamp(x + (route(1).x > route(0).x ? 56 : -56), left, layout.area.x + layout.area.width - 70)
     return (
       <g key={key}>
-        <Trail route={route} color={type === 'Token' ? 'var(--gold)' : colorOf(from)} width={4} lostAt={end} />
+        <Trail route={route} color={type === 'Token' ? 'var(--gold)' : colorOf(from)} width={4} lostAt={0.92} />
         {i === (isFree ? lost.size - 1 : 0) && (
           <Tag
             text={[`${type.toLowerCase()} lost`]}

@@ -1,5 +1,6 @@
 import {
   asCause,
+  chainOf,
   cutOff,
   type Headline,
   plural,
@@ -14,6 +15,7 @@ import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
 import { liarsOf } from '../../view-model/describe.ts'
 import { followedClient } from '../../view-model/followed.ts'
 import type { GeneralsView, LogView, Split } from '../../view-model/view-types.ts'
+import { FACT } from '../facts.ts'
 import { short } from '../labels.ts'
 import { coreOf, isMute, moreReplicas, noQuorum } from './quorum.ts'
 import { type Cluster, failureOf, ofRequest } from './request.ts'
@@ -33,7 +35,9 @@ export function ofReplicas(view: GeneralsView, log: LogView, context: Suggestion
   const cluster = { view, log, context, core, current, primary }
   const client = followedClient(log)
   const told = client?.waitsFor ? ofRequest(cluster, client, client.waitsFor) : atRest(cluster)
-  return { suggestions: experiments(cluster), ...told }
+  // While a request waits, an answer in the chain would seem to be its own.
+  const events = context.events.filter(({ fact }) => !client || fact !== FACT.answered)
+  return { suggestions: experiments(cluster), causes: chainOf({ ...context, events }), ...told }
 }
 
 function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { events }: SuggestionContext): Situation {

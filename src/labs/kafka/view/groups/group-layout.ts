@@ -26,8 +26,7 @@ export interface GroupLayout extends Layout, Room {
   bore: number
   rug: Box
   coordinator: Point & { size: number }
-  /** The left end of the tabs and of the row of servers. */
-  aside: number
+  chips: Point
 }
 
 export function groupLayout(room: Room, partitions: number, top: number): GroupLayout {
@@ -59,7 +58,7 @@ export function groupLayout(room: Room, partitions: number, top: number): GroupL
       height: height - ground + 14 * unit,
     },
     coordinator: { x: narrow ? 45 : (from + to) / 2, y: ground - size * 0.48, size },
-    aside: narrow ? margin : to,
+    chips: { x: narrow ? margin : to, y: top + (narrow ? 22 : 16 + 14 * unit) },
     spots: new Map(),
   }
 }

@@ -17,7 +17,6 @@ import {
   Tag,
   useAnswers,
   useShows,
-  Wall,
 } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { answerWords, requestWords } from '../stage/client-words.ts'
@@ -162,12 +161,7 @@ function Cuts({ view, world, layout }: Parts) {
       const { x, y, width } = layout.rows.get(view.servers[from]?.id ?? '')?.band ?? layout.ruler
       return (
         <g key={from}>
-          <Wall
-            line={[
-              { x, y: y - 2 },
-              { x: x + width, y: y - 2 },
-            ]}
-          />
+          <path className="cut-dots" d={`M${x} ${y - 2}h${width}`} />
           <Tag
             text="cut"
             x={layout.isWide ? layout.ruler.x + layout.ruler.width : x + width}

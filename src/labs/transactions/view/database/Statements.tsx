@@ -162,7 +162,7 @@ function Line({ entry, layout, width, metrics }: LineProps) {
           anchor="start"
           isMono={!layout.isWard}
         >
-          <Row {...{ entry, tone }} text={row} isPlain={number === null || layout.isWard} />
+          {number === null || layout.isWard ? row : <Code text={row} tone={tone} />}
         </Label>
       ))}
       {answer !== '' && (
@@ -184,9 +184,7 @@ function Line({ entry, layout, width, metrics }: LineProps) {
 const KEYWORD =
   /\b([A-Z]{2,}|^T\d(?=:)|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
 
-function Row({ entry, text, tone, isPlain }: { entry: Entry; text: string; tone: string; isPlain: boolean }) {
-  if (entry.isSkipped) return <tspan textDecoration="line-through">{text}</tspan>
-  if (isPlain) return text
+function Code({ text, tone }: { text: string; tone: string }) {
   return [...text.split(KEYWORD).entries()].map(([i, part]) =>
     i % 2 === 0 ? (
       part

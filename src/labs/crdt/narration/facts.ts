@@ -1,3 +1,0 @@
-import { defineFacts } from '../../../kit/index.ts'
-
-export const FACT = defineFacts('merged')
