@@ -12,7 +12,6 @@ import { engineWorker } from './scripts/vite/engine-worker.ts'
 import { entryPoints } from './scripts/vite/entry-points.ts'
 import { programBox } from './scripts/vite/program-box.ts'
 import { bindImports } from './scripts/vite/bind-imports.ts'
-import { lazyMotion } from './scripts/vite/lazy-motion.ts'
 import { templatesOnRequest } from './scripts/vite/templates-on-request.ts'
 
 /** What is bundled apart from the page, for the list of licences. */
@@ -33,7 +32,6 @@ export default defineConfig({
     offline(),
     licences(modules),
     chunkIndex(),
-    lazyMotion(),
     bindImports(),
   ],
   build: {

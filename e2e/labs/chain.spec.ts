@@ -88,3 +88,15 @@ test('beside Raft, each side runs its own part of the script', async ({ page, co
   await expect(other.getByText('the fingerprints of both are the same')).toBeVisible()
   await expect(other.getByText('Shipped, paid')).toBeVisible()
 })
+
+test('the sign of a secret branch counts only its dashed blocks as secret', async ({ lab, page }) => {
+  await lab.open('?lab=chain&topic=attacks&sandbox')
+  for (const process of ['n1', 'n2', 'n3']) await lab.dispatch({ type: 'pause', process })
+  await lab.dispatch({ type: 'fire', process: 'n4', timer: 'mine' })
+  await lab.dock.getByRole('button', { name: 'Double spend' }).click()
+  await lab.advance(10)
+  await lab.dispatch({ type: 'fire', process: 'n4', timer: 'mine' })
+  await lab.advance(10)
+  await expect(page.locator('.chain-block[data-look="secret"]')).toHaveCount(1)
+  await expect(page.getByText(/^\d blocks, 1 secret$/)).toBeVisible()
+})

@@ -135,3 +135,15 @@ test('all tabs of Inspect fit beside the badge “not promised”', async ({ lab
   await expect(tabs).toContainText('not promised')
   await expect.poll(() => tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0)
 })
+
+test('the river shows every step of two letters, and stays when the last write wins', async ({ lab, page }) => {
+  await lab.open('?lab=clocks&topic=logical&sandbox')
+  for (const move of ['Alice proposes Pizza', 'Alice tells Ben', 'Ben proposes Sushi', 'Ben tells Alice']) {
+    await lab.suggested(move)
+    await lab.advance(3_000)
+  }
+  await expect(page.locator('[data-event]')).toHaveCount(6)
+  await page.getByRole('combobox', { name: 'On conflict' }).selectOption('lastWrite')
+  await expect(page.getByRole('button', { name: 'Vector', exact: true })).toBeDisabled()
+  await expect(page.locator('[data-event]')).toHaveCount(6)
+})

@@ -67,6 +67,21 @@ test('the caption names a dropped word', async ({ lab, page }) => {
   await expect(lab.caption).toContainText(/“\p{L}+” is lost, so line \d+/u)
 })
 
+test('Storm draws a worker once, however many tasks it has', async ({ lab, page }) => {
+  await lab.open('?lab=dataflow&topic=storm&sandbox&servers=4')
+  await expect(page.locator('.stage-picture').getByText('w1', { exact: true })).toHaveCount(1)
+  await expect(page.locator('[data-task="count 1"]')).toHaveText('on w1')
+})
+
+test('Lambda keeps its whole log in view, and Ada says what she got', async ({ lab, page }) => {
+  await lab.open('?lab=dataflow&topic=lambda&sandbox')
+  await lab.seek(59_500)
+  await expect(page.locator('[data-line]')).toHaveCount(30)
+  await page.evaluate(() => window.netsplit.dispatch({ find: 'raven' }))
+  await lab.advance(400)
+  await expect(page.getByText('got 22')).toBeVisible()
+})
+
 test('a backup stays on stage as the winner, and the straggler’s attempt is struck out', async ({ lab, page }) => {
   await lab.open('?scenario=dataflow/stragglers&step=6')
   await expect(page.locator('[data-attempt="4"][data-state="won"]')).toContainText('the backup wins')

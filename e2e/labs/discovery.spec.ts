@@ -81,3 +81,15 @@ test('discovery: a call to a stale address is judged, and its cure is replayed',
   await lab.caption.getByRole('button', { name: 'Replay with ejection' }).click()
   await expect(lab.caption).toContainText('3 of 3 answers')
 })
+
+test('discovery: a load balancer closes the road to a dead instance, and the others go on serving', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?lab=discovery&topic=balancer&sandbox')
+  await expect(lab.server('r1')).toBeVisible()
+  await lab.crash('Crash f2’s process')
+  await lab.advance(9000)
+  await expect(page.locator('[data-road][data-open="false"]')).toHaveAttribute('data-road', '10.0.0.12')
+  await expect(page.locator('[data-gauge="served"]')).toHaveText(/^\d\dserved since then$/)
+})

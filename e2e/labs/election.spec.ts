@@ -31,3 +31,16 @@ test('the same cut gives the bully two leaders, and Raft one', async ({ page }) 
   await expect(leadersOf('Bully')).toHaveCount(2)
   await expect(leadersOf('Raft')).toHaveCount(1)
 })
+
+test('only a starter says that it starts, and a cut makes two rings once they skip', async ({ lab, page }) => {
+  await lab.open('?lab=election&topic=ring&sandbox')
+  for (const command of [{ cut: 'n5 | others' }, { configure: { skipDead: true } }, { elect: 'n1' }]) {
+    await page.evaluate((verb) => window.netsplit.dispatch(verb), command)
+    await lab.advance(300)
+  }
+  const stage = page.getByRole('group', { name: /^A ring of servers/ })
+  await expect(stage.getByText('I start')).toHaveCount(1)
+  await expect(stage.getByText('participant', { exact: true })).toHaveCount(4)
+  await expect(page.locator('.election-road')).toHaveCount(2)
+  await expect(page.locator('.cut-wall')).toHaveCount(1)
+})

@@ -175,3 +175,13 @@ test('the suggestion to try three generals shows the failure', async ({ lab, pag
   await lab.suggested('Sign the orders')
   await expect(page.getByRole('switch', { name: 'Signatures' })).toBeChecked()
 })
+
+test('a cut through PBFT is a wall, behind which too few vote for the next view', async ({ lab, page }) => {
+  await lab.open('?lab=generals&topic=pbft&sandbox')
+  for (const command of [{ cut: 'r0 r1 | others' }, { write: 'x = 1' }])
+    await page.evaluate((verb) => window.netsplit.dispatch(verb), command)
+  await lab.advance(900)
+  await expect(page.locator('.cut-wall')).toHaveCount(1)
+  await expect(page.locator('.generals-office')).toContainText('View 0')
+  await expect(page.getByRole('img', { name: 'Votes for view 1 from r0, r1: r1 has 2 of 3' })).toBeVisible()
+})

@@ -162,3 +162,51 @@ test('the controller’s menu elects the preferred leaders', async ({ lab }) => 
     lab.page.getByText('Broker 1 leads Partition 0 in epoch 2: it is the preferred replica').first(),
   ).toBeAttached()
 })
+
+test('a crash between work and commit shows what the next reader repeats', async ({ lab, page }) => {
+  await lab.open('?lab=kafka&topic=groups&sandbox')
+  const stage = page.getByRole('group', { name: 'The consumer group and its partitions' })
+  for (const name of [/^Add a consumer/, /^Send/]) await presser(lab)(name)
+  await expect(stage).toContainText(/a crash now repeats m3.*coordinator.*Cleoidle/)
+  await lab.suggested('Crash Ben halfway')
+  await lab.advance(50)
+  await expect(stage).toContainText(/Ben got to \dthe next reader repeats m3.*session/)
+  await lab.advance(3_000)
+  await expect(page.locator('[data-verdict="twice"]').first()).toHaveText('m3BenCleo')
+})
+
+test('records that reach no broker stay with the producer, on its side of the cut', async ({ lab, page }) => {
+  await lab.open('?lab=kafka&topic=groups&sandbox')
+  await lab.advance(1_000)
+  await lab.dispatch({ type: 'crash', process: 'b1' })
+  await lab.dispatch({ type: 'crash', process: 'b2' })
+  await lab.cut('In halves')
+  await presser(lab)(/^Send/)
+  await expect(page.locator('[data-unsent]')).toHaveCount(5)
+  await expect(page.locator('.kafka-handled')).toHaveCount(2)
+  await expect(page.getByRole('img', { name: 'Producer is on side A' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Heal the cut/ })).toHaveCount(1)
+})
+
+test('a deposed leader keeps a faded crown and its clients behind one wall', async ({ lab, page }) => {
+  await lab.open('?lab=kafka&topic=replication&sandbox')
+  await lab.advance(1_000)
+  await page.evaluate("netsplit.dispatch({ cut: 'b1 | others' })")
+  await presser(lab)(/^Send “/)
+  await lab.settled()
+  await expect(lab.server('b1').locator('[data-deposed]')).toBeVisible()
+  const marks = [lab.server('c1'), page.locator('.cut-wall'), lab.server('k1')]
+  const places = await Promise.all(marks.map((mark) => mark.evaluate((one) => one.getBoundingClientRect().x)))
+  expect(places).toEqual(places.toSorted((a, b) => a - b))
+
+  await lab.tool('heal').click()
+  await page.getByRole('combobox', { name: 'The producer waits for' }).selectOption('all')
+  await presser(lab)(/^Send “/)
+  await lab.settled()
+  const gap = await page
+    .locator('.kafka-line[data-state="void"] text')
+    .evaluateAll(
+      ([word, note]) => (note?.getBoundingClientRect().left ?? 0) - (word?.getBoundingClientRect().right ?? 0),
+    )
+  expect(gap, 'between a lost word and its note').toBeGreaterThan(3)
+})

@@ -325,6 +325,8 @@ test('Copies draws the write, a stale read beside it, and the overlap once R is 
 test('Shards shares the same requests anew when a boundary moves', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=shards&experiment')
   await lab.until('there are 24 keys')
+  // A request joins its pile when the client has the answer.
+  await lab.advance(50)
   await expect(page.locator('[data-of="n2"]')).toHaveAttribute('data-load', '18')
   await page.getByRole('slider', { name: 'The first letter of n2' }).press('ArrowRight')
   await expect(page.locator('[data-of="n1"]')).toHaveAttribute('data-load', '5')

@@ -89,7 +89,7 @@ test('an opened SQL file runs again in the same order at another level', async (
   await expect(page.locator('[data-session="T2"][data-state="aborted"]')).toBeVisible()
   await expect(page.locator('.tx-edge[data-in-cycle]')).toHaveCount(2)
   await page.getByRole('button', { name: 'Edit SQL' }).click()
-  await expect(page.getByLabel('SQL of T1')).toHaveValue(/^CREATE TABLE doctors[^]*'Alice';\nCOMMIT;\n$/)
+  await expect(page.getByLabel('SQL of T1')).toHaveValue(/^CREATE TABLE doctors[^]*'Alice'\s+AND .* >= 2;\nCOMMIT;\n$/)
   await page.getByRole('textbox', { name: 'Statement' }).fill('SELECT count(*) FROM doctors WHERE on_call')
   await page.getByRole('button', { name: 'Run', exact: true }).click()
   await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toBe('count = 1')
@@ -201,4 +201,14 @@ test('a service that is cut from the desk waits, and shows the rule that binds i
   await page.getByRole('button', { name: 'Heal the cut between desk and till' }).click()
   await lab.advance(600)
   await expect(lab.caption).toContainText('committed in all four databases')
+})
+
+test('a doctor who counts one stays, and his sign-off is struck out', async ({ lab, page }) => {
+  await lab.open('?lab=transactions&topic=isolation&sandbox')
+  for (const session of ['T1', 'T1', 'T1', 'T1', 'T2', 'T2', 'T2', 'T2']) {
+    await page.getByRole('button', { name: `${session}, run next` }).click()
+    await lab.advance(100)
+  }
+  await expect(page.locator('[text-decoration="line-through"]')).toHaveText('sign off')
+  await expect(page.getByText('I stay on call.')).toBeVisible()
 })

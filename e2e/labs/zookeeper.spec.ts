@@ -57,7 +57,7 @@ test('ballots are drawn only during an election, and the caption tells of it', a
   await lab.crash('Crash leader’s process')
   await lab.until('n1 votes for n2')
   await expect(page.locator('[data-ballot="n2"]')).toHaveCount(2)
-  await expect(lab.caption).toContainText('n1 and n2 vote for a leader')
+  await expect(lab.caption).toContainText('n1 and n2 are choosing a leader')
   await lab.until('n1 serves')
   await expect(page.locator('[data-ballot]')).toHaveCount(0)
 })

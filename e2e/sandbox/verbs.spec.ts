@@ -87,7 +87,22 @@ test('a stroke shows its sides before it cuts', async ({ lab, page }) => {
   await expectSides(lab, 'n1,n2 | n3,n4,n5')
 })
 
-test('a worker that is cut off is the only one with a mark', async ({ lab, page }) => {
+test('a cut is one wall, or letters where a side is not together, with one Heal', async ({ lab, page }) => {
+  await openPaused(lab, '?lab=paxos&sandbox')
+  const [walls, letters] = [page.locator('.cut-wall'), page.locator('.side-mark')]
+  const heal = page.getByRole('button', { name: /^Heal the cut/ })
+  await lab.choose('n1', 'Cut it off')
+  await expect(walls).toHaveCount(1)
+  await expect(letters).toHaveCount(0)
+  await heal.click()
+  await lab.choose('n2', 'Cut it off')
+  await expect(letters).toHaveText(['A', 'B', 'A'])
+  await expect(walls).toHaveCount(0)
+  await heal.click()
+  await expectSides(lab, 'n1,n2,n3')
+})
+
+test('a worker that is cut off has one Heal, and its links have none', async ({ lab, page }) => {
   await openPaused(lab, '?lab=dataflow&servers=10')
   await lab.choose('w2', 'Cut it off')
   await expect(page.getByRole('button', { name: /^Heal the cut between/ })).toHaveCount(1)

@@ -30,3 +30,22 @@ test('an acceptor that errs sees what follows, keeps its game, and ends with the
   await button('Play this whole run').click()
   await expect(game.getByRole('navigation', { name: 'Messages' })).toContainText(/of \d+/)
 })
+
+test('a follower hears what happened between its turns, and gives its new commitIndex', async ({ page }) => {
+  await page.goto('/?be=follower.1')
+  const button = (name: RegExp) => page.getByRole('button', { name })
+  const field = page.getByLabel('What is your commitIndex afterwards?')
+  let told = ''
+  for (let turn = 1; turn <= 8; turn++) {
+    told += await page.locator('.role-foot > p').innerText()
+    await button(/^(Delete entries|Refuse the vote)/).click()
+    if (await field.isVisible()) {
+      await field.fill('99')
+      await field.press('Enter')
+      await expect(page.locator('.role-verdict')).toContainText(/commitIndex is \d+, not 99/)
+    }
+    await button(/Next message|See your result/).click()
+  }
+  expect(told).toMatch(/Since your last turn, .*“term” became \d+ \(/)
+  await expect(page.getByRole('list', { name: 'Missed rules' })).toContainText('Commit up to leaderCommit')
+})

@@ -145,3 +145,12 @@ for (const id of LESSONS) {
     expect(await lesson.getByRole('listitem').count()).toBeGreaterThan(2)
   })
 }
+
+test('after Try it yourself, the first action starts the time', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/old-terms&step=9')
+  await page.getByRole('button', { name: 'Try it yourself' }).click()
+  await lab.settled()
+  expect((await lab.state()).playing).toBe(false)
+  await lab.choose('n1', /^Crash/)
+  await expect.poll(async () => (await lab.state()).playing).toBe(true)
+})

@@ -215,3 +215,19 @@ test('My own numbers works out typed stamps, and opens Set up with a question’
   await button(page, 'My own numbers').click()
   await expect(page.getByRole('heading', { name: 'What if g2’s table reaches g1 at 114 s?' })).toBeVisible()
 })
+
+test('My own numbers keeps the crashes and the join of a question', async ({ page }) => {
+  for (const [kind, title] of [
+    ['raft-election', /^Who can win the next election without n\d/],
+    ['ring-owners', /^Which keys move to n6/],
+  ] as const) {
+    await page.goto(`?practice=${kind}.hard.1.3`)
+    await button(page, 'Show the answer').click()
+    const key = await page.locator('.practice-feedback > div > p > b').last().innerText()
+    // Only one of the owner's two positions takes the key.
+    if (kind === 'ring-owners') await expect(page.locator('.practice-verdicts[data-group="name"]')).toHaveCount(1)
+    await button(page, 'My own numbers').click()
+    const finding = page.locator('.start-finding').filter({ hasText: title })
+    await expect(finding.locator('p')).toHaveText(new RegExp(`^${key.replaceAll(', ', '(,| and) ')}\\.`))
+  }
+})

@@ -5,7 +5,9 @@ BEGIN;                                                                          
 BEGIN;                                                                                 -- T2
 SELECT count(*) FROM bookings WHERE flight = 7 AND seat = '12A';                       -- T1
 SELECT count(*) FROM bookings WHERE flight = 7 AND seat = '12A';                       -- T2
-INSERT INTO bookings (flight, seat, passenger) VALUES (7, '12A', 'Ann') RETURNING id;  -- T1
-INSERT INTO bookings (flight, seat, passenger) VALUES (7, '12A', 'Ben') RETURNING id;  -- T2
+INSERT INTO bookings (flight, seat, passenger) SELECT 7, '12A', 'Ann' WHERE NOT EXISTS
+  (SELECT 1 FROM bookings WHERE flight = 7 AND seat = '12A') RETURNING id;             -- T1
+INSERT INTO bookings (flight, seat, passenger) SELECT 7, '12A', 'Ben' WHERE NOT EXISTS
+  (SELECT 1 FROM bookings WHERE flight = 7 AND seat = '12A') RETURNING id;             -- T2
 COMMIT;                                                                                -- T1
 COMMIT;                                                                                -- T2

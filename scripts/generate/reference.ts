@@ -46,7 +46,9 @@ function readme(labs: readonly AnyLab[]): string {
     ),
     undefined,
   ]
-  const place = ({ about }: AnyLab) => subjects.indexOf(about.subject)
+  const first = ['raft', 'gossip', 'ring']
+  const place = ({ id, about }: AnyLab) =>
+    first.includes(id) ? first.indexOf(id) : first.length + subjects.indexOf(about.subject)
   const items = labs
     .toSorted((a, b) => place(a) - place(b) || a.about.title.localeCompare(b.about.title, 'en'))
     .map(({ id, about }) => `- [${about.title}](src/labs/${id}/README.md): ${about.says}\n`)

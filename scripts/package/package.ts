@@ -89,11 +89,7 @@ if (!options['no-types']) {
 }
 for (const folder of ['labs', 'comparisons']) {
   for (const file of readdirSync(join(root, 'src', folder), { recursive: true, encoding: 'utf8' })) {
-    if (
-      !/^[^\\/]+[\\/]((scenarios|lessons|challenges|exercises)[\\/][^\\/]+\.(json|ya?ml)|earlier-plans\.json)$/.test(
-        file,
-      )
-    )
+    if (!/^[^\\/]+[\\/](scenarios|lessons|challenges|exercises|earlier-plans)[\\/][^\\/]+\.(json|ya?ml)$/.test(file))
       continue
     const to = join(outDir, folder, file)
     mkdirSync(dirname(to), { recursive: true })

@@ -46,6 +46,16 @@ export const serversOf = (processes: Processes): string[] =>
 export const sidesOf = ({ processes, cuts }: Network): string[][] =>
   components(serversOf(processes), new Set(cuts.map(keyOf)))
 
+/** The side that the others are cut off from: the largest, and among equals the last. */
+export const mainSide = <Side extends Ids>(sides: readonly Side[]): Side | undefined =>
+  sides.toSorted((a, b) => a.length - b.length).at(-1)
+
+/** The servers that words and pictures call cut off. None if the network is whole. */
+export function cutOffServers(network: Network): string[] {
+  const main = new Set(mainSide(sidesOf(network)))
+  return serversOf(network.processes).filter((id) => !main.has(id))
+}
+
 /** These servers in the order in which each side stands together, as near as possible to its usual place. */
 export function bySides(servers: Ids, { cuts }: Pick<Network, 'cuts'>): string[] {
   const middle = (side: Ids) => side.reduce((sum, id) => sum + servers.indexOf(id), 0) / side.length

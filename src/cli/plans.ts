@@ -1,8 +1,8 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { parse } from 'yaml'
-import { type EarlierPlans, planOfFile, planWith, unpackPlans } from '../files/saved-runs/earlier-plans.ts'
+import { type EarlierPlans, loadPlans, planOfFile, planWith } from '../files/saved-runs/earlier-plans.ts'
 import type { SharedPlan } from '../files/saved-runs/shared-run.ts'
 import { builtInFiles } from './built-in.ts'
 import { home } from './home.ts'
@@ -21,16 +21,19 @@ export async function currentPlan(id: string, path: string): Promise<SharedPlan 
 }
 
 /** `owner` is the name of a lab or comparison. */
-export function earlierPlansPath(owner: string): string {
-  return join(existsSync(join(home.comparisons, owner)) ? home.comparisons : home.labs, owner, 'earlier-plans.json')
+export function earlierPlansFolder(owner: string): string {
+  return join(existsSync(join(home.comparisons, owner)) ? home.comparisons : home.labs, owner, 'earlier-plans')
 }
 
 const unpacked = new Map<string, EarlierPlans>()
 
 /** Empty for a lab that was never released. */
 export async function readEarlierPlans(owner: string): Promise<EarlierPlans> {
-  const path = earlierPlansPath(owner)
-  if (!unpacked.has(path) && existsSync(path))
-    unpacked.set(path, await unpackPlans(JSON.parse(await readFile(path, 'utf8')) as string))
-  return unpacked.get(path) ?? {}
+  const folder = earlierPlansFolder(owner)
+  if (!unpacked.has(folder) && existsSync(folder)) {
+    const read = async (name: string) => JSON.parse(await readFile(join(folder, name), 'utf8')) as string
+    const names = readdirSync(folder).filter((name) => name.endsWith('.json'))
+    unpacked.set(folder, await loadPlans(names.map((name) => [name, () => read(name)])))
+  }
+  return unpacked.get(folder) ?? {}
 }

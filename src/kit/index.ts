@@ -118,6 +118,13 @@ export { asCause, chainOf, eventOf } from '../contract/situation/chain.ts'
 export { blockerOf, briefObstacle, crashOf, cutOff, obstacle, repairs, timerOf } from '../contract/situation/faults.ts'
 export type { Headline, Situate, Situation } from '../contract/situation/situation.ts'
 export type { Phase } from '../contract/situation/phase.ts'
+export {
+  actionPhase,
+  failedPhase,
+  phase,
+  type PhaseDraft,
+  phasesInOrder,
+} from '../contract/situation/phases-in-order.ts'
 export type {
   Cause,
   Request,
@@ -200,7 +207,7 @@ export type { Traced } from '../kernel/types.ts'
 export { keptIn, type Procedure, type Rulebook, type Variable } from '../contract/rules/rulebook.ts'
 export { joinVerb } from '../contract/script/join-verb.ts'
 export { pickKey } from '../contract/script/pick-key.ts'
-export { bySides, serversOf, sidesOf } from '../base/sides.ts'
+export { bySides, cutOffServers, serversOf, sidesOf } from '../base/sides.ts'
 export { linksBetween } from '../contract/script/script-command.ts'
 export type { ScriptCommand } from '../contract/script/script.ts'
 

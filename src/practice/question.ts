@@ -70,7 +70,16 @@ export async function questionOf({ id, lab, title, versions }: Kind, given: Omit
 const without = <T extends object>(whole: T, ...keys: readonly string[]): T =>
   Object.fromEntries(Object.entries(whole).filter(([key]) => !keys.includes(key))) as T
 
-const KEY: readonly (keyof PartKey)[] = ['right', 'rule', 'why', 'worked', 'word', 'isAscending', 'isRoute']
+const KEY: readonly (keyof PartKey)[] = [
+  'right',
+  'rule',
+  'why',
+  'worked',
+  'word',
+  'positions',
+  'isAscending',
+  'isRoute',
+]
 
 /** All that a student sees, as plain data. */
 export function withoutKey({ variant, title, text, assumptions, figure, parts }: Question) {
@@ -97,4 +106,10 @@ export function givenStateOf({ lab, title, story, typed, figure }: Question): ob
   return start
     ? { format: 1, lab, title, servers: servers ?? logs?.rows.length, setup: { ...setup, start } }
     : undefined
+}
+
+/** Where *My own numbers* works out this question: in the kind's own fields, the editor of histories or *Set up*. */
+export function solverPlaceOf(question: Question, kind?: PracticeKind): 'fields' | 'history' | 'setUp' | undefined {
+  if (kind?.own && question.typed) return 'fields'
+  return question.history === undefined ? givenStateOf(question) && 'setUp' : 'history'
 }

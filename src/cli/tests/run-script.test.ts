@@ -10,7 +10,7 @@ describe('netsplit run FILE.sql (transactions)', () => {
   it('prints each statement with its answer, the final tables and the anomaly', async () => {
     const { status, stdout } = await netsplit('run', DOCTORS)
     expect(status).toBe(0)
-    expect(stdout).toContain("T2  UPDATE doctors SET on_call = false WHERE name = 'Bob';\n      UPDATE 1\n")
+    expect(stdout).toMatch(/T2 {2}UPDATE doctors SET on_call = false WHERE name = 'Bob'\s+AND .* >= 2;\n {6}UPDATE 1\n/)
     expect(stdout).toContain(
       'Table doctors at the end\n  name  | on_call\n  ------+--------\n  Alice | false\n  Bob   | false\n',
     )
@@ -23,7 +23,7 @@ describe('netsplit run FILE.sql (transactions)', () => {
     expect(report).toMatchObject({ level: 'serializable', anomaly: null, open: [] })
     expect(report.statements.at(-1)).toMatchObject({
       session: 'T2',
-      line: 12,
+      line: 14,
       sql: 'COMMIT',
       error: { sqlstate: '40001' },
     })

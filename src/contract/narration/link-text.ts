@@ -1,5 +1,6 @@
 import { who } from '../../base/names.ts'
 import { linkKey } from '../../base/link-key.ts'
+import { cutOffServers, serversOf } from '../../base/sides.ts'
 import type { Link, ProcessId, ProcessSetup } from '../../kernel/types.ts'
 
 /**
@@ -26,12 +27,12 @@ export function cutInBrief(links: readonly Link[], processes: readonly ProcessSe
   const along = clientsTakenAlong(links, processes)
   const groups = twoGroups(links.filter(({ from, to }) => !along.has(from) && !along.has(to)))
   if (groups === null) return 'cut the network'
-  const [few = [], many = []] = [groups.left, groups.right].toSorted((a, b) => a.length - b.length)
-  const names = few.map((id) => who(id)).join(' and ')
   if (!groups.isBothWays) return 'cut the network one way'
-  if (few.length > 2) return `cut off ${few.length} of ${few.length + many.length} servers`
-  const isAll = few.length + many.length === processes.filter(({ beside }) => beside === undefined).length
-  return isAll || many.length > 1 ? `cut off ${names}` : `cut ${names} from ${who(many[0] ?? '')}`
+  const [few = [], many = []] = [groups.left, groups.right].toSorted((a, b) => a.length - b.length)
+  if (many.length === 1) return `cut ${who(few[0] ?? '')} from ${who(many[0] ?? '')}`
+  const apart = cutOffServers({ processes, cuts: links })
+  const [named, total] = apart.length > 0 ? [apart, serversOf(processes).length] : [few, few.length + many.length]
+  return `cut off ${named.length > 2 ? `${named.length} of ${total} servers` : named.map((id) => who(id)).join(' and ')}`
 }
 
 export const endsOf = (links: readonly Link[]): ProcessId[] => [...new Set(links.flatMap(({ from, to }) => [from, to]))]

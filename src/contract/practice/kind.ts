@@ -18,7 +18,7 @@ export interface PracticeKind {
   hasNegatives?: true
   /** The lessons that teach it. The first decides its chapter. */
   lessons: readonly string[]
-  /** *My own numbers*. Without it, that button opens *Set up* if the question has a given state. */
+  /** *My own numbers*. Without it or `typed`, that button opens *Set up* if the question has a given state. */
   own?(): Promise<OwnNumbers>
   /** Words from the step of the first lesson that states the rule. A wrong answer links there. */
   step: string
@@ -52,6 +52,8 @@ export interface Posed {
   story?(missed: string): Story
   /** The question's data for the fields of the kind's `own`, or else for *Set up* if the story starts from other data. */
   typed?: StartFile
+  /** Data that is no part of a state, such as who is down. *Set up* opens the question that has these fields. */
+  asked?: Readonly<Record<string, string>>
   /** The same run on the question's picture. The page prefers it, where the lab's stage cannot show the question. */
   replay?(): readonly (Sketch & { tell: string })[]
   /** The text for the editor of histories, if the question is about one. */
@@ -95,6 +97,8 @@ export interface PartKey {
   worked?: readonly string[]
   /** Labels its marks on the picture, where several parts share them. */
   word?: string
+  /** On a ring with virtual nodes: the position of each server that gets its verdict. */
+  positions?: readonly number[]
   /** A list in any other order is sent back. */
   isAscending?: boolean
   /** The list is a route, and earns a share for each right hop up to the first wrong one. */

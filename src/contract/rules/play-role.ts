@@ -7,6 +7,7 @@ import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { monitorsOf } from '../definition/monitors-of.ts'
 import type { Study } from '../definition/study.ts'
+import { withMeanwhile } from './role-meanwhile.ts'
 import type { Role, RolePlay, Turn } from './role-play.ts'
 import { type Arrival, clusterOf, type Part, runOnce } from './role-run.ts'
 import { sequelsOf } from './role-sequel.ts'
@@ -38,7 +39,8 @@ export function roleStudy<T extends LabTypes>(
     }
     const { run, all, turns } = must(games.find(isHarmful) ?? games[0], 'a run with all hard cases')
     const asked = isWhole ? all : pickTurns(shuffle(all, random), turns)
-    return { run, you: must(all[0], 'a turn').process, turns: turnsOf(part, book, run, asked) } satisfies RolePlay
+    const you = must(all[0], 'a turn').process
+    return { run, you, turns: withMeanwhile(part, run, you, turnsOf(part, book, run, asked)) } satisfies RolePlay
   }
 }
 
@@ -111,11 +113,16 @@ function turnsOf(part: Part, book: Rulebook<LabTypes>, run: Run<LabTypes>, arriv
       sim.step()
       sim.observer = watch
       const [before, after] = [role.sheet(arrival.before, process), clusterOf(role, sim, process)]
-      const rows = [before, ...after.filter((one) => one.id === process)].flatMap((sheet) => sheet.rows)
+      const own = must(
+        after.find((one) => one.id === process),
+        process,
+      )
+      const rows = [...before.rows, ...own.rows]
+      const followUp = prompt.followUp && { ...prompt.followUp, right: Number(own.facts[prompt.followUp.fact]) }
       const columns = role.columns([...rows, prompt].flatMap(({ cells }) => cells.map(({ column }) => column)))
       const choices = prompt.choices.map(({ label }, i) => ({ label, sequel: sequels.get(i) }))
       const [rule, why] = must(role.lessons[result], `a lesson for ${result}`)
-      const message = { from, type, fields: prompt.fields, cells: prompt.cells }
+      const message = { from, type, fields: prompt.fields, cells: prompt.cells, followUp }
       return { at: sim.now, steps, ...message, columns, before, after, choices, right, result, reason, rule, why }
     })
 }

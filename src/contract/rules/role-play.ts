@@ -50,6 +50,8 @@ export interface Prompt {
   readonly cells: readonly Cell[]
   /** The first is right that names a result of the trace. If none does, the message is not asked about. */
   readonly choices: readonly { readonly label: string; readonly rules: readonly Result[] }[]
+  /** After the right choice, the student also gives the new value of this fact of the sheet. */
+  readonly followUp?: { readonly fact: string; readonly rule: string; readonly why: string } | undefined
   /** It does not count as one of the role's hard cases. */
   readonly isEasy?: boolean
 }
@@ -93,7 +95,16 @@ export interface RolePlay {
   readonly turns: readonly Turn[]
 }
 
+/** What the student's server has handled by itself between two turns. */
+export interface Meanwhile {
+  readonly messages: number
+  /** Each new value of the sheet's first fact, such as the term. */
+  readonly changes: readonly { readonly value: string | number; readonly cause: string }[]
+}
+
 export interface Turn extends Pick<Prompt, 'fields' | 'cells'> {
+  readonly meanwhile?: Meanwhile
+  readonly followUp: (Prompt['followUp'] & { readonly right: number }) | undefined
   readonly at: Micros
   /** The run's step count right after it. */
   readonly steps: number

@@ -1,4 +1,5 @@
 import { who } from '../../base/names.ts'
+import { cutOffServers, serversOf } from '../../base/sides.ts'
 import type { ProcessId, TimerView } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import { linksBetween } from '../script/script-command.ts'
@@ -58,15 +59,23 @@ export function obstacle(
   nameOf: (id: ProcessId) => string = who,
 ): string | null {
   const blocker = blockerOf(world, from, to)
-  return (
-    blocker && `${nameOf(blocker.id)} is ${blocker.state}${blocker.state === 'cut off' ? ` from ${who(from)}` : ''}`
-  )
+  if (blocker?.state !== 'cut off') return blocker && `${nameOf(blocker.id)} is ${blocker.state}`
+  return isOnMainSide(world, to)
+    ? `${who(from)} is cut off from ${nameOf(to)}`
+    : `${nameOf(to)} is cut off from ${who(from)}`
 }
 
 /** Like `obstacle`, without the other end of a cut: `n2 is cut off`. */
 export function briefObstacle(world: WorldView, from: ProcessId, to: ProcessId): string | null {
   const blocker = blockerOf(world, from, to)
+  if (blocker?.state === 'cut off' && isOnMainSide(world, to)) return `${who(to)} is unreachable`
   return blocker && `${who(blocker.id)} is ${blocker.state}`
+}
+
+/** Whether it is a server, and the picture marks only others as cut off. */
+function isOnMainSide(world: WorldView, id: ProcessId): boolean {
+  const marked = cutOffServers(world)
+  return marked.length > 0 && !marked.includes(id) && serversOf(world.processes).includes(id)
 }
 
 /** A timer of a process, unless that stands still. */

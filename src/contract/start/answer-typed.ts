@@ -1,6 +1,6 @@
 import { Given, type StartNote, StartRefusal } from './given.ts'
 import { withExample } from './problem-words.ts'
-import type { StartQuestion, StartViolation } from './start-model.ts'
+import type { StartModel, StartQuestion, StartViolation } from './start-model.ts'
 
 const MAX_TYPED_CHARACTERS = 2000
 
@@ -28,3 +28,7 @@ export function answerTyped<Result>(
     return { problem: { path: error.path, text: withExample(error.message, example) }, notes: [] }
   }
 }
+
+/** The question that has a field for each of these texts. */
+export const questionFor = ({ questions }: StartModel, texts: Readonly<Record<string, string>>) =>
+  questions?.find(({ fields }) => Object.keys(texts).every((key) => fields.some(({ name }) => name === key)))

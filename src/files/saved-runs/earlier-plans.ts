@@ -14,11 +14,23 @@ import { digestOf, type SharedPlan } from './shared-run.ts'
 export type EarlierPlans = Readonly<Record<string, Readonly<Record<string, EarlierPlan>>>>
 type EarlierPlan = Omit<SharedPlan, 'id'>
 
-/** The one string in `earlier-plans.json`. Versions of a plan are much alike, so they shrink to a twentieth. */
+/** The one string in `earlier-plans/VERSION.json`. Versions of a plan are much alike, so they shrink to a twentieth. */
 export const packPlans = async (plans: EarlierPlans): Promise<string> =>
   toBase64Url(await deflate(JSON.stringify(plans)))
 
-export async function unpackPlans(packed: string): Promise<EarlierPlans> {
+/** Merges the files of all releases, given by path. Of two plans with one digest, the later release's wins. */
+export async function loadPlans(files: readonly (readonly [string, () => Promise<string>])[]): Promise<EarlierPlans> {
+  const inOrder = files.toSorted(([a], [b]) => (sortable(a) < sortable(b) ? -1 : 1))
+  const releases = await Promise.all(inOrder.map(async ([, load]) => await unpackPlans(await load())))
+  const all: Record<string, EarlierPlans[string]> = {}
+  for (const [id, plans] of releases.flatMap((release) => Object.entries(release))) all[id] = { ...all[id], ...plans }
+  return all
+}
+
+/** 1.10.0 comes after 1.9.0. */
+const sortable = (path: string): string => path.replaceAll(/\d+/g, (digits) => digits.padStart(6, '0'))
+
+async function unpackPlans(packed: string): Promise<EarlierPlans> {
   const text = await inflate(must(fromBase64Url(packed), 'plans in base64url'), Number.POSITIVE_INFINITY)
   return JSON.parse(must(text, 'compressed plans')) as EarlierPlans
 }

@@ -74,7 +74,7 @@ export interface SharedPlan {
   recap?: readonly string[]
   /** All runs of a built-in lesson in beats, and the first step of the one that this plan is for. Not serialised. */
   beats?: { runs: readonly LessonRun[]; step: number }
-  /** The question and answers of a built-in story, under the name that `earlier-plans.json` has. Not serialised. */
+  /** The question and answers of a built-in story, under the name that the earlier plans have. Not serialised. */
   scene?: Pick<Scenario, 'question' | 'answers'>
   /** The challenge of a built-in scenario. */
   challenge?: Challenge | null

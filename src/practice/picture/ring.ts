@@ -27,7 +27,7 @@ export function drawRing({ size, servers, keys, hasArcs = false }: RingPanel, wi
     return [
       ...token,
       { type: 'robot', ...at(position, 44), name, hue },
-      target('name', name, square(at(position, 44), 54)),
+      { ...target('name', name, square(at(position, 44), 54)), position },
     ]
   })
   const arcs = (hasArcs ? servers : []).map(({ at: end, hue, isJoining = false }) => {

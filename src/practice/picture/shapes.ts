@@ -29,7 +29,7 @@ export type Robot = Point & { type: 'robot'; name: string; hue: number; state?: 
 type Person = Point & { type: 'person'; who: string; size: number }
 export type Blank = Box & { type: 'blank'; part: string }
 /** With a `row`, it is a cell of a table, and answers the part that is named like its row. */
-export type Target = Box & { type: 'target'; group: PickGroup; value: string; row?: string }
+export type Target = Box & { type: 'target'; group: PickGroup; value: string; row?: string; position?: number }
 export type Shape = Path | Text | Robot | Person | Blank | Target
 
 /** What a mark can name. Its note is a tag above it, `beside` it or at `spot`. In a row, it is plain text of so many `lines`. */

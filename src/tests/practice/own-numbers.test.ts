@@ -1,13 +1,9 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { must } from '../../base/assert.ts'
-import { labsOnDisk, practiceKinds } from '../../cli/loaders.ts'
+import { practiceKinds } from '../../cli/loaders.ts'
 import { answerTyped } from '../../contract/start/answer-typed.ts'
-import { typedText } from '../../contract/start/rows.ts'
-import { readScenario } from '../../files/scenario/scenario.ts'
 import { drawFigure } from '../../practice/picture/draw.ts'
-import { givenStateOf, type Question } from '../../practice/question.ts'
-import { VERSIONS } from './questions.testing.ts'
 import { runsOf } from '../../kit/testing/sample.testing.ts'
 
 const kinds = await practiceKinds()
@@ -28,46 +24,6 @@ function solved(kind: string, ...typed: string[]): string {
   return problem ? `✕ ${problem.text}` : (said ?? []).join('\n')
 }
 
-const questionsOf = async (kind: string): Promise<Question[]> =>
-  (await Promise.all(VERSIONS.filter(({ id }) => id === kind).map(({ draw }) => draw(4)))).flat(2)
-
-describe('a question’s own data gives its key', () => {
-  it.each<[string, (right: Record<string, string>) => string[]]>([
-    ['ntp-offset', ({ delay, offset }) => [`The delay is ${delay} ms`, `The offset is ${offset} ms`]],
-    ['serializability', ({ order = '' }) => [order === 'No' ? 'No, it is not' : `keeps them all: ${order.slice(5)}.`]],
-    ['quorum-sizes', ({ read }) => [`the smallest safe R is ${read}.`]],
-  ])('%s', async (kind, wanted) => {
-    for (const { typed, parts } of await questionsOf(kind)) {
-      const said = solved(kind, ...solverOf(kind).fields.map(({ name }) => typedText(typed?.[name])))
-      for (const text of wanted(Object.fromEntries(parts.map(({ id, right }) => [id, right.join()]))))
-        expect(said).toContain(text)
-    }
-  })
-})
-
-it.each([
-  'causal-delivery',
-  'chord-lookup',
-  'concurrent-events',
-  'consistent-cut',
-  'gossip-rumours',
-  'heartbeat-tables',
-  'lamport-clocks',
-  'paxos-proposal',
-  'raft-commit',
-  'raft-election',
-  'raft-logs',
-  'raft-repair',
-  'ring-owners',
-  'ring-siblings',
-  'vector-clocks',
-])('Set up takes the data of %s', async (kind) => {
-  for (const question of await questionsOf(kind)) {
-    const read = await readScenario(labsOnDisk(), givenStateOf(question))
-    expect(read.ok || read.error).toBe(true)
-  }
-})
-
 it.each<[string, string[], string]>([
   ['ntp-offset', ['16:34:13.430', '16:34:23.480', '16:34:25.7', '16:34:15.725'], 'The offset is 10.0125 s'],
   ['ntp-offset', ['16:34:13.430', '16:34:23.480', '16:34:25.7', '16:34:15.725'], 'T3 + 0.0375 s = 16:34:25.7375'],
@@ -83,6 +39,7 @@ it.each<[string, string[], string]>([
   ['serializability', ['r1(x) w2(x) w1(x) c1 a2'], 'One serial order keeps them all: T1.'],
   ['serializability', ['r1(x) r2(x) w3(x)'], '2 serial orders keep them all: T1, T2, T3; T2, T1, T3.'],
   ['quorum-sizes', ['4', '2', '3'], 'Two writes can miss each other'],
+  ['quorum-sizes', ['N=9', 'W = 5', 'r: 5'], 'Every read meets'],
   ['quorum-sizes', ['5', '2', '3'], 'A read can miss a confirmed write'],
 ])('%s works out %j', (kind, typed, text) => expect(solved(kind, ...typed)).toContain(text))
 
@@ -135,6 +92,8 @@ it.each<[string, string[], string]>([
   ['serializability', ['T1: r2(x)'], '“T1: r2(x)”'],
   ['serializability', ['T1: R(x)      W(x)\nT2:      W(x)'], '“R(x)” beside “W(x)”'],
   ['serializability', ['r1(x) '.repeat(41)], 'after 40 steps'],
+  ['raft-joint', ['9 4 3', 'n1 n4', 'n2'], '“n4”'],
+  ['raft-joint', ['9 4 3', 'n1 n1', 'n2'], '“n1 n1”'],
   ['quorum-sizes', ['5', '6', '1'], '“6”'],
 ])('%s refuses %j, with the token and an example', (kind, typed, token) => {
   expect(solved(kind, ...typed)).toContain(token)

@@ -6,6 +6,7 @@ import {
   useContext,
   useEffect,
   useEffectEvent,
+  useLayoutEffect,
   useRef,
 } from 'react'
 import './menu.css'
@@ -44,11 +45,11 @@ interface MenuListProps {
 export function MenuList({ ref, label, className, onEscape, children }: MenuListProps) {
   const own = useRef<HTMLDivElement>(null)
   const root = ref ?? own
-  // An opened menu takes the focus.
-  useEffect(() => {
+  // An opened menu takes the focus once its owner has shown it, and before it is painted.
+  useLayoutEffect(() => {
     const menu = root.current as HTMLDivElement
     const first = menu.querySelector<HTMLElement>('[aria-checked="true"]') ?? itemsOf(menu)[0]
-    first?.focus({ preventScroll: true })
+    queueMicrotask(() => first?.focus({ preventScroll: true }))
   }, [root])
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
     if (event.key !== 'Escape' && event.key !== 'Tab') return move(event)

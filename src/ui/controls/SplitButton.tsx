@@ -1,7 +1,7 @@
-import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { Icon } from '../icons.tsx'
 import { Tool } from '../Tool.tsx'
-import { useOutsidePress } from './Menu.tsx'
+import { PopoverDialog } from './Popover.tsx'
 import './split-button.css'
 
 interface SplitButtonProps {
@@ -57,9 +57,14 @@ export function SplitButton(props: SplitButtonProps) {
         <Icon name="chevronDown" size={13} />
       </button>
       {isOpen && (
-        <Popover label={optionsLabel} onEscape={close} onLeave={() => setOpen(false)}>
+        <PopoverDialog
+          label={optionsLabel}
+          className="split-popover"
+          takesKeys
+          onClose={(back) => (back ? close() : setOpen(false))}
+        >
           {children(close)}
-        </Popover>
+        </PopoverDialog>
       )}
     </div>
   )
@@ -72,33 +77,5 @@ export function Option({ label, children }: { label: string; children: ReactNode
       <span>{label}</span>
       {children}
     </label>
-  )
-}
-
-const MARGIN = 8
-
-function Popover(props: { label: string; onEscape(): void; onLeave(): void; children: ReactNode }) {
-  const { label, onEscape, onLeave, children } = props
-  const box = useRef<HTMLDivElement>(null)
-  const owner = useRef<HTMLElement>(null)
-  useOutsidePress(owner, onLeave)
-  // It is fixed to the window, so that a scrolling dock cannot clip it.
-  useLayoutEffect(() => {
-    const popover = box.current as HTMLDivElement
-    owner.current = popover.parentElement as HTMLElement
-    const { left, top } = owner.current.getBoundingClientRect()
-    popover.style.left = `${Math.max(MARGIN, Math.min(left, innerWidth - popover.offsetWidth - MARGIN))}px`
-    popover.style.bottom = `${innerHeight - top + MARGIN}px`
-    popover.querySelector<HTMLElement>('input, textarea, select, button')?.focus()
-  }, [])
-  // The page's shortcuts must not act while the user types.
-  const onKeyDown = (event: KeyboardEvent) => {
-    event.stopPropagation()
-    if (event.key === 'Escape') onEscape()
-  }
-  return (
-    <div ref={box} className="split-popover card" role="dialog" aria-label={label} onKeyDown={onKeyDown}>
-      {children}
-    </div>
   )
 }

@@ -1,4 +1,4 @@
-import { planOfFile, planWith, unpackPlans } from '../../../files/saved-runs/earlier-plans.ts'
+import { loadPlans, planOfFile, planWith } from '../../../files/saved-runs/earlier-plans.ts'
 import type { SharedPlan } from '../../../files/saved-runs/shared-run.ts'
 import { scenarioFile } from './catalogue.ts'
 import { engineLoaders } from './engines.ts'
@@ -7,10 +7,10 @@ import { engineLoaders } from './engines.ts'
 export async function findScenario(id: string, digest: string): Promise<SharedPlan | null> {
   const file = await scenarioFile(id)
   const today = file === null ? null : await planOfFile(engineLoaders, id, file)
-  const kept = Object.entries(EARLIER).find(([path]) => path.endsWith(`/${id.split('/')[0]}/earlier-plans.json`))
-  return await planWith(id, digest, today, async () => kept && (await unpackPlans(await kept[1]())))
+  const kept = Object.entries(EARLIER).filter(([path]) => path.includes(`/${id.split('/')[0]}/earlier-plans/`))
+  return await planWith(id, digest, today, () => loadPlans(kept))
 }
 
-const EARLIER = import.meta.glob<string>('../../../{labs,comparisons}/*/earlier-plans.json', {
+const EARLIER = import.meta.glob<string>('../../../{labs,comparisons}/*/earlier-plans/*.json', {
   import: 'default',
 })

@@ -4,7 +4,7 @@ import { startStudy } from '../../core/worker/study-controller.ts'
 import { ToolPage } from '../../frame/tools/ToolPage.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
 import { Recap } from './Recap.tsx'
-import { addressOf, openRole, ROLES, showTurn, useGame } from './roles.ts'
+import { addressOf, missedRule, openRole, ROLES, showTurn, useGame } from './roles.ts'
 import { SequelView } from './SequelView.tsx'
 import { TurnView } from './TurnView.tsx'
 import './be-the-server.css'
@@ -25,7 +25,8 @@ export function BeTheServer() {
 const MARKS_IN_VIEW = 8
 
 function Game() {
-  const { role, seed, isWhole, chosen, turn, frame } = useGame()
+  const game = useGame()
+  const { role, seed, isWhole, chosen, turn, frame } = game
   const [play, setPlay] = useState<RolePlay | string>('The cluster is starting…')
   // The cluster runs in a worker of its own.
   useEffect(() => {
@@ -33,9 +34,7 @@ function Game() {
     return startStudy(role.lab, 'roles', { role: role.value, seed, isWhole }, listener)
   }, [role, seed, isWhole])
   if (typeof play === 'string') return <p className="loading late">{play}</p>
-  const marks = play.turns.map(({ right }, i) =>
-    i >= chosen.length ? 'open' : chosen[i] === right ? 'right' : 'wrong',
-  )
+  const marks = play.turns.map((one, i) => (i >= chosen.length ? 'open' : missedRule(one, i, game) ? 'wrong' : 'right'))
   const now = play.turns[turn]
   const sequel = now?.choices[chosen[turn] ?? -1]?.sequel
   const first = Math.max(0, Math.min(turn - MARKS_IN_VIEW / 2, marks.length - MARKS_IN_VIEW))

@@ -1,11 +1,15 @@
 import type { RolePlay } from '../../../contract/rules/role-play.ts'
 import { Robot } from './Board.tsx'
-import { focus, openRole, showTurn, useGame } from './roles.ts'
+import { focus, missedRule, openRole, showTurn, useGame } from './roles.ts'
 
 /** The score, the rules that the student missed, and those that they kept. */
 export function Recap({ play: { turns, you } }: { play: RolePlay }) {
-  const { role, seed, isWhole, chosen } = useGame()
-  const wrong = turns.filter(({ right }, i) => chosen[i] !== right)
+  const game = useGame()
+  const { role, seed, isWhole } = game
+  const wrong = turns.flatMap((turn, index) => {
+    const lesson = missedRule(turn, index, game)
+    return lesson ? { ...lesson, index } : []
+  })
   const missed = wrong.filter((turn) => wrong.find(({ rule }) => rule === turn.rule) === turn)
   const kept = [...new Set(turns.map(({ rule }) => rule))].filter((one) => !missed.some(({ rule }) => rule === one))
   return (
@@ -32,8 +36,8 @@ export function Recap({ play: { turns, you } }: { play: RolePlay }) {
           <li key={turn.rule}>
             <b>✕ {turn.rule}</b>
             <p>{turn.why}</p>
-            <button type="button" className="button quiet" onClick={() => showTurn(turns.indexOf(turn))}>
-              See message {turns.indexOf(turn) + 1}
+            <button type="button" className="button quiet" onClick={() => showTurn(turn.index)}>
+              See message {turn.index + 1}
             </button>
           </li>
         ))}

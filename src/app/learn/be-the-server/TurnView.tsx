@@ -1,6 +1,8 @@
+import { type FormEvent, useState } from 'react'
 import type { RolePlay, Standing, Turn } from '../../../contract/rules/role-play.ts'
+import { plural } from '../../../kit/text.ts'
 import { colorOf, columnsStyle, Facts, Headings, Robot, Row, sentence } from './Board.tsx'
-import { focus, showTurn, useGame } from './roles.ts'
+import { focus, missedRule, showTurn, useGame } from './roles.ts'
 import { watchRun } from './watch.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
@@ -11,7 +13,7 @@ interface Props {
 
 /** One message: the picture, the choices, and then the engine's own decision. */
 export function TurnView({ play, turn }: Props) {
-  const { role, chosen, turn: index } = useGame()
+  const { chosen, turn: index } = useGame()
   const mine = chosen[index]
   return (
     <>
@@ -19,29 +21,68 @@ export function TurnView({ play, turn }: Props) {
         You are {play.you}. What do you do?
       </h2>
       <Stage {...{ play, turn, mine }} />
-      {mine === undefined ? (
-        <div className="role-foot">
-          <div className="role-choices" role="group" aria-label="Your decision">
-            {turn.choices.map(({ label }, i) => (
-              <button
-                key={label}
-                type="button"
-                className="button"
-                onClick={() => useGame.setState({ chosen: [...chosen, i] })}
-              >
-                {label}
-              </button>
-            ))}
-          </div>
-          <p className="dim">
-            {role.given} {index > 0 && 'The run goes on between your turns.'}
-          </p>
-        </div>
-      ) : (
-        <Verdict {...{ play, turn, mine }} />
-      )}
+      {mine === undefined ? <Choices turn={turn} /> : <Verdict {...{ play, turn, mine }} />}
     </>
   )
+}
+
+function Choices({ turn }: Pick<Props, 'turn'>) {
+  const { role, chosen, numbers, turn: index } = useGame()
+  const { choices, right, followUp } = turn
+  const [isAsked, setAsked] = useState(false)
+  const answer = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault()
+    const value = Number(new FormData(event.currentTarget).get('value'))
+    useGame.setState({ chosen: [...chosen, right], numbers: { ...numbers, [index]: value } })
+  }
+  return (
+    <div className="role-foot">
+      {isAsked ? (
+        <form className="role-follow-up" onSubmit={answer}>
+          <label>
+            ✓ “{choices[right]?.label}”. What is your {followUp?.fact} afterwards?{' '}
+            <input ref={focus} className="input" name="value" type="number" min={0} max={999} required />
+          </label>
+          <button type="submit" className="button primary">
+            Check
+          </button>
+        </form>
+      ) : (
+        <div className="role-choices" role="group" aria-label="Your decision">
+          {choices.map(({ label }, i) => (
+            <button
+              key={label}
+              type="button"
+              className="button"
+              onClick={() => (followUp && i === right ? setAsked(true) : useGame.setState({ chosen: [...chosen, i] }))}
+            >
+              {label}
+            </button>
+          ))}
+        </div>
+      )}
+      <p className="dim">
+        {meanwhileText(turn)} {role.given}
+      </p>
+    </div>
+  )
+}
+
+const MOST_CHANGES = 2
+
+function meanwhileText({ meanwhile, before }: Turn): string {
+  const { messages = 0, changes = [] } = meanwhile ?? {}
+  const [fact] = Object.keys(before.facts)
+  const values = changes.map(({ value, cause }) => `${value} (${cause})`)
+  const change =
+    changes.length > MOST_CHANGES
+      ? `changed ${changes.length} times, last to ${values.at(-1)}`
+      : `became ${values.join(', then ')}`
+  const clauses = [
+    messages > 0 && `you handled ${plural(messages, 'other message')}`,
+    changes.length > 0 && `“${fact}” ${change}`,
+  ].filter(Boolean)
+  return clauses.length === 0 ? '' : `Since your last turn, ${clauses.join(', and ')}.`
 }
 
 /** The other servers are grey until the student has decided, because a server cannot see their state. */
@@ -105,14 +146,20 @@ function Peer({ isKnown, isSender, ...peer }: Standing & { isKnown: boolean; isS
 }
 
 function Verdict({ play, turn, mine }: Props & { mine: number }) {
-  const { choices, right, reason, rule, why } = turn
-  const index = play.turns.indexOf(turn)
+  const { choices, right, reason, followUp } = turn
+  const game = useGame()
+  const index = game.turn
+  const [missed, number] = [missedRule(turn, index, game), game.numbers[index]]
+  const { rule, why } = missed ?? turn
   const hasSequel = choices[mine]?.sequel !== undefined
   return (
-    <div className="role-foot role-verdict" data-mark={mine === right ? 'right' : 'wrong'}>
+    <div className="role-foot role-verdict" data-mark={missed ? 'wrong' : 'right'}>
       <div>
         <h3 ref={focus} tabIndex={-1}>
           {mine === right ? '✓ Right: ' : `✕ Not “${choices[mine]?.label}”, but `}“{choices[right]?.label}”
+          {followUp &&
+            number !== undefined &&
+            `. ${missed ? '✕' : '✓'} ${followUp.fact} is ${followUp.right}${missed ? `, not ${number}` : ''}`}
         </h3>
         <p>{sentence(reason)}</p>
         <p className="role-why">

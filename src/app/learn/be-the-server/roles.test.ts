@@ -16,6 +16,18 @@ const compare = ([a = 0, b = 0]: number[], [c = 0, d = 0]: number[]) => a - c ||
 const logOf = ({ before }: Turn) => [0, ...(before.rows[0]?.cells ?? []).map(({ text }) => Number(text))]
 const newerBy = ({ fields, before }: Turn) => Number(fields['term']) - Number(before.facts['term'])
 
+function onMajority(turn: Turn): number {
+  const { before, from, fields } = turn
+  const matches = before.rows.flatMap(({ label }) => numbers(label.startsWith(from) ? fields['matchIndex'] : label))
+  return [logOf(turn).length - 1, ...matches].toSorted((a, b) => a - b)[2] ?? 0
+}
+
+const followerCommit = ({ fields: m, before }: Turn): number =>
+  Math.max(
+    Number(before.facts['commitIndex']),
+    Math.min(Number(m['leaderCommit']), Number(m['prevLogIndex']) + Number(m['entries'])),
+  )
+
 /** Each protocol's rules once more, on nothing but what the student is shown. */
 const JUDGES = {
   'raft follower'(turn: Turn) {
@@ -36,8 +48,7 @@ const JUDGES = {
     if (fields['success'] === 'false') return 2
     const [log, all, match] = [logOf(turn), before.rows.map(({ label }) => label), Number(fields['matchIndex'])]
     if (match <= Math.max(...numbers(all.find((one) => one.startsWith(from))))) return 1
-    const matches = [log.length - 1, ...all.flatMap((one) => (one.startsWith(from) ? match : numbers(one)))]
-    const n = matches.toSorted((a, b) => a - b)[2] ?? 0
+    const n = onMajority(turn)
     return n > Number(before.facts['commitIndex']) && log[n] === before.facts['term'] ? 3 : 4
   },
   'paxos acceptor'({ type, choices, fields, before }: Turn) {
@@ -85,6 +96,23 @@ describe.each(Object.entries(JUDGES))('the %s', async (name, judge) => {
     expect(whole.turns.length).toBeGreaterThan(8)
     for (const { turns, you } of [...plays, whole])
       for (const turn of turns) expect(judge(turn, you), JSON.stringify([turn.fields, turn.before])).toBe(turn.right)
+  })
+
+  it('accounts for each change of its first fact between two turns', () => {
+    for (const { turns, you } of plays)
+      for (const [i, { meanwhile, before }] of turns.slice(1).entries()) {
+        const [left] = Object.values(turns[i]?.after.find((one) => one.id === you)?.facts ?? {})
+        expect(meanwhile?.changes.at(-1)?.value ?? left).toBe(Object.values(before.facts)[0])
+      }
+  })
+
+  it('asks for the commitIndex of Figure 2 in each game of Raft', () => {
+    for (const { turns } of [...plays, playOf(1, true)]) {
+      const asked = turns.filter(({ followUp }) => followUp)
+      expect(asked.length > 0).toBe(id === 'raft')
+      for (const turn of asked)
+        expect(turn.followUp?.right).toBe(role === 'leader' ? onMajority(turn) : followerCommit(turn))
+    }
   })
 
   it('gets eight turns with all hard cases, at most half of them with the same answer', () => {

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
+import type { Turn } from '../../../contract/rules/role-play.ts'
 import { actions } from '../../core/actions.ts'
 import { keptByTab } from '../../core/keep/tab.ts'
 
@@ -49,6 +50,8 @@ interface Game {
   isWhole: boolean
   /** The student's choice in each turn so far. */
   chosen: readonly number[]
+  /** The answers to follow-up questions, by turn. */
+  numbers: Readonly<Record<string, number>>
   turn: number
   /** The step of the wrong choice's sequel, while that is shown. */
   frame: number | null
@@ -60,6 +63,7 @@ export const useGame = create<Game>()(() => ({
   seed: 1,
   isWhole: false,
   chosen: [],
+  numbers: {},
   turn: 0,
   frame: null,
 }))
@@ -67,17 +71,31 @@ export const useGame = create<Game>()(() => ({
 export const addressOf = ({ role, seed, isWhole }: Pick<Game, 'role' | 'seed' | 'isWhole'>): string =>
   `${role.value}.${seed}${isWhole ? '.all' : ''}`
 
+/** The rule that the student has missed in turn `i`, if any. */
+export function missedRule(turn: Turn, i: number, { chosen, numbers }: Game): Pick<Turn, 'rule' | 'why'> | undefined {
+  if (chosen[i] !== turn.right) return turn
+  return i in numbers && numbers[i] !== turn.followUp?.right ? turn.followUp : undefined
+}
+
 export const showTurn = (turn: number): void => useGame.setState({ turn, frame: null })
 
 export const focus = (element: HTMLElement | null): void => element?.focus()
 
 const KEY = 'netsplit.role'
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
-const progress = v.object({ address: v.string(), chosen: v.array(count), turn: count })
+const progress = v.object({
+  address: v.string(),
+  chosen: v.array(count),
+  numbers: v.optional(v.record(v.string(), count), {}),
+  turn: count,
+})
 
 useGame.subscribe((game) => {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify({ address: addressOf(game), chosen: game.chosen, turn: game.turn }))
+    sessionStorage.setItem(
+      KEY,
+      JSON.stringify({ address: addressOf(game), chosen: game.chosen, numbers: game.numbers, turn: game.turn }),
+    )
   } catch {
     // Without storage, a reload starts the game again.
   }
@@ -86,8 +104,8 @@ useGame.subscribe((game) => {
 /** The student's progress in this game, if it is the last one of this tab. */
 function keptProgress(game: string): Partial<Game> {
   try {
-    const { address, chosen, turn } = v.parse(progress, JSON.parse(keptByTab(KEY) ?? ''))
-    return address === game ? { chosen, turn: Math.min(turn, chosen.length) } : {}
+    const { address, chosen, numbers, turn } = v.parse(progress, JSON.parse(keptByTab(KEY) ?? ''))
+    return address === game ? { chosen, numbers, turn: Math.min(turn, chosen.length) } : {}
   } catch {
     return {}
   }
@@ -100,7 +118,7 @@ export function openRole(address = ''): void {
   actions.openDialog('role')
   if (role !== undefined) {
     const game = { role, seed: Number(seed ?? Math.ceil(Math.random() * 99_999)), isWhole: all !== undefined }
-    useGame.setState({ ...game, chosen: [], turn: 0, frame: null, ...keptProgress(addressOf(game)) })
+    useGame.setState({ ...game, chosen: [], numbers: {}, turn: 0, frame: null, ...keptProgress(addressOf(game)) })
   } else if (address !== '') {
     const names = ROLES.map(({ value }) => value).join(', ')
     actions.say({

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { BackButton, NextButton } from '../../frame/caption/BeatButtons.tsx'
 import { CaptionView } from '../../frame/caption/CaptionView.tsx'
 
@@ -24,7 +24,7 @@ export function StoryCaption({
   onBack,
 }: StoryBeat & { onBack?: (() => void) | undefined }) {
   // The keys work wherever the focus is, except in a field or a menu.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onKey = ({ key, target, altKey, metaKey }: KeyboardEvent) => {
       if (altKey || metaKey || (target as Element).closest('input, textarea, select, [role="menu"]') !== null) return
       if (key === 'ArrowRight' || key === 'PageDown') onNext()

@@ -6,6 +6,7 @@ import { actions } from '../../core/actions.ts'
 import { openBytes } from '../../core/pages/open-bytes.ts'
 import type { PageState, PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
+import { autoplay } from '../../core/time/autoplay.ts'
 import { arrivalOf, explainedMove, isAt, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { Challenge } from '../challenge/Challenge.tsx'
@@ -128,10 +129,11 @@ function explain(reason: string): void {
 
 const backToEditor = (): void => willOpen(features.backToEditor())
 
-/** A beat's cut stays on the stage. */
+/** A beat's cut stays on the stage. Time starts with the reader's first action. */
 function tryYourself(): void {
   const { scenario, step } = useStore.getState()
   leaveLesson()
+  autoplay.isHeldBack = true
   panels.showCut(scenario?.steps[step]?.cut !== undefined)
 }
 

@@ -1,4 +1,4 @@
-import { givenStateOf, type Question } from '../../../practice/question.ts'
+import { givenStateOf, type Question, solverPlaceOf } from '../../../practice/question.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
@@ -8,9 +8,11 @@ import { leave, watch } from '../practice/watch.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
 /** Opens *Set up* in the question's lab, filled with its data. */
-export async function openSetUp(question: Question): Promise<void> {
+async function openSetUp(question: Question): Promise<void> {
+  const { askNext } = await import('../../play/start/start-run.ts')
   if ((await openScenario(givenStateOf(question))) !== null) return
   leave()
+  askNext(question.asked)
   actions.openDialog('start')
 }
 
@@ -20,15 +22,16 @@ export async function openSetUp(question: Question): Promise<void> {
  */
 export function OwnButton({ question }: { question: Question }) {
   const isChecked = useSession((session) => session.isChecked)
-  const open = kindById(question.variant.kind)?.own
-    ? () => useSession.setState({ isOwn: true })
-    : isChecked &&
-      (question.history === undefined
-        ? givenStateOf(question) && (() => willOpen(openSetUp(question)))
-        : () => willOpen(watch(question)))
+  const kind = kindById(question.variant.kind)
+  const place = isChecked ? solverPlaceOf(question, kind) : kind?.own && 'fields'
+  const open = {
+    fields: () => useSession.setState({ isOwn: true }),
+    setUp: () => willOpen(openSetUp(question)),
+    history: () => willOpen(watch(question)),
+  }
   return (
-    open && (
-      <Tool className="button quiet" onClick={open}>
+    place && (
+      <Tool className="button quiet" onClick={open[place]}>
         My own numbers
       </Tool>
     )

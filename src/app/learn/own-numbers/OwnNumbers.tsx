@@ -5,7 +5,7 @@ import type { OwnNumbers as Solver } from '../../../contract/practice/kind.ts'
 import { answerTyped } from '../../../contract/start/answer-typed.ts'
 import { typedText } from '../../../contract/start/rows.ts'
 import { drawFigure } from '../../../practice/picture/draw.ts'
-import { givenStateOf, type Question } from '../../../practice/question.ts'
+import type { Question } from '../../../practice/question.ts'
 import { useLate } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { TypedQuestion } from '../../play/start/TypedQuestion.tsx'
@@ -13,8 +13,6 @@ import { FigureSvg } from '../practice/FigureSvg.tsx'
 import { kindById } from '../practice/kinds.ts'
 import { useHeading } from '../practice/QuestionForm.tsx'
 import { useSession } from '../practice/session.ts'
-import { openSetUp } from './OwnButton.tsx'
-import { willOpen } from '../../core/open/pending.ts'
 import './own-numbers.css'
 
 const WIDTH = 400
@@ -58,9 +56,6 @@ function Solved({ question, solver }: { question: Question; solver: Solver }) {
           <Tool onClick={() => useEdits.setState({ [label]: undefined })}>
             {typed ? 'Use the question’s numbers' : 'Use the example'}
           </Tool>
-          {isChecked && !typed && givenStateOf(question) && (
-            <Tool onClick={() => willOpen(openSetUp(question))}>Edit the diagram in Set up</Tool>
-          )}
         </div>
         {figure.length > 0 && <FigureSvg {...drawFigure(figure, WIDTH)} width={WIDTH} />}
       </TypedQuestion>

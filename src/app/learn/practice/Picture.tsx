@@ -131,6 +131,7 @@ function Verdicts({ target, marks, side }: { target: Target; marks: readonly Par
   const badges = shown.flatMap(({ part, given }, line) => {
     const [isRight, isChosen] = [part.right.map(String).includes(target.value), given.includes(target.value)]
     if (!fits(part, target) || !(isRight || isChosen)) return []
+    if (part.positions?.every((at) => at !== target.position)) return []
     const verdict = !isRight ? 'wrong' : isChosen ? 'right' : 'missed'
     return {
       id: part.id,

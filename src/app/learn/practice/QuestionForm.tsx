@@ -156,7 +156,8 @@ function Fields({ question, answering, active, setActive }: FieldsProps) {
   const hasSeveral = parts.filter(({ picks }) => picks).length > 1
   return (
     <>
-      {wrong.length > 0 ? <Verdict text="Not yet. Try once more" /> : <p>{assumptions}</p>}
+      {wrong.length > 0 && <Verdict text="Not yet. Try once more" />}
+      <p>{assumptions}</p>
       {blanks.length > 0 && (
         <b>
           {wrongBlanks.length > 0
@@ -181,7 +182,6 @@ function Fields({ question, answering, active, setActive }: FieldsProps) {
             </Field>
           ),
       )}
-      {wrong.length > 0 && <p>{assumptions}</p>}
     </>
   )
 }

@@ -29,7 +29,6 @@ export function JumpButton() {
       </button>
       {open && (
         <JumpPanel
-          opener={opener}
           onClose={(back) => {
             if (useStore.getState().dialog === 'jump') actions.openDialog(null)
             if (back) opener.current?.focus()

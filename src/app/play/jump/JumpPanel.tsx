@@ -1,6 +1,7 @@
-import { type FormEvent, type RefObject, useEffect, useEffectEvent, useId, useRef, useState } from 'react'
+import { type FormEvent, useId, useState } from 'react'
 import { commonPredicatesOf } from '../../../contract/conditions/common-predicates.ts'
 import type { JumpKind } from '../../../engine/messages.ts'
+import { PopoverDialog, type PopoverDialogProps } from '../../../ui/controls/Popover.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { useStore } from '../../core/store.ts'
 import { jump, runUntil } from './jump.ts'
@@ -8,40 +9,12 @@ import { kindsOf } from './kinds.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import './jump.css'
 
-interface JumpPanelProps {
-  opener: RefObject<HTMLButtonElement | null>
-  /** `back` means that focus should return to the opener. */
-  onClose(back: boolean): void
-}
-
 /** Jumps between events of a kind, or runs until a condition holds. Stays open for repeated jumps. */
-export function JumpPanel({ opener, onClose }: JumpPanelProps) {
-  const panel = useRef<HTMLDivElement>(null)
+export function JumpPanel({ onClose }: Pick<PopoverDialogProps, 'onClose'>) {
   const lab = useStore((s) => s.lab?.engine ?? null)
-  const close = useEffectEvent(onClose)
-  // Focus the first button, and close on a press outside.
-  useEffect(() => {
-    panel.current?.querySelector<HTMLElement>('button')?.focus()
-    const onPress = ({ target }: PointerEvent) => {
-      if (!(target instanceof Node)) return
-      if (!panel.current?.contains(target) && !opener.current?.contains(target)) close(false)
-    }
-    document.addEventListener('pointerdown', onPress, true)
-    return () => document.removeEventListener('pointerdown', onPress, true)
-  }, [opener])
   if (lab === null) return null
   return (
-    <div
-      ref={panel}
-      role="dialog"
-      aria-label="Jump"
-      className="jump-panel"
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
-        event.stopPropagation()
-        onClose(true)
-      }}
-    >
+    <PopoverDialog label="Jump" className="jump-panel" onClose={onClose}>
       <ul>
         {kindsOf(lab).map(({ to, label, says }) => (
           <li key={label} title={says}>
@@ -52,7 +25,7 @@ export function JumpPanel({ opener, onClose }: JumpPanelProps) {
         <MessageRow />
       </ul>
       <Until patterns={[...lab.predicates, ...commonPredicatesOf(lab)].map(({ pattern }) => pattern)} />
-    </div>
+    </PopoverDialog>
   )
 }
 

@@ -1,6 +1,7 @@
 import { same } from '../../../check/plain.ts'
 import { setupNow } from '../../../contract/controls/new-run.ts'
 import { defaultSetup, freshRun, serverCount } from '../../../contract/definition/setup.ts'
+import { questionFor } from '../../../contract/start/answer-typed.ts'
 import { loadStart, serverIds, writeStart } from '../../../contract/start/read-start.ts'
 import type { StartContext, StartModel } from '../../../contract/start/start-model.ts'
 import { startOf, startText } from '../../../contract/start/start-of.ts'
@@ -13,7 +14,7 @@ import { enterLab } from '../../core/open/enter-lab.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { client, halt } from '../../core/time/playback.ts'
-import { type Draft, textsOf } from './draft.ts'
+import { cellKey, type Draft, textsOf } from './draft.ts'
 import { captureRun, offerUndo } from '../../core/address/left-runs.ts'
 import { EXPERIMENT, isExperiment } from '../../core/mode.ts'
 import { leaveLink } from '../../core/address/entries.ts'
@@ -65,12 +66,25 @@ export const draftOf = (
   question,
 })
 
+let nextAsked: Draft['texts'] | undefined
+
+/** The dialog will open with the question that has these fields. */
+export const askNext = (texts: typeof nextAsked): void => void (nextAsked = texts)
+
 /** The last draft, unless a run with another state has been opened since; at first, an example. */
 export function firstDraft(subject: Subject): Draft {
   const { lab, model, setup } = subject
   const [kept, start] = [drafts.get(lab.engine.id), startText(setup.config)]
+  const asked = nextAsked
+  nextAsked = undefined
   if (start === '' || start === kept?.start) return kept?.draft ?? draftOf(subject, model.examples[0] ?? {})
-  return draftOf(subject, { servers: serverCount(setup.processes), start: writeStart(lab.engine, setup.config) })
+  const draft = draftOf(subject, { servers: serverCount(setup.processes), start: writeStart(lab.engine, setup.config) })
+  if (asked === undefined) return draft
+  const question = questionFor(model, asked)?.label
+  const cells = Object.entries(asked).map(([name, text]) => [cellKey(name, question), text])
+  const filled = { ...draft, question, texts: { ...draft.texts, ...Object.fromEntries(cells) } }
+  keepDraft(subject, filled)
+  return filled
 }
 
 /** Opens the state as an experiment. Without commands it is paused, so that one can step or search from the state itself. */

@@ -4,8 +4,12 @@ import type { Note } from '../protocol/notes.ts'
 import type { Broadcast } from '../types.ts'
 import { author, coins, quote, shortQuote } from './labels.ts'
 
-export const story = (event: Event<Broadcast>): Sentence | null =>
-  event.type === 'noted' ? noteSentence(event.process, event.note) : null
+export function story(event: Event<Broadcast>): Sentence | null {
+  if (event.type !== 'noted') return null
+  const { process, note } = event
+  const sentence = noteSentence(process, note)
+  return sentence && { ...sentence, fact: note.type, ...('post' in note && { details: note }) }
+}
 
 function noteSentence(id: ProcessId, note: Note): Sentence | null {
   switch (note.type) {

@@ -8,7 +8,7 @@ export function story(event: Event<Chain>, world: World<Chain>): Sentence | null
   if (event.type === 'noted') {
     const told = walletSentence(event.process, event.note) ?? nodeSentence(event.process, event.note, world)
     const brief = briefOf(event.process, event.note)
-    return told && brief ? { ...told, brief, isTurn: true } : told
+    return told && { ...told, details: { type: event.note.type }, ...(brief && { brief, isTurn: true }) }
   }
   if (event.type === 'invoked')
     return say(

@@ -9,7 +9,7 @@ import { ruledBits, spendOf } from '../protocol/rules.ts'
 import type { Spend } from '../protocol/state.ts'
 import { toTarget } from '../protocol/target.ts'
 import type { Chain } from '../types.ts'
-import { type Sides, sidesOf } from './sides.ts'
+import { type Sides, sidesOf, straysOf } from './sides.ts'
 import { allReceipts, heaviestTip, minedBy, nodeState, receiptsOf, runningNodes, storedTip } from './states.ts'
 import type { BlockView, BranchView, ChainView, NodeView, PaymentView, SearchView } from './view-types.ts'
 
@@ -17,6 +17,7 @@ const COUNTED = 1000
 const PACED = 40
 /** The heights in view, unless a fork or the followed payment lies further back. Real hashes need wider blocks. */
 const SHOWN = { work: 5, forks: 10, attacks: 10 }
+const SHOWN_IN_RACE = 4
 /** The followed payment stays in view for this many blocks after it is accepted. */
 const PAYMENT_LINGERS = 12
 /** A longer stretch is drawn in groups of blocks. */
@@ -34,18 +35,22 @@ export function observe(world: World<Chain>): ChainView {
   const { config } = world
   const best = heaviestTip(world) ?? storedTip(world) ?? genesis(config)
   const payment = followed(world)
-  const sides = sidesOf(world, best)
+  const sides = sidesOf(world, best, payment)
   const fork = sides === null ? best : forkOf(...sides.heads)
   const top = Math.max(fork.block.height, ...(sides?.heads ?? []).map(({ block }) => block.height))
-  const from = firstShown(world, fork, top, payment)
+  const strays = straysOf(world, sides, best)
+  const from = Math.min(firstShown(world, fork, top, payment), strays[0]?.fork ?? top)
   const scope = { world, payment, span: Math.ceil((top - from + 1) / MOST_COLUMNS) }
   const edited = viewEdited(world, sides)
   return {
     config,
-    nodes: world.ids('server').map((id) => viewNode(world, id, sides, best)),
+    nodes: world
+      .ids('server')
+      .map((id) => ({ ...viewNode(world, id, sides, best), isStray: strays.some((one) => one.id === id) })),
     wallets: world.ids('client').map((id) => ({ id, status: world.status(id) })),
     trunk: viewBlocks(scope, fork, from - 1),
     branches: sides === null ? [] : [viewBranch(scope, sides, 0, fork), viewBranch(scope, sides, 1, fork)],
+    strays: viewStrays(scope, strays),
     isSplit: sides?.kind === 'cut',
     payment,
     height: best.block.height,
@@ -57,6 +62,13 @@ export function observe(world: World<Chain>): ChainView {
     edited,
     search: config.topic === 'work' ? viewSearch(world, edited?.by ?? 'n1') : null,
   }
+}
+
+function viewStrays(scope: Scope, all: ReturnType<typeof straysOf>): ChainView['strays'] {
+  if (all[0] === undefined) return null
+  const { tip, lane, fork } = all[0]
+  const ids = all.flatMap((one) => (one.tip.block.id === tip.block.id ? one.id : []))
+  return { ids, lane, fork, height: tip.block.height, blocks: viewBlocks(scope, tip, fork) }
 }
 
 const viewPace = (world: World<Chain>, best: Entry): ChainView['pace'] =>
@@ -80,7 +92,9 @@ function firstShown(world: World<Chain>, fork: Entry, top: number, payment: Paym
   const holders = runningNodes(world)
     .flatMap((self) => spendOf(self, payment?.coin ?? '', fork)?.entry.block.height ?? [])
     .filter((height) => topic !== 'work' && top - height < confirmations + PAYMENT_LINGERS)
-  return Math.max(0, Math.min(top - SHOWN[topic] + 1, fork.block.height, ...holders))
+  // The race of a double spend takes the room of the blocks before it.
+  const isRace = top > fork.block.height && world.ids('server').includes(payment?.from ?? '')
+  return Math.max(0, Math.min(top - (isRace ? SHOWN_IN_RACE : SHOWN[topic]) + 1, fork.block.height, ...holders))
 }
 
 /** The newest payment that a user or an attacker made. */
@@ -89,18 +103,27 @@ function followed(world: World<Chain>): PaymentView | null {
   const firsts = own
     .toSorted((a, b) => a.since - b.since)
     .filter((one, i, all) => all.findIndex(({ payment }) => payment.id === one.payment.id) === i)
-  const newest = firsts.at(-1)
+  const unheard = runningNodes(world)
+    .flatMap(({ theft }) => theft?.payment ?? [])
+    .find(({ id }) => !own.some(({ payment }) => payment.id === id))
+  const newest = unheard ? { payment: unheard, confirmations: 0, lost: 0, rival: 0 } : firsts.at(-1)
   if (newest === undefined) return null
   const { payment, confirmations, lost, rival } = newest
   const merchant = receiptsOf(world, MERCHANT).find((one) => one.payment.id === payment.id)
-  const shop = nodeState(world, 'n2')
+  const holders = world.ids('server').filter((id) => {
+    const self = nodeState(world, id)
+    return self !== null && (self.mempool.has(payment.coin) || spendOf(self, payment.coin, self.tip) !== undefined)
+  })
   return {
     ...payment,
-    isAtMerchant:
-      shop !== null && (shop.mempool.has(payment.coin) || spendOf(shop, payment.coin, shop.tip) !== undefined),
+    holders,
+    isAtMerchant: holders.includes('n2'),
+    isKnown: merchant !== undefined,
     confirmations,
     lost: Math.max(lost, merchant?.lost ?? 0),
-    isWaiting: ['n1', 'n2'].some((id) => nodeState(world, id)?.mempool.get(payment.coin)?.id === payment.id),
+    isWaiting: ['n1', 'n2', ...(unheard ? [payment.from] : [])].some(
+      (id) => nodeState(world, id)?.mempool.get(payment.coin)?.id === payment.id,
+    ),
     isConflicted: (merchant?.rival ?? rival) > 0,
     isShipped: merchant?.shipped ?? false,
     atMerchant: merchant?.confirmations ?? 0,
@@ -155,6 +178,11 @@ function withOldLinks(copy: BlockView[], original: Entry): BlockView[] {
   })
 }
 
+/** Whether a fork lies after a finished double spend, and so is an ordinary one. */
+const isAfterAttack = ({ world, payment }: Scope, fork: Entry): boolean =>
+  payment?.isConflicted === true &&
+  runningNodes(world).every((self) => self.strategy === 'honest' && spendOf(self, payment.coin, fork) !== undefined)
+
 function viewBranch(scope: Scope, { kind, heads, second }: Sides, index: 0 | 1, fork: Entry): BranchView {
   const { world } = scope
   const head = heads[index]
@@ -180,11 +208,12 @@ function viewBranch(scope: Scope, { kind, heads, second }: Sides, index: 0 | 1, 
     state: isOwn ? kind : !isLeft ? 'followed' : head === storedTip(world) ? 'stored' : 'abandoned',
     founder,
     follower: (index === 0 ? loyal[0] : loyal.at(-1)) ?? founder,
-    isAttackers: isOwn || editor !== undefined || (index === 1 && founder === attackerOf(world)),
+    isAttackers:
+      isOwn || editor !== undefined || (index === 1 && founder === attackerOf(world) && !isAfterAttack(scope, fork)),
   }
 }
 
-function viewNode(world: World<Chain>, id: ProcessId, sides: Sides | null, best: Entry): NodeView {
+function viewNode(world: World<Chain>, id: ProcessId, sides: Sides | null, best: Entry): Omit<NodeView, 'isStray'> {
   const self = nodeState(world, id)
   const base = self && (self.rework?.valid ?? self.secret ?? self.tip)
   return {

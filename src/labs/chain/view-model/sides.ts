@@ -1,7 +1,9 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { type ProcessId, seconds, type World } from '../../../kit/index.ts'
 import { ancestor, contains, type Entry, entryOf, forkOf } from '../protocol/block.ts'
+import { spendOf } from '../protocol/rules.ts'
 import type { Chain } from '../types.ts'
 import { heaviestTip, lastTip, nodeState, runningNodes, storedTip } from './states.ts'
+import type { PaymentView } from './view-types.ts'
 
 /** Two branches to draw, in an order that stays the same while they grow. */
 export interface Sides {
@@ -17,12 +19,12 @@ const LINGERS = 4
 /** The same for an edited copy that nobody mines on. */
 const COPY_LINGERS = 12
 
-export const sidesOf = (world: World<Chain>, best: Entry): Sides | null =>
+export const sidesOf = (world: World<Chain>, best: Entry, payment: PaymentView | null): Sides | null =>
   copySides(world, best) ??
   secretSides(world, best) ??
   cutSides(world) ??
   ruleSides(world, best) ??
-  forkSides(world, best)
+  forkSides(world, best, payment)
 
 function copySides(world: World<Chain>, best: Entry): Sides | null {
   for (const id of world.ids('server')) {
@@ -74,8 +76,8 @@ function ruleSides(world: World<Chain>, best: Entry): Sides | null {
   return other && { kind: 'fork', heads: [best, other], second }
 }
 
-/** The heaviest tip and its strongest rival. */
-function forkSides(world: World<Chain>, best: Entry): Sides | null {
+/** The heaviest tip and its strongest rival. Among abandoned branches, that of a double-spent payment comes first. */
+function forkSides(world: World<Chain>, best: Entry, payment: PaymentView | null): Sides | null {
   const nodes = runningNodes(world)
   const isRival = (entry: Entry): boolean => !contains(best, entry)
   // The small side of a healed cut is far behind, but was mined on a moment ago.
@@ -85,7 +87,12 @@ function forkSides(world: World<Chain>, best: Entry): Sides | null {
   const left = nodes.flatMap((self) => self.left ?? []).filter((entry) => isRival(entry) && isRecent(entry))
   const stored = storedTip(world)
   const offline = stored && stored.work > best.work ? [stored] : []
-  const [rival] = (live.length > 0 ? live : [...left, ...offline]).toSorted((a, b) => b.work - a.work)
+  const undone = left.filter(
+    (entry) =>
+      payment?.isConflicted && nodes.some((self) => spendOf(self, payment.coin, entry)?.payment.id === payment.id),
+  )
+  const abandoned = undone.length > 0 ? undone : left
+  const [rival] = (live.length > 0 ? live : [...abandoned, ...offline]).toSorted((a, b) => b.work - a.work)
   if (rival === undefined) return null
   const { height } = forkOf(best, rival).block
   const order = (head: Entry): string => {
@@ -97,4 +104,22 @@ function forkSides(world: World<Chain>, best: Entry): Sides | null {
   const isSecond = (tip: Entry | undefined): boolean =>
     tip === undefined || tip.block.height <= height ? heads[1] === best : contains(heads[1], ancestor(tip, height + 1))
   return { kind: 'fork', heads, second: world.ids('server').filter((id) => isSecond(lastTip(world, id))) }
+}
+
+/** A younger block may still be on its way. */
+const RELAY_TIME = seconds(2)
+
+/** The nodes that do not mine on the end of their branch, heaviest first, each with the last block that it shares. */
+export function straysOf(world: World<Chain>, sides: Sides | null, best: Entry) {
+  return world
+    .ids('server')
+    .flatMap((id) => {
+      const lane = Number(sides?.second.includes(id) ?? false)
+      const [tip, head] = [nodeState(world, id)?.tip, sides?.heads[lane] ?? best]
+      const isCheat = lane === 1 && (sides?.kind === 'copy' || sides?.kind === 'secret')
+      if (tip === undefined || isCheat || tip.block.id === head.block.id) return []
+      const fork = forkOf(tip, head).block.height
+      return world.now - ancestor(head, fork + 1).block.time * 1000 < RELAY_TIME ? [] : { id, tip, lane, fork }
+    })
+    .toSorted((a, b) => b.tip.work - a.tip.work)
 }

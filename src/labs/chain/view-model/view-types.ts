@@ -44,6 +44,8 @@ export interface NodeView {
   /** The index of the branch that it mines on; 0 without a fork. */
   branch: number
   height: number
+  /** It does not extend the end of that branch, because it has missed blocks. */
+  isStray: boolean
   hidden: number
   mempool: number
   /** Its blocks among the last `counted` of the heaviest chain. */
@@ -64,6 +66,10 @@ export interface PaymentView extends Payment {
   isWaiting: boolean
   /** Whether the merchant's node has it, in its mempool or in its branch. */
   isAtMerchant: boolean
+  /** All nodes that have it in this way. */
+  holders: ProcessId[]
+  /** Whether the merchant has heard of it. */
+  isKnown: boolean
 }
 
 /** The block that one node is searching a nonce for, or has just found. */
@@ -84,6 +90,8 @@ export interface ChainView {
   trunk: BlockView[]
   /** None, or two. */
   branches: BranchView[]
+  /** The stray nodes with the heaviest tip, and their own blocks since they left the branch `lane` at the height `fork`. */
+  strays: { ids: ProcessId[]; lane: number; fork: number; height: number; blocks: BlockView[] } | null
   /** The network is in two parts, and each branch is one of them. */
   isSplit: boolean
   payment: PaymentView | null

@@ -75,6 +75,7 @@ export const pose: Pose = (dice, difficulty) => {
         why: messages.map(({ name, crossing }) => `The message ${name} ${CROSSINGS[crossing]}.`),
       },
     ],
+    asked: { last: lanes.map(({ events }, lane) => events[(counts[lane] ?? 0) - 1]?.name).join(' ') },
     reasons: () => ({
       marks: [...flying.flatMap((name) => marksOf(name, false)), ...(orphan ? marksOf(orphan, true) : [])],
     }),

@@ -4,11 +4,14 @@ import type { Clocks } from '../types.ts'
 
 const TIME_SETTINGS = ['sync', 'timeServers', 'chained', 'burst', 'poll', 'begins'] as const
 
+/** A run that names the clock for its labels keeps its topic and picture under last write wins. */
+export const showsConflicts = (config: ClocksConfig): boolean => isLastWrite(config) && config.shown === 'auto'
+
 /** NTP runs in most setups. It is the topic only without the opening dinner, and with one of its settings or mistakes. */
 export function topicOf(config: ClocksConfig): string {
   const { prunedVectors, wayBackIgnored, plainSeconds, firstServerBelieved } = config.mistakes
-  if (isLastWrite(config) || prunedVectors) return 'conflicts'
-  if (config.plan !== 'none' || config.sync === 'none') return 'logical'
+  if (showsConflicts(config) || prunedVectors) return 'conflicts'
+  if (isLastWrite(config) || config.plan !== 'none' || config.sync === 'none') return 'logical'
   const isTuned = TIME_SETTINGS.some((key) => config[key] !== DEFAULT_CONFIG[key])
   return isTuned || wayBackIgnored || plainSeconds || firstServerBelieved ? 'ntp' : 'logical'
 }

@@ -53,9 +53,9 @@ it('makes a plan at once, and names every fault that keeps its letter away', asy
   player.press(cutOff(['alice'], player.look().context.world))
   player.press(must(findControl(player.look().controls, 'propose'), 'propose'))
   player.wait(seconds(0.1))
-  expect(press().text).toBe('Ben cannot hear of Alice’s Pizza: Ben is cut off from Alice.')
+  expect(press().text).toBe('Ben cannot hear of Alice’s Pizza: Alice is cut off from Ben.')
   player.press(crashOf('ben') as never)
-  expect(press('tell').text).toBe('Alice’s letter with Pizza has not reached Ben: Ben is down and cut off.')
+  expect(press('tell').text).toBe('Alice’s letter with Pizza has not reached Ben: Ben is down, and the link is cut.')
 })
 
 it('tells that a restart loses the correction', async () => {
@@ -77,4 +77,36 @@ it('does not miss a plan that an earlier letter has brought', async () => {
   expect(press('tell').text).toBe('Ben already knows what Alice plans. Only a further letter has not arrived.')
   for (const id of ['ben', 'alice']) player.press(crashOf(id) as never)
   expect(press().text).toBe('No friend is running.')
+})
+
+it('gives the stamps of a letter as its steps', async () => {
+  const { press } = await open('logical')
+  const { phases = [] } = press('clock=vector', 'propose', 'tell')
+  expect(phases.map(({ text }) => text)).toEqual([
+    'Alice sends: [2,0]',
+    'the letter travels',
+    'Ben reads: [2,1]',
+    'Ben has Pizza',
+  ])
+})
+
+it('credits vectors with finding a clash while wall clocks are shown', async () => {
+  const { press } = await open('logical')
+  expect(press('clock=wall', 'propose', 'who=ben', 'propose', 'tell').text).toBe(
+    'Only vectors show that Alice’s Pizza and Ben’s Sushi are concurrent. Alice keeps both.',
+  )
+})
+
+it('keeps the topic, the clock and the slider when the last write wins', async () => {
+  const { player, press } = await open('logical')
+  press('clock=lamport', 'propose', 'keep=lastWrite')
+  expect(lab.topics?.find((topic) => topic.includes(player.timeline.run().setup as never))?.id).toBe('logical')
+  const control = (id: string) => player.look().controls.find((one) => one.id === id)
+  expect(control('skew')?.label).toBe('Alice’s clock')
+  expect(control('stamp')).toMatchObject({ value: 'lamport', options: [{}, {}, { label: 'Vector' }] })
+})
+
+it('names the plan that the reader drops, not one that it never had', async () => {
+  const { press } = await open('logical')
+  expect(press('propose', 'tell', 'propose', 'propose', 'tell').text).toBe('Ben drops Pizza for Alice’s Tacos.')
 })

@@ -8,7 +8,7 @@ import type { EventView } from '../view-model/view-types.ts'
 import { fitAxis, placeEvents, placeOfNow } from '../view/diagram/axis.ts'
 import { verdictOf } from '../view/diagram/verdict.ts'
 import { boundTexts, overlapOf, replyTexts } from '../view/ntp/trips.ts'
-import { pinCompared } from '../view/pair/in-sight.ts'
+import { causesOf, closeUp } from '../view/pair/in-sight.ts'
 import type { Placed } from '../view/pair/pair-sheet.ts'
 import { type Subject, subjectOf } from '../view-model/subject.ts'
 import { eventsOf, eventText, idOf, orderBy, relationsTo } from '../view-model/order.ts'
@@ -102,11 +102,34 @@ it('names the bound of a reply where there is room', () => {
   expect(replyTexts(ms(20))).toEqual(['its reply: ±20 ms', '±20 ms'])
 })
 
-it('keeps a compared step in sight when the paths scroll, and hides the step that it would cover', () => {
-  const [plan, sending, later] = events.filter(({ friend }) => friend === 'alice')
-  const places = new Map([plan, sending, later].map((event, i) => [event, [-80, 120, 600][i]]))
-  const sheet = { look: { nearest: 100 }, radius: 26 }
-  const placed = { sheet, events: [...places.keys()], zoom: 2, along: (event: EventView) => places.get(event) }
-  const { along } = pinCompared(placed as unknown as Placed, { first: plan } as Subject)
-  expect([...places.keys()].map((event) => along(event as EventView))).toEqual([126, -1, 600])
+describe('two full paths', () => {
+  const steps = (
+    [
+      ['alice', 1, 'decided'],
+      ['alice', 2, 'told'],
+      ['ben', 1, 'heard', 'alice', 2],
+      ['ben', 2, 'decided'],
+      ['ben', 3, 'told'],
+      ['alice', 3, 'heard', 'ben', 3],
+    ] as const
+  ).map(
+    ([friend, number, kind, from, sent]) =>
+      ({ friend, number, kind, other: from ? { friend: from, number: sent } : null }) as EventView,
+  )
+  const drawn = (shift: number) => {
+    const along = (event: EventView) => 2.5 * ((placeEvents(steps).get(idOf(event)) ?? 0) - shift)
+    const scrolled = { sheet: { look: { nearest: 100 }, radius: 26 }, events: steps, zoom: 2.5, along }
+    const placed = closeUp(scrolled as unknown as Placed, { first: steps[0], second: steps[3] } as Subject)
+    return steps.map((step) =>
+      placed.along(step) < 100 ? 'gone' : causesOf(step, placed).isWhole ? 'whole' : 'dotted',
+    )
+  }
+
+  it('show every step of two plans and two letters', () => {
+    expect(drawn(84)).toEqual(steps.map(() => 'whole'))
+  })
+
+  it('keep the compared steps, and mark each stamp that depends on a step that is left out', () => {
+    expect(drawn(150)).toEqual(['whole', 'gone', 'dotted', 'whole', 'whole', 'dotted'])
+  })
 })

@@ -2,6 +2,7 @@ import {
   asks,
   type ButtonControl,
   capitalize,
+  type ChoiceControl,
   type Control,
   type ControlContext,
   type Controls,
@@ -18,10 +19,10 @@ import {
 import { aheadText, roughly } from '../narration/labels.ts'
 import { type ClocksConfig, isLastWrite } from '../protocol/config.ts'
 import type { Request } from '../protocol/operations.ts'
-import { FRIENDS, promptClients } from '../scripting/topics.ts'
+import { FRIENDS, promptClients, showsConflicts } from '../scripting/topics.ts'
 import { eventsOf } from './order.ts'
-import { CLOCK_NAMES, CLOCKS, selectionOf } from './selection.ts'
-import { showsNtp, situationOf, usualClock } from './subject.ts'
+import { CLOCK_NAMES, type ClockName, CLOCKS, selectionOf } from './selection.ts'
+import { shownClock, showsNtp, situationOf } from './subject.ts'
 import type { ClocksView, Dial, FriendView, TimeServerView } from './view-types.ts'
 import { clientOf, DAYS, DISHES, keyOf } from './words.ts'
 import { givenControls } from './given.ts'
@@ -38,12 +39,13 @@ export function controls(view: ClocksView, context: ControlContext): Controls {
     ]
   const config = context.world.config as ClocksConfig
   if (config.start) return givenControls(view, context.inputs)
+  const clock = shownClock(eventsOf(view), config, selectionOf(context.inputs).clock, view.display.shown)
   return [
-    clockSwitch(view, context),
+    clockSwitch(view, clock, context),
     ...requests(view, context),
-    context.mayBegin && keepChoice(config),
+    context.mayBegin && keepChoice(config, clock),
     isLastWrite(config) && { ...setAClock(friends, dial, context), place: 'named' },
-    skewSlider(chosen(friends, context, Number(isLastWrite(config))), dial),
+    skewSlider(chosen(friends, context, Number(showsConflicts(config))), dial),
     context.mayBegin && sizeControl(view),
   ]
 }
@@ -104,7 +106,11 @@ const tripSlider = ({ world, inputs }: ControlContext): Control => ({
 })
 
 /** Chooses the clock that labels the events. Under last write wins it also picks the winner, so the run is repeated. */
-function clockSwitch(view: ClocksView, { world, inputs, playing, mayBegin }: ControlContext): Control | false {
+function clockSwitch(
+  view: ClocksView,
+  value: ClockName,
+  { world, inputs, playing, mayBegin }: ControlContext,
+): Control | false {
   const config = world.config as ClocksConfig
   const picked = selectionOf(inputs).clock
   const askedIn = situationOf(view, world)
@@ -112,18 +118,17 @@ function clockSwitch(view: ClocksView, { world, inputs, playing, mayBegin }: Con
   const hidesHybrid = view.dial.isSlow && view.friends.length === 2 && (picked ?? config.stamp) !== 'hybrid'
   const clocks = CLOCKS.filter((clock) => clock !== 'hybrid' || !hidesHybrid)
   if (!isLastWrite(config)) {
-    const value = picked ?? usualClock(eventsOf(view), config, view.display.shown)
     const options = clocks.map((clock) => ({ value: clock, label: CLOCK_NAMES[clock], inputs: { clock, askedIn } }))
     return { type: 'segments', setting: true, id: 'clock', label: 'Clock', value, options }
   }
-  const options = clocks
-    .filter((stamp) => stamp !== 'vector')
-    .map((stamp) => ({
-      value: stamp,
-      label: CLOCK_NAMES[stamp],
-      inputs: { askedIn },
-      begin: { config: { stamp }, replay: true, paused: !playing },
-    }))
+  const options = clocks.flatMap((stamp): ChoiceControl['options'] => {
+    const option = { value: stamp, label: CLOCK_NAMES[stamp] }
+    if (stamp !== 'vector')
+      return [{ ...option, inputs: { askedIn }, begin: { config: { stamp }, replay: true, paused: !playing } }]
+    return showsConflicts(config)
+      ? []
+      : [{ ...option, disabled: 'vectors do not order concurrent plans, so they cannot pick a winner' }]
+  })
   return (
     mayBegin && {
       type: 'segments',
@@ -198,7 +203,8 @@ function requests(view: ClocksView, { world, inputs }: ControlContext): Controls
   ]
 }
 
-const keepChoice = ({ keep }: ClocksConfig): Control => ({
+/** Repeats the run under the other rule. The clock that is shown goes on to pick the winner, if it can. */
+const keepChoice = ({ keep }: ClocksConfig, shown: ClockName): Control => ({
   type: 'select',
   setting: true,
   id: 'keep',
@@ -208,7 +214,10 @@ const keepChoice = ({ keep }: ClocksConfig): Control => ({
   options: Object.entries({ siblings: 'Keep both', lastWrite: 'Last write wins' }).map(([value, label]) => ({
     value,
     label,
-    begin: { config: { keep: value }, replay: true },
+    begin: {
+      config: { keep: value, ...(keep === 'siblings' && { shown, ...(shown !== 'vector' && { stamp: shown }) }) },
+      replay: true,
+    },
   })),
 })
 

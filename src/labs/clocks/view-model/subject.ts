@@ -48,13 +48,21 @@ export function subjectOf(
     second,
     relations: first === undefined ? new Map() : relationsTo(idOf(first), events),
     lost: new Set(events.flatMap(({ lost }) => lost.map(versionId))),
-    clock: isLastWrite(config) ? config.stamp : (selection.clock ?? usualClock(events, config, shown)),
+    clock: shownClock(events, config, selection.clock, shown),
     picksWinner: isLastWrite(config),
     isShaded: picked.length > 0 || (!isLastWrite(config) && friends !== 2),
   }
 }
 
-export function usualClock(events: readonly EventView[], config: ClocksConfig, shown: Display['shown']): ClockName {
+/** The clock that labels the events. */
+export function shownClock(
+  events: readonly EventView[],
+  config: ClocksConfig,
+  picked: ClockName | null,
+  shown: Display['shown'],
+): ClockName {
+  if (isLastWrite(config)) return config.stamp
+  if (picked !== null) return picked
   if (shown !== 'auto') return shown
   if (config.commitWait) return 'wall'
   return config.plan === 'dinner' || events.some(({ holds }) => holds.length > 1) ? 'vector' : 'lamport'

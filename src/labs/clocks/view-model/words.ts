@@ -1,4 +1,4 @@
-import { capitalize, type Flying, obstacle, type WorldView } from '../../../kit/index.ts'
+import { capitalize, cutOffServers, type Flying, obstacle, type WorldView } from '../../../kit/index.ts'
 import { aheadText, valuesText } from '../narration/labels.ts'
 import type { ClocksView, FriendView } from './view-types.ts'
 
@@ -16,13 +16,17 @@ export function describeFriend(friend: FriendView, world: WorldView): string {
   return `${capitalize(friend.id)}, clock ${aheadText(friend.ahead)}, holds ${valuesText(versions)}${cut}`
 }
 
-export const isCutOff = (id: string, { cuts }: WorldView): boolean =>
-  cuts.some(({ from, to }) => from === id || to === id)
+/** Where the cuts leave no sides, both ends of a cut link count. */
+function isCutOff(id: string, world: WorldView): boolean {
+  const apart = cutOffServers(world)
+  return apart.length > 0 ? apart.includes(id) : world.cuts.some(({ from, to }) => from === id || to === id)
+}
 
-/** Like `obstacle`, but a crash does not hide a cut. */
+/** Like `obstacle`, but a crash does not hide a cut, and the cut-off side is named first. */
 export function obstacles(world: WorldView, from: string, to: string): string | null {
-  const [first, cut] = [obstacle(world, from, to), obstacle({ ...world, processes: [] }, from, to)]
-  return cut === null || first === cut ? first : `${first} and cut off`
+  const [near, far] = isCutOff(to, world) ? [from, to] : [to, from]
+  const [still, cut] = [obstacle({ ...world, cuts: [] }, from, to), obstacle({ ...world, processes: [] }, near, far)]
+  return still && cut ? `${still}, and the link is cut` : (still ?? cut)
 }
 
 export const isNote = ({ type }: Pick<Flying, 'type'>): boolean => type === 'Note'

@@ -7,13 +7,14 @@ import { CLOCK_NAMES } from '../view-model/selection.ts'
 import { currentSelection } from './selection.ts'
 import { situationOf, type Subject, subjectOf } from '../view-model/subject.ts'
 import { winnerOf } from './diagram/verdict.ts'
+import { showsConflicts } from '../scripting/topics.ts'
 
 /** Answers a click on an event, or a switch of the clock. The situation tells everything else. */
 export function caption(view: ClocksView, world: WorldView): Caption {
   const config = world.config as ClocksConfig
   const selection = currentSelection()
   const friends = view.friends.map(({ id }) => id)
-  const isAtHome = friends.length === 2 && isLastWrite(config)
+  const isAtHome = friends.length === 2 && showsConflicts(config)
   const isPicked = selection.events.length > 0
   if (config.start || !(isPicked || (!isAtHome && selection.askedIn === situationOf(view, world)))) return {}
   const subject = subjectOf(eventsOf(view), config, selection, { ...view.display, friends: friends.length })

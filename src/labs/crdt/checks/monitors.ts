@@ -118,8 +118,8 @@ export const rightCount = monitor<Crdt, Sums, Sums['missed']>({
 interface Removals {
   /** Each `remove`, with the tags that it had seen. The list is replaced, never changed. */
   removals: readonly { id: Id; removes: readonly Id[] }[]
-  /** An item that has come back on the latest changed replica. */
-  back: string | null
+  /** An item that has come back on the latest changed replica. If it was also added again, only its old tag is wrong. */
+  back: { item: string; isAddedAgain: boolean } | null
 }
 
 export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
@@ -140,9 +140,16 @@ export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
     if (id === undefined || saved === undefined) return null
     const isRemoved = (tag: Id): boolean =>
       memory.removals.some((one) => one.removes.some((other) => isSameId(other, tag)) && hasSeen(saved.seen, one.id))
-    memory.back = saved.tags.find((tag) => !tag.removed && isRemoved(tag.id))?.item ?? null
+    const live = saved.tags.filter(({ removed }) => !removed)
+    const returned = live
+      .filter((tag) => isRemoved(tag.id))
+      .map(({ item }) => ({ item, isAddedAgain: live.some((tag) => tag.item === item && !isRemoved(tag.id)) }))
+    memory.back = returned.find(({ isAddedAgain }) => !isAddedAgain) ?? returned[0] ?? null
     if (memory.back === null) return null
-    return { text: `${who(id)} lists ${quote(memory.back)}, although it was removed and not added again`, nodes: [id] }
+    const how = memory.back.isAddedAgain
+      ? ' with a tag that was removed'
+      : ', although it was removed and not added again'
+    return { text: `${who(id)} lists ${quote(memory.back.item)}${how}`, nodes: [id] }
   },
 })
 

@@ -1,9 +1,14 @@
 import {
+  actionPhase,
   castName,
+  failedPhase,
   type Headline,
   listOf,
   must,
   obstacle,
+  type Phase,
+  phase,
+  phasesInOrder,
   repairs,
   type Situate,
   type SuggestionContext,
@@ -15,6 +20,7 @@ import { sendsState } from '../protocol/config.ts'
 import { covers, hasSeen } from '../protocol/ids.ts'
 import { RULES, sampleUpdate } from '../view-model/controls.ts'
 import type { CrdtView, DeviceView } from '../view-model/view-types.ts'
+import { FACT } from './facts.ts'
 import { merged } from './merged.ts'
 import { mergeRule, OVERSOLD } from './rules.ts'
 import { idText, NOUNS, quote } from './words.ts'
@@ -52,8 +58,39 @@ export const situate: Situate<CrdtView> = (view, context) => {
     inputs['ids'] !== 'on' && { control: 'ids', more: true as const },
   ]
   // After a pause, a timer may be overdue.
-  return { ...told, waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil), suggestions }
+  return {
+    ...told,
+    waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
+    phases: stepsOf(view, context),
+    suggestions,
+  }
 }
+
+/** The last action, and the merge that brings each laptop up to date. */
+function stepsOf(view: CrdtView, context: SuggestionContext): Phase[] | undefined {
+  const { world, events, actedAt, request } = context
+  const action = actionPhase(context) ?? (request && phase('action', request.cause.text, request.cause))
+  const merges = view.devices
+    .flatMap(({ id, isBehind }) => {
+      const merge = events.findLast(({ fact, about, at }) => fact === FACT.merged && about[0] === id && at >= actedAt)
+      return isBehind || merge ? phase(`merge ${id}`, `${castName(id)} merges`, !isBehind && merge) : []
+    })
+    .toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0))
+  if (action === undefined || merges.length === 0 || world.workload !== null) return undefined
+  const gaps = gapsIn(view)
+  const isApart = gaps.length > 0 && gaps.every(({ from, to }) => apart(from, to, world) !== null)
+  const end = gaps.length === 0 && merges.at(-1)
+  return phasesInOrder([
+    action,
+    isApart && phase('apart', 'wait for a connection'),
+    ...merges,
+    view.agreement === 'diverged' ? failedPhase('same', 'they differ', end) : phase('same', 'all agree', end),
+  ])
+}
+
+/** The pairs in which one laptop lacks an update of the other. */
+const gapsIn = ({ devices }: CrdtView) =>
+  devices.flatMap((from) => devices.flatMap((to) => (covers(to.seen, from.seen) ? [] : { from, to })))
 
 /** Why these two cannot merge now, or null. */
 function apart(a: DeviceView, b: DeviceView, world: WorldView): string | null {
@@ -83,7 +120,7 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
       text: `${isStopped}. Its latest update was not safe on its disk, and is lost there.`,
       why: ALONE,
     }
-  const gaps = devices.flatMap((from) => devices.flatMap((to) => (covers(to.seen, from.seen) ? [] : { from, to })))
+  const gaps = gapsIn(view)
   if (gaps.length > 0) return unmerged(view, gaps, world)
   const offline = devices.filter((device) => device.offline).map(({ id }) => castName(id))
   const isOffline = offline.length > 0 && `${listOf(offline)} ${offline.length === 1 ? 'is' : 'are'} offline`
@@ -99,10 +136,9 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
   return { state: 'calm', text: `All laptops have the same ${NOUNS[data]}, with nobody in charge. ${HOW[data]}`, why }
 }
 
-/** `gaps` are the pairs in which one laptop lacks an update of the other. */
 function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Headline {
   const open = gaps.filter(({ from, to }) => apart(from, to, world) === null)
-  const behind = [...new Set((open.length > 0 ? open : gaps).map(({ to }) => castName(to.id)))].toSorted()
+  const behind = [...new Set(gaps.map(({ to }) => castName(to.id)))].toSorted()
   const lacks = `${listOf(behind, { max: 3 })} ${behind.length === 1 ? 'lacks an update' : 'lack updates'}`
   if (open.length === 0) {
     const { from, to } = must(gaps[0], 'a laptop that is behind')
@@ -128,9 +164,10 @@ function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceVie
     open.some((gap) => (one.type === 'Sync' ? gap.to : gap.from).id === one.from),
   )
   const due = open.flatMap((gap) => timerOf(world, (sendsState(view) ? gap.from : gap.to).id, 'sync')?.dueAt ?? [])
+  const text = 'Not all laptops have every update yet. They merge at their next contact.'
   return isSent || world.processes.some(({ unsynced }) => unsynced > 0)
-    ? { state: 'busy', text: `${lacks}. The laptops are merging.`, why }
-    : { state: 'waiting', waitsUntil: Math.min(...due), text: `${lacks} until the next synchronisation.`, why }
+    ? { state: 'busy', text, why }
+    : { state: 'waiting', waitsUntil: Math.min(...due), text, why }
 }
 
 /** Concurrent updates that a merge will have to settle. */

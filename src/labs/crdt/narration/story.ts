@@ -1,6 +1,7 @@
 import { castName, type Event, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
 import { savedBy, valueOf } from '../checks/values.ts'
 import type { Crdt } from '../types.ts'
+import { FACT } from './facts.ts'
 import { outcomeText, quote, requestText } from './words.ts'
 
 export function story(event: Event<Crdt>, world: World<Crdt>): Sentence | null {
@@ -21,5 +22,5 @@ export function story(event: Event<Crdt>, world: World<Crdt>): Sentence | null {
   if (note.type === 'heldBack')
     return { ...say(`${who(process)} holds back ${updates}: an earlier one is missing`, about), brief, isTurn: true }
   const value = valueOf(savedBy(world, process), world.config)
-  return { ...say(`${who(process)} merges ${updates} and shows ${quote(value, 40)}`, about), brief }
+  return { ...say(`${who(process)} merges ${updates} and shows ${quote(value, 40)}`, about), brief, fact: FACT.merged }
 }

@@ -30,16 +30,17 @@ export function observe(world: World<Crdt>, _window: Window, past?: Pick<Seen, '
     agreement: agreementOf(world),
     wrong: wrongResult(world, past),
     rightCount: shownBy(past, rightCount) ?? null,
-    returned: shownBy(past, staysRemoved) ?? null,
+    returned: shownBy(past, staysRemoved)?.item ?? null,
     isOversold: isOversold(world),
     isSyncRare: isSyncRare(world.config),
   }
 }
 
 function wrongResult(world: World<Crdt>, past?: Pick<Seen, 'shown'>): string | null {
-  const [sum, item] = [shownBy(past, rightCount), shownBy(past, staysRemoved)]
+  const [sum, back] = [shownBy(past, rightCount), shownBy(past, staysRemoved)]
   if (typeof sum === 'number') return `The count should be ${signed(sum)}`
-  if (typeof item === 'string') return `${quote(item, 14)} was removed, and is back`
+  if (back?.isAddedAgain) return `Removing ${quote(back.item, 14)} left no trace`
+  if (back) return `${quote(back.item, 14)} was removed, and is back`
   return world.ids('server').some((id) => prematureWrite(savedBy(world, id))) ? 'A write shows before its cause' : null
 }
 

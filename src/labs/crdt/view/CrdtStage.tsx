@@ -60,7 +60,7 @@ export function CrdtStage(props: LabProps<CrdtView>) {
       label="The laptops"
       className="crdt"
       layout={layOutDesk}
-      cuts="own"
+      island="none"
       message={lookIn(view, isNarrated, showsIds)}
       least={(narrow) =>
         narrow ? { width: 320, height: view.devices.length > 2 ? 400 : 330 } : { width: 700, height: 270 }

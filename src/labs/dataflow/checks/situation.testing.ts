@@ -2,7 +2,7 @@ import { seconds, type World } from '../../../kit/index.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { isBatch, LOG, MASTER, STORE } from '../protocol/config.ts'
 import type { Flow } from '../types.ts'
-import { hostsOf, isExact, masterOf } from '../view-model/states.ts'
+import { hostsInForce, isExact, masterOf } from '../view-model/states.ts'
 
 const IDS: Record<string, string> = { 'the master': MASTER, nimbus: MASTER, 'the store': STORE, 'the log': LOG }
 
@@ -36,7 +36,7 @@ export const check: SituationCheck<Flow> = {
       if (masterOf(world)?.job?.done !== true) return 'the job is not done'
       return text.includes('which is right') && !isExact(world) ? 'the result is wrong' : null
     }
-    const needed = [STORE, ...Object.entries(hostsOf(world)).flatMap(([task, id]) => (task === 'total' ? [] : id))]
+    const needed = [STORE, ...Object.entries(hostsInForce(world)).flatMap(([task, id]) => (task === 'total' ? [] : id))]
     const isOver = world.now > world.config.lineEvery * 60
     return isOver || needed.every((id) => world.status(id) === 'up' && !world.isCut(id, STORE))
       ? null

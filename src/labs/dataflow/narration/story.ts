@@ -6,6 +6,7 @@ import type { Message, Stage } from '../protocol/messages.ts'
 import { corpusOf } from '../protocol/text/corpus.ts'
 import { commonestFirst, totalOf } from '../protocol/text/words.ts'
 import type { Action, Flow, Note, Outcome } from '../types.ts'
+import { repairedWord } from '../view-model/log.ts'
 import { resultIn } from '../view-model/states.ts'
 import { WORD_ON_PILL } from '../view-model/view-types.ts'
 
@@ -27,26 +28,19 @@ function ranking(world: World<Flow>): string {
   return listed.join(', ') + (rows.length > RANKED ? `, and ${rows.length - listed.length} others` : '')
 }
 
-/** The event as a link of the chain below the headline. */
-function briefOf(note: Note): Pick<Sentence, 'brief' | 'isTurn'> | undefined {
-  switch (note.type) {
-    case 'workerLost':
-      return { brief: `${note.worker} was given up`, isTurn: true }
-    case 'outputLost':
-      return { brief: `the output on ${note.worker} was written off`, isTurn: true }
-    case 'started':
-      return {
-        brief: `${note.worker} ran ${note.backup ? `a backup of ${taskName(note)}` : `${taskName(note)} again`}`,
-      }
-    case 'moved':
-      return { brief: `${note.task} moved to ${note.to}`, isTurn: true }
-    case 'replayed':
-      return { brief: `line ${note.line + 1} was replayed` }
-    case 'viewLoaded':
-      return { brief: `a batch run covered ${plural(note.lines, 'line')}` }
-    default:
-      return undefined
-  }
+/** The events by which free play follows an action. */
+export type Fact =
+  | Extract<Note, { type: 'moved' | 'replayed' }>
+  | { type: 'workerLost'; worker: string }
+  | { type: 'submitted' | 'jobDone' }
+  | { type: 'viewLoaded'; lines: number; repaired: string | null }
+
+function factOf(note: Note, world: World<Flow>): Fact | undefined {
+  const { type } = note
+  if (type === 'moved' || type === 'replayed') return note
+  if (type === 'workerLost') return { type, worker: note.worker }
+  if (type === 'viewLoaded') return { type, lines: note.lines, repaired: repairedWord(world) ?? null }
+  return type === 'submitted' || type === 'jobDone' ? { type } : undefined
 }
 
 export function story(event: Event<Flow>, world: World<Flow>): Sentence | null {
@@ -54,7 +48,8 @@ export function story(event: Event<Flow>, world: World<Flow>): Sentence | null {
   if (event.type === 'completed') return say(`${who(id)} gets the answer: ${outcomeText(event.outcome).text}`, [id])
   if (event.type !== 'noted') return null
   const told = jobStory(id, event.note, world) ?? failureStory(id, event.note) ?? streamStory(id, event.note, world)
-  return told && { ...told, ...briefOf(event.note) }
+  const details = factOf(event.note, world)
+  return told && details ? { ...told, details } : told
 }
 
 function jobStory(id: string, note: Note, world: World<Flow>): Sentence | null {

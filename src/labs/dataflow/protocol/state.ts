@@ -151,12 +151,18 @@ export interface Worker {
 export type Increment = Readonly<{ word: string; line: number; count: number; at: number }>
 export type BatchView = Readonly<{ job: number; lines: number; rows: readonly Row[] }>
 
+export type Views = Readonly<{ batch: BatchView; recent: ReadonlyMap<string, Increment> }>
+
 export interface Store {
   readonly kind: 'store'
   counts: Map<string, number>
   txids: Map<string, number>
   /** The latest repeats that were not applied, kept only for the picture. */
   skipped: readonly Word[]
+  /** What the latest lines have added to each word, kept only for the picture. */
+  added: Map<number, Map<string, number>>
+  /** Lambda's views before the latest batch view came, kept only for the picture. */
+  replaced: Views | null
   saved: number
   batch: BatchView
   /** Lambda's speed view: the words that the batch view does not cover, by line and word. */

@@ -54,7 +54,7 @@ beats:
 
   - delay: 2s
     tell: Two words are counted, but the line is not done.
-    say: The **acker** cannot tell which word is missing. After a timeout, the **spout** sends the whole line again.
+    say: Only we see the ticks, and the **acker** cannot tell which word is missing. After a timeout, the **spout** sends the whole line again.
     check: [5 words are counted, a word is lost]
     next: Replay the line
     after: { replay: w1 }

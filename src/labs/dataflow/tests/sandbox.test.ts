@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { findControl } from '../../../contract/controls/find-control.ts'
 import { must, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
@@ -87,4 +88,103 @@ it('suggests exactly once after an overcount, which no restart undoes', async ()
   const { situation, offers } = player.look()
   expect(situation.text).toMatch(/is counted \d+ times|too many/)
   expect(offers.slice(0, 2).map(({ label }) => label)).toEqual(['Count exactly once', 'Restart w5'])
+})
+
+const stepsOf = (player: Player) => player.look().situation.phases?.map(({ id, state }) => `${id} ${state}`)
+
+it('shows a job’s stages as steps under one headline', async () => {
+  const player = await open('mapreduce')
+  const headlines = new Set<string>()
+  expect(stepsOf(player)).toEqual(['map now', 'to reduce coming', 'reduce coming'])
+  for (let i = 0; i < 50; i++) {
+    headlines.add(player.look().situation.text)
+    player.wait(seconds(0.2))
+  }
+  expect([headlines.size, stepsOf(player)]).toEqual([2, ['map done', 'to reduce done', 'reduce done']])
+})
+
+it('stalls only the words of a dead count task, and its tickets explain each wrong count', async () => {
+  const player = await open('storm')
+  player.wait(seconds(21))
+  for (const id of ['m1', 'w5']) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(20))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^w5’s words stall, and others count twice/)
+  const words = view.tickets.flatMap((ticket) => ticket.words)
+  for (const { word, count, due, task } of view.jars) {
+    const errors = words.filter((one) => one.word === word && (one.isMissing || one.count > one.truth))
+    expect(
+      errors.reduce((sum, one) => sum + one.count - one.truth, 0),
+      word,
+    ).toBe(count - due)
+    expect(Math.sign(count - due), word).toBe(task === 1 ? -1 : 1)
+  }
+})
+
+it('blames only the lines that go to a dead split task, while the speed view grows', async () => {
+  const player = await open('lambda')
+  player.wait(seconds(56))
+  for (const id of ['m1', 'w3']) player.press({ commands: [{ type: 'crash', process: id }] })
+  const before = player.look<FlowView>().view.followed.count
+  player.wait(seconds(20))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^Lines sent to w3 time out/)
+  expect(view.followed.count).toBeGreaterThan(before)
+  expect(view.log.reduce((sum, { count }) => sum + count, 0)).toBe(view.followed.count)
+})
+
+it('calls a count wrong after the bug is fixed, until a batch run has repaired it', async () => {
+  const player = await open('lambda')
+  const choose = (label: string) =>
+    player.press(
+      must(
+        player.look().offers.find((one) => one.label === label),
+        label,
+      ),
+    )
+  choose('Deploy a bug')
+  player.wait(seconds(24))
+  choose('Fix the bug')
+  expect(player.look().situation.text).toMatch(/“raven” is \d too low. It stays wrong until a batch run/)
+  expect(stepsOf(player)).toEqual(['action done', 'start now', 'recount coming', 'view coming'])
+  player.wait(seconds(14))
+  expect(player.look().situation.text).toBe('A batch run has repaired the count of “raven”.')
+  expect(stepsOf(player)).toEqual(['action done', 'start done', 'recount done', 'view done'])
+})
+
+it('ticks off the replay only when no line awaits one', async () => {
+  const player = await open('storm')
+  player.wait(seconds(1.5))
+  player.press({ commands: [{ type: 'crash', process: 'w5' }] })
+  const awaited = new Set<string | undefined>()
+  for (let i = 0; i < 60; i++) {
+    player.wait(seconds(0.25))
+    const { state, phases } = player.look().situation
+    if (state === 'waiting') awaited.add(phases?.find((one) => one.state === 'now')?.id)
+  }
+  expect([...awaited]).toEqual(['give-up', 'replay'])
+})
+
+it('says that a dead count task holds up all lines under exactly once', async () => {
+  const player = await open('storm')
+  player.press(must(findControl(player.look().controls, 'promise=txid'), 'the setting'))
+  player.wait(seconds(3))
+  for (const id of ['m1', 'w4']) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(9))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toMatch(/^A word for w4 holds up all later lines/)
+  player.wait(seconds(20))
+  expect(player.look<FlowView>().view.total).toEqual(view.total)
+})
+
+it.each([
+  ['m1', 'No job is running.'],
+  ['w1', 'The job goes on, at the cost of doing some work twice.'],
+])('after %s was down in a job, says “%s”', async (id, text) => {
+  const player = await open('mapreduce')
+  player.wait(seconds(1.5))
+  player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(7))
+  player.press({ commands: [{ type: 'restart', process: id }] })
+  expect(player.look().situation.text).toBe(text)
 })

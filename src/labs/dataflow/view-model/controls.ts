@@ -62,10 +62,10 @@ function stream(view: FlowView, context: ControlContext): Controls {
 }
 
 function lambda(view: FlowView, context: ControlContext): Controls {
-  const { keepCapitals, followed, batchEvery } = view
+  const { keepCapitals, batchEvery } = view
   const pauses = [...new Set([...[2, 5, 10, 30].map(seconds), batchEvery])].toSorted((a, b) => a - b)
   return [
-    { ...runJob(view, 'collect', 'Run the batch'), short: 'Batch', primary: followed.count > followed.truth },
+    { ...runJob(view, 'collect', 'Run the batch'), short: 'Batch', primary: view.lambda.error !== 0 && !keepCapitals },
     { ...dropOrReplay(view, context), place: 'more' },
     {
       ...setting(keepCapitals ? 'fix-bug' : 'deploy-bug', 'Buggy code', keepCapitals),

@@ -5,7 +5,7 @@ import { xor } from '../protocol/stream/topology.ts'
 import type { Spout, Tree } from '../protocol/state.ts'
 import { corpusOf } from '../protocol/text/corpus.ts'
 import type { Flow } from '../types.ts'
-import { hostsOf, spoutOf, storeOf, workersOf } from './states.ts'
+import { hostsInForce, spoutOf, storeOf, workersOf } from './states.ts'
 import type { Jar, LineView, Tally, TupleView } from './view-types.ts'
 
 /** A replayed line stays in the picture for this long after it is done. */
@@ -20,10 +20,9 @@ function focusOf(world: World<Flow>, spout: Spout | null): number {
   return Math.min((spout?.next ?? storeOf(world).saved) - 1, ...(spout?.pending ?? []).map(({ line }) => line))
 }
 
-/** The line that the pictures follow through the topology. */
-export function lineOf(world: World<Flow>): LineView | null {
-  const [workers, spout] = [workersOf(world), spoutOf(world)]
-  const line = focusOf(world, spout)
+/** A line on its way through the topology: by default, the one that the pictures follow. */
+export function lineOf(world: World<Flow>, spout = spoutOf(world), line = focusOf(world, spout)): LineView | null {
+  const workers = workersOf(world)
   if (line < 0) return null
   const open = spout?.pending.find((one) => one.line === line)
   const emitted = workers.flatMap((worker) => worker.emitted)
@@ -45,7 +44,7 @@ export function lineOf(world: World<Flow>): LineView | null {
     if (!isOpen || tree?.acked.includes(id)) return 'acked'
     return underWay.has(id) || world.unsynced(STORE) > 0 ? 'open' : 'lost'
   }
-  const turn = open && world.timers(hostsOf(world)['spout'] ?? '').find(({ timer }) => timer === 'rotate')
+  const turn = open && world.timers(hostsInForce(world)['spout'] ?? '').find(({ timer }) => timer === 'rotate')
   const all = tuples.map(({ word, id, task }) => ({ word, id, task, state: stateOf(id[1]) }))
   return {
     number: line + 1,
@@ -83,7 +82,12 @@ export const lostWords = (world: World<Flow>): string[] =>
   lineOf(world)?.tuples.flatMap(({ word, state }) => (state === 'lost' ? word : [])) ?? []
 
 /** All words of a tiny text, or else some of the line's: lost ones first. They stand in the order of their tasks. */
-export function jarsOf(world: World<Flow>, line: LineView | null, tally: (word: string) => Tally): Jar[] {
+export function jarsOf(
+  world: World<Flow>,
+  line: LineView | null,
+  tally: (word: string) => Tally,
+  arriving: readonly string[],
+): Jar[] {
   const { commonest, words } = corpusOf(world)
   const { txids, skipped } = storeOf(world)
   const number = line?.number ?? 1
@@ -95,7 +99,9 @@ export function jarsOf(world: World<Flow>, line: LineView | null, tally: (word: 
     .map((word) => {
       const stamp = txids.get(word)
       const skips = skipped.some((tuple) => tuple.word === word && tuple.line === number - 1) ? number : null
-      return { ...tally(word), stamp: stamp === undefined ? null : stamp + 1, skips }
+      const { count, truth, task } = tally(word)
+      const due = truth - arriving.filter((one) => one === word).length
+      return { word, count, truth, task, due, stamp: stamp === undefined ? null : stamp + 1, skips }
     })
     .toSorted((a, b) => a.task - b.task || (a.word < b.word ? -1 : 1))
 }

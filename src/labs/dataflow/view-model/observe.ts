@@ -1,4 +1,4 @@
-import { instantAt, type TimerView, type Window, type World } from '../../../kit/index.ts'
+import { instantAt, type Lab, type TimerView, type Window, type World } from '../../../kit/index.ts'
 import { isWordCount } from '../protocol/batch/functions.ts'
 import { OUTPUT, rackOf } from '../protocol/batch/hdfs.ts'
 import { type Config, isBatch, LOG, MASTER } from '../protocol/config.ts'
@@ -7,53 +7,54 @@ import { PARALLELISM } from '../protocol/stream/nimbus.ts'
 import { type Corpus, corpusOf, trueCount } from '../protocol/text/corpus.ts'
 import { partitionOf } from '../protocol/text/partition.ts'
 import { totalOf } from '../protocol/text/words.ts'
-import type { Flow } from '../types.ts'
+import type { Flow, Outcome } from '../types.ts'
 import { jarsOf, lineOf } from './line.ts'
+import { batchCount, errorOf, logOf } from './log.ts'
 import {
   expectedIn,
-  hostsOf,
+  hostsInForce,
   isFinished,
+  linesBegun,
   linesSent,
   masterOf,
-  spoutOf,
+  runningSpout,
   storeOf,
   totalIn,
   truthOf,
   workerOf,
 } from './states.ts'
 import { ageOf, countsSoFar, passesOf, taskOf } from './tasks.ts'
-import type { FlowView, MachineView, Tally, TextLine } from './view-types.ts'
+import { arrivingWords, ticketsOf } from './tickets.ts'
+import type { FlowView, MachineView, Tally } from './view-types.ts'
 
 const PAGE = 6
 const FIRST_WORDS = 8
 const COMMONEST = 30
 
-export function observe(world: World<Flow>, window: Window = {}): FlowView {
+type Past = Parameters<Lab<Flow>['observe']>[2]
+
+export function observe(world: World<Flow>, window: Window = {}, past?: Past): FlowView {
   const { system } = world.config
   const corpus = corpusOf(world)
   const job = masterOf(world)?.job ?? null
-  const { batch } = storeOf(world)
-  const sent = linesSent(world)
+  const begun = linesBegun(world)
+  const truth = (word: string) => (isBatch(world.config) ? truthOf(world, word) : trueCount(corpus, word, begun))
   const counts = countsSoFar(world, job)
   const tally = (word: string): Tally => ({
     word,
     count: counts.get(word) ?? 0,
-    truth: withOpenLine(world, counts.get(word) ?? 0, truthOf(world, word), (lines) => trueCount(corpus, word, lines)),
+    truth: withOpenLine(world, counts.get(word) ?? 0, truth(word), (lines) => trueCount(corpus, word, lines)),
     task: taskFor(word, world),
   })
-  const line = isBatch(world.config) ? null : lineOf(world)
   const followed = followedIn(world, tally)
   const commonest = expectedIn(world)
     .commonest.slice(0, COMMONEST)
     .map(([word]) => word)
-  const log = world.has(LOG) ? world.durable(LOG) : null
-  const appended = log?.kind === 'log' ? log.lines : 0
   return {
     ...settingsOf(world.config),
     passes: system === 'rdd' ? passesOf(world) : [],
     followed,
-    line,
-    page: pageOf(world, system === 'lambda' ? Math.max(sent, appended) : (line?.number ?? 0) + 2, followed.word),
+    page: corpus.lines.slice(0, PAGE).map((text, i) => ({ number: i + 1, text: text.slice(0, 120) })),
     lines: corpus.lines.length,
     blocks: Array.from({ length: corpus.blocks }, (_, block) => beginningOf(corpus, block * corpus.linesPerBlock)),
     machines: world.processes.filter(({ role }) => role !== 'client').map(({ id }) => machineOf(world, id)),
@@ -70,23 +71,56 @@ export function observe(world: World<Flow>, window: Window = {}): FlowView {
     result: window['result'] ? wholeResult(expectedIn(world), counts, tally) : null,
     total: totalTally(world, totalOf(counts)),
     finished: isFinished(world),
-    hosts: hostsOf(world),
+    answer: answerIn(world, past),
+    ...streamOf(world, tally),
+    ...layersOf(world, followed.word),
+  }
+}
+
+function answerIn({ now }: World<Flow>, past: Past): FlowView['answer'] {
+  const outcome = past?.history?.records.findLast((record) => (record.return ?? Infinity) <= now)?.outcome as
+    | Outcome
+    | undefined
+  return outcome?.type === 'answer' ? outcome.count : (outcome?.type ?? null)
+}
+
+function streamOf(world: World<Flow>, tally: (word: string) => Tally) {
+  const hosts = hostsInForce(world)
+  const line = isBatch(world.config) ? null : lineOf(world, runningSpout(world))
+  const arriving = arrivingWords(world)
+  const isKnownTo = (id: string) => Object.keys(hosts).every((task) => workerOf(world, id)?.hosts[task] === hosts[task])
+  return {
+    hosts,
+    isAssigned: world.ids('server').every((id) => world.status(id) !== 'up' || isKnownTo(id)),
+    line,
     reported: totalIn(world),
-    jars: system === 'stream' ? jarsOf(world, line, tally) : [],
+    jars: world.config.system === 'stream' ? jarsOf(world, line, tally, arriving) : [],
+    tickets: isBatch(world.config) ? [] : ticketsOf(world),
+    arriving: arriving.length,
+  }
+}
+
+function layersOf(world: World<Flow>, word: string): Pick<FlowView, 'log' | 'lambda'> {
+  const [store, hasLog] = [storeOf(world), world.has(LOG)]
+  const log = hasLog ? world.durable(LOG) : null
+  const appended = log?.kind === 'log' ? log.lines : 0
+  return {
+    log: hasLog ? logOf(world, word, appended) : [],
     lambda: {
-      batchLines: batch.lines,
-      sent,
+      batchLines: store.batch.lines,
+      sent: linesBegun(world),
       appended,
-      batch: totalOf(batch.rows.filter(([word]) => word === followed.word)),
-      batchTruth: trueCount(corpus, followed.word, batch.lines),
+      batch: batchCount(store, word),
+      batchTruth: trueCount(corpusOf(world), word, store.batch.lines),
+      error: hasLog ? errorOf(world, store, word) : 0,
     },
   }
 }
 
 /** A crashed spout has forgotten its open line. The words of that line that were counted are still right. */
 function withOpenLine(world: World<Flow>, count: number, truth: number, upTo: (lines: number) => number): number {
-  if (isBatch(world.config) || count <= truth || (spoutOf(world)?.next ?? null) !== null) return truth
-  return Math.min(count, upTo(Math.min(linesSent(world) + 1, corpusOf(world).lines.length)))
+  if (isBatch(world.config) || count <= truth || (runningSpout(world)?.next ?? null) !== null) return truth
+  return Math.max(truth, Math.min(count, upTo(Math.min(linesSent(world) + 1, corpusOf(world).lines.length))))
 }
 
 function totalTally(world: World<Flow>, count: number) {
@@ -94,7 +128,7 @@ function totalTally(world: World<Flow>, count: number) {
     corpusOf(world)
       .words.slice(0, lines)
       .reduce((sum, { length }) => sum + length, 0)
-  return { count, truth: withOpenLine(world, count, upTo(linesSent(world)), upTo) }
+  return { count, truth: withOpenLine(world, count, upTo(linesBegun(world)), upTo) }
 }
 
 function settingsOf({ system, state, backup, map, reduce, cache, keepCapitals, batchEvery, reducers }: Config) {
@@ -113,20 +147,10 @@ function followedIn(world: World<Flow>, tally: (word: string) => Tally): Tally {
   const { text, system } = world.config
   const [common = ''] = commonest.slice(0, COMMONEST).find(([word]) => word.length > 3) ?? commonest[0] ?? []
   const usual = text !== '' ? common : system === 'lambda' ? 'and' : 'raven'
-  const replayed = words[spoutOf(world)?.replayed?.line ?? -1]?.slice(0, COMMONEST) ?? []
-  return [usual, ...replayed].map(tally).find(({ count, truth }) => count > truth) ?? tally(usual)
-}
-
-/** The lines that end at `last`, or the first ones. */
-function pageOf(world: World<Flow>, last: number, word: string): TextLine[] {
-  const { lines, words } = corpusOf(world)
-  const { recent } = storeOf(world)
-  const from = Math.max(0, Math.min(last, lines.length) - PAGE)
-  return lines.slice(from, from + PAGE).map((text, i) => {
-    const counted = recent.get(`${from + i} ${word}`)?.count ?? 0
-    const isTwice = counted > 0 && counted > (words[from + i]?.filter((one) => one === word).length ?? 0)
-    return { number: from + i + 1, text: text.slice(0, 120), isTwice }
-  })
+  const replayed = words[runningSpout(world)?.replayed?.line ?? -1]?.slice(0, COMMONEST) ?? []
+  const isSpoiled = ({ word, count, truth }: Tally) =>
+    system === 'lambda' ? errorOf(world, storeOf(world), word) !== 0 : count > truth
+  return [usual, ...replayed].map(tally).find(isSpoiled) ?? tally(usual)
 }
 
 const beginningOf = ({ lines, words, linesPerBlock }: Corpus, line: number) => ({

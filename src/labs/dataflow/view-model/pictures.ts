@@ -61,7 +61,7 @@ export const pictures: readonly Picture[] = [
     topics: ['storm'],
     parts: {
       ...CREW,
-      input: 'the text',
+      input: 'the spout’s lines, with a tick for each counted word',
       acker: 'the acker',
       jars: 'the counts',
       rule: 'the store’s rule for transaction ids',

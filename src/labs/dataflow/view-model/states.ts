@@ -27,11 +27,23 @@ export const workersOf = (world: World<Flow>): Worker[] =>
 export const spoutOf = (world: World<Flow>): Spout | null =>
   workerOf(world, hostsOf(world)['spout'] ?? '')?.spout ?? null
 
+/** The spout of the assignment in force. */
+export const runningSpout = (world: World<Flow>): Spout | null =>
+  workerOf(world, hostsInForce(world)['spout'] ?? '')?.spout ?? null
+
 export function hostsOf(world: World<Flow>): Hosts {
   const master = masterOf(world) ?? world.durable(MASTER)
   return master?.kind === 'master'
     ? master.hosts
     : (workersOf(world).toSorted((a, b) => b.version - a.version)[0]?.hosts ?? {})
+}
+
+/** The assignment in force. That of Nimbus has no effect while it reaches no worker. */
+export function hostsInForce(world: World<Flow>): Hosts {
+  const isHeard = (id: string) => world.status(id) === 'up' && !world.isCut(MASTER, id)
+  if (world.status(MASTER) === 'up' && world.ids('server').some(isHeard)) return hostsOf(world)
+  const [newest] = workersOf(world).toSorted((a, b) => b.version - a.version)
+  return newest !== undefined && newest.version >= 0 ? newest.hosts : hostsOf(world)
 }
 
 /** The number of words that the total bolt has heard of. */
@@ -51,6 +63,14 @@ export function linesSent(world: World<Flow>): number {
   const { saved, batch } = storeOf(world)
   return Math.max(spoutOf(world)?.next ?? 0, saved, batch.lines)
 }
+
+/** Like `linesSent`, with the lines that an earlier spout has sent. */
+export const linesBegun = (world: World<Flow>): number =>
+  Math.max(
+    linesSent(world),
+    runningSpout(world)?.next ?? 0,
+    ...[...storeOf(world).added.keys()].map((line) => line + 1),
+  )
 
 /** The counts that the system has at this moment. */
 export function resultIn(world: World<Flow>): ReadonlyMap<string, number> {

@@ -1,8 +1,8 @@
-import type { World } from '../../../kit/index.ts'
+import { instantAt, type World } from '../../../kit/index.ts'
 import { reduceRows } from '../protocol/batch/functions.ts'
 import { lastStage, PARENT, tasksOf } from '../protocol/batch/jobs.ts'
 import { blockSize, fileName } from '../protocol/batch/tasks.ts'
-import { isBatch } from '../protocol/config.ts'
+import { isBatch, MASTER } from '../protocol/config.ts'
 import type { Job, Placed, Task } from '../protocol/state.ts'
 import type { Flow } from '../types.ts'
 import { masterOf, resultIn, workerOf } from './states.ts'
@@ -46,6 +46,7 @@ export function taskOf(world: World<Flow>, job: Job, task: Task): TaskView {
     worker,
     lostOn,
     runs,
+    doneAt: doneOn === null || runs === 0 ? null : instantAt(world.clock(MASTER), task.doneAt),
     inputs: tasksOf(job, PARENT[stage]).map((parent) => {
       if (doneOn !== null || got?.has(parent.part) || got?.has(-1)) return 'in'
       return isLost(parent) ? 'lost' : 'waiting'

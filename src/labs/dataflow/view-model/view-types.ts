@@ -55,6 +55,7 @@ export interface TaskView {
   worker: string | null
   lostOn: string | null
   runs: number
+  doneAt: Micros | null
   /** The inputs that a reducer has fetched, and whether each missing one is lost. */
   inputs: readonly ('in' | 'waiting' | 'lost')[]
   /** The number of rows in each part of its output. */
@@ -104,6 +105,8 @@ export interface LineView {
 
 /** A stream's count of one word. `stamp` is the last line that changed it, and `skips` a line that came again. */
 export interface Jar extends Tally {
+  /** The true count, without the words that are still on their first way. */
+  due: number
   stamp: number | null
   skips: number | null
 }
@@ -111,8 +114,23 @@ export interface Jar extends Tally {
 export interface TextLine {
   number: number
   text: string
-  /** Lambda: the speed view has the followed word of this line too often. */
-  isTwice: boolean
+}
+
+/** A line of a stream, and how often each of its words has been counted. */
+export interface Ticket extends Pick<LineView, 'number' | 'isReplay' | 'dueAt'> {
+  state: 'done' | 'open' | 'next'
+  /** Some of its words are in flight. */
+  isMoving: boolean
+  /** The first few of its `length` different words. */
+  words: readonly (Tally & { isMissing: boolean })[]
+  length: number
+}
+
+/** A line of Lambda's log, with the count of the followed word in it. */
+export interface LogLine extends TextLine, Pick<Tally, 'count' | 'truth'> {
+  layer: 'batch' | 'speed' | 'unread'
+  isMissing: boolean
+  isOpen: boolean
 }
 
 export interface FlowView {
@@ -126,7 +144,7 @@ export interface FlowView {
   keepCapitals: boolean
   batchEvery: Micros
   reducers: number
-  /** A few lines of the text: its first, or those around a stream's line. */
+  /** The first lines of the text. */
   page: readonly TextLine[]
   lines: number
   /** The beginning of each block. */
@@ -141,13 +159,21 @@ export interface FlowView {
   /** Every word, commonest first. Only while the window has `result`. */
   result: readonly Tally[] | null
   total: { count: number; truth: number }
+  /** The count that the client last got. */
+  answer: number | 'unknown' | null
   finished: boolean
   hosts: Hosts
+  /** Every running worker has this assignment. */
+  isAssigned: boolean
   /** The number of words that the total bolt has heard of. */
   reported: number
   /** A line that was just replayed, or else the oldest open one, or else the latest. */
   line: LineView | null
   jars: readonly Jar[]
-  /** Lambda: the lines and the followed word's count in the batch view. */
-  lambda: { batchLines: number; sent: number; appended: number; batch: number; batchTruth: number }
+  tickets: readonly Ticket[]
+  /** The number of words on their first way to the counts. */
+  arriving: number
+  log: readonly LogLine[]
+  /** Lambda: the lines and the followed word's count in the batch view, and the error that only a batch run repairs. */
+  lambda: { batchLines: number; sent: number; appended: number; batch: number; batchTruth: number; error: number }
 }

@@ -70,7 +70,9 @@ export const view: LabView<FlowView> = {
 
 function Stage(props: LabProps<FlowView>) {
   const { system, machines } = props.view
-  const picture = usePicture() ?? (machines.some(({ slowdown }) => slowdown > 1) ? 'race' : null)
+  // The bars show neither the master nor a cut.
+  const isWhole = machines[0]?.status === 'up' && props.world.cuts.length === 0
+  const picture = usePicture() ?? (isWhole && machines.some(({ slowdown }) => slowdown > 1) ? 'race' : null)
   if (system === 'mapreduce' && picture === 'functions') return <Functions {...props} />
   if (system === 'rdd' && picture === 'passes') return <Passes {...props} />
   const Picture = system === 'mapreduce' && picture === 'race' ? Race : STAGES[system]

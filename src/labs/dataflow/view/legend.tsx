@@ -25,6 +25,7 @@ export const legend: readonly Sign[] = [
   },
   { sign: <rect className="df-lost" {...BOX} />, says: 'Something that is lost.' },
   { sign: <circle className="df-token" data-is="extra" r={13} />, says: 'A word that was counted once too often.' },
+  { sign: <circle className="df-token" data-is="missing" r={13} />, says: 'A word that is missing from its count.' },
   {
     sign: <rect {...BOX} fill="var(--orange-soft)" stroke="var(--orange)" strokeWidth={2} />,
     says: 'Spark: a partition, in the colour of the worker that has it. A thick outline means that it was redone.',

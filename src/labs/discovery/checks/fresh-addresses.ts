@@ -13,6 +13,7 @@ const NO_TICKS: Ticks = { times: [], count: 0, last: 0 }
 export const NO_TOLL: Toll = {
   outage: null,
   failed: NO_TICKS,
+  served: NO_TICKS,
   lookups: NO_TICKS,
   checks: [],
   copies: [],
@@ -52,6 +53,8 @@ function follow(toll: Toll, event: Event<Discovery>, world: W): Toll {
 function onSent(toll: Toll, { message, process, to, at }: Extract<Event<Discovery>, { type: 'sent' }>, world: W): Toll {
   if (message.type === 'Request' && process === 'lb1')
     return { ...toll, forwarded: { ...toll.forwarded, [to]: (toll.forwarded[to] ?? 0) + 1 } }
+  if (message.type === 'Reply' && message.result === 'ok' && to !== message.origin)
+    return { ...toll, served: tick(toll.served, at) }
   if (message.type === 'CheckReply') {
     // Behind a load balancer, only its own checks decide.
     if (world.config.lookup === 'balancer' && to !== 'lb1') return toll
@@ -101,7 +104,7 @@ function die(toll: Toll, address: string, world: W): Toll {
   const outage = { address, diedAt: world.now, noticedAt: null, endedAt: null }
   // A load balancer returns at the same address.
   const dead = world.has(address) ? toll.dead : [...toll.dead, address].slice(-MOST_ADDRESSES)
-  return settle({ ...toll, outage, dead, failed: NO_TICKS, lookups: NO_TICKS }, world)
+  return settle({ ...toll, outage, dead, failed: NO_TICKS, served: NO_TICKS, lookups: NO_TICKS }, world)
 }
 
 const mark = (toll: Toll, field: keyof Pick<Outage, 'noticedAt' | 'endedAt'>, { now }: W): Toll =>

@@ -10,7 +10,7 @@ const canTalk = (world: World<Discovery>, a: ProcessId, b: ProcessId): boolean =
 export const check: SituationCheck<Discovery> = {
   patience: () => seconds(128),
   spares: (topic) => (topic === 'hardcoded' ? ['server'] : []),
-  contradiction({ state, text }, world) {
+  contradiction({ state, text, phases = [] }, world) {
     const servers = world.ids('server')
     const fails = [...world.ids('client'), ...world.ids('balancer')].some(
       (id) =>
@@ -32,7 +32,7 @@ export const check: SituationCheck<Discovery> = {
     if (dead && stateOf(world, dead, 'instance')?.running) return `${dead} runs`
     const [, id, status] = /\b([a-z]+\d) is (down|paused)/.exec(text) ?? []
     if (id && world.status(id) !== status) return `${id} is not ${status}`
-    const [, silent] = /f(\d).* gets no reply/.exec(text) ?? []
+    const [, silent] = /f(\d)’s check must time out/.exec(phases.map((one) => one.text).join()) ?? []
     return silent &&
       (canTalk(world, `m${silent}`, `f${silent}`) || stateOf(world, `m${silent}`, 'agent')?.check === null)
       ? `no check waits for f${silent}`

@@ -2,6 +2,7 @@
 import {
   acts,
   blockerOf,
+  listOf,
   type Micros,
   obstacle,
   type ProcessId,
@@ -13,6 +14,7 @@ import {
   who,
   type WorldView,
 } from '../../../kit/index.ts'
+import { processAt } from '../protocol/rules.ts'
 import { quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, InstanceView, ListView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
@@ -26,9 +28,14 @@ export interface Mismatch {
   works: boolean
 }
 
-/** `text` is the headline's second sentence. */
-type Step = Situation
+/** A part of the news's way. */
+export type Leg = 'check' | 'report' | 'list'
 
+/** If it is stuck, `text` is the headline's second sentence. Otherwise it is the present phase. */
+type Step = Situation & { leg?: Leg }
+export type Awaited = Situation & { leg: Leg }
+
+const on = (leg: Leg, step: Step): Awaited => ({ leg, ...step })
 const busy = (text: string, why: string): Step => ({ state: 'busy', text, why, suggestions: [] })
 const stuck = (text: string, why: string, suggestions: Step['suggestions']): Step => ({
   state: 'stuck',
@@ -42,31 +49,42 @@ const waiting = ({ at }: SuggestionContext, waitsUntil: Micros | null | undefine
     ? busy(text, why)
     : { state: 'waiting', text, why, waitsUntil: waitsUntil ?? at, suggestions: [] }
 
-export function awaited(view: DiscoveryView, context: SuggestionContext, mismatch: Mismatch): Step {
-  const { holder, address, instance, works } = mismatch
-  if (view.lookup === 'hardcoded' || instance === undefined) return fixedList(view, context, mismatch)
-  if (holder.strikes[address] !== undefined) return ownChecks(view, context, mismatch, instance)
+export function awaited(view: DiscoveryView, context: SuggestionContext, mismatch: Mismatch): Awaited {
+  const { holder, address, instance } = mismatch
+  if (view.lookup === 'hardcoded' || instance === undefined) return on('list', fixedList(view, context, mismatch))
+  if (holder.strikes[address] !== undefined) return on('check', ownChecks(view, context, mismatch, instance))
+  const step = registryStep(view, context, mismatch, instance)
+  return view.lookup === 'balancer' ? { ...step, leg: 'report' } : on('report', step)
+}
+
+function registryStep(
+  view: DiscoveryView,
+  context: SuggestionContext,
+  mismatch: Mismatch,
+  instance: InstanceView,
+): Step {
+  const { holder, address, works } = mismatch
   const row = view.source.find((one) => one.address === address)
   const isListed = row !== undefined && (view.lookup === 'balancer' || row.status !== 'critical')
   const able = quorate(view, context.world)
   const leader = view.servers.find(({ id, leads }) => leads && able.includes(id))?.id
   const copy = isListed === works ? nextCopy(view, context, mismatch, leader) : null
-  if (copy !== null) return copy
+  if (copy !== null) return on('list', copy)
   if (able.length === 0)
     return stuck(
-      'The registry has no majority, so no list can change.',
+      'The registry has no majority, so it cannot record that.',
       `To record the news of ${instance.id}, ${(view.servers.length >> 1) + 1} of the registry’s ${view.servers.length} servers must talk to each other. Requests do not pass through the registry, so ${who(holder.id)} keeps using the last list.`,
       repairs(
         context.world,
         view.servers.filter(({ status }) => status !== 'up').map(({ id }) => id),
       ),
     )
-  if (leader !== undefined) return agentStep(view, context, mismatch, leader)
+  if (leader !== undefined) return on('check', agentStep(view, context, mismatch, leader))
   const timers = able.flatMap((id) => timerOf(context.world, id, 'election')?.dueAt ?? [])
   return waiting(
     context,
     timers.length > 0 ? Math.min(...timers) : null,
-    'The registry must elect a leader first.',
+    'the registry elects a leader',
     'Only the leader changes the catalogue. The other servers start an election when they have not heard from it for a while.',
   )
 }
@@ -78,12 +96,15 @@ function fixedList(
 ): Step {
   const rule = 'With ejection, a caller puts one address aside for a while after five errors in a row.'
   const isOnly = holder.list.length > 1 && holder.list.every((one) => !one.ejected)
-  if (ejection && isOnly) return busy('Five errors in a row will eject it.', rule)
+  if (ejection && isOnly) return busy('five errors in a row will eject it', rule)
   const isOne = holder.list.length > 1 && holder.list.filter(({ stale }) => stale).length <= 1
   const ejects = !ejection && isOne && { control: 'ejection', label: 'Switch ejection on' }
+  const others = holder.list.flatMap((one) => (obstacle(world, holder.id, processAt(one.address)) ? [] : one.address))
   if (instance === undefined)
     return stuck(
-      holder.list.length === 1 ? 'Callers know no other way to foo.' : 'Its address is fixed, so it stays listed.',
+      others.length === 0
+        ? 'No other way leads to foo.'
+        : `${holder.list.length === 2 ? 'The other half' : 'Others'} go to ${listOf(others)}.`,
       `Every request passes through a load balancer, so those sent to ${address} fail even if every instance works. ${holder.list.length === 1 ? 'It is a single point of failure. With Balancers set to 2, every second request would still get through.' : 'Their addresses are fixed, so callers keep trying it.'}`,
       [...repairs(world, [address]), { control: 'balancers=2', label: 'Replay with two balancers' }],
     )
@@ -129,9 +150,7 @@ function ownChecks(
   const { world } = context
   if (!works && looksWell(instance, address) && obstacle(world, holder.id, instance.id) === null)
     return undetected(instance, world)
-  const text = works
-    ? 'It must pass two checks in a row first.'
-    : `${holder.strikes[address]} of ${fall} checks have failed; the next is due.`
+  const text = works ? 'two checks must pass' : `${holder.strikes[address]} of ${fall} checks failed`
   const why = `The load balancer checks each instance every 2 s. It drops one after ${fall} failures in a row, so that one lost check does no harm. A silent instance fails a check only when the next is due.`
   return waiting(context, timerOf(world, holder.id, 'check')?.dueAt, text, why)
 }
@@ -142,36 +161,31 @@ function agentStep(
   { address, instance, works }: Mismatch,
   leader: ProcessId,
 ): Step {
-  const { world, at } = context
+  const { world } = context
   const agent = instance?.agent
   if (!instance || !agent) {
     if (instance && !works && looksWell(instance, address)) return undetected(instance, world)
     return busy(
-      works ? 'It must register first.' : 'The registry lists it until its lease ends.',
+      works ? 'it must register' : 'its lease must end',
       'An instance renews its lease for as long as it runs. Eureka’s self-preservation can keep an expired lease for ever.',
     )
   }
   const blocked = obstacle(world, leader, agent.id)
   if (blocked !== null) {
     const why = `The registry hears of ${instance.id} only through the agent ${agent.id} on its machine, and ${blocked}. After about 7 s of silence, the leader ${leader} gives up the machine with its instance.`
-    const text = `Its agent is ${blockerOf(world, leader, agent.id)?.state}, so the registry ${works ? 'does not list it' : 'waits for a timeout'}.`
-    return works ? stuck(text, why, repairs(world, [agent.id])) : waiting(context, agent.lostAt, text, why)
+    return works
+      ? on(
+          'report',
+          stuck(
+            `Its agent is ${blockerOf(world, leader, agent.id)?.state}, so the registry does not list it.`,
+            why,
+            repairs(world, [agent.id]),
+          ),
+        )
+      : waiting(context, agent.lostAt, 'its silent agent must time out', why)
   }
   const agentLists = agent.own?.startsWith(`${address},`) === true && agent.check !== 'critical'
-  if (agentLists === works) {
-    const retry = timerOf(world, agent.id, 'retry')
-    if (retry === undefined || at - retry.setAt < 1.5 * SECOND)
-      return busy(
-        `${instance.id}’s agent reports to the registry.`,
-        `${agent.id} has seen the change. It counts once ${leader} has copied it to a majority of the registry.`,
-      )
-    return waiting(
-      context,
-      retry.dueAt,
-      `The report of ${instance.id}’s agent was lost, and will be repeated.`,
-      'The registry did not confirm the report. The agent then waits 15 to 30 s, and tries another server.',
-    )
-  }
+  if (agentLists === works) return on('report', reportStep(context, agent.id, leader))
   const isChecked = obstacle(world, agent.id, instance.id) === null
   if (works && !isChecked)
     return stuck(
@@ -181,11 +195,21 @@ function agentStep(
     )
   if (!works && looksWell(instance, address) && isChecked) return undetected(instance, world)
   const why = `The agent on ${instance.id}’s machine checks it every ${timeText(delays.checkInterval)}. ${works ? 'A new instance counts as failed until its first check passes.' : 'If only the process has crashed, the port refuses, and the check fails at once. After a crash or a pause nothing answers, so the check must time out first.'}`
-  const text =
-    agent.timesOutIn === null
-      ? `The registry waits for ${instance.id}’s next health check.`
-      : 'Its health check gets no reply, and must time out.'
+  const text = agent.timesOutIn === null ? `${instance.id}’s next check` : `${instance.id}’s check must time out`
   return waiting(context, timerOf(world, agent.id, 'check')?.dueAt, text, why)
+}
+
+function reportStep(context: SuggestionContext, agent: ProcessId, leader: ProcessId): Step {
+  const retry = timerOf(context.world, agent, 'retry')
+  if (retry === undefined || context.at - retry.setAt < 1.5 * SECOND)
+    return busy(
+      'its agent reports',
+      `${agent} has seen the change. It counts once ${leader} has copied it to a majority of the registry.`,
+    )
+  return busy(
+    'its agent must report again',
+    'The registry did not confirm the report. The agent then waits 15 to 30 s, and tries another server. A new leader or a full sync can end the wait sooner.',
+  )
 }
 
 /** The registry knows. Null if it needs a leader to say so. */
@@ -217,7 +241,7 @@ function nextCopy(
       ...waiting(
         context,
         holder.refreshAt,
-        'The registry knows, but the file is not rewritten yet.',
+        'the file’s next rewrite',
         `${name} reads only the file, which is copied from the registry every ${timeText(delays.fileEvery)}.`,
       ),
       suggestions: [{ control: 'rewrite', label: 'Rewrite the file now' }],
@@ -226,7 +250,7 @@ function nextCopy(
     return waiting(
       context,
       holder.refreshAt,
-      'DNS knows, but the cached answer has not expired.',
+      'the cache must expire',
       `${name} keeps each DNS answer for its TTL (time to live) of ${timeText(delays.dnsTtl)}. Nobody can take a cached answer back.`,
     )
   const silence = obstacle(world, holder.id, holder.server)
@@ -234,18 +258,18 @@ function nextCopy(
     return waiting(
       context,
       timerOf(world, holder.id, 'lookup')?.dueAt,
-      `The registry knows, but ${name} asks the silent ${holder.server}.`,
+      `${name} asks the silent ${holder.server}`,
       `${silence}. ${name} tries the next server after 2 s without an answer, and uses the old list until then.`,
     )
   if (!holder.limited)
     return busy(
-      `The registry knows, and ${name} is about to get the new list.`,
+      `${name} gets the new list`,
       `${name} waits for ${holder.server}’s answer, and uses the old list until then.`,
     )
   return waiting(
     context,
     timerOf(world, holder.id, 'lookup')?.dueAt,
-    `${name} has reached the rate limit for queries.`,
+    `${name} waits for the rate limit`,
     'A watcher limits its blocking queries, so that many changes cannot overload the registry.',
   )
 }

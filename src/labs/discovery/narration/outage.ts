@@ -40,7 +40,8 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
       why: `Callers reach foo only through a load balancer, so each request to ${id} failed. It then started with an empty list, and had to learn and check the instances again.`,
     }
   }
-  const own = piles[address] ?? 0
+  // A caller that gets no answer through a load balancer cannot tell which instance was silent.
+  const [own, where] = view.lookup === 'balancer' ? [failed.count, 'since it died'] : [piles[address] ?? 0, 'there']
   const rest = timeText(endedAt - (noticedAt ?? diedAt))
   const copy = {
     hardcoded: '',
@@ -53,7 +54,7 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
     failed.count > own ? `\nOf the ${failed.count} failures since ${id} died, the others had other causes.` : ''
   return {
     ...told,
-    text: `${id}’s old address was dropped after ${took}. ${plural(own, 'request')} failed there.`,
+    text: `${id}’s old address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`,
     why: `${noticing(view, context, address)} ${copy}${others}`.trim(),
   }
 }

@@ -2,12 +2,11 @@ import {
   acts,
   blockerOf,
   briefObstacle,
-  type Cause,
-  chainOf,
   crashOf,
-  eventOf,
   listOf,
   obstacle,
+  type PhaseDraft,
+  phasesInOrder,
   repairs,
   seconds,
   type Situate,
@@ -20,13 +19,15 @@ import type { DiscoveryConfig } from '../protocol/config.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'
 import { RACE_CLOSED } from '../view-model/controls.ts'
-import { apart, quorate } from '../view-model/reach.ts'
+import { quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, ListView } from '../view-model/view-types.ts'
 import { awaited, type Mismatch } from './awaited.ts'
 import { FACT } from './facts.ts'
 import { lastOutage, noticing } from './outage.ts'
+import { actionPhases, arrivedPhases, newsPhases } from './phases.ts'
 
 type Context = SuggestionContext
+type Told = Situation & { news?: PhaseDraft }
 
 const ANSWER_LINGERS = seconds(4)
 const LONGEST_HEADLINE = 110
@@ -37,10 +38,12 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
     const text = events.findLast(({ tone }) => tone === 'good' || tone === 'bad')?.text ?? 'The hosts start.'
     return { state: 'calm', text, suggestions: [] }
   }
-  const now = standstill(view, context) ?? trouble(view, context) ?? allWell(view, context)
+  const { news = [], ...now }: Told = standstill(view, context) ??
+    trouble(view, context) ?? { ...allWell(view, context), news: arrivedPhases(view, context) }
   const own = [...now.suggestions, ...(now.state === 'stuck' ? repairs(world) : []), ...experiments(view, context, now)]
   if (context.inputs['race'] === 'on') return { ...now, suggestions: fromRace(own) }
-  const situation = { ...now, why: now.why ?? METHODS[view.lookup], suggestions: own, causes: causesOf(view, context) }
+  const phases = phasesInOrder([...actionPhases(context, news), ...news], ['check', 'action'])
+  const situation = { ...now, why: now.why ?? METHODS[view.lookup], suggestions: own, phases }
   if (request?.verdict === 'waiting' && now.state === 'calm' && request.cause.at > at - ANSWER_LINGERS)
     return { ...situation, state: 'busy', text: `${who(request.client)} waits for an answer.` }
   if (last?.type !== 'invoke' || request?.answeredAt === undefined) return situation
@@ -53,8 +56,7 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
     wrong?.text ??
     (got && `${who(request.client)} gets ${got}.`) ??
     events.findLast((one) => one.at === request.answeredAt && one.fact === FACT.answered)?.text
-  if (now.state === 'waiting') {
-    // The page appends the time that is left, so the headline must end with what is awaited.
+  if (now.state === 'waiting' || now.state === 'busy') {
     const text = `Only ${got}: ${now.text}`
     return {
       ...situation,
@@ -71,15 +73,6 @@ export const situate: Situate<DiscoveryView> = (view, context) => {
         tells: wrong,
         why: isDeserted(view) ? situation.why : `${now.text} ${situation.why}`,
       }
-}
-
-/** A cut is named by what it fences in on the stage. */
-function causesOf(view: DiscoveryView, context: Context): Cause[] {
-  const far = apart(view, context.world)
-  const text = `You cut ${listOf(far, { max: 5 })} off from Ada`
-  return chainOf(context).map((one) =>
-    far.length > 0 && eventOf(context, one)?.command === 'cut' ? { ...one, text } : one,
-  )
 }
 
 /** Each leads back to the street. The sliders belong to the race, so no setting is among them. */
@@ -129,7 +122,7 @@ function factOf({ holder, address, instance, works }: Mismatch, { world }: Conte
     return holder.list.length === 0
       ? `${name} knows no address, although ${id} runs.`
       : `${id} runs, but ${name} does not call it.`
-  if (instance === undefined) return `${name}’s requests fail: ${briefObstacle(world, holder.id, id)}.`
+  if (instance === undefined) return `${name}’s requests to ${id} fail: ${briefObstacle(world, holder.id, id)}.`
   if (instance.address !== address) return `${name} still calls ${id}’s old address.`
   if (!instance.running) return `${name} still calls the dead ${id}.`
   if (instance.status !== 'up') return `${name} still calls the ${instance.status} ${id}.`
@@ -157,20 +150,19 @@ function standstill(view: DiscoveryView, { world }: Context): Situation | null {
       suggestions: [{ control: 'replace' }],
     }
   const holders = [...callers, ...balancers].filter(({ status }) => status === 'up')
-  const lonely = holders.find(({ id }) =>
-    [...instances, ...view.servers].every((one) => blockerOf(world, id, one.id)?.state === 'cut off'),
-  )
+  const far = view.lookup === 'balancer' ? [...instances, ...view.servers] : instances
+  const lonely = holders.find(({ id }) => far.every((one) => blockerOf(world, id, one.id)?.state === 'cut off'))
   if (lonely !== undefined)
     return {
       state: 'stuck',
-      text: `${who(lonely.id)} is cut off from every instance, so no request arrives.`,
-      why: 'No list can help while no message gets through. The health checks run on the other side of the cut, so the registry sees no fault.',
+      text: `${who(lonely.id)} is cut off from every instance, so ${who(lonely.id)}’s requests fail.`,
+      why: 'No list can help while no message gets through. The agents check the instances from the other side of the cut, so they see no fault.',
       suggestions: repairs(world),
     }
   return null
 }
 
-function trouble(view: DiscoveryView, context: Context): Situation | null {
+function trouble(view: DiscoveryView, context: Context): Told | null {
   const { callers, balancers, instances } = view
   const { world } = context
   const holders = [...callers, ...balancers].filter(({ status }) => status === 'up')
@@ -194,7 +186,8 @@ function trouble(view: DiscoveryView, context: Context): Situation | null {
     const copied = isCopied && `A rewrite cannot drop ${id} yet: it copies the registry, which still lists ${id}.`
     return {
       ...step,
-      text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact} ${step.text}`,
+      text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact}${step.state === 'stuck' ? ` ${step.text}` : ''}`,
+      news: newsPhases(view, mismatch, step),
       why: [copied, step.why, `${noticing(view, context, mismatch.address)} ${also}`.trim()].filter(Boolean).join('\n'),
       suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...step.suggestions],
       tone: mismatch.works && step.state !== 'stuck' ? 'plain' : 'allowed',
@@ -208,7 +201,7 @@ function trouble(view: DiscoveryView, context: Context): Situation | null {
   const ids = instances.map(({ id }) => id)
   return {
     state: 'stuck',
-    text: `No instance of foo is left for ${who(empty.id)}, so every request fails.`,
+    text: `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`,
     why: `${listOf(reasons)}.`,
     suggestions: [{ control: 'replace' }, ...repairs(world, ids)],
   }
@@ -251,20 +244,8 @@ function allWell(view: DiscoveryView, context: Context): Situation {
       'good',
       'Requests do not pass through the registry, and the last list is kept. Only changes are missed: a new instance stays unknown, and a dead one may still be called.',
     )
-  const doomed =
-    lookup === 'hardcoded' || lookup === 'balancer'
-      ? undefined
-      : view.instances.find(({ agent, running }) => running && (agent?.lostAt ?? -1) >= at)
-  if (doomed?.agent?.lostAt)
-    return {
-      ...calm(
-        `${doomed.id} works, but its agent is silent. The registry will give the machine up.`,
-        'plain',
-        'The registry hears of an instance only through its agent, and cannot tell a silent agent from a dead machine.',
-      ),
-      state: 'waiting',
-      waitsUntil: doomed.agent.lostAt,
-    }
+  const doomed = silentAgent(view, context, holder)
+  if (doomed !== null) return doomed
   const failed = holder.list.find(({ results }) => results.length > 2 && results.every((one) => one !== 'ok'))
 
   if (failed !== undefined && at - actedAt > ANSWER_LINGERS)
@@ -273,6 +254,28 @@ function allWell(view: DiscoveryView, context: Context): Situation {
       'allowed',
     )
   return lastOutage(view, context) ?? served(view, world, holder)
+}
+
+/** A listed instance whose agent the registry does not hear. */
+function silentAgent(view: DiscoveryView, { world, at }: Context, { list }: ListView): Situation | null {
+  if (view.lookup === 'hardcoded' || view.lookup === 'balancer') return null
+  const able = quorate(view, world)
+  const doomed = view.instances.find(
+    ({ agent, address }) =>
+      agent !== null &&
+      list.some((one) => one.address === address) &&
+      able.every((id) => obstacle(world, id, agent.id)),
+  )
+  if (doomed === undefined) return null
+  const waitsUntil = doomed.agent?.lostAt ?? -1
+  return {
+    ...calm(
+      `${doomed.id} works, but its agent is silent, so the registry gives the machine up.`,
+      'plain',
+      'The registry hears of an instance only through its agent, and cannot tell a silent agent from a dead machine.',
+    ),
+    ...(waitsUntil >= at && { state: 'waiting', waitsUntil }),
+  }
 }
 
 function served(view: DiscoveryView, world: Context['world'], holder: ListView): Situation {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findControl } from '../../../contract/controls/find-control.ts'
-import { type AnyLab, crashOf, ms, seconds } from '../../../kit/index.ts'
+import { type AnyLab, crashOf, cutOff, ms, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
@@ -27,8 +27,14 @@ async function sandbox(topic: string, change = {}) {
 
 it('says why a crash is noticed later than a refused connection', async () => {
   const silent = await sandbox('watch')
-  const { text, why } = silent.press(crashOf('f1'), seconds(4))
-  expect(text).toBe('Ada still calls the dead f1. Its health check gets no reply, and must time out.')
+  const { text, why, phases } = silent.press(crashOf('f1'), seconds(4))
+  expect(text).toBe('Ada still calls the dead f1.')
+  expect(phases?.map((one) => one.text)).toEqual([
+    'You crashed f1',
+    'f1’s check must time out',
+    'the registry knows',
+    'Ada drops f1',
+  ])
   expect(why).toContain('the port refuses, and the check fails at once')
   expect(silent.look().view.instances[0]?.agent?.timesOutIn).toBeGreaterThan(5)
   expect(silent.pastTimer(seconds(2)).text).toMatch(/^f1’s old address was dropped after 1\d s/)
@@ -41,14 +47,17 @@ it('is stuck on a dead address while the registry has no majority', async () => 
   press(crashOf('r1'))
   expect(press(crashOf('r2'), seconds(3)).text).toContain('requests go on')
   expect(press('kill', seconds(10)).text).toBe(
-    'Ada still calls the dead f2. The registry has no majority, so no list can change.',
+    'Ada still calls the dead f2. The registry has no majority, so it cannot record that.',
   )
   expect(look().offers[0]?.label).toBe('Restart r1')
 })
 
 it.each(['dns', 'configured'])('counts down to the next copy in %s', async (topic) => {
   const { press, pastTimer } = await sandbox(topic)
-  expect(press('kill', seconds(5)).text).toContain('knows, but')
+  expect(press('kill', seconds(5)).phases?.slice(-2)).toMatchObject([
+    { id: 'report', state: 'done' },
+    { id: 'list', state: 'now' },
+  ])
   expect(pastTimer(seconds(2)).text).toContain('was dropped')
 })
 
@@ -77,15 +86,46 @@ it('says why a rewrite keeps a dead address', async () => {
   expect(why).toContain('which still lists f1')
 })
 
-it('keeps what is awaited in the headline after a call, and suggests no second call', async () => {
+it('keeps what is awaited in the phases after a call, and suggests no second call', async () => {
   const { look, press } = await sandbox('dns')
   press(crashOf('f1'), seconds(1))
-  expect(press('call', seconds(3)).text).toMatch(/^Only 2 of 3 answers: .* must time out\.$/)
+  expect(press('call', seconds(3)).text).toMatch(/^Only 2 of 3 answers: Ada still calls the dead f1\.$/)
+  expect(look().situation.phases?.[1]).toMatchObject({ text: 'f1’s check must time out', state: 'now' })
   expect(look().offers[0]?.label).toBe('Restart f1')
+})
+
+it('says that only half of the requests fail while one of two load balancers is down', async () => {
+  const { look, press } = await sandbox('balancer')
+  press(crashOf('lb1'))
+  expect(press('balancers=2', seconds(20)).text).toBe(
+    'Ada’s requests to lb1 fail: lb1 is down. The other half go to lb2.',
+  )
+  const { served, failed } = look().view.toll
+  expect(served.count / (served.count + failed.count)).toBeCloseTo(0.5, 1)
+  expect(press(crashOf('lb2')).text).toContain('No other way leads to foo.')
+})
+
+it('counts the requests that time out behind a load balancer', async () => {
+  const { look, press } = await sandbox('balancer')
+  const { text } = press(crashOf('f2'), seconds(12))
+  expect(text).toContain(`. ${look().view.callers[0]?.failed} requests failed since it died.`)
 })
 
 it('names a cut by what the stage shows, and suggests healing it', async () => {
   const { look, press } = await sandbox('balancer')
-  expect(press('cut-f1').causes?.[0]?.text).toBe('You cut f1 off from Ada')
+  expect(press('cut-f1').phases?.[0]?.text).toBe('You cut off f1')
   expect(look().offers[0]?.label).toBe('Heal the network')
+})
+
+it('says that a caller who is cut off with the registry reaches no instance', async () => {
+  const { look, press } = await sandbox('dns')
+  const { text, phases } = press(cutOff(['c1', 'r1', 'r2', 'r3'], look().context.world))
+  expect(text).toMatch(/^Ada is cut off from every instance/)
+  expect(phases?.[0]?.text).toBe('You cut off Ada, r1, r2 and r3')
+})
+
+it('does not blame a registry server’s crash for an earlier death', async () => {
+  const { press } = await sandbox('dns')
+  press('kill', seconds(12))
+  expect(press(crashOf('r1')).phases?.[0]?.text).toBe('f2’s fault is seen')
 })

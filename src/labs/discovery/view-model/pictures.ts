@@ -3,7 +3,7 @@ import { LOOKUPS, TITLES } from '../protocol/config.ts'
 
 const parts = {
   lists: 'the address lists of the callers and load balancers',
-  source: 'the registry, or its DNS; behind a load balancer it is usually hidden',
+  source: 'the registry, or its DNS; behind a load balancer a lesson usually hides it',
   servers: 'each registry server; hidden, one robot stands for all while they are all up or all down',
   agents: 'the agent on each machine; in a lesson usually drawn only for the topic Registry',
   lamps: 'a load balancer’s count of failed checks, on each roof',

@@ -41,6 +41,8 @@ export interface DiscoveryView {
 export interface Toll {
   outage: Outage | null
   failed: Ticks
+  /** Behind a load balancer only. */
+  served: Ticks
   /** Of DNS only. */
   lookups: Ticks
   /** The latest answers to health checks, also from before the death. */

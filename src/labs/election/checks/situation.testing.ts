@@ -25,10 +25,11 @@ function ofLeaders(state: string, text: string, world: World<Election>): string 
 
 export const check: SituationCheck<Election> = {
   patience: () => seconds(4),
-  contradiction({ state, text }, world) {
+  contradiction({ state, text, phases = [] }, world) {
     const [, id, status] = /([nm]\d+)(?:, which)? is (down|paused)/.exec(text) ?? []
     if (id !== undefined && world.status(id) !== status) return `${id} is not ${status}`
     if (running(world).length === 0) return state === 'stuck' ? null : 'nobody runs'
-    return (isLock(world.config.algorithm) ? ofLock : ofLeaders)(state, text, world) || null
+    const words = [text, ...phases.map((phase) => phase.text)].join(' ')
+    return (isLock(world.config.algorithm) ? ofLock : ofLeaders)(state, words, world) || null
   },
 }

@@ -22,7 +22,7 @@ export function story(event: Event<Election>, world: World<Election>): Sentence 
   if (event.type === 'noted') {
     const { process: id, note } = event
     const sentence = electionSentence(id, note, world) ?? lockSentence(id, note)
-    return sentence && { ...sentence, ...briefOf(id, note) }
+    return sentence && { ...sentence, ...briefOf(id, note), details: note }
   }
   if (event.type === 'invoked') return say(`${who(event.process)} asks: ${operationText(event.what)}`, [event.process])
   if (event.type !== 'completed') return null

@@ -105,7 +105,7 @@ describe('the situation', () => {
       text,
       suggestions: [first],
     } = said(run)
-    expect(text).toBe('n2 and n4 lead at the same time: n4 is cut off from n2.')
+    expect(text).toBe('n2 and n4 lead at the same time: n2 is cut off from n4.')
     for (const command of (first && 'commands' in first && first.commands) || []) run.apply(command as never)
     expect(run.after(1000).holders).toEqual(['n4'])
   })

@@ -49,6 +49,7 @@ function viewRound(world: World<Election>, tally: Tally): RoundView {
     heartbeats: tally.counts.Heartbeat ?? 0,
     hops: tally.hops.slice(),
     starters: tally.starters.slice(),
+    startedAt: tally.startedAt,
     formula: formulaOf(algorithm, ids.length, tally),
     isOver: tally.starters.length > 0 && isQuiet(world, tally),
     isStuck: halt === 'lost',

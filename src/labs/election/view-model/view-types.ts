@@ -1,4 +1,4 @@
-import type { ProcessId, Status } from '../../../kit/index.ts'
+import type { Micros, ProcessId, Status } from '../../../kit/index.ts'
 import type { SharedFile } from '../checks/shared-file.ts'
 import type { Algorithm } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
@@ -39,6 +39,7 @@ export interface RoundView {
   heartbeats: number
   hops: readonly Hop[]
   starters: readonly ProcessId[]
+  startedAt: Micros
   formula: Formula | null
   isOver: boolean
   /** Servers wait for a leader or the lock, and nothing is under way that could bring it. */

@@ -15,8 +15,10 @@ import { outcomeText, payload } from './labels.ts'
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
 export function story(event: Event<Generals>, world: World<Generals>): Sentence | null {
   switch (event.type) {
-    case 'noted':
-      return tell(event.process, event.note, world)
+    case 'noted': {
+      const sentence = tell(event.process, event.note, world)
+      return sentence && { ...sentence, details: event.note }
+    }
     case 'lost':
       if (event.message.type !== 'Word') return null
       return say(

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ms } from '../../../base/units.ts'
-import { crashOf } from '../../../kit/index.ts'
+import { crashOf, cutOff } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
 import type { GeneralsView } from '../view-model/view-types.ts'
@@ -42,11 +42,18 @@ it('says that too many replicas are down, and offers a restart', async () => {
 
 it('counts down to the retry and to the view change when the primary is down', async () => {
   const { player, press, told } = await open('pbft')
+  const now = () => told().phases?.find(({ state }) => state === 'now')?.text
   press('crash', 1)
   press('write', 100)
-  expect(told().text).toBe('Ada’s “x = 1” waits: the primary r0 is down. Ada will ask all replicas.')
+  expect(told().text).toBe('Ada’s “x = 1” waits: the primary r0 is down.')
+  expect(now()).toBe('Ada will ask all')
   player.wait(ms(300))
-  expect(told().text).toBe('Ada’s “x = 1” waits: the primary r0 is down. A view change is next.')
+  expect(told().text).toBe('Ada’s “x = 1” waits: the primary r0 is down.')
+  expect(now()).toBe('view-change timers run')
+  player.wait(ms(240))
+  expect(now()).toBe('view 1: r1 has 1 of 3 votes')
+  player.wait(ms(500))
+  expect(player.look<GeneralsView>().view.log).toMatchObject({ view: 1, viewChange: { primary: 'r1', received: 3 } })
 })
 
 it('offers to run the generals again with a fault that came too late', async () => {
@@ -66,4 +73,28 @@ it('says which two requests a lying primary proposed for one line', async () => 
   }
   expect(told().text).toBe('Ben’s “x = 3” is executed on line 3, although r0 also proposed “x = 2” for it.')
   expect(told().why).toContain('“x = 2” is saved all the same, on line 2.')
+})
+
+it('names the same side of a cut in the headline and in the steps', async () => {
+  const { player, press, told } = await open('pbft')
+  player.press(cutOff(['r2', 'r3'], player.look().context.world))
+  expect(told().phases?.[0]?.text).toBe('You cut off r0 and r1')
+  press('write', 1000)
+  expect(told().text).toBe('Ada’s “x = 1” waits for 3 votes, but r0 and r1 are cut off.')
+  expect(told().phases?.at(-1)).toMatchObject({ text: 'prepare: 2 of 3 votes', state: 'failed' })
+})
+
+it('does not blame a liar that votes along', async () => {
+  const { player, press, told } = await open('pbft')
+  press('write', 100)
+  press('add-traitor', 0)
+  press('write', 1800)
+  player.press(crashOf('r2') as object)
+  press('write', 0)
+  expect(told().text).toMatch(/^Ada asks for/)
+  player.wait(ms(2000))
+  player.press(crashOf('r3') as object)
+  press('write', 2000)
+  player.press({ commands: [{ type: 'restart', process: 'r2' }] })
+  expect(told().text).toMatch(/waits\. A quorum of 3 now has to include a liar\.$/)
 })

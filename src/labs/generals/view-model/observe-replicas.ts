@@ -39,6 +39,7 @@ function viewLog(world: World<Generals>, last: number | undefined, past?: Pick<S
   const to = Math.max(NUMBERS, Math.min(last ?? highest, highest))
   return {
     replicas: all.map((id) => viewReplica(world, id, to - NUMBERS + 1)),
+    ...viewsOf(world, replicas),
     quorum: quorumOf(all.length, world.config),
     // A checkpoint or a new view takes the evidence out of the logs, so the monitor's memory comes first.
     split: shownBy(past, oneRequestPerNumber)?.split ?? divergenceOf(world),
@@ -77,6 +78,30 @@ function viewReplica(world: World<Generals>, id: ProcessId, from: number): LogVi
     begun: disk?.newView?.view ?? 0,
     written: slots.slice(0, NUMBERS).map(({ number, digest }) => ({ number, digest })),
   }
+}
+
+function viewsOf(
+  world: World<Generals>,
+  replicas: readonly { id: ProcessId; state: ReplicaState }[],
+): Pick<LogView, 'view' | 'viewChange'> {
+  const all = world.ids('server')
+  const [begun] = all.flatMap((id) => storedBy(world, id)?.newView ?? []).toSorted((a, b) => b.view - a.view)
+  const view = begun?.view ?? 0
+  const asking = replicas.filter(
+    ({ state: { stored } }) => !stored.active && stored.view > view && stored.traitor !== 'silent',
+  )
+  const votersOf = (wanted: number) => asking.flatMap(({ id, state }) => (state.stored.view === wanted ? id : []))
+  const [next] = asking
+    .map(({ state }) => state.stored.view)
+    .toSorted((a, b) => votersOf(b).length - votersOf(a).length)
+  const primary = primaryOf(next ?? view, all)
+  if (next === undefined) {
+    const voters = begun?.viewChanges.map(({ from }) => from)
+    return { view, viewChange: voters ? { view, primary, voters, received: voters.length } : null }
+  }
+  const held = replicas.find(({ id }) => id === primary)?.state.viewChanges.values() ?? []
+  const received = [...held].filter((change) => change.view === next).length
+  return { view, viewChange: { view: next, primary, voters: votersOf(next), received } }
 }
 
 function reportsOf(replicas: readonly ReplicaState[], all: readonly ProcessId[]): LogView['reports'] {

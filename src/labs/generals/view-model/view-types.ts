@@ -174,6 +174,10 @@ export interface LogView {
     /** The executed requests in its log, also while it is down. */
     written: readonly { number: number; digest: string }[]
   }[]
+  /** The latest view that has begun. */
+  view: number
+  /** The view that most replicas ask for, or else the one that began last. Its primary has `received` that many votes. */
+  viewChange: { view: number; primary: ProcessId; voters: readonly ProcessId[]; received: number } | null
   quorum: number
   split: Split | null
   /** Requests that clients have made so far. */

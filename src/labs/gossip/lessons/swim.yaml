@@ -85,6 +85,9 @@ beats:
   - delay: 10ms
     reveal: At the same incarnation, the worse news wins. Suspect outranks alive, and dead outranks both.
     say: "A server can suspect #2 only after it has heard “alive #2”. So the suspicion is the later news."
+    why: >-
+      Our servers follow the library memberlist, which has one exception. A second suspicion only confirms the first,
+      so the row keeps its incarnation, even against a higher one. The SWIM paper takes the higher one.
     stage: { show: [comparison] }
     next: Try another table
 

@@ -1,11 +1,19 @@
-import { castName, type Headline, plural, type SuggestionContext, type WorldView } from '../../../kit/index.ts'
+import {
+  castName,
+  failedPhase,
+  type Headline,
+  phase,
+  plural,
+  type SuggestionContext,
+  type WorldView,
+} from '../../../kit/index.ts'
 import type { GossipConfig } from '../protocol/config.ts'
 import { stampOf } from '../protocol/stamps.ts'
 import { FEW } from '../scripting/topics.ts'
 import { readText } from '../view-model/read.ts'
 import type { AnswerView, GossipView, RumourView } from '../view-model/view-types.ts'
 import { countText, isTie, nameIn, retriesText, secondsText } from '../view-model/words.ts'
-import { cutPhases, done, failed } from './phases.ts'
+import { cutPhases } from './phases.ts'
 
 const IN_MEMORY = 'A server confirms a write at once, and keeps it only in memory. Gossip makes the copies later.'
 
@@ -27,9 +35,9 @@ export function lostNews(
     text: `“${name}” is lost: ${reason}.`,
     why: IN_MEMORY,
     phases: [
-      done('told', `${server} confirms`, at),
-      done('crash', `${last.process} crashes`, actedAt),
-      failed('all', 'no copy is left'),
+      phase('told', `${server} confirms`, { at }),
+      phase('crash', `${last.process} crashes`, { at: actedAt }),
+      failedPhase('all', 'no copy is left'),
     ],
   }
 }
@@ -38,8 +46,8 @@ export function readTold(view: GossipView, read: AnswerView, world: WorldView): 
   const [text, about] = [`${readText(read)}.`, [read.server]]
   const own = `${read.server} answers from its own memory, and asks nobody.`
   const phases = [
-    done('ask', `${read.client === null ? 'a client' : castName(read.client)} asks ${read.server}`, read.at),
-    done('answer', `${read.server} answers from memory`, read.at),
+    phase('ask', `${read.client === null ? 'a client' : castName(read.client)} asks ${read.server}`, { at: read.at }),
+    phase('answer', `${read.server} answers from memory`, { at: read.at }),
   ]
   if (read.missing === null && view.lostWrite !== null) {
     const got = read.answer === null ? 'has no news' : `answered “${nameIn(view.rumours, read.answer)}”`
@@ -138,7 +146,7 @@ export function rivalSides(view: GossipView, context: SuggestionContext): Headli
   })
   if (!left || !right || left === right || sides.some(({ isHeard }) => isHeard)) return null
   const verdict = sides.every(({ dead, others }) => dead === others)
-    ? 'Each believes the other dead.'
+    ? `Each ${sides.every(({ forgotten, dead }) => forgotten === dead) ? 'has forgotten the other' : 'believes the other dead'}.`
     : sides.every(({ dead }) => dead > 0)
       ? 'They declare each other dead.'
       : 'Neither hears the other.'
@@ -151,7 +159,7 @@ export function rivalSides(view: GossipView, context: SuggestionContext): Headli
 }
 
 export function stuckNews(view: GossipView, { id, name, at, of }: RumourView, world: WorldView): Headline {
-  const behind = view.servers.filter(({ knows, status, phase }) => !knows && status !== 'down' && phase !== 'left')
+  const behind = view.servers.filter((one) => !one.knows && one.status !== 'down' && one.phase !== 'left')
   const [old = null, ...others] = new Set(behind.map(({ news }) => news))
   const isOne = of - at.length === 1
   const lack =

@@ -1,8 +1,11 @@
 import {
   castName,
+  failedPhase,
   formatDuration,
   type Micros,
   type Phase,
+  phase,
+  phasesInOrder,
   plural,
   SECOND,
   type SuggestionContext,
@@ -18,28 +21,6 @@ import {
   secondsText,
 } from '../view-model/words.ts'
 import { FACT } from './facts.ts'
-
-export const done = (id: string, text: string, at?: Micros | null): Phase => ({
-  id,
-  text,
-  state: 'done',
-  at: at ?? undefined,
-})
-
-export const failed = (id: string, text: string, at?: Micros | null): Phase => ({
-  ...done(id, text, at),
-  state: 'failed',
-})
-
-export const coming = (id: string, text: string): Phase => ({ id, text, state: 'coming' })
-
-/** Puts the phases that have ended first. The first of the others is under way. */
-export function inOrder(phases: readonly (Phase | false | undefined)[]): Phase[] {
-  const all = phases.flatMap((one) => one || [])
-  const [next, ...rest] = all.filter(({ state }) => state === 'coming')
-  const ended = all.filter(({ state }) => state !== 'coming')
-  return next === undefined ? ended : [...ended, { ...next, state: 'now' }, ...rest]
-}
 
 const know = (count: number): string => `${countText(count)} ${count === 1 ? 'knows' : 'know'}`
 
@@ -79,15 +60,17 @@ export function newsPhases(view: GossipView, rumour: RumourView, now: Micros): P
   const name = (round: number) => (inRounds ? `round ${round}` : formatDuration(round * pace.round))
   const client = answers.find(({ isWrite, answer }) => isWrite && answer === id)?.client
   const phases = [
-    done('told', client ? `${castName(client)} tells ${origin}` : `${origin ?? 'one server'} has news`, begunAt),
+    phase('told', client ? `${castName(client)} tells ${origin}` : `${origin ?? 'one server'} has news`, {
+      at: begunAt,
+    }),
   ]
   for (let round = 1; round < present && round <= OWN_ROUNDS; round++) {
     const end = endOfRound(round, begunAt, pace)
     phases.push(
-      done(
+      phase(
         `round ${round}`,
         `${name(round)}: ${know(record?.rounds[round]?.known ?? at.findLastIndex((one) => one <= end) + 1)}`,
-        end,
+        { at: end },
       ),
     )
   }
@@ -100,7 +83,7 @@ export function newsPhases(view: GossipView, rumour: RumourView, now: Micros): P
     return [
       ...phases,
       { id: last, text, state: 'now', speed, stopsAt: nextStop(view, rumour, now) },
-      coming('all', 'all know'),
+      phase('all', 'all know'),
     ]
   }
   // After a crash, those who still know are not those who knew then.
@@ -108,11 +91,11 @@ export function newsPhases(view: GossipView, rumour: RumourView, now: Micros): P
   const span = inRounds && present > phases.length ? `by round ${present}` : name(present)
   const when = isAsThen ? `${record?.learners.at(-1)?.byAntiEntropy ? 'anti-entropy' : span}: ` : ''
   if (at.length >= of)
-    return [...phases, { ...done('all', when + allKnow(of), at.at(-1)), stopsAt: nextStop(view, rumour, now) }]
-  return inOrder([
+    return [...phases, { ...phase('all', when + allKnow(of), { at: at.at(-1) }), stopsAt: nextStop(view, rumour, now) }]
+  return phasesInOrder([
     ...phases,
-    present > 0 && done(last, when + know(at.length), at.at(-1)),
-    outlook === null ? failed('all', `${countText(of - at.length)} left out`) : coming('all', 'anti-entropy'),
+    present > 0 && phase(last, when + know(at.length), { at: at.at(-1) }),
+    outlook === null ? failedPhase('all', `${countText(of - at.length)} left out`) : phase('all', 'anti-entropy'),
   ])
 }
 
@@ -126,46 +109,50 @@ export function probePhases(view: GossipView, inquiry: Inquiry, { events }: Sugg
   const hasRefuted = step === 'cleared' || refutedWith !== null
   const spread = (isSpreading: boolean) =>
     isSpreading && news.at.length >= news.of
-      ? done('all', allKnow(news.of), news.at.at(-1) || null)
-      : coming('all', isSpreading ? `known to ${countText(news.at.length)}` : 'word spreads')
+      ? phase('all', allKnow(news.of), { at: news.at.at(-1) || undefined })
+      : phase('all', isSpreading ? `known to ${countText(news.at.length)}` : 'word spreads')
   if (hasRefuted || (isAccused && (truth === 'running' || truth === 'restarted'))) {
     const refuted = events.findLast(
       ({ fact, about, at }) => fact === FACT.refuted && about[0] === target && at >= (pingedAt ?? 0),
     )
-    return inOrder([
+    return phasesInOrder([
       ...pings,
-      done('suspect', 'suspected', inquiry.suspectedAt),
-      isDead && done('dead', 'declared dead', deadAt),
-      hasRefuted ? done('refute', `${target} refutes`, refuted?.at) : coming('refute', `${target} refutes`),
+      phase('suspect', 'suspected', { at: inquiry.suspectedAt ?? undefined }),
+      isDead && phase('dead', 'declared dead', { at: deadAt ?? undefined }),
+      phase('refute', `${target} refutes`, hasRefuted && { at: refuted?.at }),
       spread(step === 'cleared'),
     ])
   }
   if (!isDead)
-    return inOrder([
+    return phasesInOrder([
       ...pings,
-      coming('suspect', `suspect for ${patienceText(view.settings)}`),
-      coming('dead', 'verdict'),
+      phase('suspect', `suspect for ${patienceText(view.settings)}`),
+      phase('dead', 'verdict'),
     ])
   const timeout = expiredTimeout(inquiry)
-  return inOrder([
+  return phasesInOrder([
     ...pings,
-    done('suspect', timeout === null ? 'suspected' : `suspect for ${secondsText(timeout)}`, inquiry.suspectedAt),
-    done('dead', 'declared dead', deadAt),
+    phase('suspect', timeout === null ? 'suspected' : `suspect for ${secondsText(timeout)}`, {
+      at: inquiry.suspectedAt ?? undefined,
+    }),
+    phase('dead', 'declared dead', { at: deadAt ?? undefined }),
     truth === 'crashed' && spread(true),
   ])
 }
 
 function pingPhases({ settings }: GossipView, inquiry: Inquiry): Phase[] {
   const { target, witness, step, helpers, via, pingedAt, suspectedAt } = inquiry
-  const planned = settings.helpers > 0 ? [coming('helpers', `ask ${plural(settings.helpers, 'helper')}`)] : []
-  if (step === 'unnoticed') return [coming('turn', `who will ping ${target}?`), ...planned]
+  const planned = settings.helpers > 0 ? [phase('helpers', `ask ${plural(settings.helpers, 'helper')}`)] : []
+  if (step === 'unnoticed') return [phase('turn', `who will ping ${target}?`), ...planned]
   if (witness === null) return []
-  if (step === 'ping') return [coming('ping', `${witness} pings ${target}`), ...planned]
-  const ping = failed('ping', `${witness}’s ping: no ack`, pingedAt)
+  if (step === 'ping') return [phase('ping', `${witness} pings ${target}`), ...planned]
+  const ping = failedPhase('ping', `${witness}’s ping: no ack`, { at: pingedAt ?? undefined })
   const asked = plural(helpers.length, 'helper')
-  if (step === 'reached') return [ping, done('helpers', via === target ? 'a late ack' : `ack through ${via}`)]
-  if (step === 'helpers') return [ping, coming('helpers', helpers.length === 0 ? 'no helpers to ask' : `ask ${asked}`)]
-  return helpers.length === 0 ? [ping] : [ping, failed('helpers', `${asked}: no ack`, suspectedAt)]
+  if (step === 'reached') return [ping, phase('helpers', via === target ? 'a late ack' : `ack through ${via}`, true)]
+  if (step === 'helpers') return [ping, phase('helpers', helpers.length === 0 ? 'no helpers to ask' : `ask ${asked}`)]
+  return helpers.length === 0
+    ? [ping]
+    : [ping, failedPhase('helpers', `${asked}: no ack`, { at: suspectedAt ?? undefined })]
 }
 
 /** How the sides of a cut give each other up. */
@@ -176,12 +163,10 @@ export function cutPhases({ sides }: GossipView, { events }: SuggestionContext):
   const first = (wanted: unknown) => cut && events.find(({ fact, seq }) => fact === wanted && seq > cut.seq)?.at
   const [dead, all] = [sum('dead'), sum('others')]
   const count = `${countText(dead)} of ${countText(all)} ${live.length > 2 ? 'verdicts' : 'dead to the other side'}`
-  return inOrder([
-    done('cut', 'network cut', cut?.at),
-    dead + sum('doubted') > 0
-      ? done('ping', 'pings get no ack', first(FACT.suspected))
-      : coming('ping', 'pings get no ack'),
-    dead > 0 ? done('suspect', 'suspects time out', first(FACT.declared)) : coming('suspect', 'suspects time out'),
-    dead === all ? done('dead', count) : coming('dead', count),
+  return phasesInOrder([
+    phase('cut', 'network cut', { at: cut?.at }),
+    phase('ping', 'pings get no ack', dead + sum('doubted') > 0 && { at: first(FACT.suspected) }),
+    phase('suspect', 'suspects time out', dead > 0 && { at: first(FACT.declared) }),
+    phase('dead', count, dead === all),
   ])
 }

@@ -1,11 +1,18 @@
-import { type Headline, type ProcessId, SECOND, type SuggestionContext } from '../../../kit/index.ts'
+import {
+  type Headline,
+  phase,
+  phasesInOrder,
+  type ProcessId,
+  SECOND,
+  type SuggestionContext,
+} from '../../../kit/index.ts'
 import type { GossipConfig } from '../protocol/config.ts'
 import type { GossipView } from '../view-model/view-types.ts'
 import { countText } from '../view-model/words.ts'
 import { FACT } from './facts.ts'
 import { ANTI_ENTROPY } from './news-words.ts'
 import { everyoneKnows } from './outcome.ts'
-import { allKnow, coming, done, inOrder, nextStop } from './phases.ts'
+import { allKnow, nextStop } from './phases.ts'
 
 /** After this time, the headline tells what is still wrong instead. */
 const LONGEST_RECOVERY = 20 * SECOND
@@ -33,9 +40,9 @@ function doubted({ servers, matrix }: GossipView, { world }: SuggestionContext):
   const isMissed = (i: number) => matrix?.some((row) => row[i] === 'u' || row[i] === 'l') === true
   return servers
     .filter(
-      ({ status, phase, deadTo, suspectedBy }, i) =>
+      ({ status, phase: membership, deadTo, suspectedBy }, i) =>
         status === 'up' &&
-        phase === 'member' &&
+        membership === 'member' &&
         (deadTo > 0 || (suspectedBy > 0 && world.network.loss === 0) || isMissed(i)),
     )
     .map(({ id }) => id)
@@ -52,12 +59,14 @@ function restarted(view: GossipView, id: ProcessId, context: SuggestionContext):
   const isJoining = server.phase === 'joining'
   const isBack = !isJoining && !doubted(view, context).includes(id)
   if (isBack && rumour !== undefined && rumour.at.length < rumour.of && view.outlook === null) return null
-  const phases = inOrder([
-    done('restart', `${id} restarts`, actedAt),
-    isJoining ? coming('join', 'asks to join') : joined && done('join', `joins through ${joined.about[1]}`, joined.at),
-    refuted ? done('refute', 'refutes', refuted.at) : server.deadTo > 0 && coming('refute', 'refutes'),
-    rumour && (server.knows ? done('learn', 'hears the news', server.heard?.at) : coming('learn', 'hears the news')),
-    (isBack ? done : coming)('alive', 'all believe it alive'),
+  const phases = phasesInOrder([
+    phase('restart', `${id} restarts`, { at: actedAt }),
+    isJoining
+      ? phase('join', 'asks to join')
+      : joined && phase('join', `joins through ${joined.about[1]}`, { at: joined.at }),
+    refuted ? phase('refute', 'refutes', { at: refuted.at }) : server.deadTo > 0 && phase('refute', 'refutes'),
+    rumour && phase('learn', 'hears the news', server.knows && { at: server.heard?.at }),
+    phase('alive', 'all believe it alive', isBack),
   ])
   const told = {
     phases,
@@ -76,7 +85,7 @@ function restarted(view: GossipView, id: ProcessId, context: SuggestionContext):
 function restartedInCut(view: GossipView, id: ProcessId, context: SuggestionContext): Headline | null {
   const lacks = view.outlook !== null && view.servers.some((one) => one.id === id && !one.knows)
   const told = lacks ? restarted(view, id, context) : null
-  return told && { ...told, phases: told.phases?.filter((phase) => phase.id !== 'alive') }
+  return told && { ...told, phases: told.phases?.filter((one) => one.id !== 'alive') }
 }
 
 function healed(view: GossipView, context: SuggestionContext): Headline | null {
@@ -88,20 +97,19 @@ function healed(view: GossipView, context: SuggestionContext): Headline | null {
   if (running < 2 || (isBehind && outlook === null)) return null
   const { length: accused } = doubted(view, context)
   const call = events.find(({ at, fact }) => at >= actedAt && fact === FACT.reconnected)
-  const phases = inOrder([
-    done('heal', 'cut healed', actedAt),
-    call ? done('call', call.about.join(' calls '), call.at) : view.split !== null && coming('call', 'the sides meet'),
+  const phases = phasesInOrder([
+    phase('heal', 'cut healed', { at: actedAt }),
+    call
+      ? phase('call', call.about.join(' calls '), { at: call.at })
+      : view.split !== null && phase('call', 'the sides meet'),
     news &&
       (isBehind
         ? {
-            ...coming('all', `news at ${countText(news.at.length)} of ${countText(news.of)}`),
+            ...phase('all', `news at ${countText(news.at.length)} of ${countText(news.of)}`),
             stopsAt: nextStop(view, news, context.at),
           }
-        : done('all', `${allKnow(news.of)} the news`, news.at.at(-1))),
-    (accused > 0 ? coming : done)(
-      'alive',
-      `${countText(running - accused)} of ${countText(running)} seem alive to all`,
-    ),
+        : phase('all', `${allKnow(news.of)} the news`, { at: news.at.at(-1) })),
+    phase('alive', `${countText(running - accused)} of ${countText(running)} seem alive to all`, accused === 0),
   ])
   const retries = call !== undefined || view.split !== null
   // Agreement on the news is the outcome that the user waits for.

@@ -1,6 +1,8 @@
 import {
   type Headline,
   listOf,
+  phase,
+  phasesInOrder,
   plural,
   type Situate,
   type SuggestionContext,
@@ -15,7 +17,7 @@ import { counterWords, heartbeatWords } from './heartbeat-words.ts'
 import { inquiryWords, type Words } from './inquiry-words.ts'
 import { lostNews, newSetting, readTold, retriedPings, rivalSides, spreading, stuckNews } from './news-words.ts'
 import { everyoneKnows } from './outcome.ts'
-import { coming, cutPhases, done, inOrder, newsPhases, probePhases } from './phases.ts'
+import { cutPhases, newsPhases, probePhases } from './phases.ts'
 import { recovery, REFUTATION } from './recovery.ts'
 import { lastAction, suggest } from './suggestions.ts'
 
@@ -126,7 +128,14 @@ function divided(view: GossipView, context: SuggestionContext): Headline | null 
       text: `${lone} is declared dead, but it is only cut off.`,
       about: [lone],
       why,
-      phases: [...phases.slice(0, -1), done('dead', `${lone} believed dead`)],
+      phases: [...phases.slice(0, -1), phase('dead', `${lone} believed dead`, true)],
+    }
+  if (live.every(({ forgotten, others }) => forgotten === others))
+    return {
+      state: 'stuck',
+      text: `${cut} The sides have forgotten each other.`,
+      why: `${why} After a while, a server drops the dead from its member table.`,
+      phases,
     }
   if (live.every(({ dead, others }) => dead === others))
     return {
@@ -139,15 +148,11 @@ function divided(view: GossipView, context: SuggestionContext): Headline | null 
 }
 
 /** Running servers that are believed dead while the network is whole. */
-function apart({ servers, split }: GossipView, { config, cuts, network }: WorldView): Headline | null {
+function apart(view: GossipView, { config, cuts, network }: WorldView): Headline | null {
+  const { servers, split } = view
   const calls = (config as GossipConfig).reconnectInterval > 0
-  if (split !== null && !calls && cuts.length === 0)
-    return {
-      state: 'stuck',
-      text: 'No link is cut now, but each side still believes the other dead.',
-      why: 'Nobody pings the dead, and reconnects are off. So the sides stay apart until a server joins again.',
-    }
-  const accused = servers.filter(({ status, phase, deadTo }) => status === 'up' && phase === 'member' && deadTo > 0)
+  if (split !== null && !calls && cuts.length === 0) return withoutReconnects(view, split)
+  const accused = servers.filter((one) => one.status === 'up' && one.phase === 'member' && one.deadTo > 0)
   if (accused.length === 0 && split === null) return null
   const names = accused.length > 3 ? plural(accused.length, 'running server') : listOf(accused.map(({ id }) => id))
   const mends =
@@ -166,6 +171,23 @@ function apart({ servers, split }: GossipView, { config, cuts, network }: WorldV
   }
 }
 
+/** A split is final only once no table has a row for both sides. */
+function withoutReconnects({ servers, matrix }: GossipView, split: readonly string[]): Headline {
+  const places = split.map((id) => servers.findIndex((one) => one.id === id))
+  const mayMeet = matrix?.some((row) => places.every((i) => row[i] !== 'u' && row[i] !== '-'))
+  const [fact, future] = mayMeet
+    ? [
+        'each side still believes the other dead',
+        'Only gossip can still reunite the sides, until they forget each other.',
+      ]
+    : ['the sides have forgotten each other', 'So the sides stay apart until a server joins again.']
+  return {
+    state: 'stuck',
+    text: `No link is cut now, but ${fact}.`,
+    why: `Nobody pings the dead, and reconnects are off. ${future}`,
+  }
+}
+
 /** After a split, most servers have had to refute. */
 function reunited({ servers, wrong }: GossipView, { cuts, network }: WorldView): Headline | null {
   const refuters = servers.filter(({ incarnation }) => incarnation > 1).length
@@ -177,8 +199,8 @@ function reunited({ servers, wrong }: GossipView, { cuts, network }: WorldView):
 
 /** Several servers that have crashed or stand still. */
 function stopped({ servers, matrix, rumours }: GossipView): Headline | null {
-  const out = servers.flatMap(({ id, status, phase }, i) =>
-    status === 'up' || phase === 'left' ? [] : { id, status, i },
+  const out = servers.flatMap(({ id, status, phase: membership }, i) =>
+    status === 'up' || membership === 'left' ? [] : { id, status, i },
   )
   if (out.length === 0 || (out.length === 1 && rumours.length > 0)) return null
   const who = out.length > 3 ? plural(out.length, 'server') : listOf(out.map(({ id }) => id))
@@ -189,9 +211,8 @@ function stopped({ servers, matrix, rumours }: GossipView): Headline | null {
   const rows = matrix.filter((_, i) => servers[i]?.status === 'up')
   const buried = out.filter(({ i }) => rows.every((row) => isGone(row[i]))).length
   const missed = out.filter(({ i }) => rows.some((row) => row[i] !== 'a')).length
-  const counted = (id: string, count: number) =>
-    (count === out.length ? done : coming)(id, `${count} of ${out.length} ${id}`)
-  const phases = inOrder([counted('suspected', missed), counted('dead to all', buried)])
+  const counted = (id: string, count: number) => phase(id, `${count} of ${out.length} ${id}`, count === out.length)
+  const phases = phasesInOrder([counted('suspected', missed), counted('dead to all', buried)])
   if (buried === out.length)
     return { state: 'calm', tone: 'good', text: `${fact} All running servers know that.`, why, phases }
   const unknown = out.length === 1 ? 'that' : out.length === 2 ? 'about both' : 'about all of them'

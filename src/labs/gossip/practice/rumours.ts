@@ -7,7 +7,7 @@ type Row = { standing: keyof typeof HUES; incarnation: number }
 const rowText = ({ standing, incarnation }: Row): string => `${standing} #${incarnation}`
 
 const RULE =
-  '“Alive” needs a higher incarnation than the row has. “Suspect” beats “alive”, and “dead” beats both, at the same incarnation or a higher one.'
+  'In memberlist, “alive” needs a higher incarnation than the row has. “Suspect” beats “alive”, and “dead” beats both, at the same incarnation or a higher one.'
 
 /** The SWIM paper and memberlist differ on these. Version 2 names memberlist, and leaves out only what the rule does not state. */
 function isDisputed(news: Row, row: Row, version: number): boolean {
@@ -84,6 +84,7 @@ export const pose: Pose = (dice, difficulty, version) => {
       },
     ],
     parts: partsOf(members, senders.length),
+    asked: { holder: 'g1', senders: senders.join(' ') },
     reasons: () => ({ marks: members.flatMap(marksOf) }),
     story: () => storyOf(members, senders),
   }

@@ -1,5 +1,5 @@
 import type { Given, ProcessId, StartModel, StartViolation } from '../../../kit/index.ts'
-import { startFindings } from '../narration/start-findings.ts'
+import { newsInOrder, startFindings } from '../narration/start-findings.ts'
 import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import { givenRow, type GivenState } from '../protocol/given-state.ts'
 import type { Row } from '../protocol/member-list.ts'
@@ -49,7 +49,7 @@ export const startModel: StartModel<Gossip, GivenState> = {
   examples: [...DIALOG.examples, ...COUNTER_DIALOG.examples],
   dialogFor: ({ detector }) =>
     detector === 'gossip'
-      ? { ...COUNTER_DIALOG, base: { ...DEFAULT_CONFIG, detector } }
+      ? { ...COUNTER_DIALOG, questions: [comparePatterns], base: { ...DEFAULT_CONFIG, detector } }
       : { ...DIALOG, base: DEFAULT_CONFIG },
   read(given, { servers }) {
     const [other, counters] = [DIALOG, COUNTER_DIALOG].map(({ fields }) =>
@@ -77,7 +77,7 @@ export const startModel: StartModel<Gossip, GivenState> = {
   },
   violations,
   assumes: () => 'none has restarted',
-  questions: [comparePatterns],
+  questions: [comparePatterns, newsInOrder],
   findings(state, context) {
     if (state.counters) return counterFindings(state.counters, context.servers)
     return state.heartbeats ? heartbeatFindings(state.heartbeats, context.servers) : startFindings(state, context)

@@ -165,3 +165,9 @@ it('follows rival writes through a cut, and then tells of lost pings, not of a f
   for (let i = 0; i < 8; i++) expect(press({}, seconds(5))).toMatch(/^Pings get lost too/)
   expect(look().situation.why).toMatch(/helpers saved \d+, TCP saved \d+, 0 failed/)
 })
+
+it('says that the sides of a long cut have forgotten each other, as the matrix does', async () => {
+  const { press, cut, look } = await open(true)
+  expect(press(cut() as Effect, seconds(120))).toMatch(/The sides have forgotten each other\.$/)
+  expect(new Set(verdictRows(look().view).flatMap(({ cells }) => cells))).toEqual(new Set(['alive', 'unknown']))
+})

@@ -61,6 +61,11 @@ it('says where the SWIM paper decides otherwise', () => {
   ])
 })
 
+it('explains why a higher suspicion leaves a suspect’s row as it is', () => {
+  const given = read({ g1: 'g3 suspect 3', g2: 'g3 suspect 4' })
+  expect(given.type === 'valid' && model?.findings?.(given.state, given)[0]?.text).toContain('only confirms the first')
+})
+
 const detector = (start: Record<string, unknown>) => readStart(lab, start, 3, lab.defaults.config)
 
 function analysed(heartbeats: string) {

@@ -10,11 +10,16 @@ import { operationText } from './labels.ts'
 /** The lab's narration. Crashes and cuts are narrated by shared code. */
 export function story(event: Event<Kafka>, world: World<Kafka>): Sentence | null {
   switch (event.type) {
-    case 'noted':
-      return tellJoin(event.note, world) ?? tellNote(event.process, event.note)
+    case 'noted': {
+      const line = tellJoin(event.note, world) ?? tellNote(event.process, event.note)
+      return line && { ...line, details: event.note }
+    }
     case 'invoked':
       if (event.what.type !== 'send') return null
-      return say(`${who(event.process)} writes ${operationText(event.what)}`, [event.process])
+      return {
+        ...say(`${who(event.process)} writes ${operationText(event.what)}`, [event.process]),
+        details: { type: 'sent' },
+      }
     case 'completed':
       return tellOutcome(event.process, event.outcome, recordOf(world, event))
     default:

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { findControl } from '../../../contract/controls/find-control.ts'
-import { type Command, type LabTypes, must, seconds } from '../../../kit/index.ts'
+import { type Command, cutOff, type LabTypes, must, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
 import type { KafkaView } from '../view-model/view-types.ts'
@@ -113,4 +113,95 @@ it('says that an expelled consumer that still reads does not know it', async () 
   play({ type: 'cut', links })
   const causes = Array.from({ length: 12 }, () => play(null, 0.25).causes ?? []).flat()
   expect(causes.map(({ text }) => text)).toContain('Ben was expelled, but does not know it')
+})
+
+type Play = Awaited<ReturnType<typeof open>>
+
+const cut = (play: Play, servers: string[], wait = 0) =>
+  play(must(cutOff(servers, play(null, 0).context.world).commands?.[0], 'a cut'), wait)
+
+/** The screen every 20 ms after a move. */
+const film = (play: Play, move: Parameters<Play>[0], frames: number) => [
+  play(move, 0),
+  ...Array.from({ length: frames }, () => play(null, 0.02)),
+]
+
+it.each([
+  ['replication', [], 'send', '“brown” sent, the leader stores it, receipt, copied, commit, read'],
+  ['groups', [], 'send-batch', '5 records queued, 5 of 5 stored, 5 of 5 processed, 5 of 5 behind a bookmark'],
+  ['groups', [], 'add-consumer', 'You let Cleo join the group, new assignment, the members follow it'],
+  [
+    'transactions',
+    ['begin', 'send', 'send'],
+    'commit',
+    'begin, 2 of 2 stored, ask to commit, the coordinator logs it, 2 of 2 markers',
+  ],
+])('in %s, after %j, tells %s in two headlines and in steps', async (topic, before, action, steps) => {
+  const play = await open(topic)
+  for (const id of before) play(id, 0.6)
+  const frames = film(play, action, 70)
+  expect([...new Set(frames.map(({ text }) => text))]).toHaveLength(2)
+  expect(frames[0]?.phases?.map(({ state }) => state)).toContain('now')
+  expect(
+    frames
+      .at(-1)
+      ?.phases?.flatMap(({ state, text }) => (state === 'done' ? text : []))
+      .join(', '),
+  ).toBe(steps)
+})
+
+it('tells a zombie leader from one that is replaced later, and blames no next leader for an old loss', async () => {
+  const play = await open('replication')
+  cut(play, ['b1'])
+  for (const { text } of film(play, 'send', 10)) expect(text).not.toContain('in the producer')
+  expect(play(null, 4).text).toBe('“brown” is lost: Broker 1 acknowledged it, but was replaced before it was copied.')
+  const { text, context } = play('send', 1)
+  expect(text).toBe('2 records are lost: Broker 1, a zombie leader, acknowledged “brown” after it was replaced.')
+  play({ type: 'mend', links: context.world.cuts }, 2)
+  play('acks=all')
+  for (const process of ['b3', 'b1']) play({ type: 'crash', process }, 1)
+  play('send')
+  for (const process of ['k1', 'b2']) play({ type: 'crash', process })
+  play({ type: 'restart', process: 'b1' })
+  for (const frame of film(play, { type: 'restart', process: 'k1' }, 30))
+    expect(frame.text).not.toContain('next leader')
+})
+
+it('names the cut that a request ends at before the trouble behind it', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  cut(play, ['b1', 'b2'])
+  expect(play('abort', 3).text).toBe('The producer cannot reach the coordinator, Broker 3, so its abort waits.')
+})
+
+it('counts a boot as stored as soon as it is on its shelf, and calls a timeout an abort', async () => {
+  const play = await open('transactions')
+  play('begin', 0.4)
+  for (const { view, phases } of film(play, 'send', 30))
+    expect(phases?.[1]?.text).toBe(`${view.partitions[0]?.end} of 1 stored`)
+  expect(play({ type: 'crash', process: 'w1' }, 7).text).toBe(
+    'The producer is down. Its transaction has timed out, and is aborted.',
+  )
+})
+
+it.each([0, -1])('repeats work after the suggested crash halfway, in frame %i of the offer', async (index) => {
+  const offered = film(await open('groups'), 'send-batch', 70).filter(({ labels }) => labels[0]?.endsWith('halfway'))
+  const { context, offers } = must(offered.at(index), 'an offer')
+  const play = await open('groups')
+  play('send-batch', (context.at - context.actedAt) / 1e6)
+  const { text, phases } = play(must(offers[0]?.commands?.[0], 'a crash'), 4)
+  expect(text).toMatch(/^So far, the group has processed \d records? twice/)
+  expect(phases?.at(-1)).toMatchObject({ id: 'twice', state: 'failed' })
+})
+
+it('does not let a commit wait for a transaction that has timed out', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  cut(play, ['b1', 'b2'])
+  expect(play('commit', 7).text).toMatch(/^The transaction has timed out/)
+})
+
+it('says that the readers wait for the copies, whatever the producer waits for', async () => {
+  const play = await open('replication')
+  expect(play('send', 0).text).toContain('It can be read once every in-sync replica has it')
 })

@@ -15,8 +15,10 @@ import { headlineOf } from './headline.testing.ts'
 import { selectionCaption } from '../view/selection-caption.ts'
 import { latestOf, producerLetter, spell } from '../view-model/names.ts'
 import { earlyUndoOf } from '../view/groups/shares.ts'
-import { cutOff } from '../view/parts/cut-sides.ts'
+import { wallPlanOf } from '../view/parts/cut-sides.ts'
 import { readBy, receiptsOf } from '../view/parts/board-lines.ts'
+import { pairsAcross, serversOf } from '../../../base/sides.ts'
+import { viewWorld } from '../../../engine/worker/world-view.ts'
 
 function run(seed: number, until: number, config: Partial<KafkaConfig> = {}, commands: readonly Command<Kafka>[] = []) {
   const full = { ...DEFAULT_CONFIG, ...config }
@@ -157,7 +159,7 @@ it('keeps a lost record in the caption and on both boards after every copy is go
   simulation.apply({ type: 'cut', links })
   simulation.apply({ type: 'invoke', client: 'w1', operation: { type: 'send', key: null, value: 'm1' } })
   simulation.advanceTo(ms(2000))
-  expect(headlineOf(simulation).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, then was replaced/)
+  expect(headlineOf(simulation).text).toMatch(/^“m1” is lost: Broker 1 acknowledged it, but was replaced/)
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.advanceTo(ms(6000))
   const end = view()
@@ -173,12 +175,12 @@ it('keeps a lost record in the caption and on both boards after every copy is go
 it.each([
   [
     'classic',
-    'Rebalancing: everyone stops until the partitions are shared out.',
+    'Rebalancing: every member gives up its partitions, and gets a new share.',
     'The rebalance paused all partitions: Partition 2 moved to Ben; Partitions 4 and 5 to Cleo',
   ],
   [
     'consumer',
-    'Rebalancing: only Partitions 2 and 5 are paused, until Cleo takes over.',
+    'Rebalancing: a partition pauses only if it moves to another reader.',
     'The rebalance paused only 2 of 6 partitions: Partitions 2 and 5 moved to Cleo',
   ],
 ] as const)('the caption follows a rebalance with the protocol %s', (group, during, after) => {
@@ -190,8 +192,7 @@ it.each([
     simulation.advanceTo(simulation.now + ms(10))
     texts.push(headlineOf(simulation, joins).text)
   }
-  expect(texts).toContain(during)
-  expect(texts.at(-1)).toBe(`${after}.`)
+  expect([...new Set(texts)]).toEqual([during, `${after}.`])
 })
 
 it('the opening story loses “fox” with acks=1', async () => {
@@ -241,14 +242,17 @@ it('the timeline draws records and receipts as data, and everything else as rout
   expect([...data].toSorted()).toEqual(['FetchReply', 'Produce', 'ProduceReply'])
 })
 
-it('the smaller side of a cut is fenced in', () => {
-  const processes = ['b1', 'b2', 'k1'].map((id) => ({ id, beside: null })) as never
-  const cuts = ['b2', 'k1'].flatMap((to) => [
-    { from: 'b1', to },
-    { from: to, to: 'b1' },
-  ])
-  expect(cutOff({ processes, cuts })).toEqual(['b1'])
-  expect(cutOff({ processes, cuts: cuts.slice(0, 1) })).toEqual(['b1', 'b2'])
+it.each([
+  [[], 'whole'],
+  [['b1'], 'right'],
+  [['b1', 'b2'], 'right'],
+  [['b3'], 'left'],
+  [['b2'], 'letters'],
+  [['k1'], 'letters'],
+])('with %j cut off, the plan for the wall is “%s”', (side: string[], plan) => {
+  const { processes } = viewWorld(lab, run(1, 0).simulation, [])
+  const cuts = pairsAcross([side, serversOf(processes).filter((id) => !side.includes(id))])
+  expect(wallPlanOf({ processes, cuts })).toBe(plan)
 })
 
 it('shows the loss of the user’s own record before that of a later line of the poem', () => {

@@ -31,7 +31,7 @@ const sentValues = (view: KafkaView): string[] => [
 export function isShop(view: KafkaView): boolean {
   const sent = sentValues(view)
   const count = view.partitions.filter(({ isInternal }) => !isInternal).length
-  return count === 2 && view.producers.length === 1 && sent.length > 0 && sent.every(isBoot)
+  return count === 2 && view.producers.length === 1 && sent.every(isBoot)
 }
 
 /** The colour of the newest pair. */

@@ -1,9 +1,9 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
-import { OFFSETS } from '../protocol/cluster.ts'
+import { OFFSETS, partitionIn } from '../protocol/cluster.ts'
 import { GROUP } from '../protocol/groups/group-log.ts'
 import type { Membership } from '../protocol/consumer/state.ts'
 import type { GroupState } from '../protocol/groups/state.ts'
-import { coordinatorIn, groupIn, replicaOf } from './world.ts'
+import { coordinatorIn, groupIn, metadataOf, replicaOf } from './world.ts'
 import type { Kafka } from '../types.ts'
 import type { ConsumerView, GroupView, KafkaView, Processed } from './view-types.ts'
 
@@ -56,12 +56,23 @@ function viewGroup(
     members,
     moves:
       coordinator === null || group?.phase !== 'stable' ? [] : movesOf(world, coordinator, group.generation, members),
-    saved: group?.saved ?? [],
+    saved: group?.saved ?? savedInLog(world, coordinator),
   }
 }
 
 /** Saved positions share the log with assignments, so only this many records are searched. */
 const RECENT_RECORDS = 120
+
+/** While no coordinator runs, the committed offsets are only in its log. */
+function savedInLog(world: World<Kafka>, coordinator: ProcessId | null): GroupView['saved'] {
+  const metadata = metadataOf(world)
+  const log = replicaOf(world, coordinator ?? partitionIn(metadata, OFFSETS)?.lastLeader ?? '', OFFSETS)?.log
+  const records = log?.slice(Math.max(0, log.length - RECENT_RECORDS)) ?? []
+  return metadata.partitions.flatMap(({ id: partition }) => {
+    const record = records.findLast(({ key }) => key === `${GROUP} ${partition}`)
+    return record ? { partition, offset: Number.parseInt(record.value) } : []
+  })
+}
 
 /** Compares the target assignment with the last one of an earlier generation in the coordinator's log. */
 function movesOf(world: World<Kafka>, coordinator: ProcessId, generation: number, members: GroupView['members']) {

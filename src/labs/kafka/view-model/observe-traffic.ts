@@ -34,6 +34,8 @@ function cargoOf(message: Message, isNews: (partitions: readonly string[]) => bo
     }
     case 'JoinGroup':
       return { type: 'member', values: ['join'] }
+    case 'OffsetCommit':
+      return { type: 'save', values: message.positions.map(({ offset }) => String(offset)) }
     case 'LeaveGroup':
       return { type: 'member', values: ['leave'] }
     case 'GroupHeartbeat':

@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../kit/index.ts'
 import type { Offset } from '../protocol/record.ts'
 import type { ConsumerView, GroupView, KafkaView, PartitionView } from './view-types.ts'
+import { processOf } from '../narration/member-name.ts'
 
 /** A partition's readers: none during a hand-over, two only with a mistake. */
 export const readersOf = ({ consumers }: KafkaView, { id }: PartitionView): readonly ConsumerView[] =>
@@ -8,6 +9,10 @@ export const readersOf = ({ consumers }: KafkaView, { id }: PartitionView): read
     ({ status, state, readings }) =>
       status === 'up' && (state === 'reading' || state === 'revoking') && readings.some((one) => one.partition === id),
   )
+
+/** With the protocol `consumer`, a member joins by a heartbeat with the epoch 0. */
+export const isJoining = ({ state, generation }: ConsumerView): boolean =>
+  state === 'joining' || (state === 'reading' && generation === 0)
 
 export interface Share {
   partition: PartitionView
@@ -17,20 +22,34 @@ export interface Share {
   /** The first offset that is not processed, and the committed offset. */
   read: Offset
   saved: Offset
+  /** The member that holds it, even if that has crashed. */
+  owner: ProcessId | null
+  /** How far its reader has got, or else its last reader, if that is beyond the committed offset. */
+  reached: Offset
+  reachedBy: ProcessId | null
 }
 
 /** The partitions of the topic, each with who reads it. */
-export const sharesOf = (view: KafkaView, { members, state, saved: positions }: GroupView): readonly Share[] =>
+export const sharesOf = (
+  view: KafkaView,
+  { members, state, saved: positions, processed }: GroupView,
+): readonly Share[] =>
   view.partitions
     .filter(({ isInternal }) => !isInternal)
     .map((partition) => {
-      const reading = readersOf(view, partition)
+      const holder = members.find(({ owns }) => owns.includes(partition.id))?.id
+      // An expelled consumer may still read.
+      const reading = readersOf(view, partition).toSorted((a, b) => Number(b.id === holder) - Number(a.id === holder))
       const readers = reading.map(({ id }) => id)
       const saved = positions.find((one) => one.partition === partition.id)?.offset ?? 0
       const read = reading[0]?.readings.find((one) => one.partition === partition.id)?.done ?? saved
       const isAssigned = readers.length === 0 && state !== 'joining' && state !== 'syncing'
       const next = isAssigned ? members.find(({ target }) => target.includes(partition.id))?.id : undefined
-      return { partition, readers, next: next ?? null, read, saved }
+      const owner = holder === undefined ? (readers[0] ?? null) : processOf(holder)
+      const left =
+        readers.length === 0 ? processed.records[partition.id]?.findLast(({ offset }) => offset >= saved) : undefined
+      const [reached, reachedBy] = [left ? left.offset + 1 : read, left?.by.at(-1) ?? readers[0] ?? null]
+      return { partition, readers, next: next ?? null, read, saved, owner, reached, reachedBy }
     })
 
 /** Counts the records that a consumer's crash would repeat or skip. */

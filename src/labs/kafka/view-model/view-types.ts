@@ -36,8 +36,8 @@ export interface CountdownView extends TimerView {
 /** The contents of a message in flight. */
 export interface TrafficView {
   id: MessageId
-  /** `member` asks to join or leave the group, and `end` to commit or abort a transaction. */
-  type: 'records' | 'ack' | 'refusal' | 'member' | 'assignment' | 'end' | 'marker'
+  /** `member` asks to join or leave the group, `save` to commit offsets, and `end` to commit or abort a transaction. */
+  type: 'records' | 'ack' | 'refusal' | 'member' | 'save' | 'assignment' | 'end' | 'marker'
   /** The values of its first records, the partitions of an assignment, or the word of a request. */
   values: readonly string[]
   /** The sequence number of its first record. */

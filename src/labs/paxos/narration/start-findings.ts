@@ -1,4 +1,11 @@
-import { type Command, listOf, type ProcessId, type StartContext, type StartFinding } from '../../../kit/index.ts'
+import {
+  type Command,
+  listOf,
+  type ProcessId,
+  type StartContext,
+  type StartFinding,
+  type StartQuestion,
+} from '../../../kit/index.ts'
 import { quorumsOf, startViolations, votersOf } from '../checks/start-violations.ts'
 import type { Vote } from '../protocol/acceptor.ts'
 import { ballotOf, ballotText, NO_BALLOT, roundOf } from '../protocol/ballot.ts'
@@ -17,11 +24,34 @@ const MOST_PLAYED = 3
 
 /** What follows from a given state under the rules of correct Paxos. */
 export function startFindings(state: GivenState, context: Context): Finding[] {
-  const preparers = Object.keys(state.prepares)
   return [
     ...choice(state, context),
-    ...(preparers.length === 0 ? [null] : preparers).map((id) => nextValue(state, context, id)),
-    answers(state, context),
+    ...requestFindings(state, context, acceptorsAmong(context.servers, context.config)),
+  ]
+}
+
+export const partlyReached: StartQuestion<Paxos, GivenState> = {
+  label: 'What if a Prepare reaches only some acceptors?',
+  fields: [{ name: 'reached', label: 'It reaches', says: 'The acceptors that get it, and answer.', example: 'n1 n2' }],
+  answer(given, state, context) {
+    const acceptors = acceptorsAmong(context.servers, context.config)
+    const named = given
+      .field('reached')
+      .words(20, 'acceptors')
+      .flatMap((word) => (word.text === 'and' ? [] : word.server(acceptors)))
+    return requestFindings(
+      state,
+      context,
+      acceptors.filter((id) => named.includes(id)),
+    )
+  },
+}
+
+function requestFindings(state: GivenState, context: Context, reached: readonly ProcessId[]): Finding[] {
+  const preparers = Object.keys(state.prepares)
+  return [
+    ...(preparers.length === 0 ? [null] : preparers).map((id) => nextValue(state, context, id, reached)),
+    answers(state, reached),
   ]
 }
 
@@ -75,15 +105,21 @@ const groupsOf = (ids: readonly ProcessId[], size: number): ProcessId[][] =>
   size === 0 ? [[]] : ids.flatMap((id, i) => groupsOf(ids.slice(i + 1), size - 1).map((rest) => [id, ...rest]))
 
 /** The value that each quorum of promises forces on this proposer, or on one with a new highest ballot. */
-function nextValue(state: GivenState, context: Context, proposer: ProcessId | null): Finding {
+function nextValue(
+  state: GivenState,
+  context: Context,
+  proposer: ProcessId | null,
+  reached: readonly ProcessId[],
+): Finding {
   const own = state.prepares[proposer ?? '']
   const title = `What must ${own ? `${proposer} propose in ballot ${ballotText(own.ballot)}` : 'the next ballot propose'}?`
   const acceptors = acceptorsAmong(context.servers, context.config)
-  const willing = acceptors.filter((id) => (state.promised[id] ?? NO_BALLOT) <= (own?.ballot ?? Infinity))
+  const willing = reached.filter((id) => (state.promised[id] ?? NO_BALLOT) <= (own?.ballot ?? Infinity))
   const all = groupsOf(willing, quorumsOf(context).promises).map((ids) => {
     const vote = safeVote(ids.map((id) => state.accepted[id] ?? null))
     return { ids, vote, value: vote?.value ?? own?.value ?? 'its own value' }
   })
+  if (reached.length < quorumsOf(context).promises) return { title, text: 'Nothing. Its Prepare reaches no quorum.' }
   if (all.length === 0)
     return { title, text: 'Nothing. Too many acceptors have promised a higher ballot, so it must start again.' }
   const distinct = (some: typeof all) => some.filter((one) => one === some.find(({ value }) => value === one.value))
@@ -105,7 +141,7 @@ function nextValue(state: GivenState, context: Context, proposer: ProcessId | nu
   }))
   return {
     title,
-    text: `${values.length === 1 ? 'Every quorum leads to' : 'Depending on who answers first:'} ${values.join(' or ')}.`,
+    text: `${values.length === 1 ? `Every quorum${reached.length < acceptors.length ? ' among these' : ''} leads to` : 'Depending on who answers first:'} ${values.join(' or ')}.`,
     table: {
       columns: [all.length > MOST_LISTED ? 'Promises, for example' : 'Promises', 'Highest report', 'It proposes'],
       rows,
@@ -115,7 +151,7 @@ function nextValue(state: GivenState, context: Context, proposer: ProcessId | nu
   }
 }
 
-function answers({ promised, prepares, proposes }: GivenState, { servers, config }: Context): Finding {
+function answers({ promised, prepares, proposes }: GivenState, reached: readonly ProcessId[]): Finding {
   const request = (name: string, yes: string) => (vote: Vote<string>) => ({
     ...vote,
     name: `${name} ${ballotText(vote.ballot)}`,
@@ -125,7 +161,7 @@ function answers({ promised, prepares, proposes }: GivenState, { servers, config
     ...Object.values(prepares).map(request('Prepare', 'promises')),
     ...Object.values(proposes).map(request('Accept', 'accepts')),
   ]
-  const rows = acceptorsAmong(servers, config).map((id) => {
+  const rows = reached.map((id) => {
     const promise = promised[id] ?? NO_BALLOT
     return [id, ballotText(promise), ...requests.map(({ ballot, yes }) => (ballot < promise ? 'refuses' : yes))]
   })

@@ -27,7 +27,7 @@ const storyOf =
   (event: Event<Paxos>, world: World<Paxos>): Sentence | null => {
     if (event.type === 'noted') {
       const told = tellNote(event.process, event.note, world) ?? tellCommon(event.process, event.note)
-      return told && { ...told, ...linkOf(event.process, event.note, told) }
+      return told && { ...told, fact: event.note.type, details: event.note, ...linkOf(event.process, event.note, told) }
     }
     if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
     if (event.type !== 'invoked') return null

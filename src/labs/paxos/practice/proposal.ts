@@ -107,6 +107,7 @@ export const pose: Pose = (dice, difficulty) => {
         why: whyOf(drawn),
       },
     ],
+    asked: { reached: idsOf(reached).join(' ') },
     reasons: () => reasonsOf(drawn),
     story: () => storyOf(drawn),
   }

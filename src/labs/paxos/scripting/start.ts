@@ -1,7 +1,7 @@
 import { type Given, type Lab, listOf, type ProcessId, type StartContext, type StartModel } from '../../../kit/index.ts'
 import { quorumsOf, startViolations } from '../checks/start-violations.ts'
 import { reusedBallot } from '../narration/reused-ballot.ts'
-import { startFindings } from '../narration/start-findings.ts'
+import { partlyReached, startFindings } from '../narration/start-findings.ts'
 import type { Vote } from '../protocol/acceptor.ts'
 import { type Ballot, ballotOf, ballotText, NO_BALLOT, placeOf, roundOf } from '../protocol/ballot.ts'
 import { acceptorsAmong, type GivenState, proposalsIn } from '../protocol/given-state.ts'
@@ -12,6 +12,7 @@ const MAX_VALUE = 24
 
 export const startModel = (lab: Lab<Paxos>): StartModel<Paxos, GivenState> => ({
   ...MODEL,
+  questions: [partlyReached],
   findings: (state, context) => [...reusedBallot(lab, state, context), ...startFindings(state, context)],
 })
 

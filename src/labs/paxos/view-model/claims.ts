@@ -156,3 +156,6 @@ export function tagOf(view: PaxosView, key: string): Tag {
   const says = saved === null ? `${text} has the votes` : isPerson ? `taken by ${text}` : `holds ${text}`
   return { key, kind: isPerson ? 'username' : 'key', state: saved === null ? 'reserved' : 'taken', says, hue }
 }
+
+/** How many of a request's four round trips are over in each phase. */
+export const STEPS_PASSED = { prepare: 0, repair: 0, finish: 1, read: 1, propose: 2, commit: 3 } as const

@@ -1,7 +1,21 @@
-import { crashOf, cutOff, obstacle, repairs, type Situate } from '../../../kit/index.ts'
+import {
+  actionPhase,
+  crashOf,
+  cutOff,
+  failedPhase,
+  obstacle,
+  type Phase,
+  phase,
+  phasesInOrder,
+  repairs,
+  type Situate,
+  type SuggestionContext,
+} from '../../../kit/index.ts'
 import type { PingView } from '../view-model/view-types.ts'
+import { FACT } from './story.ts'
 
-export const situate: Situate<PingView> = ({ servers }, { world }) => {
+export const situate: Situate<PingView> = ({ servers }, context) => {
+  const { world } = context
   const running = servers.filter(({ status }) => status === 'up')
   const asker = running.find(({ id, neighbour }) => obstacle(world, id, neighbour) !== null)
   const [first] = running
@@ -16,14 +30,35 @@ export const situate: Situate<PingView> = ({ servers }, { world }) => {
     return {
       state: 'calm',
       text: 'Each server pings the next one and counts the answers.',
+      phases: stepsOf(context),
       suggestions: [crashOf(first.neighbour), cutOff([first.neighbour], world), { control: 'ask' }],
     }
   const { id, neighbour } = asker
   return {
     state: 'stuck',
     text: `${id} gets no answer from ${neighbour}. It cannot tell a crash from a cut link.`,
+    phases: stepsOf(context, id),
     about: [id, neighbour],
     why: `${id} waits for a pong, but ${obstacle(world, id, neighbour)}.`,
     suggestions: repairs(world, [neighbour]),
   }
+}
+
+/** A client's request and its report, or else a fault and the first ping that `asker` misses. */
+function stepsOf(context: SuggestionContext, asker?: string): Phase[] | undefined {
+  const { last, request, events, actedAt } = context
+  if (last?.type === 'invoke' && request !== undefined) {
+    const { cause, verdict, answeredAt: at } = request
+    const isMissed = verdict === 'failed' || verdict === 'open'
+    const end = isMissed
+      ? failedPhase('report', 'no answer', { at })
+      : phase('report', 'ping, pong and report', verdict === 'ok' && { at })
+    return phasesInOrder([phase('asked', cause.text, cause), end])
+  }
+  if (asker === undefined) return undefined
+  const missed = events.find(({ fact, about, at }) => fact === FACT.missed && about[0] === asker && at >= actedAt)
+  return phasesInOrder([
+    actionPhase(context),
+    missed ? failedPhase('pong', `${asker}’s ping timed out`, missed) : phase('pong', `${asker} pings, and waits`),
+  ])
 }

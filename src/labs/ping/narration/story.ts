@@ -1,6 +1,8 @@
-import { type Event, formatDuration, say, type Sentence } from '../../../kit/index.ts'
+import { defineFacts, type Event, formatDuration, say, type Sentence } from '../../../kit/index.ts'
 import type { Outcome } from '../protocol/state.ts'
 import type { Note, Ping } from '../types.ts'
+
+export const FACT = defineFacts('missed')
 
 /** This lab's stories. Generic events, such as crashes and cuts, are narrated elsewhere. */
 export function story(event: Event<Ping>): Sentence | null {
@@ -18,7 +20,8 @@ export function story(event: Event<Ping>): Sentence | null {
 
 /** Successful pings are routine and get no story. */
 function noteSentence(id: string, note: Note): Sentence | null {
-  if (note.type === 'missed') return say(`${id} has no answer from ${note.by} in time`, [id, note.by], 'bad')
+  if (note.type === 'missed')
+    return { ...say(`${id} has no answer from ${note.by} in time`, [id, note.by], 'bad'), fact: FACT.missed }
   if (note.type === 'restored') return say(`${id} is back and remembers ${note.requests} requests`, [id])
   return null
 }

@@ -64,6 +64,7 @@ export const pose: Pose = (dice, difficulty) => {
         why: running.map(why),
       },
     ],
+    ...(down.length > 0 && { asked: { down: down.join(' ') } }),
     reasons: () => ({ marks: running.flatMap((one) => votesOf(one, running, winners.includes(one))) }),
     story(missed) {
       const candidate = must(running.find(({ id }) => id === missed) ?? traps[0], 'a candidate')

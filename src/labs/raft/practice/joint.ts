@@ -61,6 +61,7 @@ export const pose: Pose = (dice, difficulty, version) => {
         why,
       },
     ],
+    typed: { logs: servers.map(({ log }) => log.length).join(' '), old: old.join(' '), new: next.join(' ') },
     reasons: () => reasonsOf(drawn),
     story: () => storyOf(drawn, why),
   }

@@ -41,6 +41,7 @@ export const kinds: readonly PracticeKind[] = [
     scenery: 'desk',
     lessons: ['raft/membership'],
     step: 'needs a majority of the old list',
+    own: async () => (await import('./own-joint.ts')).ownJoint,
     versions: [() => import('./joint.ts'), () => import('./joint.ts')],
   },
   {

@@ -67,6 +67,7 @@ export const pose: Pose = (dice, difficulty) => {
         why: `${id} has ${plural(follower.log.length, 'entry', 'entries')}, and keeps those up to index ${match}.`,
       },
     ],
+    typed: { ...startOf(drawn), nextIndex: { [id]: next } },
     reasons: () => reasonsOf(drawn),
     story: () => storyOf(drawn),
   }
@@ -83,7 +84,15 @@ function reasonsOf({ leader, follower: { id }, refused, match, deleted }: Drawn)
   return { marks }
 }
 
-function storyOf({ servers, leader, follower: { id }, term, refused, match, deleted }: Drawn) {
+const startOf = ({ servers, leader: { id }, term }: Drawn) => ({
+  logs: givenLogs(servers),
+  terms: { [id]: term },
+  leader: id,
+})
+
+function storyOf(drawn: Drawn) {
+  const { servers, leader, follower, refused, match, deleted } = drawn
+  const { id } = follower
   const open = { server: id, rule: 'append.prevLog' }
   const beats = [
     { tell: `This is the whole cluster. Watch the row of ${id}.`, stage: STAGE, next: 'Send AppendEntries' },
@@ -98,6 +107,5 @@ function storyOf({ servers, leader, follower: { id }, term, refused, match, dele
       open,
     },
   ]
-  const start = { logs: givenLogs(servers), terms: { [leader.id]: term }, leader: leader.id }
-  return { ...quietRun(servers, start, { backtracking: 'decrement', heartbeatInterval: '1s' }), beats }
+  return { ...quietRun(servers, startOf(drawn), { backtracking: 'decrement', heartbeatInterval: '1s' }), beats }
 }

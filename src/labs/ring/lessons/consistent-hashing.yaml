@@ -94,7 +94,7 @@ beats:
   - when: n3 has left the ring
     delay: 140ms
     reveal: Key 20 goes on to n2 at 35, and key 53 to n1 at 73.
-    say: The two arcs had different neighbours, so two servers share the burden.
+    say: The two arcs had different neighbours, so two servers share the burden. Copies of a key would go to the next different servers, skipping a server’s second position.
     stage: { show: [moves] }
     next: A second benefit
 

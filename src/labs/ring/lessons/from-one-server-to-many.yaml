@@ -95,7 +95,7 @@ beats:
             - { at: 0ms, do: { workload: { rate: 60, readShare: 0.5, keys: 24, distribution: uniform } } }
             - { when: clients have sent 60 requests, do: { workload: "off" } }
         delay: 20ms
-        tell: With six servers, the pink part shrinks, but the blue part stays.
+        tell: With six servers, each gets fewer reads, but the same solid blocks of writes.
         say: After 26 writes, a server has room for only four reads. How many servers do 34 reads need?
         check: [the busiest server has served 31 requests]
 

@@ -75,7 +75,7 @@ beats:
     answer: All three
     next: Let Ada ask
     after: { find: mocha, as: mocha }
-    notes: Ask what the shelf is sorted by. A real shop chooses its shard key by the most frequent query.
+    notes: Ask what the shelves are sorted by. A real shop chooses its shard key by the most frequent query.
 
   - when: mocha searched 3 servers
     reveal: Only n2 has matches, but Ada cannot know that. Her question contains no name to pick a shard by.
@@ -116,7 +116,7 @@ beats:
         - { when: clients have sent 60 requests, do: { workload: "off" } }
     when: clients have sent 60 requests
     delay: 20ms
-    tell: The hash scatters the names, as the colours show, and every server stays within its limit.
+    tell: The hash scatters the names over the shelves, and every server stays within its limit.
     say: The price is the order of the names. To list everyone from G to M, a client must now ask every **shard**.
     stage: { picture: shards, show: [limit], hide: [clients] }
     check: [not the busiest server has served 31 requests]

@@ -6,8 +6,9 @@ import { liveIds } from '../view-model/chord/observe.ts'
 export function chordStory(event: Event<Ring>, world: World<Ring>): Sentence | null {
   if (event.type !== 'noted') return null
   const { process: id, note } = event
-  const sentence = tell(id, note, world)
-  if (sentence === null) return null
+  const told = tell(id, note, world)
+  if (told === null) return null
+  const sentence = { ...told, details: { type: note.type } }
   if (note.type === 'forwarded') return { ...sentence, brief: `${id} asked n${note.to}` }
   if (note.type === 'forgot') return { ...sentence, brief: `${id} dropped n${note.node}`, isTurn: true }
   return note.type === 'newSuccessor'

@@ -68,6 +68,7 @@ export const pose: Pose = (dice, difficulty, version) => {
         isRoute: version > 1,
       },
     ],
+    asked: { key: `${key}` },
     reasons: (missed) => ({
       figure: [ring, { ...table, rows: [aims, row] }],
       marks: missed.startsWith('finger')

@@ -8,7 +8,7 @@ export const kinds: readonly PracticeKind[] = [
     lessons: ['ring/consistent-hashing'],
     step: 'belongs to the next server clockwise',
     partSteps: {
-      copies: ['ring/quorums', 'the next three servers clockwise'],
+      copies: ['ring/consistent-hashing', 'the next different servers'],
       moved: ['ring/consistent-hashing', 'Every other key still meets the same server'],
     },
     versions: [() => import('./owners.ts'), () => import('./owners.ts')],

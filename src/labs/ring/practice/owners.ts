@@ -32,6 +32,10 @@ const walkFrom = (tokens: readonly Token[], key: number) => [
   ...tokens.filter(({ at }) => at < key),
 ]
 
+/** The position at which a key's walk first meets each server. */
+const firstMet = (tokens: readonly Token[], key: number): number[] =>
+  walkFrom(tokens, key).flatMap((one, _, all) => (one === all.find(({ name }) => name === one.name) ? one.at : []))
+
 /** Beyond easy, a key lies after the last server or right on one. On hard, the walk for copies meets a server twice. */
 function draw(dice: Dice, difficulty: Difficulty, moves: number | null) {
   const count = difficulty === 'easy' ? 4 : 5
@@ -78,6 +82,7 @@ export const pose: Pose = (dice, difficulty, version) => {
       type: 'choice',
       picks: 'name',
       word: `key ${key}`,
+      positions: firstMet(before, key),
       label: `Who owns key ${key} before the join?`,
       options: ids,
       right: holders(before, key),
@@ -105,6 +110,7 @@ export const pose: Pose = (dice, difficulty, version) => {
         why: keys.map((key) => `${meets(after, key)}, so that key ${moved.includes(key) ? 'moves' : 'stays'}.`),
       },
     ],
+    asked: { joins: `${joiner.at}` },
     reasons: () => ({
       figure: [{ ...ring, hasArcs: true }],
       marks: moved.map((key) => mark.arrow('ok', `key ${key}`, joiner.at)),
@@ -122,6 +128,7 @@ function copiesOf({ ids, before, second }: Drawn) {
     type: 'set',
     picks: 'name',
     word: 'copy',
+    positions: firstMet(before, second),
     label: `If each key had three copies, who would hold key ${second} before the join?`,
     options: ids,
     right: order.slice(0, 3).toSorted(),

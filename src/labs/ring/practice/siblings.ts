@@ -78,6 +78,7 @@ export const pose: Pose = (dice, difficulty) => {
         why: afterRead,
       },
     ],
+    asked: { through: writer },
     reasons: () => ({ marks: replicas.flatMap((one) => marksOf(one, newerThan(one), merged.clock)) }),
     story: () =>
       storyOf(

@@ -3,7 +3,7 @@ import { rankOf } from '../protocol/placement.ts'
 import type { ClientState } from '../protocol/state.ts'
 import type { Ring } from '../types.ts'
 import { LETTERS } from './circle-view.ts'
-import type { ClientView, RingLabView } from './view-types.ts'
+import type { ClientView } from './view-types.ts'
 
 export const clientStates = (world: World<Ring>): ClientState[] =>
   world.ids('client').flatMap((id) => {
@@ -24,7 +24,7 @@ export function viewClient(world: World<Ring>, id: ProcessId): ClientView {
   return { id, open: open.size, text, asking: { what, server, at: sentAt }, receipt, written, seen }
 }
 
-export function sentByLetter(world: World<Ring>): RingLabView['sent'] {
+export function sentByLetter(world: World<Ring>): { reads: number; writes: number }[] {
   const sent = Array.from(LETTERS, () => ({ reads: 0, writes: 0 }))
   for (const state of clientStates(world)) {
     for (const [kind, count] of state.sent) {

@@ -66,15 +66,15 @@ export const pictures: readonly Picture[] = [
   },
   {
     id: 'shards',
-    says: 'A row of servers with their work, over a shelf of the keys from A to Z',
+    says: 'A row of servers with their latest requests, each over a shelf of its keys',
     topics: STORE,
     parts: {
       ...CLIENTS,
-      piles: 'the reads and writes that each server has served',
+      piles: 'each server’s part of the last 60 requests',
       limit: 'a line at 30 requests, as the most that a server should serve; usually hidden',
       records: 'the first keys that each server stores, in place of its pile; usually hidden',
-      shelf: 'the keys in order, and their ranges',
-      forecast: 'the piles as the present ranges would share the requests so far; usually hidden',
+      shelf: 'each server’s keys, and the ranges from A to Z',
+      forecast: 'the piles as the present ranges would share those requests; usually hidden',
     },
   },
   {

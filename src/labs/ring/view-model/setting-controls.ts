@@ -18,8 +18,8 @@ import { restocker } from './table/restock.ts'
 import type { RingLabView } from './view-types.ts'
 
 const RUSH = { rate: 60, readShare: 0.8, keys: 24, distribution: 'uniform' } as const
-/** One copy of each key. With few tokens, the shares would be as uneven as the ranges. */
-const HASHED = { n: 1, r: 1, w: 1, tokens: 64 }
+/** One copy of each key, and no stand-ins. With few tokens, the shares would be as uneven as the ranges. */
+const HASHED = { n: 1, r: 1, w: 1, tokens: 64, sloppyQuorum: false }
 const LAYOUTS = { single: 'One server', replicas: 'Replicas', ranges: 'Ranges', ring: 'Hashes' }
 
 export function settingControls(view: RingLabView, context: ControlContext): Controls {

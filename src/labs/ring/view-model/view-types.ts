@@ -49,8 +49,8 @@ export interface RingLabView {
   customers: readonly string[]
   /** On a ring, the first owner of each of them, stored or not. */
   customerOwners: readonly (ProcessId | undefined)[]
-  /** The reads and writes that clients have sent, for each of the 36 first letters and digits. */
-  sent: readonly { reads: number; writes: number }[]
+  /** The requests that ended last, oldest first. */
+  recent: readonly EndedRequest[]
   /** The latest request, if it is a search by value. */
   search: Search | null
   /** The key with the newest version; null without keys, or after a batch of writes. */
@@ -60,6 +60,15 @@ export interface RingLabView {
   trees: TreesView | null
   /** The tokens of the server selected in the window, ascending. */
   tokens: readonly number[]
+}
+export interface EndedRequest {
+  /** Null for a search by value. */
+  key: string | null
+  isWrite: boolean
+  /** The servers that answered the read or store the write; none if it failed. */
+  servers: readonly ProcessId[]
+  /** If it failed: the only server that has its key. */
+  missed: ProcessId | null
 }
 export interface ClientView {
   id: ProcessId
@@ -114,9 +123,6 @@ export interface ServerView {
   suspects: readonly { server: ProcessId; until: Micros }[]
   coordinating: number
   dropped: Dropped | null
-  /** The reads and writes that its store has served since it started. */
-  reads: number
-  writes: number
   /** How far its clock was set ahead. */
   clockOffset: Micros
   moving: { type: RingChange['type']; waitsFor: readonly ProcessId[]; keys: number } | null

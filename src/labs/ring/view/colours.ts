@@ -12,6 +12,6 @@ export function ownerColor(index: number): string {
   return `color-mix(in srgb, ${hue} 62%, ${round === 1 ? 'var(--panel)' : 'var(--ink)'})`
 }
 
-/** The colours of reads and writes belong to the piles, so the servers beside them have the others. */
+/** The colours of reads and writes belong to the messages, so the shards have the others. */
 const SHARD_COLORS = ['teal', 'orange', 'violet', 'green', 'gold']
 export const shardColor = (index: number): string => `var(--${SHARD_COLORS[index % SHARD_COLORS.length]})`

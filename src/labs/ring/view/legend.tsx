@@ -20,10 +20,10 @@ export const legend: readonly Sign[] = [
     sign: <Plate name="" size={14} color={ownerColor(0)} />,
     says: 'A key, in the colour of its first server. Click it, or its row in the table, to see its way clockwise to its owners.',
   },
-  { sign: band(WRITE), says: 'The servers that confirmed the latest write. In Shards, blue blocks are writes.' },
+  { sign: band(WRITE), says: 'The servers that confirmed the latest write. In Shards, solid blocks are writes.' },
   {
     sign: band(READ),
-    says: 'The servers that answered the latest read; one in both bands glows. In Shards, pink blocks are reads.',
+    says: 'The servers that answered the latest read; one in both bands glows. In Shards, outlined blocks are reads.',
   },
   { sign: <Tag text="hint" color="var(--ok)" dashed />, says: 'A write that a server keeps for an unreachable owner.' },
   {

@@ -1,4 +1,4 @@
-import { type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
+import { clientName, type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { SERVICES } from '../protocol/shop/config.ts'
 import type { Shop, Transactions } from '../types.ts'
@@ -8,8 +8,10 @@ import { customerOf, deskOf, openTickets, preparedAt } from '../view-model/shop/
 export const check: SituationCheck<Transactions> = {
   // A customer whose order was lost waits for a minute.
   patience: (topic) => seconds(topic === 'isolation' ? 1 : 70),
-  contradiction: (situation, world) =>
-    world.config.layout === 'shop' ? inShop(situation, world as World<Shop>) : inDatabase(situation, world),
+  contradiction: (situation, world, { request }) =>
+    world.config.layout === 'shop'
+      ? inShop(situation, world as World<Shop>, request?.client)
+      : inDatabase(situation, world),
 }
 
 function inDatabase({ state, text }: Situation, world: World<Transactions>): string | null {
@@ -20,9 +22,9 @@ function inDatabase({ state, text }: Situation, world: World<Transactions>): str
   return state === 'calm' && isLocked && !hasEnded ? 'a statement waits for a lock' : null
 }
 
-const idOf = (name: string): ProcessId => name.replace('Barista ', 'b')
-
-function inShop({ state, text }: Situation, world: World<Shop>): string | null {
+function inShop({ state, text }: Situation, world: World<Shop>, latest = 'c1'): string | null {
+  const idOf = (name: string): ProcessId =>
+    world.ids('client').find((id) => clientName(id) === name) ?? name.replace('Barista ', 'b')
   const isCut = (a: ProcessId, b: ProcessId) =>
     world.cuts().some(({ from, to }) => [from, to].toSorted().join() === [a, b].toSorted().join())
   const isParted = (id: ProcessId) => world.status('desk') !== 'up' || world.status(id) !== 'up' || isCut('desk', id)
@@ -35,9 +37,11 @@ function inShop({ state, text }: Situation, world: World<Shop>): string | null {
   const prepared = SERVICES.filter((id) => preparedAt(world, id).length > 0)
   if (text.includes('is blocked') && prepared.length === 0) return 'nobody has voted yes'
   const isDecided = !Object.values(deskOf(world)?.tickets ?? {}).some(({ course }) => course === 'voting')
-  if (state === 'busy' && isDecided && prepared.some(isParted)) return 'a prepared service cannot hear the desk'
+  const isTold = (id: ProcessId) => world.flights().some(({ to, message }) => to === id && message.type === 'Decision')
+  if (state === 'busy' && isDecided && prepared.some((id) => isParted(id) && !isTold(id)))
+    return 'a prepared service cannot hear the desk'
   if (state !== 'calm') return null
   if (world.status('desk') !== 'up') return 'the desk stands still'
   const isOpen = prepared.length > 0 || openTickets(world).some(({ course }) => course !== 'committed')
-  return isOpen || world.ids('client').some((id) => customerOf(world, id)?.current) ? 'an order is open' : null
+  return isOpen || customerOf(world, latest)?.current ? 'an order is open' : null
 }

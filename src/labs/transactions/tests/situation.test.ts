@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest'
+import { must } from '../../../base/assert.ts'
 import { ms } from '../../../base/units.ts'
 import type { Effect } from '../../../contract/controls/control.ts'
 import { findControl } from '../../../contract/controls/find-control.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
-import { crashOf } from '../../../contract/situation/faults.ts'
+import { crashOf, cutOff } from '../../../contract/situation/faults.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
+import { runNext } from '../view-model/database/run-next.ts'
+import { focusOf } from '../view-model/shop/focus.ts'
 import type { TransactionsView } from '../view-model/view-types.ts'
 
 async function sandbox(topic: string) {
@@ -23,7 +26,11 @@ async function sandbox(topic: string) {
   }
   const crash = (id: string) => crashOf(id) as Effect
   const rows = () => player.look<TransactionsView>().view.database?.rows.map(({ versions }) => versions.at(-1)?.value)
-  return { play, crash, rows, offer: () => player.look().offers[0] as Effect & { label: string } }
+  const next = (id: string) => {
+    const session = player.look<TransactionsView>().view.database?.sessions.find((one) => one.id === id)
+    return play({ commands: [runNext(must(session, id))] }, 100).at(-1)
+  }
+  return { player, next, play, crash, rows, offer: () => player.look().offers[0] as Effect & { label: string } }
 }
 
 it('orders with “Crash after votes”, and tells each further fault of the blocked order', async () => {
@@ -94,4 +101,50 @@ it('tells of a COMMIT that was sent to a dead database', async () => {
   play(crash('db'), 200)
   expect(play('run-next', 200).at(-1)).toMatch(/^\w+’s COMMIT has no answer. The database is down/)
   expect(play(offer(), 300).at(-1)).toMatch(/^\w+’s COMMIT has no answer. \w+ must start again/)
+})
+
+it.each(['read committed', 'serializable'])('keeps Bob on call if he goes after Alice, at %s', async (level) => {
+  const { play, next, rows } = await sandbox('isolation')
+  play(`level=${level}`, 10)
+  const told = ['T1', 'T2'].flatMap((id) => [1, 2, 3, 4].map(() => next(id)))
+  expect(told.slice(-3)).toEqual([
+    'Bob counts only 1 doctor on call, so it is not safe to leave.',
+    'Bob does not sign off, and stays on call.',
+    'No anomaly: this is the same as running Alice, then Bob. Bob stays on call.',
+  ])
+  expect(rows()).toEqual(['false', 'true'])
+})
+
+it('lets Bob decide again in a replay in which he counts otherwise', async () => {
+  const { play, next, rows } = await sandbox('isolation')
+  for (const id of ['T1', 'T1', 'T1', 'T2', 'T2', 'T2', 'T1', 'T2']) next(id)
+  expect(rows()).toEqual(['false', 'false'])
+  play('level=locks', 300)
+  expect(rows()).toEqual(['false', 'true'])
+})
+
+it('follows Ben’s order while Ada still waits for her forgotten one', async () => {
+  const { play, player, offer } = await sandbox('two-phase')
+  play('crash-after-votes', 1000)
+  play(offer(), 1000)
+  play(cutOff(['till'], player.look().context.world), 10)
+  const told = [...play('order', 300), ...play(offer(), 2000)]
+  expect(told.filter((text) => !text.includes('Ben'))).toEqual([])
+  expect(told.at(-1)).toBe('Ben’s order is committed in all four databases.')
+  expect(focusOf(must(player.look<TransactionsView>().view.shop, 'the shop'))?.customer).toBe('c2')
+})
+
+it.each(['two-phase', 'sagas'])('tells an undisturbed order of %s in two headlines and four steps', async (topic) => {
+  const { play, player } = await sandbox(topic)
+  expect(play('order', 2000)).toEqual([expect.stringMatching(/^Ada orders/), expect.stringMatching(/is committed/)])
+  expect(player.look().situation.phases?.map(({ state }) => state)).toEqual(['done', 'done', 'done', 'done'])
+})
+
+it('promises no further try after the desk’s last one', async () => {
+  const { play, crash } = await sandbox('sagas')
+  play(crash('till'), 10)
+  expect(play('order', 1400).at(-1)).toMatch(/after try 3; this is try 3/)
+  expect(play({ commands: [{ type: 'restart', process: 'till' }] }, 10)).toEqual([
+    'Ada’s order waits: a message between the desk and the till was lost.',
+  ])
 })

@@ -99,6 +99,8 @@ export interface AnswerFacts {
   /** The number of changed rows. */
   changed?: number
   isRolledBack?: boolean
+  /** The application does not send it, because of what it has read. */
+  isSkipped?: boolean
   /** The SQLSTATE of its error, and the error without it. */
   sqlState?: string
   reason?: string

@@ -130,6 +130,7 @@ export const schema: Schema = {
   ] },
   StatementSql: { kind: "record", tag: "sql", fields: [
     { name: "text", number: 1, type: "string" },
+    { name: "minCount", number: 2, type: "int64", absent: "undefined" },
   ] },
   StatementBegin: { kind: "record", tag: "begin", fields: [
     { name: "level", number: 1, type: "StatementBeginLevel", absent: "undefined" },

@@ -22,7 +22,7 @@ export function story(event: Event<Zoo>, world: World<Zoo>): Sentence | null {
         : clientSentence(id, note as ClientNote, world)
   const brief = turnOf(id, note)
   const gain = note.type === 'acquired' && { details: { type: note.purpose === 'lock' ? 'lock' : 'lead' } }
-  return sentence && brief ? { ...sentence, brief, isTurn: true, fact: note.type, ...gain } : sentence
+  return sentence && { ...sentence, fact: note.type, ...(brief && { brief, isTurn: true }), ...gain }
 }
 
 /** A change of role, a loss or a refusal, in a few words. */

@@ -31,7 +31,7 @@ it('follows a write at a leader that is cut off, until it is dropped', async () 
   press({ inputs: { client: 'c2' } }, 0)
   expect(press('write').text).toBe('n3 is cut off, but n1 and n2 still wait for this leader. Ben’s write waits.')
   const stepsDownAt = look().view.servers[2]?.patience?.dueAt ?? 0
-  expect(pastTimer(ms(100)).text).toContain('vote for a leader')
+  expect(pastTimer(ms(100)).text).toContain('are choosing a leader')
   after(stepsDownAt - look().context.at - 1)
   expect(look().view.servers[2]?.role).toBe('leader')
   expect(after(ms(900)).text).toBe('Ben’s write got no answer, and only n3 logged it.')
@@ -86,4 +86,28 @@ it('restarts a server before it ends a delay', async () => {
   const { look, press } = await sandbox('znodes')
   for (const move of ['delay', 'write', crashOf('n1'), crashOf('n3')]) press(move)
   expect(look().offers[0]?.label).toBe('Restart n1')
+})
+
+it.each([
+  ['zab', 'write', 'asked proposed logged committed answer'],
+  ['zab', 'kill', 'action noticed election discovery synchronization'],
+  ['locks', 'pause', 'action ended deleted watch acquired'],
+])('in %s, the steps of “%s” fill in and stay', async (topic, control, ids) => {
+  const { after, press } = await sandbox(topic)
+  after(seconds(1))
+  expect(press(control, 0).phases?.at(-1)?.state).toBe('coming')
+  expect(after(seconds(12)).phases).toMatchObject(ids.split(' ').map((id) => ({ id, state: 'done' })))
+})
+
+it('opens no session without a quorum, and counts those that then expire together', async () => {
+  const { look, after, press } = await sandbox('locks')
+  after(seconds(1))
+  for (const move of ['pause', crashOf('n3'), crashOf('n2')]) press(move)
+  after(seconds(12))
+  expect(look().view.clients.filter(({ hasNewSession }) => hasNewSession)).toEqual([])
+  expect(
+    press(look().offers[0] ?? {}, seconds(12))
+      .phases?.map(({ text }) => text)
+      .join(),
+  ).toContain('3 sessions expired')
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { must } from '../../../base/assert.ts'
-import { MS } from '../../../base/units.ts'
+import { MS, SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import type { Effect } from '../../../contract/controls/control.ts'
 import { findControl } from '../../../contract/controls/find-control.ts'
@@ -14,20 +14,21 @@ import type { RaftView } from '../../../labs/raft/view-model/view-types.ts'
 import { Player, sandboxesOf } from './player.testing.ts'
 import { randomMove } from './random-move.testing.ts'
 import { type Sight, spansOf, Watcher } from './watcher.testing.ts'
-import { IS_EXHAUSTIVE, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
 
 const labs = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
 const topics = labs.filter(({ situation }) => situation !== undefined).flatMap(sandboxesOf)
-/** The topics whose situation has phases of its own. */
-const WITH_PHASES = topics.filter(
-  ({ lab, topic }) => ['raft', 'gossip', 'ring'].includes(lab.id) && topic.id !== 'chord',
-)
 
 const headlineOf = ({ text }: Situation) => text.replaceAll(/\b\d+([.,]\d+)?/g, '0')
 const progressOf = ({ phases = [] }: Situation) =>
   phases.flatMap(({ id, state }) => (state === 'coming' ? [] : `${id} ${state}`)).join(', ')
 const control = (player: Player, id: string): Effect => must(findControl(player.look().controls, id), id)
 const CRASH_LEADER: Effect = { commands: [{ type: 'crash', process: 'n1' }] }
+
+function seedsOf(lab: string): number[] {
+  if (!isTestedInFull(lab)) return IS_FULL ? [1] : []
+  return IS_FULL ? oneIn(2, [1, 2, 3, 4]) : [1]
+}
 
 /** Where the times of the design are missed. */
 function missedTimes(sights: readonly Sight[]): string[] {
@@ -47,12 +48,22 @@ function missedTimes(sights: readonly Sight[]): string[] {
   ].map(({ key, ms, lastsMs }) => `“${key}” lasts ${lastsMs} ms, from ${ms} ms`)
 }
 
-describe.each(WITH_PHASES)('the speed Auto in $id', ({ lab, topic }) => {
-  it.each(IS_FULL ? oneIn(2, [1, 2, 3, 4]) : [1])('keeps its times under random faults, seed %i', async (seed) => {
+describe.each(topics)('the speed Auto in $id', ({ lab, topic }) => {
+  it('has phases of its own within the first three suggestions', async () => {
+    const player = await Player.open(lab, topic)
+    const counts = [1, 2, 3].map(() => {
+      player.press(player.look().offers[0] ?? {})
+      player.wait(player.speed * SECOND)
+      return player.look().situation.phases?.length ?? 0
+    })
+    expect(Math.max(...counts)).toBeGreaterThanOrEqual(2)
+  })
+
+  it.each(seedsOf(lab.id))('keeps its times under random faults, seed %i', async (seed) => {
     const player = await Player.open(lab, topic)
     const watcher = new Watcher(player)
     const random = new Random(stream(seed, 'pace'))
-    for (let i = 0; i < 12; i++) {
+    for (let i = 0; i < (isTestedInFull(lab.id) ? 12 : 6); i++) {
       const move = randomMove(player.look(), random)
       const sights = watcher.watch(move, 200 + random.int(14_000))
       expect(missedTimes(sights), `move ${i}: ${move.label}`).toEqual([])
@@ -78,11 +89,7 @@ it.each(topics)('looking ahead in $id changes no event, and the clock goes on', 
   expect(sights.at(-1)?.at).toBeGreaterThan(sights[0]?.at ?? Infinity)
 })
 
-describe('raft', () => {
-  const { lab, topic } = must(
-    WITH_PHASES.find((one) => one.lab.id === 'raft'),
-    'a topic',
-  )
+describe.each(topics.filter(({ lab }) => lab.id === 'raft').slice(0, 1))('raft', ({ lab, topic }) => {
   const open = () => Player.open(lab, topic)
 
   it.each(['write', 'read', 'election'])('shows an undisturbed %s in 3 to 6 s, under two headlines', async (name) => {

@@ -43,6 +43,7 @@ export class Player {
   /** Simulated seconds per second, as the page would play. */
   readonly speed: number
   readonly #lab: AnyLab
+  readonly #topic: Topic<LabTypes>
   readonly #situate: Situate<unknown>
 
   /** Opens the topic's sandbox. */
@@ -62,11 +63,24 @@ export class Player {
 
   constructor(lab: AnyLab, topic: Topic<LabTypes>, timeline: Timeline, situate: Situate<unknown>, speed: number) {
     this.#lab = lab
+    this.#topic = topic
     this.#situate = situate
     this.timeline = timeline
     this.speed = speed
     this.inputs = topic.experiment?.inputs ?? {}
     timeline.seek(lab.defaults.opensAt + (topic.experiment?.headStart ?? 0))
+  }
+
+  /** The same run at the same moment, to play on without changing this one. */
+  copy(): Player {
+    const run = this.timeline.run()
+    // A replay holds commands that are still to come.
+    const commands = run.commands.filter(({ at }) => at <= this.timeline.moment.at)
+    const timeline = new Timeline(this.#lab, { ...run, commands }, { recorders: pageRecorders })
+    const copy = new Player(this.#lab, this.#topic, timeline, this.#situate, this.speed)
+    copy.inputs = this.inputs
+    timeline.goTo(this.timeline.moment)
+    return copy
   }
 
   wait(time: Micros): void {

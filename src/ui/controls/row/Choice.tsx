@@ -2,6 +2,7 @@ import { Fragment, useState } from 'react'
 import type { ChoiceControl, ChoiceOption } from '../../../contract/controls/control.ts'
 import { BeforeChoice, Menu, MenuItem } from '../Menu.tsx'
 import { useMenuButton } from '../MenuButton.tsx'
+import { Popover } from '../Popover.tsx'
 import { Segments } from '../Segments.tsx'
 import { Option } from '../SplitButton.tsx'
 import { Stepper } from '../Stepper.tsx'
@@ -75,7 +76,7 @@ function MenuChoice({ label, value, options, suggested, onChange }: Props) {
         <span>{chosen ?? label}</span>
       </button>
       {open && (
-        <div popover="manual" ref={float}>
+        <Popover>
           <Menu label={label} onClose={close}>
             <BeforeChoice value={() => close('chosen')}>
               {options.map(({ on, ...option }) => (
@@ -93,23 +94,10 @@ function MenuChoice({ label, value, options, suggested, onChange }: Props) {
               ))}
             </BeforeChoice>
           </Menu>
-        </div>
+        </Popover>
       )}
     </div>
   )
-}
-
-const EDGE = 8
-
-/** Opens a menu at its button, in the top layer, where no stage can scale or clip it. */
-function float(box: HTMLDivElement | null): void {
-  if (box === null) return
-  box.showPopover()
-  const { left, top, bottom } = (box.parentElement as HTMLElement).getBoundingClientRect()
-  const isAbove = top > innerHeight - bottom
-  box.style.maxHeight = `${(isAbove ? top : innerHeight - bottom) - 2 * EDGE}px`
-  box.style.left = `${Math.max(EDGE, Math.min(left, innerWidth - box.offsetWidth - EDGE))}px`
-  box.style.top = `${isAbove ? top - box.offsetHeight - EDGE : bottom + EDGE}px`
 }
 
 /** Its options are whole numbers in a row. */

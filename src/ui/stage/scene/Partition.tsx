@@ -1,36 +1,22 @@
-import { least, polygonHull } from 'd3'
 import { useMemo } from 'react'
 import { linkKey } from '../../../base/link-key.ts'
 import { type CutPair, type Division, divide, linksToMend, pairsAcross, sidesOf } from '../../../base/sides.ts'
 import { who } from '../../../base/names.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import type { LabProps } from '../../lab-view.ts'
-import { between, type Box, clamp, type Point, unit } from '../geometry.ts'
 import type { StageGeometry } from '../stage-geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { Gaps, Heal, isGapCut, sideNames } from '../verbs/Gaps.tsx'
-import { clearance, type Line, separate } from './cut-lines.ts'
-import { boxOf, pathOf, type Layout, routeIn, type Spot } from './layout.ts'
+import { SideSign, sideTint } from '../verbs/Sides.tsx'
+import { MOST_WITH_LINKS, type Partition, partitionOf } from './borders.ts'
+import { boxOf, inset, type Layout, pathOf, pathThrough, routeIn } from './layout.ts'
 import { useScene } from './scene-context.ts'
 import { Wire } from './shapes.tsx'
+import { Wall } from './Wall.tsx'
 
 export type IslandColor = (group: readonly ProcessId[], index: number) => string | null
 
-/** The cuts, as they are drawn. */
-interface Partition extends Division {
-  lines: readonly Line[]
-  /** The marks of groups that no straight line separates from the rest. Each is fenced in. */
-  fenced: readonly Spot[]
-  /** The outline of each group, and how far its area extends beyond that. */
-  islands: readonly { d: string; pad: number }[]
-  /** For each group but one: the place of its label, and the nearest other group, which healing joins it to. */
-  labels: readonly { at: Point; sides: readonly (readonly ProcessId[])[] }[]
-}
-
-/** With more servers than this, links are too dense to draw. */
-export const MOST_WITH_LINKS = 12
 const MOST_LINKS = 60
-const LABEL = { width: 108, height: 28 }
 
 export function usePartition(layout: Layout, geometry: StageGeometry, cuts: readonly Link[]): Partition {
   // The list is new in every frame.
@@ -38,110 +24,6 @@ export function usePartition(layout: Layout, geometry: StageGeometry, cuts: read
   return useMemo(() => {
     return partitionOf(divide(geometry.servers, JSON.parse(links) as Link[], geometry.loose), layout, geometry)
   }, [layout, geometry, links])
-}
-
-type Groups = Division['groups']
-
-const areaOf = (layout: Layout, { width, height }: StageGeometry): Box => layout.area ?? { x: 0, y: 0, width, height }
-
-/** Each group's marks, and the line that separates them from all others. */
-function partsOf(groups: Groups, layout: Layout, area: Box) {
-  const spotsOf = (ids: readonly ProcessId[]) => ids.flatMap((id) => layout.spots.get(id) ?? [])
-  return groups.map((ids) => {
-    const [spots, others] = [spotsOf(ids), spotsOf(groups.filter((other) => other !== ids).flat())]
-    const parted = separate(spots, others, area, layout.cutsAcross)
-    return { ids, spots, line: parted?.line, island: islandOf(spots, parted?.gap ?? null) }
-  })
-}
-
-export const islandsOf = (groups: Groups, layout: Layout, geometry: StageGeometry): Partition['islands'] =>
-  partsOf(groups, layout, areaOf(layout, geometry)).map(({ island }) => island)
-
-function partitionOf(division: Division, layout: Layout, geometry: StageGeometry): Partition {
-  if (division.groups.length < 2) return { ...division, lines: [], fenced: [], islands: [], labels: [] }
-  const area = areaOf(layout, geometry)
-  const parts = partsOf(division.groups, layout, area)
-  // One group needs no line of its own: the one between all others, or else the largest.
-  const inner = parts.filter(({ line }) => line === undefined)
-  const main = (inner.length > 0 ? inner : parts).reduce((a, b) => (b.ids.length > a.ids.length ? b : a))
-  const smaller = parts.filter((part) => part !== main)
-  const taken = [...(layout.labels ?? [])]
-  const labels = smaller.map((part) => {
-    const { line, spots } = part
-    const places = (
-      line ? [...besideEnd(...line), ...besideEnd(line[1], line[0]), between(...line, 0.5)] : spots.flatMap(besideFence)
-    ).map(({ x, y }) => ({
-      x: clamp(x, area.x + LABEL.width / 2, area.x + area.width - LABEL.width / 2),
-      y: clamp(y, area.y + LABEL.height / 2, area.y + area.height - LABEL.height / 2),
-    }))
-    const scores = places.map(
-      roomForLabel(
-        layout,
-        parts.flatMap((one) => one.spots),
-        taken,
-      ),
-    )
-    const at = places[scores.indexOf(Math.max(...scores))] ?? area
-    taken.push({ x: at.x, y: at.y, ...LABEL })
-    const nearest = least(parts, (other) =>
-      other === part ? Infinity : Math.min(...spots.map((spot) => clearance(spot, other.spots))),
-    )
-    return { at, sides: parts.filter((one) => one === part || one === nearest).map(({ ids }) => ids) }
-  })
-  return {
-    ...division,
-    lines: layout.cutLines ?? smaller.flatMap(({ line }) => (line ? [line] : [])),
-    fenced: smaller.flatMap(({ line, spots }) => (line || layout.cutLines ? [] : spots)),
-    islands: parts.map(({ island }) => island),
-    labels,
-  }
-}
-
-function besideFence(spot: Spot): Point[] {
-  const { y, height } = boxOf(spot)
-  return [y - 34, y + height + 34].map((at) => ({ x: spot.x, y: at }))
-}
-
-/** Scores a place for the label. Above all it must be clear of servers and labels, then of clients and links. */
-function roomForLabel(layout: Layout, servers: readonly Spot[], labels: readonly Spot[]): (at: Point) => number {
-  const links = (servers.length > MOST_WITH_LINKS ? [] : servers).flatMap((a, i) =>
-    servers.slice(i + 1).flatMap((b) => [0.3, 0.4, 0.5, 0.6, 0.7].map((share) => ({ ...between(a, b, share), r: 4 }))),
-  )
-  const room = ({ x, y }: Point, spots: readonly Spot[]) =>
-    Math.min(20, ...[-40, -20, 0, 20, 40].map((dx) => clearance({ x: x + dx, y }, spots)))
-  return (at) => 6 * room(at, [...servers, ...labels]) + room(at, [...layout.spots.values()]) + room(at, links)
-}
-
-/** Places for the label at one end of a line: past it, on it, above it and below it. */
-const besideEnd = (end: Point, other: Point): Point[] => {
-  const way = unit(other, end)
-  const past = { x: end.x + way.x * 56, y: end.y + way.y * 18 }
-  return [
-    past,
-    end,
-    { ...end, y: end.y - 20 },
-    { ...end, y: end.y + 20 },
-    { ...past, y: past.y - 28 },
-    { ...past, y: past.y + 28 },
-  ]
-}
-
-/** One area around the whole group if a gap separates it from the others, else one around each mark. */
-function islandOf(group: readonly Spot[], gap: number | null): { d: string; pad: number } {
-  const r = Math.max(0, ...group.map((spot) => ('r' in spot ? spot.r : 0)))
-  const corners = group.map((spot): [number, number][] => {
-    if ('r' in spot) return [[spot.x, spot.y]]
-    const { x, y, width, height } = boxOf(spot)
-    return [
-      [x, y],
-      [x + width, y],
-      [x + width, y + height],
-      [x, y + height],
-    ]
-  })
-  const outlines = gap === null ? corners : [polygonHull(corners.flat()) ?? corners.flat()]
-  const margin = gap === null ? 10 : clamp(gap / 2 - 10, 4, Math.max(14, r * 0.8))
-  return { d: outlines.map((points) => `M${points.join('L')}Z`).join(''), pad: r + margin }
 }
 
 /** A soft area behind each side of a cut. */
@@ -158,21 +40,52 @@ export function Islands({ partition, color }: { partition: Partition; color: Isl
   })
 }
 
-/** The lines of the cuts and the cut links. */
-export function CutLines({ partition }: { partition: Partition }) {
-  const { pairs, within, lines, fenced } = partition
+type BorderProps = { partition: Partition } & Pick<LabProps<unknown>, 'world'>
+
+/** The marks that get a tint and a letter. A client is on its server's side, unless it is cut off from that too. */
+function useLettered({ partition: { groups, hasLetters }, world }: BorderProps) {
+  const { spots } = useScene().layout
+  const marks = (hasLetters ? world.processes : []).flatMap(({ id, beside }) => {
+    const [spot, side] = [spots.get(id), groups.findIndex((ids) => ids.includes(beside ?? id))]
+    if (spot === undefined || side < 0 || (beside && world.cuts.some(({ from, to }) => from === id && to === beside)))
+      return []
+    return { id, side, box: inset(boxOf(spot), -7) }
+  })
+  // Processes that share a spot share its letter.
+  return marks.filter((mark) => mark === marks.find(({ box }) => box.x === mark.box.x && box.y === mark.box.y))
+}
+
+export function Tints(props: BorderProps) {
+  return useLettered(props).map(({ id, side, box }) => (
+    <rect key={id} className="side-tint" {...box} rx={18} style={{ color: sideTint(side) }} />
+  ))
+}
+
+/** The walls, or else each mark's letter. */
+export function Borders(props: BorderProps) {
+  const walls = new Map(props.partition.lines.map((line) => [pathThrough(line), line]))
+  const lettered = useLettered(props)
+  return (
+    <>
+      {[...walls].map(([key, line]) => (
+        <Wall key={key} line={line} />
+      ))}
+      {lettered.map(({ id, side, box }) => (
+        <g key={id} className="side-mark">
+          <SideSign side={side} of={who(id)} x={box.x + box.width - 7} y={box.y + box.height - 7} />
+        </g>
+      ))}
+    </>
+  )
+}
+
+/** The links that are cut one way, or within a side. */
+export function CutLinks({ partition }: { partition: Partition }) {
+  const { pairs, within } = partition
   if (pairs.length === 0) return null
   const oneWay = partition.between.filter(({ ab, ba }) => ab !== ba)
   return (
     <g>
-      {lines.map(([a, b]) => (
-        <path key={`${a.x} ${a.y} ${b.x} ${b.y}`} className="cut-dots" d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
-      ))}
-      {fenced.map((spot) => {
-        const { x, y, width, height } = boxOf(spot)
-        const box = { x: x - 12, y: y - 12, width: width + 24, height: height + 24 }
-        return <rect key={`${x} ${y}`} className="cut-dots" {...box} rx={'r' in spot ? spot.r + 12 : 24} />
-      })}
       {oneWay.length <= 2 * MOST_WITH_LINKS &&
         oneWay.map((pair) => <CutLink key={linkKey(pair.a, pair.b)} pair={pair} />)}
       {within.slice(0, MOST_LINKS).map((pair) => (
@@ -192,7 +105,8 @@ export function CutButtons({
   const { gaps = [] } = layout
   const sides = gaps.length === 0 ? [] : sidesOf(world)
   const areGapsEnough = gaps.length > 0 && gaps.filter((gap) => isGapCut(gap, sides)).length >= sides.length - 1
-  const mend = (groups: Groups) => dispatch({ type: 'mend', links: linksToMend(world, pairsAcross(groups)) })
+  const mend = (groups: Division['groups']) =>
+    dispatch({ type: 'mend', links: linksToMend(world, pairsAcross(groups)) })
   const isOneWay = partition.between.every(({ ab, ba }) => ab !== ba)
   return (
     <>
@@ -220,7 +134,7 @@ export function CutButtons({
       {!areGapsEnough &&
         partition.labels.map(({ at, sides: joined }) => (
           <Heal
-            key={`${at.x} ${at.y}`}
+            key={`${joined.join(' ')} ${at.x} ${at.y}`}
             {...{ at, isOneWay }}
             name={`Heal the cut between ${joined.map(sideNames).join(' and ')}`}
             onHeal={() => mend(joined)}

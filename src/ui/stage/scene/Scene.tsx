@@ -14,7 +14,16 @@ import { useFontLoaded } from '../text/measure.ts'
 import { Timers } from '../timers.ts'
 import { useArmed } from '../verbs/armed.ts'
 import { useButtonPlaces } from '../verbs/use-button-places.ts'
-import { AllLinks, CutButtons, CutLines, type IslandColor, Islands, usePartition } from './Partition.tsx'
+import {
+  AllLinks,
+  Borders,
+  CutButtons,
+  CutLinks,
+  type IslandColor,
+  Islands,
+  Tints,
+  usePartition,
+} from './Partition.tsx'
 import type { LookOf } from './message-marks.ts'
 import { Messages } from './Messages.tsx'
 import { middleOf, type Layout, type Room, routeIn } from './layout.ts'
@@ -121,10 +130,12 @@ function Layers<P extends Layout>(props: {
         <svg {...sheet} className="stage-picture drawing" role="group" aria-label={of.label}>
           {of.island !== 'none' && <Islands partition={partition} color={of.island} />}
           {of.under?.(layout, room)}
+          <Tints {...{ partition, world }} />
           {stroke !== null && <AllLinks servers={geometry.servers} />}
           <g ref={setWires} aria-hidden="true" />
-          <CutLines partition={partition} />
+          <CutLinks partition={partition} />
           {of.children(layout, room)}
+          <Borders {...{ partition, world }} />
           <CutButtons {...{ partition, world, dispatch }} />
         </svg>
         {/* A separate layer, so that moving messages do not repaint the picture. */}

@@ -1,5 +1,5 @@
 import { add, type Box, distance, dot, type Point, polar } from '../geometry.ts'
-import type { Spot } from './layout.ts'
+import type { Layout, Spot } from './layout.ts'
 
 /** The straight line of a cut. */
 export type Line = readonly [Point, Point]
@@ -11,21 +11,31 @@ const ORIGIN = { x: 0, y: 0 }
 const reachOf = (spot: Spot, way: Point): number =>
   'r' in spot ? spot.r : (Math.abs(way.x) * spot.width + Math.abs(way.y) * spot.height) / 2
 
-/** The line with the widest gap between two sets of marks, and that gap. Null if no straight line separates them. */
+/** An upright or level wall is chosen unless a slanted one has this many times its room. */
+const SQUARE_BONUS = 6
+/** Marks in a tight row may overlap this much, and still have a wall between them. */
+const OVERLAP = 6
+
+/** The wall between two sets of marks, and the gap that it stands in. Null if no straight line separates them. */
 export function separate(
   these: readonly Spot[],
   those: readonly Spot[],
   area: Box,
-  across = false,
+  { cutsAcross = false, gaps = [] }: Pick<Layout, 'cutsAcross' | 'gaps'> = {},
 ): { line: Line; gap: number } | null {
-  let best = { gap: 0, way: ORIGIN, offset: 0 }
+  let best = { score: 0, gap: 0, way: ORIGIN, offset: 0, isSquare: false }
   for (let i = 0; i < DIRECTIONS; i++) {
     const way = polar(ORIGIN, (2 * Math.PI * i) / DIRECTIONS, 1)
     const near = Math.max(...these.map((spot) => dot(spot, way) + reachOf(spot, way)))
     const far = Math.min(...those.map((spot) => dot(spot, way) - reachOf(spot, way)))
-    if (far - near > best.gap) best = { gap: far - near, way, offset: (near + far) / 2 }
+    const [gap, isSquare] = [far - near, i % (DIRECTIONS / 4) === 0]
+    const score = isSquare ? (gap + OVERLAP) * SQUARE_BONUS : gap
+    if (score <= best.score) continue
+    const scissors = gaps.map(({ at }) => dot(at, way)).find((offset) => offset > near && offset < far)
+    best = { score, gap, way, offset: scissors ?? (near + far) / 2, isSquare }
   }
-  if (best.gap === 0) return null
+  if (best.score === 0) return null
+  const across = cutsAcross || best.isSquare
   const along = { x: -best.way.y, y: best.way.x }
   const base = add(ORIGIN, best.way, best.offset)
   const all = [...these, ...those]

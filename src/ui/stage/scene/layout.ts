@@ -35,12 +35,14 @@ export interface Layout {
   spots: ReadonlyMap<ProcessId, Spot>
   /** Overrides the straight path between two marks. Null hides the message, and undefined keeps the default. */
   route?(from: ProcessId, to: ProcessId): Route | null | undefined
-  /** The part of the room that a cut's line and label stay in. Defaults to the whole room. */
+  /** The part of the room that a cut's wall and label stay in. Defaults to the whole room. */
   area?: Box
-  /** Whether a cut's line crosses the whole area. By default it ends beside the marks. */
+  /** Whether a slanted wall crosses the whole area, as upright and level ones do. By default it ends beside the marks. */
   cutsAcross?: boolean
   /** The lines of the cuts in force, where straight lines between the sides would not do. */
   cutLines?: readonly (readonly [Point, Point])[]
+  /** Marks the sides with tints and letters even where a wall could part them. */
+  hasSideLetters?: boolean
   /** The scene draws scissors in each gap, and *Heal* where it is cut. */
   gaps?: readonly Gap[]
   /** A server's power button, measured from the centre of its spot. Null draws none. By default it finds a free corner. */

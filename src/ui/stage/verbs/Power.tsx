@@ -23,6 +23,8 @@ export function Power({ id, status, spot }: { id: ProcessId; status: Status; spo
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- C and R on the server do the same
     <g
+      // A button that the lab places must not keep a place that was measured before.
+      key={own ? 'placed' : 'measured'}
       className="verb power"
       role="button"
       tabIndex={-1}

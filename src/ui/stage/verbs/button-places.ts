@@ -1,5 +1,6 @@
-import { type Box, boxAround, overlaps, type Point } from '../geometry.ts'
-import { inset, middleOf } from '../scene/layout.ts'
+import { add, between, type Box, boxAround, clamp, distance, overlaps, type Point, steps } from '../geometry.ts'
+import { clearance, type Line } from '../scene/cut-lines.ts'
+import { inset, middleOf, pathThrough } from '../scene/layout.ts'
 
 /** Places around a server, in halves of its width and height. The upper right corner holds badges and timers. */
 const PLACES = [
@@ -11,29 +12,46 @@ const PLACES = [
   [1, 1],
   [0, -1.3],
   [0, 1.3],
+  [0, -1],
+  [0, 1],
 ] as const
+
+/** A place's distance from the middle. One beyond the edge stays close to it, however large the mark is. */
+const offsetOf = (share: number, half: number): number => clamp(share * half, -half - 12, half + 12)
 
 /** Half the width of a finger's target, in pixels. */
 const FINGER = 22
 
+const TEXT = '.stage-picture:not(.stage-moving) text'
+const OVER = '.stage-over > *:not(.flight-menu)'
+
 export function placeButtons(stage: Element): void {
+  placeLetters(stage)
   placeHeals(stage)
   placePowerButtons(stage)
+  breakWalls(stage)
 }
 
+const boxesIn = (stage: Element, selector: string): Box[] =>
+  [...stage.querySelectorAll(selector)].map((one) => one.getBoundingClientRect()).filter(({ width }) => width > 0)
+
+const gapTo = (at: Point, box: Box): number =>
+  clearance(at, [{ ...middleOf(box), width: box.width, height: box.height }])
+
+/** Whether a sign at this place would seem to belong to another of the boxes. */
+const isAstray = (at: Point, own: Box, all: readonly Box[]): boolean =>
+  all.some((box) => gapTo(middleOf(own), box) > 0 && gapTo(at, box) < gapTo(at, own) + 8)
+
 /**
- * Moves each power button that covers text or another button to a free place around its server. A button without one is
- * `data-crowded`, and shows only on hover and focus. Labs draw freely, so this measures the page.
+ * Moves each power button that covers text, another button or a neighbour to a free place around its server. A button
+ * without one is `data-crowded`, and shows only on hover and focus. Labs draw freely, so this measures the page.
  */
 function placePowerButtons(stage: Element): void {
   const buttons = [...stage.querySelectorAll<SVGGElement>('.power:not([data-placed])')]
   if (buttons.length === 0) return
-  const boxes = (selector: string) =>
-    [...stage.querySelectorAll(selector)].map((one) => one.getBoundingClientRect()).filter(({ width }) => width > 0)
-  const taken: Box[] = boxes(
-    '.stage-picture:not(.stage-moving) text, .status-badge, .cut-label, .mark .verb-face, .stage-over > *:not(.flight-menu)',
-  )
-  const middles = boxes('.server-hit').map((box) => boxAround(middleOf(box), 4, 4))
+  const taken = boxesIn(stage, `${TEXT}, ${OVER}, .status-badge, .cut-label, .side-mark, .mark .verb-face`)
+  const servers = boxesIn(stage, '.server-hit')
+  const middles = servers.map((box) => boxAround(middleOf(box), 4, 4))
   const room = stage.getBoundingClientRect()
   const moves = buttons.map((button) => {
     const disc = button.querySelector('.verb-disc') as SVGGElement
@@ -43,11 +61,12 @@ function placePowerButtons(stage: Element): void {
     const cost = (at: Point) =>
       Number(at.x - r < room.left || at.x + r > room.right || at.y - r < room.top || at.y + r > room.bottom) * 10 +
       middles.filter((box) => overlaps(box, boxAround(at, FINGER - 4, FINGER - 4))).length * 100 +
+      Number(isAstray(at, server, servers)) * 5 +
       taken.filter((box) => overlaps(box, boxAround(at, r, r))).length
     const reach = (size: number) => Math.max(FINGER + 1, size / 2 - 4 * scale)
     const around = PLACES.map(([dx, dy]) => ({
-      x: middleOf(server).x + dx * reach(server.width),
-      y: middleOf(server).y + dy * reach(server.height),
+      x: middleOf(server).x + offsetOf(dx, reach(server.width)),
+      y: middleOf(server).y + offsetOf(dy, reach(server.height)),
     }))
     // It stays where it is for as long as that is free, and never moves from under the pointer.
     const now = middleOf((disc.querySelector('.verb-face') as Element).getBoundingClientRect())
@@ -63,23 +82,93 @@ function placePowerButtons(stage: Element): void {
   }
 }
 
+/** Moves each side's letter to the freest place on the edge of its tint. */
+function placeLetters(stage: Element): void {
+  const letters = [...stage.querySelectorAll<SVGGElement>('.side-mark')]
+  if (letters.length === 0) return
+  const taken = boxesIn(
+    stage,
+    `${TEXT}:not(.side-mark *, .cut-between *), ${OVER}, .status-badge, [data-placed] .verb-face`,
+  )
+  const [tints, room] = [boxesIn(stage, '.side-tint'), stage.getBoundingClientRect()]
+  const moves = letters.map((letter, i) => {
+    const { a: scale = 1 } = letter.getScreenCTM() ?? {}
+    const [tint = room, r] = [tints[i], 11 * scale]
+    const placeOf = (dx: number, dy: number) =>
+      add(middleOf(tint), { x: offsetOf(dx, tint.width / 2 - 7 * scale), y: offsetOf(dy, tint.height / 2 - 7 * scale) })
+    const cost = (at: Point) =>
+      Number(gapTo(at, room) > -r) * 10 +
+      taken.filter((box) => overlaps(box, boxAround(at, r, r))).length * 2 +
+      Number(isAstray(at, tint, tints))
+    const home = placeOf(1, 1)
+    const at = [...PLACES.map(([dx, dy]) => placeOf(-dx, -dy)), middleOf(tint)].reduce((best, one) =>
+      cost(one) < cost(best) ? one : best,
+    )
+    taken.push(boxAround(at, r, r))
+    return { letter, to: `translate(${(at.x - home.x) / scale} ${(at.y - home.y) / scale})` }
+  })
+  for (const { letter, to } of moves) letter.setAttribute('transform', to)
+}
+
 /** Nearby places for *Heal*, in stage units. */
 const SHIFTS = [0, -30, 30, -60, 60, -90, 90].flatMap((y) => [0, -60, 60].map((x) => ({ x, y })))
+/** The places that are tried if all nearby ones are taken. */
+const FAR_SHIFTS = steps(-150, 151, 15).flatMap((y) => steps(-360, 361, 20).map((x) => ({ x, y })))
 
-/** Moves each *Heal* that covers text to the nearest free place. */
+/** Moves each label of a cut that covers text to the nearest free place, on its wall if possible. */
 function placeHeals(stage: Element): void {
-  for (const plate of stage.querySelectorAll<SVGGElement>('.cut-between[data-picture]:not(:hover) > .verb-plate')) {
-    const taken = [...stage.querySelectorAll('.stage-picture:not(.stage-moving) text, .server-hit')].flatMap((one) =>
+  for (const plate of stage.querySelectorAll<SVGGElement>('.cut-between:not(:hover) > .verb-plate')) {
+    const taken = [...stage.querySelectorAll(`${TEXT}, ${OVER}, .server-hit`)].flatMap((one) =>
       plate.contains(one) ? [] : one.getBoundingClientRect(),
     )
     const isFree = (box: Box) => !taken.some((other) => overlaps(box, other))
-    if (isFree((plate.querySelector('rect') as Element).getBoundingClientRect())) continue
-    const { a: scale = 1, e = 0, f = 0 } = (plate.parentNode as SVGGElement).getScreenCTM() ?? {}
-    const room = inset(stage.getBoundingClientRect(), 54 * scale, 28 * scale)
-    const shift = SHIFTS.toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y)).find(({ x, y }) => {
-      const box = boxAround({ x: e + x * scale, y: f + y * scale }, 27 * scale, 14 * scale)
-      return overlaps(box, room) && isFree(box)
-    })
-    if (shift !== undefined) plate.setAttribute('transform', `translate(${shift.x} ${shift.y})`)
+    const now = (plate.querySelector('rect') as Element).getBoundingClientRect()
+    if (isFree(now)) continue
+    const { a: scale = 1, e: x = 0, f: y = 0 } = (plate.parentNode as SVGGElement).getScreenCTM() ?? {}
+    const room = inset(stage.getBoundingClientRect(), now.width, now.height)
+    const onWall = wallsIn(stage)
+      .map(({ points }) => points.map(({ onPage }) => onPage))
+      .find((points) => points.some((point) => distance(point, { x, y }) < now.height))
+    const at = [onWall ?? [], ...[SHIFTS, FAR_SHIFTS].map((all) => all.map((shift) => add({ x, y }, shift, scale)))]
+      .flatMap((places) => places.toSorted((a, b) => distance(a, { x, y }) - distance(b, { x, y })))
+      .find((place) => {
+        const box = boxAround(place, now.width / 2 + 2, now.height / 2 + 2)
+        return overlaps(box, room) && isFree(box)
+      })
+    if (at !== undefined) plate.setAttribute('transform', `translate(${(at.x - x) / scale} ${(at.y - y) / scale})`)
+  }
+}
+
+/** Each wall, with a point every few units. */
+const wallsIn = (stage: Element) =>
+  [...stage.querySelectorAll<SVGGElement>('.cut-wall')].map((wall) => {
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = wall.getAttribute('data-line')?.split(' ').map(Number) ?? []
+    const line: Line = [
+      { x: x1, y: y1 },
+      { x: x2, y: y2 },
+    ]
+    const { a: scale = 1, e: x = 0, f: y = 0 } = wall.getScreenCTM() ?? {}
+    const points = [...steps(0, 1, 4 / distance(...line)), 1].map((share) => between(...line, share))
+    return { wall, scale, points: points.map((at) => ({ at, onPage: add({ x, y }, at, scale) })) }
+  })
+
+/** Leaves out the parts of each wall that would cross text, a button, a person, or what a lab marks as `before-walls`. */
+function breakWalls(stage: Element): void {
+  const walls = wallsIn(stage)
+  if (walls.length === 0) return
+  const taken = boxesIn(
+    stage,
+    `${TEXT}:not(.cut-label *), .before-walls, .side-banner, .bubble, .client-figure, .power[data-shown] .verb-face`,
+  )
+  for (const { wall, scale, points } of walls) {
+    const pieces: Point[][] = [[]]
+    for (const { at, onPage } of points) {
+      if (taken.some((box) => overlaps(box, boxAround(onPage, 2 * scale, 6 * scale)))) pieces.push([])
+      else pieces.at(-1)?.push(at)
+    }
+    const d = pieces
+      .map((piece) => (piece.length < 3 ? '' : pathThrough(piece.toSpliced(1, piece.length - 2))))
+      .join('')
+    for (const path of wall.children) if (path.getAttribute('d') !== d) path.setAttribute('d', d)
   }
 }

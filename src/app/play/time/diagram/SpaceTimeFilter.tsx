@@ -1,5 +1,6 @@
-import { type RefObject, useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react'
+import { useSyncExternalStore } from 'react'
 import { who } from '../../../../base/names.ts'
+import { PopoverDialog, type PopoverDialogProps } from '../../../../ui/controls/Popover.tsx'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
 import { useStore } from '../../../core/store.ts'
 import { hide, hideNothing, useDiagramView } from './diagram-view.ts'
@@ -7,41 +8,14 @@ import { overviewFeed } from './overview-feed.ts'
 import '../../jump/jump.css'
 import './space-time-filter.css'
 
-interface FilterProps {
-  opener: RefObject<HTMLElement | null>
-  /** `back` means that focus should return to the opener. */
-  onClose(back: boolean): void
-}
-
 /** Filters the diagram by message type and lane. */
-export function SpaceTimeFilter({ opener, onClose }: FilterProps) {
-  const panel = useRef<HTMLDivElement>(null)
-  const close = useEffectEvent(onClose)
+export function SpaceTimeFilter({ onClose }: Pick<PopoverDialogProps, 'onClose'>) {
   const hidden = useDiagramView((s) => s.hidden)
   const processes = useStore((s) => s.frame?.world.processes) ?? []
   const kinds = useKinds()
-  // Focus the first input, and close on a press outside.
-  useEffect(() => {
-    panel.current?.querySelector<HTMLElement>('input')?.focus()
-    const onPress = ({ target }: PointerEvent) => {
-      if (target instanceof Node && !opener.current?.contains(target)) close(false)
-    }
-    document.addEventListener('pointerdown', onPress, true)
-    return () => document.removeEventListener('pointerdown', onPress, true)
-  }, [opener])
   const lanes = processes.length > 2 * MOST_LANES ? [] : processes.map(({ id }) => id)
   return (
-    <div
-      ref={panel}
-      role="dialog"
-      aria-label="What the diagram draws"
-      className="jump-panel diagram-filter"
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
-        event.stopPropagation()
-        onClose(true)
-      }}
-    >
+    <PopoverDialog label="What the diagram draws" className="jump-panel diagram-filter" onClose={onClose}>
       <Boxes title="Messages" what="kinds" names={kinds} hidden={hidden.kinds} none="None have been sent here." />
       <Boxes
         title="Lanes"
@@ -53,7 +27,7 @@ export function SpaceTimeFilter({ opener, onClose }: FilterProps) {
       <button type="button" className="button quiet small" onClick={hideNothing}>
         Show all
       </button>
-    </div>
+    </PopoverDialog>
   )
 }
 

@@ -97,7 +97,6 @@ function Filter() {
       </Tool>
       {open && (
         <FilterPanel
-          opener={opener}
           onClose={(back) => {
             setOpen(false)
             if (back) opener.current?.querySelector('button')?.focus()

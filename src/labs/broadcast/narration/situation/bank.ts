@@ -2,8 +2,6 @@ import {
   capitalize,
   cutOff,
   type Headline,
-  listOf,
-  plural,
   repairs,
   type Situation,
   type SuggestionContext,
@@ -82,10 +80,7 @@ function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: 
   const lacks = ({ from, to }: Owed) => `The snapshot waits for the marker from ${from} to ${to}`
   const why =
     'A snapshot ends when a marker has passed along every link. There is no timeout, and no server can be left out.'
-  const text =
-    unrecorded.length > 0
-      ? `A marker has yet to reach ${listOf(unrecorded, { max: 4 })}.`
-      : `All balances are recorded. The snapshot waits for ${plural(open.length, 'marker')}.`
+  const text = 'A snapshot is under way: each server records its balance at its first marker.'
   const blocked = due.find((one) => blockOf(one, world) !== null)
   // With balances only, any one marker will do.
   const now = blocked && !mistakes.balancesOnly ? null : progress(due, world, { busy: { text, why }, lacks })

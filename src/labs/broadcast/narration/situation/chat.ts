@@ -1,5 +1,4 @@
 import {
-  asCause,
   capitalize,
   castName,
   crashOf,
@@ -16,7 +15,7 @@ import { SEQUENCER } from '../../protocol/config.ts'
 import { slowLink } from '../../view-model/requests.ts'
 import type { ChatView, Owed } from '../../view-model/view-types.ts'
 import { awaitedText, ORDER_NAMES, shortQuote } from '../labels.ts'
-import { blockOf, isCutOff, progress } from './links.ts'
+import { blockOf, progress } from './links.ts'
 
 const PROMISES = {
   none: 'Each server delivers a message as soon as it arrives.',
@@ -35,24 +34,18 @@ const REASONS = {
 }
 
 interface ChatHeadline extends Headline {
-  /** A cut holds the chat up. */
-  isCut?: boolean
   tellsAnomaly?: boolean
 }
 
-export function ofChat(view: ChatView, { world, last: action, events }: SuggestionContext): Situation {
+export function ofChat(view: ChatView, { world }: SuggestionContext): Situation {
   const { servers, order, anomaly, slow, relay, valuesDiffer } = view
-  const { isCut, tellsAnomaly, ...told } = tell(view, world)
+  const { tellsAnomaly, ...told } = tell(view, world)
   const mends = repairs(world, told.about)
   const cure = anomaly?.cure ?? (valuesDiffer ? 'total' : order)
   const isMissing = servers.some(({ pending }) => pending.some(({ kind }) => kind === 'missing'))
   const last = servers.at(-1)?.id ?? ''
-  // A later crash is not the cause of what a cut holds up.
-  const isOlder = isCut && action?.type === 'crash'
-  const actions = events.filter(({ tone }) => tone === 'user').slice(-2)
   return {
     ...told,
-    ...(isOlder && { causes: actions.map(asCause) }),
     why: tellsAnomaly ? told.why : withMarkedLine(told, view),
     suggestions: [
       ...(told.state === 'stuck' ? mends : []),
@@ -94,8 +87,7 @@ function tell(view: ChatView, world: WorldView): ChatHeadline {
   const lacks = ({ to, text, type }: Owed) =>
     `${type === 'Submit' ? 'The sequencer' : castName(to)} lacks ${shortQuote({ text })}`
   const moving = owed.find((one) => blockOf(one, world) === null)
-  const way = moving?.type === 'Submit' ? 'the sequencer n1' : listOf(receivers(owed, moving, world), { max: 3 })
-  const text = `${holds ?? `${shortQuote(moving ?? { text: '' })} is on its way to ${way}`}.`
+  const text = `${holds ?? `${shortQuote(moving ?? { text: '' })} is on its way to the chats`}.`
   const now = progress(owed, world, { busy: { text, why: PROMISES[view.order] }, lacks })
   const wrong = disorder(view)
   if (now !== null) return now.state === 'busy' && wrong !== null && !held ? wrong : now
@@ -104,21 +96,14 @@ function tell(view: ChatView, world: WorldView): ChatHeadline {
   return stuck(view, blocked, blocked.to === held?.id ? holds : undefined, world)
 }
 
-/** The readers to whom this message is under way. */
-const receivers = (owed: readonly Owed[], message: Owed | undefined, world: WorldView): string[] => [
-  ...new Set(owed.filter((one) => one.text === message?.text && !blockOf(one, world)).map(({ to }) => castName(to))),
-]
-
 function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world: WorldView): ChatHeadline {
   const { from, to, type } = owed
   const [cause, about] = [blockOf(owed, world), [to, from]]
-  const isCut = isCutOff(owed, world)
   if (type === 'Submit') {
     const why = `Under total order even its writer delivers a message only once the sequencer n1 has numbered it. ${from} keeps it on disk, but cannot get it to n1 while ${cause}. No other server may number it.`
     return {
       state: 'stuck',
       about,
-      isCut,
       text: `Nobody can deliver ${shortQuote(owed)}, which needs a number: ${cause}.`,
       why,
     }
@@ -127,7 +112,6 @@ function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world
   return {
     state: 'stuck',
     about,
-    isCut,
     text: holds ? `${holds}, but ${cause}.` : `${castName(to)} lacks ${shortQuote(owed)}: ${cause}.`,
     why: `${from} keeps the message on disk, and repeats it until ${to} acknowledges it. That cannot happen while ${cause}. ${others}`,
   }
@@ -167,7 +151,6 @@ function withoutSequencer({ servers, order }: ChatView, world: WorldView): ChatH
   if (apart.length === 0) return null
   return {
     state: 'stuck',
-    isCut: true,
     text: `The cut parts ${listOf(apart, { max: 3 })} from the sequencer ${SEQUENCER}, so only its side can go on chatting.`,
     why: `${rule} Beyond the cut, even a writer’s own message waits until the network is healed.`,
   }
@@ -194,5 +177,6 @@ function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Head
       text: `No chat lacks a message, but ${listOf(faults, { max: 3 })}.`,
       why: 'All messages were delivered before the fault. A new one reaches only the running servers on its writer’s side. Its sender keeps it on disk, and repeats it until the others are back.',
     }
-  return { state: 'calm', text: posted > 1 ? `Every chat has all ${posted} messages.` : PROMISES[order], why }
+  const alike = order === 'total' ? ', in the same order' : ''
+  return { state: 'calm', text: posted > 1 ? `Every chat has all ${posted} messages${alike}.` : PROMISES[order], why }
 }

@@ -1,4 +1,4 @@
-import { type Headline, timerOf, type WorldView } from '../../../../kit/index.ts'
+import { cutOffServers, type Headline, timerOf, type WorldView } from '../../../../kit/index.ts'
 import type { BroadcastConfig } from '../../protocol/config.ts'
 import type { Owed } from '../../view-model/view-types.ts'
 
@@ -6,7 +6,7 @@ const isFlying = ({ from, to }: Owed, { flights }: WorldView): boolean =>
   flights.some((one) => one.from === from && one.to === to && one.type !== 'Ack')
 
 /** The receiver runs, but the link to it is cut. */
-export const isCutOff = ({ from, to }: Owed, { processes, cuts }: WorldView): boolean =>
+const isCutOff = ({ from, to }: Owed, { processes, cuts }: WorldView): boolean =>
   processes.some(({ id, status }) => id === to && status === 'up') &&
   cuts.some((cut) => cut.from === from && cut.to === to)
 
@@ -15,7 +15,8 @@ export function blockOf(owed: Owed, world: WorldView): string | null {
   const { from, to } = owed
   const [sender, receiver] = [from, to].map((id) => world.processes.find((one) => one.id === id)?.status)
   if (receiver !== 'up') return `${to} is ${receiver}`
-  if (isCutOff(owed, world)) return `${to} is cut off from ${from}`
+  if (isCutOff(owed, world))
+    return cutOffServers(world).includes(from) ? `${from} is cut off from ${to}` : `${to} is cut off from ${from}`
   return sender === 'up' || isFlying(owed, world) ? null : `${from} is ${sender}`
 }
 

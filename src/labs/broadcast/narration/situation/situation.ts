@@ -2,6 +2,7 @@ import { chainOf, type Situate } from '../../../../kit/index.ts'
 import type { BroadcastView } from '../../view-model/view-types.ts'
 import { ofBank } from './bank.ts'
 import { ofChat } from './chat.ts'
+import { stepsOf } from './phases.ts'
 
 export const situate: Situate<BroadcastView> = (view, context) => {
   const told = view.topic === 'order' ? ofChat(view, context) : ofBank(view, context)
@@ -9,5 +10,10 @@ export const situate: Situate<BroadcastView> = (view, context) => {
   const events = context.events.filter(({ tone, isTurn }) => told.state !== 'stuck' || tone === 'user' || isTurn)
   const causes = chainOf({ ...context, events })
   // After a pause, a timer may be overdue.
-  return { ...told, causes, waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil) }
+  return {
+    ...told,
+    causes,
+    phases: stepsOf(view, context),
+    waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
+  }
 }

@@ -73,7 +73,7 @@ export function ChatStage(props: LabProps<ChatView>) {
   const hasValue = useShows('values', view.hasValues)
   const hasOthers = useShows('others')
   const isComplete = ({ delivered }: ChatServer) => delivered === view.posted
-  const values = view.servers.filter(isComplete).map(({ value }) => value)
+  const complete = view.servers.filter(isComplete)
   const stampedLook = view.order === 'fifo' ? lookWithNumber : lookWithVector
   const usualLook = hasVectors && view.servers.length < 5 ? stampedLook : look
   return (
@@ -99,7 +99,9 @@ export function ChatStage(props: LabProps<ChatView>) {
           const isSequencer = view.order === 'total' && server.id === SEQUENCER
           const label = describe(view, server.id)
           const unlike =
-            view.valuesDiffer && isComplete(server) ? (values.find((one) => one !== server.value) ?? null) : null
+            view.valuesDiffer && isComplete(server)
+              ? (complete.find(({ value }) => value !== server.value)?.id ?? null)
+              : null
           const isCovered = !hasOthers && server !== view.servers.at(-1)
           const options = { font, hasVectors, hasValue, hasAcks, unlike, isCovered }
           const isHappy = isNetwork && server.delivered > 0

@@ -12,8 +12,8 @@ export interface WindowOptions {
   hasVectors: boolean
   hasValue: boolean
   hasAcks: boolean
-  /** The value of another server, while its own differs. */
-  unlike: number | null
+  /** A server that has the same messages and another value. */
+  unlike: string | null
 }
 
 const ROUND = 16
@@ -122,7 +122,7 @@ function Receipts({ receipts, box }: { receipts: ChatServer['receipts']; box: Bo
     ))
 }
 
-function Value(props: { value: number; box: Box; height: number; hue: number; unlike: number | null }) {
+function Value(props: { value: number; box: Box; height: number; hue: number; unlike: string | null }) {
   const { value, box, height, hue, unlike } = props
   const tone = unlike === null ? null : 'allowed'
   return (
@@ -143,7 +143,7 @@ function Value(props: { value: number; box: Box; height: number; hue: number; un
       />
       {tone && box.width >= 240 && value < 1000 && (
         <Label
-          text={[`≠ ${unlike}`, '≠']}
+          text={[`≠ ${castName(unlike ?? '')}`, '≠']}
           x={box.width - 12}
           y={box.height - height / 2}
           anchor="end"

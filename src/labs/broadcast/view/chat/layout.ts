@@ -62,7 +62,7 @@ function layout({ width, height, narrow }: Room, processes: readonly Standing[],
     columns,
     robot,
     font: fontFor(wide, isLow && tall >= 160 ? 230 : tall, narrow),
-    cutsAcross: true,
+    hasSideLetters: rows > 1,
     gaps:
       rows > 1 || pitch < 150
         ? []

@@ -13,9 +13,10 @@ import {
 } from '../../../../kit/index.ts'
 import { GIVES_UP_AT } from '../../protocol/strategies.ts'
 import { lagOf, nextAnnouncement } from '../../view-model/announcement.ts'
-import { powerOf, runningShare } from '../../view-model/running-share.ts'
+import { chaseOf, powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
 import type { BranchView, ChainView, NodeView } from '../../view-model/view-types.ts'
 import { ofForgotten, ofPayment, ofSettled, ofUnseenRival } from './payment.ts'
+import { chainPhases, publicationOf } from './phases.ts'
 import { suggest } from './suggestions.ts'
 
 const HEAVIEST = 'Nobody votes. Each node mines on the valid branch with the most work that it knows.'
@@ -28,19 +29,25 @@ export const situate: Situate<ChainView> = (view, context) => {
     ofUnseenRival(view, context) ??
     (attacker && ofAttack(view, attacker, context)) ??
     ofSettled(view, context) ??
+    ofPublished(view, context) ??
     ofHealing(view, context) ??
     ofForgotten(view) ??
     ofPayment(view, context) ??
     ofStored(view, context) ??
     ofBranches(view, context)
-  return { suggestions: suggest(view, context), ...told, why: told.why && told.why + ofAbsentAttacker(view) }
+  return {
+    suggestions: suggest(view, context),
+    phases: chainPhases(view, context),
+    ...told,
+    why: told.why && told.why + ofAbsentAttacker(view, context),
+  }
 }
 
 /** What the risk on the stage means while the attacker is down. */
-function ofAbsentAttacker(view: ChainView): string {
+function ofAbsentAttacker(view: ChainView, { world }: SuggestionContext): string {
   const attacker = view.nodes.at(-1)
   if (view.config.topic !== 'attacks' || view.payment?.from === 'c1' || attacker?.status !== 'down') return ''
-  return `\n${attacker.id} cannot attack while it is down. The risk applies if it returns: against the miners that run now, it would find ${percent(runningShare(view, attacker))} of the new blocks.`
+  return `\n${attacker.id} cannot attack while it is down. The risk applies if it returns for a new attack: against the miners that run now, it would find ${percent(runningShare(view, attacker, world))} of the new blocks.`
 }
 
 const names = (ids: readonly string[]): string => listOf(ids, { max: 3 })
@@ -91,13 +98,13 @@ function ofCopy(
   if (camps.length > 1)
     return {
       state: 'calm',
-      text: `${cheat.id}’s copy has ${plural(copy.length - edited.broken, 'valid block')}. The network is cut, and ${camps.length} sides mine on their own.`,
+      text: `${cheat.id} has a changed copy. The network is cut, and ${camps.length} sides mine on their own.`,
       why: `${camps.map(strengthOf).join('. ')}. The upper row shows only the heaviest public branch of any side. After healing, the copy must beat that one.\n${why}`,
     }
   const text =
     edited.tries === null
       ? `${cheat.id} ${changeOf(copy)}. That breaks ${plural(edited.broken, 'block')}, so nobody takes the copy.`
-      : `${cheat.id}’s copy has ${plural(copy.length - edited.broken, 'valid block')}. The public branch has ${own.length}.`
+      : `${cheat.id} mines its copy again. The nodes take it only if it gets ahead.`
   return { state: 'calm', text, why }
 }
 
@@ -113,27 +120,49 @@ const PLANS: Partial<Record<NodeView['strategy'], string>> = {
   selfish: 'It publishes just enough to make the others’ blocks stale.',
 }
 
+/** A smaller gap, in blocks, comes and goes in any race. */
+const FAR_BEHIND = 4
+
 function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContext): Headline | null {
   const { id, strategy, status, share } = attacker
-  const { branches, payment, config } = view
-  const [own, secret] = branches
   if (status !== 'up') return stoppedCheat(attacker, context)
   const blocked = ofPayment(view, context)
   const plan = PLANS[strategy] ?? 'You decide when it publishes: press Publish, or click a secret block.'
-  const stopped = view.nodes.flatMap((node) => (node.status === 'up' ? [] : node.id))
-  const rest = percent(powerOf(view.nodes.filter((node) => node !== attacker)))
+  const rivals = rivalsOf(view, attacker, context.world)
+  const absent = view.nodes.flatMap((node) => (node === attacker || rivals.includes(node) ? [] : node.id))
   const gain =
-    stopped.length > 0
-      ? `. Without ${names(stopped)}, the others have ${rest}, so ${id} finds ${percent(runningShare(view, attacker))} of the new blocks`
+    absent.length > 0
+      ? `. Without ${names(absent)}, Ben’s side has ${percent(powerOf(rivals))}, so ${id} finds ${percent(runningShare(view, attacker, context.world))} of the blocks in this race`
       : ''
   const why = `${id} has ${percent(share)} of the hash power${gain}. ${plan}`
   if (blocked?.state === 'stuck') return { ...blocked, why: `${blocked.why}\n${why}` }
-  if (!own || secret?.state !== 'secret') return { state: 'calm', text: `${id} has no secret block.`, why }
-  const goods = payment?.isShipped
-    ? ' Ben has shipped.'
-    : ` Ben sees ${payment?.atMerchant} of ${config.confirmations} confirmations.`
-  const race = `${id} has ${plural(secret.length, 'secret block')}, against ${own.length} in public.`
-  return { state: 'calm', text: payment?.from === id ? race + goods : race, why }
+  const behind = chaseOf(view, attacker, context.world)?.behind ?? 0
+  if (behind >= FAR_BEHIND)
+    return {
+      state: 'calm',
+      text: `Ben has shipped, and is paid so far: ${id}’s branch is ${behind} blocks behind.`,
+      why,
+    }
+  if (strategy === 'doubleSpend' || strategy === 'byHand') return { state: 'calm', text: doubleSpending(id), why }
+  return {
+    state: 'calm',
+    isRoutine: true,
+    text: `${id} holds back the blocks that it finds. It has ${attacker.hidden} in secret.`,
+    why,
+  }
+}
+
+const doubleSpending = (id: string): string =>
+  `${id} pays Ben, and tries to take the coin back with a branch of its own.`
+
+/** A double spend whose heavier branch is on its way to Ben. */
+function ofPublished({ payment, branches: [own, rival] }: ChainView, context: SuggestionContext): Headline | null {
+  const { cuts, processes } = context.world
+  if (!payment || !own || !rival?.isAttackers || rival.work <= own.work || !publicationOf(context, payment.from))
+    return null
+  const isWhole = cuts.length === 0 && processes.every(({ status }) => status === 'up')
+  const spends = rival.blocks.some((block) => block.payment !== null && block.payment.id !== payment.id)
+  return isWhole && spends ? { state: 'calm', text: doubleSpending(payment.from), why: HEAVIEST } : null
 }
 
 function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | null {
@@ -143,6 +172,8 @@ function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | nu
   const timer = nextAnnouncement(view, world)
   const holds = ({ blocks }: BranchView) => blocks.some(({ payment }) => payment && payment.id === view.payment?.id)
   const isDoomed = view.config.topic !== 'work' && holds(lighter) && !holds(heavier)
+  // A fork of one block comes and goes by itself.
+  if (!isDoomed && lighter.length <= 1 && heavier.length <= 2) return null
   const lead = view.payment?.isShipped ? 'Ben has shipped, but the heavier branch' : 'The heavier branch'
   const late = `${behind.length > 3 ? `${behind.length} nodes` : names(behind)} ${behind.length === 1 ? 'has' : 'have'}`
   const process = ahead.find((id) => timerOf(world, id, 'announce'))
@@ -150,9 +181,9 @@ function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | nu
     state: timer ? 'waiting' : 'busy',
     tone: isDoomed ? 'allowed' : undefined,
     text: isDoomed
-      ? `${lead} lacks the payment. ${late} not got that branch yet.`
-      : `${late} not got the heavier branch yet.`,
-    why: `The heavier branch has ${plural(heavier.length, 'block')} since the fork, against ${lighter.length}. ${timer ? 'Nobody tells a node that it is behind. It learns that from the next block, or when a node announces its tip, every 30 s.' : 'Blocks are on their way.'} Then it changes branch${isDoomed ? ', and the payment loses its confirmations' : ''}.`,
+      ? `${lead} lacks the payment. Not all nodes have that branch yet.`
+      : 'Not all nodes have the heavier branch yet.',
+    why: `${late} not got it. It has ${plural(heavier.length, 'block')} since the fork, against ${lighter.length}. ${timer ? 'Nobody tells a node that it is behind. It learns that from the next block, or when a node announces its tip, every 30 s.' : 'Blocks are on their way.'} Then it changes branch${isDoomed ? ', and the payment loses its confirmations' : ''}.`,
     waitsUntil: timer?.dueAt,
     ...(process && {
       suggestions: [
@@ -180,7 +211,8 @@ function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionC
 function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, context: SuggestionContext): Headline {
   const up = nodes.filter(({ status }) => status === 'up')
   const sides = campsOf(nodes, context)
-  const calm = (text: string, why = '') => ({ state: 'calm', text, why: `${HEAVIEST} ${why}`.trim() }) as const
+  const calm = (text: string, why = '') =>
+    ({ state: 'calm', isRoutine: true, text, why: `${HEAVIEST} ${why}`.trim() }) as const
   if (sides.length > 1) {
     const shares = sides.map((side) => percent(powerOf(side)))
     return calm(

@@ -9,16 +9,13 @@ import {
   type SuggestionContext,
   timerOf,
   who,
-  type WorldView,
 } from '../../../../kit/index.ts'
 import { MERCHANT } from '../../protocol/config.ts'
-import { powerOf } from '../../view-model/running-share.ts'
+import { bensSide, powerOf } from '../../view-model/running-share.ts'
 import type { BranchView, ChainView } from '../../view-model/view-types.ts'
 
 const NEVER_FINAL =
   'The block that holds a payment is its first confirmation, and each later block is one more. A heavier branch can undo them all, so no number is final.'
-
-const bensSide = (world: WorldView) => sidesOf(world).find((ids) => ids.includes('n2')) ?? []
 
 const lossOf = ({ answers }: SuggestionContext) => answers.findLast(({ verdict }) => verdict === 'lost')
 
@@ -67,8 +64,22 @@ export function ofForgotten({ payment, nodes }: ChainView): Headline | null {
 
 const withOwner = (id: string): string => ({ n1: 'Ada’s node n1', n2: 'his node n2' })[id] ?? who(id)
 
+/** Whether a running node on Ben’s side has the payment, or is about to get it. */
+function isComing({ payment, nodes }: ChainView, { world }: SuggestionContext): boolean {
+  const side = bensSide(world)
+  const gets = (id: string) =>
+    world.flights.some(
+      ({ type, from, to }) =>
+        type === 'tx' && to === id && !world.cuts.some((cut) => cut.from === from && cut.to === to),
+    )
+  return nodes.some(
+    ({ id, status }) => status === 'up' && side.includes(id) && (payment?.holders.includes(id) || gets(id)),
+  )
+}
+
 /** Why Ben cannot learn of the payment or its confirmations, and whose repair helps; null if he can. */
-function blockage({ payment, nodes }: ChainView, { world }: SuggestionContext) {
+function blockage(view: ChainView, context: SuggestionContext) {
+  const [{ payment, nodes }, { world }] = [view, context]
   const own = obstacle(world, MERCHANT, 'n2', withOwner)
   if (own !== null) {
     const why = 'Ben knows only what his node n2 reports. However many blocks the others mine, he sees none of them.'
@@ -79,12 +90,13 @@ function blockage({ payment, nodes }: ChainView, { world }: SuggestionContext) {
     const why = 'Each confirmation is a new block, and no node that n2 can reach is mining.'
     return { cause: 'no miner is on his side', why, ids: [] }
   }
-  if (payment === null || payment.isAtMerchant) return null
+  if (payment === null || isComing(view, context)) return null
   const [payer, home] = [who(payment.from), payment.from === 'c1' ? 'n1' : payment.from]
   const sender = obstacle(world, payment.from, home, withOwner)
   const why = `The payment enters the network at ${home}, and has not reached Ben’s node n2. ${payer} repeats it every 30 s, so it gets through once the way is open.`
   if (sender !== null) return { cause: sender, why, ids: [payment.from, home] }
-  return side.includes(home) ? null : { cause: `${payer} is on the other side of the cut`, why, ids: [] }
+  const place = payment.holders.length > 0 ? `it is only at ${listOf(payment.holders, { max: 3 })},` : `${payer} is`
+  return side.includes(home) ? null : { cause: `${place} beyond the cut`, why, ids: [] }
 }
 
 /** Whether both sides of a cut have the payment: from before their fork, or each in a block of its own. */
@@ -141,14 +153,20 @@ export function ofPayment(view: ChainView, context: SuggestionContext): Headline
     return { state: 'calm', tone: isCut ? 'allowed' : 'good', text, why: finality }
   }
   const resend = payment.from === 'c1' ? timerOf(world, 'c1', 'resend') : timerOf(world, payment.from, 'announce')
-  if (!payment.isAtMerchant && resend && world.flights.every(({ type }) => !type.endsWith('tx') && type !== 'inv'))
+  if (
+    resend &&
+    !isComing(view, context) &&
+    world.processes.every(({ id, unsynced }) => id !== payment.from || unsynced === 0)
+  )
     return {
       state: 'waiting',
       text: `The payment has not reached Ben’s node. ${who(payment.from)} will send it again.`,
       why: 'A mempool is kept only in memory, and a cut loses messages. So the payer repeats a payment every 30 s until it is in a block.',
       waitsUntil: resend.dueAt,
     }
-  const text = atMerchant > 0 ? `The payment has ${seen}` : 'The payment waits in the mempool for a block'
+  const text = isShipped
+    ? `Ben has shipped early. The payment has ${seen}`
+    : `${who(payment.from)} pays Ben, who ships after ${plural(config.confirmations, 'confirmation')}`
   const why = `${finality}\nNo timer decides this wait: each try of a miner is a lottery.`
-  return { state: 'busy', text: `${text}${isCut ? ', on Ben’s side of the cut' : ''}.`, why }
+  return { state: 'busy', text: `${text}${isCut ? ' on his side of the cut' : ''}.`, why }
 }

@@ -11,20 +11,20 @@ import {
   Scene,
   StagePart,
   Tree,
+  useIsFreePlay,
   useShows,
 } from '../../../../ui/index.ts'
 import type { ChainView } from '../../view-model/view-types.ts'
 import { SHARED } from '../marks.tsx'
 import { Board } from '../surface/Board.tsx'
-import { MovingCoin, Street } from '../surface/Street.tsx'
+import { MerchantLink, MovingCoin, Street } from '../surface/Street.tsx'
 import { Blocks } from './Blocks.tsx'
-import { depthsOf, forkHeight, isEven, withoutSecret, withSybils } from './branches.ts'
+import { depthsOf, forkHeight, isEven, withoutSecret, withoutStrays, withSybils } from './branches.ts'
+import { Gallery } from './Gallery.tsx'
 import { Miners } from './Miners.tsx'
 import { type Cast, leastRoom, type MineLayout, layoutOf } from './layout.ts'
-import { Announcement, Confirmations, CutLine, Lead, Signs } from './Signs.tsx'
+import { Announcement, Confirmations, Lead, Signs } from './Signs.tsx'
 import { Weights } from './Weights.tsx'
-
-const noIsland = () => null
 
 /** Blocks and payments travel, and the rest is hidden. */
 const look: LookOf = ({ type }) =>
@@ -32,22 +32,14 @@ const look: LookOf = ({ type }) =>
 
 /** The chain as a mine: a tunnel for each branch, with its blocks in columns by height and its miners at the end. */
 export function Mine(all: LabProps<ChainView>) {
-  const known = useShows('secret') ? all.view : withoutSecret(all.view)
-  const view = useShows('sybils', false) ? withSybils(known) : known
+  const view = useShownView(all.view)
   const props = { ...all, view }
   const [hasPayment, hasMerchant, hasOdds] = [useShows('payment'), useShows('merchant'), useShows('odds')]
-  const [first] = view.trunk
-  const [fork, tips, depths] = [forkHeight(view), view.branches.map(({ height }) => height), depthsOf(view)]
-  const cast = JSON.stringify({
-    fork,
-    tips,
-    seats: view.nodes.map(({ id, branch }) => [id, branch]),
-    from: first === undefined ? 0 : first.height - first.span + 1,
-    top: Math.max(fork, ...tips, ...depths.map(({ flag }) => flag ?? 0)),
-    isReal: view.config.topic === 'work',
-    hasStreet:
-      view.config.topic !== 'work' && (hasPayment || hasMerchant || (hasOdds && view.config.topic === 'attacks')),
-  } satisfies Cast)
+  const depths = depthsOf(view)
+  const { topic } = view.config
+  const cast = JSON.stringify(
+    castOf(view, topic !== 'work' && (hasPayment || hasMerchant || (hasOdds && topic === 'attacks'))),
+  )
   const layout = useCallback((room: Room) => layoutOf(JSON.parse(cast) as Cast, room), [cast])
   return (
     <Scene
@@ -57,19 +49,20 @@ export function Mine(all: LabProps<ChainView>) {
       layout={layout}
       least={leastRoom}
       message={look}
-      cuts={view.isSplit ? 'own' : 'drawn'}
-      island={noIsland}
+      island="none"
       under={(laid) => (
         <>
           <Earth width={laid.width} height={laid.height} ground={laid.ground} />
           <Tunnels view={view} layout={laid} />
+          <Gallery view={view} layout={laid} />
+          {hasMerchant && <MerchantLink layout={laid} />}
         </>
       )}
     >
       {(laid) => (
         <>
           <Signs {...props} layout={laid} />
-          {view.isSplit ? <CutLine {...props} layout={laid} /> : <Announcement {...props} layout={laid} />}
+          <Announcement {...props} layout={laid} />
           <StagePart name="payment">
             <MovingCoin view={view} layout={laid} />
           </StagePart>
@@ -82,7 +75,7 @@ export function Mine(all: LabProps<ChainView>) {
           <Lead view={view} layout={laid} />
           <Miners view={view} layout={laid} />
           {view.config.topic !== 'work' && <Street view={view} layout={laid} />}
-          <Board view={view} layout={laid} />
+          <Board {...props} layout={laid} />
           {view.config.topic === 'forks' && !hasPayment && !hasMerchant && !isEven(view) && (
             <Weights view={view} layout={laid} />
           )}
@@ -90,6 +83,32 @@ export function Mine(all: LabProps<ChainView>) {
       )}
     </Scene>
   )
+}
+
+function useShownView(whole: ChainView): ChainView {
+  const view = useIsFreePlay() ? whole : withoutStrays(whole)
+  const known = useShows('secret') ? view : withoutSecret(view)
+  return useShows('sybils', false) ? withSybils(known) : known
+}
+
+function castOf(view: ChainView, hasStreet: boolean): Cast {
+  const {
+    trunk: [first],
+    strays,
+    isSplit,
+  } = view
+  const [fork, tips] = [forkHeight(view), view.branches.map(({ height }) => height)]
+  return {
+    fork,
+    tips,
+    seats: view.nodes.map(({ id, branch }) => [id, branch]),
+    strays: strays && { ids: strays.ids, height: strays.height },
+    from: first === undefined ? 0 : first.height - first.span + 1,
+    top: Math.max(fork, ...tips, strays?.height ?? 0, ...depthsOf(view).map(({ flag }) => flag ?? 0)),
+    isReal: view.config.topic === 'work',
+    isSplit,
+    hasStreet,
+  }
 }
 
 const Earth = memoByValue(function Earth({ width, height, ground }: Record<'width' | 'height' | 'ground', number>) {

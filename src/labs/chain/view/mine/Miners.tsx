@@ -15,7 +15,7 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
   const hasHashes = !layout.narrow && layout.bore >= 96 && nodes.length <= 6 && branches.length === 0
   // An honest miner keeps its colour on an attacker's branch.
   const isAttacked = branches[1]?.isAttackers === true
-  return nodes.map(({ id, status, share, strategy, branch, hash }, i) => {
+  return nodes.map(({ id, status, share, strategy, branch, hash, isStray, height }, i) => {
     const spot = layout.spots.get(id)
     if (spot === undefined || !('r' in spot)) return null
     const isMasked =
@@ -25,6 +25,7 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
       (config.topic === 'attacks' && config.power > 0 && i === nodes.length - 1)
     const growth = Math.min(1.14, Math.max(0.86, (share * nodes.length) ** 0.3))
     const [size, isTrying] = [Math.round(2 * spot.r * growth), hasHashes && hash !== null]
+    const isInGallery = layout.gallery !== null && view.strays?.ids.includes(id) === true
     return (
       <Move key={id} x={spot.x} y={spot.y + spot.r - size / 2 - (isTrying ? 8 : 0)}>
         <Miner
@@ -34,6 +35,15 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
           color={isMasked ? ATTACKER : share === 0 ? 'var(--grey)' : colorOf(view, isAttacked ? 0 : branch)}
           face={id === edited?.by && edited.broken > 0 ? 'worried' : share === 0 ? 'asleep' : 'calm'}
         />
+        {isStray && !isInGallery && nodes.length <= 6 && (
+          <Label
+            text={[`on #${height}`, `#${height}`, '']}
+            y={-size / 2 - 11}
+            width={spot.r * 2.5}
+            size={layout.narrow ? 13 : 14}
+            weight={700}
+          />
+        )}
         {isTrying && (
           <Label text={(hash ?? '').slice(0, 4)} className="mono" y={size / 2 + 13} size={14} color="var(--dim)" />
         )}

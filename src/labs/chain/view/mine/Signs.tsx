@@ -1,7 +1,6 @@
 import { clientName, listOf, percent, plural, sidesOf } from '../../../../kit/index.ts'
 import {
   Countdown,
-  Heal,
   Label,
   type LabProps,
   textWidth,
@@ -39,6 +38,12 @@ function usersOf({ wallets, nodes }: ChainView, lane: number): string[] {
   return names.length === 0 ? [] : [`with ${listOf(names)}`]
 }
 
+function powerText(miners: ChainView['nodes'], sides: readonly string[][]): Wordings {
+  const share = percent(Math.round(powerOf(miners) * 1000) / 1000)
+  const parts = sides.filter((side) => powerOf(miners.filter(({ id }) => side.includes(id))) > 0).length
+  return parts > 1 ? [`${share}, but cut in ${parts}`, `${share}, cut`] : [`${share} of the power`, `${share} power`]
+}
+
 /** The name of the chain or of each branch, with its size and its share of the hash power. */
 export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: MineLayout }) {
   const [hasVerdicts, hasPower, hasSecret] = [useShows('verdicts'), useShows('power'), useShows('secret')]
@@ -46,24 +51,19 @@ export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: M
   const sides = useIsFreePlay() ? sidesOf(world) : []
   const { branches, edited, nodes } = view
   const linesOf = (branch: BranchView, other: BranchView, lane: number): Wordings[] => {
-    const miners = nodes.filter((node) => node.branch === lane)
-    const share = percent(Math.round(powerOf(miners) * 1000) / 1000)
-    const parts = sides.filter((side) => powerOf(miners.filter(({ id }) => side.includes(id))) > 0).length
+    const miners = nodes.filter((node) => node.branch === lane && !node.isStray)
     const size = blocksText(branch.length)
     const verdict =
       hasVerdicts && hasSecret && edited === null && branch.length + other.length > 0
         ? `: ${verdictOf(branch, other)}`
         : ''
     const work = `work ${count(Number(branch.work.toFixed(branch.work < 10 ? 1 : 0)))}`
-    const power =
-      hasPower && branch.state !== 'abandoned' && branch.state !== 'stored'
-        ? parts > 1
-          ? [`${share}, but cut in ${parts}`, `${share}, cut`]
-          : [`${share} of the power`, `${share} power`]
-        : ''
+    const power = hasPower && branch.state !== 'abandoned' && branch.state !== 'stored' ? powerText(miners, sides) : ''
     if (branch.state === 'secret' && !hasSecret) return ['? blocks', power]
     if (branch.state === 'copy' && edited !== null)
       return [edited.broken > 0 ? `${branch.length - edited.broken} valid, ${edited.broken} broken` : size, power]
+    const hidden = branch.state === 'secret' ? (miners[0]?.hidden ?? 0) : 0
+    if (hidden > 0 && hidden < branch.length) return [[`${size}, ${hidden} secret`, size], power]
     return isEven(view) ? [[size + verdict, size], power] : [size, hasVerdicts ? [work + verdict, work] : power]
   }
   return layout.lanes.map(({ sign }, lane) => {
@@ -114,7 +114,8 @@ export function Confirmations({ view, depth, layout }: { view: ChainView; depth:
   const words =
     flag === null ? plural(had, 'confirmation') : `${had} of ${plural(config.confirmations, 'confirmation')}`
   const seen = payment?.atMerchant ?? had
-  const isUnseen = seen < had && (nodes[1]?.status !== 'up' || (view.isSplit && nodes[1].branch !== lane))
+  const isUnseen =
+    seen < had && (nodes[1]?.status !== 'up' || nodes[1].isStray || (view.isSplit && nodes[1].branch !== lane))
   const text = isUndone ? `${words}, undone` : isUnseen ? `${words}, Ben knows of ${seen}` : words
   const size = layout.narrow ? 13 : 15
   const length = textWidth(text, size, 700) + 16
@@ -125,7 +126,7 @@ export function Confirmations({ view, depth, layout }: { view: ChainView; depth:
       {flag !== null && <path className="chain-to-come" d={`M${to} ${y}H${end}`} />}
       <path d={`M${from} ${y - side * 7}V${y}H${to}v${-side * 7}`} />
       {flag !== null && <path className="chain-flag" d={`M${end} ${y + 10}v-19l13 5l-13 5`} />}
-      {x < end && <rect className="chain-earth" x={x} y={y - 11} width={length} height={22} rx={8} />}
+      <rect className="chain-earth" x={x} y={y - 9} width={length} height={18} rx={8} />
       <Label text={text} x={x + 8} y={y} anchor="start" size={size} weight={700} color="currentColor" />
     </g>
   )
@@ -163,18 +164,6 @@ export function Announcement({ view, world, layout }: LabProps<ChainView> & { la
     <>
       <Label text="next announcement" x={x - 20} y={middle} anchor="end" size={14} weight={620} color="var(--warn)" />
       <Countdown timer={timer} x={x} y={middle} />
-    </>
-  )
-}
-
-/** The cut between the two branches. A click on its label heals it. */
-export function CutLine({ layout, world, dispatch }: LabProps<ChainView> & { layout: MineLayout }) {
-  const { junction, elbow, middle, width } = layout
-  const at = { x: width - 62, y: middle }
-  return (
-    <>
-      <path className="cut-dots" d={`M${junction + elbow} ${middle}H${at.x - 50}`} />
-      <Heal at={at} name="Heal the cut" onHeal={() => dispatch({ type: 'mend', links: world.cuts })} />
     </>
   )
 }

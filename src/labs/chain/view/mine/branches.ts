@@ -29,6 +29,13 @@ export const withSybils = (view: ChainView): ChainView =>
     ? view
     : { ...view, nodes: view.nodes.map((node) => (node.share === 0 ? { ...node, branch: 1 } : node)) }
 
+/** A story draws no more than its two branches. */
+export const withoutStrays = (view: ChainView): ChainView => ({
+  ...view,
+  strays: null,
+  nodes: view.nodes.map((node) => ({ ...node, isStray: false })),
+})
+
 /** The view as the merchant has it: without the attacker's secret blocks. */
 export function withoutSecret(view: ChainView): ChainView {
   const hide = (branch: BranchView): BranchView =>

@@ -1,15 +1,15 @@
 import { useMemo } from 'react'
-import { percent, plural } from '../../../../kit/index.ts'
-import { type Box, Card, Label, StagePart } from '../../../../ui/index.ts'
-import { overtakes, safeDepth } from '../../studies/odds.ts'
-import { runningShare } from '../../view-model/running-share.ts'
+import { percent, plural, type WorldView } from '../../../../kit/index.ts'
+import { type Box, Card, Label, StagePart, useIsFreePlay } from '../../../../ui/index.ts'
+import { overtakes, SAFE, safeDepth } from '../../studies/odds.ts'
+import { chaseOf, powerOf, rivalsOf, runningShare } from '../../view-model/running-share.ts'
 import type { ChainView, NodeView } from '../../view-model/view-types.ts'
 import { ATTACKER, count, goalOf } from '../marks.tsx'
 import type { MineLayout } from '../mine/layout.ts'
 import { hasBuyer } from './Street.tsx'
 
 /** The numbers of the topic, in the sky: a miner's tries, an attacker's odds, or a selfish miner's share. */
-export function Board({ view, layout }: { view: ChainView; layout: MineLayout }) {
+export function Board({ view, world, layout }: { view: ChainView; world: WorldView; layout: MineLayout }) {
   const { width, ground, narrow, mempool } = layout
   if (view.config.topic === 'work') {
     const wide = Math.min(width - 16, 720)
@@ -33,11 +33,7 @@ export function Board({ view, layout }: { view: ChainView; layout: MineLayout })
       {isSelfish ? (
         <Shares {...{ box, attacker }} counted={view.counted} />
       ) : (
-        <Chance
-          {...{ box, narrow, attacker }}
-          share={runningShare(view, attacker)}
-          confirmations={view.config.confirmations}
-        />
+        <Chance {...{ box, narrow, attacker, view, world }} />
       )}
     </StagePart>
   )
@@ -94,8 +90,12 @@ function Tries({ view, box, narrow }: { view: ChainView; box: Box; narrow: boole
 export const oddsText = (odds: number): string =>
   percent(odds, odds >= 0.05 ? 0 : odds >= 0.001 ? 1 : 2).replaceAll(' ', '\u00A0')
 
-function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; share: number; confirmations: number }) {
-  const { box, narrow, attacker, share, confirmations } = props
+function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: ChainView; world: WorldView }) {
+  const { box, narrow, attacker, view, world } = props
+  const { confirmations } = view.config
+  const [share, rivals] = [runningShare(view, attacker, world), rivalsOf(view, attacker, world)]
+  const race = `${percent(attacker.share)} against ${percent(powerOf(rivals))}`
+  const reason = rivals.length < view.nodes.length - 1 && [`${attacker.id}’s ${race} on Ben’s side`, race]
   const odds = useMemo(() => overtakes(share, confirmations).ahead, [share, confirmations])
   const safe = useMemo(() => safeDepth(share), [share])
   const line = { x: box.x + box.width / 2, width: box.width - 14, size: narrow ? 13 : 15 }
@@ -103,24 +103,31 @@ function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; share: n
     safe === null
       ? ['No wait brings it below 0.1 %', 'never below 0.1 %']
       : [`Below 0.1 % after ${count(safe)} confirmations`, `below 0.1 % after ${count(safe)}`]
+  const wait = plural(confirmations, 'confirmation')
+  const chase = useIsFreePlay() && chaseOf(view, attacker, world)
+  const gap = chase && chase.behind > 0 ? `${plural(chase.behind, 'block')} behind` : 'level'
+  const [figure, meaning, remark] = chase
+    ? [
+        chase.odds < SAFE ? `below ${oddsText(SAFE)}` : oddsText(chase.odds),
+        [`risk now: ${attacker.id} is ${gap}`, 'risk now'],
+        [`A new attack on ${wait}: ${oddsText(odds)}`, `new attack: ${oddsText(odds)}`],
+      ]
+    : [
+        oddsText(odds),
+        attacker.status === 'down'
+          ? [`risk if ${attacker.id} returns for a new attack`, 'in a new attack']
+          : [
+              `risk if Ben ships after ${wait}`,
+              `risk if Ben ships after ${confirmations}`,
+              `risk after ${confirmations}`,
+            ],
+        reason || limit,
+      ]
   return (
     <>
-      <Label {...line} text={oddsText(odds)} y={box.y + 20} size={narrow ? 20 : 26} weight={700} color={ATTACKER} />
-      <Label
-        {...line}
-        text={
-          attacker.status === 'down'
-            ? [`risk only if ${attacker.id} returns`, `if ${attacker.id} returns`]
-            : [
-                `risk if Ben ships after ${plural(confirmations, 'confirmation')}`,
-                `risk if Ben ships after ${confirmations}`,
-                `risk after ${confirmations}`,
-              ]
-        }
-        y={box.y + box.height * 0.57}
-        weight={640}
-      />
-      <Label {...line} text={limit} y={box.y + box.height * 0.82} color="var(--dim)" />
+      <Label {...line} text={figure} y={box.y + 20} size={narrow ? 20 : 26} weight={700} color={ATTACKER} />
+      <Label {...line} text={meaning} y={box.y + box.height * 0.57} weight={640} />
+      <Label {...line} text={remark} y={box.y + box.height * 0.82} color="var(--dim)" />
     </>
   )
 }

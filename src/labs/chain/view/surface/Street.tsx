@@ -1,4 +1,4 @@
-import { clientName, plural } from '../../../../kit/index.ts'
+import { clientName, listOf, plural } from '../../../../kit/index.ts'
 import {
   answerBubble,
   Bubble,
@@ -75,6 +75,13 @@ export function Street({ view, layout }: Props) {
   )
 }
 
+/** The line from the merchant to the only node that he hears from. */
+export function MerchantLink({ layout: { spots, ground } }: Pick<Props, 'layout'>) {
+  const [ben, node] = [spots.get(MERCHANT), spots.get('n2')]
+  if (!ben || !node) return null
+  return <path className="chain-wire" d={`M${ben.x} ${ground}v6H${node.x}V${node.y}`} />
+}
+
 function buyerWords({ payment, config }: ChainView): Words | null {
   if (payment?.from !== 'c1') return null
   if (payment.isConflicted) return { title: 'Coin spent twice', text: 'I have it back' }
@@ -126,7 +133,7 @@ function Wallet({ view, layout, id, words }: Props & { id: string; words: Words 
         <StatusBadge status={status} x={person * 0.25} y={-person * 0.4} />
       </Server>
       <Label
-        text={clientName(id)}
+        text={id === MERCHANT && width >= 760 ? `${clientName(id)} asks n2` : clientName(id)}
         x={spot.x - person * (id === MERCHANT ? 0.32 : 0.25)}
         y={ground - 11}
         anchor="end"
@@ -179,7 +186,13 @@ function Mempool({ view, layout: { mempool, narrow } }: Props) {
       ))}
       <path className="chain-cart" d={`M${-half} -17H${half}l-6 28H${6 - half}z`} />
       <path className="chain-wheels" d={`M${20 - half} 14h0M${half - 20} 14h0`} />
-      <Label text="mempool" y={-4} size={narrow ? 13 : 15} weight={640} />
+      <Label
+        text={isWaiting && !payment.isAtMerchant ? [`at ${listOf(payment.holders)}`, 'not at n2'] : 'mempool'}
+        width={2 * half - 6}
+        y={-4}
+        size={narrow ? 13 : 15}
+        weight={640}
+      />
     </g>
   )
 }

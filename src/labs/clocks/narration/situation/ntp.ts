@@ -1,9 +1,9 @@
 import {
-  chainOf,
   crashOf,
   type Headline,
   MS,
   obstacle,
+  phasesInOrder,
   repairs,
   type Situation,
   type SuggestionContext,
@@ -16,6 +16,7 @@ import { clockSettings } from '../../view-model/controls.ts'
 import { errorText, isOff, spanText } from '../../view-model/times.ts'
 import type { ClocksView, FriendView } from '../../view-model/view-types.ts'
 import { obstacles } from '../../view-model/words.ts'
+import { exchangePhases, isPolling } from './phases.ts'
 
 const ASK = { control: 'ask-time' }
 const RESET = 'NTP’s correction was only in memory, so the crash lost it. The hardware clock is as wrong as before.'
@@ -31,10 +32,10 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Situation {
     ? `The restart left ${who(friend.id)}’s clock ${error}`
     : `${who(friend.id)}’s clock is ${error}`
   const now = tell(view, friend, world, clock)
-  // A slow request changes the latency and puts it back, which is no action of the user's.
-  const events = context.events.filter(({ tone, command }) => tone !== 'user' || command !== 'link')
+  const phases = phasesInOrder(exchangePhases(view, friend, context, isExchanging(friend, world)), ['ask'])
+  const isRoutine = now.state !== 'waiting' && isPolling(friend, context)
   const why = isReset ? `${RESET}\n${now.why ?? ''}`.trim() : now.why
-  const told = { about: [friend.id], ...now, why, causes: chainOf({ ...context, events }) }
+  const told = { about: [friend.id], ...now, why, phases, isRoutine }
   const [server] = timeServers
   if (told.state === 'stuck' || server === undefined)
     return { ...told, suggestions: repairs(world, [friend.id, ...timeServers.map(({ id }) => id)]) }
@@ -66,6 +67,10 @@ function blockage({ timeServers }: ClocksView, id: string, world: WorldView): st
   return all.includes(null) ? null : all.length === 1 ? (all[0] ?? null) : 'no time server is in reach'
 }
 
+const isExchanging = ({ id }: FriendView, { flights, processes }: WorldView): boolean =>
+  flights.some(({ from, to }) => from === id || to === id) ||
+  processes.some(({ timers }) => timers.some(({ timer }) => timer.startsWith('reply ')))
+
 function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: string): Headline {
   const { id, status, ahead, bound } = friend
   const name = who(id)
@@ -76,14 +81,16 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
   const blocked = blockage(view, id, world)
   if (blocked !== null) {
     const why = `${name} keeps asking, but ${blocked}. Without a reply the clock runs on by itself, and nobody learns how wrong it is.`
-    return { state: 'stuck', text: `${clock}. No reply can come: ${blocked}.`, why }
+    return {
+      state: 'stuck',
+      text: `${clock}. ${isChained(world.config as ClocksConfig) ? 'The chain is broken' : 'New requests fail'}: ${blocked}.`,
+      why,
+    }
   }
-  const flight = world.flights.findLast(({ from, to }) => from === id || to === id)
-  const isAnswering = world.processes.some(({ timers }) => timers.some(({ timer }) => timer.startsWith('reply ')))
-  if (flight !== undefined || isAnswering)
+  if (isExchanging(friend, world))
     return {
       state: 'busy',
-      text: `${clock}. The ${flight?.type === 'TimeRequest' ? 'request for the time' : 'reply'} is on its way.`,
+      text: `${clock}. ${name} asks for the time.`,
       why: `${name} cannot see that error. The reply says the time at the server, and ${name} adds half of the round trip.`,
     }
   const isOutside = view.timeServers.every((server) => Math.abs(ahead - server.ahead) > (bound ?? -1))

@@ -5,7 +5,7 @@ import { compareVectors } from '../../protocol/logical-clocks.ts'
 import type { Outcome } from '../../protocol/operations.ts'
 import { idOf, orderBy } from '../../view-model/order.ts'
 import { selectionOf } from '../../view-model/selection.ts'
-import { latestPair, usualClock } from '../../view-model/subject.ts'
+import { latestPair, shownClock } from '../../view-model/subject.ts'
 import { stampOf } from '../../view-model/times.ts'
 import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import { friendOf, keyOf } from '../../view-model/words.ts'
@@ -48,10 +48,10 @@ export function outcome(
   if (orderBy('vector', first, second) === 'neither') return concurrent(view, config, first, second)
   const [older, newer] = orderBy('vector', first, second) === 'before' ? [first, second] : [second, first]
   const replaces = `${planOf(newer)} replaces ${planOf(older)}`
+  const text = `${arrival(events, older, newer) ?? replaces}.${news}`
   const knew = `${who(newer.friend)} knew of ${valueOf(older)} when proposing ${valueOf(newer)}.`
-  if (isLastWrite(config))
-    return { state: 'calm', text: `${replaces}.${news}`, why: `${knew} The newer plan also has the higher stamp.` }
-  const clock = selectionOf(inputs).clock ?? usualClock(events, config, view.display.shown)
+  if (isLastWrite(config)) return { state: 'calm', text, why: `${knew} The newer plan also has the higher stamp.` }
+  const clock = shownClock(events, config, selectionOf(inputs).clock, view.display.shown)
   const why = `${knew} The friends compare version vectors, which record that, so no wall clock can mislead them.`
   return orderBy(clock, older, newer) === 'after'
     ? {
@@ -60,20 +60,33 @@ export function outcome(
         text: `${replaces}, although ${clock} clocks call ${valueOf(older)} the later one.`,
         why,
       }
-    : { state: 'calm', text: `${replaces}.${news}`, why }
+    : { state: 'calm', text, why }
+}
+
+/** What the newer plan did at the last friend that it reached, if that friend did not hold the older one. */
+function arrival(events: readonly EventView[], older: EventView, newer: EventView): string | null {
+  const heldBefore = ({ friend, number }: EventView) =>
+    events.findLast((one) => one.friend === friend && one.number < number)?.holds ?? []
+  const plan = newer.values.join()
+  const read = events.findLast((one) => one.holds.includes(plan) && !heldBefore(one).includes(plan))
+  if (read?.kind !== 'heard' || read.trueAt < newer.trueAt || heldBefore(read).includes(older.values.join()))
+    return null
+  const dropped = heldBefore(read).flatMap((one) => (read.holds.includes(one) ? [] : one.slice(0, 12)))
+  const deed = dropped.length > 0 ? `drops ${listOf(dropped, { max: 2 })} for` : 'has heard of'
+  return `${who(read.friend)} ${deed} ${planOf(newer)}`
 }
 
 function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: EventView): Headline {
   const holder = view.friends.find(({ notes }) => versionsOf(notes, keyOf(view)).length > 1)
   const rule = isLastWrite(config)
-    ? 'When they meet, only the higher stamp survives.'
+    ? 'The higher stamp will win.'
     : holder
       ? `${who(holder.id)} keeps both.`
       : 'Neither knew of the other.'
   return {
     state: 'calm',
-    text: `${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
-    why: 'No chain of letters leads from one proposal to the other, so each vector is ahead in one count. Wall and Lamport clocks hide that, because they put all events in one order.\nA friend who holds both settles the clash with a new proposal.',
+    text: `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
+    why: 'No chain of letters leads from one proposal to the other, so each vector is ahead in one count. Wall and Lamport clocks hide that, because they put all events in one order. To keep both, the friends compare version vectors, whichever clock is shown.\nA friend who holds both settles the clash with a new proposal.',
   }
 }
 

@@ -4,6 +4,7 @@ import {
   listOf,
   MS,
   obstacle,
+  phasesInOrder,
   repairs,
   type Situation,
   type Suggestion,
@@ -18,6 +19,7 @@ import type { ClocksView, EventView } from '../../view-model/view-types.ts'
 import { friendOf, isNote, keyOf, obstacles } from '../../view-model/words.ts'
 import { FACT } from '../facts.ts'
 import { cureOf, outcome, planOf } from './outcome.ts'
+import { planPhases } from './phases.ts'
 
 /** The friends and their plans: a request or a letter that is under way or blocked, or else the latest outcome. */
 export function ofPlans(view: ClocksView, context: SuggestionContext): Situation {
@@ -37,7 +39,9 @@ export function ofPlans(view: ClocksView, context: SuggestionContext): Situation
   const isForecast =
     told.state === 'stuck' && unaware.length > 0 && events.filter(({ kind }) => kind === 'decided').length > 1
   const why = isForecast ? `${told.why}\nThe picture marks what will win once all have heard.` : told.why
-  return { ...told, why, suggestions: told.state === 'stuck' ? [...mends, ...next] : [...next, ...mends] }
+  const isMoving = told.state === 'busy' || told.state === 'waiting'
+  const phases = phasesInOrder(planPhases(view, events, context, isMoving), ['travel'])
+  return { ...told, why, phases, suggestions: told.state === 'stuck' ? [...mends, ...next] : [...next, ...mends] }
 }
 
 const knows = (own: readonly EventView[], event: EventView): boolean =>
@@ -72,8 +76,11 @@ function openRequest({ friends }: ClocksView, { request, world }: SuggestionCont
   const why = `Your request is a message too, and has not reached ${who(id)} yet.`
   const isWriting = world.processes.some((one) => one.id === request.client && one.unsynced > 0)
   const isComing = isWriting || world.flights.some(({ from }) => from === request.client)
-  return isComing ? { state: 'busy', text: `${who(id)} is about to ${deed}.`, why } : null
+  const text = what.type === 'tell' ? sending(id) : `${who(id)} is about to ${deed}.`
+  return isComing ? { state: 'busy', text, why } : null
 }
+
+const sending = (id: string): string => `${who(id)} sends a letter. Sending and reading each count as a step.`
 
 /** The latest letter, if nobody has read it and no newer plan has followed. */
 function openLetter(
@@ -92,7 +99,7 @@ function openLetter(
   const isWriting = world.processes.some(({ id, unsynced, status }) => id === from && status === 'up' && unsynced > 0)
   if (isWriting || world.flights.some((one) => isNote(one) && one.from === from && one.to === to)) {
     const why = 'A letter carries the sender’s plans and logical clocks. The reader’s logical clocks jump above them.'
-    return { state: 'busy', text: `${letter} is on its way to ${who(to)}.`, about, why }
+    return { state: 'busy', text: sending(from), about, why }
   }
   if (lines.some(({ fact, at }) => fact === FACT.refused && at >= sent.trueAt)) {
     const why =
@@ -132,7 +139,7 @@ function unreached(
     return { state: 'stuck', text: 'No friend is running.', why: 'Their plans and logical clocks are safe on disk.' }
   const aware = friends.filter(({ id }) => !unaware.includes(id))
   const blocks = unaware.flatMap((to) => aware.map(({ id }) => obstacles(world, id, to)))
-  if (latest === undefined || blocks.length === 0 || blocks.includes(null)) return null
+  if (latest === undefined || world.flights.some(isNote) || blocks.length === 0 || blocks.includes(null)) return null
   return {
     state: 'stuck',
     text: `${listOf(

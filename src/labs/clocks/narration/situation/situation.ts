@@ -1,26 +1,14 @@
-import { chainOf, repairs, type Situate, type Situation, type SuggestionContext, who } from '../../../../kit/index.ts'
+import { repairs, type Situate, type Situation, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { ClocksConfig } from '../../protocol/config.ts'
-import type { Operation } from '../../protocol/operations.ts'
 import { showsNtp } from '../../view-model/subject.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
-import { friendOf } from '../../view-model/words.ts'
 import { ofNtp } from './ntp.ts'
 import { ofPlans } from './plans.ts'
 
 export const situate: Situate<ClocksView> = (view, context) => {
   if (showsNtp(view, context.world)) return ofNtp(view, context)
   if ((context.world.config as ClocksConfig).start) return ofGiven(view, context)
-  return { ...ofPlans(view, context), causes: context.last ? chainOf(context, askedText(context)) : [] }
-}
-
-/** A client only carries the user's request to its friend, so the chain leaves it out. */
-function askedText({ request, world }: SuggestionContext): string | undefined {
-  if (request === undefined) return undefined
-  const what = request.operation as Operation
-  const name = who(what.via ?? friendOf(world, request.client))
-  if (what.type === 'ask') return `You asked for ${name}’s plan`
-  if (what.type === 'decide') return `You let ${name} propose ${what.value}`
-  return `You let ${name} tell ${what.to === undefined ? 'the next friend' : who(what.to)}`
+  return ofPlans(view, context)
 }
 
 function ofGiven({ friends }: ClocksView, { world, events, inputs }: SuggestionContext): Situation {

@@ -37,6 +37,34 @@ function readEvents(field: Given, diagram: GivenDiagram, most = MAX_EVENTS): Pla
 
 const holds = (lengths: readonly number[], { lane, number }: PlacedEvent) => (lengths[lane] ?? 0) >= number
 
+function messagesOf(diagram: GivenDiagram) {
+  const all = placedEvents(diagram)
+  return all.flatMap((from) => all.flatMap((to) => (from.name === to.from ? { from, to } : [])))
+}
+
+export const oneCut: Question = {
+  label: 'Is this cut consistent?',
+  fields: [{ name: 'last', label: 'Cut after', says: 'The last event of each process in the cut.', example: '' }],
+  answer(given, diagram) {
+    const last = readEvents(given.field('last'), diagram)
+    const cut = diagram.lanes.map((_, i) => Math.max(0, ...last.map(({ lane, number }) => (lane === i ? number : 0))))
+    const crossing = messagesOf(diagram).filter(({ from, to }) => holds(cut, from) !== holds(cut, to))
+    const named = (inside: 'from' | 'to') =>
+      crossing.filter((one) => holds(cut, one[inside])).map(({ from, to }) => `${from.name}-${to.name}`)
+    const orphans = named('to')
+    return [
+      {
+        title: orphans.length === 0 ? 'Yes' : `No, because of ${listOf(orphans)}`,
+        text: 'A cut is consistent if it holds the sending of every message whose receipt it holds.',
+      },
+      {
+        title: `In flight: ${listOf(named('from'), { empty: 'no message' })}`,
+        text: 'A message is in flight if it is sent before the cut, and received after it.',
+      },
+    ]
+  },
+}
+
 export const cutsThrough: Question = {
   label: 'Which consistent cuts hold certain events?',
   fields: [
@@ -57,8 +85,7 @@ export const snapshotFrom: Question = {
   answer(given, diagram) {
     const [first] = readEvents(given.field('after'), diagram, 1)
     if (first === undefined) return []
-    const all = placedEvents(diagram)
-    const messages = all.flatMap((to) => all.flatMap((from) => (from.name === to.from ? { from, to } : [])))
+    const messages = messagesOf(diagram)
     // A process records at its first marker, which cannot overtake a message that is still on its way.
     const fits = (lengths: readonly number[]) => {
       const open = messages.filter(({ from, to }) => holds(lengths, from) && !holds(lengths, to))

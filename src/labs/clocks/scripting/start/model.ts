@@ -7,7 +7,7 @@ import { type GivenDiagram, laneId } from '../../protocol/diagram.ts'
 import { compareVectors } from '../../protocol/logical-clocks.ts'
 import type { Clocks } from '../../types.ts'
 import { topicOf } from '../topics.ts'
-import { allCuts, cutsThrough, MAX_LISTED, snapshotFrom } from './cuts.ts'
+import { allCuts, cutsThrough, MAX_LISTED, oneCut, snapshotFrom } from './cuts.ts'
 import { deliveriesOf } from './multicasts.ts'
 import { readDiagram } from './read.ts'
 import { diagramFields, MAX_EVENTS, MAX_LANES, MAX_ROW } from './rows.ts'
@@ -82,7 +82,7 @@ export const startModel: StartModel<Clocks, GivenDiagram> = {
     diagram.lanes.every(({ events }) => events.length === 0) || cycleOf(diagram) !== null
       ? []
       : [...deliveries(diagram), ...stamps(diagram), allCuts(diagram)],
-  questions: [cutsThrough, snapshotFrom, ...[ownVectors, ownLamport, ownNtp].map(bare)],
+  questions: [cutsThrough, snapshotFrom, oneCut, ...[ownVectors, ownLamport, ownNtp].map(bare)],
   opens: { speed: 1 },
 }
 

@@ -56,7 +56,7 @@ export function ConflictStage(props: LabProps<ClocksView>) {
       className="clocks-stage"
       layout={planOf}
       message={hidden}
-      cuts="none"
+      island="none"
       least={leastStreet}
       under={(street) => <Town street={street} sky="sky" />}
     >

@@ -30,7 +30,7 @@ export function Diagram(props: LabProps<ClocksView>) {
       className="clocks-stage"
       layout={sheetOf}
       message={hidden}
-      cuts="none"
+      island="none"
       least={least}
     >
       {(sheet) => (

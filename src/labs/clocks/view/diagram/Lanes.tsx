@@ -92,13 +92,13 @@ export function UnderWay(props: {
   const lost = open.map((event) => {
     const isForgotten = (events.find(({ friend }) => friend === event.other?.friend)?.trueAt ?? 0) > event.trueAt
     const waits = world.processes.some(({ id, status }) => id === event.other?.friend && status === 'paused')
-    if (at - event.trueAt < LOST_AFTER || isForgotten || waits) return null
+    if (at - event.trueAt < LOST_AFTER || isForgotten || waits || along(event) < 0) return null
     const start = pointOf(placed, event)
     const { x, y } = between(start, sheet.at(along(event) + 50, sheet.friends.indexOf(event.other?.friend ?? '')), 0.45)
     return (
       <g key={idOf(event)} className="clocks-dropped">
-        <path d={segment(between(start, { x, y }, draw ? 0.65 : 0), { x, y })} strokeDasharray="4 5" />
-        <path d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
+        <path d={segment(between(start, { x, y }, draw ? 0.35 : 0), { x, y })} strokeDasharray="4 5" />
+        <path d={`M${x - 9} ${y - 9}l18 18m0-18l-18 18`} />
       </g>
     )
   })

@@ -29,7 +29,7 @@ export function TellGesture({ sheet, onTell }: { sheet: Sheet; onTell(from: stri
   })
   return (
     <g aria-hidden="true">
-      <rect ref={area} {...sheet.frame} fill="transparent" />
+      <rect ref={area} {...sheet.frame} fill="transparent" data-drag />
       {drag !== null && isAcross(drag) && <Arrow from={drag.from} to={drag.to} color="var(--accent)" gap={12} />}
     </g>
   )

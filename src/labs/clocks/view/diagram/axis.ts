@@ -11,23 +11,26 @@ const BETWEEN_DECISIONS = 116
 export const SLANT = 66
 const GROWTH_TAKES: Micros = 25 * MS
 
+/** The least distance between two events of one lane. */
+export const gapBetween = (...pair: [EventView, EventView]): number =>
+  [BETWEEN_DOTS, BESIDE_DECISION][pair.filter(({ kind }) => kind === 'decided').length] ?? BETWEEN_DECISIONS
+
 /** Places each event one gap after its causes, and each decision after everything that came before it. */
 export function placeEvents(events: readonly EventView[]): ReadonlyMap<string, number> {
   const places = new Map<string, number>()
-  const lasts = new Map<string, { at: number; isDecision: boolean }>()
+  const lasts = new Map<string, { at: number; event: EventView }>()
   let furthest = Number.NEGATIVE_INFINITY
   for (const event of events) {
     const last = lasts.get(event.friend)
     const isDecision = event.kind === 'decided'
-    const gap = [BETWEEN_DOTS, BESIDE_DECISION, BETWEEN_DECISIONS][Number(isDecision) + Number(last?.isDecision ?? 0)]
     const sent = event.kind === 'heard' && event.other !== null ? places.get(idOf(event.other)) : undefined
     const at = Math.max(
-      last === undefined ? START : last.at + (gap as number),
+      last === undefined ? START : last.at + gapBetween(last.event, event),
       sent === undefined ? 0 : sent + SLANT,
       isDecision ? furthest + BETWEEN_DOTS : 0,
     )
     places.set(idOf(event), at)
-    lasts.set(event.friend, { at, isDecision })
+    lasts.set(event.friend, { at, event })
     furthest = Math.max(furthest, at)
   }
   return places

@@ -63,6 +63,7 @@ function level({ width, height }: Room, friends: readonly string[]): DiagramShee
   })
   return {
     look: WIDE,
+    area: { x: 0, y: 0, width: frame.x + frame.width, height },
     across: 'y',
     cell: (k, lane) => ({ x: width - 20 - aside * (0.745 - 0.49 * k), y: at(0, lane).y }),
     middleLane: (friends.length - 1) / 2,

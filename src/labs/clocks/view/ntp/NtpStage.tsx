@@ -71,7 +71,7 @@ export function NtpStage(given: LabProps<ClocksView>) {
       label="Clocks and time servers"
       className="clocks-stage"
       message={hidden}
-      cuts="none"
+      island="none"
       {...{ layout, least }}
       under={(street) => <Town street={street} sky="evening" />}
     >

@@ -21,7 +21,7 @@ export const Banks = memo(function Banks({
   sheet: Sheet
   room: Room
   size: number
-  /** A note may lie on the river, and needs its place. */
+  /** A note, a letter or a wall may lie on the river, and needs its place. */
   hasNote: boolean
 }) {
   const [first, second] = [sheet.at(0, 0), sheet.at(0, 1)]
@@ -50,10 +50,12 @@ export const Banks = memo(function Banks({
       <path fill="var(--scene-hill)" fillRule="evenodd" d={band(river - 50, river, 5)} />
       <path className="clocks-water" fillRule="evenodd" d={band(river - 44, river + 36, 4)} />
       <path className="clocks-line" d={ripples} stroke="var(--scene-light)" strokeWidth={3} />
-      <g className="clocks-current" visibility={hasNote ? 'hidden' : undefined}>
-        <Words text="time flows this way" x={end - 138} y={river - 2} anchor="end" isDim />
-        <path className="clocks-line" d={current} />
-      </g>
+      {!hasNote && (
+        <g className="clocks-current">
+          <Words text="time flows this way" x={end - 138} y={river - 2} anchor="end" isDim />
+          <path className="clocks-line" d={current} />
+        </g>
+      )}
       {[first, second].map(({ y }) => (
         <path key={y} className="clocks-path" fillRule="evenodd" d={band(y - 38, y + 60, 3)} />
       ))}

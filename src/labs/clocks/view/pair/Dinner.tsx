@@ -1,8 +1,10 @@
 import { memo, useMemo } from 'react'
+import { who } from '../../../../kit/index.ts'
 import { type Point, useIsFreePlay } from '../../../../ui/index.ts'
 import { dishSeal } from '../figures/Dish.tsx'
 import type { Subject } from '../../view-model/subject.ts'
-import { fateOf } from './fate.ts'
+import type { EventView } from '../../view-model/view-types.ts'
+import { fateOf, heldBy } from './fate.ts'
 import type { Delayed } from './use-stamping.ts'
 import { Words } from '../figures/Labels.tsx'
 
@@ -14,12 +16,33 @@ export function useKept(subject: Subject): Subject {
   return useMemo(() => (isGuess ? subject : { ...subject, clock: 'vector' }), [isGuess, subject])
 }
 
-/** A table that stands on the point, laid with the dishes that the subject's clock keeps. */
-export const Dinner = memo(function Dinner({ x, y, subject, delayed }: Point & { subject: Subject; delayed: Delayed }) {
+interface DinnerProps extends Point {
+  subject: Subject
+  events: readonly EventView[]
+  friends: readonly string[]
+  delayed: Delayed
+}
+
+/** The dishes that the subject's clock keeps. */
+function judged({ subject }: DinnerProps) {
   const dishes = [subject.first, subject.second].flatMap((event) => {
     const fate = event && fateOf(event, subject)
     return (fate === 'Wins' || fate === 'Kept') && dishSeal(event?.values[0] ?? '', 1) ? (event?.values ?? []) : []
   })
+  return { dishes, text: dishes.length === 1 ? `Dinner: ${dishes[0]}` : 'Both stay on the table' }
+}
+
+/** The dishes of the friend on whose bank the table stands. */
+function held({ subject, events, friends: [, host = ''] }: DinnerProps) {
+  const plans = heldBy(host, subject.first?.key, events)
+  const names = plans.length > 2 ? `${plans.length} plans` : plans.map((plan) => plan.slice(0, 8)).join(', ')
+  return { dishes: [...new Set(plans)].slice(0, 2), text: `${who(host)} has ${names}` }
+}
+
+/** A table that stands on the point. */
+export const Dinner = memo(function Dinner(props: DinnerProps) {
+  const { x, y, subject, delayed } = props
+  const { dishes, text } = (useIsFreePlay() ? held : judged)(props)
   return (
     <g transform={`translate(${x} ${y})`} aria-hidden="true" pointerEvents="none">
       <ellipse className="clocks-shade" rx={124} ry={7} />
@@ -30,9 +53,7 @@ export const Dinner = memo(function Dinner({ x, y, subject, delayed }: Point & {
             {dishSeal(dish, 44)}
           </g>
         ))}
-        {dishes.length > 0 && (
-          <Words text={dishes.length === 1 ? `Dinner: ${dishes[0]}` : 'Both stay on the table'} y={24} />
-        )}
+        {dishes.length > 0 && <Words text={text} y={24} />}
       </g>
       <rect className="clocks-paper" x={-124} y={-78} width={248} height={36} rx={6} />
       <g fill="#e2762f" fillOpacity={0.5}>

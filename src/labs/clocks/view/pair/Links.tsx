@@ -9,19 +9,18 @@ import type { Subject } from '../../view-model/subject.ts'
 import { hueOf, shortPlan } from '../../view-model/words.ts'
 import { Count, countWidth, type Notation } from './Count.tsx'
 import { Words } from '../figures/Labels.tsx'
+import { causesOf } from './in-sight.ts'
 
 interface LinksProps {
   placed: Placed
   subject: Subject
   notation: Notation
+  /** A delivered letter would seem to be stuck on the cut, so it is left out. */
+  isCut: boolean
 }
 
-/** The step that sent the letter which this step reads. */
-export const senderOf = (event: EventView, { events }: Placed): EventView | undefined =>
-  events.find((one) => event.kind === 'heard' && event.other !== null && idOf(one) === idOf(event.other))
-
-/** An arrow from each step to those that it led to. It is faint unless it leads to a compared step. */
-export const Links = memo(function Links({ placed, subject: { first, second }, notation }: LinksProps) {
+/** An arrow from each step to those that it led to. It is faint unless it leads to a compared step, and dotted where steps are left out. */
+export const Links = memo(function Links({ placed, subject: { first, second }, notation, isCut }: LinksProps) {
   const { sheet, events, along } = placed
   const { radius: r, look } = sheet
   const clear = r * look.link.clear
@@ -34,35 +33,43 @@ export const Links = memo(function Links({ placed, subject: { first, second }, n
     ![first, second].some((to) => to && (to === event || orderBy('vector', event, to) === 'before'))
   const isCounted = look.hasRemarks && (notation.clock === 'lamport' || notation.clock === 'vector')
   const latest = events.findLast(({ kind }) => kind === 'heard')
-  return events.map((event, i) => {
+  return events.map((event) => {
     if (along(event) < 0) return null
     const to = pointOf(placed, event)
-    const earlier = events.slice(0, i).filter((one) => along(one) >= 0)
-    const before = earlier.findLast(({ friend }) => friend === event.friend)
-    const sent = senderOf(event, placed)
-    // If the sending has scrolled away, the arrow begins at the last step in sight before it.
-    const source = sent && earlier.findLast(({ friend, number }) => friend === sent.friend && number <= sent.number)
+    const { before, sent, isWhole } = causesOf(event, placed)
     const link = { to, size: r * 0.36, isFaint: isFaint(event) }
     return (
       <g key={idOf(event)}>
-        {isCounted && event === events.find(({ friend }) => friend === event.friend) && (
-          <Link {...link} from={sheet.at(28, sheet.friends.indexOf(event.friend))} gaps={[0, reach(event)]} />
+        {isCounted && before === undefined && (
+          <Link
+            {...link}
+            isDotted={!isWhole}
+            from={sheet.at(28, sheet.friends.indexOf(event.friend))}
+            gaps={[0, reach(event)]}
+          />
         )}
-        {isCounted && sent === undefined && (
+        {isCounted && (sent === undefined || !isWhole) && (
           <Words
-            text="+1"
+            text={isWhole ? '+1' : '…'}
             x={to.x - Math.min(reach(event) + 16, before ? (to.x - pointOf(placed, before).x) / 2 : 99)}
             y={to.y - 21}
             color={hueColor(hueOf(event.friend))}
           />
         )}
-        {before && <Link {...link} from={pointOf(placed, before)} gaps={[reach(before) - slack, reach(event)]} />}
-        {source && <Link {...link} from={pointOf(placed, source)} gaps={[source === sent ? r : 2.6 * r, slant]} />}
-        {sent && source && event === latest && (
+        {before && (
+          <Link
+            {...link}
+            isDotted={!isWhole}
+            from={pointOf(placed, before)}
+            gaps={[reach(before) - slack, reach(event)]}
+          />
+        )}
+        {sent && <Link {...link} from={pointOf(placed, sent)} gaps={[r, slant]} />}
+        {sent && event === latest && !isCut && (
           <Post
             {...{ sent, sheet, notation }}
             at={between(
-              pointOf(placed, source),
+              pointOf(placed, sent),
               to,
               sent.friend === sheet.friends[0] ? look.link.letterAt : 1 - look.link.letterAt,
             )}
@@ -73,17 +80,31 @@ export const Links = memo(function Links({ placed, subject: { first, second }, n
   })
 })
 
-function Link(props: { from: Point; to: Point; gaps: [number, number]; size: number; isFaint: boolean }) {
-  const { from, to, gaps, size, isFaint } = props
+function Link(props: {
+  from: Point
+  to: Point
+  gaps: [number, number]
+  size: number
+  isFaint: boolean
+  isDotted?: boolean
+}) {
+  const { from, to, gaps, size, isFaint, isDotted } = props
   // Without room for an arrow, a plain line joins the two stones.
   const isTight = distance(from, to) < gaps[0] + gaps[1] + size
   const way = unit(from, to)
   const tip = add(to, way, -gaps[1])
   const barb = (side: number) => add(add(tip, way, -size), { x: way.y, y: -way.x }, side * size * 0.8)
-  const d = isTight
-    ? segment(from, to)
-    : segment(add(from, way, gaps[0]), tip) + segment(barb(1), tip) + segment(barb(-1), tip)
-  return <path className="clocks-link" data-faint={isFaint || undefined} d={d} strokeWidth={size * 0.43} />
+  const head = isDotted ? '' : segment(barb(1), tip) + segment(barb(-1), tip)
+  const d = isTight ? segment(from, to) : segment(add(from, way, gaps[0]), tip) + head
+  return (
+    <path
+      className="clocks-link"
+      data-faint={isFaint || undefined}
+      d={d}
+      strokeDasharray={isDotted ? `0 ${size}` : undefined}
+      strokeWidth={size * 0.43}
+    />
+  )
 }
 
 /** A letter with the plan that it carries. A logical clock's timestamp is its seal. */

@@ -6,8 +6,7 @@ import { nounOf } from '../caption.ts'
 import { orderBy } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
 import { countWidth, type Notation } from './Count.tsx'
-import { nearestOf } from './in-sight.ts'
-import { senderOf } from './Links.tsx'
+import { causesOf, nearestOf } from './in-sight.ts'
 import { Words } from '../figures/Labels.tsx'
 
 interface RuleProps {
@@ -20,7 +19,7 @@ interface RuleProps {
 export function Rule({ placed, subject, notation }: RuleProps) {
   const { sheet, events } = placed
   const heard = events.find(({ friend }) => friend === sheet.friends[1])
-  const sent = heard && senderOf(heard, placed)
+  const sent = heard && causesOf(heard, placed).sent
   if (!sheet.look.hasRemarks || heard?.number !== 1 || sent === undefined) return null
   const words = isClash(subject) ? null : ruleOf(sent, heard, notation)
   if (words === null) return null
@@ -57,7 +56,7 @@ export function Gap({ placed, subject, notation: { size } }: RuleProps) {
   const half = textWidth(text, size, 700) / 2 + size * 0.7
   const [x, y] = [clamp((a.x + b.x) / 2, sheet.frame.x + half, sheet.card.x), a.y + 122]
   return (
-    <g className="clocks-counted" aria-hidden="true" pointerEvents="none">
+    <g className="clocks-counted before-walls" aria-hidden="true" pointerEvents="none">
       <rect className="clocks-paper" x={x - half} y={y - size} width={2 * half} height={2 * size} rx={size} />
       <Words text={text} x={x} y={y} />
     </g>

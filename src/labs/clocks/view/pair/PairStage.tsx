@@ -15,7 +15,7 @@ import { Conclusion } from './Conclusion.tsx'
 import { Count, type Notation } from './Count.tsx'
 import { Dinner, useKept } from './Dinner.tsx'
 import { contestIn } from './fate.ts'
-import { keepInSight, pinCompared } from './in-sight.ts'
+import { closeUp, keepInSight } from './in-sight.ts'
 import { Links, Post } from './Links.tsx'
 import { Gap, Rule, isClash } from './Notes.tsx'
 import { Steps } from './Steps.tsx'
@@ -32,7 +32,7 @@ export function PairStage(props: LabProps<ClocksView>) {
       className="clocks-stage"
       layout={pairSheetOf}
       message={hidden}
-      cuts="none"
+      island="none"
       least={leastStreet}
     >
       {(sheet, room) => <Plot {...props} {...{ sheet, room }} />}
@@ -49,7 +49,7 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   const inSight = useMemo(() => keepInSight(sheet, events, subject), [sheet, events, subject])
   const contest = useMemo(() => contestIn(subject, events), [subject, events])
   const scrolled = usePlaced(sheet, inSight, at)
-  const placed = useMemo(() => pinCompared(scrolled, subject), [scrolled, subject])
+  const placed = useMemo(() => closeUp(scrolled, subject), [scrolled, subject])
   const later = events.length - inSight.length
   const size = useLabelSize(props.scale)
   const clip = useId()
@@ -62,13 +62,13 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   const stamping = useStamping(placed, clock)
   return (
     <LabelSize value={size}>
-      <Banks {...{ sheet, room, size }} hasNote={isClash(subject)} />
+      <Banks {...{ sheet, room, size }} hasNote={isClash(subject) || placed !== scrolled || world.cuts.length > 0} />
       {sheet.look.hasHouses && <Homes {...{ view, sheet, at, notation }} />}
       <clipPath id={clip}>
         <rect {...sheet.frame} rx={20} />
       </clipPath>
       <g clipPath={`url(#${clip})`} aria-hidden="true">
-        <Links {...{ placed, subject, notation }} />
+        <Links {...{ placed, subject, notation }} isCut={world.cuts.length > 0} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />
       <Steps {...{ placed, subject, notation, stamping }} contest={kept} />
@@ -76,7 +76,13 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
       <Gap {...{ placed, subject, notation }} />
       <Rule {...{ placed, subject, notation }} />
       {sheet.look.hasHouses && (
-        <Dinner x={card.x + card.width / 2} y={sheet.at(0, 1).y + 24} subject={kept} delayed={stamping.last} />
+        <Dinner
+          {...{ events, friends }}
+          x={card.x + card.width / 2}
+          y={sheet.at(0, 1).y + 24}
+          subject={kept}
+          delayed={stamping.last}
+        />
       )}
       <Conclusion {...{ sheet, subject, notation }} delayed={stamping.last} />
       {view.friends.map((friend) => (

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { Appear, hueColor, Mark, Marks, Presence } from '../../../../ui/index.ts'
+import { Appear, hueColor, Mark, Marks, Presence, useIsFreePlay } from '../../../../ui/index.ts'
 
 import type { EventView } from '../../view-model/view-types.ts'
 import type { Placed } from './pair-sheet.ts'
@@ -10,7 +10,7 @@ import { selectEvent } from '../selection.ts'
 import { describeEvent, type Subject } from '../../view-model/subject.ts'
 import { hueOf } from '../../view-model/words.ts'
 import { Count, countWidth, type Notation } from './Count.tsx'
-import { fateOf, isReplaced } from './fate.ts'
+import { fateOf, isReplaced, isStillHeld } from './fate.ts'
 import { nearestOf } from './in-sight.ts'
 import type { Stamping } from './use-stamping.ts'
 import { Words } from '../figures/Labels.tsx'
@@ -76,14 +76,6 @@ export const Steps = memo(function Steps({ placed, subject, contest, notation, s
 
 const VERBS = { decided: 'plans', told: 'sends', heard: 'reads' }
 
-const MIDDLE = { anchor: 'middle' } as const
-/** On the upper path, a letter's arrow passes below the stone. */
-const BESIDE_LETTER = {
-  decided: MIDDLE,
-  told: { x: 5, anchor: 'end' },
-  heard: { x: -8, anchor: 'start' },
-} as const
-
 const TENSES = { before: 'past', after: 'future', neither: 'neither' }
 
 /** What the friend did, beside the stone. While one step is picked, the others say where they lie from it. */
@@ -93,7 +85,9 @@ function Deed(props: Pick<Props, 'placed' | 'subject' | 'contest'> & { event: Ev
   const { radius } = sheet
   const isBeside = sheet.across === 'x'
   const way = event.friend === sheet.friends[0] ? -1 : 1
-  const fate = fateOf(event, contest) ?? (isReplaced(event, events, subject) ? 'Replaced' : null)
+  const judged = fateOf(event, contest) ?? (isReplaced(event, events, subject) ? 'Replaced' : null)
+  const isHeld = useIsFreePlay() && isStillHeld(event, events)
+  const fate = judged === 'Replaced' && isHeld ? 'Still held' : judged
   const isAside = fate === null && contest.second !== undefined && event !== contest.first && event !== contest.second
   const own = hueColor(fate === 'Replaced' || isAside ? null : hueOf(event.friend))
   const color = fate === 'Lost' || fate === 'Would lose' ? 'var(--bad)' : own
@@ -117,7 +111,8 @@ function Deed(props: Pick<Props, 'placed' | 'subject' | 'contest'> & { event: Ev
           <Calendar {...page} y={-136} width={136} height={84} />
         </>
       )}
-      <Words text={text} y={radius + 22} {...(way < 0 ? BESIDE_LETTER[event.kind] : MIDDLE)} />
+      {/* The letters' arrows take the side that faces the river. */}
+      <Words text={text} y={(radius + 22) * (event.kind === 'decided' ? 1 : way)} />
     </>
   )
 }

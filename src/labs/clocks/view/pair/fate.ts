@@ -26,3 +26,13 @@ export function fateOf(event: EventView, { first, second, clock, lost }: Subject
 export const isReplaced = (event: EventView, events: readonly EventView[], { picksWinner }: Subject): boolean =>
   !picksWinner &&
   events.some((one) => one.kind === 'decided' && one.key === event.key && orderBy('vector', event, one) === 'before')
+
+/** The plans that a friend holds after its latest step. */
+export const heldBy = (friend: string, key: string | undefined, events: readonly EventView[]): readonly string[] =>
+  events.findLast((one) => one.friend === friend && one.key === key)?.holds ?? []
+
+/** Whether its author has neither dropped this plan nor made another. */
+export const isStillHeld = ({ friend, key, number, values }: EventView, events: readonly EventView[]): boolean =>
+  events
+    .filter((one) => one.friend === friend && one.key === key && one.number > number)
+    .every(({ kind, holds }) => kind !== 'decided' && holds.includes(values.join()))

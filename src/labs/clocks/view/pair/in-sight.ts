@@ -1,5 +1,5 @@
 import type { EventView } from '../../view-model/view-types.ts'
-import { placeEvents, SLANT } from '../diagram/axis.ts'
+import { gapBetween, placeEvents, SLANT } from '../diagram/axis.ts'
 import type { Placed, Sheet } from './pair-sheet.ts'
 import { idOf } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
@@ -18,21 +18,46 @@ export function keepInSight(sheet: Sheet, events: readonly EventView[], subject:
   return events.filter((event) => placeOf(event) <= end)
 }
 
-/** The distance from a pinned step to the next one on its path, before zooming. */
-const BESIDE_PINNED = 62
+/** How far a reading stays behind its sending when the steps close up, before zooming. */
+const LEAST_SLANT = 12
 
-/** A compared step stays at the start of its path when the paths scroll. The steps that it would cover give way. */
-export function pinCompared(placed: Placed, { first, second }: Subject): Placed {
-  const { sheet, events, along, zoom } = placed
-  const nearest = nearestOf(sheet)
-  const moved = new Map<string, number>()
-  const free = new Map<string, number>()
-  for (const event of events) {
-    if (along(event) >= (free.get(event.friend) ?? nearest)) continue
-    const place = free.get(event.friend) ?? nearest + sheet.radius
-    const isPinned = event === first || event === second
-    moved.set(idOf(event), isPinned ? place : -1)
-    if (isPinned) free.set(event.friend, place + BESIDE_PINNED * zoom)
+/** When the paths are full, the steps close up. Then the oldest give way, except for the compared ones. */
+export function closeUp(placed: Placed, { first, second }: Subject): Placed {
+  const { sheet, events, along } = placed
+  if (events.every((event) => along(event) >= nearestOf(sheet))) return placed
+  const end = Math.max(...events.map(along)) + 1
+  for (let oldest = 0; ; oldest++) {
+    const places = packed(
+      placed,
+      events.filter((event, i) => i >= oldest || event === first || event === second),
+    )
+    if (oldest === events.length - 1 || Math.max(...places.values()) <= end)
+      return { ...placed, along: (event) => places.get(idOf(event)) ?? -1 }
   }
-  return moved.size === 0 ? placed : { ...placed, along: (event) => moved.get(idOf(event)) ?? along(event) }
+}
+
+/** Moves each step forward until it is in sight, and after its causes. */
+function packed({ sheet, along, zoom }: Placed, events: readonly EventView[]): Map<string, number> {
+  const places = new Map<string, number>()
+  const after = (id: string, gap: number) => (places.get(id) ?? -Infinity) + gap * zoom
+  for (const [i, event] of events.entries()) {
+    const before = events.slice(0, i).findLast(({ friend }) => friend === event.friend)
+    const place = Math.max(
+      along(event),
+      nearestOf(sheet) + sheet.radius,
+      before ? after(idOf(before), gapBetween(before, event)) : 0,
+      event.kind === 'heard' && event.other ? after(idOf(event.other), LEAST_SLANT) : 0,
+    )
+    places.set(idOf(event), place)
+  }
+  return places
+}
+
+/** The steps in sight that led directly to this one. `isWhole` if its stamp follows from theirs alone. */
+export function causesOf(event: EventView, { events, along }: Placed) {
+  const shown = events.filter((one) => along(one) >= 0)
+  const before = shown.findLast(({ friend, number }) => friend === event.friend && number < event.number)
+  const sent = shown.find((one) => event.kind === 'heard' && event.other !== null && idOf(one) === idOf(event.other))
+  const isWhole = event.number === (before?.number ?? 0) + 1 && (event.kind !== 'heard' || sent !== undefined)
+  return { before, sent, isWhole }
 }

@@ -32,7 +32,7 @@ function level({ width, height }: Room, friends: readonly string[], processes: r
     zooms: [zoom, zoom],
     gaps: gapAt({ x: frame.x + frame.width + board / 2, y: top + 322 }, processes),
     at,
-    spots: new Map(friends.map((id, lane) => [id, { x: left + 116, y: at(0, lane).y - 126, width: 170, height: 220 }])),
+    spots: new Map(friends.map((id, lane) => [id, { x: left + 116, y: at(0, lane).y - 70, width: 170, height: 220 }])),
   }
 }
 
@@ -48,6 +48,7 @@ function upright({ width, height }: Room, friends: readonly string[], processes:
     card: { x: frame.x + 10, y: height - 138, width: all - 20, height: 132 },
     length: frame.height,
     pitch,
+    area: { x: 0, y: 0, width, height: frame.y + frame.height },
     radius: 15,
     zooms: [0.8, 1],
     gaps: gapAt({ x: width / 2, y: frame.y + frame.height - 16 }, processes),

@@ -55,7 +55,7 @@ export const Verdict = memoByValue(function Verdict({ box, sign, text }: Judgeme
   const wide = textWidth(text, size, 700)
   const at = box.isLarge ? `${x} ${y - r - 14}` : `${x - wide / 2 - 6} ${y}`
   return (
-    <g data-verdict={sign}>
+    <g data-verdict={sign} className="before-walls">
       {!box.isLarge && (
         <rect x={x - wide / 2 - 22} y={y - 15} width={wide + 52} height={30} rx={15} fill="var(--panel)" />
       )}

@@ -31,10 +31,10 @@ function standing(now: Now): Headline {
     const lost = `The master kept ${table} only in memory. Nobody knows any more which ${parts} are on which worker, so they are of no use, and are not drawn.\nThe text stays in HDFS, so after a restart the job starts again.`
     return stuck(now, 'No job can run: the master is down, and has forgotten which tasks were done.', lost, [MASTER])
   }
-  if (cause !== null) return stuck(now, `No task starts or ends: ${cause}.`, why, [MASTER])
+  if (cause !== null) return stuck(now, `No task is handed out: ${cause}.`, why, [MASTER])
   if (latest !== null) return latest.done ? result(now, latest) : (jobTrouble(now, latest, 'The job') ?? progress(now))
   const waitsUntil = timerOf(now.world, MASTER, 'submit')?.dueAt
-  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text: 'No job has started yet.', why, waitsUntil }
+  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text: 'No job is running.', why, waitsUntil }
 }
 
 const isHeard = (now: Now, id: string | null): boolean => id !== null && hindrance(now, MASTER, id) === null
@@ -111,36 +111,40 @@ function withoutBlock(now: Now, missing: TaskView, halt: string): Headline {
 
 function progress(now: Now): Headline {
   const { tasks, machines, system, backup } = now.view
-  const why = system === 'rdd' ? LINEAGE : REDO
   const lost = tasks.filter(({ state, stage }) => state === 'lost' && PARENT[stage] === undefined)
   if (lost.length > 0) {
     const where = listOf([...new Set(lost.flatMap(({ worker }) => worker ?? []))], { max: 3 })
     const isCut = lost.every(({ worker }) =>
       machines.some((one) => one.id === worker && one.status === 'up' && one.isCutOff),
     )
-    const text = `The output of ${names(lost)} is ${isCut ? 'out of reach on' : 'lost with'} ${where}, and must be computed again.`
+    const isGone = lost.every(({ worker }) => statusOf(now, worker ?? '') === 'down')
+    const fate = isGone ? 'is lost with' : isCut ? 'is out of reach on' : 'is written off after a fault of'
+    const text = `The output of ${names(lost)} ${fate} ${where}.`
     return { state: 'busy', tone: 'allowed', text, why: lossWhy(now, lost) }
   }
   const running = tasks.filter(({ state }) => state === 'running')
   const slow = machines.find(({ id, slowdown }) => slowdown > 1 && running.some(({ worker }) => worker === id))
   if (slow !== undefined) {
     const cure = backup === 'off' ? 'A backup task would run' : 'A backup task runs'
-    const text = `The job waits for ${slow.id}, which is ${slow.slowdown} times slower than the others.`
+    const text = `The job waits for ${slow.id}, which computes more slowly than usual.`
     return {
       state: 'busy',
       text,
       why: `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
     }
   }
-  const stage = (tasks.find(({ state }) => state !== 'done') ?? tasks.at(-1))?.stage
-  const own = tasks.filter((task) => task.stage === stage)
-  const noun = stage === 'map' ? 'maps' : stage === 'reduce' ? 'reducers' : 'tasks of this stage'
-  const done = `The job runs: ${own.filter(({ state }) => state === 'done').length} of ${own.length} ${noun} are done.`
-  const again = running.filter(({ runs, lostOn }) => runs > 1 || lostOn !== null)
-  if (again.length > 0) return { state: 'busy', text: `${done} Running again: ${names(again)}.`, why }
+  if (tasks.some(({ runs, lostOn }) => runs > 0 && lostOn !== null))
+    return {
+      state: 'busy',
+      text: 'The job goes on, at the cost of doing some work twice.',
+      why: system === 'rdd' ? LINEAGE : REDO,
+    }
   return {
     state: 'busy',
-    text: done,
+    text:
+      system === 'rdd'
+        ? 'Spark computes the partitions that the result needs.'
+        : 'The job runs: workers map their blocks, and reducers combine the output.',
     why: 'A stage starts when the one before it is done, because each of its tasks needs output from all of those.',
   }
 }
@@ -180,6 +184,7 @@ function result(now: Now, { failed, program, age, id }: Job): Headline {
 
 /** Lineage helps only with a worker, and with the partition's block or its cached words. */
 function lostPartitions(now: Now, lost: readonly TaskView[]): Headline {
+  const mayLoseMore = now.view.machines.some(({ timeout }) => timeout?.timer === 'silence')
   const halt = 'The lost partitions cannot be computed again'
   const missing = lost.find((task) => !holdersOf(now, task).some(({ id }) => isHeard(now, id)))
   return (
@@ -187,7 +192,7 @@ function lostPartitions(now: Now, lost: readonly TaskView[]): Headline {
     (missing && withoutBlock(now, missing, halt)) ?? {
       state: 'calm',
       tone: 'allowed',
-      text: `The output of ${names(lost)} is lost. The next collect computes only that again.`,
+      text: `The output of ${names(lost)} is lost. The next collect computes ${mayLoseMore ? 'it' : 'only that'} again.`,
       why: lossWhy(now, lost),
       suggestions: [{ control: 'collect', label: 'Collect again' }],
     }

@@ -11,7 +11,8 @@ import {
 import { LOG, MASTER, STORE } from '../../protocol/config.ts'
 import { find } from '../../view-model/controls.ts'
 import { jobTrouble } from './job.ts'
-import { awaited, hindrance, masterName, type Now, quote, statusOf, stuck } from './words.ts'
+import { hasStartedRun, repairOf } from './phases.ts'
+import { awaited, hindrance, masterName, type Now, quote, sinceAction, statusOf, stuck } from './words.ts'
 
 const REPLAY =
   'The acker keeps one checksum for a line, so it cannot tell which word is missing. The spout replays the whole line.'
@@ -21,7 +22,7 @@ export function storm(now: Now): Headline {
   const { view, world } = now
   const { followed, state, hosts } = view
   const told = (view.finished ? null : (streamTrouble(now) ?? lostWord(now))) ?? counts(now)
-  const isHigh = [view.total, followed, ...view.jars].some(({ count, truth }) => count > truth)
+  const isHigh = surplusOf(now) > 0 || [followed, ...view.jars].some(({ count, truth }) => count > truth)
   const cure = isHigh && state !== 'txid' && { control: 'promise=txid', label: 'Count exactly once' }
   const counter = view.machines.find(({ id, status }) => id === hosts['count 1'] && status === 'up')
   const suggestions = [
@@ -36,14 +37,14 @@ export function storm(now: Now): Headline {
 }
 
 export function lambda(now: Now): Headline {
-  const { followed, keepCapitals } = now.view
+  const { lambda: layers, keepCapitals } = now.view
   const told = layerTrouble(now) ?? lostWord(now) ?? views(now)
   const mayRun = hindrance(now, MASTER, LOG) === null
   const suggestions = [
     ...(told.suggestions ?? []),
     ...repairs(now.world),
     { control: 'fix-bug', label: 'Fix the bug' },
-    mayRun && (keepCapitals || followed.count !== followed.truth) && { control: 'collect' },
+    mayRun && (keepCapitals || layers.error !== 0) && { control: 'collect' },
     ...dropping(now),
     { control: 'deploy-bug', label: 'Deploy a bug' },
     ask(now),
@@ -51,7 +52,7 @@ export function lambda(now: Now): Headline {
   return { ...told, suggestions }
 }
 
-/** Which layer stands still, and what a query gets meanwhile. */
+/** Which layer is in trouble, and what a query gets meanwhile. */
 function layerTrouble(now: Now): Headline | null {
   const store = hindrance(now, STORE, STORE)
   const both =
@@ -65,12 +66,9 @@ function layerTrouble(now: Now): Headline | null {
   const answers = `The store still answers from what it has: the batch view ${covered}, and the speed view adds what it has counted since.`
   const log = hindrance(now, LOG, LOG)
   if (log !== null && told.state === 'stuck') {
-    const { followed, keepCapitals } = now.view
-    const { word, count, truth } = followed
+    const { lambda: layers, keepCapitals } = now.view
     const effect =
-      count === truth
-        ? 'No new line arrives, so answers grow old'
-        : `${quote(word)} has ${count} instead of ${truth}, and no batch run can correct it`
+      layers.error === 0 ? 'No new line arrives, so answers grow old' : `${miscount(now)}, and no new batch run starts`
     const bug = keepCapitals ? ` ${BUG}` : ''
     const why = `Both layers read from the log. The speed layer can only finish the lines that it has read.${bug}\n${answers}`
     return stuck(now, `${effect}: ${log}.`, why, [LOG])
@@ -89,15 +87,16 @@ const ask = ({ view: { followed } }: Now) => ({ label: `Ask for ${quote(followed
 /** Why lines are not completed. */
 function streamTrouble(now: Now): Headline | null {
   const { hosts, machines, system } = now.view
-  const halt = system === 'lambda' ? 'The speed view stands still' : 'The count stands still'
   const store = hindrance(now, STORE, STORE)
   const acks = 'A line is done when all its words are counted and stored. Until then it is sent again and again.'
   const unstored = `A count task acks a word only when the store has added it, and ${store}. The counts are on the store’s disk.`
-  if (store !== null) return stuck(now, `${halt}: ${store}.`, `${unstored}\n${acks}`, [STORE])
+  if (store !== null) return stuck(now, `The stored counts stand still: ${store}.`, `${unstored}\n${acks}`, [STORE])
   const tasks = Object.entries(hosts).filter(([task]) => task !== 'total')
   const workers = tasks.map(([, host]) => host)
   const hasSpare = machines.some(({ id, rack }) => rack !== null && hindrance(now, MASTER, id) === null)
-  const moving = hasSpare ? awaited(now, workers, halt, `Then it moves the tasks to other workers.\n${acks}`) : null
+  const moving = hasSpare
+    ? awaited(now, workers, 'Tasks wait to be moved', `Then it moves the tasks to other workers.\n${acks}`)
+    : null
   if (moving !== null) return moving
   const killed = machines.find(({ id, timeout }) => workers.includes(id) && timeout?.timer === 'supervise')
   if (killed?.timeout) {
@@ -111,8 +110,8 @@ function streamTrouble(now: Now): Headline | null {
     [...needs, ...(system === 'lambda' ? [[spout, LOG] as const] : [])].find((pair) => hindrance(now, ...pair)) ?? []
   if (from === undefined || to === undefined) return null
   const master = capitalize(masterName(now))
-  const text = `${halt}: ${hindrance(now, from, to)}`
   const still = [to, from].find((id) => statusOf(now, id) !== 'up')
+  const text = `${effectOf(now, still, hasSpare)}: ${hindrance(now, from, to)}`
   const absent = hindrance(now, MASTER, MASTER)
   if (absent !== null && still !== undefined && workers.includes(still)) {
     const own = listOf(
@@ -132,73 +131,107 @@ function streamTrouble(now: Now): Headline | null {
   return stuck(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
 }
 
+/** What the stream lacks without the machine `still`, or else through a cut. Its other tasks go on. */
+function effectOf({ view }: Now, still: string | undefined, mayMove: boolean): string {
+  const { hosts, isAssigned, tickets, system, state: counting } = view
+  if (still === undefined) return 'A cut divides the stream'
+  if (mayMove || !isAssigned || still === LOG) return 'The stream lacks a machine'
+  if (hosts['spout'] === still) return 'No line is sent'
+  if (hosts['acker'] === still) return 'No line is acked'
+  if (![0, 1, 2].some((task) => hosts[`count ${task}`] === still)) return `Lines sent to ${still} time out`
+  // Exactly once allows only one open line.
+  if (counting === 'txid' && system === 'stream') return `A word for ${still} holds up all later lines`
+  const repeats = tickets.some(({ state, words }) => state === 'open' && words.some((one) => one.count > one.truth))
+  return `${still}’s words stall${repeats && system === 'stream' ? ', and others count twice' : ''}`
+}
+
 function batchTrouble(now: Now): Headline | null {
   const { job } = now.view
   const other = [LOG, STORE].find((id) => hindrance(now, MASTER, id))
   const why =
     'The master starts each batch run at the end of the log, and gives its result to the store. Until then, errors of the speed view stay.'
   if (other !== undefined)
-    return stuck(now, `No new batch view comes: ${hindrance(now, MASTER, other)}.`, why, [other, MASTER])
+    return stuck(
+      now,
+      `No new batch ${other === LOG ? 'run starts' : 'view comes'}: ${hindrance(now, MASTER, other)}.`,
+      why,
+      [other, MASTER],
+    )
   return job?.done === false ? jobTrouble(now, job, 'The batch run') : null
 }
 
-function lostWord({ view: { line }, config, at }: Now): Headline | null {
-  const lost = line?.tuples.find(({ state }) => state === 'lost')
-  if (!line || lost === undefined) return null
+function lostWord({ view: { tickets }, config, at }: Now): Headline | null {
+  const late = tickets.filter(({ state, words }) => state === 'open' && words.some(({ isMissing }) => isMissing))
+  const [lost, ...more] = late.flatMap(({ words }) => words.filter(({ isMissing }) => isMissing))
+  if (lost === undefined) return null
+  const timeouts = late.flatMap(({ isReplay, isMoving, dueAt }) => (isReplay && isMoving ? [] : (dueAt ?? [])))
   return {
-    state: 'waiting',
+    ...(timeouts.length > 0
+      ? { state: 'waiting', waitsUntil: Math.max(at, Math.min(...timeouts)) }
+      : { state: 'busy' }),
     tone: 'allowed',
-    text: `${quote(lost.word)} is lost, so line ${line.number} stays open until its timeout.`,
+    text:
+      more.length === 0
+        ? `${quote(lost.word)} is lost, so line ${late[0]?.number} must be replayed whole.`
+        : 'Several words are missing, so their lines must be replayed whole.',
     why: `The spout waits between one and two times ${formatDuration(config.tupleTimeout)} for a line. ${REPLAY}`,
-    waitsUntil: Math.max(at, line.dueAt ?? at),
     suggestions: [{ control: 'replay' }],
   }
 }
 
-const tooHigh = ({ word, count, truth }: Now['view']['followed']): string =>
-  `${quote(word)} is counted ${count} times, but has occurred ${truth === 1 ? 'once' : `${truth} times`}.`
+const surplusOf = ({ view: { total, arriving } }: Now): number => total.count + arriving - total.truth
 
 function counts(now: Now): Headline {
-  const { total, jars, line, state } = now.view
+  const { total, state } = now.view
   const twice = `${REPLAY} The words that had already arrived are counted again: at least once.`
   const skips = `${REPLAY} The store keeps each count with the last line that changed it, and skips that line.`
-  if (jars.some((jar) => jar.skips !== null))
+  const why = state === 'txid' ? skips : twice
+  const surplus = state === 'txid' ? total.count - total.truth : surplusOf(now)
+  if (surplus > 0)
+    return { state: 'calm', tone: 'allowed', text: `Replays have counted ${plural(surplus, 'word')} too many.`, why }
+  const replay = sinceAction(now, 'replayed').at(-1)
+  if (replay !== undefined && state === 'txid')
     return {
       state: 'calm',
       tone: 'good',
-      text: `Line ${line?.number} was replayed, and the store skipped its repeats.`,
-      why: skips,
-    }
-  const high = jars.find(({ count, truth }) => count > truth)
-  if (high !== undefined) return { state: 'calm', tone: 'allowed', text: tooHigh(high), why: twice }
-  if (total.count > total.truth)
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `Replays have added ${plural(total.count - total.truth, 'word')} too many.`,
-      why: twice,
+      text: `Line ${replay.details.line + 1} was replayed, and no word counts twice.`,
+      why,
     }
   const counted =
-    total.truth === 0
-      ? 'No line is sent yet.'
-      : `Of the ${plural(total.truth, 'word')} sent so far, the count has ${total.count}.`
+    total.count === 0
+      ? 'No word is counted yet.'
+      : `Storm has counted ${total.count} of the ${total.truth} words sent so far.`
   const nimbus = hindrance(now, MASTER, MASTER)
-  if (nimbus === null) return { state: 'calm', text: counted, why: state === 'txid' ? skips : twice }
-  const why = 'No word passes through Nimbus. It is needed only to move the tasks of a worker that has failed.'
-  return { state: 'calm', text: `${counted} ${nimbus}, but the workers go on.`, why }
+  if (nimbus === null) return { state: 'calm', text: counted, why, isRoutine: now.last === undefined }
+  const role = 'No word passes through Nimbus. It is needed only to move the tasks of a worker that has failed.'
+  return { state: 'calm', text: `${counted} ${nimbus}, but no word needs it.`, why: role }
 }
 
-function views({ view: { keepCapitals, followed, lambda: layers }, world }: Now): Headline {
+const miscount = ({
+  view: {
+    followed,
+    lambda: { error },
+  },
+}: Now): string => `The count of ${quote(followed.word)} is ${Math.abs(error)} too ${error > 0 ? 'high' : 'low'}`
+
+function views(now: Now): Headline {
+  const { keepCapitals, job, lambda: layers } = now.view
   const why =
     'Each batch run counts the whole log anew, and replaces the speed view’s part for those lines. No earlier error survives it.'
-  const allowed = (text: string): Headline => ({ state: 'calm', tone: 'allowed', text, why })
-  if (keepCapitals) return allowed(BUG)
-  const waitsUntil = timerOf(world, MASTER, 'submit')?.dueAt
-  if (followed.count > followed.truth)
-    return {
-      ...allowed(`${tooHigh(followed)} A batch run will correct it.`),
-      ...(waitsUntil && { state: 'waiting', waitsUntil }),
-    }
+  if (keepCapitals) {
+    const text = layers.error < 0 ? `${miscount(now)}: the buggy code misses it with a capital letter.` : BUG
+    return { state: 'calm', tone: 'allowed', text, why: `Both layers run this code, but the log is unharmed. ${why}` }
+  }
+  if (layers.error !== 0) {
+    const waitsUntil = job?.done === false ? undefined : timerOf(now.world, MASTER, 'submit')?.dueAt
+    const text = `${miscount(now)}. It stays wrong until a batch run repairs it.`
+    return { state: waitsUntil === undefined ? 'busy' : 'waiting', tone: 'allowed', text, why, waitsUntil }
+  }
+  const repaired = repairOf(now)?.details.repaired
+  if (repaired)
+    return { state: 'calm', tone: 'good', text: `A batch run has repaired the count of ${quote(repaired)}.`, why }
+  if (hasStartedRun(now) && sinceAction(now, 'viewLoaded').length === 0)
+    return { state: 'busy', text: 'A batch run recounts the whole log, while the stream goes on.', why }
   const text = `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${layers.sent - layers.batchLines} more.`
-  return { state: 'calm', text, why }
+  return { state: 'calm', text, why, isRoutine: now.last === undefined }
 }

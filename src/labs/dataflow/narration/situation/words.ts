@@ -1,4 +1,5 @@
 import {
+  cutOffServers,
   formatDuration,
   type Headline,
   listOf,
@@ -8,11 +9,20 @@ import {
 } from '../../../../kit/index.ts'
 import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
+import type { Fact } from '../story.ts'
 
 /** The view, and what has happened. */
 export interface Now extends SuggestionContext {
   view: FlowView
   config: Config
+}
+
+type Told<T> = Now['events'][number] & { details: Fact & { type: T } }
+
+/** The events of one type since the user's last action. */
+export function sinceAction<T extends Fact['type']>({ events }: Now, type: T): Told<T>[] {
+  const later = events.slice(events.findLastIndex(({ tone }) => tone === 'user') + 1)
+  return later.filter((event): event is Told<T> => event.details?.type === type)
 }
 
 const LONGEST_WORD = 14
@@ -31,7 +41,9 @@ export const statusOf = ({ view }: Now, id: string) => view.machines.find((one) 
 export function hindrance(now: Now, from: string, to: string): string | null {
   const still = [to, from].find((id) => statusOf(now, id) !== 'up')
   if (still !== undefined) return `${nameOf(now, still)} is ${statusOf(now, still)}`
-  return obstacle(now.world, from, to) && `${nameOf(now, to)} is cut off from ${nameOf(now, from)}`
+  const apart = cutOffServers(now.world)
+  const [one, other] = apart.includes(from) && !apart.includes(to) ? [from, to] : [to, from]
+  return obstacle(now.world, from, to) && `${nameOf(now, one)} is cut off from ${nameOf(now, other)}`
 }
 
 /** The way out begins with the first machine that it is about and that stands still. */
@@ -48,7 +60,10 @@ export function awaited(now: Now, workers: readonly (string | null)[], lead: str
   const silent = now.view.machines.filter((one) => workers.includes(one.id) && one.timeout?.timer === 'silence')
   if (silent.length === 0) return null
   const ids = silent.map(({ id }) => id)
-  const faults = new Set(silent.map(({ status }) => (status === 'up' ? 'cut off' : status)))
+  const apart = cutOffServers(now.world)
+  const faults = new Set(
+    silent.map(({ id, status }) => (status === 'up' ? (apart.includes(id) ? 'cut off' : 'out of reach') : status)),
+  )
   const is = ids.length === 1 ? 'is' : 'are'
   const subject = ids.length > 2 ? `${ids.length} workers` : listOf(ids)
   return {

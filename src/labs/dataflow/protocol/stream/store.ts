@@ -9,6 +9,7 @@ import { addUp, commonestFirst, pairsOf, totalOf } from '../text/words.ts'
 import { initialHosts } from './nimbus.ts'
 
 const NO_VIEW = { job: 0, lines: 0, rows: [] }
+const DONE_LINES_KEPT = 3
 
 export function storeFrom(durable: Durable | null): Store {
   const { counts = [], txids = [], saved = 0, recent = [], batch = NO_VIEW } = durable?.kind === 'store' ? durable : {}
@@ -17,6 +18,8 @@ export function storeFrom(durable: Durable | null): Store {
     counts: new Map(counts),
     txids: new Map(txids),
     skipped: [],
+    added: new Map(),
+    replaced: null,
     saved,
     batch,
     recent: new Map(recent),
@@ -46,6 +49,7 @@ export const store: Process<Flow, Store> = {
     ...self,
     counts: new Map(self.counts),
     txids: new Map(self.txids),
+    added: new Map([...self.added].map(([line, words]) => [line, new Map(words)])),
     recent: new Map(self.recent),
     unflushed: [...self.unflushed],
   }),
@@ -96,6 +100,7 @@ function add(self: Store, from: string, tuple: Word, env: FlowEnv): void {
   const isApplied = stateOf(env.config) === 'txid' && (mistakes.anyOrder ? last === line : last >= line)
   const isInBatch = line < self.batch.lines && !mistakes.cutByClock
   if (isApplied) self.skipped = [...self.skipped.slice(-15), tuple]
+  noteAdded(self, tuple, isApplied)
   if (!isApplied && !isInBatch) {
     addUp([[word, count]], self.counts)
     if (stateOf(env.config) === 'txid') self.txids.set(word, line)
@@ -107,9 +112,16 @@ function add(self: Store, from: string, tuple: Word, env: FlowEnv): void {
   if (self.unflushed.push({ to: from, tuple }) === 1) env.setTimer('flush', ms(30))
 }
 
+function noteAdded({ added, saved }: Store, { word, count, line }: Word, isRepeat: boolean): void {
+  const words = added.get(line) ?? new Map<string, number>()
+  if (!isRepeat || !words.has(word)) added.set(line, addUp([[word.toLowerCase(), count]], words))
+  for (const old of added.keys()) if (old < saved - DONE_LINES_KEPT) added.delete(old)
+}
+
 /** A new batch view replaces the old one and the part of the speed view that it covers. */
 function load(self: Store, { job, lines, startedAt, rows }: Of<'BatchView'>, env: FlowEnv): void {
   if (job <= self.batch.job) return
+  self.replaced = { batch: self.batch, recent: new Map(self.recent) }
   self.batch = { job, lines, rows }
   self.counts = since2.addsRows(env) ? addUp(rows) : new Map(rows)
   for (const [key, { word, line, count, at }] of self.recent) {

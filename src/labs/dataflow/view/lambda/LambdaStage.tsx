@@ -1,9 +1,8 @@
-import type { Flying } from '../../../../kit/index.ts'
+import { type Flying, plural } from '../../../../kit/index.ts'
 import {
-  type Box,
   curved,
   Indoors,
-  inset,
+  Label,
   type LabProps,
   type Look,
   pathOf,
@@ -11,29 +10,22 @@ import {
   Scene,
   StagePart,
 } from '../../../../ui/index.ts'
+import { factsOf } from '../../view-model/message-facts.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { Ada, Robot } from '../parts/Cast.tsx'
 import { least } from '../parts/layout.ts'
-import { LostWord, Stilts } from '../parts/marks.tsx'
-import { type LambdaLayout, layout } from './layout.ts'
-import { factsOf } from '../../view-model/message-facts.ts'
+import { LostWord } from '../parts/marks.tsx'
 import { Layers } from './Layers.tsx'
-import { JobInput, Log } from './Log.tsx'
-import { BATCH, type Drawn, heightOf, rowsOf, SPEED } from './rows.ts'
-import { Sum } from './Sum.tsx'
+import { COLORS, type Drawn, type LambdaLayout, laneOf, layout, stretchOf } from './layout.ts'
+import { Log } from './Log.tsx'
 
 export function LambdaStage(props: LabProps<FlowView>) {
   const { view } = props
+  const { line } = view
   const under = (laid: LambdaLayout, room: Room) => (
     <>
-      <Indoors {...room} floor={room.height - 70} panels={0} />
-      {!room.narrow && (
-        <>
-          <Stilts {...laid.sum} ground={room.height - 64} />
-          <Stilts {...laid.batch} ground={laid.speed.y + 4} />
-          <Funnels view={view} layout={laid} />
-        </>
-      )}
+      <Indoors {...room} floor={laid.bench.y + laid.bench.height - 12} panels={0} />
+      <Ribbons view={view} layout={laid} />
     </>
   )
   return (
@@ -41,31 +33,28 @@ export function LambdaStage(props: LabProps<FlowView>) {
       {...props}
       {...{ layout, least, under }}
       label="One word in the log, the batch view and the speed view"
-      message={(flight, laid) => lookOf(flight, laid as LambdaLayout, view)}
+      message={(flight, laid) => lookOf(flight, { view, layout: laid as LambdaLayout })}
     >
-      {(laid, { narrow }) => (
+      {(laid, room) => (
         <>
           <StagePart name="log">
             <Log view={view} layout={laid} />
-            <JobInput view={view} layout={laid} />
           </StagePart>
           <Layers view={view} layout={laid} />
           {[0, 1, 2].map((task) => {
-            const lost = view.line?.tuples.find((tuple) => tuple.state === 'lost' && tuple.task === task)
+            const lost = line?.tuples.find((tuple) => tuple.state === 'lost' && tuple.task === task)
             return (
+              line &&
               lost && (
-                <LostWord
-                  key={task}
-                  word={lost.word}
-                  at={laid.laneOf(task, heightOf(view, laid.log, view.line?.number))(0.5)}
-                />
+                <LostWord key={task} word={lost.word} at={laneOf({ view, layout: laid }, line.number, task)(0.5)} />
               )
             )
           })}
+          <Robot view={view} id="m1" title="master" color="var(--gold)" />
+          <Workers view={view} layout={laid} room={room} />
           <StagePart name="answer">
-            <Sum view={view} box={laid.sum} />
             <Robot view={view} id="s1" title="store" color="var(--gold)" />
-            <Ada side={narrow ? 'left' : 'above'} />
+            <Ada side="left" brief={typeof view.answer === 'number' ? `got ${view.answer}` : '?'} />
           </StagePart>
         </>
       )}
@@ -73,31 +62,63 @@ export function LambdaStage(props: LabProps<FlowView>) {
   )
 }
 
-/** Bands from the lines to their layer, and from both layers to the sum. */
-function Funnels({ view, layout: { log, batch, speed, sum } }: Drawn) {
-  const band = (from: Box, to: Box, fill: string) => {
-    const edge = (a: number, b: number) => curved({ x: from.x + from.width, y: a }, { x: to.x, y: b })
-    const back = pathOf(edge(from.y + from.height, to.y + to.height), 1, 0).replace('M', 'L')
-    return <path d={pathOf(edge(from.y, to.y)) + back} fill={`color-mix(in srgb, ${fill} 42%, var(--panel))`} />
-  }
-  return [batch, speed].map((card) => {
-    const color = card === batch ? BATCH : SPEED
-    const own = rowsOf(view, log).filter((line) => line.color === color)
-    const lines = own[0] && { ...log, y: own[0].box.y, height: own.length * own[0].box.height }
-    const half = { ...sum, y: sum.y + 12 + (card === batch ? 0 : sum.height / 2 - 12), height: sum.height / 2 - 12 }
-    return (
-      <g key={color}>
-        {lines && band(lines, inset(card, 0, 12), color)}
-        {band(inset(card, 0, card.height * 0.25), half, color)}
-      </g>
-    )
+/** A band from each view's lines to the view. */
+function Ribbons(drawn: Drawn) {
+  const { batchLines, sent } = drawn.view.lambda
+  return (['batch', 'speed'] as const).map((layer) => {
+    const from = layer === 'batch' ? stretchOf(drawn, 0, batchLines) : stretchOf(drawn, batchLines, sent)
+    const to = drawn.layout[layer]
+    const edge = (a: number, b: number) => curved({ x: a, y: from.y + from.height }, { x: b, y: to.y + 2 }, 'y')
+    const back = pathOf(edge(from.x + from.width, to.x + to.width - 6), 1, 0).replace('M', 'L')
+    const fill = `color-mix(in srgb, ${COLORS[layer]} 32%, var(--panel))`
+    return from.width > 0 && <path key={layer} d={pathOf(edge(from.x, to.x + 6)) + back} fill={fill} />
   })
 }
 
-function lookOf({ type, facts, payload }: Flying, { laneOf, log }: LambdaLayout, view: FlowView): Look | null {
+/** The workers serve both layers. Where there is room, each says what it does for them. */
+function Workers({ view, layout: { bench, spots }, room }: Drawn & { room: Room }) {
+  const workers = view.machines.filter(({ rack }) => rack !== null)
+  const [width, y] = [bench.width / (workers.length + 1), bench.y + bench.height + 14]
+  const hasDuties = width > 150 && room.height - y > 30
+  return (
+    <>
+      {!hasDuties && (
+        <Label text="These workers run both layers" x={bench.x + (bench.width + width) / 2} y={y} size={14} />
+      )}
+      {workers.map(({ id, status }) => {
+        const running = view.tasks.filter(({ worker, state }) => worker === id && state === 'running').length
+        const tasks = Object.keys(view.hosts).filter((task) => view.hosts[task] === id && task !== 'total')
+        const roles = [...new Set(tasks.map((task) => task.split(' ')[0]))].join(', ')
+        const duties = { batch: [plural(running, 'task')], speed: [roles, plural(tasks.length, 'task')] }
+        return (
+          <g key={id}>
+            <Robot view={view} id={id} face={running > 0 ? 'calling' : 'calm'} />
+            {hasDuties &&
+              (['speed', 'batch'] as const).map((layer, i) => {
+                if ((layer === 'batch' ? running : tasks.length) === 0) return null
+                const isHalted = status !== 'up'
+                return (
+                  <Label
+                    key={layer}
+                    text={duties[layer].map((duty) => `${isHalted ? '✕ ' : ''}${layer}: ${duty}`)}
+                    x={spots.get(id)?.x ?? 0}
+                    y={y + 19 * i}
+                    size={14}
+                    width={width - 6}
+                    weight={600}
+                    color={isHalted ? 'var(--bad)' : COLORS[layer]}
+                  />
+                )
+              })}
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+function lookOf({ type, facts, payload }: Flying, drawn: Drawn): Look | null {
   if (type === 'Ask' || type === 'Answer') return { color: 'var(--dim)' }
-  const { task, line } = factsOf({ facts })
-  return type !== 'Word' || task === undefined
-    ? null
-    : { text: payload ?? undefined, color: SPEED, route: laneOf(task, heightOf(view, log, line)) }
+  const { task = 0, line = 1 } = factsOf({ facts })
+  return type === 'Word' ? { text: payload ?? undefined, color: COLORS.speed, route: laneOf(drawn, line, task) } : null
 }

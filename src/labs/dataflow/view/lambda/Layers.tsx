@@ -1,179 +1,138 @@
-import type { ReactNode } from 'react'
 import { plural, seconds } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, StagePart, useIsFreePlay } from '../../../../ui/index.ts'
-import type { FlowView, Tally } from '../../view-model/view-types.ts'
-import { Robot } from '../parts/Cast.tsx'
-import { Plank, Tokens, verdictOf } from '../parts/marks.tsx'
-import { benchOf } from './layout.ts'
-import { BATCH, type Drawn, SPEED } from './rows.ts'
+import { type Box, Card, clamp, Label, StagePart, type Wordings } from '../../../../ui/index.ts'
+import type { FlowView } from '../../view-model/view-types.ts'
+import { Tokens } from '../parts/marks.tsx'
+import { COLORS, type Drawn } from './layout.ts'
 
-const linesText = (from: number, to: number): string =>
-  to < from ? 'no lines' : to === from ? `line ${to}` : `lines ${from}–${to}`
-
-/** How far each view is behind the log, from the longest wording to the shortest. */
-function agesOf({ lambda, job, line }: FlowView, isFreePlay: boolean) {
-  const behind = (lines: number) =>
-    lambda.appended > lines ? `${plural(lambda.appended - lines, 'line')} behind` : 'up to date'
-  const time = `${Math.round((job?.age ?? 0) / seconds(1))} s`
-  const clock = job === null ? [] : [`; the job ${job.done ? 'took' : 'has run for'} ${time}`, `; job: ${time}`]
-  const open = isFreePlay ? `line ${line?.number} is not done` : `counting line ${line?.number}`
-  return {
-    batch: [...clock, ''].map((words) => behind(lambda.batchLines) + words),
-    speed: [line?.isOpen && lambda.appended <= lambda.sent ? open : behind(lambda.sent)],
-  }
-}
-
-export function Layers({ view, layout: { batch, speed } }: Drawn) {
-  const { followed, lambda, job, machines, tasks, keepCapitals } = view
-  const recent = { count: followed.count - lambda.batch, truth: followed.truth - lambda.batchTruth }
-  const most = Math.max(5, followed.count, followed.truth)
-  const ages = agesOf(view, useIsFreePlay())
-  const isBusy = (id: string) => tasks.some(({ worker, state }) => worker === id && state === 'running')
-  const note =
-    job?.done === false
-      ? ['recounting', 're-'].map((verb) => `${verb} 1–${job.lines} …`)
-      : linesText(1, lambda.batchLines)
+/** Batch view + speed view = answer. */
+export function Layers({ view, layout: { batch, speed, sum } }: Drawn) {
+  const sign = { y: batch.y + batch.height / 2 + 3, size: clamp(batch.width / 10, 18, 36), weight: 640 }
   return (
     <>
       <StagePart name="batch">
-        <Layer
-          box={batch}
-          name="Batch"
-          isBuggy={keepCapitals}
-          note={note}
-          age={ages.batch}
-          color={BATCH}
-          most={most}
-          tally={{ count: lambda.batch, truth: lambda.batchTruth }}
-          isFinal
-        >
-          {machines.map(
-            ({ id, rack }) =>
-              (rack !== null || id === 'm1') && (
-                <Robot key={id} view={view} id={id} face={isBusy(id) ? 'calling' : 'calm'} />
-              ),
-          )}
-        </Layer>
+        <Layer view={view} box={batch} layer="batch" note={batchNote(view)} />
       </StagePart>
       <StagePart name="speed">
-        <Layer
-          box={speed}
-          name="Speed"
-          isBuggy={keepCapitals}
-          note={linesText(lambda.batchLines + 1, lambda.sent)}
-          age={ages.speed}
-          color={SPEED}
-          most={most}
-          tally={recent}
-          isFinal={keepCapitals && view.line?.isOpen === false}
-        >
-          <Counter view={view} bench={benchOf(speed)} />
-        </Layer>
+        <Layer view={view} box={speed} layer="speed" note={speedNote(view)} />
+      </StagePart>
+      <StagePart name="answer">
+        <Label text="+" x={(batch.x + batch.width + speed.x) / 2} {...sign} />
+        {sum.y === speed.y && <Label text="=" x={(speed.x + speed.width + sum.x) / 2} {...sign} />}
+        <Sum view={view} box={sum} />
       </StagePart>
     </>
   )
 }
 
-/** The worker that counts the followed word. */
-function Counter({ view, bench }: { view: FlowView; bench: Box }) {
-  const isFreePlay = useIsFreePlay()
-  const [counter = '', r] = [view.hosts[`count ${view.followed.task}`], bench.height * 0.39]
+const behind = (lines: number): string => (lines > 0 ? `${plural(lines, 'line')} behind` : 'up to date')
+
+function batchNote({ lambda, job }: FlowView): Wordings {
+  const age = behind(lambda.appended - lambda.batchLines)
+  if (job === null) return age
+  const time = `${Math.round(job.age / seconds(1))} s`
+  if (job.done && lambda.error !== 0) return [`${age}; the next run recounts from line 1`, age]
+  if (job.done) return [`${age}; the job ${job.failed ? 'failed' : `took ${time}`}`, age]
+  return [`recounting lines 1–${job.lines}, for ${time} so far`, `recounting 1–${job.lines}`]
+}
+
+function speedNote({ lambda, log }: FlowView): string {
+  const open = log.filter(({ isOpen }) => isOpen).length
+  return open > 0 ? `${plural(open, 'line')} not done` : behind(lambda.appended - lambda.sent)
+}
+
+const missingIn = (lines: FlowView['log']): number =>
+  lines.reduce((sum, { isMissing, count, truth }) => sum + (isMissing ? truth - count : 0), 0)
+
+/** How far the count of these lines is too high. Words on their way are not missing. */
+const surplusIn = (lines: FlowView['log']): number =>
+  lines.reduce((sum, { count, truth }) => sum + Math.max(0, count - truth), -missingIn(lines))
+
+function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'batch' | 'speed'; note: Wordings }) {
+  const { followed, lambda, log, keepCapitals } = view
+  const { x, y, width, height } = box
+  const lines = log.filter((line) => line.layer === layer)
+  const count = layer === 'batch' ? lambda.batch : followed.count - lambda.batch
+  const range = [...new Set([lines[0]?.number, lines.at(-1)?.number])].join('–')
+  const name = layer === 'batch' ? 'Batch' : 'Speed'
+  const [head, color] = [clamp(height * 0.26, 22, 34), COLORS[layer]]
+  const [middle, size] = [y + height / 2 + 3, clamp(height * 0.3, 20, 40)]
+  const title = { y: y + head / 2, color: 'var(--on-strong)' }
   return (
     <>
-      <Robot view={view} id={counter} isRepeat at={{ x: bench.x + r + 8, y: bench.y + bench.height - r - 2, r }} />
-      <Label
-        text={
-          isFreePlay
-            ? [`${counter} works in both layers`, 'in both layers', 'in both']
-            : ['counts line by line', 'line by line']
-        }
-        x={bench.x + 2 * r + 18}
-        y={bench.y + bench.height - r}
-        anchor="start"
-        size={14}
-        width={bench.width - 2 * r - 20}
-        color="var(--dim)"
+      <Card {...box} rx={10} />
+      <path
+        d={`M${x} ${y + head}V${y + 10}q0 -10 10 -10h${width - 20}q10 0 10 10V${y + head}z`}
+        fill={keepCapitals ? 'var(--bad)' : color}
       />
-    </>
-  )
-}
-
-/** A room under a roof of this colour. */
-function House({ box: { x, y, width, height }, color }: { box: Box; color: string }) {
-  const eaves = width > 220 ? 10 : 2
-  return (
-    <>
-      <rect {...{ x, y, width, height }} fill="var(--scene-wall)" stroke="var(--scene-wood)" strokeWidth={2} />
-      <path d={`M${x} ${y - 1}h${width}l${eaves} 29H${x - eaves}z`} fill={color} />
-      <Plank x={x - 2} y={y + height - 6} width={width + 4} />
-    </>
-  )
-}
-
-interface LayerProps {
-  box: Box
-  name: string
-  note: string | readonly string[]
-  /** How far the view is behind the log. */
-  age: readonly string[]
-  color: string
-  tally: Pick<Tally, 'count' | 'truth'>
-  most: number
-  isFinal: boolean
-  isBuggy: boolean
-  children: ReactNode
-}
-
-function Layer({ box, name, note, age, color, tally, most, isFinal, isBuggy, children }: LayerProps) {
-  const [top, bottom] = [box.y + 48, benchOf(box).y]
-  const [middle, height] = [(top + bottom) / 2, clamp(bottom - top - 6, 10, 38)]
-  const isWrong = tally.count > tally.truth || (isFinal && tally.count < tally.truth)
-  const isWide = box.width > 220
-  const numbers = isWide ? 96 : 62
-  return (
-    <g data-layer={name.toLowerCase()}>
-      <House box={box} color={isBuggy ? 'var(--bad)' : color} />
       <Label
-        text={isBuggy && box.width > 290 ? `${name}: buggy code` : isWide ? `${name} view` : name}
-        x={box.x + 10}
-        y={box.y + 14}
+        {...title}
+        text={keepCapitals ? [`${name} view: buggy code`, `${name}: bug`] : `${name} view`}
+        x={x + 10}
         anchor="start"
-        size={isWide ? 18 : 15}
+        size={width > 200 ? 18 : 14}
+        width={width * 0.54}
         weight={700}
-        color="var(--on-strong)"
       />
       <Label
-        text={note}
-        x={box.x + box.width - 10}
-        y={box.y + 14}
+        {...title}
+        text={lines.length === 0 ? 'empty' : [`${lines.length > 1 ? 'lines' : 'line'} ${range}`, range]}
+        x={x + width - 8}
         anchor="end"
-        width={box.width - (isBuggy && box.width > 290 ? 196 : isWide ? 120 : 62)}
-        color="var(--on-strong)"
-      />
-      <Label
-        text={age}
-        x={box.x + 8}
-        y={box.y + 40}
-        anchor="start"
-        width={box.width - 12}
-        size={isWide ? 16 : 14}
-        weight={600}
+        width={width * 0.46 - 20}
       />
       <Tokens
-        {...{ tally, color, most, isFinal }}
-        box={{ x: box.x + 8, y: middle - height / 2, width: box.width - numbers - 22, height }}
+        tally={{ count, truth: count - surplusIn(lines) }}
+        color={color}
+        most={Math.max(5, lambda.batchTruth, Math.max(followed.count, followed.truth) - lambda.batch)}
+        isFinal
+        box={{ x: x + 10, y: middle - size * 0.4, width: width - 2 * size - 20, height: size * 0.8 }}
       />
       <Label
-        text={isWrong ? verdictOf(tally, true).text : `${tally.count}`}
-        x={box.x + box.width - 10}
+        text={`${count}`}
+        x={x + width - 12}
         y={middle}
         anchor="end"
-        size={24}
-        width={numbers}
+        {...{ size, color }}
+        width={2 * size}
         weight={700}
-        color={isWrong ? 'var(--warn)' : color}
       />
-      {children}
+      <Label text={note} x={x + 10} y={y + height - head / 2} anchor="start" width={width - 16} color="var(--dim)" />
+    </>
+  )
+}
+
+function verdictOf({ followed: { count, truth }, lambda, log }: FlowView): { text: Wordings; color: string } {
+  if (count === truth)
+    return {
+      text:
+        lambda.appended > lambda.sent ? [`✓ right up to line ${lambda.sent}`, `✓ to line ${lambda.sent}`] : '✓ right',
+      color: 'var(--ok)',
+    }
+  if (count < truth && missingIn(log) === 0 && log.some(({ isOpen }) => isOpen))
+    return { text: 'still counting', color: 'var(--dim)' }
+  return {
+    text: [`⚠\uFE0E too ${count > truth ? 'high' : 'low'}: should be ${truth}`, `⚠\uFE0E should be ${truth}`],
+    color: 'var(--warn)',
+  }
+}
+
+function Sum({ view, box }: { view: FlowView; box: Box }) {
+  const { word, count } = view.followed
+  const isMute = view.machines.some(({ id, status }) => id === 's1' && status !== 'up')
+  const verdict = isMute ? { text: ['no store, no answer', 'no answer'], color: 'var(--bad)' } : verdictOf(view)
+  const line = { x: box.x + box.width / 2, width: box.width - 12, size: box.height > 90 ? 18 : 14, weight: 700 }
+  return (
+    <g data-word={word}>
+      <Card {...box} rx={10} />
+      <Label {...line} text={[`Answer for “${word}”`, `“${word}”`]} y={box.y + box.height * 0.17} />
+      <Label
+        {...line}
+        text={isMute ? '?' : `${count}`}
+        color={verdict.color}
+        y={box.y + box.height * 0.51}
+        size={clamp(box.height * 0.36, 22, 52)}
+      />
+      <Label {...line} {...verdict} y={box.y + box.height * 0.84} />
     </g>
   )
 }

@@ -1,68 +1,139 @@
-import { Card, inset, Label, middleOf } from '../../../../ui/index.ts'
+import { plural } from '../../../../kit/index.ts'
+import { type Box, fitText, inset, Label, memoByValue, useScene } from '../../../../ui/index.ts'
+import type { LogLine } from '../../view-model/view-types.ts'
 import { Robot } from '../parts/Cast.tsx'
-import { Plank } from '../parts/marks.tsx'
 import { Marked } from '../parts/Paper.tsx'
-import { BATCH, type Drawn, rowsOf, UNREAD } from './rows.ts'
+import { COLORS, type Drawn, stretchOf } from './layout.ts'
 
-export function Log({ view, layout: { log, spots } }: Drawn) {
-  const { x = 0, y = 0 } = spots.get('l1') ?? {}
+/** The whole log as one strip. A frame surrounds the lines that a running batch job reads. */
+export function Log(drawn: Drawn) {
+  const { view, layout } = drawn
+  const { log, followed, job } = view
+  const { narrow } = useScene().room
+  const { x, y, width } = layout.log
+  const unread = log.filter(({ layer }) => layer === 'unread').length
+  const pitch = stretchOf(drawn, 0, 1).width
+  const every = [1, 5, 10].find((step) => step * pitch > 23) ?? 20
+  const title = `${narrow ? 'The log' : 'Append-only log'}: ${plural(log.length, 'line')}${unread > 0 ? `, ${unread} unread` : ''}`
   return (
     <>
       <Robot view={view} id="l1" color="var(--gold)" />
-      <Label text="The log: it only grows" x={2 * x - log.x + 2} y={y} anchor="start" size={17} weight={640} />
-      <Card {...log} rx={2} />
-      {[log.y - 4, log.y + log.height - 3].map((top) => (
-        <Plank key={top} x={log.x - 5} y={top} width={log.width + 10} />
+      <Label
+        width={narrow ? undefined : width - 390}
+        text={title}
+        x={narrow ? 78 : x}
+        y={narrow ? 17 : y / 2 + 1}
+        anchor="start"
+        size={16}
+        weight={640}
+      />
+      <Key x={narrow ? 84 : x + width - 250} y={narrow ? 38 : y / 2 + 1} />
+      {!narrow && (
+        <Label
+          width={116}
+          text={[`Each “${followed.word}” is`, 'The word is']}
+          x={x + width - 266}
+          y={y / 2 + 1}
+          anchor="end"
+          size={14}
+        />
+      )}
+      <rect className="df-tray" {...inset(layout.log, -2)} rx={7} />
+      {log.map((line, i) => (
+        <Cell key={line.number} line={line} word={followed.word} box={stretchOf(drawn, i, i + 1)} />
       ))}
-      {rowsOf(view, log).map(({ number, text, isTwice, box, color }) => {
-        const { y: middle } = middleOf(box)
-        const missesCapitals = color === BATCH && view.lambda.batch < view.lambda.batchTruth
-        const { word } = view.followed
-        const isMissed =
-          missesCapitals && text.split(/\P{L}+/u).some((one) => one !== word && one.toLowerCase() === word)
-        const tag = isMissed ? 'missed' : isTwice && 'twice'
-        return (
-          <g key={number} data-line={number} style={{ color }}>
-            <rect className="df-tint" {...inset(box, 0, 1)} rx={6} />
-            <Label text={`${number}`} x={box.x + 16} y={middle} size={14} weight={700} color={color} />
-            <Marked
-              text={text}
-              word={word}
-              {...{ color, missesCapitals }}
-              x={box.x + 34}
-              y={middle}
-              width={box.width - (tag || color === UNREAD ? 96 : 40)}
-              size={box.width > 350 && box.height > 30 ? 17 : 14}
+      {log.map(
+        ({ number }) =>
+          number % every === 0 && (
+            <Label
+              key={number}
+              text={`${number}`}
+              x={Math.min(x + width - 11, x + (number - 1) * pitch + (pitch > WITH_WORD ? 14 : pitch / 2))}
+              y={y + 12}
+              size={14}
+              weight={640}
             />
-            {color === UNREAD && (
-              <Label text="unread" size={14} x={box.x + box.width - 8} y={middle} anchor="end" color={UNREAD} />
-            )}
-            {tag && (
-              <Label text={tag} x={box.x + box.width - 8} y={middle} anchor="end" weight={700} color="var(--warn)" />
-            )}
-          </g>
-        )
-      })}
+          ),
+      )}
+      {job?.done === false && <rect className="df-recount" {...inset(stretchOf(drawn, 0, job.lines), -3)} rx={8} />}
     </>
   )
 }
 
-/** A frame around the lines that the running batch job reads. */
-export function JobInput({ view, layout: { log } }: Drawn) {
-  const { job } = view
-  const read = rowsOf(view, log).filter(({ number }) => job?.done === false && number <= job.lines)
-  const box = read[0]?.box
+const Key = ({ x, y }: { x: number; y: number }) =>
+  Object.entries({ counted: 'counted', missing: 'missed', extra: 'repeated' }).map(([is, text], i) => (
+    <g key={is} transform={`translate(${x + 86 * i} ${y})`} style={{ color: 'var(--dim)' }}>
+      <Token is={is} x={0} y={0} r={6} />
+      <Label text={text} x={11} anchor="start" size={14} />
+    </g>
+  ))
+
+/** A repeat is a second token on top of the first. */
+const Token = ({ is, x, y, r }: { is: string; x: number; y: number; r: number }) =>
+  (is === 'extra' ? [r / 2, -r / 2] : [0]).map((shift) => (
+    <circle
+      key={shift}
+      className="df-token"
+      data-is={is}
+      cx={x}
+      cy={y + shift}
+      r={r}
+      style={{ strokeWidth: Math.min(2, r / 3) }}
+    />
+  ))
+
+/** A line of this width has room for the followed word, or for its text. */
+const [WITH_WORD, WITH_TEXT] = [52, 108]
+
+const Cell = memoByValue(function Cell({ line, word, box }: { line: LogLine; word: string; box: Box }) {
+  const { number, text, layer, count, truth, isOpen, isMissing } = line
+  const { x, y, width, height } = box
+  const is = isMissing ? 'missing' : count > truth ? 'extra' : count === truth ? 'counted' : 'coming'
+  const spelling = text.split(/[^\p{L}\p{M}]+/u).find((one) => one.toLowerCase() === word) ?? ''
+  const { lines, size } = fitText([width > WITH_TEXT ? text : spelling, spelling, ''], {
+    width: width - 10,
+    size: 16,
+    lines: 2,
+    font: 700,
+  })
+  const token =
+    width > WITH_WORD
+      ? { x: x + width - 14, y: y + 13, r: 7 }
+      : { x: x + width / 2, y: y + height * 0.64, r: Math.min(11, width * 0.34) }
+  const tag =
+    is === 'extra' ? (count === 2 * truth ? 'twice' : 'repeated') : isMissing ? 'missed' : isOpen ? 'open' : layer
   return (
-    box && (
+    <g data-line={number} style={{ color: COLORS[layer] }}>
+      <title>{`${number}: ${text}`}</title>
       <rect
-        {...box}
-        height={box.height * read.length}
-        rx={6}
-        fill="none"
-        stroke={BATCH}
-        strokeWidth={3}
-        strokeDasharray="8 5"
+        className="df-line"
+        data-open={isOpen || undefined}
+        {...inset(box, Math.min(1.5, width / 16), 1)}
+        rx={Math.min(5, width / 5)}
+        strokeWidth={Math.min(1.5, width / 20)}
       />
-    )
+      {truth > 0 && <Token is={is} {...token} />}
+      {width > WITH_TEXT && (
+        <Label
+          text={tag}
+          x={x + 28}
+          y={y + 12}
+          anchor="start"
+          size={14}
+          color={is === 'extra' || isMissing ? 'var(--warn)' : 'var(--dim)'}
+        />
+      )}
+      {width > WITH_WORD &&
+        [...lines.entries()].map(([i, part]) => (
+          <Marked
+            key={i}
+            text={part}
+            {...{ word, size, width }}
+            color={isMissing ? 'var(--bad)' : COLORS[layer]}
+            x={x + 6}
+            y={y + 9 + height / 2 + 16 * (i - (lines.length - 1) / 2)}
+          />
+        ))}
+    </g>
   )
-}
+})

@@ -5,85 +5,94 @@ import {
   type Layout,
   type Room,
   type Route,
+  row,
   type Spot,
   type Standing,
 } from '../../../../ui/index.ts'
+import type { FlowView } from '../../view-model/view-types.ts'
 import { standing } from '../parts/Cast.tsx'
-import { tiles, workersIn } from '../parts/layout.ts'
+import { workersIn } from '../parts/layout.ts'
+
+export const COLORS = { batch: 'var(--blue)', speed: 'var(--green)', unread: 'var(--dim)' }
 
 export interface LambdaLayout extends Layout {
   log: Box
   batch: Box
   speed: Box
   sum: Box
-  /** The way from a height in the log to the speed layer, for the words of one count task. */
-  laneOf(task: number, from: number): Route
+  /** The master and the workers stand on its lower edge. */
+  bench: Box
 }
 
-type Boxes = Pick<LambdaLayout, 'log' | 'batch' | 'speed' | 'sum' | 'laneOf'> & { crew: [string, Spot][] }
-
-/** The lowest part of a layer's card, where its machines stand. */
-export function benchOf({ x, y, width, height }: Box): Box {
-  const tall = clamp(height * 0.36, 38, 70)
-  return { x: x + 6, y: y + height - tall - 4, width: width - 12, height: tall }
-}
+export type Drawn = { view: FlowView; layout: LambdaLayout }
+type Boxes = Pick<LambdaLayout, 'log' | 'batch' | 'speed' | 'sum' | 'bench'> & { crew: [string, Spot][] }
 
 export function layout(room: Room, processes: readonly Standing[]): LambdaLayout {
-  const { crew, ...layout } = room.narrow ? downwards(room) : across(room)
+  const { crew, ...boxes } = room.narrow ? downwards(room) : across(room)
   const ids = ['m1', ...workersIn(processes)]
-  const seats = tiles(benchOf(layout.batch), ids.length, 0.85).map(({ x, y, width, height }, i): [string, Spot] => {
-    const r = Math.min(width * 0.47, height * 0.39)
-    return [ids[i] ?? '', { x: x + width / 2, y: y + height - r - 2, r }]
+  const seats = row(boxes.bench, ids.length).map(({ x, y, width, height }, i): [string, Spot] => {
+    const r = Math.min(width * 0.4, height / 2)
+    return [ids[i] ?? '', { x: x + width / 2, y: y + height - r, r }]
   })
-  // In a close row, a power button stands above its worker.
-  const powerAt = (id: string) => {
-    const seat = seats.find(([one]) => one === id)?.[1]
-    return !room.narrow && id !== 'm1' && seat && 'r' in seat && seat.r < 21 ? { x: 0, y: -seat.r - 12 } : undefined
-  }
-  return { ...layout, powerAt, spots: new Map([...crew, ...seats]) }
+  // A wall through the log or a view would seem to divide the data.
+  return { ...boxes, spots: new Map([...crew, ...seats]), hasSideLetters: true }
 }
 
 function across({ width, height }: Room): Boxes {
-  const r = clamp(height * 0.075, 20, 38)
-  const log = { x: 14, y: 2 * r + 22, width: width * 0.295, height: height - 2 * r - 36 }
-  const card = { x: width * 0.425, width: width * 0.265, height: height / 2 - 20 }
-  const speed = { ...card, y: height / 2 + 6 }
-  const sum = { x: width * 0.79, y: 14, width: width * 0.21 - 14, height: height * 0.44 }
-  const tall = height * 0.3
+  const r = clamp(height * 0.085 - 5, 16, Math.min(42, width * 0.03))
+  const log = {
+    x: 2 * r + 44,
+    y: height > 330 ? 36 : 26,
+    width: width - 2 * r - 60,
+    height: clamp(height * 0.16, 56, 96),
+  }
+  const ground = height - (height > 330 ? 48 : 24)
+  const top = log.y + log.height + clamp(height * 0.2 - 22, 30, 110)
+  const card = { y: top, width: width * 0.325, height: Math.min(170, ground - 2.7 * r - top - (height > 330 ? 20 : 0)) }
+  const speed = { ...card, x: 16 + width * 0.37 }
   return {
     log,
     speed,
-    sum,
-    batch: { ...card, y: 14 },
+    batch: { ...card, x: 16 },
+    sum: { ...card, x: 16 + width * 0.74, width: width * 0.26 - 32 },
+    bench: { x: 16, y: ground - 2 * r, width: width * 0.695, height: 2 * r },
     crew: [
-      ['l1', { x: 22 + r, y: log.y - r - 5, r }],
-      ['s1', { x: sum.x + sum.width * 0.27, y: height - 30 - tall * 0.3, r: tall * 0.3 }],
-      ['c1', standing(sum.x + sum.width * 0.75, height - 30, tall)],
+      ['l1', { x: 24 + r, y: log.y + log.height - r, r }],
+      ['s1', { x: 16 + width * 0.74 + r, y: ground - r, r }],
+      ['c1', standing(width - 44, ground, 2.6 * r)],
     ],
-    laneOf(task, from) {
-      const y = speed.y + speed.height * (0.08 + 0.42 * task)
-      return curved({ x: log.x + log.width, y: from }, { x: speed.x, y })
-    },
   }
 }
 
 function downwards({ width, height }: Room): Boxes {
-  const log = { x: 6, y: 44, width: width - 12, height: height * 0.3 }
-  const card = { y: log.y + log.height + 42, width: width / 2 - 9, height: height * 0.7 - 168 }
-  const speed = { ...card, x: width / 2 + 3 }
+  const log = { x: 6, y: 52, width: width - 12, height: 56 }
+  const card = { y: 108 + height * 0.1, width: width / 2 - 16, height: clamp(height * 0.9 - 280, 70, 130) }
   return {
     log,
-    speed,
     batch: { ...card, x: 6 },
-    sum: { x: 6, y: height - 76, width: width - 124, height: 70 },
+    speed: { ...card, x: width / 2 + 10 },
+    sum: { x: 6, y: height - 76, width: width - 190, height: 70 },
+    bench: { x: 6, y: card.y + card.height + 22, width: width - 12, height: 42 },
     crew: [
-      ['l1', { x: 28, y: 27, r: 16 }],
-      ['s1', { x: width - 86, y: height - 43, r: 20 }],
-      ['c1', standing(width - 30, height - 23, 52)],
+      ['l1', { x: 42, y: 32, r: 17 }],
+      ['s1', { x: width - 146, y: height - 43, r: 20 }],
+      ['c1', standing(width - 22, height - 23, 52)],
     ],
-    laneOf(task) {
-      const x = width * (0.42 + 0.22 * task)
-      return curved({ x, y: log.y + log.height }, { x: speed.x + speed.width * (0.2 + 0.3 * task), y: speed.y }, 'y')
-    },
   }
+}
+
+const LINES_PER_STEP = 6
+
+/** The part of the strip after line `from`, up to line `to`. The lines shrink in steps, so that all stay in view. */
+export function stretchOf({ view, layout: { log } }: Drawn, from: number, to: number): Box {
+  const pitch = log.width / (Math.ceil(Math.max(1, view.log.length) / LINES_PER_STEP) * LINES_PER_STEP)
+  return { ...log, x: log.x + from * pitch, width: (to - from) * pitch }
+}
+
+/** The way from a line to the speed view, for the words of one count task. */
+export function laneOf(drawn: Drawn, line: number, task: number): Route {
+  const { log, speed } = drawn.layout
+  const { x, y, width, height } = stretchOf(drawn, line - 1, line)
+  const start = clamp(x + width / 2, log.x + 110, log.x + log.width - 110) + (task - 1) * 90
+  return curved({ x: start, y: y + height }, { x: speed.x + speed.width * (0.15 + 0.35 * task), y: speed.y }, 'y')
 }

@@ -7,7 +7,6 @@ import {
   type Face,
   Label,
   Machine,
-  Mark,
   memoByValue,
   Person,
   type Point,
@@ -22,10 +21,6 @@ import { describe } from '../describe.ts'
 /** A smaller robot has no room for its name. */
 const NAMED = 30
 
-/** In a close row of robots, the stopwatch would cover a name. */
-const watchAt = (r: number, isInRow: boolean): Point =>
-  isInRow ? { x: 0, y: -r - 34 } : { x: Math.max(r * 0.8, 25), y: r * 0.55 }
-
 const Figure = memoByValue(Machine)
 
 interface RobotProps {
@@ -37,46 +32,36 @@ interface RobotProps {
   face?: Face | undefined
   /** Written below it. */
   title?: string | undefined
-  /** The machine is drawn elsewhere too, for another of its tasks. */
-  isRepeat?: boolean
 }
 
-export function Robot({ view, id, at, color = 'var(--blue)', face = 'calm', title, isRepeat = false }: RobotProps) {
-  const { layout, room, open } = useScene()
+export function Robot({ view, id, at, color = 'var(--blue)', face = 'calm', title }: RobotProps) {
+  const { layout } = useScene()
   const isFreePlay = useIsFreePlay()
   const machine = view.machines.find((one) => one.id === id)
   const spot = at ?? layout.spots.get(id)
   if (machine === undefined || spot === undefined || !('r' in spot)) return null
   const { status, isKilled, timeout } = machine
   const [size, label] = [2 * spot.r, describe(view, id)]
-  const isInRow = !room.narrow && (view.system === 'lambda' || (view.system === 'stream' && spot.r < 20))
-  const figure = (
-    <>
+  return (
+    <Server {...{ id, status, label, spot }}>
       <Figure
         {...{ size, color, status }}
         face={isKilled ? 'asleep' : face}
         text={size < NAMED ? '' : id === 'l1' ? 'log' : id}
         {...(id === 'm1' && { crowned: true })}
       />
-      {isFreePlay && !isRepeat && <Countdown timer={timeout ?? undefined} {...watchAt(spot.r, isInRow)} />}
+      {isFreePlay && <Countdown timer={timeout ?? undefined} x={Math.max(spot.r * 0.8, 25)} y={spot.r * 0.55} />}
       {title !== undefined && <Label text={title} y={spot.r + 14} size={14} color="var(--dim)" />}
-    </>
-  )
-  const openMenu = (element: Element) => {
-    const { right, top } = element.getBoundingClientRect()
-    open(id, { x: right, y: top })
-  }
-  return isRepeat ? (
-    <Mark id={id} label={label} at={spot} onPress={openMenu}>
-      {figure}
-    </Mark>
-  ) : (
-    <Server {...{ id, status, label, spot }}>{figure}</Server>
+    </Server>
   )
 }
 
-/** The client, with her latest answer. Without one, she says `idle`. */
-export function Ada({ side = 'above', idle }: Pick<BubbleProps, 'side'> & { idle?: string | undefined }) {
+/** The client, with her latest answer, or with `brief` in its place. Without one, she says `idle`. */
+export function Ada({
+  side = 'above',
+  idle,
+  brief,
+}: Pick<BubbleProps, 'side'> & Partial<Record<'idle' | 'brief', string | undefined>>) {
   const { layout, room } = useScene()
   const answer = useAnswer('c1')
   const spot = layout.spots.get('c1')
@@ -96,7 +81,7 @@ export function Ada({ side = 'above', idle }: Pick<BubbleProps, 'side'> & { idle
       </Server>
       {(answer !== null || idle !== undefined) && (
         <Bubble
-          {...(answer === null ? { text: idle } : answerBubble(answer))}
+          {...(answer === null || brief ? { text: brief ?? idle } : answerBubble(answer))}
           to={side === 'above' ? { x, y: y - height / 2 } : beside}
           side={side}
           size={14}

@@ -1,8 +1,6 @@
 import { type Box, Card, column, fitLine, memoByValue } from '../../../../ui/index.ts'
 import type { TextLine } from '../../view-model/view-types.ts'
 
-const MISSED = { fill: 'var(--bad)' }
-
 /** A line of text in which one word stands out. */
 export function Marked(props: {
   text: string
@@ -12,16 +10,14 @@ export function Marked(props: {
   y: number
   width: number
   size: number
-  /** Marks the word as missed where it has capitals. */
-  missesCapitals?: boolean
 }) {
-  const { text, word, color, x, y, width, size, missesCapitals } = props
+  const { text, word, color, x, y, width, size } = props
   const pieces = fitLine(text, width, size, 500).split(/([\p{L}\p{M}]+)/u)
   return (
     <text x={x} y={y} dy="0.35em" style={{ fontSize: size }}>
       {[...pieces.entries()].map(([i, piece]) =>
         piece.toLowerCase() === word ? (
-          <tspan key={i} fontWeight={700} {...(missesCapitals && piece !== word ? MISSED : { fill: color })}>
+          <tspan key={i} fontWeight={700} fill={color}>
             {piece}
           </tspan>
         ) : (
@@ -37,29 +33,21 @@ interface PaperProps {
   lines: readonly TextLine[]
   /** The number of lines in the whole text. */
   of: number
-  word?: string
-  color?: string
-  /** The number of the line that a stream is at. */
-  current?: number
-  /** The lines that a stream has begun. Later ones are faint. */
-  sent?: number
+  word: string
+  color: string
 }
 
 const PITCH = 19
 
 /** The text to count, as far as it fits. */
 export const Paper = memoByValue(function Paper(props: PaperProps) {
-  const { box, lines, of, word = '', color = '', current, sent = Infinity } = props
+  const { box, lines, of, word, color } = props
   const inside = { ...box, y: box.y + 5, height: box.height - 10 }
   const fits = Math.max(1, Math.floor(inside.height / PITCH))
   const isWhole = of <= Math.min(fits, lines.length)
-  const rows = isWhole || current !== undefined ? fits : fits - 1
-  const from = Math.max(0, lines.findIndex(({ number }) => number === current) + 1 - rows)
-  const shown = lines.slice(from, from + rows)
-  const hasRest = !isWhole && current === undefined
-  const cells = column(inside, shown.length + Number(hasRest), 32)
+  const shown = lines.slice(0, isWhole ? fits : fits - 1)
+  const cells = column(inside, shown.length + Number(!isWhole), 32)
   const size = (cells[0]?.height ?? 0) > 24 && box.width > 190 && isWhole ? 17 : 14
-  const indent = (shown.at(-1)?.number ?? 0) > 9 ? 42 : 30
   return (
     <>
       <Card {...box} rx={8} />
@@ -72,19 +60,16 @@ export const Paper = memoByValue(function Paper(props: PaperProps) {
             </text>
           )
         return (
-          <g key={line.number} opacity={line.number > sent ? 0.55 : 1}>
-            {line.number === current && (
-              <rect className="df-current" x={box.x + 4} y={y} width={box.width - 8} height={height} rx={6} />
-            )}
+          <g key={line.number}>
             <text className="note" x={box.x + 12} y={y + height / 2} dy="0.35em">
               {line.number}
             </text>
             <Marked
               text={line.text}
               {...{ word, color, size }}
-              x={box.x + indent}
+              x={box.x + 30}
               y={y + height / 2}
-              width={box.width - indent - 8}
+              width={box.width - 38}
             />
           </g>
         )

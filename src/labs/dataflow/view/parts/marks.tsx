@@ -20,7 +20,7 @@ export function Tokens(props: {
   const pitch = Math.min(box.height + 4, box.width / Math.max(1, most))
   const { x, y, height } = box
   const right = Math.min(tally.count, tally.truth)
-  if (pitch < 9)
+  if (pitch < 13)
     return (
       <g style={{ color }}>
         <rect className="df-token" data-is="counted" {...{ x, y, height }} width={pitch * right} rx={3} />

@@ -12,12 +12,10 @@ interface JarsProps {
   box: Box
   jars: readonly Jar[]
   hasStamps: boolean
-  /** No line is open, so no replay will raise a count that is too low. */
-  isSettled: boolean
 }
 
 /** The store's counts, as tokens in jars. */
-export const Jars = memoByValue(function Jars({ box, jars, hasStamps, isSettled }: JarsProps) {
+export const Jars = memoByValue(function Jars({ box, jars, hasStamps }: JarsProps) {
   const height = box.height - 52
   const most = Math.max(4, ...jars.map(({ count, truth }) => Math.max(count, truth)))
   const each = Math.ceil(most / MOST_TOKENS)
@@ -28,8 +26,8 @@ export const Jars = memoByValue(function Jars({ box, jars, hasStamps, isSettled 
       <Plank x={box.x} y={box.y + height} width={box.width} />
       {jarBoxes(box, jars.length).map(({ x, width }, i) => {
         const jar = jars[i] as Jar
-        const isShort = isSettled && jar.count < jar.truth
-        const half = Math.min(42, width * 0.4)
+        const isShort = jar.count < jar.due
+        const half = Math.min(42, width * 0.46)
         return (
           <g
             key={jar.word}
@@ -41,7 +39,7 @@ export const Jars = memoByValue(function Jars({ box, jars, hasStamps, isSettled 
               className="df-jar"
               d={`M${5 - half} ${-height}v6l-5 6V-10q0 10 10 10H${half - 10}q10 0 10 -10V${12 - height}l-5 -6v-6`}
             />
-            <Stack {...{ jar, each, pitch, isShort }} width={2 * half - 10} />
+            <Stack {...{ jar, each, pitch }} width={2 * half - 8} />
             {jar.stamp !== null && <Lid jar={jar} y={-height} half={half} isTall={height > 120} />}
             <Caption jar={jar} isShort={isShort} width={width - 2} />
           </g>
@@ -51,36 +49,23 @@ export const Jars = memoByValue(function Jars({ box, jars, hasStamps, isSettled 
   )
 })
 
-function Stack({
-  jar: { count, truth },
-  each,
-  pitch,
-  width,
-  isShort,
-}: {
-  isShort: boolean
-  jar: Jar
-  each: number
-  pitch: number
-  width: number
-}) {
-  const right = Math.ceil(Math.min(count, truth) / each)
-  const tokens = tokensOf(
-    { count: right + Math.ceil(Math.max(0, count - truth) / each), truth: right + Number(isShort) },
-    isShort,
-  )
+function Stack({ jar: { count, due }, each, pitch, width }: { jar: Jar } & Record<'each' | 'pitch' | 'width', number>) {
+  const right = Math.ceil(Math.min(count, due) / each)
+  const tokensFor = (more: number) => right + Math.ceil(Math.max(0, more) / each)
+  const tokens = tokensOf({ count: tokensFor(count - due), truth: tokensFor(due - count) }, true)
   const token = { x: -width / 2, y: -pitch * 0.44, width, height: pitch * 0.88, rx: Math.min(12, pitch * 0.4) }
   return [...tokens.entries()].map(([n, is]) => (
     <g key={n} transform={`translate(0 ${-3 - (n + 0.5) * pitch})`}>
       <rect className="df-token" data-is={is} {...token} />
-      {is === 'extra' && pitch > 16 && <Label text={['twice', '!']} width={width - 2} weight={700} color="#171b24" />}
+      {is === 'missing' && pitch > 16 && <Label text={['owed', '✕']} width={width - 4} size={14} color="var(--bad)" />}
+      {is === 'extra' && pitch > 16 && <Label text={['extra', '+']} width={width - 2} weight={700} color="#171b24" />}
     </g>
   ))
 }
 
 function Caption({ jar, width, isShort }: { jar: Jar; isShort: boolean; width: number }) {
-  const { word, count, truth } = jar
-  const { text, color } = verdictOf(jar, isShort)
+  const { word, count, due: truth } = jar
+  const { text, color } = verdictOf({ count, truth }, isShort)
   return (
     <>
       <Label text={word} y={19} size={17} width={width} weight={640} color="currentColor" />
@@ -88,9 +73,9 @@ function Caption({ jar, width, isShort }: { jar: Jar; isShort: boolean; width: n
         text={[text, `${count} ≠ ${truth}`, `${count}`]}
         y={39}
         size={17}
-        width={width}
+        width={width - 6}
         weight={700}
-        color={color}
+        color={isShort ? 'var(--bad)' : color}
       />
     </>
   )
@@ -113,7 +98,7 @@ function Lid({ jar: { stamp, skips }, y, half, isTall }: { jar: Jar; y: number; 
       {skips !== null && (
         <Label
           {...words}
-          text={isTall ? ['repeat\nskipped', '↩'] : ['skipped', '↩']}
+          text={isTall ? ['repeat\nskipped', 'skip', '↩'] : ['skipped', 'skip', '↩']}
           lines={2}
           y={y + (isTall ? 48 : 36)}
           color="var(--ok)"

@@ -1,35 +1,38 @@
 import { cumsum, scaleLinear } from 'd3'
 import {
+  bent,
   type Box,
   clamp,
   curved,
   distance,
   edgeOf,
   type Layout,
+  middleOf,
   type Point,
   type Room,
   type Route,
   type Spot,
+  type Standing,
   straight,
 } from '../../../../ui/index.ts'
 import type { Hosts } from '../../protocol/messages.ts'
 import { standing } from '../parts/Cast.tsx'
+import { tiles, workersIn } from '../parts/layout.ts'
 
 type Station = Point & { r: number }
 
 export interface StormLayout extends Layout {
-  paper: Box
-  /** The place of each task. A worker stands at each of its tasks. */
+  tickets: Box
+  /** The place of each task. A worker stands at one of its tasks, and the others have a sign with its name. */
   stations: ReadonlyMap<string, Station>
   jars: Box
   /** The plank that the store and the client stand on. */
   shelf: (Point & { width: number }) | null
   /** The room of the store and its jars, for the checksum. */
   board: Box
-  /** For Nimbus and the workers without a station. */
-  others: Box
-  /** In free play, a larger place for them: below the acker's labels, and above the way of the acks. */
-  bench: Box | null
+  /** The workers without a station, and their room. */
+  spares: readonly string[]
+  bench: Box
   headings: { split: Point; count: Point }
   /** The way between two tasks. */
   wayOf(from: string, to: string): Route | undefined
@@ -37,7 +40,7 @@ export interface StormLayout extends Layout {
 
 const THREE = [0, 1, 2]
 
-export function layoutOf(hosts: Hosts, room: Room, hasChecksum: boolean, isFreePlay: boolean): StormLayout {
+export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[], hasChecksum: boolean): StormLayout {
   const {
     stations: list,
     crew,
@@ -45,37 +48,55 @@ export function layoutOf(hosts: Hosts, room: Room, hasChecksum: boolean, isFreeP
   } = room.narrow ? downwards(room) : hasChecksum ? besideChecksum(room) : across(room)
   const stations = new Map(list)
   const spots = new Map<string, Spot>(crew)
-  for (const [task, station] of stations) if (!spots.has(hosts[task] ?? '')) spots.set(hosts[task] ?? '', station)
+  for (const [i, id] of workersIn(processes).entries()) {
+    // A worker that gains tasks stays at its first one.
+    const tasks = [Object.keys(hosts)[i] ?? '', ...stations.keys()]
+    const [station] = tasks.flatMap((task) => (hosts[task] === id && stations.get(task)) || [])
+    if (station !== undefined) spots.set(id, station)
+  }
+  const spares = workersIn(processes).filter((id) => !spots.has(id))
+  for (const [i, { x, y, width, height }] of tiles(rest.bench, spares.length, 1.1).entries()) {
+    const r = Math.min(width * 0.38, height * 0.44)
+    spots.set(spares[i] ?? '', { x: x + width / 2, y: y + height - r, r })
+  }
   const wayOf = (from: string, to: string) => {
     const [a, b] = [stations.get(from), stations.get(to)]
     if (a === undefined || b === undefined) return undefined
+    if (from === 'acker')
+      return room.narrow || hasChecksum
+        ? undefined
+        : bent({ x: a.x + a.r, y: a.y - a.r / 2 }, { x: b.x + b.r, y: b.y + b.r / 2 }, -0.12)
     if (to === 'acker' && room.narrow) return straight(edgeOf(a, b), edgeOf(b, a, 12))
     if (to === 'acker' && hasChecksum) return reportWay(a, b, from.startsWith('split'))
     if (to === 'acker') return floorWay(a, b, room.height - 18)
-    if (room.narrow) return curved({ x: a.x, y: a.y + a.r }, { x: b.x, y: b.y - b.r }, 'y')
+    if (room.narrow)
+      return curved({ x: a.x, y: a.y + a.r + (from === 'spout' ? 24 : 0) }, { x: b.x, y: b.y - b.r }, 'y')
     return curved({ x: a.x + a.r, y: a.y }, { x: b.x - b.r, y: b.y })
   }
-  const bench = isFreePlay && !room.narrow && !hasChecksum ? benchOf(stations, room) : null
-  const powerAt = (id: string) => (spots.has(id) || room.narrow || bench ? undefined : { x: 0, y: -34 })
-  return { ...rest, stations, spots, bench, wayOf, powerAt, showsPower: !room.narrow }
+  const labels = [{ ...rest.tickets, ...middleOf(rest.tickets) }]
+  // A wall would leave a sign on another side than its worker.
+  const hasSideLetters = [...stations].some(([task, station]) => spots.get(hosts[task] ?? '') !== station)
+  return {
+    ...rest,
+    stations,
+    spots,
+    spares,
+    wayOf,
+    hasSideLetters,
+    labels,
+    showsPower: !room.narrow && spares.length < 4,
+  }
 }
 
-function benchOf(stations: ReadonlyMap<string, Station>, { height }: Room): Box | null {
-  const { x = 0, y = 0, r = 0 } = stations.get('acker') ?? {}
-  const [top, right] = [y + r + 52, (stations.get('split 2')?.x ?? 0) - r - 16]
-  const tall = height - 58 - top
-  return tall < 34 ? null : { x: x + 10, y: top, width: right - x - 10, height: tall }
-}
-
-/** Acks pass under the split tasks and the spout, and end below the acker's labels. */
+/** Acks pass under the split tasks. */
 function floorWay(from: Station, acker: Station, floor: number): Route {
   const x = from.x - from.r - 26
   return along([
     { x: from.x - from.r, y: from.y + from.r / 2 },
     { x, y: from.y + from.r },
     { x, y: floor },
-    { x: acker.x, y: floor },
-    { x: acker.x, y: acker.y + acker.r + 46 },
+    { x: acker.x + acker.r + 24, y: floor },
+    { x: acker.x + acker.r + 6, y: acker.y },
   ])
 }
 
@@ -101,7 +122,7 @@ export function along(corners: readonly Point[]): Route {
   return (share) => ({ ...place(share) })
 }
 
-type Boxes = Omit<StormLayout, 'spots' | 'stations' | 'wayOf' | 'bench'> & {
+type Boxes = Omit<StormLayout, 'spots' | 'stations' | 'wayOf' | 'spares'> & {
   stations: [string, Station][]
   crew: [string, Spot][]
 }
@@ -110,28 +131,31 @@ const bolt = (name: string, at: (task: number) => Station) =>
   THREE.map((task): [string, Station] => [`${name} ${task}`, at(task)])
 
 function across({ width, height }: Room): Boxes {
-  const aside = clamp(width * 0.18, 170, 260)
-  const r = clamp(height * 0.085, 22, Math.min(44, aside / 5.2))
-  const [split, count, left] = [aside + width * 0.09, width * 0.49, width * 0.55]
-  const rowAt = (task: number) => 30 + ((height - 40) * (task + 0.55)) / 3
+  const aside = clamp(width * 0.21, 206, 300)
+  const r = clamp(height * 0.08, 20, Math.min(44, width * 0.029))
+  const spout = aside + r + 12 + width * 0.026
+  const [split, count, left] = [spout + width * 0.105, width * 0.625 - r - 32, width * 0.625]
+  const rowAt = (task: number) => 22 + ((height - 34) * (task + 0.5)) / 3
+  const seat = clamp(height * 0.14, 36, 70)
   const top = clamp(height * 0.27, 74, 140)
   const lids = top + 22 + clamp((height - 240) / 5, 12, 36)
   return {
-    paper: { x: 14, y: 14, width: aside - 8, height: clamp(height * 0.3, 86, 150) },
+    tickets: { x: 12, y: 10, width: aside, height: height - seat - 50 },
     stations: [
       ...bolt('count', (task) => ({ x: count, y: rowAt(task), r })),
-      ['spout', { x: aside - r - 6, y: rowAt(1) + 4, r }],
-      ['acker', { x: 30 + r, y: rowAt(1) + 4, r }],
+      ['spout', { x: spout, y: rowAt(1), r }],
+      ['acker', { x: spout, y: rowAt(2), r }],
       ...bolt('split', (task) => ({ x: split, y: rowAt(task), r })),
     ],
     crew: [
+      ['m1', { x: spout, y: rowAt(0), r }],
       ['s1', { x: left + r + 24, y: top - r - 8, r }],
       ['c1', standing(width - 56, top - 8, top - 18)],
     ],
     jars: { x: left, y: lids, width: width - left - 12, height: height - lids - 6 },
     shelf: { x: left, y: top - 9, width: width - left - 12 },
     board: { x: left, y: 14, width: width - left - 14, height: height - 28 },
-    others: { x: 14, y: height - 50, width: aside + 20, height: 44 },
+    bench: { x: 16, y: height - seat - 28, width: aside - 8, height: seat },
     headings: { split: { x: split, y: 16 }, count: { x: count, y: 16 } },
   }
 }
@@ -144,7 +168,12 @@ function besideChecksum(room: Room): Boxes {
   const xOf = (task: string) => width * (columns[task.split(' ')[0] ?? ''] ?? 0)
   return {
     ...boxes,
-    stations: boxes.stations.map(([task, at]) => [task, { ...at, x: xOf(task), r: Math.min(at.r, width * 0.029) }]),
+    stations: boxes.stations.map(([task, at]) => [
+      task,
+      { ...at, x: xOf(task), y: task === 'acker' ? room.height / 2 + 5 : at.y },
+    ]),
+    crew: boxes.crew.map(([id, at]) => [id, id === 'm1' ? { ...at, x: xOf('spout') } : at]),
+    bench: { ...boxes.bench, width: width * 0.1 },
     board: { ...boxes.board, x: width * 0.57, width: width * 0.43 - 10 },
     headings: { split: { x: xOf('split'), y: 16 }, count: { x: xOf('count'), y: 16 } },
   }
@@ -161,25 +190,26 @@ function reportWay(from: Station, acker: Station, isSplit: boolean): Route {
 
 function downwards({ width, height }: Room): Boxes {
   const r = 19
-  const [split, count] = [106 + height * 0.07, 106 + height * 0.29]
+  const [split, count] = [150 + height * 0.07, 146 + height * 0.24]
   const columnAt = (task: number) => 80 + (task * (width - 170)) / 2
   const top = count + r + 14
   return {
-    paper: { x: 8, y: 6, width: width - 160, height: 68 },
+    tickets: { x: 6, y: 6, width: width - 12, height: 64 },
     stations: [
       ...bolt('count', (task) => ({ x: columnAt(task), y: count, r })),
-      ['spout', { x: width - 122, y: 36, r }],
-      ['acker', { x: width - 50, y: 36, r }],
+      ['spout', { x: 102, y: 100, r }],
+      ['acker', { x: 166, y: 100, r }],
       ...bolt('split', (task) => ({ x: columnAt(task), y: split, r })),
     ],
     crew: [
+      ['m1', { x: 38, y: 100, r }],
       ['s1', { x: width - 30, y: count - 8, r }],
-      ['c1', standing(width - 30, split + 18, 48)],
+      ['c1', standing(width - 30, split + 14, 38)],
     ],
-    jars: { x: 4, y: top + 16, width: width - 8, height: height - top - 20 },
+    jars: { x: 4, y: top + 8, width: width - 8, height: height - top - 10 },
     shelf: null,
     board: { x: 6, y: top - 6, width: width - 12, height: height - top },
-    others: { x: 8, y: 76, width: width - 190, height: 30 },
+    bench: { x: 200, y: 76, width: width - 206, height: 43 },
     headings: { split: { x: 28, y: split }, count: { x: 28, y: count } },
   }
 }

@@ -2,7 +2,6 @@ import { castName, type Micros, seconds } from '../../../../kit/index.ts'
 import {
   answerBubble,
   Bubble,
-  Cloud,
   Label,
   Machine,
   memoByValue,
@@ -159,19 +158,10 @@ const Figure = memoByValue(function Figure(
 /** The registry or its DNS: its servers on top of its catalogue. */
 export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged: boolean; isFrozen: boolean }) {
   const { lookup, servers, source: rows, delays } = view
-  const { source, server: size, road, grounds, spots } = street
+  const { source, server: size, road, grounds } = street
   const [hasIndex, isFree] = [useShows('index', false), useIsFreePlay()]
   const title = hasIndex ? [`foo, index ${view.index}`, `Index ${view.index}`] : ['Instances of foo', 'foo']
-  const cloud = spots.get(servers[0]?.id ?? '')
-  if (source === null)
-    return (
-      cloud && (
-        <>
-          <Cloud x={cloud.x} y={cloud.y + 18} size={0.85} />
-          <Label text="Registry" x={cloud.x} y={cloud.y + 2} weight={680} color={HELPER} />
-        </>
-      )
-    )
+  if (source === null) return <OnCloud {...{ view, street }} />
   const isDown = servers.every(({ status }) => status === 'down')
   const ttl = `TTL ${timeText(delays.dnsTtl)}`
   const [x, foot] = [source.x + source.width / 2, source.y + source.height]
@@ -213,6 +203,28 @@ export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged:
         size={17}
         weight={680}
       />
+    </>
+  )
+}
+
+function OnCloud({ view: { servers }, street: { spots, server: size, narrow } }: Drawn) {
+  const [first, last] = [spots.get(servers[0]?.id ?? ''), spots.get(servers.at(-1)?.id ?? '')]
+  if (first === undefined || last === undefined) return null
+  const [left, y] = [first.x - size * 0.7, first.y + size / 2]
+  return (
+    <>
+      <rect
+        x={left}
+        y={y - 2}
+        width={last.x + size * 0.7 - left}
+        height={narrow ? 18 : 22}
+        rx={11}
+        fill="var(--panel)"
+      />
+      <Label text="Registry" x={(first.x + last.x) / 2} y={y + (narrow ? 7 : 9)} size={narrow ? 13 : 15} weight={680} />
+      {servers.map(({ id, status, leads }) => (
+        <Keeper key={id} {...{ id, status, leads, size }} isMerged={false} />
+      ))}
     </>
   )
 }

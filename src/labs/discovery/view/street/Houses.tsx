@@ -62,7 +62,7 @@ export function Houses({ view, street, world, dispatch }: HousesProps) {
                 count={balancers[0]?.list.find((one) => one.address === address)?.open ?? 0}
               />
             </StagePart>
-            {instance?.agent && street.spots.has(instance.agent.id) && (
+            {instance?.agent && street.hasAgents && (
               <StagePart name="agents">
                 <Agent
                   agent={{ ...instance.agent, syncIn: null }}

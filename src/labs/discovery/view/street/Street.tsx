@@ -16,12 +16,13 @@ import {
   useShows,
 } from '../../../../ui/index.ts'
 import { generationAt } from '../../protocol/rules.ts'
-import { apart, quorate } from '../../view-model/reach.ts'
+import { quorate } from '../../view-model/reach.ts'
 import type { DiscoveryView } from '../../view-model/view-types.ts'
 import { Booths, Source, Verdict } from './Booths.tsx'
 import { Houses } from './Houses.tsx'
 import type { StreetLayout } from './places.ts'
 import { type Cast, leastRoom, layoutOf } from './layout.ts'
+import { Roads } from './Roads.tsx'
 import { looksFor } from './routes.ts'
 import { Rules, Tries } from './Rules.tsx'
 
@@ -32,10 +33,9 @@ const noIsland = () => null
 /** The callers with their lists, whoever tells them the addresses, and a house for each address. */
 export function Street(props: LabProps<DiscoveryView>) {
   const { view, at, world, dispatch } = props
-  const cast = useCast(view)
+  const cast = useCast(view, world.cuts.length > 0)
   const hasProbes = usePicture() === undefined
   const isFree = useIsFreePlay()
-  const fenced = isFree ? apart(view, world) : []
   const key = JSON.stringify(cast)
   const layout = useCallback((room: Room) => layoutOf(JSON.parse(key) as Cast, room), [key])
   return (
@@ -49,11 +49,11 @@ export function Street(props: LabProps<DiscoveryView>) {
         hasProbes,
       )}
       island={noIsland}
-      cuts={fenced.length > 0 ? 'own' : 'drawn'}
       least={(narrow) => leastRoom(cast, narrow)}
       under={(street) => (
         <>
           <Scenery street={street} hasTitle={!cast.hasAgents && cast.lookup === 'hardcoded'} />
+          {cast.lookup === 'balancer' && <Roads {...{ view, street }} />}
           <Links {...{ view, street }} />
         </>
       )}
@@ -78,9 +78,6 @@ export function Street(props: LabProps<DiscoveryView>) {
               />
             </StagePart>
           )}
-          {fenced.map((id) => (
-            <Fence key={id} {...{ id, street }} />
-          ))}
           <StagePart name="strip">
             <Strip view={view} box={street.strip} now={at} narrow={street.narrow} />
           </StagePart>
@@ -90,31 +87,23 @@ export function Street(props: LabProps<DiscoveryView>) {
   )
 }
 
-/** The sides of a cut are mixed along the street, so no single line can part them. */
-function Fence({ id, street: { homes, spots, server } }: { id: string; street: StreetLayout }) {
-  const [home, spot] = [homes.get(id), spots.get(id)]
-  if (spot === undefined) return null
-  const size = 'r' in spot ? server - 4 : spot.width
-  const { x, y, width, height } = home ?? { x: spot.x, y: spot.y + size / 2, width: size, height: size }
-  return (
-    <rect className="sd-fence" x={x - width / 2 - 3} y={y - height - 3} width={width + 6} height={height + 6} rx={8} />
-  )
-}
-
 const idsOf = (all: readonly { id: string }[]) => all.map(({ id }) => id)
 
-function useCast({ lookup, callers, balancers, servers, instances, plots }: DiscoveryView): Cast {
+function useCast({ lookup, callers, balancers, servers, instances, plots }: DiscoveryView, isCut: boolean): Cast {
   // Stories and experiments draw the registry's own parts only in its topic.
   const [picture, isExperiment] = [usePicture(), useInputs(({ plain }) => plain === 'on')]
   const isDetailed = lookup === 'watch' || (picture === undefined && !isExperiment)
-  const hasSource = useShows('source', lookup !== 'balancer') && lookup !== 'hardcoded'
+  const isFree = useIsFreePlay()
+  const hasSource = useShows('source', isFree || lookup !== 'balancer') && lookup !== 'hardcoded'
   return {
     lookup,
     plots,
+    isCut,
     callers: idsOf(callers),
     balancers: idsOf(balancers),
     servers: hasSource ? idsOf(servers) : [],
-    isMerged: !useShows('servers', isDetailed) && servers.every(({ status }) => status === servers[0]?.status),
+    isMerged:
+      !useShows('servers', isDetailed) && !isFree && servers.every(({ status }) => status === servers[0]?.status),
     addresses: instances.map(({ address }) => address),
     hasAgents:
       useShows('agents', isDetailed) &&
@@ -127,11 +116,11 @@ function useCast({ lookup, callers, balancers, servers, instances, plots }: Disc
 }
 
 const Scenery = memo(function Scenery({ street, hasTitle }: { street: StreetLayout; hasTitle: boolean }) {
-  const { grounds, road, bend, narrow, strip, houses } = street
+  const { grounds, road, fork, bend, narrow, strip, houses } = street
   const { width, y: height } = strip
   const [hasRules, hasTries] = [useShows('rules', false), useShows('tries', false)]
   const [upper, lower] = grounds.map((y) => y + road / 2)
-  const way = narrow ? `M0 ${upper}H${bend}V${lower}H0` : `M0 ${lower}H${width}`
+  const way = narrow ? `M0 ${upper}H${bend}V${lower}H0` : `M0 ${lower}H${fork ?? width}`
   const [first, last] = [
     [...houses.values()][0],
     houses.get([...houses.keys()].findLast((one) => generationAt(one) === 0) ?? ''),
@@ -143,7 +132,7 @@ const Scenery = memo(function Scenery({ street, hasTitle }: { street: StreetLayo
       {hasTitle && !narrow && !hasTries && (
         <Tree x={width * 0.36} y={grounds[0] - 4} size={Math.min(height / 300, width / 900)} />
       )}
-      <path className="sd-road" d={way} strokeWidth={road} />
+      <path className="sd-road" d={way} strokeWidth={fork === null ? road : road / 2.5} />
       <path className="sd-road-line" d={way} />
       {hasTitle && !narrow && first && last && (
         <Label
@@ -166,10 +155,8 @@ function Links({
   view: DiscoveryView
   street: StreetLayout
 }) {
-  const hub = (servers.find(({ leads }) => leads) ?? servers[0])?.id ?? ''
-  const agents = instances.flatMap(({ agent }) =>
-    agent && !street.narrow && street.spots.has(agent.id) ? [agent] : [],
-  )
+  const hub = (servers.find(({ leads }) => leads) ?? servers.find(({ status }) => status === 'up'))?.id ?? ''
+  const agents = instances.flatMap(({ agent }) => (agent && !street.narrow && street.hasAgents ? [agent] : []))
   const isUp = servers.some(({ status }) => status === 'up')
   if (!street.spots.has(hub) || !isUp) return null
   return [...agents, ...(lookup === 'balancer' ? balancers : callers)].map((one) => {

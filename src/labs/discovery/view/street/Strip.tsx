@@ -10,7 +10,10 @@ const SPANS = [5, 10, 20, 40, 60, 120, 300, 600, 1200, 1800, 3600].map((span) =>
 /** The axis is long enough from the start for what this method usually takes. */
 function spanOf({ lookup, delays, toll: { outage, failed } }: DiscoveryView, now: Micros): Micros {
   const usual = { hardcoded: 20, balancer: 10, watch: 5, dns: 20, configured: 0 }[lookup]
-  const end = lookup === 'dns' || outage?.endedAt === null ? now : Math.max(outage?.endedAt ?? 0, failed.last)
+  const end =
+    lookup === 'dns' || outage?.endedAt === null || (lookup === 'balancer' && outage === null)
+      ? now
+      : Math.max(outage?.endedAt ?? 0, failed.last)
   const needed = Math.max(lookup === 'configured' ? delays.fileEvery : seconds(usual), end - (outage?.diedAt ?? 0))
   return SPANS.find((span) => span >= needed) ?? seconds(3600) * Math.ceil(needed / seconds(3600))
 }
@@ -25,12 +28,15 @@ function failedWords({ toll: { outage, failed }, balancers }: DiscoveryView, isF
   return isBlocked ? [`failed at lb1 ${since}`, 'failed at lb1'] : [`failed ${since}`, since, plain]
 }
 
-/** The time since the latest death, with a tick for each failed request and each DNS lookup. */
+/** The time since the latest death, with a tick for each failed request, each served one behind a load balancer, and each DNS lookup. */
 export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Box; now: Micros; narrow: boolean }) {
-  const { outage, failed, lookups } = view.toll
+  const { outage, failed, served, lookups } = view.toll
   const isFree = useIsFreePlay()
   const rows = [
     { name: failedWords(view, isFree), ticks: failed, color: 'var(--bad)' },
+    ...(view.lookup === 'balancer' && isFree
+      ? [{ name: outage ? ['served since then', 'served'] : ['served'], ticks: served, color: 'var(--ok)' }]
+      : []),
     ...(view.lookup === 'dns'
       ? [{ name: [lookups.count === 1 ? 'new lookup' : 'new lookups'], ticks: lookups, color: HELPER }]
       : []),
@@ -38,6 +44,7 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
   const { width, height } = box
   const left = narrow ? 12 : Math.min(330, width * 0.3) - 30
   const [origin, top] = [outage?.diedAt ?? 0, narrow ? 28 : 1]
+  const end = origin + spanOf(view, now)
   const most = Math.max(30, ...rows.map(({ ticks }) => ticks.count))
   const gauge = (i: number): Box =>
     narrow
@@ -47,26 +54,29 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
     <g transform={`translate(${box.x} ${box.y})`}>
       <rect width={width} height={height} fill="var(--panel)" />
       {rows.map(({ name, ticks, color }, i) => (
-        <g key={color} data-gauge={i === 0 ? 'failed' : 'lookups'}>
+        <g key={color} data-gauge={i === 0 ? 'failed' : ticks === served ? 'served' : 'lookups'}>
           <Gauge {...{ name, color }} box={gauge(i)} count={ticks.count} most={rows.length > 1 ? most : null} />
         </g>
       ))}
       <TimeLanes
         box={{ x: left, y: top, width: width - left - 16, height: height - top - 1 }}
         origin={origin}
-        domain={[origin, origin + spanOf(view, now)]}
+        domain={[origin, end]}
         moments={[outage && { at: origin, to: outage.endedAt ?? now, color: 'var(--bad)' }, ...momentsOf(view, now)]}
-        lanes={rows.map(({ ticks, color }) => laneOf(ticks, color))}
+        lanes={rows.map(({ ticks, color }) => laneOf(ticks, color, end))}
       />
     </g>
   )
 }
 
 /** Events beyond those that were kept are drawn as one block. */
-const laneOf = ({ times, count, last }: Ticks, color: string) => ({
+const laneOf = ({ times, count, last }: Ticks, color: string, end: Micros) => ({
   id: color,
-  marks: times.map((at) => ({ at, color, shape: 'tick' as const })),
-  spans: count > times.length ? [{ from: times.at(-1) ?? last, to: last, color }] : undefined,
+  marks: times.filter((at) => at <= end).map((at) => ({ at, color, shape: 'tick' as const })),
+  spans:
+    count > times.length && times.every((at) => at < end)
+      ? [{ from: times.at(-1) ?? last, to: Math.min(last, end), color }]
+      : undefined,
 })
 
 function Gauge(props: { box: Box; name: string[]; count: number; color: string; most: number | null }) {

@@ -18,6 +18,7 @@ export interface Cast {
   /** The present address of each instance. */
   addresses: readonly string[]
   hasAgents: boolean
+  isCut: boolean
   hasStrip: boolean
   hasFreePlot: boolean
 }
@@ -38,8 +39,10 @@ export function leastRoom(cast: Cast, narrow: boolean) {
 export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLayout {
   const stripHeight = cast.hasStrip ? (narrow ? 92 : height < 350 ? 70 : 88) : 0
   const bottom = height - stripHeight
-  const unit = narrow ? clamp((bottom - 60) / 400, 0.68, 0.9) : clamp(Math.min(bottom / 325, width / 940), 0.66, 1.3)
-  const road = Math.round(narrow ? 14 : 28 * unit)
+  const hasFan = isBalanced(cast) && !narrow
+  const tall = hasFan ? (cast.servers.length > 0 ? 400 : 345) : 325
+  const unit = narrow ? clamp((bottom - 60) / 400, 0.68, 0.9) : clamp(Math.min(bottom / tall, width / 940), 0.66, 1.3)
+  const road = Math.round(narrow ? 14 : (hasFan ? 60 : 28) * unit)
   const ground = bottom - NAMES - road
   const small = Math.max(36, Math.round(44 * unit))
   const wall = Math.round(narrow ? 124 * unit : 156 * unit)
@@ -54,6 +57,8 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLay
     grounds: [upper, ground],
     bend: width - 13,
     road,
+    fork: null,
+    hasAgents: cast.hasAgents,
     small,
     narrow,
     server: narrow || !cast.isMerged ? small : Math.round(66 * unit),
@@ -65,6 +70,8 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLay
   placeBooths(street, cast, { x: narrow ? 4 : 16, y: 8, width: left, height: upper - 8 }, unit)
   const from = narrow ? 2 : left + 28
   placeHouses(street, cast, { x: from, y: ground - wall, width: width - from - (narrow ? 20 : 12), height: wall })
+  if (hasFan) street.fork = (street.booths.get(cast.balancers.at(-1) ?? '')?.x ?? 0) + 16
+  if (!hasSheet(cast)) placeOnCloud(street, cast, narrow ? 26 : from + 110)
   return {
     ...street,
     showsPower: true,
@@ -75,8 +82,9 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLay
 }
 
 /** The small robots stand too close for a button at their side, so it is above them where the sky has room. */
-function powerOf({ spots, narrow, small, server }: Street, id: ProcessId): Point | undefined {
+function powerOf({ spots, narrow, small, server, source }: Street, id: ProcessId): Point | undefined {
   const spot = spots.get(id)
+  if (source === null && id.startsWith('r') && !narrow) return { x: -server / 2 - 10, y: -server / 3 }
   const lift = id.startsWith('r') ? server / 2 + 26 : small / 2 + 18
   return spot && 'r' in spot && spot.r < small / 2 && !narrow && spot.y > lift + 16 ? { x: 0, y: -lift } : undefined
 }
@@ -102,7 +110,9 @@ function placeBooths(street: Street, cast: Cast, box: Box, unit: number): void {
     const isCaller = cast.callers.includes(id)
     const slots = isCaller && isBalanced(cast) ? cast.balancers.length : cast.addresses.length
     const foot = hasCountdown(cast) ? COUNTDOWN : 0
-    const full = narrow ? 34 * (cell.width > 150 ? 1.4 : 0.85) : 76 * unit
+    const full = narrow
+      ? 34 * (cell.width > 150 && (hasSheet(cast) || cast.servers.length === 0) ? 1.4 : 0.85)
+      : 76 * unit
     const across = isCaller ? full : Math.max(36, full * 1.05)
     const size = isCaller ? across * (isBeside ? 2 : slots > 4 ? 0.9 : 1.15) : across * (isBeside ? 1 : 0.8)
     const most = isCaller && isBalanced(cast) ? 116 : 170 * Math.max(0.75, unit)
@@ -118,7 +128,14 @@ function placeBooths(street: Street, cast: Cast, box: Box, unit: number): void {
   }
   const last = cells.at(-1) as Box
   if (hasSheet(cast)) placeSource(street, cast, last, unit)
-  else for (const id of cast.servers) spots.set(id, { x: last.x + last.width * 0.7, y: 32, r: 20 })
+}
+
+/** Behind a load balancer, the registry stands in the sky, without its catalogue. */
+function placeOnCloud(street: Street, { servers }: Cast, left: number): void {
+  const size = street.narrow ? 32 : street.small
+  street.server = size
+  for (const [i, id] of servers.entries())
+    street.spots.set(id, { x: left + i * (size + (street.narrow ? 6 : 44)), y: size * 0.8 + 4, r: size / 2 })
 }
 
 /** The servers stand on top of their catalogue. */
@@ -161,8 +178,11 @@ function placeHouses(street: Street, cast: Cast, box: Box): void {
     const [id, house] = [processAt(address), street.houses.get(address) as House]
     const agent = `m${numberOf(id)}`
     street.homes.set(id, house).set(agent, house)
-    spots.set(id, { x: house.x, y: house.y - house.robot / 2, width: house.robot, height: house.robot })
+    const spot = { x: house.x, y: house.y - house.robot / 2, width: house.robot, height: house.robot }
+    spots.set(id, spot)
     const x = house.hasWords ? house.x - house.width / 2 + small * 0.45 : house.x
     if (cast.hasAgents) spots.set(agent, { x, y: house.y - house.height - small / 2, r: small * 0.42 })
+    // A cut parts machines. Where the agent is not drawn, its instance marks the machine's side.
+    else if (cast.isCut) spots.set(agent, spot)
   }
 }

@@ -42,11 +42,14 @@ export interface Street {
   grounds: readonly [number, number]
   bend: number
   road: number
+  /** Where the road fans out behind the load balancers, if there is room for that. */
+  fork: number | null
   /** The size of an agent, and of a registry server. */
   small: number
   server: number
   strip: Box
   narrow: boolean
+  hasAgents: boolean
 }
 
 export type StreetLayout = Layout & Street

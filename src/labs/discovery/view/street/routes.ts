@@ -22,7 +22,22 @@ function along(points: readonly Point[]): Route {
   }
 }
 
-function byRoad({ road, bend }: Street, from: Point, to: Point): Route {
+/** The corners of a house's own road. The farthest house has the lowest, so that no two cross. */
+export function branchTo({ fork, road, houses }: Street, door: Point): Point[] {
+  const index = [...houses.values()].findIndex(({ x }) => x === door.x)
+  if (fork === null || index < 0) return []
+  const y = door.y + (road * (index + 0.8)) / (houses.size + 0.3)
+  return [
+    { x: fork, y: door.y + road / 2 },
+    { x: fork + road, y },
+    { x: door.x, y },
+  ]
+}
+
+function byRoad(street: Street, from: Point, to: Point): Route {
+  const { road, bend } = street
+  const branch = branchTo(street, to)
+  if (branch.length > 0) return along([from, { x: from.x, y: from.y + road / 2 }, ...branch, to])
   const [a, b] = [from.y + road / 2, to.y + road / 2]
   const turn = a === b ? [] : [a, b].map((y) => ({ x: bend, y }))
   return along([from, { x: from.x, y: a }, ...turn, { x: to.x, y: b }, to])
@@ -53,7 +68,7 @@ export function routeOf(street: Street, from: ProcessId, to: ProcessId): Route |
   if (from.startsWith('r') && to.startsWith('r')) return null
   if (home !== undefined && home === homes.get(to)) {
     const [a, b] = [spots.get(from), spots.get(to)]
-    return a && b ? bent(a, b, (Math.sign(a.y - b.y) * home.width) / 2 / distance(a, b)) : null
+    return a && b && street.hasAgents ? bent(a, b, (Math.sign(a.y - b.y) * home.width) / 2 / distance(a, b)) : null
   }
   const xOf = (id: ProcessId) => (spots.get(id) ?? homes.get(id))?.x ?? 0
   // On a phone the houses lie below the catalogue, so their reports reach its foot.
@@ -104,7 +119,7 @@ export const looksFor =
         }
       }
       case 'Alive':
-        return hasProbes && street.spots.has(from) ? { icon: HEART, color: HELPER } : null
+        return hasProbes && street.hasAgents ? { icon: HEART, color: HELPER } : null
       case 'KeepAlive':
       case 'Heartbeat':
         return { icon: HEART, color: HELPER }

@@ -2,6 +2,7 @@ import {
   cutOff,
   type Headline,
   obstacle,
+  phasesInOrder,
   repairs,
   type Situation,
   type SuggestionContext,
@@ -14,20 +15,19 @@ import { type ElectionConfig, MISSED_HEARTBEATS } from '../../protocol/config.ts
 import type { Operation, Outcome } from '../../protocol/state.ts'
 import { starts, writeButton } from '../../view-model/controls.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
-import { all, costOf, few } from './words.ts'
+import { all, costOf, few, obstacleBetween } from './words.ts'
+import { bullyPhases } from './phases.ts'
 
 const RULE = 'A bully leads if no higher server answers in time.'
+const ELECTING = 'An election is under way. A server leads if no higher one answers.'
 
 export function ofBully(view: ElectionView, context: SuggestionContext): Situation {
   const { servers, holders } = view
   const { world, done, mayBegin } = context
   const running = servers.filter(({ status }) => status === 'up')
+  const orphans = orphaned(view, running, world)
   const told =
-    rivals(view, world) ??
-    outranked(running, world) ??
-    electing(running, world) ??
-    orphaned(view, running, world) ??
-    settled(view, context)
+    rivals(view, world) ?? outranked(running, world) ?? electing(running, world) ?? orphans ?? settled(view, context)
   const mends = repairs(world, told.about)
   const unwritten = holders.findLast(
     (id) => !done.some((one) => one.type === 'invoke' && one.client === id.replace('n', 'c')),
@@ -39,6 +39,7 @@ export function ofBully(view: ElectionView, context: SuggestionContext): Situati
   const crash = [{ type: 'crash', process: holders[0] ?? '' } as const, ...starts(view, ['n1'])]
   return {
     ...told,
+    phases: phasesInOrder(bullyPhases(view, context, orphans?.state === 'waiting'), ['notice']),
     suggestions: [
       ...(told.state === 'stuck' ? mends : []),
       told.state !== 'calm' &&
@@ -65,7 +66,7 @@ function rivals({ holders, blame }: ElectionView, world: WorldView): Headline | 
   const both = `${few(holders)} lead at the same time`
   if (blame === 'mistake')
     return { state: 'broken', text: `${both}.`, why: `${RULE} With this mistake, it asks only the next one.` }
-  const cause = obstacle(world, holders.at(-1) ?? '', holders[0] ?? '')
+  const cause = obstacleBetween(world, holders.at(-1) ?? '', holders[0] ?? '')
   const loses = 'Both accept writes. When they meet, the lower one steps down, and its data is replaced.'
   if (cause !== null)
     return {
@@ -86,6 +87,7 @@ function outranked(running: readonly ServerView[], world: WorldView): Headline |
   if (id === undefined) return null
   return {
     state: 'stuck',
+    isRoutine: true,
     text: `${id} can neither lead nor follow: ${best(id)} outranks it, and ${best(best(id))} is cut off from it.`,
     why: `${best(id)} answers each election of ${id} with “ok”, but never wins. So ${id} waits for a winner, and starts again.`,
   }
@@ -102,17 +104,17 @@ function electing(running: readonly ServerView[], world: WorldView): Headline | 
     return {
       state: 'waiting',
       waitsUntil: answer.dueAt,
-      text: `${id} waits for an “ok” from a higher server. None can answer, so it will lead.`,
+      text: ELECTING,
       why: `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`,
     }
   if (result && !world.flights.some(({ type }) => type === 'Coordinator'))
     return {
       state: 'waiting',
       waitsUntil: result.dueAt,
-      text: `${id} got an “ok”, and waits to hear of the winner.`,
+      text: ELECTING,
       why: 'A higher server has taken over the election. If no winner speaks before the timer expires, it starts again.',
     }
-  return { state: 'busy', text: 'An election is under way. Each server asks all higher ones.', why: RULE }
+  return { state: 'busy', text: ELECTING, why: RULE }
 }
 
 /** Servers whose leader sends them no heartbeats. */
@@ -120,14 +122,14 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
   const causeOf = ({ id, leader }: ServerView) =>
     leader === null
       ? null
-      : (obstacle(world, id, leader) ?? (holders.includes(leader) ? null : `${leader} leads no more`))
+      : (obstacleBetween(world, id, leader) ?? (holders.includes(leader) ? null : `${leader} leads no more`))
   const orphans = running.filter((one) => one.leader !== one.id && causeOf(one) !== null)
   const [first] = orphans
   if (first === undefined) return null
   const news = world.flights.find(
     ({ type, from, to }) => type === 'Coordinator' && to === first.id && !obstacle(world, from, to),
   )
-  if (news) return { state: 'busy', text: `${news.from} has won, and tells the lower servers.`, why: RULE }
+  if (news) return { state: 'busy', text: ELECTING, why: RULE }
   const ids = orphans.map(({ id }) => id)
   const text = `${causeOf(first)}, but ${all(ids, 'has', 'have')} not noticed yet.`
   const due = ids.flatMap((id) => timerOf(world, id, 'silence')?.dueAt ?? [])
@@ -147,14 +149,16 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
     const [operation, outcome] = [request.operation as Operation, request.outcome as Outcome | undefined]
     const via = operation.via ?? world.processes.find(({ id }) => id === request.client)?.beside ?? ''
     const [asked, cause] = [`${who(request.client)}’s ${operation.type}`, obstacle(world, request.client, via)]
-    if (cause !== null && request.verdict !== 'ok')
+    const isMoving = world.flights.some(({ type, to }) => type === 'Answer' || (type === 'Call' && to !== via))
+    if (cause !== null && (request.verdict === 'open' || (outcome === undefined && !isMoving)))
       return {
         state: 'stuck',
         about: [via],
         text: `${asked} gets no answer: ${cause}.`,
         why: 'A client asks only its own server, and gives up after a timeout.',
       }
-    if (outcome === undefined) return { state: 'busy', text: `${asked} goes to the leader ${leader}.`, why }
+    if (outcome === undefined)
+      return { state: 'busy', text: `${asked} needs an answer from the leader ${leader}.`, why }
     if (outcome.type === 'saved' && outcome.by === leader)
       return {
         state: 'calm',

@@ -1,9 +1,8 @@
 import {
-  asCause,
   crashOf,
   type Headline,
   listOf,
-  obstacle,
+  phasesInOrder,
   repairs,
   type Situation,
   type SuggestionContext,
@@ -13,7 +12,8 @@ import {
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { hindrance, starts } from '../../view-model/controls.ts'
 import type { ElectionView, Hop } from '../../view-model/view-types.ts'
-import { all, costOf, few, unread } from './words.ts'
+import { all, costOf, few, obstacleBetween, unread } from './words.ts'
+import { lockPhases } from './phases.ts'
 
 const RULES: Record<string, string> = {
   central: 'The manager m1 grants the lock to one server at a time.',
@@ -21,17 +21,16 @@ const RULES: Record<string, string> = {
   ricartAgrawala: 'A server may enter once every other server has replied.',
 }
 
-export function ofLock(view: ElectionView, { world, done, events }: SuggestionContext): Situation {
+export function ofLock(view: ElectionView, context: SuggestionContext): Situation {
+  const { world, done } = context
   const { servers, holders, manager } = view
   const told = tell(view, world)
   const mends = repairs(world, told.about)
   const free = servers.filter((server) => hindrance(server) === null).map(({ id }) => id)
   const victim = holders[0] ?? manager?.id ?? free[Math.floor(free.length / 2)]
-  // The loss may be older than the user's last action.
-  const actions = events.filter(({ tone, command }) => tone === 'user' && command !== 'act').slice(-2)
   return {
     ...told,
-    ...(told.isHopeless && { causes: actions.map(asCause) }),
+    phases: phasesInOrder(lockPhases(view, context, told.state === 'stuck'), ['before']),
     suggestions: [
       ...(told.state === 'stuck' ? mends : []),
       done.length > 0 &&
@@ -57,13 +56,14 @@ function tell(view: ElectionView, world: WorldView): Headline {
     const text = `${few(holders)} are inside at the same time.`
     return view.blame === 'mistake' ? { state: 'broken', text, why } : { state: 'calm', tone: 'allowed', text, why }
   }
+  const turns = `${all(round.starters, 'has', 'have')} asked for the lock. One server at a time may enter.`
   const inside = servers.find(({ lock }) => lock.phase === 'inside')
   const leave = inside && timerOf(world, inside.id, 'leave')
   if (inside && leave)
     return {
       state: 'waiting',
       waitsUntil: leave.dueAt,
-      text: `${inside.id} is inside${waits ? `, and ${waits}` : ''}.`,
+      text: turns,
       why: `${why} The holder leaves after a fixed time.`,
     }
   if (inside)
@@ -75,7 +75,7 @@ function tell(view: ElectionView, world: WorldView): Headline {
     }
   const halted = unread(view, world) ?? (round.isStuck ? inVain(view, waiting, world) : lostLock(view, world))
   if (halted !== null) return halted
-  if (waits !== null) return { state: 'busy', text: `${waits} for ${awaited(view)}.`, why }
+  if (waits !== null || world.flights.some(({ type }) => type === 'Release')) return { state: 'busy', text: turns, why }
   const stopped = world.processes.find(({ status }) => status !== 'up')
   if (stopped || world.cuts.length > 0) {
     const fault = stopped ? `${stopped.id} is ${stopped.status}` : 'the network is cut'
@@ -89,22 +89,24 @@ function tell(view: ElectionView, world: WorldView): Headline {
   return { state: 'calm', tone: 'good', text: `The critical section is free again. That took ${costOf(view)}.`, why }
 }
 
-const awaited = ({ algorithm }: ElectionView): string =>
-  algorithm === 'token' ? 'the token' : algorithm === 'central' ? 'the manager’s grant' : 'the replies of the others'
-
 /** Servers wait, and nothing moves. A restart helps only if no message is lost. */
 function inVain(view: ElectionView, waiting: readonly string[], world: WorldView): Headline {
   const { algorithm, round, servers } = view
   const why = `${RULES[algorithm]} No server has a timeout, and a lost message is never sent again.`
   const waits = all(waiting, 'waits', 'wait')
   const losses = round.hops.filter(({ fate }) => fate === 'lost')
-  const lost = losses.at(-1)
+  const lost =
+    losses.findLast(({ type, from, to }) => waiting.includes(type === 'Request' ? from : to)) ?? losses.at(-1)
   const down = servers.find(({ status, lock }) => status === 'down' && (lock.hasToken || lock.deferred.length > 0))
   if (lost === undefined && down !== undefined)
     return { state: 'stuck', about: [down.id], text: `${waits} for ${down.id}, which is down.`, why }
   const renewal = newToken(world)
   if (renewal !== null) return renewal
-  const cause = lost && obstacle(world, lost.from, lost.to)
+  // Neither a pause nor its sender's crash loses a message.
+  const processes = world.processes.map((one) =>
+    one.id === lost?.to && one.status === 'down' ? one : { ...one, status: 'up' as const },
+  )
+  const cause = lost && obstacleBetween({ ...world, processes }, lost.from, lost.to)
   const what = lost
     ? `${lost.from}’s ${lost.type.toLowerCase()} to ${lost.to} was lost`
     : 'a message that it needs will never come'

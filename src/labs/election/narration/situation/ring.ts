@@ -1,15 +1,29 @@
-import { blockerOf, crashOf, obstacle, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
+import {
+  blockerOf,
+  crashOf,
+  phasesInOrder,
+  repairs,
+  type Situation,
+  type SuggestionContext,
+} from '../../../../kit/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { starts } from '../../view-model/controls.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
-import { all, costOf, few, unread } from './words.ts'
+import { all, costOf, few, obstacleBetween, unread } from './words.ts'
+import { ringPhases } from './phases.ts'
+import { isSkipped } from '../../view-model/skips.ts'
 
-export function ofRing(view: ElectionView, context: SuggestionContext): Situation {
+export const ofRing = (view: ElectionView, context: SuggestionContext): Situation => ({
+  ...tell(view, context),
+  phases: phasesInOrder(ringPhases(view, context), ['lap']),
+})
+
+function tell(view: ElectionView, context: SuggestionContext): Situation {
   const { holders, round } = view
   const { world } = context
   const suggestions = experiments(view, context)
   if (holders.length > 1 && world.flights.length === 0) {
-    const cut = holders.flatMap((a) => holders.map((b) => obstacle(world, a, b))).find(Boolean)
+    const cut = holders.flatMap((a) => holders.map((b) => obstacleBetween(world, a, b))).find(Boolean)
     const why = `Each has seen its own id come back, because the ring passed over the other.${cut ? ' A server beyond a cut looks dead. Healing alone changes nothing: it takes a new election.' : ''}`
     const state = view.blame === 'mistake' ? 'broken' : 'calm'
     return {
@@ -22,15 +36,8 @@ export function ofRing(view: ElectionView, context: SuggestionContext): Situatio
   }
   const halted = unread(view, world) ?? (round.isStuck ? stuck(view, context) : null)
   if (halted !== null) return halted
-  const flight = world.flights.findLast(({ type }) => type === 'Elected') ?? world.flights[0]
-  if (flight !== undefined) {
-    const best = Math.max(0, ...round.hops.filter(({ fate }) => fate === 'flying').map(({ id }) => id))
-    const text =
-      flight.type === 'Elected'
-        ? `The id ${best} has won. The news goes once around.`
-        : `The ids travel clockwise. The highest under way is ${best}.`
-    return { state: 'busy', text, why: RULE, suggestions }
-  }
+  if (world.flights.length > 0)
+    return { state: 'busy', text: 'The ids travel clockwise. The one that comes back wins.', why: RULE, suggestions }
   return atRest(view, context, suggestions)
 }
 
@@ -57,7 +64,7 @@ function atRest(view: ElectionView, context: SuggestionContext, suggestions: Sit
     return calm(`${leader} leads, but ${all(unaware, 'does', 'do')} not know it.`, forgets)
   }
   const broken = view.ring
-    .map((id, i) => obstacle(world, id, view.ring[(i + 1) % view.ring.length] ?? id))
+    .map((id, i) => obstacleBetween(world, id, view.ring[(i + 1) % view.ring.length] ?? id))
     .find(Boolean)
   if (broken && (world.config as ElectionConfig).skipDead) {
     const skips = 'A server that cannot reach its successor sends to the next one.'
@@ -71,19 +78,33 @@ const ONE_FAULT = 'The winning id must pass every server, so one crash or one cu
 
 const downIn = ({ servers }: ElectionView) => servers.flatMap(({ id, status }) => (status === 'down' ? id : []))
 
-function stuck(view: ElectionView, context: SuggestionContext): Situation {
-  const lost = view.round.hops.findLast(({ fate }) => fate === 'lost')
+/** Where the election's last id ended. */
+function deadEnd(view: ElectionView, participants: readonly string[], { world }: SuggestionContext): string {
+  const { hops } = view.round
+  const lost = hops.findLast((hop) => hop.fate === 'lost' && !isSkipped(hop, hops))
+  if (lost === undefined) {
+    const [dropped] = hops
+      .filter(({ fate, to }) => fate === 'dropped' && participants.includes(to))
+      .toSorted((a, b) => b.id - a.id)
+    return dropped
+      ? `${dropped.to} is still a participant, so it dropped the lower id ${dropped.id}`
+      : 'no id is under way'
+  }
   const down = downIn(view)
-  const own = lost && obstacle(context.world, lost.from, lost.to)
-  const isDown = lost && blockerOf(context.world, lost.from, lost.to)?.state === 'down'
-  const cause = down.length > 1 && isDown ? `${few(down)} are down` : own
-  const what =
-    lost && `${lost.type === 'Elected' ? 'the result' : `the id ${lost.id}`} was lost on its way to ${lost.to}`
+  const isDown = blockerOf(world, lost.from, lost.to)?.state === 'down'
+  const cause = down.length > 1 && isDown ? `${few(down)} are down` : obstacleBetween(world, lost.from, lost.to)
+  const what = lost.type === 'Elected' ? 'the result' : `the id ${lost.id}`
+  return `${what} was lost on its way to ${lost.to}. ${cause ?? 'Nobody sends it again'}`
+}
+
+function stuck(view: ElectionView, context: SuggestionContext): Situation {
+  const participants = view.servers.flatMap(({ id, election }) => (election === null ? [] : id))
+  const subject = view.holders.length > 0 ? all(participants, 'is', 'are') : 'The election is'
   return {
     state: 'stuck',
-    about: lost ? [lost.from, lost.to] : [],
-    text: `The election is stuck: ${what ?? 'no id is under way'}. ${cause ?? 'Nobody sends it again'}.`,
-    why: `${ONE_FAULT} Nobody has a timeout.\nA server that takes part drops every lower id. So once the ring is whole, a higher id must start again.`,
+    about: participants,
+    text: `${subject} stuck: ${deadEnd(view, participants, context)}.`,
+    why: `${ONE_FAULT} Nobody has a timeout.\nA server that has sent an id is a participant until it hears of a winner, and drops every lower id. So once the ring is whole, a higher id must start again.`,
     suggestions: wayOut(view, context),
   }
 }

@@ -1,4 +1,12 @@
-import { listOf, plural, repairs, type Situation, type WorldView } from '../../../../kit/index.ts'
+import {
+  cutOffServers,
+  listOf,
+  obstacle,
+  plural,
+  repairs,
+  type Situation,
+  type WorldView,
+} from '../../../../kit/index.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
 
 export const few = (ids: readonly string[]): string => listOf(ids, { max: 4 })
@@ -6,6 +14,10 @@ export const few = (ids: readonly string[]): string => listOf(ids, { max: 4 })
 /** `n1 waits`, `n1 and n2 wait`. */
 export const all = (ids: readonly string[], one: string, many: string): string =>
   `${few(ids)} ${ids.length === 1 ? one : many}`
+
+/** Like `obstacle`, but it names the cut-off side first. */
+export const obstacleBetween = (world: WorldView, a: string, b: string): string | null =>
+  cutOffServers(world).includes(a) ? obstacle(world, b, a) : obstacle(world, a, b)
 
 export const costOf = ({ round: { total, formula } }: ElectionView): string =>
   `${plural(total, 'message')}${formula?.total.value === total ? `, which is ${formula.total.text}` : ''}`

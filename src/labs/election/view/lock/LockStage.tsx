@@ -72,7 +72,7 @@ export function LockStage(props: LabProps<ElectionView>) {
       {laid.title && (
         <Label text={name.replace('–', laid.isBeside ? '–' : '– ')} {...laid.title} anchor="start" weight={700} />
       )}
-      <Paths layout={laid} {...{ view, hasNoLock }} />
+      <Paths layout={laid} cuts={props.world.cuts} {...{ view, hasNoLock }} />
     </>
   )
   return (

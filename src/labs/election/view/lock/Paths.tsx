@@ -1,4 +1,5 @@
-import { clamp, Label, useIsFreePlay, useShows } from '../../../../ui/index.ts'
+import type { WorldView } from '../../../../kit/index.ts'
+import { clamp, Label, type Route, useIsFreePlay, useShows } from '../../../../ui/index.ts'
 import { MANAGER } from '../../protocol/config.ts'
 import { idOf } from '../../protocol/ids.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
@@ -12,7 +13,7 @@ interface Props {
 }
 
 /** What the air between the servers shows besides the messages in flight. */
-export function Paths(props: Props & { hasNoLock: boolean }) {
+export function Paths(props: Props & Pick<WorldView, 'cuts'> & { hasNoLock: boolean }) {
   const { layout, view } = props
   const { algorithm, ring } = view
   const showsFile = useShows('file', props.hasNoLock)
@@ -105,7 +106,16 @@ function whyHeld({ id, lock }: ServerView): string {
   return lock.stamp === only.stamp ? `same t, and ${id} < ${only.to}` : `t = ${lock.stamp} is before ${only.stamp}`
 }
 
-function Losses({ layout, view: { round } }: Props) {
+/** The share of its way at which a lost message ends: at the first wall, or just before its receiver. */
+function endOf(route: Route, { gaps = [] }: LockLayout, cuts: WorldView['cuts']): number {
+  const walls = gaps.filter(({ left, right }) =>
+    left.every((a) => right.every((b) => cuts.some(({ from, to }) => from === a && to === b))),
+  )
+  const isBeyond = (share: number) => walls.some(({ at }) => (route(0).x - at.x) * (route(share).x - at.x) <= 0)
+  return Array.from({ length: 92 }, (_, i) => i / 100).find(isBeyond) ?? 0.92
+}
+
+function Losses({ layout, view: { round }, cuts }: Props & Pick<WorldView, 'cuts'>) {
   // Free play can lose many messages, so it draws only the latest to each server.
   const isFree = useIsFreePlay()
   const lost = new Map(
@@ -115,11 +125,12 @@ function Losses({ layout, view: { round } }: Props) {
   return [...lost].map(([key, { type, from, to }], i) => {
     const route = layout.homeRoute(from, to)
     if (route === null) return null
-    const { x, y } = route(0.92)
+    const end = endOf(route, layout, cuts)
+    const { x, y } = route(end)
     const aside = clamp(x + (route(1).x > route(0).x ? 56 : -56), left, layout.area.x + layout.area.width - 70)
     return (
       <g key={key}>
-        <Trail route={route} color={type === 'Token' ? 'var(--gold)' : colorOf(from)} width={4} lostAt={0.92} />
+        <Trail route={route} color={type === 'Token' ? 'var(--gold)' : colorOf(from)} width={4} lostAt={end} />
         {i === (isFree ? lost.size - 1 : 0) && (
           <Tag
             text={[`${type.toLowerCase()} lost`]}

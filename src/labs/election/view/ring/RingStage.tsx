@@ -1,4 +1,5 @@
 import { useCallback, useMemo } from 'react'
+import { sidesOf } from '../../../../kit/index.ts'
 import {
   Bubble,
   type Face,
@@ -9,8 +10,10 @@ import {
   Scene,
   StagePart,
   Tree,
+  useIsFreePlay,
   useShows,
 } from '../../../../ui/index.ts'
+import type { ElectionConfig } from '../../protocol/config.ts'
 import { idOf } from '../../protocol/ids.ts'
 import type { ElectionView, Hop, ServerView } from '../../view-model/view-types.ts'
 import { Counter } from '../Counter.tsx'
@@ -20,6 +23,7 @@ import { Alarm, DISC, Disc, roleTag, Tag, Trail } from '../marks.tsx'
 import { colorOf, colorOfId } from '../paint.ts'
 import { Robot } from '../Robot.tsx'
 import { BUBBLE, type RingLayout, ringLayout } from './layout.ts'
+import { isSkipped } from '../../view-model/skips.ts'
 
 /** A message has the colour of the server whose id it carries. */
 const lookAmong =
@@ -32,16 +36,22 @@ const lookAmong =
   }
 
 export function RingStage(props: LabProps<ElectionView>) {
-  const { view } = props
+  const { view, world } = props
   const order = view.ring.join(' ')
   const ids = view.servers.map(({ candidateId }) => candidateId).join(' ')
   const message = useMemo(() => lookAmong(ids.split(' ')), [ids])
   const hasCounter = useShows('counter')
-  const layout = useCallback((room: Room) => ringLayout(room, order.split(' '), hasCounter), [order, hasCounter])
+  // Only a ring that skips closes again on each side of a cut.
+  const sides = JSON.stringify((world.config as ElectionConfig).skipDead ? sidesOf(world) : [])
+  const layout = useCallback(
+    (room: Room) => ringLayout(room, order.split(' '), JSON.parse(sides) as string[][], hasCounter),
+    [order, sides, hasCounter],
+  )
   const under = (laid: RingLayout, room: Room) => (
     <>
-      <Road layout={laid} room={room} ring={view.ring} hops={view.round.hops} />
+      <Road layout={laid} room={room} hops={view.round.hops} />
       <StagePart name="trails">
+        <Attempts layout={laid} hops={view.round.hops} />
         <Trails layout={laid} hops={view.round.hops} />
       </StagePart>
     </>
@@ -59,12 +69,7 @@ export function RingStage(props: LabProps<ElectionView>) {
             <Member key={server.id} layout={laid} {...{ view, server }} />
           ))}
           {view.holders.length > 1 && (
-            <Alarm
-              x={laid.area.x + laid.area.width / 2}
-              y={laid.track.y + laid.road / 2 + 16}
-              text={`${view.holders.length} leaders`}
-              isViolation={view.blame === 'mistake'}
-            />
+            <Alarm {...laid.alarm} text={`${view.holders.length} leaders`} isViolation={view.blame === 'mistake'} />
           )}
           <Counter view={view} box={laid.counter} />
         </>
@@ -73,38 +78,49 @@ export function RingStage(props: LabProps<ElectionView>) {
   )
 }
 
-function Road({
-  layout: { track, road, lane, size },
-  room,
-  ring,
-  hops,
-}: {
-  layout: RingLayout
-  room: Room
-  ring: readonly string[]
-  hops: readonly Hop[]
-}) {
-  const { radius, ...box } = track
-  const horizon = track.y - road / 2 - size * 0.22
+function Road({ layout, room, hops }: { layout: RingLayout; room: Room; hops: readonly Hop[] }) {
+  const { loops, road, lane, size } = layout
+  const { x = 0, y = 0 } = loops[0]?.track ?? {}
+  const horizon = y - road / 2 - size * 0.22
   return (
     <g aria-hidden="true">
       <Outdoors width={room.width} height={room.height} horizon={horizon} hills={size * 0.6} />
-      {!room.narrow && <Tree x={track.x} y={horizon + 8} size={size / 140} shape="slim" />}
-      <rect className="election-kerb" {...box} rx={radius} strokeWidth={road + 6} />
-      <rect className="election-road" {...box} rx={radius} strokeWidth={road} />
-      {ring.map((id, i) => (
-        <g key={id} opacity={hops.some(({ from }) => from === id) ? 0 : 0.45}>
-          <Trail route={lane(id, ring[(i + 1) % ring.length] ?? id, 0).route} color="var(--dim)" isDashed />
+      {!room.narrow && <Tree x={x} y={horizon + 8} size={size / 140} shape="slim" />}
+      {loops.map(({ ids, track: { radius, ...box } }) => (
+        <g key={box.x}>
+          <rect className="election-kerb" {...box} rx={radius} strokeWidth={road + 6} />
+          <rect className="election-road" {...box} rx={radius} strokeWidth={road} />
+          {ids.map((id, i) => (
+            <g key={id} opacity={ids.length === 1 || hops.some(({ from }) => from === id) ? 0 : 0.45}>
+              <Trail route={lane(id, ids[(i + 1) % ids.length] ?? id, 0).route} color="var(--dim)" isDashed />
+            </g>
+          ))}
         </g>
       ))}
     </g>
   )
 }
 
+const isAside = (hop: Hop, { stops }: RingLayout, hops: readonly Hop[]): boolean =>
+  isSkipped(hop, hops) || stops.get(hop.from)?.loop !== stops.get(hop.to)?.loop
+
+/** A faint line to each server that was tried in vain. */
+function Attempts({ layout, hops }: { layout: RingLayout; hops: readonly Hop[] }) {
+  const failed = hops.filter((hop) => hop.fate === 'lost' && isAside(hop, layout, hops))
+  return [...new Map(failed.map((hop) => [`${hop.from} ${hop.to}`, hop]))].map(([key, { from, to }]) => {
+    const { route, wallAt = 0.86 } = layout.lane(from, to, -layout.road / 3)
+    return (
+      <g key={key} opacity={0.3} aria-hidden="true">
+        <Trail route={route} color="var(--dim)" width={2} lostAt={wallAt} />
+      </g>
+    )
+  })
+}
+
 /** Each message leaves a line on its stretch of the road. The latest shows its id, and so does each that was dropped. */
 function Trails({ layout, hops }: { layout: RingLayout; hops: readonly Hop[] }) {
   return [...layout.stops.keys()].map((from) => {
-    const sent = hops.filter((hop) => hop.from === from)
+    const sent = hops.filter((hop) => hop.from === from && !isAside(hop, layout, hops))
     const own = sent.filter(({ fate }) => fate !== 'flying').slice(-13)
     // A message in flight keeps the middle of the road.
     const isBusy = sent.at(-1)?.fate === 'flying'
@@ -145,11 +161,14 @@ function Trails({ layout, hops }: { layout: RingLayout; hops: readonly Hop[] }) 
 
 function Member({ layout, view, server }: { layout: RingLayout; view: ElectionView; server: ServerView }) {
   const { id, status, leader } = server
+  const isParticipant = (useIsFreePlay() || view.round.isStuck) && server.election !== null
   const [spot, stop] = [layout.spots.get(id), layout.stops.get(id)]
   if (spot === undefined || stop === undefined) return null
   const { size, step, area } = layout
   const isStuck = view.round.isStuck && leader === null
-  const tag = roleTag(server) ?? (isStuck ? { text: ['no leader', '→ ?'], color: 'var(--warn)' } : null)
+  const text = isParticipant ? ['participant', 'takes part', 'waits', 'in'] : ['no leader', '→ ?']
+  const tag =
+    roleTag(server) ?? (isStuck || isParticipant ? { text, color: isStuck ? 'var(--warn)' : 'var(--dim)' } : null)
   const words = step - size > BUBBLE - 1 && status === 'up' ? wordsOf(server, view) : null
   const face: Face =
     leader !== null
@@ -193,9 +212,12 @@ function wordsOf(
   { id, leader, compared, election, candidateId: own }: ServerView,
   { round }: ElectionView,
 ): string | null {
-  if (leader === id) return round.hops.some(({ type }) => type === 'Elected') ? `My ${own}\nis back!` : null
+  if (leader === id)
+    return round.hops.some((hop) => hop.to === id && hop.id === own && hop.fate === 'arrived')
+      ? `My ${own}\nis back!`
+      : null
   if (leader !== null || election === null) return null
-  if (compared === null) return `I start:\nsend ${own}`
+  if (compared === null) return round.starters.includes(id) ? `I start:\nsend ${own}` : null
   if (compared.did === 'forwarded')
     return `${compared.id} ${compared.id > own ? '>' : '<'} ${own}:\npass ${compared.id}`
   return `${own} > ${compared.id}:\n${compared.did === 'dropped' ? `drop ${compared.id}` : `send ${own}`}`

@@ -3,34 +3,46 @@ import {
   add,
   type Box,
   clamp,
-  middleOf,
+  inset,
   type Layout,
+  middleOf,
   type Point,
   polar,
   type Room,
   type Route,
   row,
+  straight,
   unit,
 } from '../../../../ui/index.ts'
-import { type Frame, frameOf } from '../layout.ts'
+import { type Frame, frameOf, LEAST_STEP } from '../layout.ts'
 
 interface Track extends Box {
   radius: number
 }
 
+/** A closed road: its servers in clockwise order, and its middle line. */
+interface Loop {
+  ids: readonly ProcessId[]
+  track: Track
+}
+
+type Stop = Point & { along: number; loop: Loop }
+
 export interface RingLayout extends Layout, Frame {
   area: Box
-  /** The middle line of the road, and the road's width. */
-  track: Track
+  loops: readonly Loop[]
+  /** The place of the sign that counts the leaders. */
+  alarm: Point
+  /** The road's width. */
   road: number
   /** The height of a server, the distance between two, and the width of a tag. */
   size: number
   step: number
   tag: number
   /** The place on the road below each server. */
-  stops: ReadonlyMap<ProcessId, Point & { along: number }>
-  /** The way between two servers, `offset` outside the road's middle, and its length. */
-  lane(from: ProcessId, to: ProcessId, offset: number): { route: Route; length: number }
+  stops: ReadonlyMap<ProcessId, Stop>
+  /** The way between two servers, `offset` outside the road's middle, and its length. Between two loops, it meets the wall at `wallAt`. */
+  lane(from: ProcessId, to: ProcessId, offset: number): { route: Route; length: number; wallAt?: number }
 }
 
 export const BUBBLE = 86
@@ -73,47 +85,85 @@ function shortcut(from: Point, to: Point, { road, size }: Pick<RingLayout, 'road
   return { route, length }
 }
 
-/** The servers stand along a closed road: half of them on its far side, and the others on its near side. */
-export function ringLayout(room: Room, ring: readonly ProcessId[], hasCounter: boolean): RingLayout {
-  const far = Math.ceil(ring.length / 2)
-  const frame = frameOf(room, far * 64 + 130, hasCounter)
+/** Half of a loop's servers stand on its far side, and the others on its near side. */
+const columnsOf = (ids: readonly ProcessId[]): number => Math.ceil(ids.length / 2)
+
+function stopsOn(loop: Loop): [ProcessId, Stop][] {
+  const { ids, track } = loop
+  const { y, radius } = track
+  const xs = (count: number) => row(inset(track, radius / 2, 0), count).map((cell) => middleOf(cell).x)
+  const places = [
+    ...xs(columnsOf(ids)).map((x) => ({ x, y, along: x - track.x - radius })),
+    ...xs(ids.length - columnsOf(ids))
+      .toReversed()
+      .map((x) => ({ x, y: y + track.height, along: lengthOf(track) / 2 + track.x + track.width - radius - x })),
+  ]
+  return places.map((place, i) => [ids[i] as ProcessId, { ...place, loop }])
+}
+
+const uprightAt = (x: number, { y, height }: Box): [Point, Point] => [
+  { x, y },
+  { x, y: y + height },
+]
+
+/** The servers stand along a closed road. Two `sides` get a road each, if there is room. */
+export function ringLayout(
+  room: Room,
+  ring: readonly ProcessId[],
+  sides: readonly (readonly ProcessId[])[],
+  hasCounter: boolean,
+): RingLayout {
+  const frame = frameOf(room, columnsOf(ring) * 64 + 130, hasCounter)
   const { area } = frame
   const road = room.narrow ? 34 : clamp(area.height * 0.125, 36, 60)
   const margin = road / 2 + (room.narrow ? 10 : 18)
   const radius = room.narrow ? 32 : road * 1.1
-  const straight = { x: area.x + margin + radius / 2, width: area.width - 2 * margin - radius }
-  const step = straight.width / far
+  const stepOf = (groups: typeof sides) =>
+    (area.width - groups.length * (2 * margin + radius)) / groups.reduce((sum, ids) => sum + columnsOf(ids), 0)
+  const isSplit = sides.length === 2 && stepOf(sides) >= LEAST_STEP
+  const rings = isSplit ? sides.map((side) => ring.filter((id) => side.includes(id))) : [ring]
+  const step = stepOf(rings)
   // A wide step leaves room for a speech bubble beside each server.
   const size = Math.min(124, step > 148 ? step - BUBBLE : step * 0.78, (area.height - 2 * road - 30) / 2.5)
   const y = area.y + 8 + size * 1.24 + road / 2
-  const track = {
-    x: area.x + margin,
-    y,
-    width: area.width - 2 * margin,
-    height: area.y + area.height - 12 - road / 2 - y,
-    radius,
-  }
-  const xs = (count: number) => row({ ...area, ...straight }, count).map((cell) => middleOf(cell).x)
-  const places = [
-    ...xs(far).map((x) => ({ x, y, along: x - track.x - radius })),
-    ...xs(ring.length - far)
-      .toReversed()
-      .map((x) => ({ x, y: y + track.height, along: lengthOf(track) / 2 + track.x + track.width - radius - x })),
-  ]
-  const stops = new Map(ring.map((id, i) => [id, places[i] as (typeof places)[number]]))
+  const height = area.y + area.height - 12 - road / 2 - y
+  const wall = area.x + 2 * margin + radius + step * columnsOf(rings[0] ?? [])
+  const loops = rings.map((ids, i) => ({
+    ids,
+    track: { x: (i === 0 ? area.x : wall) + margin, y, width: radius + step * columnsOf(ids), height, radius },
+  }))
+  const stops = new Map(loops.flatMap(stopsOn))
   const tag = Math.min(104, Math.max(step * 0.5, 44))
   const lane: RingLayout['lane'] = (from, to, offset) => {
-    const [p, q] = [stops.get(from), stops.get(to)]
-    if (p && q && p.y !== q.y && ring.at(ring.indexOf(to) - 1) !== from) return shortcut(p, q, { road, size }, offset)
-    const gap = Math.min(size * 0.42, step * 0.3)
-    const start = (stops.get(from)?.along ?? 0) + gap
-    const length = ((stops.get(to)?.along ?? 0) - gap - start + lengthOf(track)) % lengthOf(track)
-    return { length, route: (share) => pointOn(track, start + share * length, offset) }
+    const [p, q] = [stops.get(from) as Stop, stops.get(to) as Stop]
+    const { ids, track } = p.loop
+    if (p.loop !== q.loop)
+      return { route: straight(p, q), length: Math.abs(q.x - p.x), wallAt: (wall - p.x) / (q.x - p.x) }
+    if (p.y !== q.y && ids.at(ids.indexOf(to) - 1) !== from) return shortcut(p, q, { road, size }, offset)
+    const gap = Math.min(Math.max(size * 0.42, tag / 2 + 2), step * 0.3)
+    const length = (q.along - p.along - 2 * gap + lengthOf(track)) % lengthOf(track)
+    return { length, route: (share) => pointOn(track, p.along + gap + share * length, offset) }
   }
   const spots = new Map(
     [...stops].map(([id, at]) => [id, { x: at.x, y: at.y - road / 2 - size / 2 + 3, width: size, height: size }]),
   )
-  const route = (from: ProcessId, to: ProcessId) => lane(from, to, 0).route
+  const route = (from: ProcessId, to: ProcessId) => (stops.has(from) && stops.has(to) ? lane(from, to, 0).route : null)
   const labels = [...stops.values()].map(({ x, y }) => ({ x, y, width: tag, height: 28 }))
-  return { ...frame, spots, route, labels, track, road, size, step, tag, stops, lane }
+  const alarm = { x: isSplit ? wall : middleOf(area).x, y: y + road / 2 + 16 }
+  const cutLines = [uprightAt(wall, area)]
+  return {
+    ...frame,
+    ...(isSplit && { cutLines }),
+    spots,
+    route,
+    labels,
+    loops,
+    alarm,
+    road,
+    size,
+    step,
+    tag,
+    stops,
+    lane,
+  }
 }

@@ -20,7 +20,7 @@ function experiments({ world }: SuggestionContext): Situation['suggestions'] {
 }
 
 export function ofArmies(view: GeneralsView, plan: ArmiesView, context: SuggestionContext): Situation {
-  const { words, arrived, lost, captives, dawn } = plan
+  const { words, lost, captives, dawn } = plan
   const armies = view.people.filter(({ role }) => role === 'army')
   const absent = armies
     .filter(({ decision = 'open' }) => decision === 'open')
@@ -30,10 +30,9 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
   const suggestions = experiments(context)
   const timer = nextTimer(context, ['A1', 'A2'], 'dawn')
   if (timer !== undefined) {
-    const mail = arrived === words ? 'Every message has arrived' : `Message ${arrived + 1} of ${words} is due`
     return {
       state: 'waiting',
-      text: `${absent ?? loss ?? mail}. The armies decide at dawn.`,
+      text: `${absent ?? 'Only a joint attack wins'}. The armies decide at dawn.`,
       why: 'They must attack together, because either loses alone. At dawn, each attacks only if it has the messages that it expects. Nobody tells a general that a messenger was lost.',
       waitsUntil: timer.dueAt,
       suggestions,
@@ -86,7 +85,7 @@ export function ofCall(
   if (isGone)
     return {
       state: 'stuck',
-      text: `${text}, and none can come after this crash.`,
+      text: `${text}, and a machine has crashed.`,
       why: 'Nobody has a disk here, so a crash loses the payment for good.',
       isHopeless: true,
       suggestions: [runAgain(view)],
@@ -98,9 +97,14 @@ export function ofCall(
       why,
       suggestions: repairs(world),
     }
-  if (world.flights.length > 0)
-    return { state: 'busy', text: 'The shop asks the bank to charge Ada.', why, suggestions }
+  const asking = {
+    text: 'The shop asks the bank to charge Ada, and waits for the answer.',
+    why,
+    suggestions,
+    isRoutine: number > 2,
+  }
+  if (world.flights.length > 0) return { ...asking, state: 'busy' }
   const retry = nextTimer(context, ['A1'], 'repeat')
-  if (retry) return { state: 'waiting', text: `${text}, and will retry.`, why, waitsUntil: retry.dueAt, suggestions }
+  if (retry) return { ...asking, state: 'waiting', waitsUntil: retry.dueAt }
   return { state: 'calm', tone: 'allowed', text: `${text}, and never retries. Was Ada charged?`, why, suggestions }
 }

@@ -1,10 +1,10 @@
-import { listOf, obstacle, plural, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
+import { listOf, plural, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
 import { type GeneralsConfig, START } from '../../protocol/config.ts'
 import { nextCase } from '../../view-model/controls.ts'
 import { untilOutcome } from '../../view-model/outcome.ts'
 import { liarsOf } from '../../view-model/describe.ts'
 import type { CouncilView, GeneralsView } from '../../view-model/view-types.ts'
-import { absence, absences, names, nextTimer, runAgain, they, tooLate } from './words.ts'
+import { absence, absences, cutText, names, nextTimer, runAgain, they, tooLate } from './words.ts'
 
 const SYNCHRONY =
   'The algorithm assumes that every loyal letter arrives within its round. A lieutenant cannot tell a crash, a cut or a delay from a silent traitor, so a missing letter counts as “retreat”.'
@@ -20,13 +20,11 @@ export function ofCouncil(view: GeneralsView, council: CouncilView, context: Sug
   const ids = lieutenants.map(({ id }) => id)
   const timer = nextTimer(context, ids, 'round')
   if (timer !== undefined) {
-    const cut = loyal.flatMap(({ id }) => ids.flatMap((to) => obstacle(world, id, to) ?? []))[0]
-    const task =
-      timer.timer === 'round 1' ? 'the commander sends its orders' : 'the lieutenants pass on what they heard'
+    const cut = world.cuts.length > 0 && cutText(world)
     const fault = absent ?? cut
     return {
       state: 'waiting',
-      text: `R${timer.timer.slice(1)} of ${council.rounds}: ${task}${fault ? `, but ${fault}` : ''}.`,
+      text: `The generals exchange letters for ${plural(council.rounds, 'round')}${fault ? `, but ${fault}` : ''}.`,
       why: `They decide when the last round ends. ${SYNCHRONY}`,
       waitsUntil: timer.dueAt,
       suggestions: experiments(view),

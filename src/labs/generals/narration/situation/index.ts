@@ -1,14 +1,26 @@
-import type { Situate } from '../../../../kit/index.ts'
-import type { GeneralsView } from '../../view-model/view-types.ts'
+import { type PhaseDraft, phasesInOrder, type Situate, type Situation } from '../../../../kit/index.ts'
+import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { ofArmies, ofCall } from './armies.ts'
 import { ofCouncil } from './council.ts'
 import { ofMonitors } from './monitors.ts'
 import { ofReplicas } from './replicas.ts'
+import { armyPhases, callPhases, councilPhases, halted } from './phases.ts'
+import { requestPhases } from './request-phases.ts'
 
 export const situate: Situate<GeneralsView> = (view, context) => {
   const { armies, wall, council, log } = view
-  if (armies !== null) return armies.call ? ofCall(view, armies.call, context) : ofArmies(view, armies, context)
+  if (armies?.call) return withPhases(ofCall(view, armies.call, context), callPhases(armies.call, context))
+  if (armies !== null) return withPhases(ofArmies(view, armies, context), armyPhases(view, armies, context))
   if (wall !== null) return ofMonitors(view, wall, context)
-  if (council !== null) return ofCouncil(view, council, context)
-  return ofReplicas(view, log as NonNullable<typeof log>, context)
+  if (council !== null) return withPhases(ofCouncil(view, council, context), councilPhases(council, context))
+  const told = ofReplicas(view, log as LogView, context)
+  return told.causes ? told : withPhases(told, requestPhases(view, log as LogView, context, told.state))
 }
+
+const withPhases = (told: Situation, draft: PhaseDraft): Situation => ({
+  ...told,
+  phases: phasesInOrder(told.state === 'stuck' || told.state === 'calm' ? halted(draft) : draft, [
+    'ask',
+    'pre-prepare',
+  ]),
+})

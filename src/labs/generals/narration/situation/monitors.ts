@@ -1,8 +1,16 @@
-import { crashOf, formatDuration, repairs, type Situation, type SuggestionContext } from '../../../../kit/index.ts'
+import {
+  crashOf,
+  formatDuration,
+  phasesInOrder,
+  repairs,
+  type Situation,
+  type SuggestionContext,
+} from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { liarsOf, personOf } from '../../view-model/describe.ts'
 import type { GeneralsView, WallView } from '../../view-model/view-types.ts'
 import { names, nextTimer, they } from './words.ts'
+import { monitorPhases } from './phases.ts'
 
 const SILENCE =
   'A monitor knows only what reaches it. A crash, a pause and a cut all look like silence, so it gives up after a timeout. Its verdict is a suspicion, and real systems must stay safe if it is wrong.'
@@ -16,7 +24,7 @@ function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, context
     machines.map(({ id, verdicts }) => {
       const { status, traitor } = personOf(view, id) ?? {}
       const isCut = context.world.cuts.some(({ from, to }) => from === id && to === monitor)
-      const mute = isCut ? `is cut off from ${monitor}` : traitor === 'silent' ? 'sends nothing' : null
+      const mute = isCut ? `cannot reach ${monitor}` : traitor === 'silent' ? 'sends nothing' : null
       const silence = status === 'up' ? mute : `is ${status}`
       const timer = nextTimer(context, [monitor], `fresh ${id}`)
       return { monitor, id, status, silence, timer, verdict: verdicts[monitors.indexOf(monitor)] }
@@ -25,8 +33,23 @@ function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, context
 }
 
 export function ofMonitors(view: GeneralsView, wall: WallView, context: SuggestionContext): Situation {
-  const { world } = context
   const all = beliefsOf(view, wall, context)
+  const [late, back] = [nextTimeout(all), all.find(isBack)]
+  const awaited = late
+    ? `${late.monitor}’s hourglass for ${late.id} runs out`
+    : back && `${back.monitor} hears from ${back.id}`
+  return { ...tell(view, wall, all, context), phases: phasesInOrder(monitorPhases(context, awaited)) }
+}
+
+const nextTimeout = (all: readonly Belief[]): Belief | undefined =>
+  all
+    .filter(({ silence, timer }) => silence && timer)
+    .toSorted((a, b) => (a.timer?.dueAt ?? 0) - (b.timer?.dueAt ?? 0))[0]
+
+const isBack = ({ silence, timer }: Belief): boolean => !silence && !timer
+
+function tell(view: GeneralsView, wall: WallView, all: readonly Belief[], context: SuggestionContext): Situation {
+  const { world } = context
   const { freshness } = world.config as GeneralsConfig
   const last = wall.machines.findLast(({ up }) => up)
   const faults = [{ control: 'cut-cable' }, last && crashOf(last.id), { control: 'lie' }, { control: 'pause' }]
@@ -38,18 +61,17 @@ export function ofMonitors(view: GeneralsView, wall: WallView, context: Suggesti
       why: 'The servers’ heartbeats reach nobody.',
       suggestions: repairs(world, wall.monitors),
     }
-  const late = all.find(({ silence, timer }) => silence && timer)
+  const late = nextTimeout(all)
   if (late !== undefined)
     return {
       state: 'waiting',
-      text: `${late.id} ${late.silence}. ${late.monitor} notices only when its hourglass runs out.`,
-      why: `${late.monitor} waits ${formatDuration(freshness)} after the last heartbeat. ${SILENCE}`,
+      text: 'Heartbeats are missing. A monitor notices only when its hourglass runs out.',
+      why: `${late.id} ${late.silence}. ${late.monitor} waits ${formatDuration(freshness)} after the last heartbeat. ${SILENCE}`,
       waitsUntil: late.timer?.dueAt,
       suggestions,
     }
-  const back = all.find(({ silence, timer }) => !silence && !timer)
-  if (back !== undefined) {
-    const text = `${back.id} can be heard again. ${back.monitor} waits for its next heartbeat.`
+  if (all.some(isBack)) {
+    const text = 'A server can be heard again, but only its next heartbeat shows that.'
     return { state: 'busy', text, why: 'One heartbeat refills an hourglass.', suggestions }
   }
   const wrong = all.filter(({ status, verdict }) => verdict !== (status === 'down' ? 'down' : 'up'))

@@ -10,7 +10,7 @@ import {
 import { followedClient } from '../../view-model/followed.ts'
 import type { GeneralsView, LogView, PersonView } from '../../view-model/view-types.ts'
 import { short } from '../labels.ts'
-import { absences, they } from './words.ts'
+import { absences, cutText, they } from './words.ts'
 
 /** These traitors never send a vote that counts. */
 export const isMute = ({ traitor }: PersonView): boolean => traitor === 'silent' || traitor === 'flip'
@@ -25,7 +25,11 @@ export function coreOf(people: readonly PersonView[], quorum: number, { world }:
 export const moreReplicas = ({ replicas: { length } }: LogView) =>
   length < 11 && { control: `servers=${length + 3}`, label: `Start again with ${length + 3}` }
 
-export function noQuorum({ people }: GeneralsView, log: LogView, { world }: SuggestionContext): Situation {
+export function noQuorum(
+  { people }: GeneralsView,
+  log: LogView,
+  { world, actedAt, last }: SuggestionContext,
+): Situation {
   const { quorum } = log
   const replicas = people.filter(({ role }) => role === 'replica')
   const up = replicas.filter(({ status }) => status === 'up')
@@ -33,15 +37,17 @@ export function noQuorum({ people }: GeneralsView, log: LogView, { world }: Sugg
   const voters = up.filter((one) => !isMute(one)).map(({ id }) => id)
   const groups = voters.map((id) => voters.filter((other) => obstacle(world, id, other) === null))
   const [largest = []] = groups.toSorted((a, b) => b.length - a.length)
-  const apart = voters.filter((id) => !largest.includes(id))
   const isHopeless = replicas.filter((one) => !isMute(one)).length < quorum
   const causes = listOf([
     ...absences(replicas.filter(({ status }) => status !== 'up')),
     ...(mute.length > 0 ? [`${they(mute, 'sends', 'send')} no true votes`] : []),
-    ...(apart.length > 0 ? [`${they(apart, 'is', 'are')} cut off`] : []),
+    ...(largest.length < voters.length ? [cutText(world)] : []),
   ])
   const client = followedClient(log)
-  const lead = client?.waitsFor ? `${who(client.id)}’s “${short(client.waitsFor)}” waits for` : 'A request needs'
+  // An earlier request may have its votes already.
+  const isNew = last?.type === 'invoke' && client?.since === actedAt
+  const lead =
+    isNew && client.waitsFor ? `${who(client.id)}’s “${short(client.waitsFor)}” waits for` : 'A new request needs'
   const isTangled = largest.length >= quorum
   const full = `${lead} ${quorum} votes, but ${causes}.`
   return {

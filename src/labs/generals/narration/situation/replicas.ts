@@ -1,6 +1,5 @@
 import {
   asCause,
-  chainOf,
   cutOff,
   type Headline,
   plural,
@@ -15,7 +14,6 @@ import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
 import { liarsOf } from '../../view-model/describe.ts'
 import { followedClient } from '../../view-model/followed.ts'
 import type { GeneralsView, LogView, Split } from '../../view-model/view-types.ts'
-import { FACT } from '../facts.ts'
 import { short } from '../labels.ts'
 import { coreOf, isMute, moreReplicas, noQuorum } from './quorum.ts'
 import { type Cluster, failureOf, ofRequest } from './request.ts'
@@ -35,9 +33,7 @@ export function ofReplicas(view: GeneralsView, log: LogView, context: Suggestion
   const cluster = { view, log, context, core, current, primary }
   const client = followedClient(log)
   const told = client?.waitsFor ? ofRequest(cluster, client, client.waitsFor) : atRest(cluster)
-  // While a request waits, an answer in the chain would seem to be its own.
-  const events = context.events.filter(({ fact }) => !client || fact !== FACT.answered)
-  return { suggestions: experiments(cluster), causes: chainOf({ ...context, events }), ...told }
+  return { suggestions: experiments(cluster), ...told }
 }
 
 function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { events }: SuggestionContext): Situation {

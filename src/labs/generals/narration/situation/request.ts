@@ -1,7 +1,7 @@
 import { type Headline, obstacle, type ProcessId, repairs, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
-import { liarsOf, personOf } from '../../view-model/describe.ts'
+import { personOf } from '../../view-model/describe.ts'
 import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { short } from '../labels.ts'
 import { coreOf } from './quorum.ts'
@@ -47,8 +47,9 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   if (age > 3 * clientTimeout && coreOf(honest, log.quorum, context).length === 0)
     return {
       state: 'waiting',
-      text: `${waits}: it needs the votes of a liar, and ${they(liarsOf(view), 'does', 'do')} not play along.`,
+      text: `${waits}. A quorum of ${log.quorum} now has to include a liar.`,
       why: `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`,
+      isRoutine: true,
       waitsUntil: giveUp?.dueAt,
       suggestions: repairs(world),
     }
@@ -59,21 +60,22 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   const isMoving = world.flights.some(
     ({ type }) => age < clientTimeout || !['Request', 'ViewChange', 'Fetch'].includes(type),
   )
-  if (failure === null && isMoving) return ofPhase(cluster, name, digest)
+  const isWriting = world.processes.some(({ id, unsynced }) => unsynced > 0 && [client.id, ...core].includes(id))
+  if (failure === null && (isMoving || (isWriting && age < clientTimeout))) return ofOrdering(cluster, name, digest)
   const cause = causeOf(cluster, asked, failure)
   const timer = nextTimer(context, core, 'patience')
   return {
     state: 'waiting',
-    text: `${waits}: ${cause}. ${timer ? 'A view change is next' : `${name} will ask all replicas`}.`,
+    text: `${waits}: ${cause}.`,
     why: `${timer ? `The replicas know of a request that ${primary} has not got executed, and their timers run` : `${name} sent the request only to ${asked} at first, and repeats it to all replicas. Each then starts a timer`}. When these expire, they ask for view ${cluster.current + 1}, which has another primary.`,
     waitsUntil: (timer ?? retry).dueAt,
   }
 }
 
-function causeOf({ view, primary }: Cluster, asked: ProcessId, failure: string | null): string {
+function causeOf({ primary }: Cluster, asked: ProcessId, failure: string | null): string {
   if (asked !== primary) return `it went to ${asked}, the old primary`
   if (failure !== null) return `the primary ${asked} ${failure}`
-  return liarsOf(view).includes(asked) ? `the primary ${asked} lies` : 'too few votes or replies have arrived'
+  return 'too few votes or replies have arrived'
 }
 
 function ofViewChange(cluster: Cluster): Headline | null {
@@ -91,15 +93,13 @@ function ofViewChange(cluster: Cluster): Headline | null {
     const text = `View ${wanted} cannot begin: its primary ${next} ${failure}. The replicas will skip it.`
     return { state: 'waiting', text, why, waitsUntil: timer.dueAt }
   }
-  const ids = changing.map(({ id }) => id)
-  return { state: 'busy', text: `View change: ${names(ids)} ask for ${next} as the primary of view ${wanted}.`, why }
+  return { state: 'busy', text: `View change: replicas ask for ${next} as the primary of view ${wanted}.`, why }
 }
 
-function ofPhase({ log, primary, current }: Cluster, name: string, digest: string): Headline {
+function ofOrdering({ log, primary, current }: Cluster, name: string, digest: string): Headline {
   const { quorum, numbers, replicas } = log
   const what = `“${short(digest)}”`
   const row = numbers.findLast(({ cells }) => cells.some((one) => one.digest === digest && one.view === current))
-  const has = (state: string) => row?.cells.some((one) => one.digest === digest && one.state === state)
   const rival = row?.cells.find((one) => one.view === current && ![digest, ''].includes(one.digest))
   const reached = (...states: string[]) =>
     replicas.flatMap(({ id }, i) => (row?.cells[i]?.digest === digest && states.includes(row.cells[i].state) ? id : []))
@@ -115,12 +115,7 @@ function ofPhase({ log, primary, current }: Cluster, name: string, digest: strin
     text,
     why: `${sofar}The primary proposes a line (pre-prepare). ${quorum} votes (prepare) rule out any other request on it, and ${quorum} confirms (commit) make sure that the next primary learns of it.`,
   })
-  if (row === undefined) return busy(`${name} asks for ${what}. The primary ${primary} must give it a line.`)
-  if (has('executed'))
-    return busy(`${what} is executed. ${name} waits for ${faultsOf(replicas.length) + 1} matching replies.`)
-  if (has('prepared'))
-    return busy(`${what} has ${quorum} votes for line ${row.number}. Now ${quorum} must confirm that.`)
   if (rival)
-    return busy(`${primary} lies: it proposes both ${what} and “${short(rival.digest)}” for line ${row.number}.`)
-  return busy(`${primary} proposes ${what} for line ${row.number}. It needs ${quorum} votes.`)
+    return busy(`${primary} lies: it proposes both ${what} and “${short(rival.digest)}” for line ${row?.number}.`)
+  return busy(`${name} asks for ${what}. ${quorum} of ${replicas.length} replicas must agree on its line.`)
 }

@@ -1,4 +1,5 @@
 import {
+  cutOffServers,
   listOf,
   type Micros,
   type ProcessId,
@@ -6,6 +7,7 @@ import {
   type Suggestion,
   type SuggestionContext,
   who,
+  type WorldView,
 } from '../../../../kit/index.ts'
 import { untilOutcome } from '../../view-model/outcome.ts'
 import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
@@ -19,6 +21,12 @@ export const names = (ids: readonly ProcessId[]): string =>
 /** `r1 lies`, `r1 and r2 lie`. */
 export const they = (ids: readonly ProcessId[], one: string, many: string): string =>
   `${names(ids)} ${ids.length === 1 ? one : many}`
+
+/** The cuts in force, by the side that the picture marks. */
+export function cutText(world: WorldView): string {
+  const apart = cutOffServers(world)
+  return apart.length > 0 ? `${they(apart, 'is', 'are')} cut off` : 'links are cut'
+}
 
 /** The next of these processes' timers whose name is, or begins with, these words. */
 export function nextTimer({ world, at }: SuggestionContext, ids: readonly ProcessId[], name: string) {

@@ -44,7 +44,6 @@ export function MonitorsStage(props: Props) {
       least={least}
       message={look}
       island="none"
-      cuts={isSnapped ? 'own' : 'drawn'}
       under={(layout) => (
         <>
           <Coast layout={layout} />
@@ -60,7 +59,6 @@ export function MonitorsStage(props: Props) {
             isNew={props.at < (world.config as GeneralsConfig).freshness && !isSnapped && view.people.every(isWell)}
           />
           {!layout.narrow && <Anchor {...props} layout={layout} isSnapped={isSnapped} />}
-          {isSnapped && <Repair {...props} layout={layout} />}
         </>
       )}
     </Scene>
@@ -106,6 +104,7 @@ function Anchor(props: Props & { layout: MonitorsLayout; isSnapped: boolean }) {
   return (
     <Mark
       id="boat"
+      className="before-walls"
       label={label}
       at={{ x: layout.width / 2, y: layout.ground - 6 * layout.size }}
       onPress={() => dispatch(isSnapped ? { type: 'mend', links: world.cuts } : cutCable(view))}
@@ -113,27 +112,6 @@ function Anchor(props: Props & { layout: MonitorsLayout; isSnapped: boolean }) {
       <title>{label}</title>
       <Boat layout={layout} isAnchored={isSnapped} />
       {isInviting && <Pill y={-54 * layout.size - 24} text="Drop the anchor" color="var(--accent)" hollow />}
-    </Mark>
-  )
-}
-
-/** The label of the snapped cable, which mends it. */
-function Repair({ world, dispatch, layout }: Props & { layout: MonitorsLayout }) {
-  const { width, height, size } = layout
-  const fontSize = size > 0.85 ? 18 : 14
-  return (
-    <Mark
-      id="cable"
-      className="cut-label"
-      label="Heal the cut between West and East"
-      at={{ x: width / 2, y: height - Math.max(16, 28 * size) }}
-      onPress={() => dispatch({ type: 'mend', links: world.cuts })}
-    >
-      <title>Heal the cut</title>
-      <rect x={-3 * fontSize} y={-fontSize} width={6 * fontSize} height={2 * fontSize} rx={fontSize} />
-      <text y={fontSize / 3} style={{ fontSize }}>
-        cable cut
-      </text>
     </Mark>
   )
 }

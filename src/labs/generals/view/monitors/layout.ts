@@ -83,14 +83,19 @@ export function layOutMonitors(
     tables: new Map<ProcessId, Table>(),
   }
   for (const site of sites) furnish(layout, site)
-  // With room for them, each wire has scissors. They say it all while single machines are cut off.
+  // With room for them, each wire has scissors.
   const gaps =
     narrow || machines.length > 4 ? [] : sites.flatMap((site) => site.ids.map((id) => gapOf(layout, site, id)))
-  const areGapsEnough = gaps.length > 0 && sides.filter(({ length }) => length > 1).length === 1
+  const isCableCut =
+    sides.length === 2 && sides.every((side) => sites.some(({ ids }) => side.every((id) => ids.includes(id))))
+  const wall = [
+    { x: room.width / 2, y: 0 },
+    { x: room.width / 2, y: height },
+  ] as const
   return {
     ...layout,
     gaps,
-    ...(areGapsEnough && { cutLines: [] }),
+    ...(isCableCut ? { cutLines: [wall] } : { hasSideLetters: true }),
     route: (from, to) => routeOf(layout, from, to, false),
   }
 }

@@ -38,7 +38,7 @@ export const Clients = memoByValue(function Clients({ office, winners, hasRows }
             <title>client {id}</title>
             <Person
               {...{ x: 0, y: size / 2, size, who: id }}
-              facing={i === 0 ? 'right' : 'left'}
+              facing={x < width / 2 ? 'right' : 'left'}
               mood={winners.length > 1 ? 'worried' : hasWon ? 'happy' : 'calm'}
             />
             <text

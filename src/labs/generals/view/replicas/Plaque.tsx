@@ -2,7 +2,7 @@ import { hueColor, hueInk, memoByValue } from '../../../../ui/index.ts'
 import { requestHue, short, wordsOf } from '../../narration/labels.ts'
 import { INK, onPaper, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
-import type { Progress } from './progress.ts'
+import type { Progress } from '../../view-model/progress.ts'
 import { hasTrays } from './Trays.tsx'
 
 interface PlaqueProps {
@@ -21,7 +21,7 @@ interface PlaqueProps {
 function wordsOn({ office, of, phase, role, hasLiars, differs, gap }: PlaqueProps): [string, string, digest?: string] {
   const { isLoyal, told, voters, executed, hasFetched } = of
   const name = (digest: string) => wordsOf(digest).slice(0, 9)
-  const [leader, other] = office.isStory ? ['leader', 'server'] : ['primary', 'backup']
+  const [leader, other] = office.isStory ? ['leader', 'server'] : ['primary', role === 'backup' ? role : 'replica']
   if (role === 'down' || role === 'paused') return [of.id, role === 'down' ? 'crashed' : role]
   if (differs !== null && !office.isStory) return [`✕ line ${differs.number}:`, name(differs.digest), differs.digest]
   if (gap !== null && isLoyal) return ['still lacks', `line ${gap}`]
@@ -29,7 +29,7 @@ function wordsOn({ office, of, phase, role, hasLiars, differs, gap }: PlaqueProp
   if (!isLoyal || told === '') return [isLoyal ? 'honest' : 'lying', role === 'primary' ? leader : other]
   if (executed !== null && hasFetched && office.isStory) return ['copied', 'the sale', executed]
   if (executed !== null)
-    return [office.isStory ? 'sold to' : hasFetched ? 'fetched' : 'wrote', name(executed), executed]
+    return [office.isStory ? 'sold to' : hasFetched ? 'fetched' : 'executed', name(executed), executed]
   if (phase === 2 && hasTrays(office)) return ['not sold', 'yet']
   if (phase === 2) return [`counts ${voters.length}`, `for ${name(told)}`, told]
   return [role === 'primary' ? 'proposes' : 'was told', name(told), told]

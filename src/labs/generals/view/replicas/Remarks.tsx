@@ -4,7 +4,7 @@ import { requestHue, wordsOf } from '../../narration/labels.ts'
 import { Arrow } from '../figures/Arrow.tsx'
 import { PAPER } from '../figures/paint.ts'
 import { figureX, headRoute, type Office } from './layout.ts'
-import type { Progress, Tally } from './progress.ts'
+import type { Progress, Tally } from '../../view-model/progress.ts'
 
 interface RemarksProps {
   office: Office

@@ -9,12 +9,14 @@ import { Awning, Counter, Hall, Replica, Signs } from './Counter.tsx'
 import { lookOf, numberOf, PHASE_OF, storyLookOf } from './looks.ts'
 import { type Office, layOutLogs, layOutStory, type ReplicasLayout } from './layout.ts'
 import { Plaque } from './Plaque.tsx'
-import { focusOf, phaseOf, type Progress, progressOf, talliesOf, type Tally } from './progress.ts'
+import { focusOf, phaseOf, type Progress, progressOf, talliesOf, type Tally } from '../../view-model/progress.ts'
 import { hasRemarks, Proposals, Remarks } from './Remarks.tsx'
 import { hasTrays, Trays } from './Trays.tsx'
 import { Votes } from './Votes.tsx'
 import { Waits } from './Waits.tsx'
 import { sellsTicket } from '../../view-model/tickets.ts'
+import { ViewRow } from './ViewRow.tsx'
+import { useLayout } from '../use-layout.ts'
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 460 } : { width: 880, height: 370 })
 
@@ -45,7 +47,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
       {...props}
       label="Clients, replicas and the phases of PBFT"
       className="generals generals-office"
-      layout={isStory ? layOutStory : layOutLogs}
+      layout={useLayout<ReplicasLayout>(props, isStory ? layOutStory : layOutLogs)}
       least={least}
       message={useLook(line, liars.join(' '), playing ? 2 : Math.max(0, phase), playing ? Infinity : at)}
       island="none"
@@ -53,12 +55,12 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
         <>
           <Hall office={office} />
           <Counter office={office} />
-          <Signs office={office} phase={phase} line={isStory ? null : line} />
+          <Header {...{ office, log, phase, line }} />
           <Awning width={office.width} scale={office.scale} />
           {phase === 2 && hasTrays(office) ? (
             <Trays {...{ office, all, quorum }} />
           ) : hasRows ? (
-            <Rows {...{ office, tallies, quorum, liars }} />
+            <Rows {...{ office, tallies, quorum, liars, line }} />
           ) : (
             <Proposals {...{ office, all }} />
           )}
@@ -92,7 +94,25 @@ function useLook(line: number, liars: string, lastPhase: number, now: number): L
   )
 }
 
-function Rows(props: { office: Office; tallies: readonly Tally[]; quorum: number; liars: readonly string[] }) {
+/** In free play the phases are the steps below the headline, and the view takes the place of their signs. */
+const useHasViewRow = ({ isStory }: Office): boolean => useIsFreePlay() && !isStory
+
+function Header({ office, log, phase, line }: { office: Office; log: LogView; phase: number; line: number }) {
+  const { view, viewChange, quorum } = log
+  return useHasViewRow(office) ? (
+    <ViewRow {...{ office, view, viewChange, quorum }} />
+  ) : (
+    <Signs office={office} phase={phase} line={office.isStory ? null : line} />
+  )
+}
+
+function Rows(props: {
+  office: Office
+  tallies: readonly Tally[]
+  quorum: number
+  line: number
+  liars: readonly string[]
+}) {
   const { tallies, ...common } = props
   return tallies.map((of, i) => {
     const other = tallies[1 - i]?.view ?? of.view
@@ -111,11 +131,12 @@ function Replicas(props: {
   phase: number
 }) {
   const { office, view, log, all, line, phase } = props
+  const inRow = useHasViewRow(office) ? log.viewChange?.view : undefined
   return all.map((of, i) => {
     const { id, executed, isLoyal } = of
     const { leads, active, view: number, executed: done = 0 } = log.replicas[i] ?? {}
     const { status, traitor } = personOf(view, id) as PersonView
-    const wanted = status === 'up' && !active ? (number ?? null) : null
+    const wanted = status === 'up' && !active && number !== inRow ? (number ?? null) : null
     const role = status !== 'up' ? status : !active ? `wants view ${number}` : leads ? 'primary' : 'backup'
     const differs = differenceOf(log, id)
     const gap = done + 1 < line && log.replicas.some((one) => one.executed > done) ? done + 1 : null

@@ -4,7 +4,7 @@ import { Appear, hueColor, hueInk, memoByValue, Presence } from '../../../../ui/
 import { requestHue, wordsOf } from '../../narration/labels.ts'
 import { INK, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
-import type { Progress } from './progress.ts'
+import type { Progress } from '../../view-model/progress.ts'
 import { hasRemarks } from './Remarks.tsx'
 
 interface TraysProps {

@@ -5,7 +5,7 @@ import { Mask, MASK_RED } from '../figures/Mask.tsx'
 import { INK, onPaper, paint, PAPER, SEAL_GREEN } from '../figures/paint.ts'
 import { Seal } from '../figures/Paper.tsx'
 import { columnX, type Office, valueOf } from './layout.ts'
-import type { Tally } from './progress.ts'
+import type { Tally } from '../../view-model/progress.ts'
 import { hasRemarks } from './Remarks.tsx'
 
 interface VotesProps {
@@ -13,6 +13,8 @@ interface VotesProps {
   row: number
   of: Tally
   quorum: number
+  /** The sequence number that the votes are for. */
+  line: number
   liars: readonly ProcessId[]
   /** Its age, if the two rows belong to different views. */
   round: 'old' | 'new' | null
@@ -48,11 +50,12 @@ export const Votes = memoByValue(function Votes(props: VotesProps) {
 })
 
 /** The line, and at its left end the request. */
-function Line({ office, of: { digest }, round }: VotesProps) {
+function Line({ office, of: { digest }, round, line }: VotesProps) {
   const { width, left, scale, narrow, rows } = office
   const [words, y] = [wordsOf(digest), rows.head + 5 * scale]
   const fontSize = scale > 0.85 && !narrow ? 22 : 15
   const name = `${isName(digest) && !narrow ? 'Votes for ' : ''}${words.slice(0, 12)}`
+  const note = round ? `${round} round` : !office.isStory && `for line ${line}`
   return (
     <>
       <path d={`M${left} ${y}H${width - left}`} strokeWidth={3 * scale} style={{ stroke: 'var(--scene-wood-shade)' }} />
@@ -67,16 +70,16 @@ function Line({ office, of: { digest }, round }: VotesProps) {
       >
         {name} {narrow && round && `(${round} round)`}
       </text>
-      {round && !narrow && (
+      {note && !narrow && (
         <text x={30 * scale} y={rows.height / 2 + 7 * scale + fontSize * 1.1} style={{ fontSize: 14 }}>
-          {round} round
+          {note}
         </text>
       )}
     </>
   )
 }
 
-function Score({ office, of: { voters, confirmers }, quorum }: VotesProps) {
+function Score({ office, of: { voters, confirmers }, quorum, liars }: VotesProps) {
   const { width, left, scale, narrow, rows } = office
   const count = ({ length }: readonly ProcessId[], word: string) => ({
     text: `${length >= quorum ? '✓ ' : ''}${plural(length, word)}`,
@@ -93,6 +96,9 @@ function Score({ office, of: { voters, confirmers }, quorum }: VotesProps) {
         {lines.map(({ text }) => text).join(', ')}
       </text>
     )
+  const honest = voters.filter((id) => !liars.includes(id)).length
+  if (!office.isStory && votes.isEnough && honest < quorum && rows.pitch > 54)
+    lines.splice(1, 0, { text: `only ${honest} honest`, isEnough: false, isCount: false })
   const fontSize = scale > 0.85 ? 20 : 14
   return lines.map(({ text, isEnough, isCount }, i) => (
     <text
@@ -123,7 +129,7 @@ function Vote({ office, id, digest, isOld, isMasked, isConfirmed }: VoteProps) {
   const [hue, isLarge] = [requestHue(digest), width > 88 && height > 64]
   const [fill, ink] = isOld ? [onPaper(hueColor(hue), 30), INK] : [hueColor(hue), hueInk(hue)]
   const [box, isTall] = [{ x: -width / 2, y: -height / 2, width, height, rx: 4 }, width > 44 && height > 42]
-  const [value, hasMask] = [valueOf(wordsOf(digest)).slice(0, 6), isMasked && isLarge]
+  const [value, hasMask] = [valueOf(wordsOf(digest)).slice(0, 6), isMasked && width > 70]
   return (
     <>
       <rect {...box} transform="translate(2 3)" style={paint('shade')} />
@@ -131,7 +137,7 @@ function Vote({ office, id, digest, isOld, isMasked, isConfirmed }: VoteProps) {
       {isTall && (
         <>
           <rect x={box.x + 3} y={box.y + 3} width={width - 6} height={height * 0.46} rx={2} fill={PAPER} />
-          {hasMask && <Mask x={-20} y={-height * 0.18} size={0.6} color={MASK_RED} />}
+          {hasMask && <Mask x={isLarge ? -20 : -15} y={-height * 0.18} size={isLarge ? 0.6 : 0.55} color={MASK_RED} />}
           <text
             className="title mid"
             x={hasMask ? 14 : 0}

@@ -4,12 +4,13 @@ import { short } from '../../narration/labels.ts'
 import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { figureX, type Office } from './layout.ts'
 
-/** Each client's open request or latest answer, and the timers that lead to a retry or to the next view. */
+/** Each client's open request, the latest answer, and the timers that lead to a retry or to the next view. */
 export function Waits({ office, log, world }: LabProps<GeneralsView> & { office: Office; log: LogView }) {
   const { spots } = useScene().layout
   const answers = useAnswers()
   const { size, clientSize, narrow, width, height, headY } = office
-  // A phone has room for one bubble.
+  // There is room for one bubble on a phone, and where the clients stand together.
+  const areTogether = (spots.get('c2')?.x ?? width) < width / 2
   const speaker = log.clients.find(({ waitsFor }) => waitsFor !== null)?.id ?? answers.at(-1)?.client
   return (
     <>
@@ -20,27 +21,31 @@ export function Waits({ office, log, world }: LabProps<GeneralsView> & { office:
       })}
       {log.clients.map(({ id, waitsFor }) => {
         const { x = 0, y = 0 } = spots.get(id) ?? {}
-        const [answer, way] = [answers.findLast(({ client }) => client === id), id === 'c1' ? 1 : -1]
+        const [answer, way] = [answers.slice(-1).find(({ client }) => client === id), x < width / 2 ? 1 : -1]
         const words = waitsFor === null ? answer && answerBubble(answer) : { title: `${short(waitsFor)} …` }
-        const to = narrow ? { x: x + way * 18, y } : { x, y: y - clientSize / 2 - 2 }
+        const to = narrow
+          ? { x: (areTogether ? (spots.get('c2')?.x ?? x) : x) + way * 18, y }
+          : { x, y: y - clientSize / 2 - 2 }
         const side = narrow ? (way > 0 ? 'right' : 'left') : 'above'
         return (
           <g key={id}>
             <Countdown
-              timer={timerOf(world, id, 'retry')}
+              timer={areTogether ? undefined : timerOf(world, id, 'retry')}
               x={x + way * (narrow ? -30 : clientSize * 0.2 + 18)}
               y={y - clientSize * (narrow ? 0.1 : 0.34)}
             />
-            {words && (!narrow || id === speaker) && !world.flights.some(({ from }) => from === id) && (
-              <Bubble
-                {...{ to, side }}
-                {...words}
-                text={undefined}
-                size={14}
-                tail={6}
-                within={{ x: 4, y: 0, width: width - 8, height }}
-              />
-            )}
+            {words &&
+              (!(narrow || areTogether) || id === speaker) &&
+              !world.flights.some(({ from }) => from === id) && (
+                <Bubble
+                  {...{ to, side }}
+                  {...words}
+                  text={undefined}
+                  size={14}
+                  tail={6}
+                  within={{ x: 4, y: 0, width: width - 8, height }}
+                />
+              )}
           </g>
         )
       })}

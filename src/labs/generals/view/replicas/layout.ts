@@ -37,8 +37,23 @@ export interface ReplicasLayout extends Layout {
   office: Office
 }
 
-export const layOutStory = (room: Room, processes: readonly Standing[]) => layoutOf(officeOf(room, processes, true))
-export const layOutLogs = (room: Room, processes: readonly Standing[]) => layoutOf(officeOf(room, processes, false))
+const CLIENTS = ['c1', 'c2']
+
+type Sides = readonly (readonly ProcessId[])[]
+
+export const layOutStory = (room: Room, processes: readonly Standing[]) =>
+  layoutOf(officeOf(room, processes, true), false)
+
+/** Each side of a cut stands together, with its clients at its end of the counter. */
+export function layOutLogs(room: Room, processes: readonly Standing[], sides: Sides): ReplicasLayout {
+  const office = officeOf(room, processes, false)
+  if (sides.length < 2) return layoutOf(office, false)
+  const [ada, ben] = CLIENTS.map((client) =>
+    sides.find((side) => processes.some(({ id, beside }) => id === client && side.includes(beside ?? ''))),
+  )
+  const rank = (side: Sides[number]) => (side === ada ? 0 : side === ben ? 2 : 1)
+  return layoutOf({ ...office, ids: sides.toSorted((a, b) => rank(a) - rank(b)).flat() }, ada === ben)
+}
 
 function officeOf(room: Room, processes: readonly Standing[], isStory: boolean): Office {
   const { width, height, narrow } = room
@@ -61,11 +76,12 @@ function officeOf(room: Room, processes: readonly Standing[], isStory: boolean):
   return { ...room, ids, isStory, scale, left, step, book, size, clientSize, headY, counterY, floor, rows }
 }
 
-function layoutOf(office: Office): ReplicasLayout {
+function layoutOf(office: Office, areClientsTogether: boolean): ReplicasLayout {
   const { width, height, narrow, ids, left, floor, scale, counterY, size, clientSize } = office
-  const clients = ['c1', 'c2'].map((id, i): [ProcessId, Spot] => {
+  const clients = CLIENTS.map((id, i): [ProcessId, Spot] => {
     const [edge, ground] = narrow ? [52, height - 20] : [left * 0.42, floor + 10 * scale]
-    const x = i === 0 ? edge : width - edge
+    const places = !areClientsTogether ? [edge, width - edge] : narrow ? [24, 62] : [left * 0.25, left * 0.7]
+    const x = places[i] ?? edge
     return [id, { x, y: ground - clientSize / 2, width: clientSize / 2, height: clientSize }]
   })
   const replicas = ids.map((id): [ProcessId, Spot] => [

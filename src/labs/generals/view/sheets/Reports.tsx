@@ -18,7 +18,7 @@ import { requestHue, wordsOf } from '../../narration/labels.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { personOf } from '../../view-model/describe.ts'
 import { MachineMask } from '../figures/Mask.tsx'
-import { type Progress, progressOf } from '../replicas/progress.ts'
+import { type Progress, progressOf } from '../../view-model/progress.ts'
 import { Sheet, type SheetProps } from './Sheet.tsx'
 
 function Robot({

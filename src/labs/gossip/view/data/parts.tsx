@@ -27,11 +27,18 @@ export function PlainScene<P extends Layout>(props: Parameters<typeof Scene<P>>[
 }
 
 /** A server at its spot. One that is not `named` leaves its name to the picture. */
-export function Robot(props: { view: GossipView; server: ServerView; size: number; named?: boolean; spot?: Spot }) {
-  const { view, server, size, named, spot } = props
+export function Robot(props: {
+  view: GossipView
+  server: ServerView
+  size: number
+  named?: boolean
+  spot?: Spot
+  label?: string
+}) {
+  const { view, server, size, named, spot, label = describeServer(view, server.id) } = props
   const { id, status } = server
   return (
-    <Server {...{ id, status }} {...(spot && { spot })} label={describeServer(view, id)}>
+    <Server {...{ id, status, label }} {...(spot && { spot })}>
       <Machine {...{ size, status }} text={named ? id : ''} color="var(--gossip-named)" face="calm" filled />
     </Server>
   )
@@ -49,10 +56,12 @@ export function useHolder({ view, world, selected }: LabProps<GossipView>): numb
   return isFree ? Math.max(0, place, survivor) : 0
 }
 
+/** A row holds one server's belief, so its robot says no more than it shows. */
 export const robotOf = (view: GossipView, server: ServerView): Cell => ({
   room: [2, 0],
   draw(box, size) {
     const r = Math.min(size, box.height * 0.34)
-    return <Robot {...{ view, server }} size={2 * r} spot={{ ...middleOf(box), r }} />
+    const label = server.status === 'up' ? server.id : `${server.id}, ${server.status}`
+    return <Robot {...{ view, server, label }} size={2 * r} spot={{ ...middleOf(box), r }} />
   },
 })

@@ -13,7 +13,7 @@ import { FEW } from '../../scripting/topics.ts'
 import type { PartProps } from '../picture-props.ts'
 import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
 import { Matrix } from './Matrix.tsx'
-import { Tellings } from './Tellings.tsx'
+import { contentOf, Tellings } from './Tellings.tsx'
 import { useTab } from './use-tab.ts'
 import { verdictRows } from './verdicts.ts'
 import './record.css'
@@ -64,7 +64,7 @@ export function RecordPanel(props: PartProps) {
   const head = { ...inset(panel, 10, 8), height: 28 }
   const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footOf(props).height]
   const box = { ...inner, y: inner.y + top, height: inner.height - top - (foot && foot + 6) }
-  const tabs = tabsOf(props)
+  const tabs = tabsOf(props, view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup)
   if (isTiny && view.record === null) return null
   if (picture === 'rounds' && view.rumours.length === 1) return <RoundBars {...props} />
   return (
@@ -111,8 +111,8 @@ export function RecordPanel(props: PartProps) {
   )
 }
 
-const tabsOf = ({ view, picture, guide, layout: { isGroup } }: PartProps) => [
-  { id: 'told', text: isGroup ? ['Who told whom', 'Who told'] : ['How many know'] },
+const tabsOf = ({ view, picture, guide }: PartProps, hasTree: boolean) => [
+  { id: 'told', text: hasTree ? ['Who told whom', 'Who told'] : ['How many know', 'How many'] },
   { id: 'alive', text: ['Who seems alive', 'Seems alive'] },
   ...(view.tables.length > 0 && (picture === undefined || guide !== 'beats')
     ? [{ id: 'table', text: ['Member table', 'Table'] }]

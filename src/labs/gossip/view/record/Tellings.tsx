@@ -16,7 +16,7 @@ const DASHES = ['6 5', '1 5', '10 4 1 4']
 type Props = PartProps & { record: RecordView; box: Box }
 
 /** The tree, or a comparison with other settings. A crowd has no tree, and only a tall story has both. */
-function contentOf({ view, layout, picture, record, box, guide }: Props) {
+export function contentOf({ view, layout, picture, record, box, guide }: Props) {
   const hasOne = box.height < 320 || guide !== 'beats'
   const hasTree = layout.isGroup && box.height > 190 && picture !== 'rounds' && !(hasOne && record.hasOtherSettings)
   const loser = picture === 'rounds' || record.hasOtherSettings ? null : record.loser

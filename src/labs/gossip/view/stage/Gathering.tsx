@@ -3,13 +3,13 @@ import type { ProcessId } from '../../../../kit/index.ts'
 import {
   NextPaint,
   onDemand,
-  pathThrough,
   type Room,
   Scene,
   setInputs,
   type Standing,
   useInputs,
   useShows,
+  Wall,
 } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { followedIn } from '../../view-model/words.ts'
@@ -98,7 +98,7 @@ function Floor(props: LayerProps) {
   return (
     <>
       {layout.clearing && <Clearing {...layout.clearing} />}
-      {layout.isCanvas && <path className="cut-dots" d={layout.cutLines.map(pathThrough).join('')} />}
+      {layout.isCanvas && layout.cutLines.map((line) => <Wall key={line[0].x} line={line} />)}
       {inquiry && !isSettled && <Probes {...{ inquiry, world, layout }} />}
       {!isFleeting && (layout.clearing || layout.isCanvas) && <Calls {...props} />}
     </>

@@ -1,4 +1,4 @@
-import { formatDuration, who } from '../../../../kit/index.ts'
+import { formatDuration, obstacle, who } from '../../../../kit/index.ts'
 import { backlogOf, type Pending } from '../../view-model/backlog.ts'
 import type { PartitionView } from '../../view-model/view-types.ts'
 import { troubleIn } from './partition.ts'
@@ -22,10 +22,20 @@ function replacedHolder({ view }: Now, partition: PartitionView): string | undef
   return backlogOf(view, partition).every(isAlone) ? old : undefined
 }
 
+/** The backlog, without the records that are only on their way to a broker that will take them. */
+function heldIn({ view, world, config }: Now, partition: PartitionView): Pending[] {
+  const { replicas, isr, minInsync } = partition
+  const isReached = replicas.some(
+    ({ broker, role }) => role === 'leader' && view.producers.some(({ id }) => !obstacle(world, id, broker)),
+  )
+  const isTaken = isReached && (config.acks !== 'all' || isr.length >= minInsync)
+  return backlogOf(view, partition).filter(({ fate }) => fate !== 'waiting' || !isTaken)
+}
+
 /** Where the user's records are, if the trouble of one of these partitions holds them up. */
 export function heldRecords(now: Now, partitions: readonly PartitionView[]): KafkaHeadline | null {
-  const blocked = partitions.filter((one) => backlogOf(now.view, one).length > 0 && troubleIn(now, [one])?.cause)
-  const records = blocked.flatMap((one) => backlogOf(now.view, one)).toSorted((a, b) => a.line - b.line)
+  const blocked = partitions.filter((one) => heldIn(now, one).length > 0 && troubleIn(now, [one])?.cause)
+  const records = blocked.flatMap((one) => heldIn(now, one)).toSorted((a, b) => a.line - b.line)
   const [first] = records
   if (first === undefined) return null
   const isOne = records.length === 1
@@ -35,7 +45,7 @@ export function heldRecords(now: Now, partitions: readonly PartitionView[]): Kaf
     return withFate(
       troubleIn(now, blocked),
       `Only the old leader has ${subject}:`,
-      `${who(old)} acknowledged ${quotes(records.map(({ value }) => value))}, and was replaced. Whether that is lost depends on who leads next, and no other broker has a copy.`,
+      `${who(old)} acknowledged ${quotes(records.map(({ value }) => value))}, but has been replaced. Whether that is lost depends on who leads next, and no other broker has a copy.`,
     )
   const lead = {
     stored: `${subject} ${isOne ? 'is' : 'are'} stored, but not committed:`,

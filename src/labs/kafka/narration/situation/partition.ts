@@ -1,17 +1,30 @@
 import { acts, capitalize, formatDuration, obstacle, type ProcessId, repairs, who } from '../../../../kit/index.ts'
 import { countdownOf, replicaOn } from '../../view-model/chosen.ts'
 import { spellBrokers } from '../../view-model/names.ts'
-import { endangered } from '../../view-model/predict-crash.ts'
+import { endangered, leaderAfter } from '../../view-model/predict-crash.ts'
 import type { PartitionView, ReplicaView } from '../../view-model/view-types.ts'
-import { faultOf, logName, type Now, quote, stuck, type KafkaHeadline, unanswered } from './words.ts'
+import { faultOf, hindrance, type KafkaHeadline, logName, type Now, quote, stuck, unanswered } from './words.ts'
 
-/** Why one of these partitions commits nothing, or why a record does not reach it. Timers come before dead ends. */
+/** Why one of these partitions commits nothing, or why a record does not reach it. Timers come before dead ends, and of those the nearest to the producer. */
 export function troubleIn(now: Now, partitions: readonly PartitionView[]): KafkaHeadline | null {
   const all = [
-    ...partitions.map((one) => (one.leader === null ? leaderless(now, one) : withoutItsLeader(now, one, one.leader))),
+    ...partitions.map((one) =>
+      one.leader === null ? despiteOldLeader(now, one, leaderless(now, one)) : withoutItsLeader(now, one, one.leader),
+    ),
     ...partitions.map((one) => withFollowers(now, one)),
   ].filter((one) => one !== null)
-  return all.find(({ state }) => state !== 'stuck') ?? all[0] ?? strandedRecord(now)
+  return all.find(({ state }) => state !== 'stuck') ?? strandedRecord(now) ?? all[0] ?? null
+}
+
+/** A deposed leader that hears nothing from the controller goes on. With all its followers, it even commits. */
+function despiteOldLeader({ world }: Now, { id, replicas }: PartitionView, told: KafkaHeadline): KafkaHeadline {
+  const old = replicas.find(({ role, status }) => role === 'leader' && status === 'up')?.broker
+  if (old === undefined || told.state !== 'stuck') return told
+  return {
+    ...told,
+    text: `${who(old)} still acts as the leader of ${logName(id)}. The controller has deposed it, and elected nobody.`,
+    cause: replicas.some(({ broker }) => obstacle(world, old, broker)) ? told.cause : undefined,
+  }
 }
 
 function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionView): KafkaHeadline {
@@ -33,7 +46,7 @@ function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionV
     label: 'Force an unclean election',
     ...acts(controller.id, { type: 'elect', election: 'unclean', partition: 'all' }),
   }
-  const causes = awaited.map((broker) => obstacle(world, controller.id, broker)).join(', and ')
+  const causes = awaited.map((broker) => hindrance(now, controller.id, broker)).join(', and ')
   const passedOver = replicas
     .filter(({ broker }) => !awaited.includes(broker))
     .map(
@@ -74,7 +87,9 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
   const timer = countdownOf(view, 'fence', leader)
   if (timer !== undefined) {
     const fault = faultOf(now, leader, controller.id) ?? 'restarting'
-    const risk = endangered(view, leader, config.unclean).findLast((one) => one.partition === partition.id)
+    const heir = leaderAfter(view, partition, leader, config.unclean)
+    const risks = heir === null || countdownOf(view, 'fence', heir) ? [] : endangered(view, leader, config.unclean)
+    const risk = risks.findLast((one) => one.partition === partition.id && one.writtenOn.includes(leader))
     const text = risk
       ? `${who(leader)} is ${fault}, and the next leader has no copy of ${quote(risk)}.`
       : `${who(leader)}, the leader of ${log}, is ${fault}. The controller waits for its heartbeat.`
@@ -109,10 +124,10 @@ function withFollowers(now: Now, partition: PartitionView): KafkaHeadline | null
   const { id } = doomed ?? silent.find(({ end }) => end !== leader.end) ?? {}
   if (id === undefined) return tooFewInSync(now, partition, leader)
   const how = faultOf(now, id, leader.broker) ?? 'restarting'
-  const fault = `${who(id)} ${how === 'cut off' ? 'cannot reach the leader' : `is ${how}`}`
+  const fault = `${who(id)} ${how === 'cut off' || how === 'out of reach' ? 'cannot reach the leader' : `is ${how}`}`
   const rule = 'A record is committed when every in-sync replica has it.'
   if (obstacle(world, leader.broker, view.controller.id) !== null) {
-    const text = `Nothing is committed: ${fault}, and no controller can drop it from the in-sync set.`
+    const text = `${capitalize(logName(partition.id))} cannot commit: ${fault}, and no controller can drop it.`
     const absent = `the controller is ${faultOf(now, view.controller.id, leader.broker)}`
     const why = `${rule} ${who(id)} is one for ${logName(partition.id)}. Only the controller can change that, and ${absent}.`
     return { ...stuck(now, text, why, [view.controller.id, id]), cause: `${fault}, and ${absent}` }
@@ -137,12 +152,11 @@ function tooFewInSync(
   { broker }: ReplicaView,
 ): KafkaHeadline | null {
   if (isr.length >= minInsync) return null
-  const { view, world } = now
-  const controller = view.controller.id
+  const controller = now.view.controller.id
   const out = replicas.map((one) => one.broker).filter((one) => !isr.includes(one))
-  const hindrance = (one: ProcessId) =>
-    obstacle(world, broker, one) ?? obstacle(world, controller, one) ?? obstacle(world, controller, broker)
-  const joining = out.find((one) => hindrance(one) === null)
+  const reasonOf = (one: ProcessId) =>
+    hindrance(now, broker, one) ?? hindrance(now, controller, one) ?? hindrance(now, controller, broker)
+  const joining = out.find((one) => reasonOf(one) === null)
   if (joining !== undefined)
     return { state: 'busy', text: `${who(joining)} is catching up, so that ${logName(id)} can commit again.` }
   const cause = `only ${spellBrokers(isr)} ${isr.length === 1 ? 'is' : 'are'} in sync, and min.insync.replicas is ${minInsync}`
@@ -150,8 +164,8 @@ function tooFewInSync(
     now.config.acks === 'all' ? 'refuses new records' : 'still stores new records, but does not commit them'
   const told = stuck(
     now,
-    `${capitalize(cause)}: nothing is committed.`,
-    `No other replica of ${logName(id)} can join: ${[...new Set(out.map(hindrance))].join(', and ')}. With acks=${now.config.acks}, the leader ${writes}.`,
+    `${capitalize(logName(id))} cannot commit: ${cause}.`,
+    `No other replica of ${logName(id)} can join: ${[...new Set(out.map(reasonOf))].join(', and ')}. With acks=${now.config.acks}, the leader ${writes}.`,
     [controller, ...out],
   )
   const lower = { control: `min-insync=${isr.length}`, label: `Set min.insync=${isr.length}` }
@@ -164,12 +178,13 @@ function strandedRecord(now: Now): KafkaHeadline | null {
   for (const record of unanswered(view)) {
     const { producer, acks } = record
     const partition = view.partitions.find(({ id }) => id === record.partition)
-    const cause = partition?.leader && obstacle(world, producer, partition.leader)
+    const leader = partition && replicaOn(partition, partition.leader)
+    const cause = leader?.status === 'up' && hindrance(now, producer, leader.broker)
     const old = partition?.replicas.find((one) => one.role === 'leader' && !obstacle(world, producer, one.broker))
     if (!cause || (old !== undefined && acks !== 'all')) continue
     const misled = old ? ` ${who(old.broker)} still believes that it leads, but no follower copies from it.` : ''
     const why = `Only the leader takes writes.${misled} The producer tries again and again, and gives up after ${formatDuration(config.deliveryTimeout)}.`
-    return stuck(now, `${quote(record)} does not reach the leader: ${cause}.`, why, [producer])
+    return stuck(now, `${quote(record)} gets no receipt from the leader: ${cause}.`, why, [producer])
   }
   return null
 }

@@ -5,36 +5,47 @@ import { endangered, lostRecords } from '../../view-model/predict-crash.ts'
 import type { ExposedView, PartitionView } from '../../view-model/view-types.ts'
 import { heldRecords } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { logName, type Now, quote, quotes, type KafkaHeadline, unanswered } from './words.ts'
+import { eventsOf, type KafkaHeadline, logName, type Now, quote, quotes, unanswered } from './words.ts'
+import { recordPhases } from './phases.ts'
 
 export function replication(now: Now): KafkaHeadline {
   const partition = chosenPartition(now.view)
   const trouble = heldRecords(now, [partition]) ?? troubleIn(now, [partition])
   const told =
     (trouble?.state === 'stuck' ? null : atRisk(now, partition)) ?? trouble ?? loss(now) ?? progress(now, partition)
-  return { ...told, suggestions: [...(told.suggestions ?? []), ...nextSteps(now, partition)] }
+  return {
+    ...told,
+    phases: recordPhases(now, partition),
+    suggestions: [...(told.suggestions ?? []), ...nextSteps(now, partition)],
+  }
 }
 
 const ownRecords = ({ view }: Now) => view.producers.flatMap(({ requests }) => requests.filter(({ isPoem }) => !isPoem))
 
 /** The poem is at risk all the time with acks=1, so only the user's own records raise the alarm. */
-function atRisk({ view, world, config }: Now, { id, leader }: PartitionView): KafkaHeadline | null {
+function atRisk({ view, world, config, last }: Now, { id, leader, replicas }: PartitionView): KafkaHeadline | null {
   if (leader === null || countdownOf(view, 'fence', leader) || obstacle(world, leader, leader)) return null
+  const isDisturbed =
+    world.flights.some(({ held }) => held) || replicas.some(({ broker }) => obstacle(world, leader, broker))
+  if (view.controller.status !== 'up' || (last?.type === 'invoke' && !isDisturbed)) return null
   // A copy that has left the leader survives its crash.
   const copying = view.traffic
     .filter(
       (one) => one.offset !== null && world.flights.some((f) => f.id === one.id && !f.held && f.endsAt === f.arrivesAt),
     )
     .flatMap(({ values }) => values)
-  const risk = endangered(view, leader, config.unclean).findLast(
+  const risks = endangered(view, leader, config.unclean).filter(
     ({ partition, value, operation }) => partition === id && operation !== null && !copying.includes(value),
   )
-  if (risk === undefined) return null
+  const risk = risks.at(-1)
+  if (risk === undefined || risk.holders.length > 1) return null
+  const others = risks.filter(({ holders }) => holders.length <= 1).length - 1
+  const [more, lost] = others > 0 ? [` and ${others} more`, 'they are'] : ['', `${quote(risk)} is`]
   return {
     state: 'calm',
     tone: 'allowed',
-    text: `Only ${who(leader)} has ${quote(risk)}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${quote(risk)} is lost.`,
-    why: `${ACKS[risk.acks]} The next leader would not have this record.`,
+    text: `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`,
+    why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
     suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
   }
 }
@@ -67,22 +78,36 @@ function loss(now: Now): KafkaHeadline | null {
   }
 }
 
-function lossText({ view }: Now, lost: ExposedView, count: number): string {
-  const holder = view.controller.brokers.find(({ id }) => id === lost.holders[0])
+/** Whether the user sent this record after the controller had replaced the leader that acknowledged it. */
+function wentToZombie(now: Now, { operation, partition, line }: ExposedView): boolean {
+  const { request } = now
+  const epoch = ownRecords(now).find((one) => one.line === line)?.epoch ?? Infinity
+  const replaced = eventsOf(now, 'elected').find(
+    ({ details }) => details.partition === partition && details.epoch > epoch,
+  )
+  return replaced !== undefined && request?.id === operation && replaced.seq < request.cause.seq
+}
+
+function lossText(now: Now, lost: ExposedView, count: number): string {
+  const holder = now.view.controller.brokers.find(({ id }) => id === lost.holders[0])
   const [subject, is, was, it, them] =
     count > 1 ? [`${count} records`, 'are', 'were', 'they', 'them'] : [quote(lost), 'is', 'was', 'it', 'it']
   if (lost.acks === '0') return `${subject} ${is} lost, and with acks=0 the producer never finds out.`
   if (holder === undefined) return `${subject} ${was} acknowledged and ${is} lost: no broker has ${them} any more.`
-  const fate = holder.status === 'down' ? 'crashed' : 'was replaced'
-  return `${subject} ${is} lost: ${who(holder.id)} acknowledged ${them}, then ${fate} before ${it} ${was} copied.`
+  if (wentToZombie(now, lost))
+    return `${subject} ${is} lost: ${who(holder.id)}, a zombie leader, acknowledged ${count > 1 ? quote(lost) : 'it'} after it was replaced.`
+  const fate = holder.status === 'down' ? 'then crashed' : 'but was replaced'
+  return `${subject} ${is} lost: ${who(holder.id)} acknowledged ${them}, ${fate} before ${it} ${was} copied.`
 }
+
+const sending = (record: { value: string }): string =>
+  `The producer sends ${quote(record)}. It can be read once every in-sync replica has it.`
 
 function progress(now: Now, partition: PartitionView): KafkaHeadline {
   const { id, isr, replicas, highWatermark } = partition
   const leader = partition.leader as ProcessId
   const [open] = unanswered(now.view)
-  if (open !== undefined)
-    return { state: 'busy', text: `${quote(open)} is on its way, and has no receipt yet.`, why: ACKS[open.acks] }
+  if (open !== undefined) return { state: 'busy', text: sending(open), why: ACKS[open.acks] }
   const last = now.last?.type === 'invoke' ? ownRecords(now).findLast((one) => one.partition === id) : undefined
   if (last?.state === 'failed' || last?.state === 'unknown') {
     const fate = last.state === 'failed' ? 'It is in no log.' : 'It may be in the log, or not.'
@@ -93,7 +118,7 @@ function progress(now: Now, partition: PartitionView): KafkaHeadline {
   if (last !== undefined && last.offset !== null)
     return last.offset < highWatermark
       ? { state: 'calm', tone: 'good', text: `${quote(last)} is committed: ${all} it.`, why }
-      : { state: 'calm', text: `${quote(last)} is acknowledged, but not committed yet.`, why }
+      : { state: 'calm', text: sending(last), why }
   const leads = `${who(leader)} leads ${logName(id)}`
   const remark = remarkOn(now, partition, leader)
   const text = remark ? `${leads}. ${remark}` : `${leads}, with ${isr.length} of ${replicas.length} replicas in sync.`

@@ -9,6 +9,7 @@ import { group } from './group.ts'
 import { replication } from './replication.ts'
 import { transaction } from './transaction.ts'
 import { quote } from './words.ts'
+import { failoverPhases } from './phases.ts'
 
 /** Follows the picture on the stage. */
 export const situate: Situate<KafkaView> = (view, context) => {
@@ -30,6 +31,7 @@ export const situate: Situate<KafkaView> = (view, context) => {
     text: withArticles(text),
     why: why && withArticles(why),
     suggestions,
+    phases: told.phases ?? failoverPhases(now),
     causes: chainOf(context, request).map((cause) => ({
       ...cause,
       text: cause.text + sequelOf(eventOf(context, cause), view),
@@ -51,7 +53,7 @@ const ASKED = { begin: 'began a transaction', commit: 'asked to commit', abort: 
 /** The only one of its kind has no number, and reads better as “the producer”. Quoted values stay as they are. */
 const withArticles = (text: string): string =>
   text.replaceAll(
-    /“[^”]*”|(^|[.\n] ?)?\b(Controller|Producer|Consumer)\b(?! \d)/g,
+    /“[^”]*”|(?:(^|[.\n] ?)|\b)(Controller|Producer|Consumer)\b(?! \d)/g,
     (all, start?: string, name?: string) =>
       name === undefined ? all : `${start === undefined ? 'the' : `${start}The`} ${name.toLowerCase()}`,
   )

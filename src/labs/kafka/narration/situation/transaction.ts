@@ -1,10 +1,11 @@
-import { crashOf, formatDuration, obstacle, repairs, who } from '../../../../kit/index.ts'
+import { blockerOf, crashOf, formatDuration, obstacle, repairs, who } from '../../../../kit/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import { countdownOf, shownCopy } from '../../view-model/chosen.ts'
 import type { ProducerView, TransactionsView, TransactionView } from '../../view-model/view-types.ts'
 import { heldRecords, withFate } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { logName, type Now, quote, quotes, stuck, type KafkaHeadline, unanswered } from './words.ts'
+import { eventsOf, type KafkaHeadline, logName, type Now, quote, quotes, stuck, unanswered } from './words.ts'
+import { transactionPhases } from './phases.ts'
 
 export function transaction(now: Now): KafkaHeadline {
   const all = now.view.transactions as TransactionsView
@@ -12,13 +13,41 @@ export function transaction(now: Now): KafkaHeadline {
   const producer = now.view.producers.find(({ id }) => id === last?.client) ?? now.view.producers[0]
   const told =
     torn(all) ??
+    (last && unheard(now, all, last)) ??
     heldEnd(now, all) ??
     heldRecords(now, now.view.partitions) ??
     besideTrouble(now, last) ??
     (producer && halted(now, all, producer)) ??
     underWay(now, all) ??
     (last?.state === 'open' ? open(now, all, last) : result(now, all))
-  return { ...told, suggestions: [...(told.suggestions ?? []), ...nextSteps(now, producer, last)] }
+  return {
+    ...told,
+    phases: last && transactionPhases(now, last),
+    suggestions: [...(told.suggestions ?? []), ...nextSteps(now, producer, last)],
+  }
+}
+
+/** Whether the coordinator has aborted the latest transaction after its timeout. */
+const hasTimedOut = (now: Now): boolean =>
+  eventsOf(now, 'decided', eventsOf(now, 'begins').at(-1)?.seq).at(-1)?.details.cause === 'timeout'
+
+/** A request that ends at a cut. Whatever else is wrong lies behind that cut. */
+function unheard(
+  now: Now,
+  { coordinator, ids }: TransactionsView,
+  { client, state }: TransactionView,
+): KafkaHeadline | null {
+  const { view, world } = now
+  if (coordinator === null || countdownOf(view, 'fence', coordinator)) return null
+  const known = ids.flatMap((one) => one.state.split(' '))
+  const record = state === 'open' && unanswered(view).find(({ partition }) => !known.includes(partition))
+  const request = state === 'committing' ? 'its commit' : state === 'aborting' ? 'its abort' : record && quote(record)
+  if (!request || blockerOf(world, client, coordinator)?.state !== 'cut off') return null
+  const why = `The coordinator must learn of each partition of a transaction, and logs its outcome.\n${timeoutWhy(now)}`
+  const text = hasTimedOut(now)
+    ? 'The transaction has timed out, and the producer cannot reach the coordinator.'
+    : `${who(client)} cannot reach the coordinator, ${who(coordinator)}, so ${request} waits.`
+  return stuck(now, text, why, [client])
 }
 
 /** A commit or an abort that waits for the transaction log, or for its markers. */
@@ -49,8 +78,8 @@ function heldEnd(now: Now, { ids, latest }: TransactionsView): KafkaHeadline | n
 /** Trouble that holds up no request. */
 function besideTrouble(now: Now, last: TransactionView | undefined): KafkaHeadline | null {
   const trouble = troubleIn(now, now.view.partitions)
-  if (last?.state === 'open')
-    return withFate(trouble, 'The transaction is open, and', 'Its records count only after a commit.')
+  if (last?.state === 'open' && !hasTimedOut(now))
+    return withFate(trouble, 'The transaction is open, but', 'Its records count only after a commit.')
   if (last?.state !== 'committed') return trouble
   const why = 'The commit is in the replicated transaction log, so it does not depend on one broker.'
   return withFate(trouble, 'The transaction was committed, but now', why)
@@ -74,7 +103,7 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
     return { state: 'waiting', text, why: timeoutWhy(now), waitsUntil: timer.dueAt, about: [id] }
   }
   if (status !== 'up') {
-    const text = `The producer is ${status}. No transaction of it is open any more.`
+    const text = `The producer is ${status}${hasTimedOut(now) ? '. Its transaction has timed out, and is aborted' : ', and sends nothing'}.`
     return stuck(now, text, timeoutWhy(now), [id])
   }
   if (isFenced) {
@@ -88,53 +117,41 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
     const told = stuck(now, 'The transaction has failed, and the producer must abort it.', why, [id])
     return { ...told, suggestions: [{ control: 'abort' }] }
   }
-  const isAsking =
-    state === 'committing' || state === 'aborting' || (state === 'open' && unanswered(now.view).length > 0)
-  const cause = isAsking && obstacle(now.world, id, coordinator ?? id)
-  const why = `The coordinator must learn of each partition of a transaction, and logs its outcome.\n${timeoutWhy(now)}`
-  return cause ? stuck(now, `The transaction waits for its coordinator: ${cause}.`, why, [id]) : null
+  return null
 }
 
-function underWay({ view }: Now, { ids, latest, coordinator }: TransactionsView): KafkaHeadline | null {
-  const why =
-    'The coordinator logs its decision first. Then each partition gets a marker, which lets consumers read on.'
-  const busy = (text: string): KafkaHeadline => ({ state: 'busy', text, why })
+function underWay(now: Now, { ids, latest, coordinator }: TransactionsView): KafkaHeadline | null {
   const { state } = latest.at(-1) ?? {}
-  if (ids.some(({ unmarked }) => unmarked.length > 0))
-    return busy('The coordinator has logged its decision. Now each partition gets a marker.')
-  if (state === 'committing' || state === 'aborting') {
-    const end = state === 'aborting' ? 'abort' : 'commit'
-    const first = view.partitions.find(({ id }) => id === TXNS)?.replicas[0]?.broker
-    if (first === undefined || coordinator === null || coordinator === first)
-      return busy(`The producer asks the coordinator to ${end}.`)
+  const marking = ids.find(({ unmarked }) => unmarked.length > 0)
+  if (state === 'committing' || state === 'aborting' || (marking && state !== 'open')) {
+    const isCommit = marking ? marking.state.endsWith('Commit') : state === 'committing'
     return {
       state: 'busy',
-      text: `The ${end} waits for the coordinator, which has moved from ${who(first)} to ${who(coordinator)}.`,
-      why: `The coordinator is the leader of the transaction log. ${who(coordinator)} has a copy of that log, so it knows the open transaction. The producer asks until it gets an answer.\n${why}`,
+      text: `To ${isCommit ? 'commit' : 'abort'}, the coordinator logs the decision, and then marks each partition.`,
+      why: `The coordinator is the leader of the transaction log: ${who(coordinator ?? '')}. That log is replicated, so a new coordinator goes on where the old one ended. The markers let consumers read on.`,
     }
   }
-  const [record] = unanswered(view)
-  return record ? { state: 'busy', text: `${quote(record)} is on its way to its partition.` } : null
+  const record = unanswered(now.view).find((one) => one.transaction === null)
+  return record ? { state: 'busy', text: `The producer sends ${quote(record)} without a transaction.` } : null
 }
 
-function open(now: Now, { coordinator }: TransactionsView, { name, values }: TransactionView): KafkaHeadline {
+function open(now: Now, { coordinator }: TransactionsView, { values }: TransactionView): KafkaHeadline {
   const why = timeoutWhy(now)
   if (values.length === 0) return { state: 'calm', text: 'A transaction is open, and has no records yet.', why }
-  const timer = countdownOf(now.view, 'abort', coordinator ?? '')
+  if (hasTimedOut(now))
+    return {
+      state: 'calm',
+      tone: 'allowed',
+      text: 'The transaction has timed out, and is aborted. The producer does not know yet.',
+      why,
+    }
+  const waitsUntil = countdownOf(now.view, 'abort', coordinator ?? '')?.dueAt
   const reader =
     now.config.isolation === 'read_committed' ? 'so the consumer waits' : 'but the consumer reads it anyway'
-  const text = `The transaction is open, ${reader}.`
-  if (timer !== undefined)
-    return { state: 'waiting', text: `${text} A timeout would abort it.`, why, waitsUntil: timer.dueAt }
-  const cells = now.view.partitions.flatMap((one) => shownCopy(one)?.cells ?? [])
-  return cells.some((one) => one.transactionName === name && one.transaction === 'aborted')
-    ? {
-        state: 'calm',
-        tone: 'allowed',
-        text: 'The coordinator has aborted the transaction. The producer does not know yet.',
-        why,
-      }
-    : { state: 'calm', text, why }
+  const text = `The transaction is open, ${reader}. A timeout would abort it.`
+  if (unanswered(now.view).length > 0) return { state: 'busy', text, why }
+  // It is the user's turn, so the clock must not hurry to the timeout.
+  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text, why, waitsUntil, isRoutine: true }
 }
 
 function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadline {

@@ -1,10 +1,13 @@
 import {
+  blockerOf,
+  cutOffServers,
   type Headline,
   listOf,
   obstacle,
   type ProcessId,
   repairs,
   type SuggestionContext,
+  type ToldEvent,
   who,
 } from '../../../../kit/index.ts'
 import { shorten } from '../../../../kit/maelstrom.ts'
@@ -12,6 +15,7 @@ import type { KafkaConfig } from '../../protocol/config.ts'
 import type { PartitionId } from '../../protocol/record.ts'
 import { wordOf } from '../../view-model/names.ts'
 import type { KafkaView, RequestView } from '../../view-model/view-types.ts'
+import type { Details } from '../facts.ts'
 
 /** The view, and what has happened. */
 export interface Now extends SuggestionContext {
@@ -50,11 +54,35 @@ export const stuck = ({ world }: Now, text: string, why: string, about: readonly
   suggestions: repairs(world, about.filter((id) => obstacle(world, id, id)).slice(0, 1)),
 })
 
-/** What keeps `id` from talking to `other`, which runs: `down`, `paused`, `cut off`, or null. */
+/** What keeps `id` from talking to `other`, which runs. Only the side that the user has cut off is called so. */
 export function faultOf({ world }: Now, id: ProcessId, other: ProcessId): string | null {
-  const status = world.processes.find((one) => one.id === id)?.status ?? 'up'
-  return status === 'up' ? obstacle(world, other, id) && 'cut off' : status
+  const { status = 'up', beside } = world.processes.find((one) => one.id === id) ?? {}
+  if (status !== 'up') return status
+  if (obstacle(world, other, id) === null) return null
+  const apart = cutOffServers(world)
+  return apart.length === 0 || apart.includes(beside ?? id) ? 'cut off' : 'out of reach'
 }
+
+/** Like `obstacle`, but it blames neither side of a cut. */
+export const hindrance = ({ world }: Now, from: ProcessId, to: ProcessId): string | null =>
+  blockerOf(world, from, to)?.state === 'cut off' ? `${who(from)} cannot reach ${who(to)}` : obstacle(world, from, to)
+
+type Told<T> = ToldEvent & { details: Extract<Details, { type: T }> }
+
+/** The event lines of one type that follow the event `after`. */
+export const eventsOf = <T extends Details['type']>({ events }: Now, type: T, after = -1): Told<T>[] =>
+  events.filter((event): event is Told<T> => event.seq > after && event.details?.type === type)
+
+/** The records of the user's last action, as far as their producer remembers them. */
+export function justSent(now: Now): readonly RequestView[] {
+  const { view, world, last, actedAt } = now
+  if (last?.type !== 'invoke' || world.workload !== null) return []
+  const { length } = eventsOf(now, 'sent').filter(({ at }) => at === actedAt)
+  const own = view.producers.find(({ id }) => id === last.client)?.requests.filter(({ isPoem }) => !isPoem) ?? []
+  return length === 0 ? [] : own.slice(-length)
+}
+
+export const isGivenUp = ({ state }: RequestView): boolean => state === 'failed' || state === 'unknown'
 
 /** The user's records that have no answer yet, the oldest first. */
 export const unanswered = ({ producers }: KafkaView): (RequestView & { producer: ProcessId })[] =>

@@ -1,8 +1,6 @@
-import { boxAround, hueColor, memoByValue, Server } from '../../../../ui/index.ts'
+import { hueColor, memoByValue, Server } from '../../../../ui/index.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import { describe } from '../describe.ts'
-import { cutOff } from '../parts/cut-sides.ts'
-import { Fence } from '../parts/Cuts.tsx'
 import { Figure } from '../parts/Rack.tsx'
 import type { Shown } from './seats.ts'
 import { holderOf, isRebalancing } from './shares.ts'
@@ -21,7 +19,6 @@ export function Coordinator({ view, world, group, shares, layout: { coordinator,
       label={describe(view, world, broker.id)}
       spot={{ x, y, width: size, height: size }}
     >
-      {cutOff(world).includes(broker.id) && <Fence {...boxAround({ x: 0, y: 0 }, size * 0.6, size * 0.6)} />}
       <Figure size={size} color="var(--violet)" text="" face={isBusy ? 'calling' : 'calm'} status={broker.status} />
       <Lamps size={size} readers={shares.slice(0, 6).map(holderOf)} />
       <text className="name mid" y={size / 2 + font * 1.6} style={{ fontSize: font }}>

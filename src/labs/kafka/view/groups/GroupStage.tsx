@@ -1,11 +1,21 @@
 import { useCallback } from 'react'
 import { type Flying, ms } from '../../../../kit/index.ts'
-import { hueColor, type LabProps, type Look, type Room, Scene, straight, usePicture } from '../../../../ui/index.ts'
+import {
+  hueColor,
+  type LabProps,
+  type Look,
+  type Room,
+  Scene,
+  type Standing,
+  straight,
+  useIsStaged,
+  usePicture,
+} from '../../../../ui/index.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import { consumerHue } from '../../view-model/hues.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { OffsetStage } from '../offsets/OffsetStage.tsx'
-import { Chips } from '../parts/Chips.tsx'
+import { Chips, chipSpots, hasServerFault } from '../parts/Chips.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { TABS_HEIGHT } from '../parts/rack-layout.ts'
 import { reversed } from '../parts/routes.ts'
@@ -20,6 +30,7 @@ import { holderOf } from './shares.ts'
 import { sharesOf } from '../../view-model/shares.ts'
 import { groupSigns } from './signs.ts'
 import { Tubes } from './Tubes.tsx'
+import { ReaderStage } from '../readers/ReaderStage.tsx'
 import './groups.css'
 
 /** The newest records whose values the belts can show. */
@@ -31,9 +42,11 @@ export function GroupStage(props: LabProps<KafkaView>) {
   const { poem, workTime, partitions, producers } = world.config as KafkaConfig
   const picture = usePicture()
   const isSlow = !poem && workTime > 0 && producers === 1 && partitions <= 3 && world.workload === null
-  const fits = view.partitions.filter(({ isInternal }) => !isInternal).length <= 3
-  const showsOffsets = fits && (picture === 'offsets' || (picture !== 'groups' && isSlow))
-  return showsOffsets ? <OffsetStage {...props} /> : <BeltStage {...props} />
+  const { length } = view.partitions.filter(({ isInternal }) => !isInternal)
+  // A lesson's boards and the shelf of results take the room of the producer and the brokers.
+  const isCloseUp = useIsStaged() || (length === 1 && view.groups[0]?.saves === 'transaction')
+  if (length > 3 || picture === 'groups' || (picture !== 'offsets' && !isSlow)) return <BeltStage {...props} />
+  return isCloseUp ? <OffsetStage {...props} /> : <ReaderStage {...props} />
 }
 
 /** The partitions of the topic as conveyor belts, each with a tube to the member of the group that reads it. */
@@ -44,7 +57,7 @@ function BeltStage(props: LabProps<KafkaView>) {
   const { workTime } = world.config as KafkaConfig
   const count = shares.length
   const top = SIGNS_HEIGHT + (view.transactions === null ? 0 : TABS_HEIGHT)
-  const layout = useCallback((room: Room) => groupLayout(room, count, top), [count, top])
+  const layout = useBelts(count, top, hasServerFault(world), group.coordinator)
 
   return (
     <Scene
@@ -52,7 +65,6 @@ function BeltStage(props: LabProps<KafkaView>) {
       label="The consumer group"
       className="kafka"
       layout={layout}
-      cuts="none"
       least={(narrow) =>
         narrow
           ? { width: 340, height: Math.max(420, top + 204 + count * 32) }
@@ -66,9 +78,9 @@ function BeltStage(props: LabProps<KafkaView>) {
           <FitWindow cells={CELLS} view={view} setWindow={setWindow} />
           <Signs signs={groupSigns(group, 'rebalance')} width={laid.width} />
           {view.transactions !== null && (
-            <Tabs {...props} mode="group" x={laid.chips.x} width={laid.narrow ? laid.width - 12 : laid.width * 0.4} />
+            <Tabs {...props} mode="group" x={laid.aside} width={laid.narrow ? laid.width - 12 : laid.width * 0.4} />
           )}
-          {world.workload && workTime > 0 && count <= 3 && laid.unit > 0.9 && (
+          {world.workload && workTime > 0 && count <= 3 && laid.unit > 0.9 && laid.spots.size === 0 && (
             <Rates
               x={laid.width - 14 * laid.unit}
               unit={laid.unit}
@@ -82,10 +94,30 @@ function BeltStage(props: LabProps<KafkaView>) {
           <Belts {...{ view, world, setWindow, group, shares }} layout={laid} />
           <Coordinator {...{ view, world, group, shares }} layout={laid} />
           <Speeches {...{ view, world, group, shares }} layout={laid} />
-          <Chips view={view} world={world} except={group.coordinator} at={laid.chips} />
+          <Chips view={view} world={world} except={group.coordinator} />
         </>
       )}
     </Scene>
+  )
+}
+
+function useBelts(count: number, top: number, hasChips: boolean, coordinator: string | null) {
+  return useCallback(
+    (room: Room, all: readonly Standing[]): GroupLayout => {
+      if (!hasChips) return groupLayout(room, count, top)
+      const laid = groupLayout(room, count, top + (room.narrow ? 26 : 0))
+      const { x, y, size } = laid.coordinator
+      const line = { x: laid.aside, y: top + 32, width: room.width - laid.aside - 8 }
+      const spots = new Map(
+        chipSpots(
+          all.filter(({ id }) => id !== coordinator),
+          line,
+        ),
+      )
+      if (coordinator !== null) spots.set(coordinator, { x, y, width: size, height: size })
+      return { ...laid, spots, hasSideLetters: true }
+    },
+    [count, top, hasChips, coordinator],
   )
 }
 

@@ -2,7 +2,6 @@ import { range } from 'd3'
 import type { ProcessId, Status } from '../../../../kit/index.ts'
 import {
   Appear,
-  boxAround,
   Bubble,
   bubbleBox,
   clamp,
@@ -18,31 +17,28 @@ import { consumerHue } from '../../view-model/hues.ts'
 import type { ConsumerView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import { firstNameOf, wordOf } from '../../view-model/names.ts'
-import { isCut } from '../parts/cut-sides.ts'
-import { Fence, HealAt } from '../parts/Cuts.tsx'
 import { Parcel } from '../parts/Parcel.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 import type { Seat } from './group-layout.ts'
-import { holds, type Shown, seatsOf } from './seats.ts'
+import { type Shown, seatsOf } from './seats.ts'
 import { BEHIND, isRebalancing, seated, showsValues } from './shares.ts'
+import { Side } from '../parts/Side.tsx'
 
 /** The consumers of the group, each behind a packing table. */
 export function Members(shown: Shown) {
-  const { view, world, shares, group } = shown
+  const { view, world } = shown
   const seats = seatsOf(shown)
   return (
     <>
       <Presence>
         {seated(view).map((one) => {
           const { id, status } = one
-          const leaders = shares.filter((share) => holds(share, id)).map(({ partition }) => partition.leader)
-          const isCutOff = [group.coordinator, ...leaders].some((other) => isCut(world, id, other))
           const { mood } = speechOf(one, shown)
           const label = describe(view, world, id)
           return (
             <Member
               key={id}
-              {...{ id, status, mood, isCutOff, label }}
+              {...{ id, status, mood, label }}
               packed={clamp(one.processed - 1, 0, 3)}
               {...(seats.get(id) as Seat)}
             />
@@ -54,9 +50,9 @@ export function Members(shown: Shown) {
   )
 }
 
-/** Above a silent member, the rest of its session. On the desk of one that is cut off, *Heal*. */
-export function Troubles(props: Pick<Shown, 'view' | 'world' | 'group'> & { seatOf(id: ProcessId): Seat | undefined }) {
-  const { view, world, group, seatOf } = props
+/** Above a silent member, the rest of its session. On each desk, the side of a cut. */
+export function Troubles(props: Pick<Shown, 'view' | 'world'> & { seatOf(id: ProcessId): Seat | undefined }) {
+  const { view, world, seatOf } = props
   return seated(view).map(({ id }) => {
     const seat = seatOf(id)
     if (seat === undefined) return null
@@ -64,9 +60,7 @@ export function Troubles(props: Pick<Shown, 'view' | 'world' | 'group'> & { seat
     return (
       <g key={id}>
         <Timeout view={view} timer="expel" of={id} x={x} y={y - size * 1.12 - 34} text="session" />
-        {isCut(world, id, group.coordinator) && (
-          <HealAt world={world} of={id} at={{ x: x - size * 0.17, y: y - size * 0.13 }} />
-        )}
+        <Side world={world} of={id} x={x - size * 0.17} y={y - size * 0.13} />
       </g>
     )
   })
@@ -107,9 +101,9 @@ function speechOf(
 }
 
 export const Member = memoByValue(function Member(
-  props: Seat & { id: ProcessId; status: Status; label: string; mood: Mood; isCutOff: boolean; packed: number },
+  props: Seat & { id: ProcessId; status: Status; label: string; mood: Mood; packed: number },
 ) {
-  const { id, status, label, x, y, size, mood, isCutOff, packed } = props
+  const { id, status, label, x, y, size, mood, packed } = props
   const hue = status === 'down' ? null : consumerHue(id)
   const font = Math.max(14, size * 0.125)
   const spot = { x: -size * 0.17, y: -size / 2, width: size * 0.84, height: size * 0.98 }
@@ -123,7 +117,6 @@ export const Member = memoByValue(function Member(
             {firstNameOf(id)}
           </text>
           <StatusBadge status={status} x={size * 0.2} y={-size * 0.6} />
-          {isCutOff && <Fence {...boxAround({ x: 0, y: -size * 0.7 }, size * 0.26, size * 0.36)} />}
         </g>
       </Server>
     </Appear>

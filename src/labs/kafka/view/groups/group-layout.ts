@@ -26,7 +26,8 @@ export interface GroupLayout extends Layout, Room {
   bore: number
   rug: Box
   coordinator: Point & { size: number }
-  chips: Point
+  /** The left end of the tabs and of the row of servers. */
+  aside: number
 }
 
 export function groupLayout(room: Room, partitions: number, top: number): GroupLayout {
@@ -58,7 +59,7 @@ export function groupLayout(room: Room, partitions: number, top: number): GroupL
       height: height - ground + 14 * unit,
     },
     coordinator: { x: narrow ? 45 : (from + to) / 2, y: ground - size * 0.48, size },
-    chips: { x: narrow ? margin : to, y: top + (narrow ? 22 : 16 + 14 * unit) },
+    aside: narrow ? margin : to,
     spots: new Map(),
   }
 }

@@ -47,7 +47,6 @@ export function LogStage(props: LabProps<KafkaView>) {
             const seat = desks[i]
             const look = {
               mood: processed > 0 ? 'happy' : 'calm',
-              isCutOff: false,
               packed: Math.min(processed, 3),
             } as const
             return seat && <Member key={id} {...{ id, status }} {...look} {...seat} label={describe(view, world, id)} />

@@ -5,6 +5,7 @@ import {
   Presence,
   type Room,
   Scene,
+  type Standing,
   Table,
   useIsFreePlay,
   usePicture,
@@ -16,8 +17,7 @@ import { earlyUndoOf, fencedOf, seated } from '../groups/shares.ts'
 import { sharesOf } from '../../view-model/shares.ts'
 import type { Shown } from '../groups/seats.ts'
 import { groupSigns } from '../groups/signs.ts'
-import { Chips } from '../parts/Chips.tsx'
-import { isCut } from '../parts/cut-sides.ts'
+import { Chips, CHIPS_HEIGHT, chipSpots, hasServerFault } from '../parts/Chips.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { TABS_HEIGHT } from '../parts/rack-layout.ts'
 import { Signs, SIGNS_HEIGHT } from '../parts/Signs.tsx'
@@ -42,7 +42,7 @@ export function OffsetStage(props: LabProps<KafkaView>) {
   const results =
     group.saves === 'transaction' && shares.length === 1 ? view.partitions.find(({ id }) => id === 'out') : undefined
   const { layout, least, hasTabs } = useShelves(
-    view,
+    props,
     shares.length + Number(results !== undefined),
     table ? table.rows.length + 1 : 0,
   )
@@ -52,7 +52,6 @@ export function OffsetStage(props: LabProps<KafkaView>) {
       label="The records of the consumer group"
       className="kafka"
       layout={layout}
-      cuts="none"
       least={least}
       message={() => null}
       under={({ width, height, floor, unit }) => <Warehouse {...{ width, height, floor, unit }} />}
@@ -70,13 +69,8 @@ export function OffsetStage(props: LabProps<KafkaView>) {
             })}
           </Marks>
           {results && laid.shelves[1] && <ResultShelf partition={results} view={view} shelf={laid.shelves[1]} />}
-          <Desks {...{ view, world, group }} desks={laid.desks} />
-          <Chips
-            view={view}
-            world={world}
-            at={{ x: 14, y: laid.narrow && !table && !hasTabs ? 48 : laid.height - 16 }}
-            room={laid.narrow ? undefined : laid.width - 28}
-          />
+          <Desks {...{ view, world }} desks={laid.desks} />
+          <Chips view={view} world={world} />
         </>
       )}
     </Scene>
@@ -84,8 +78,8 @@ export function OffsetStage(props: LabProps<KafkaView>) {
 }
 
 /** Each consumer keeps its desk. */
-function Desks({ desks, ...shown }: Pick<Shown, 'view' | 'world' | 'group'> & Pick<OffsetLayout, 'desks'>) {
-  const { view, world, group } = shown
+function Desks({ desks, ...shown }: Pick<Shown, 'view' | 'world'> & Pick<OffsetLayout, 'desks'>) {
+  const { view, world } = shown
   const seatOf = (id: string) => desks[view.consumers.findIndex((one) => one.id === id)]
   return (
     <>
@@ -94,9 +88,8 @@ function Desks({ desks, ...shown }: Pick<Shown, 'view' | 'world' | 'group'> & Pi
           const { id, status } = one
           const seat = seatOf(id)
           const mood = status !== 'up' || earlyUndoOf(one) || fencedOf(view, id) ? 'worried' : 'calm'
-          const look = { isCutOff: isCut(world, id, group.coordinator), packed: 0 }
           return (
-            seat && <Member key={id} {...{ id, status, mood }} {...look} {...seat} label={describe(view, world, id)} />
+            seat && <Member key={id} {...{ id, status, mood }} packed={0} {...seat} label={describe(view, world, id)} />
           )
         })}
       </Presence>
@@ -106,14 +99,19 @@ function Desks({ desks, ...shown }: Pick<Shown, 'view' | 'world' | 'group'> & Pi
 }
 
 /** A lesson has few records, so it draws them larger. */
-function useShelves(view: KafkaView, partitions: number, rows: number) {
+function useShelves({ view, world }: LabProps<KafkaView>, partitions: number, rows: number) {
   const isLesson = usePicture() !== undefined
-  const hasChips = useIsFreePlay()
+  const hasChips = useIsFreePlay() || hasServerFault(world)
   const hasTabs = !isLesson && view.transactions !== null
   const [consumers, top] = [view.consumers.length, SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT - 8 : 0)]
   const layout = useCallback(
-    (room: Room) =>
-      offsetLayout(room, { partitions, consumers, top, rows, hasChips, places: isLesson ? 6 : undefined }),
+    (room: Room, all: readonly Standing[]) => ({
+      ...offsetLayout(room, { partitions, consumers, top, rows, hasChips, places: isLesson ? 6 : undefined }),
+      spots: new Map(
+        hasChips ? chipSpots(all, { x: 8, y: room.height - CHIPS_HEIGHT / 2, width: room.width - 16 }) : [],
+      ),
+      hasSideLetters: true,
+    }),
     [partitions, consumers, top, rows, hasChips, isLesson],
   )
   const least = (narrow: boolean) => ({

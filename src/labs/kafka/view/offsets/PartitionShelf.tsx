@@ -11,13 +11,11 @@ import {
   Move,
   StagePart,
   textWidth,
-  useIsFreePlay,
   useShows,
 } from '../../../../ui/index.ts'
-import { backlogOf, type Pending } from '../../view-model/backlog.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { consumerHue } from '../../view-model/hues.ts'
-import { firstNameOf, nameOf, partitionName, wordOf } from '../../view-model/names.ts'
+import { firstNameOf, partitionName, wordOf } from '../../view-model/names.ts'
 import type { GroupView, KafkaView } from '../../view-model/view-types.ts'
 import { earlyUndoOf, shareLabel } from '../groups/shares.ts'
 import type { Share } from '../../view-model/shares.ts'
@@ -36,19 +34,14 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
   const { partition, readers, read, saved } = share
   const { id, highWatermark: end } = partition
   const { box, x, y, places, pitch, size } = shelf
-  const isFreePlay = useIsFreePlay()
-  const backlog = isFreePlay ? backlogOf(view, partition) : []
-  const first = Math.max(0, Math.min(end + backlog.length - places, Math.min(read, saved) - 1))
-  const cells = shownCopy(partition)?.cells ?? []
-  const handled = group.processed.records[id] ?? []
+  const first = Math.max(0, Math.min(end - places, Math.min(read, saved) - 1))
   const reader = view.consumers.find((one) => one.id === readers[0])
   const polled = reader?.readings.find((one) => one.partition === id)?.position ?? read
   const color = reader === undefined ? 'var(--scene-wood)' : hueColor(consumerHue(reader.id))
   const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
   const label = shareLabel(share)
   const name = { x: box.x, anchor: 'start', width: x - box.x - 6 } as const
-  const early = reader && earlyUndoOf(reader)
-  const [more, below] = [end + backlog.length - first - places, y + shelf.plank + 14]
+  const [more, below] = [end - first - places, y + shelf.plank + 14]
   return (
     <Mark id={id} label={label} onPress={open}>
       <title>{`${label}. Show its replicas.`}</title>
@@ -61,21 +54,7 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
         y={below}
         size={14}
       />
-      {range(first, Math.min(end, first + places)).map((offset) => (
-        <Record
-          key={offset}
-          word={wordOf(cells.find((cell) => cell.offset === offset)?.value ?? String(offset))}
-          by={handled.find((one) => one.offset === offset)?.by ?? null}
-          holder={reader !== undefined && offset >= read && offset < polled ? reader.id : null}
-          recordKey={cells.find((cell) => cell.offset === offset)?.key ?? null}
-          isEarly={early?.partition === id && early.offset === offset}
-          isNext={offset === read}
-          isExact={group.saves === 'transaction'}
-          shelf={{ ...shelf, x: x + (offset - first + 0.5) * pitch }}
-        />
-      ))}
-      {isFreePlay && <Host partition={partition} shelf={shelf} />}
-      <Backlog records={backlog} from={end - first} shelf={shelf} />
+      <Records {...{ view, group, share, shelf, first, end }} />
       <StagePart name="bookmark">
         <Move x={x + clamp(saved - first, 0, places) * pitch} y={y}>
           <Flag text={`bookmark: ${saved}`} above={size} room={(places - saved + first) * pitch} />
@@ -85,53 +64,43 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
   )
 }
 
-/** The broker that leads the partition. */
-function Host({ partition, shelf: { box, x, y } }: Pick<Share, 'partition'> & { shelf: Shelf }) {
-  const host = shownCopy(partition)?.status === 'up' ? partition.leader : null
-  const text = [host === null ? 'offline' : `on ${nameOf(host)}`, '']
-  const color = host === null ? 'var(--bad)' : 'var(--dim)'
-  return <Label {...{ text, color }} x={box.x} y={y - 35} anchor="start" width={x - box.x - 6} size={14} />
-}
-
-const FATES = {
-  stored: ['not committed', 'stored'],
-  waiting: ['in the producer', 'waits'],
-  failed: ['given up', 'failed'],
-}
-
-/** The records that are not committed, from the place `from` on. */
-function Backlog({ records, from, shelf }: { records: readonly Pending[]; from: number; shelf: Shelf }) {
-  const { x, y, places, pitch, size, isTall } = shelf
-  return records.slice(0, Math.max(0, places - from)).map(({ line, value, fate }, i) => (
-    <g key={`${line} ${value}`} transform={`translate(${x + (from + i + 0.5) * pitch} ${y - size / 2})`}>
-      <Parcel
-        word={wordOf(value)}
-        hue={null}
-        state={fate === 'stored' ? 'open' : 'faded'}
-        width={pitch * 0.82}
-        height={size}
+/** The records from the offset `first` on, each with a stamp for every time it was processed. */
+export function Records(props: Omit<ShelfProps, 'setWindow'> & { first: number; end: number }) {
+  const { view, group, share, shelf, first, end } = props
+  const { partition, readers, read } = share
+  const { id, highWatermark } = partition
+  const reader = view.consumers.find((one) => one.id === readers[0])
+  const polled = reader?.readings.find((one) => one.partition === id)?.position ?? read
+  const early = reader && earlyUndoOf(reader)
+  return range(first, Math.min(end, first + shelf.places)).map((offset) => {
+    const cell = shownCopy(partition)?.cells.find((one) => one.offset === offset)
+    return (
+      <Record
+        key={offset}
+        word={wordOf(cell?.value ?? String(offset))}
+        by={group.processed.records[id]?.find((one) => one.offset === offset)?.by ?? null}
+        holder={reader !== undefined && offset >= read && offset < polled ? reader.id : null}
+        recordKey={cell?.key ?? null}
+        isCommitted={offset < highWatermark}
+        isEarly={early?.partition === id && early.offset === offset}
+        isNext={offset === read}
+        isExact={group.saves === 'transaction'}
+        shelf={{ ...shelf, x: shelf.x + (offset - first + 0.5) * shelf.pitch }}
       />
-      <Label
-        text={[...FATES[fate], '']}
-        y={size / 2 + (isTall ? 44 : 23)}
-        lines={isTall ? 2 : 1}
-        width={pitch - 4}
-        size={14}
-        color="var(--warn)"
-      />
-    </g>
-  ))
+    )
+  })
 }
 
 /** A thick plank carries the offset of each place. */
 export function Plank({ shelf, first, color, ink }: { shelf: Shelf; first: number; color: string; ink: string }) {
-  const { box, x, y, places, pitch, plank, isTall } = shelf
+  const { box, x, y, places, pitch, plank } = shelf
+  const isThick = plank > 16
   const look = { y: y + plank / 2, size: 16, weight: 640, color: ink }
   return (
     <>
       <rect x={box.x - 4} y={y} width={box.width} height={plank} rx={4} fill={color} />
-      {isTall && <Label {...look} text={['offset', '']} x={box.x + 4} anchor="start" width={x - box.x} />}
-      {range(isTall ? places : 0).map((i) => (
+      {isThick && <Label {...look} text={['offset', '']} x={box.x + 4} anchor="start" width={x - box.x} />}
+      {range(isThick ? places : 0).map((i) => (
         <Label key={i} {...look} text={`${first + i}`} x={x + (i + 0.5) * pitch} />
       ))}
     </>
@@ -172,6 +141,7 @@ interface RecordProps {
   recordKey: string | null
   /** It is an undo that has overtaken its record. */
   isEarly: boolean
+  isCommitted: boolean
   isNext: boolean
   /** Repeated work is no fault, because only one result is committed. */
   isExact: boolean
@@ -179,12 +149,13 @@ interface RecordProps {
 }
 
 const Record = memoByValue(function Record(props: RecordProps) {
-  const { word, recordKey, by, holder, isEarly, isNext, isExact, shelf } = props
+  const { word, recordKey, by, holder, isCommitted, isEarly, isNext, isExact, shelf } = props
   const hasKey = useShows('keys', false) && recordKey !== null
-  const { x, y, pitch, size, isTall } = shelf
+  const { x, y, pitch, size, plank, isTall } = shelf
   const verdict =
     by?.length === 0 ? 'never' : (by?.length ?? 0) > 1 && !isExact ? 'twice' : isEarly ? 'too early' : null
   const stamps = by?.slice(-2) ?? []
+  const stamp = Math.min(64, (pitch - 2) / (isTall ? 1 : stamps.length))
   const work = holder !== null && isNext ? 'now →' : null
   const note = isTall || stamps.length === 0 ? (verdict ?? work) : null
   return (
@@ -193,7 +164,7 @@ const Record = memoByValue(function Record(props: RecordProps) {
         <Parcel
           word={word}
           hue={null}
-          state={verdict ? 'lost' : 'solid'}
+          state={verdict ? 'lost' : isCommitted ? 'solid' : 'open'}
           isUnsealed={stamps.length === 0}
           width={pitch * 0.82}
           height={size}
@@ -203,15 +174,17 @@ const Record = memoByValue(function Record(props: RecordProps) {
       {[...stamps.entries()].map(([i, id]) => (
         <g
           key={i}
-          transform={isTall ? `translate(0 ${38 + i * 24})` : `translate(${(i - (stamps.length - 1) / 2) * 23} 23)`}
+          transform={
+            isTall ? `translate(0 ${38 + i * 24})` : `translate(${(i - (stamps.length - 1) / 2) * stamp} ${plank + 15})`
+          }
         >
-          <Stamp id={id} width={isTall ? Math.min(64, pitch - 2) : 22} />
+          <Stamp id={id} width={stamp} />
         </g>
       ))}
       {note !== null && (
         <Label
           text={note}
-          y={isTall ? 37 + stamps.length * 24 : 23}
+          y={isTall ? 37 + stamps.length * 24 : plank + 15}
           size={pitch > 60 ? 17 : 14}
           weight={700}
           color={verdict ? 'var(--warn)' : hueColor(consumerHue(holder ?? ''))}

@@ -1,6 +1,5 @@
 import { type Box, clamp, column, type Layout, type Room, row } from '../../../../ui/index.ts'
 import type { Seat } from '../groups/group-layout.ts'
-import { chipPower } from '../parts/Chips.tsx'
 import { unitOf } from '../parts/rack-layout.ts'
 
 /** A partition as a shelf: the bookmark above its records, and the readers' stamps below. */
@@ -46,7 +45,7 @@ export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
   const { partitions, consumers, top, rows, places, hasChips } = contents
   const { width, height, narrow } = room
   const unit = narrow ? 0.6 : unitOf(room)
-  const ground = height - (narrow ? 34 : Math.max(hasChips ? 60 : 40, 60 * unit))
+  const ground = height - (narrow ? (hasChips ? 70 : 34) : Math.max(hasChips ? 76 : 40, 60 * unit))
   const hall = narrow ? width - 8 : Math.min(width * 0.36, consumers * 190 * unit + 30)
   const size = Math.min(narrow ? (rows > 0 ? 68 : 92) : 200 * unit, (hall - 12) / consumers)
   const y = top + 18
@@ -72,7 +71,6 @@ export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
     desks,
     slate,
     spots: new Map(),
-    ...(!narrow && { powerAt: chipPower }),
   }
 }
 

@@ -57,12 +57,16 @@ const SHORT: Readonly<Record<string, string>> = { 'never arrives': 'lost', commi
 
 function Line({ line: { state, note, word }, width, height }: Size & { line: BoardLine }) {
   const isStacked = width < 100 && height > 34
-  const said = width < 100 && !isStacked ? undefined : note?.[width >= 160 ? 0 : 1]
   const isReceipt = width >= 100 && state !== 'read' && state !== 'gap' && state !== 'stamp'
   const r = Math.min(11, height * 0.34)
-  const hasTick = isReceipt && (state === 'ok' || state === 'lost' || state === 'void')
+  const needs = (text = '') => textWidth(word, 14) + textWidth(text, 14) + 2 * r + 23
+  const said = width < 100 && !isStacked ? undefined : note?.[width >= Math.max(160, needs(note[0])) ? 0 : 1]
+  const hasTick =
+    isReceipt &&
+    (said === undefined || width >= needs(said)) &&
+    (state === 'ok' || state === 'lost' || state === 'void')
   const indent = hasTick || width >= 160 ? 2 * r + 11 : 7
-  const room = width - 8 - (isReceipt ? indent + 1 + textWidth(said ?? '', 14, 400) : 0)
+  const room = width - 8 - (isReceipt ? indent + (said ? 4 + textWidth(said, 14) : 1) : 0)
   const largest =
     state === 'gap' || state === 'stamp'
       ? 17

@@ -8,10 +8,9 @@ import { spell } from '../../view-model/names.ts'
 import { type BoardLine, isSentAgain, readBy, receiptsOf } from './board-lines.ts'
 import { Board, type BoardProps } from './Board.tsx'
 import { chosenPartition } from '../../view-model/chosen.ts'
-import { cutOff } from './cut-sides.ts'
-import { Fence } from './Cuts.tsx'
 import { boardIn, isTall, Party, type PartyProps, type Speech } from './Party.tsx'
-import type { RackLayout } from './rack-layout.ts'
+import { footOf, type RackLayout } from './rack-layout.ts'
+import { Side } from './Side.tsx'
 
 export interface Shown {
   view: KafkaView
@@ -25,9 +24,9 @@ export function partyOf({ view, world, layout }: Shown, { id, status }: Producer
   return box && { id, status, box, unit: layout.unit, name: spell(id, view), label: describe(view, world, id) }
 }
 
-/** The producers with their receipts, and the consumers with what they have read. Red dots mark those that are cut off with their broker. */
+/** The producers with their receipts, and the consumers with what they have read. */
 export function Clients(shown: Shown) {
-  const { view, world } = shown
+  const { view } = shown
   // The boards show the loss of a record’s last copy at once, before the next leader is elected.
   const lost = [...new Set([...view.exposed.filter(({ holders }) => holders.length === 0), ...lostRecords(view)])]
   return [...view.producers, ...view.consumers].map((client) => {
@@ -40,30 +39,27 @@ export function Clients(shown: Shown) {
           client,
           lost.filter((one) => !isSentAgain(view, one)),
         )
-    const isCut =
-      client.beside !== null &&
-      cutOff(world).includes(client.beside) &&
-      world.cuts.some(({ from }) => from === client.id)
     const title = isProducer ? (client.isFenced ? 'Fenced' : 'Receipts') : 'Has read'
     const heading = isTall(party.box, party.unit) ? title : party.box.width < 120 ? client.id : party.name
     const speech = isProducer ? speechOf(shown, lines) : moodOf(lines)
     return (
-      <Client
-        key={client.id}
-        {...party}
-        {...speech}
-        {...{ heading, lines, isCut }}
-        surface={isProducer ? 'cork' : 'slate'}
-      />
+      <Client key={client.id} {...party} {...speech} {...{ heading, lines }} surface={isProducer ? 'cork' : 'slate'} />
     )
   })
 }
 
-const Client = memoByValue(function Client(props: PartyProps & Omit<BoardProps, 'box'> & { isCut: boolean }) {
+/** Marks each client that is cut off from its own broker. */
+export function ClientSides({ world, layout: { parties, unit } }: Omit<Shown, 'view'>) {
+  return [...parties].map(([id, box]) => {
+    const [x, rise] = isTall(box, unit) ? [footOf(box, id), 68 * unit] : [box.x + 26, 10]
+    return <Side key={id} world={world} of={id} x={x} y={box.y + box.height - rise} />
+  })
+}
+
+const Client = memoByValue(function Client(props: PartyProps & Omit<BoardProps, 'box'>) {
   return (
     <Party {...props}>
       <Board {...props} box={boardIn(props.box, props.unit)} />
-      {props.isCut && <Fence {...boardIn(props.box, props.unit)} />}
     </Party>
   )
 })
@@ -89,6 +85,7 @@ function speechOf({ view, world }: Shown, lines: readonly BoardLine[]): Speech {
         : 'acks=all, so I wait.',
     }
   if (last?.state === 'lost') return { mood: 'worried', says: 'But I have a receipt!', isBad: true }
-  if (last?.state === 'ok' && lines.at(-2)?.state === 'void') return { mood: 'happy', says: 'Sent again, and safe!' }
+  if (acks === 'all' && last?.state === 'ok' && lines.at(-2)?.state === 'void')
+    return { mood: 'happy', says: 'Sent again, and safe!' }
   return { mood: last?.state === 'ok' ? 'happy' : 'calm' }
 }

@@ -49,7 +49,7 @@ export function receiptsOf(view: KafkaView, { id, requests }: ProducerView, lost
       const line = {
         ...base,
         ...outcomeOf(one, hasOne),
-        ...(isRetry && { note: [`acks=${one.acks}`, one.acks] as const }),
+        ...(isRetry && { note: [`acks=${one.acks}`, one.acks === 'all' ? 'all' : ''] as const }),
       }
       const isLast = !all.slice(i + 1).some((next) => 'state' in next && next.transaction === one.transaction)
       const ended = isLast ? view.transactions?.latest.find(({ name }) => name === one.transaction) : undefined

@@ -1,18 +1,20 @@
-import type { ProcessId, WorldView } from '../../../../kit/index.ts'
-import { divide } from '../../../../ui/index.ts'
+import { type ProcessId, sidesOf, type WorldView } from '../../../../kit/index.ts'
 
 /** Whether the link is cut in at least one direction. */
 export const isCut = ({ cuts }: Pick<WorldView, 'cuts'>, a: ProcessId | null, b: ProcessId | null): boolean =>
   cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a))
 
-/** The servers outside the largest side of a cut. If no side is cut off whole, those with a cut link. */
-export function cutOff({ cuts, processes }: Pick<WorldView, 'cuts' | 'processes'>): readonly ProcessId[] {
-  if (cuts.length === 0) return []
-  const servers = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const { groups, pairs } = divide(servers, cuts)
-  if (groups.length < 2) return [...new Set(pairs.flatMap(({ a, b }) => [a, b]))]
-  return groups
-    .toSorted((a, b) => b.length - a.length)
-    .slice(1)
-    .flat()
+/**
+ * How a row of brokers shows a cut. A wall needs each side's brokers together, and few clients, which all stand with
+ * the first broker. The controller then stands on its `left` or `right`.
+ */
+export function wallPlanOf(world: Pick<WorldView, 'cuts' | 'processes'>): 'whole' | 'letters' | 'left' | 'right' {
+  const [left = [], ...others] = sidesOf(world)
+  if (others.length === 0) return 'whole'
+  const brokers = world.processes.filter(({ role }) => role === 'server').map(({ id }) => left.includes(id))
+  const hosts = world.processes.flatMap(({ beside }) => beside ?? [])
+  const count = brokers.indexOf(false)
+  const isParted = others.length === 1 && count > brokers.lastIndexOf(true)
+  if (!isParted || hosts.length > 2 || !hosts.every((id) => left.includes(id))) return 'letters'
+  return left.length > count ? 'left' : 'right'
 }

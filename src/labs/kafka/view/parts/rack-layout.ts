@@ -152,7 +152,8 @@ export function laneRoute(layout: RackLayout, client: ProcessId, x: number, drop
     return curved(from, { x, y: isProducer ? area.y : ground }, 'y')
   }
   const isLowest = box.y + box.height > ground - 1
-  const edge = isProducer ? box.x + box.width + 8 : box.x - 8
+  const isLeft = box.x < area.x
+  const edge = isLeft ? box.x + box.width + 8 : box.x - 8
   const start = isLowest
     ? [{ x: footOf(box, client) + (isProducer ? 1 : -1) * Math.max(54, 76 * unit), y: lane }]
     : [middleOf(box).y, lane].map((y) => ({ x: edge, y }))

@@ -6,12 +6,18 @@ import { isSentAgain } from '../parts/board-lines.ts'
 import { Parcel } from '../parts/Parcel.tsx'
 import type { RackLayout } from '../parts/rack-layout.ts'
 
-/** The latest lost record that no broker has any more lies in a bin. */
-export function Bin({ view, layout: { isRoomy, area, ground, unit } }: { view: KafkaView; layout: RackLayout }) {
+/** The latest lost record that no broker has any more lies in a bin. Before a wall, the clients need its place. */
+export function Bin({
+  view,
+  layout: { isRoomy, area, ground, unit, hasSideLetters },
+}: {
+  view: KafkaView
+  layout: RackLayout
+}) {
   const loss = latestOf(lostRecords(view).filter((one) => one.holders.length === 0 && !isSentAgain(view, one)))
   return (
     <Presence>
-      {isRoomy && loss !== undefined && (
+      {isRoomy && hasSideLetters && loss !== undefined && (
         <Appear key={loss.line} x={area.x - (unit > 0.85 ? 72 : 54) * unit} y={ground}>
           <Basket unit={unit} word={wordOf(loss.value)} />
         </Appear>

@@ -2,6 +2,7 @@ import { SECOND } from '../../../../kit/index.ts'
 import { shorten } from '../../../../kit/maelstrom.ts'
 import {
   type Box,
+  Crown,
   memoByValue,
   middleOf,
   Server,
@@ -51,6 +52,13 @@ function Broker({ view, world, layout, broker, rack }: Shown & { broker: BrokerV
   const role = roleOf(view, id)
   const tone = role === 'leads' ? 'leads' : role === 'down' ? 'bad' : role === 'in sync' || !replica ? 'plain' : 'warn'
   const words = useShows('inSync') || role !== 'in sync' ? WORDS[role] : ['follower', 'copy']
+  const hasRival =
+    replica?.role === 'leader' &&
+    status === 'up' &&
+    partition.replicas.some((one) => roleOf(view, one.broker) === 'was replaced')
+  const epochs = hasRival
+    ? [`${role === 'leads' ? 'leader,' : 'old:'} epoch ${replica.leaderEpoch}`, `epoch ${replica.leaderEpoch}`]
+    : []
   const roles = role === 'down' ? (crashed ? ['crashed'] : ['shut down', 'down']) : (words ?? [role])
   const marksMemory = useShows('memory') && (world.config as KafkaConfig).crash === 'power'
   const hasSequences = useShows('sequences', false)
@@ -71,7 +79,8 @@ function Broker({ view, world, layout, broker, rack }: Shown & { broker: BrokerV
           label: describe(view, world, id),
           data: { 'data-leader': id === partition.leader || undefined },
         }}
-        sign={{ sign: rack.sign, name: nameOf(id), short: id, roles, tone }}
+        sign={{ sign: rack.sign, name: nameOf(id), short: id, roles: [...epochs, ...roles], tone }}
+        isDeposed={role === 'was replaced'}
         place={rack.keeper}
       />
       <Timeout
@@ -154,8 +163,10 @@ const Keeper = memoByValue(function Keeper(props: {
   server: Omit<ServerProps, 'children' | 'spot'>
   sign: SignProps
   place: RackPlace['keeper']
+  /** It still believes that it leads. */
+  isDeposed: boolean
 }) {
-  const { server, sign, place } = props
+  const { server, sign, place, isDeposed } = props
   const { x, y, size } = place
   const leads = sign.tone === 'leads'
   return (
@@ -172,20 +183,26 @@ const Keeper = memoByValue(function Keeper(props: {
             crowned={leads}
             filled={leads}
           />
+          {isDeposed && (
+            <g transform="rotate(14)" opacity={0.55} data-deposed>
+              <Crown y={-size * 0.53} size={size / 90} color="#b98a1c" />
+            </g>
+          )}
         </g>
       </Server>
     </>
   )
 })
 
-/** The offset of each shelf, beside the last rack. The first few records of a single partition need none. */
+/** The offset of each shelf, beside the last rack. A lesson's first few records need none. */
 function Offsets({ view, layout: { racks, narrow, area, unit } }: Shown) {
   const { first } = chosenPartition(view)
   const rack = racks.at(-1)
-  if (rack === undefined || narrow || (view.partitions.length === 1 && first === 0)) return null
+  const isNeeded = useIsFreePlay() || view.partitions.length > 1 || first > 0
+  if (rack === undefined || narrow || !isNeeded) return null
   // Long numbers move onto the rack's post, away from the consumer's board.
   const digits = String(first + rack.slots.length - 1).length
-  const x = Math.min(rack.box.x + rack.box.width + 5, area.x + area.width + 26 * unit - 2 - 9 * digits)
+  const x = Math.min(rack.box.x + rack.box.width + 1, area.x + area.width + 26 * unit - 2 - 9 * digits)
   return rack.slots.map(({ y, height }, i) => (
     <text key={y} className="note kafka-offset" x={x} y={y + height / 2 + 8} aria-hidden="true">
       {first + i}

@@ -13,12 +13,13 @@ const isAloft = ({ isRoomy, racks, unit }: RackLayout): boolean =>
   isRoomy && (racks[0]?.box.y ?? 0) > 181 * unit && unit > 0.85
 
 /** The controller's cabin. In a low room it is on the wall above the first broker, or else in the corner. */
-export function cabinOf(layout: RackLayout): Box {
+export function cabinOf(layout: RackLayout, mayHang = true): Box {
   const { isRoomy, racks, corner, area, unit } = layout
   const [first, last] = [racks[0]?.box, racks.at(-1)?.box]
   if (!isRoomy || !first || !last) return corner
   const [width, height] = [124 * unit, 88 * unit]
-  if (isAloft(layout)) return { x: (first.x + last.x + last.width - width) / 2, y: 16 + 24 * unit, width, height }
+  if (mayHang && isAloft(layout))
+    return { x: (first.x + last.x + last.width - width) / 2, y: 16 + 24 * unit, width, height }
   return { x: (area.x - 26 * unit + first.x - 74) / 2, y: first.y + 46, width: 74, height: 64 }
 }
 
@@ -28,7 +29,8 @@ export function Controller({ view, world, layout }: Shown) {
   const partition = chosenPartition(view)
   const { leader, leaderEpoch } = partition
   const isElecting = replicaOn(partition, leader)?.status !== 'up'
-  const box = cabinOf(layout)
+  const box = layout.corner
+  const hangs = isAloft(layout) && box.y < (layout.racks[0]?.box.y ?? 0)
   const hasChosen = !isElecting && leaderEpoch > 0 && brokers.some((one) => one.status === 'down')
   return (
     <>
@@ -37,7 +39,7 @@ export function Controller({ view, world, layout }: Shown) {
           width={box.width}
           height={box.height}
           {...{ status, isElecting }}
-          rise={isAloft(layout) ? box.y - 5 * layout.unit : 0}
+          rise={hangs ? box.y - 5 * layout.unit : 0}
         />
       </Server>
       <Timeout
@@ -48,7 +50,7 @@ export function Controller({ view, world, layout }: Shown) {
         y={box.y + box.height + 22}
         text={layout.isRoomy ? 'election' : undefined}
       />
-      {hasChosen && isAloft(layout) && (
+      {hasChosen && hangs && (
         <Bubble
           to={{ x: box.x + box.width + 4, y: middleOf(box).y - 10 }}
           side="right"

@@ -3,13 +3,9 @@ import type { ConsumerView, KafkaView, ProducerView } from '../../view-model/vie
 import { chosenPartition, replicaOn } from '../../view-model/chosen.ts'
 import type { Shown } from '../parts/Clients.tsx'
 import { isCut } from '../parts/cut-sides.ts'
-import { CutLink } from '../parts/Cuts.tsx'
 import { Lane } from '../parts/Lane.tsx'
 import type { RackPlace, RackLayout } from '../parts/rack-layout.ts'
 import { along } from '../parts/routes.ts'
-
-/** Parcels in flight reach this far below their way, so its label starts there. */
-const PARCEL_CLEARANCE = 28
 
 /** From sign to sign, along one line above the racks. */
 export function copyRoute({ unit, narrow }: RackLayout, { sign: from }: RackPlace, { sign: to }: RackPlace): Route {
@@ -55,17 +51,19 @@ export function Flow({ view, world, layout }: Shown) {
   return ways.map(({ from, to, text, ...look }) => {
     if (!from || !to || [from, to].some((one) => replicaOn(partition, one)?.status === 'down')) return null
     const [route, cut, isCopy] = [layout.route?.(from, to), isCut(world, from, to), isr.includes(to) && from === leader]
-    if (!route || (isCrowded && !isCopy && !cut) || (look.tone && (cut || layout.unit < 0.8))) return null
-    if (cut) return !isCopy && <CutLink key={from + to} {...{ route, world }} of={from.startsWith('w') ? from : to} />
+    if (!route || cut || (isCrowded && !isCopy) || (look.tone && layout.unit < 0.8)) return null
     const [start, end] = [route(0), route(1)]
     const client = from.startsWith('w') ? start : end
     const at = isCopy
-      ? { x: end.x + (Math.sign(start.x - end.x) * pitch) / 2, y: route(0.5).y + PARCEL_CLEARANCE + size }
+      ? { x: end.x + (Math.sign(start.x - end.x) * pitch) / 2, y: (layout.racks[0]?.box.y ?? 0) + size }
       : {
           x: client.x + size * (view.consumers.some(({ id }) => id === to) ? -5 : 5),
           y: client.y + size * (look.tone ? 1.25 : -0.55),
         }
-    const label = layout.racks.length <= 3 && (isCopy || layout.unit >= 0.8) ? { ...at, text, size } : undefined
+    const label =
+      layout.racks.length <= 3 && (isCopy || (layout.unit >= 0.8 && layout.hasSideLetters))
+        ? { ...at, text, size }
+        : undefined
     return <Lane key={from + to} {...{ route, label }} {...look} />
   })
 }

@@ -39,13 +39,14 @@ export function ReplicationSigns({ view, world, layout, isBroken }: Shown & { is
   const hasMinimum = useShows('minInsync')
   const [hasBand, hasEnds, hasSequences] = [useShows('inSync'), useShows('ends', false), useShows('sequences', false)]
   const count = `${isr.length} of ${replicas.length}`
+  const remark = isShort ? ', too few' : view.controller.status === 'up' ? '' : ', list frozen'
   const signs = [
     { text: [`acks=${acks}`] },
     hasMinimum &&
       (acks === 'all' || isShort) && { text: [`min.insync.replicas=${minInsync}`, `min.insync=${minInsync}`] },
     hasSequences && sequenceSign(partition),
     hasBand && {
-      text: [`In sync: ${count}${isShort ? ', too few' : ''}`, `${count} in sync`, `${isr.length} in sync`],
+      text: [`In sync: ${count}${remark}`, `${count} in sync`, `${isr.length} in sync`],
       tone: isShort ? ('allowed' as const) : ('sync' as const),
     },
     loss !== undefined && {

@@ -16,15 +16,16 @@ import {
 import type { KafkaView } from '../../view-model/view-types.ts'
 import { chosenPartition, isRefetch, replicaOn } from '../../view-model/chosen.ts'
 import { lostRecords } from '../../view-model/predict-crash.ts'
-import { Clients } from '../parts/Clients.tsx'
+import { Clients, ClientSides } from '../parts/Clients.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { recordsLook } from '../parts/look.ts'
 import {
+  divide,
   idsOf,
   laneRoute,
-  type RackPlace,
-  type RackLayout,
   rackLayout,
+  type RackLayout,
+  type RackPlace,
   spotOf,
   TABS_HEIGHT,
   unitOf,
@@ -39,20 +40,14 @@ import { Controller, cabinOf } from './Controller.tsx'
 import { copyRoute, Flow } from './Flow.tsx'
 import { InSync, ReplicationSigns } from './InSync.tsx'
 import { Watermark } from './Watermark.tsx'
+import { wallPlanOf } from '../parts/cut-sides.ts'
 
 /** One partition: its copy on each broker, between the producers' receipts and what the consumers have read. */
 export function ReplicationStage(props: LabProps<KafkaView>) {
   const { view, world, setWindow } = props
   const tabs = view.partitions.length
   const brokers = view.controller.brokers.length
-  const hasGaps = useIsFreePlay()
-  const layout = useCallback(
-    (room: Room, processes: readonly Standing[]) => {
-      const laid = layoutOf(room, processes, tabs)
-      return hasGaps && laid.isRoomy ? { ...laid, gaps: gapsOf(laid, processes) } : laid
-    },
-    [tabs, hasGaps],
-  )
+  const layout = useLayout(tabs, wallPlanOf(world))
   const hasSequences = useShows('sequences', false)
   const answers = useAnswers()
   // The poem's records are no requests, so nobody judges them.
@@ -94,6 +89,7 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
           </StagePart>
           <ReplicationSigns view={view} world={world} layout={laid} isBroken={isBroken} />
           <Clients view={view} world={world} layout={laid} />
+          <ClientSides world={world} layout={laid} />
           <Bin view={view} layout={laid} />
         </>
       )}
@@ -101,12 +97,47 @@ export function ReplicationStage(props: LabProps<KafkaView>) {
   )
 }
 
-function layoutOf(room: Room, processes: readonly Standing[], tabs: number): RackLayout {
+type WallPlan = ReturnType<typeof wallPlanOf>
+
+function useLayout(tabs: number, plan: WallPlan) {
+  const hasGaps = useIsFreePlay()
+  return useCallback(
+    (room: Room, processes: readonly Standing[]) => {
+      const laid = layoutOf(room, processes, tabs, plan)
+      return hasGaps && laid.isRoomy ? { ...laid, gaps: gapsOf(laid, processes) } : laid
+    },
+    [tabs, hasGaps, plan],
+  )
+}
+
+/** Before a wall, the consumer joins the producer. A controller on the other side takes the consumer's place. */
+function bySide(layout: RackLayout, plan: WallPlan): RackLayout {
+  const [near, far] = layout.parties.values()
+  if (plan === 'whole' || plan === 'letters' || !layout.isRoomy || !near || !far)
+    return { ...layout, corner: cabinOf(layout), hasSideLetters: true }
+  const places = divide(
+    { ...near, x: near.x - 14 * layout.unit, width: near.width + 20 * layout.unit },
+    2,
+    'y',
+    14,
+  ).toReversed()
+  const parties = new Map([...layout.parties.keys()].map((id, i) => [id, places[i] ?? near]))
+  const corner =
+    plan === 'left'
+      ? cabinOf(layout, false)
+      : { x: far.x + far.width / 2 - 48, y: layout.ground - 80, width: 104, height: 80 }
+  return { ...layout, parties, corner }
+}
+
+function layoutOf(room: Room, processes: readonly Standing[], tabs: number, plan: WallPlan): RackLayout {
   const brokers = idsOf(processes, 'b')
   // A high room has the controller above the racks, unless many tabs are in its way.
   const isHigh = unitOf(room) > 0.85 && tabs <= 4 && brokers.length <= 3
   const top = SIGNS_HEIGHT + (tabs > 1 ? TABS_HEIGHT : 0)
-  const layout = rackLayout(room, processes, brokers.length, top, { headroom: isHigh ? 190 - top : 92, side: 208 })
+  const layout = bySide(
+    rackLayout(room, processes, brokers.length, top, { headroom: isHigh ? 190 - top : 92, side: 208 }),
+    plan,
+  )
   const racks = new Map(layout.racks.map((rack, i) => [brokers[i] as ProcessId, rack]))
   // A cut passes in front of a broker, unless the controller is there too.
   const boxOf = (rack: RackPlace) => {
@@ -115,23 +146,22 @@ function layoutOf(room: Room, processes: readonly Standing[], tabs: number): Rac
     return { ...box, x, width: box.x + box.width - x }
   }
   const spots = new Map([...racks].map(([id, rack]) => [id, spotOf(boxOf(rack))]))
-  for (const id of idsOf(processes, 'k')) spots.set(id, spotOf(cabinOf(layout)))
+  for (const id of idsOf(processes, 'k')) spots.set(id, spotOf(layout.corner))
+  for (const [id, box] of layout.parties) spots.set(id, spotOf(box))
   const toBroker = (client: ProcessId, broker: ProcessId, isBack = false): Route | undefined => {
     const rack = racks.get(broker)
     if (rack === undefined) return undefined
     const isReceipt = isBack && client.startsWith('w')
     const share = isReceipt ? 0.5 : client.startsWith('w') ? 0.24 : 0.76
-    return laneRoute(layout, client, rack.box.x + rack.box.width * share, isReceipt ? 20 * layout.unit : 0)
+    const drop = isReceipt ? 20 : client.startsWith('c') && !layout.hasSideLetters ? 36 : 0
+    return laneRoute(layout, client, rack.box.x + rack.box.width * share, drop * layout.unit)
   }
   const route = (from: ProcessId, to: ProcessId): Route | undefined => {
     const [source, target, back] = [racks.get(from), racks.get(to), toBroker(to, from, true)]
     if (source && target) return copyRoute(layout, source, target)
     return back === undefined ? toBroker(from, to) : reversed(back)
   }
-  // A cut reaches above the racks, where its label has room. On a phone it ends below their signs.
-  const rise = room.narrow ? -48 : 56 * layout.unit
-  const area = { ...layout.area, y: layout.area.y - rise, height: layout.area.height + rise }
-  return { ...layout, area, spots: new Map([...spots, ...layout.spots]), route }
+  return { ...layout, area: { ...layout.area, y: 0, height: room.height }, spots, route }
 }
 
 /** Scissors on the floor between the brokers. The controller stays with the larger side. */

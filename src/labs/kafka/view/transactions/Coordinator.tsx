@@ -1,6 +1,5 @@
 import type { Status } from '../../../../kit/index.ts'
 import {
-  boxAround,
   Bubble,
   Cloud,
   type Face,
@@ -10,7 +9,6 @@ import {
   type Point,
   Server,
   textWidth,
-  useIsFreePlay,
   useScene,
 } from '../../../../ui/index.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
@@ -20,13 +18,12 @@ import { describe } from '../describe.ts'
 import type { BoardLine } from '../parts/board-lines.ts'
 import { Board } from '../parts/Board.tsx'
 import type { Shown } from '../parts/Clients.tsx'
-import { cutOff } from '../parts/cut-sides.ts'
-import { Fence, HealAt } from '../parts/Cuts.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
 import { Figure } from '../parts/Rack.tsx'
 import { Timeout } from '../parts/Timeout.tsx'
 import { isShop } from '../../view-model/boots.ts'
 import { decisionsIn } from '../../view-model/decisions.ts'
+import { Side } from '../parts/Side.tsx'
 
 /** The coordinator behind its desk, with the newest entry of its log. */
 export function Coordinator({ view, world, layout, log, place }: Shown & { log: PartitionView; place: RackPlace }) {
@@ -34,10 +31,9 @@ export function Coordinator({ view, world, layout, log, place }: Shown & { log: 
   const id = log.leader ?? copy?.broker ?? ''
   const status = log.leader === null ? 'down' : (copy?.status ?? 'up')
   const entry = copy?.cells.at(-1)?.value ?? ''
-  // Free play lists the brokers below the racks.
-  const isListed = useIsFreePlay() && !layout.narrow
+  const isListed = layout.spots.has(id)
   // Boots that are sent without a transaction need no coordinator.
-  if (entry === '' && isShop(view) && status === 'up') return <Window place={place} />
+  if (!isListed && entry === '' && isShop(view) && status === 'up') return <Window place={place} />
   const { x, y, size } = place.keeper
   const text =
     place.box.width < 130
@@ -58,7 +54,9 @@ export function Coordinator({ view, world, layout, log, place }: Shown & { log: 
         sign={place.box.width < 100 ? 'txns' : 'Coordinator'}
         host={isListed && size > 70 ? (log.leader === null ? 'offline' : `on ${nameOf(id)}`) : ''}
       />
-      {hasLog && entry !== '' && <Decisions place={place} lines={linesOf(view, isListed && isUndecided(log))} />}
+      {hasLog && (isListed || entry !== '') && (
+        <Decisions place={place} lines={linesOf(view, isListed && isUndecided(log))} />
+      )}
       {status === 'up' && text !== '' && (isRoomy || !hasLog) && (
         <Bubble
           to={{ x, y: y - size * 0.8 }}
@@ -118,19 +116,14 @@ function Keeper({ id, status, label, face, place, isListed }: KeeperProps) {
   )
 }
 
-/** The time left for an open transaction, and the fence of a cut. */
+/** The time left for an open transaction, and the side of a cut. */
 function Troubles({ view, world, layout, id, place }: Shown & { id: string; place: RackPlace }) {
   const { x, y, size } = place.keeper
   const text = layout.narrow ? undefined : 'timeout'
   return (
     <>
-      <Timeout view={view} timer="abort" of={id} x={x + size * 0.62 + 24} y={y - size * 0.5} text={text} />
-      {cutOff(world).includes(id) && (
-        <>
-          <Fence {...boxAround({ x, y }, size * 0.6, size * 0.6)} />
-          <HealAt world={world} of={id} at={{ x, y: layout.ground + 6 }} />
-        </>
-      )}
+      <Timeout view={view} timer="abort" of={id} x={x + size * 0.62 + 24} y={y - size * 0.56} text={text} />
+      <Side world={world} of={id} x={x - size * 0.56} y={y - size * 0.4} />
     </>
   )
 }

@@ -4,7 +4,6 @@ import type { ConsumerView, PartitionView, ProducerView } from '../../view-model
 import { shownCopy } from '../../view-model/chosen.ts'
 import type { Shown } from '../parts/Clients.tsx'
 import { isCut } from '../parts/cut-sides.ts'
-import { CutLink } from '../parts/Cuts.tsx'
 import { Lane } from '../parts/Lane.tsx'
 import { laneRoute, type RackPlace, type RackLayout } from '../parts/rack-layout.ts'
 import { reversed } from '../parts/routes.ts'
@@ -23,7 +22,7 @@ export function markerRoute({ keeper: { x, y, size } }: RackPlace, { box }: Rack
   return straight({ x: x + way * size * (isLevel ? 0.8 : 0.58), y: isLevel ? end.y : y - size * 0.3 }, end)
 }
 
-/** The way that the newest records took and the links that are cut. The coordinator holds each cage on a chain, and sends its marker. */
+/** The way that the newest records took. The coordinator holds each cage on a chain, and sends its marker. */
 export function Links({ view, world, logs, layout }: Shown & { logs: readonly PartitionView[] }) {
   const desk = logs.findIndex(({ id }) => id === TXNS)
   const colour = newestColour(view)
@@ -47,8 +46,7 @@ export function Links({ view, world, logs, layout }: Shown & { logs: readonly Pa
         {from && cage && <Chain from={from.keeper} to={cage} />}
         {[...view.producers, ...view.consumers].map((client) => {
           const [route, cut] = [routeOf(layout, client.id, rack), isCut(world, client.id, log.leader)]
-          if (route === undefined || !(cut || (isRoomy && isUsed(client)))) return null
-          if (cut) return <CutLink key={client.id} {...{ route, world }} of={client.id} />
+          if (route === undefined || cut || !isRoomy || !isUsed(client)) return null
           return <Lane key={client.id} route={'recent' in client ? reversed(route) : route} />
         })}
       </g>

@@ -1,12 +1,9 @@
-import type { WorldView } from '../../../../kit/index.ts'
 import { Label, type LabProps, Mark, middleOf, useIsFreePlay } from '../../../../ui/index.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import { transactionHue } from '../../view-model/hues.ts'
 import type { CellView, KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { shownCopy } from '../../view-model/chosen.ts'
 import { nameOf, partitionName, wordOf } from '../../view-model/names.ts'
-import { cutOff } from '../parts/cut-sides.ts'
-import { Fence, HealAt } from '../parts/Cuts.tsx'
 import { Log, recordLabel } from '../parts/Log.tsx'
 import type { ParcelLook } from '../parts/Parcel.tsx'
 import type { RackPlace } from '../parts/rack-layout.ts'
@@ -16,6 +13,7 @@ import { Boot, Goods } from './Boot.tsx'
 import { isAbandoned, isShop, shownColours, SIDES, storedValues } from '../../view-model/boots.ts'
 import { Cage } from './Cage.tsx'
 import { around, heldOn, isPaired, shelve } from './shelves.ts'
+import { Side } from '../parts/Side.tsx'
 
 /** A partition, with its open transactions caged. Its sign opens its replicas. `way` points to the coordinator. */
 export function PartitionRack(props: LabProps<KafkaView> & { partition: PartitionView; rack: RackPlace; way: number }) {
@@ -67,19 +65,7 @@ export function PartitionRack(props: LabProps<KafkaView> & { partition: Partitio
       <Mark id={id} label={`Show the replicas of ${id}`} onPress={open}>
         <Sign sign={sign} name={partitionName(id)} short={id} roles={roles} tone={isDown ? 'bad' : 'plain'} />
       </Mark>
-      {leader !== null && cutOff(world).includes(leader) && <Apart {...{ world, leader, rack, way }} />}
-    </>
-  )
-}
-
-/** The fence around a rack whose leader is cut off. */
-function Apart({ world, leader, rack, way }: { world: WorldView; leader: string; rack: RackPlace; way: number }) {
-  const { box, sign } = rack
-  const at = { x: middleOf(box).x + (way * box.width) / 2, y: sign.y + sign.height + 30 }
-  return (
-    <>
-      <Fence {...box} />
-      <HealAt world={world} of={leader} at={at} />
+      <Side world={world} of={leader} x={sign.x + sign.width - 8} y={sign.y + sign.height + 10} />
     </>
   )
 }

@@ -29,9 +29,12 @@ export function Shoppers(shown: Shown) {
 
 const pairOf = (colour: string): string[] => SIDES.map((side) => `${colour} ${side}`)
 
-function received({ partitions }: KafkaView, { recent }: ConsumerView, colour: string): Pair {
+const cellsOf = ({ partitions }: KafkaView, colour: string) =>
+  partitions.flatMap((one) => shownCopy(one)?.cells ?? []).filter(({ value }) => value.startsWith(colour))
+
+function received(view: KafkaView, { recent }: ConsumerView, colour: string): Pair {
   const boots = pairOf(colour).filter((boot) => recent.some(({ value }) => value === boot))
-  const cells = partitions.flatMap((one) => shownCopy(one)?.cells ?? []).filter(({ value }) => value.startsWith(colour))
+  const cells = cellsOf(view, colour)
   const isAborted = cells.some(({ transaction }) => transaction === 'aborted')
   // Partitions are read separately, so the records of a transaction do not arrive in the same instant.
   const isComing = cells.some(({ value, transaction }) => !boots.includes(value) && transaction !== 'aborted')
@@ -61,6 +64,11 @@ function orderOf(view: KafkaView, { isFenced }: ProducerView): Speech {
 function commentOf(view: KafkaView, consumer: ConsumerView): Speech {
   const { outcome } = received(view, consumer, newestColour(view))
   if (outcome === 'half') return { mood: 'worried', says: 'Only one boot?', isBad: true }
+  const cells = cellsOf(view, newestColour(view))
+  const isAborted = cells.some(({ value }) =>
+    cells.every((one) => one.value !== value || one.transaction === 'aborted'),
+  )
+  if (outcome === 'both' && isAborted) return { mood: 'worried', says: 'An aborted boot?', isBad: true }
   return outcome === 'both' ? { mood: 'happy', says: 'A whole pair!' } : { mood: 'calm' }
 }
 

@@ -9,11 +9,12 @@ import {
   type Room,
   Scene,
   useAnswers,
+  useIsFreePlay,
 } from '../../../../ui/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
-import { Chips } from '../parts/Chips.tsx'
+import { Chips, hasServerFault } from '../parts/Chips.tsx'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { recordsLook } from '../parts/look.ts'
 import { type RackLayout, TABS_HEIGHT } from '../parts/rack-layout.ts'
@@ -30,6 +31,7 @@ import { PartitionRack } from './PartitionRack.tsx'
 import { isPaired, shelve } from './shelves.ts'
 import { Shoppers } from './Shoppers.tsx'
 import { transactionLayout } from './transaction-layout.ts'
+import { ClientSides } from '../parts/Clients.tsx'
 import './transactions.css'
 
 const MOST_RACKS = 6
@@ -46,10 +48,11 @@ export function TransactionStage(props: LabProps<KafkaView>) {
   const top = SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT : 0)
   const paired = isPaired(view)
   const signs = useSigns(world.config as KafkaConfig)
+  const hasChips = useIsFreePlay() || hasServerFault(world)
   const layout = useCallback(
     (room: Room, all: readonly Standing[]) =>
-      transactionLayout(room, all, { count, desk, tabs: top, isPaired: paired }),
-    [count, desk, top, paired],
+      transactionLayout(room, all, { count, desk, tabs: top, isPaired: paired, hasChips }),
+    [count, desk, top, paired, hasChips],
   )
   return (
     <Scene
@@ -57,7 +60,6 @@ export function TransactionStage(props: LabProps<KafkaView>) {
       label="Partitions and transactions"
       className="kafka"
       layout={layout}
-      cuts="none"
       least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: 300 })}
       message={(flight, laid) => lookOf(view, logs, flight, laid as RackLayout)}
       under={(laid) => (
@@ -80,13 +82,9 @@ export function TransactionStage(props: LabProps<KafkaView>) {
               <PartitionRack key={log.id} {...props} partition={log} rack={rack} way={Math.sign(desk - i)} />
             )
           })}
-          <Chips
-            view={view}
-            world={world}
-            at={laid.narrow ? { x: laid.corner.x, y: laid.corner.y + 24 } : { x: laid.area.x, y: laid.height - 16 }}
-            room={laid.narrow ? undefined : laid.width - laid.area.x}
-          />
+          <Chips view={view} world={world} />
           <Shoppers view={view} world={world} layout={laid} />
+          <ClientSides world={world} layout={laid} />
         </>
       )}
     </Scene>

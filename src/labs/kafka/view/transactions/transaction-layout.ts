@@ -1,5 +1,5 @@
 import { inset, middleOf, type Placed as Standing, type Room } from '../../../../ui/index.ts'
-import { chipPower } from '../parts/Chips.tsx'
+import { CHIPS_HEIGHT, chipSpots } from '../parts/Chips.tsx'
 import { divide, type RackPlace, type RackLayout, rackLayout } from '../parts/rack-layout.ts'
 import { PAIRS } from '../../view-model/boots.ts'
 
@@ -10,12 +10,15 @@ export interface Arrangement {
   tabs: number
   /** Each rack has one large shelf for each pair of boots. */
   isPaired: boolean
+  /** The servers stand in a row below everything else. */
+  hasChips: boolean
 }
 
 /** Racks on both sides of the coordinator, who sits at a desk. */
 export function transactionLayout(room: Room, all: readonly Standing[], arrangement: Arrangement): RackLayout {
-  const { count, desk, tabs, isPaired } = arrangement
-  const layout = rackLayout(room, all, count, tabs, { headroom: 44, side: room.width < 1100 ? 208 : 256 })
+  const { count, desk, tabs, isPaired, hasChips } = arrangement
+  const above = { ...room, height: room.height - (hasChips ? CHIPS_HEIGHT / (room.narrow ? 1 : 2) : 0) }
+  const layout = rackLayout(above, all, count, tabs, { headroom: 44, side: room.width < 1100 ? 208 : 256 })
   const { area, unit, ground, narrow } = layout
   const bays = divide(area, count, 'x', count > 3 || narrow ? 8 : 36 * unit)
   const racks = layout.racks.map((rack, i): RackPlace => {
@@ -31,5 +34,16 @@ export function transactionLayout(room: Room, all: readonly Standing[], arrangem
     const shelves = isPaired ? PAIRS : Math.max(3, Math.floor(height / Math.max(40, 68 * unit)))
     return { box, sign, keeper, slots: divide(inner, shelves, 'y', Math.max(9, 15 * unit)).toReversed() }
   })
-  return { ...layout, racks, ...(!narrow && { powerAt: chipPower }) }
+  const line = { x: narrow ? 8 : 100, y: room.height - CHIPS_HEIGHT / 2, width: room.width - (narrow ? 16 : 200) }
+  // Heal stays on the floor.
+  const floor = narrow ? area : { ...area, y: ground + 4, height: 28 }
+  // The racks change brokers, so no wall could part the sides.
+  return {
+    ...layout,
+    ...room,
+    racks,
+    area: floor,
+    spots: new Map([...layout.spots, ...(hasChips ? chipSpots(all, line) : [])]),
+    hasSideLetters: true,
+  }
 }

@@ -4,10 +4,11 @@ import { type Operation, type Outcome, TIMED_OUT } from '../../protocol/operatio
 import { type Claim, claimsOf, onePerPerson, ownerOf, ownersOf, tagOf } from '../../view-model/claims.ts'
 import { invoke } from '../../view-model/controls.ts'
 import type { RoundView } from '../../view-model/view-types.ts'
-import { claimantOf, operationText, PHASES } from '../labels.ts'
+import { claimantOf, operationText } from '../labels.ts'
 import {
   absentFor,
   busy,
+  followedRequest,
   isQuorate,
   isTalking,
   noQuorum,
@@ -40,10 +41,14 @@ export function withKeys(now: Now): Headline {
       text: `${listOf(ownersOf(view, key))} were each told that “${key}” is theirs.`,
       why: 'Without Paxos, nothing checks that a name is free, and the later write replaces the earlier one.',
     }
+  const followed = claims.find(({ id, outcome }) => outcome === null && id === followedRequest(now)?.client)
+  const isFollowed = (client: ProcessId) => followed === undefined || client === followed.id
   const rounds = view.servers
     .filter(({ status }) => status === 'up')
-    .flatMap(({ id, rounds: own }) => own.map((round) => inRound(now, id, round, nameOf(round.client))))
-  const open = claims.find(({ outcome }) => outcome === null)
+    .flatMap(({ id, rounds: own }) =>
+      own.filter(({ client }) => isFollowed(client)).map((round) => inRound(now, id, round, nameOf(round.client))),
+    )
+  const open = claims.find(({ id, outcome }) => outcome === null && isFollowed(id))
   return (
     stranded(now, nameOf) ??
     rounds.find(({ state }) => state === 'waiting') ??
@@ -68,10 +73,15 @@ function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: Proc
   return noQuorum(now, 'no key can be read or written', doubt + ALONE, namesOf)
 }
 
+function underWay({ view }: Now, key: string): Headline {
+  const names = new Set(claimsOf(view).flatMap((one) => (one.key === key && one.outcome === null ? one.name : [])))
+  return busy(`The servers work on “${key}”${names.size > 0 ? ` for ${listOf([...names], { max: 3 })}` : ''}.`)
+}
+
 function inRound(
   now: Now,
   id: ProcessId,
-  { client, phase, count, needed, isWaiting }: RoundView,
+  { client, key, count, needed, isWaiting }: RoundView,
   name: string,
 ): Headline {
   const timers = now.world.processes.find((one) => one.id === id)?.timers ?? []
@@ -79,7 +89,7 @@ function inRound(
     id,
     timers.find((one) => one.timer.startsWith(`${kind} ${client}#`))?.timer ?? '',
   ]
-  const told = busy(`For ${name}, ${id} ${PHASES[phase]}: ${count} of ${needed} have answered.`)
+  const told = underWay(now, key)
   const givesUp = 'A coordinator asks only once. At its timeout it answers “unknown”.'
   if (!isQuorate(now, id)) {
     const short = waiting(
@@ -101,14 +111,14 @@ function inRound(
 }
 
 /** A request at which no coordinator works. */
-function unanswered(now: Now, { id, name, column }: Claim): Headline {
+function unanswered(now: Now, { id, name, key, column }: Claim): Headline {
   const server = now.view.servers[column]?.id ?? ''
   const why =
     'The request or its answer was lost. Asking again is not safe: a repeated claim could find its own effect, and be told “taken”.'
   const lost =
     !isTalking(now, id) &&
     waiting(now, [id, 'timeout'], `${name} waits in vain: no answer will come from ${server}.`, why)
-  return lost || busy(`${name} waits for ${server}’s answer.`)
+  return lost || underWay(now, key)
 }
 
 function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Headline {

@@ -27,7 +27,8 @@ import {
   waiting,
 } from './reach.ts'
 
-export function withLog(now: Now): Headline {
+/** The leader that can get a command chosen now. */
+export function workingLeader(now: Now): ServerView | undefined {
   const { servers, acceptQuorum } = now.view
   const [leader] = servers
     .filter(({ id, role }) => role === 'leader' && isQuorate(now, id, acceptQuorum))
@@ -35,7 +36,12 @@ export function withLog(now: Now): Headline {
   const isReplaced = servers.some(
     ({ id, round }) => leader && round > leader.round && obstacle(now.world, leader.id, id) === null,
   )
-  if (leader === undefined || isReplaced)
+  return isReplaced ? undefined : leader
+}
+
+export function withLog(now: Now): Headline {
+  const leader = workingLeader(now)
+  if (leader === undefined)
     return conflict(now) ?? noQuorum(now, 'no command can be chosen', unfinished(now)) ?? electing(now)
   return conflict(now) ?? gap(now, leader) ?? serving(now, leader) ?? atRest(now, leader)
 }
@@ -80,10 +86,8 @@ function electing(now: Now): Headline {
   const candidate = able
     .toSorted((a, b) => b.round - a.round)
     .find(({ id, role }) => role === 'candidate' && isTalking(now, id))
-  if (candidate?.attempt) {
-    const { ballot, count, needed } = candidate.attempt
-    return busy(`${candidate.id} asks for promises to lead round ${roundIn(ballot)}. It has ${count} of ${needed}.`)
-  }
+  if (candidate?.attempt)
+    return busy(`${candidate.id} asks for promises to lead round ${roundIn(candidate.attempt.ballot)}.`)
   const old = view.servers.find(({ id }) => id === view.leader)
   const isHeard = (id: ProcessId) =>
     old?.status === 'up' && !world.cuts.some(({ from, to }) => from === old.id && to === id)
@@ -130,7 +134,7 @@ function serving(now: Now, { id: leader }: ServerView): Headline | null {
   const [name, parted, silent] = [who(id), obstacle(now.world, id, leader), obstacle(now.world, id, request.server)]
   if (parted !== null) {
     const why = `Only a leader with a quorum can choose a command, and ${name} is on another side. ${OVERLAP}`
-    const told = waiting(now, [id, 'timeout'], `${name}’s request cannot reach the leader: ${parted}.`, why)
+    const told = waiting(now, [id, 'timeout'], `${name}’s request cannot reach the leader ${leader}.`, why)
     return told && { ...told, suggestions: repairs(now.world) }
   }
   if (!isTalking(now, id) && (request.server !== leader || silent !== null)) {

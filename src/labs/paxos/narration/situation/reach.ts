@@ -1,5 +1,6 @@
 import {
   capitalize,
+  cutOffServers,
   type Headline,
   listOf,
   obstacle,
@@ -17,6 +18,13 @@ import type { PaxosView } from '../../view-model/view-types.ts'
 export interface Now extends SuggestionContext {
   view: PaxosView
 }
+
+/** The request that the steps follow: one that waits, or else the last that was answered since the user acted. */
+export const followedRequest = ({ requests, actedAt }: Now) =>
+  requests
+    .filter(({ answeredAt = actedAt }) => answeredAt >= actedAt)
+    .toSorted((a, b) => (a.answeredAt ?? Number.MAX_VALUE) - (b.answeredAt ?? Number.MAX_VALUE))
+    .at(-1)
 
 export const busy = (text: string): Headline => ({ state: 'busy', text })
 
@@ -49,7 +57,8 @@ export function isTalking({ world }: Now, id: ProcessId): boolean {
 /** `n2 is down, and n3 is cut off from n1`. */
 export function absentFor(now: Now, id: ProcessId): string {
   const absent = now.view.servers.filter((one) => obstacle(now.world, id, one.id) !== null)
-  const reasonOf = ({ status }: (typeof absent)[number]) => (status === 'up' ? `cut off from ${id}` : status)
+  const apart = cutOffServers(now.world).includes(id) ? `out of ${id}’s reach` : `cut off from ${id}`
+  const reasonOf = ({ status }: (typeof absent)[number]) => (status === 'up' ? apart : status)
   return [...new Set(absent.map(reasonOf))]
     .map((reason) => {
       const ids = absent.flatMap((one) => (reasonOf(one) === reason ? one.id : []))

@@ -25,7 +25,7 @@ export function withOneValue(now: Now): Headline {
   const harm =
     view.chosen === null
       ? 'no value can be chosen'
-      : `${capitalize(view.chosen.text)} stays chosen, but no round can succeed`
+      : `${capitalize(view.chosen.text)} ${view.mistakes.length > 0 ? 'is' : 'stays'} chosen, but no round can succeed`
   return (
     backingOff(now) ??
     blocked(now, proposers) ??
@@ -53,6 +53,7 @@ function duel({ view, world }: Now, able: readonly ProcessId[]): Headline | null
   if (!isHasty || view.chosen !== null || able.length < 2 || view.ballots.length < 3) return null
   return {
     state: 'stuck',
+    isRoutine: true,
     text: `A duel: ${listOf(able, { max: 3 })} keep overtaking each other’s rounds, so nothing is chosen.`,
     why: 'A server that has promised a newer round refuses to vote in an older one. Proposers that retry at once can overtake each other for ever.',
     suggestions: [{ control: 'random-wait', label: 'Wait at random' }],
@@ -70,7 +71,7 @@ function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: r
   if (silent) return silent
   const { chosen } = now.view
   if (chosen !== null && servers.every(({ learned }) => learned === null))
-    return { ...decided(now.view, chosen.text, false), state: 'busy' }
+    return { ...decided(now, chosen.text, false), state: 'busy' }
   const isTie = (one: BallotView) => roundIn(one.ballot) === roundIn(ballot)
   const rival = ballots.find(
     (one) =>
@@ -85,10 +86,13 @@ function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: r
       ),
       why: `${isTie(rival) ? 'Both began the same round, and the server’s number breaks the tie. ' : ''}A server that promises ${owner} refuses ${rival.owner}.`,
     }
-  if (value === null) return busy(`Phase 1: ${owner} asks for promises and earlier votes. It has ${awaited}.`)
-  const instead = wanted && wanted.text !== value.text ? `, not ${wanted.text}` : ''
-  return busy(`Phase 2: ${owner} asks for votes for ${value.text}${instead}. It has ${count} of ${needed}.`)
+  return proposing(owner, (wanted ?? value)?.text)
 }
+
+const proposing = (server: ProcessId, value = 'a value'): Headline => ({
+  ...busy(`${server} tries to get ${value} chosen.`),
+  why: 'In phase 1 it asks for promises, which report earlier votes. In phase 2 it asks for votes: for the value of the highest reported vote, or else for its own.',
+})
 
 function backingOff(now: Now): Headline | null {
   const why = 'If it retried at once, it could overtake the other proposer in turn, and neither would finish.'
@@ -121,11 +125,14 @@ function blocked(now: Now, ids: readonly ProcessId[]): Headline | null {
   }
 }
 
-function atRest({ view, request, last }: Now): Headline {
+function atRest(now: Now): Headline {
+  const { view, request, last } = now
   const { chosen, spread, ballots, servers, clients, acceptQuorum } = view
   const asker = clients.find(({ text }) => text !== null)
   const isKnown = servers.some(({ learned }) => learned !== null)
   const isAnswered = isKnown && asker?.request?.what.type === 'propose' && ballots[0]?.fate === 'chosen'
+  if (asker?.request?.what.type === 'propose' && !isAnswered && isTalking(now, asker.id))
+    return proposing(asker.request.server, asker.request.what.value)
   if (asker !== undefined && !isAnswered)
     return busy(`${who(asker.id)} asks ${asker.request?.server}: ${asker.text?.replace(/\?$/, '')}.`)
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
@@ -135,7 +142,7 @@ function atRest({ view, request, last }: Now): Headline {
       text: `${who(request?.client ?? '')} cannot tell whether a value is chosen: the votes that arrived show no quorum.`,
       why: 'Looking changes nothing, and may miss a quorum. Only a proposal finds out for certain.',
     }
-  if (chosen !== null) return decided(view, chosen.text, isKnown)
+  if (chosen !== null) return decided(now, chosen.text, isKnown)
   const rule = `A value is chosen when ${acceptQuorum} of ${servers.length} vote for it in the same round.`
   const [newest] = ballots
   if (newest === undefined) return { state: 'calm', text: `${rule} No round has begun.` }
@@ -152,13 +159,17 @@ function atRest({ view, request, last }: Now): Headline {
   }
 }
 
-function decided({ ballots, servers }: Now['view'], chosen: string, isKnown: boolean): Headline {
+function decided({ view: { ballots, servers, mistakes }, world }: Now, chosen: string, isKnown: boolean): Headline {
   const why = `A quorum has voted for ${chosen} in one round. Every later quorum includes one of these voters, so every later proposer must take ${chosen}.`
   const { owner, wanted, value } = ballots[0] ?? {}
-  const unaware = servers.flatMap(({ id, status, learned }) => (status === 'up' && learned === null ? id : []))
+  const isTold = (id: ProcessId) => world.flights.some(({ to, endsAt, arrivesAt }) => to === id && endsAt >= arrivesAt)
+  const unaware = servers.flatMap(({ id, status, learned }) =>
+    status === 'up' && learned === null && !isTold(id) ? id : [],
+  )
   const restOf = (): string => {
     if (!isKnown) return ', though no running server knows it yet.'
     if (wanted && value && wanted.text !== chosen) return `. ${owner} wanted ${wanted.text}, but had to take ${chosen}.`
+    if (mistakes.length > 0) return '.'
     return unaware.length > 0
       ? ` for good. ${listOf(unaware, { max: 3 })} ${unaware.length > 1 ? 'have' : 'has'} not learned that.`
       : ', and that can never change.'

@@ -27,6 +27,7 @@ import { askerOf, lookOf, routeOf } from './messages.ts'
 import { Island } from './scenery/Island.tsx'
 import { Timers } from './Timers.tsx'
 import { ValueScene } from './value/ValueScene.tsx'
+import { type Wings, wingsOf } from './wings.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
 
 interface PaxosLayout extends Layout {
@@ -53,12 +54,19 @@ function OnIsland(props: LabProps<PaxosView>) {
   const { mode } = view
   const isFree = props.guide !== 'beats'
   const showsMistakes = useShows('mistakes') && view.mistakes.length > 0
+  const wings = JSON.stringify(wingsOf(world))
   const layout = useCallback(
     (room: Room, processes: readonly Standing[]) => {
       const lines = Number(showsMistakes) + Number(room.narrow && mode !== 'keys')
-      return layoutOf({ ...room, height: room.height - lines * FOOTER }, processes, mode, isFree)
+      return layoutOf(
+        { ...room, height: room.height - lines * FOOTER },
+        processes,
+        mode,
+        isFree,
+        JSON.parse(wings) as Wings,
+      )
     },
-    [mode, showsMistakes, isFree],
+    [mode, showsMistakes, isFree, wings],
   )
   // A pick lasts until the next ballot begins, or until a client asks for another key.
   const newest = view.ballots[0]?.ballot ?? claimsOf(view).find(({ outcome }) => outcome === null)?.key ?? null
@@ -95,12 +103,19 @@ function OnIsland(props: LabProps<PaxosView>) {
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 380 } : { width: 700, height: 350 })
 
-function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasScissors: boolean): PaxosLayout {
+function layoutOf(
+  room: Room,
+  processes: readonly Standing[],
+  mode: Mode,
+  hasScissors: boolean,
+  wings: Wings,
+): PaxosLayout {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
-  const frame = frameOf(room, ids.length, mode)
+  const frame = frameOf(room, ids.length, mode, wings)
   const { size, headY } = frame
   const spot = { y: headY + size / 2, width: size, height: size }
-  const gaps = gapsInRow(ids, (i) => ({ x: columnX(frame, i - 0.5), y: frame.footY + (mode === 'keys' ? 34 : 10) }))
+  const y = mode !== 'keys' ? frame.footY + 10 : frame.footY + (room.narrow ? -14 : 34)
+  const gaps = gapsInRow(ids, (i) => ({ x: columnX(frame, i - 0.5), y }))
   return {
     frame,
     ...(hasScissors && frame.step - size > 28 && { gaps }),
@@ -110,20 +125,20 @@ function layoutOf(room: Room, processes: readonly Standing[], mode: Mode, hasSci
   }
 }
 
-/** Where a cut runs, and where its label must not be: among the messages. With keys and enough room, it is a wall. */
-function cutRoomOf(frame: Frame, mode: Mode, count: number): Pick<Layout, 'area' | 'labels' | 'cutsAcross'> {
+/** Where a cut runs, and where its label must not be: among the messages. */
+function cutRoomOf(frame: Frame, mode: Mode, count: number): Pick<Layout, 'area' | 'labels'> {
   const { width, headY, footY, groundY, wall } = frame
   const area = (y: number, bottom: number) => ({ x: 0, y, width, height: bottom - y })
   const band = (top: number, bottom: number) => ({ x: width / 2, y: (top + bottom) / 2, width, height: bottom - top })
-  if (mode !== 'keys') return { area: area(headY - 28, groundY), labels: [band(footY, groundY)] }
-  if (wall === null) return { area: area(headY, footY) }
-  // The label goes to the foot of a wall, or above a server that is fenced in.
+  if (mode !== 'keys') return { area: area(0, groundY), labels: [band(footY, groundY)] }
+  if (wall === null) return { area: area(0, footY) }
+  // The label goes to the foot of a wall, or above a server in the middle.
   const gaps = Array.from({ length: count - 1 }, (_, i) => ({
     ...band(0, headY),
     x: columnX(frame, i + 0.5),
     width: 20,
   }))
-  return { area: area(wall.top, wall.bottom), labels: [band(headY, groundY), ...gaps], cutsAcross: true }
+  return { area: area(wall.top, wall.bottom), labels: [band(headY, groundY), ...gaps] }
 }
 
 const LOG_HUES: Readonly<Record<string, number>> = { Accept: OPEN_HUE, Accepted: OPEN_HUE, Chosen: CHOSEN_HUE }

@@ -2,10 +2,11 @@ import { type JudgedAnswer, who, type WorldView } from '../../../../kit/index.ts
 import { answerBubble, Appear, Bubble, fitLine, Label, Person, Presence, useAnswers } from '../../../../ui/index.ts'
 import { winnersOf } from '../../view-model/ballots.ts'
 import type { PaxosView } from '../../view-model/view-types.ts'
-import type { Frame } from './frame.ts'
+import { clientXOf, type Frame } from './frame.ts'
 import { operationText } from '../../narration/labels.ts'
 
 interface Petition {
+  client: string
   name: string
   title: string
   /** The title where room is short. */
@@ -23,16 +24,25 @@ export function usePetition(view: PaxosView, { workload }: WorldView): Petition 
   const rest = others.length > 1 ? `${others.length} others wait too` : others[0] && `${who(others[0].id)} waits too`
   if (first !== undefined)
     return {
+      client: first.id,
       name: who(first.id),
       title: first.text ?? '',
       text: rest ?? (view.mode === 'log' ? 'no answer yet' : undefined),
     }
   if (answer === undefined) return null
-  const name = who(answer.client)
+  const { client } = answer
+  const name = who(client)
   const winners = winnersOf(view).map(({ text }) => text)
   return winners.length > 1
-    ? { name, verdict: 'wrong', title: '✕ Two winners', text: winners.slice(0, 2).join(' and '), color: 'var(--bad)' }
-    : { name, verdict: answer.verdict, ...answerBubble(answer), brief: briefOf(view, answer) }
+    ? {
+        client,
+        name,
+        verdict: 'wrong',
+        title: '✕ Two winners',
+        text: winners.slice(0, 2).join(' and '),
+        color: 'var(--bad)',
+      }
+    : { client, name, verdict: answer.verdict, ...answerBubble(answer), brief: briefOf(view, answer) }
 }
 
 function briefOf({ clients }: PaxosView, answer: JudgedAnswer): string | undefined {
@@ -43,26 +53,33 @@ function briefOf({ clients }: PaxosView, answer: JudgedAnswer): string | undefin
   return title && answer.verdict === 'right' ? answerBubble({ ...answer, title }).title : undefined
 }
 
+/** Whether a cut puts the client on the right. The flag or the house then takes the left. */
+export const useIsSwapped = (view: PaxosView, world: WorldView, { wings }: Frame): boolean =>
+  wings[usePetition(view, world)?.client ?? ''] === 'right'
+
 /** One client at a time is drawn. With one value, servers also propose by themselves, so she waits for a request. */
 export function Petitioner({ view, world, frame }: { view: PaxosView; world: WorldView; frame: Frame }) {
   const { style, footY, size, font, side } = frame
   const petition = usePetition(view, world)
-  const { name = who('c1'), title = '', brief = title, text, color, verdict } = petition ?? {}
-  const [x, tall, room] = [frame.clientX, size * 1.12, side - 12 - 28]
+  const { client = 'c1', name = who(client), title = '', brief = title, text, color, verdict } = petition ?? {}
+  const [x, tall, room] = [clientXOf(frame, client), size * 1.12, side - 12 - 28]
+  const isRight = frame.wings[client] === 'right'
+  const home = frame.wings[client] === 'neither' && world.processes.find(({ id }) => id === client)?.beside
+  const left = isRight ? frame.width - side : 0
   const mood = verdict === undefined ? 'calm' : verdict === 'right' ? 'happy' : 'worried'
   return (
     <Presence>
       {style.petitionIn === 'bubble' && (view.mode === 'log' || petition !== null) && (
-        <Appear x={x} y={footY}>
+        <Appear key={left} x={x} y={footY}>
           <g role="img" aria-label={`${name}: ${title || 'no request'}`} data-verdict={verdict}>
-            <Person size={tall} who={name} facing="right" mood={mood} />
-            <Label text={name} y={font.small} size={font.small} weight={660} />
+            <Person size={tall} who={name} facing={isRight ? 'left' : 'right'} mood={mood} />
+            <Label text={home ? `${name}, at ${home}` : name} y={font.small} size={font.small} weight={660} />
             {petition !== null && (
               <Bubble
                 to={{ x: 0, y: -tall - 4 }}
                 title={fitLine([title, brief], room, 16.4)}
                 text={text && fitLine(text, room, 14)}
-                {...{ color, size: 14, within: { x: 6 - x, y: 2 - footY, width: side - 12, height: footY } }}
+                {...{ color, size: 14, within: { x: left + 6 - x, y: 2 - footY, width: side - 12, height: footY } }}
               />
             )}
           </g>

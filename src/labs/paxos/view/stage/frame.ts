@@ -1,12 +1,15 @@
 import { clamp, type Room, type Size, textWidth } from '../../../../ui/index.ts'
 import type { Mode } from '../../protocol/config.ts'
+import type { Wings } from './wings.ts'
 
 /** The stage from top to bottom: the sky, a row of servers, and the stonework that holds what they have on disk. */
-export interface Frame extends Grid, Parts {}
+export interface Frame extends Grid, Parts {
+  wings: Wings
+}
 
 interface Grid extends Size {
   style: Style
-  /** Where a client stands, beside the servers. */
+  /** A client's distance from the nearer edge. */
   clientX: number
   /** Short or narrow: type is smaller. */
   isTight: boolean
@@ -94,7 +97,7 @@ const NARROW: Style = {
 /** The height that a pedestal needs for its niche and its base. */
 const LEAST_PEDESTAL = 76
 
-export function frameOf(room: Room, columns: number, mode: Mode): Frame {
+export function frameOf(room: Room, columns: number, mode: Mode, wings: Wings = {}): Frame {
   const { width, height } = room
   const isKeys = mode === 'keys'
   const [measure, place] = room.narrow ? [narrowFrame, narrowParts] : [wideFrame, wideParts]
@@ -105,7 +108,7 @@ export function frameOf(room: Room, columns: number, mode: Mode): Frame {
   const footY = headY + own.size
   const groundY = isKeys ? height - underPedestals : footY + Math.round(clamp(height * 0.125, 42, 88))
   const grid = { ...own, width, height, columns, speechY, headY, footY, groundY }
-  return { ...grid, ...place(grid) }
+  return { ...grid, ...place(grid), wings }
 }
 
 function wideFrame({ width, height }: Room, columns: number, mode: Mode) {
@@ -186,5 +189,8 @@ function narrowParts({ width, height, columns, inset }: Grid): Parts {
 
 export const columnX = ({ width, columns, step }: Frame, column: number): number =>
   width / 2 + (column - (columns - 1) / 2) * step
+
+export const clientXOf = ({ width, clientX, wings }: Frame, client: string): number =>
+  wings[client] === 'right' ? width - clientX : clientX
 
 export const fits = (text: string, width: number, fontSize: number): boolean => textWidth(text, fontSize) <= width

@@ -2,7 +2,7 @@ import type { Flying, ProcessId } from '../../../../kit/index.ts'
 import { clamp, fitLine, hueColor, hueInk, type Look, type Point, type Route } from '../../../../ui/index.ts'
 import type { Mode } from '../../protocol/config.ts'
 import { roundIn } from '../../view-model/ballots.ts'
-import { columnX, type Frame } from './frame.ts'
+import { clientXOf, columnX, type Frame } from './frame.ts'
 import { ownerOf } from '../../view-model/claims.ts'
 
 /** An arc that swings down by `depth`, or up if that is negative. */
@@ -22,7 +22,7 @@ export const swing =
  */
 export function routeOf(frame: Frame, mode: Mode, ids: readonly ProcessId[], ends: Ends): Route {
   const { step, columns, size, width, speechY, headY, footY, groundY } = frame
-  const xOf = (id: ProcessId) => (ids.includes(id) ? columnX(frame, ids.indexOf(id)) : frame.clientX)
+  const xOf = (id: ProcessId) => (ids.includes(id) ? columnX(frame, ids.indexOf(id)) : clientXOf(frame, id))
   const [a, b] = [xOf(ends.from), xOf(ends.to)]
   const far = clamp((Math.abs(a - b) / step - 1) / Math.max(1, columns - 2), 0, 1)
   const [asker, other] = askerOf(ends) === ends.from ? [a, b] : [b, a]

@@ -99,9 +99,20 @@ const OLD_TERM = [
   'Its sender has missed an election. The refusal carries your term, and makes it step down (§5.1).',
 ] as const
 
+const FOLLOWER_COMMIT = {
+  fact: 'commitIndex',
+  rule: 'Commit up to leaderCommit, but not past this message',
+  why: 'Only the entries up to its last one are known to match the leader’s. A commitIndex never falls (Figure 2).',
+}
+const LEADER_COMMIT = {
+  fact: 'commitIndex',
+  rule: 'Commit up to the highest index on a majority',
+  why: 'Your own log counts, and that entry must be of your term (§5.4.2).',
+}
+
 const follower: Role<Raft> = {
   ...cluster,
-  ask(message, self) {
+  ask(message, self, tested) {
     const { role, log } = self as ServerState
     if (role !== 'follower') return null
     if (message.type === 'RequestVote') {
@@ -117,6 +128,7 @@ const follower: Role<Raft> = {
       fields: { term, prevLogIndex, prevLogTerm, entries: entries.length, leaderCommit },
       cells: [...previous, ...entries.map((one) => entry(one.index, one.term, 'dashed'))],
       choices: APPEND,
+      followUp: tested.get('append.prevLog') === false ? FOLLOWER_COMMIT : undefined,
       isEasy: prevLogIndex > log.length,
     }
   },
@@ -215,6 +227,7 @@ const leader: Role<Raft> = {
       },
       cells: success ? bar(matchIndex, term) : refused,
       choices: REPLY,
+      followUp: tested.get('commit.advance') ? LEADER_COMMIT : undefined,
     }
   },
   hard: ['commit.ownTerm', 'commit.majority', 'commit.advance', 'reply.back', 'term.newer'],

@@ -77,7 +77,8 @@ function describeMinority({ view, world }: Scene, fate: string): Account {
   if (up >= needed || still.length === 0)
     return {
       state: 'stuck',
-      text: `${fate}No side has a majority, so nothing commits.`,
+      // Confirmations from before the fault may still commit a request.
+      text: fate === '' ? 'No side has a majority, so nothing commits.' : `${fate}No side has a majority.`,
       why: `${rule} No server can reach that many. Raft stops rather than let the sides disagree.`,
       suggestions: repairs(world),
     }

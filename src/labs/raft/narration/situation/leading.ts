@@ -51,10 +51,11 @@ function describeDeposal({ lines, config, context }: Scene, { id, term }: Server
   const [old, by] = deposed.about
   if (linesOf(lines, 'handsOver').some(({ about }) => about[1] === id))
     return { state: 'calm', text: `${old} has handed over. ${id} leads term ${term}.`, about: [id], why: TERMS }
-  const mayAvoid = !config.preVote && linesOf(lines, 'elected').some(({ seq }) => seq > deposed.seq)
+  const hasWonSince = linesOf(lines, 'elected').some(({ seq }) => seq > deposed.seq)
+  const mayAvoid = !config.preVote && hasWonSince
   return {
     state: 'calm',
-    text: `${old} saw ${by}’s higher term and stepped down. ${id} leads term ${term}.`,
+    text: `${old} saw ${by}’s higher term and stepped down. ${hasWonSince ? 'After a new election, ' : ''}${id} leads term ${term}.`,
     about: deposed.about,
     why: mayAvoid
       ? `${TERMS}\nA server that hears no leader raises its term with each election that it calls. With pre-vote it would first ask whether it could win.`

@@ -1,4 +1,4 @@
-import { type Command, type Lab, listOf, type ProcessId, type StartFinding } from '../../../../kit/index.ts'
+import { type Command, type Lab, listOf, plural, type ProcessId, type StartFinding } from '../../../../kit/index.ts'
 import { entriesText } from '../../narration/labels.ts'
 import { isMajority, majorityOf } from '../../protocol/quorum.ts'
 import type { Start } from '../../protocol/start.ts'
@@ -17,7 +17,7 @@ export function findingsOf(lab: Lab<Raft>, start: Start, ids: readonly ProcessId
   const isPossible = violationsOf(start, ids).length === 0
   return [
     { ...whoCanWin(servers, leader ? [leader.id] : []), folded: 'Show the votes, and play an election' },
-    isPossible ? whatIsSafe(servers, leader) : comparison(servers),
+    isPossible ? whatSurvives(servers, leader, start.commit) : comparison(servers),
     ...(leader === undefined ? [] : [repairs(servers, leader, start.commit), ...probes(servers, leader, start)]),
     ...(isPossible && servers.some(({ log }) => log.length > 0) ? [origin(lab, servers)] : []),
   ]
@@ -70,16 +70,31 @@ function comparison(servers: Servers): Finding {
 const onMajority = ({ log }: GivenServer, servers: Servers): number =>
   servers.map((one) => sharedLength(one.log, log)).toSorted((a, b) => b - a)[majorityOf(servers.length) - 1] ?? 0
 
-function whatIsSafe(servers: Servers, leader: GivenServer | undefined): Finding {
-  const title = 'Which entries are safe to apply?'
+/** The leader's commitIndex once it knows what each follower holds (§5.4.2). */
+function nextCommit(leader: GivenServer, servers: Servers, commit: number): number {
+  const index = onMajority(leader, servers)
+  return leader.log[index - 1] === leader.term ? index : commit
+}
+
+function whatSurvives(servers: Servers, leader: GivenServer | undefined, commit: number): Finding {
   const safe = safeIndex(servers, leader?.id ?? null)
-  const verdict =
-    safe === 0
-      ? 'None.'
-      : `Every future leader will have ${entriesText(1, safe)}, so it is safe to apply up to index ${safe}.`
+  const applied = leader
+    ? `But Raft applies only committed entries: with these logs, up to index ${nextCommit(leader, servers, commit)}.`
+    : 'Such entries are safe, but Raft applies them only once a leader has committed them.'
+  const isAhead = safe > (leader ? nextCommit(leader, servers, commit) : 0)
+  const verdict = safe === 0 ? 'None.' : `Every future leader will have ${entriesText(1, safe)}.`
+  return {
+    title: 'Which entries survive every election?',
+    text: [verdict, majorityText(servers, safe), ...(isAhead ? [applied] : [])].join(' '),
+  }
+}
+
+/** How the entries on a majority differ from those that survive. */
+function majorityText(servers: Servers, safe: number): string {
   const best = servers.reduce((a, b) => (onMajority(b, servers) > onMajority(a, servers) ? b : a))
   const common = onMajority(best, servers)
-  if (common <= safe) return { title, text: `${verdict} No ${safe === 0 ? '' : 'later '}entry is on a majority.` }
+  if (common < safe) return `No majority holds ${entriesText(common + 1, safe)}, yet only a server that does can win.`
+  if (common === safe) return `No ${safe === 0 ? '' : 'later '}entry is on a majority.`
   const rival = servers.find(
     (one) =>
       !startsWith(one.log, best.log.slice(0, safe + 1)) && isMajority(votersFor(one, servers).length, servers.length),
@@ -87,10 +102,7 @@ function whatIsSafe(servers: Servers, leader: GivenServer | undefined): Finding 
   const danger = rival
     ? `${rival.label ?? rival.id} can win with the votes of ${listOf(idsOf(votersFor(rival, servers)))}`
     : 'after a half-finished repair, another server can win'
-  return {
-    title,
-    text: `${verdict} A majority holds ${entriesText(safe + 1, common)}, but ${danger}, and replace everything from index ${safe + 1} on.`,
-  }
+  return `A majority holds ${entriesText(safe + 1, common)}, but ${danger}, and replace everything from index ${safe + 1} on.`
 }
 
 function repairs(servers: Servers, leader: GivenServer, commit: number): Finding {
@@ -100,7 +112,7 @@ function repairs(servers: Servers, leader: GivenServer, commit: number): Finding
   const isNew = log.at(-1) !== term
   const next =
     log[index - 1] === term
-      ? `${held}, which is of its own term: it may commit up to there once they have said so.`
+      ? `${held}, which is of its own term: its commitIndex becomes ${index} once they have said so.`
       : `${held}${index === 0 ? '' : `, with no entry of its own term ${term}`}: so far its commitIndex stays ${commit}.`
   const end = log.length + Number(isNew)
   return {
@@ -128,12 +140,15 @@ function probes(servers: Servers, { id, log, term }: GivenServer, { nextIndex }:
     const matches = (index: number) => one.log[index - 1] === log[index - 1]
     let match = next - 1
     while (!matches(match)) match--
-    const answer = match === next - 1 ? 'accepts' : `refuses until nextIndex is ${match + 1}`
+    const answer =
+      match === next - 1 ? 'accepts' : `refuses ${plural(next - 1 - match, 'time')}, then accepts prevLogIndex ${match}`
     const before = next === 1 ? 'index 0' : `index ${next - 1}, term ${log[next - 2]}`
     return [[one.label ?? one.id, `${next}`, before, one.term > term ? `refuses: it is in term ${one.term}` : answer]]
   })
   const table = { columns: ['Follower', 'nextIndex', 'Previous entry', 'Answer'], rows }
-  return rows.length === 0 ? [] : [{ title: `What does ${id} send first?`, table }]
+  return rows.length === 0
+    ? []
+    : [{ title: `What does ${id} send first?`, text: 'Here each refusal lowers nextIndex by one.', table }]
 }
 
 function origin(lab: Lab<Raft>, servers: Servers): Finding {

@@ -33,7 +33,9 @@ it('tells both sides of a cut, and what healing erases', async () => {
 it('keeps saying that a returning follower deposed the leader, and offers pre-vote', async () => {
   const { look, play, cut } = await sandbox()
   play(cut('n5'), 2_000)
-  expect(play('heal', 3_000).at(-1)).toMatch(/^n1 saw n5’s higher term and stepped down\. n\d leads term \d+\.$/)
+  expect(play('heal', 3_000).at(-1)).toMatch(
+    /^n1 saw n5’s higher term and stepped down\. After a new election, n\d leads term \d+\.$/,
+  )
   expect(look().offers[0]?.label).toBe('Switch pre-vote on')
 })
 

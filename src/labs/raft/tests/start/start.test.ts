@@ -69,8 +69,14 @@ it.each(startModel(lab).examples)('$label: the engine produces it, and elects ju
 it('an entry on a majority is not safe while a server without it can win', () => {
   const [, safe] = given({ logs: '1 2 2 4; 1 2 2; 1 2 2; 1; 1 3', leader: 'n1' }).findings()
   expect(safe?.text).toMatch(
-    /up to index 1\. A majority holds entries 2 to 3, but n5 can win with the votes of n2, n3, n4 and n5/,
+    /will have entry 1\. A majority holds entries 2 to 3, but n5 can win with the votes of n2, n3, n4 and n5/,
   )
+})
+
+it('entries on half of the servers survive, but are not applied', () => {
+  const logs = ['4 4 4 4 4', '3 5 5 5', '3', '3 5 5', '3', '3 5 5 5'].map((end) => `1 1 1 1 ${end}`)
+  const [, safe] = given({ logs, leader: 'n2', commit: 4 }, 6).findings()
+  expect(safe?.text).toMatch(/entries 1 to 7\. No majority holds entries 6 to 7.* applies .* up to index 4\.$/)
 })
 
 it('a term that has entries cannot be won again, and a given leader does not lead after a crash', () => {
@@ -123,7 +129,7 @@ it('a leader sends from the given nextIndex on', () => {
   const file = { logs: '1 2 2; 1 1 1; 1', leader: 'n1', nextIndex: { n2: 4, n3: 2 } }
   const { findings, cluster } = given(file, 3)
   expect(findings()[3]?.table?.rows).toEqual([
-    ['n2', '4', 'index 3, term 2', 'refuses until nextIndex is 2'],
+    ['n2', '4', 'index 3, term 2', 'refuses 2 times, then accepts prevLogIndex 1'],
     ['n3', '2', 'index 1, term 1', 'accepts'],
   ])
   expect(cluster().server('n1').progress.get('n3')?.next).toBe(2)

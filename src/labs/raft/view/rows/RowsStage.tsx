@@ -17,6 +17,7 @@ import {
   Tag,
   useAnswers,
   useShows,
+  Wall,
 } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { answerWords, requestWords } from '../stage/client-words.ts'
@@ -161,7 +162,12 @@ function Cuts({ view, world, layout }: Parts) {
       const { x, y, width } = layout.rows.get(view.servers[from]?.id ?? '')?.band ?? layout.ruler
       return (
         <g key={from}>
-          <path className="cut-dots" d={`M${x} ${y - 2}h${width}`} />
+          <Wall
+            line={[
+              { x, y: y - 2 },
+              { x: x + width, y: y - 2 },
+            ]}
+          />
           <Tag
             text="cut"
             x={layout.isWide ? layout.ruler.x + layout.ruler.width : x + width}

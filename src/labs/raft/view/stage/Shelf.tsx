@@ -1,5 +1,5 @@
 import type { WorldView } from '../../../../kit/index.ts'
-import { hueColor, Label, memoByValue, Outdoors, Tree, type Wordings } from '../../../../ui/index.ts'
+import { hueColor, Label, memoByValue, Outdoors, Tree, Wall, type Wordings } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { isCut } from '../../view-model/reach.ts'
 import type { Sizes } from './layout.ts'
@@ -44,7 +44,13 @@ export const Shelf = memoByValue(function Shelf(props: {
         [44, width - 44].map((x) => <Tree key={x} x={x} y={floor + 2} size={1.05} shape="slim" />)}
       <Valley {...{ sizes, height }} />
       {edges.slice(1, -1).map((x) => (
-        <path key={x} className="cut-dots" d={`M${x} ${floor}V${height}`} />
+        <Wall
+          key={x}
+          line={[
+            { x, y: floor },
+            { x, y: height },
+          ]}
+        />
       ))}
       {parts.map(({ from, hue }, i) => {
         const [x, right] = [(edges[i] ?? 0) + gap, (edges[i + 1] ?? 0) - gap]

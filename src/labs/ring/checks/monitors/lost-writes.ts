@@ -47,7 +47,7 @@ export function findLosses(memory: LostWrites, event: Event<Ring>, world: World<
     memory.confirmed.set(write.key, memory.confirmed.get(write.key)?.filter((other) => other !== write) ?? [])
     memory.lost = [...memory.lost.slice(1 - KEPT), { ...write, answer, isOverruled }]
   }
-  if (note?.type === 'overruled')
+  if (note?.type === 'overruled' && !(note.seen && isOrdinaryOverwrite(world)))
     memory.overruled = [...memory.overruled.slice(1 - KEPT), { key: note.key, version: note.lost }]
   if (note?.type === 'overruled' || event.type === 'completed')
     for (const { key, version } of memory.overruled)
@@ -71,6 +71,11 @@ export function findLosses(memory: LostWrites, event: Event<Ring>, world: World<
         isOverruled || !durableVersions(world, key).some((one) => isSame(one, version)),
     )
 }
+
+/** With one copy and true clocks, a write can only be overtaken by one that began before it was confirmed. */
+const isOrdinaryOverwrite = (world: World<Ring>): boolean =>
+  world.config.n === 1 &&
+  world.ids('server').every((id) => world.clock(id).offset === 0 && world.clock(id).driftPpm === 0)
 
 const isSuperseded = (write: Confirmed, all: readonly Confirmed[], { config }: World<Ring>): boolean =>
   all.slice(all.indexOf(write) + 1).some(({ context }) => isLastWrite(config) || covers(context, write.version.dot))

@@ -14,6 +14,7 @@ import { nameOf, successorOf } from '../../protocol/chord/ids.ts'
 import { hasRightFingers, knowsNeighbours } from '../../view-model/chord/observe.ts'
 import type { ChordView } from '../../view-model/chord/view-types.ts'
 import type { Facts } from '../../view-model/facts.ts'
+import { lookupPhases, pointerPhases } from './chord-phases.ts'
 import { list, verb } from './words.ts'
 
 const LOOKUP = { control: 'lookup', label: 'Look the key up' }
@@ -23,7 +24,8 @@ export const situateChord: Situate<ChordView> = (view, context) => {
   const { world, last } = context
   if (nodes.every(({ status }) => status !== 'up'))
     return { state: 'stuck', text: 'No node is running.', why: 'Nobody is left to ask.', suggestions: repairs(world) }
-  const told = aboutLookup(view, context) ??
+  const asked = aboutLookup(view, context)
+  const told: Situation = asked ??
     aboutPointers(view, context) ?? {
       state: 'calm',
       text: hasFingers
@@ -35,6 +37,12 @@ export const situateChord: Situate<ChordView> = (view, context) => {
   const hop = nodes.find(({ id, status }) => id === lookup?.query.path[1] && status === 'up')
   return {
     ...told,
+    phases:
+      asked && lookup
+        ? lookupPhases(lookup, context, asked.state === 'calm' && !lookup.isDone)
+        : told.state === 'stuck'
+          ? undefined
+          : pointerPhases(view, context),
     suggestions: [
       ...told.suggestions,
       last?.type !== 'act' && LOOKUP,
@@ -69,6 +77,7 @@ function aboutLookup(
       suggestions: [!isRight && !isAutomatic && { control: 'stabilize', label: 'Let all nodes stabilise' }],
     }
   }
+  const text = `${asker} looks for key ${query.id}. Each hop brings the lookup closer.`
   const to = next === null ? asker : nameOf(next)
   const timers = world.processes.find(({ id, status }) => id === holder && status === 'up')?.timers ?? []
   const [blocked, call] = [obstacle(world, holder, to), timers.findLast(({ timer }) => timer.startsWith('call '))]
@@ -89,10 +98,6 @@ function aboutLookup(
       why: 'A lookup or an answer that is lost is not sent again.',
       suggestions: [LOOKUP],
     }
-  const text =
-    next === null
-      ? `${holder} knows that n${successor} has key ${query.id}, and tells ${asker}.`
-      : `${holder} passes the lookup of ${query.id} to ${to}.`
   return { state: 'busy', text, suggestions: [] }
 }
 
@@ -123,7 +128,10 @@ function aboutPointers({ nodes, isAutomatic }: ChordView, { world }: SuggestionC
   const what = confused.length > 0 ? 'an outdated neighbour' : 'outdated fingers'
   return {
     state: isAutomatic ? 'busy' : 'stuck',
-    text: `${list(wrong)} ${verb(wrong, 'has', 'have')} ${what}. ${isAutomatic ? 'Stabilisation will repair that' : 'Stabilisation is off'}.`,
+    isRoutine: isAutomatic,
+    text: isAutomatic
+      ? 'Some pointers are outdated. Stabilisation will repair that.'
+      : `${list(wrong)} ${verb(wrong, 'has', 'have')} ${what}. Stabilisation is off.`,
     about: wrong,
     why: 'To stabilise, a node asks its successor who comes before it, and refreshes one finger. An outdated finger only costs time, as long as the successors are right.',
     suggestions: isAutomatic

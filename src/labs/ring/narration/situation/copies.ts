@@ -1,4 +1,14 @@
-import { obstacle, plural, type ProcessId, repairs, type Situation, sidesOf, who } from '../../../../kit/index.ts'
+import {
+  actionPhase,
+  phase,
+  obstacle,
+  plural,
+  type ProcessId,
+  repairs,
+  type Situation,
+  sidesOf,
+  who,
+} from '../../../../kit/index.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
 import { homeOf } from '../../view-model/controls.ts'
 import { draftOf } from '../../view-model/draft.ts'
@@ -7,7 +17,7 @@ import { quorumOn } from '../../view-model/sides.ts'
 import { copyOf, isInConflict, standingOf, valuesText } from '../../view-model/standing.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { linesOf, receiversOf } from '../facts.ts'
-import { actionPhase, arrangedPhases, phase } from './phases.ts'
+import { arrangedPhases } from './phases.ts'
 import { whyNotUndone } from './unconfirmed.ts'
 import { clip, hintText, keysText, letAsk, list, type Now, ONE_COPY, type Teller, valueAt, verb } from './words.ts'
 

@@ -1,8 +1,8 @@
-import { type Phase, plural, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
+import { actionPhase, phase, type Phase, plural, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
 import { positionOf } from '../../protocol/store/positions.ts'
 import type { ChangeView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
-import { actionPhase, arrangedPhases, phase } from './phases.ts'
+import { arrangedPhases } from './phases.ts'
 import { list, type Now } from './words.ts'
 
 const BEGINS = { join: 'joining', leave: 'leaving', move: 'movedToken' } as const

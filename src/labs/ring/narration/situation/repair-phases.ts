@@ -1,16 +1,15 @@
-import { obstacle, type Phase, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
+import { type PhaseDraft, phase, obstacle, type Phase, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import { valuesText } from '../../view-model/standing.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { type Line, linesOf, receiversOf } from '../facts.ts'
 import { differingOwners, isAntiEntropyOn } from './copies.ts'
-import { type Draft, phase } from './phases.ts'
 import { clip, list, type Now, valueAt, verb } from './words.ts'
 
 const unique = (ids: readonly ProcessId[]): ProcessId[] => [...new Set(ids)]
 
 /** The hints, transfers and repairs of a key since the user's last action, and the repair that is still due. */
-export function repairPhases(now: Now, key: KeyView): Draft {
+export function repairPhases(now: Now, key: KeyView): PhaseDraft {
   const lines = now.events.filter(({ at, keys }) => at >= now.actedAt && keys?.includes(key.key))
   const [kept, sent] = [linesOf(lines, 'keepsHint'), linesOf(lines, 'repaired')]
   const keepers = unique(kept.flatMap(({ about }) => about.slice(0, 1)))

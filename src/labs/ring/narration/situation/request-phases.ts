@@ -1,7 +1,6 @@
-import { type Phase, plural, type Request, who } from '../../../../kit/index.ts'
+import { failedPhase, type PhaseDraft, phase, type Phase, plural, type Request, who } from '../../../../kit/index.ts'
 import type { KeyOperation, Operation, Outcome } from '../../protocol/operations.ts'
 import { linesOf } from '../facts.ts'
-import { type Draft, phase } from './phases.ts'
 import { list, type Now, verb } from './words.ts'
 
 /** How far a read or a write has come. The client's earlier requests may still be under way. */
@@ -26,15 +25,13 @@ export function progressOf({ view, world, events }: Now, { client, cause, answer
 }
 
 /** The way of a request from its client to the key's servers, and back. */
-export function requestPhases(now: Now, request: Request): Draft {
+export function requestPhases(now: Now, request: Request): PhaseDraft {
   const { client, cause, answeredAt } = request
   const [what, outcome] = [request.operation as Operation, request.outcome as Outcome | undefined]
   const line = linesOf(now.events, 'completed').find(({ at, about }) => at === answeredAt && about[0] === client)
   const end = outcome && { at: answeredAt, seq: line?.seq }
   const failure: Phase | undefined =
-    outcome && 'why' in outcome
-      ? { ...phase('answer', silenceText(now, request) ?? outcome.why, end), state: 'failed' }
-      : undefined
+    outcome && 'why' in outcome ? failedPhase('answer', silenceText(now, request) ?? outcome.why, end) : undefined
   if (what.type === 'find') {
     const isSent = end !== undefined || !now.world.flights.some(({ from }) => from === client)
     return [
@@ -75,7 +72,7 @@ function quorumPhase(
     what.type === 'get'
       ? ([view.needs.r, 'answered', 'answer'] as const)
       : ([view.needs.w, 'confirmed', 'confirmation'] as const)
-  if (refusedBy !== undefined) return { id: 'quorum', text: `too few ${did}`, state: 'failed' }
+  if (refusedBy !== undefined) return failedPhase('quorum', `too few ${did}`)
   if (isAnswering) return phase('quorum', `enough have ${did}`, true)
   const heard = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : undefined
   // The user may have changed R or W after the coordinator had counted.

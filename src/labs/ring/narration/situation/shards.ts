@@ -1,11 +1,15 @@
-import { plural, repairs, who } from '../../../../kit/index.ts'
+import { plural, repairs, type Situation, who } from '../../../../kit/index.ts'
+import { rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'
+import { isBusy } from '../../view-model/focus.ts'
+import { busiestOf } from '../../view-model/shards/load.ts'
 import { unreachableShards } from '../../view-model/sides.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { list, type Teller, verb } from './words.ts'
+import { letAsk, list, type Now, type Teller, verb } from './words.ts'
 
 /** The keys that a crash or a cut takes away. */
-export const aboutShards: Teller = ({ view, world }) => {
+export const aboutShards: Teller = (now) => {
+  const { view, world, last } = now
   const { servers, keys, keyCount, layout, clients } = view
   const [leader] = servers
   if (layout === 'replicas' && leader !== undefined && leader.status !== 'up')
@@ -26,23 +30,85 @@ export const aboutShards: Teller = ({ view, world }) => {
       `${list(stopped)} ${verb(still, 'is', 'are')} ${still.every(({ status }) => status === 'down') ? 'down' : 'not running'}`,
     cut.length > 0 && `${client} cannot reach ${list(cut)}`,
   ].filter(Boolean)
-  const gone = keys.filter(({ owners }) => owners.every((id) => lost.includes(id))).length
-  const count = keys.length === keyCount && keyCount > 0 ? `${gone} of ${plural(keyCount, 'key')}` : 'their keys'
+  const gone = keys.filter(({ owners }) => owners.every((id) => lost.includes(id)))
+  const missed = (last?.type === 'crash' || last?.type === 'cut') && gone[0]
+  const count = keys.length === keyCount && keyCount > 0 ? `${gone.length} of ${plural(keyCount, 'key')}` : 'their keys'
   const letters = lettersOf(view, lost)
   const others = servers.flatMap(({ id }) => (lost.includes(id) || layout === 'single' ? [] : id))
   return {
     state: 'stuck',
-    text: `${faults.join(', and ')}. Unavailable: ${count}${letters && ` (${letters})`}.`,
+    text: `${faults.join(', and ')}. Unavailable${cut.length > 0 ? ` to ${client}` : ''}: ${count}${letters && ` (${letters})`}.`,
     why: [
-      `Each key is stored on only one server, so nobody else has the keys of ${list(lost)}. They are safe on disk.`,
-      others.length > 0 && `The keys of ${list(others)} are not affected.`,
+      `Each key is stored on only one server, so nobody else has the keys of ${list(lost)}.`,
+      others.length > 0 &&
+        `The keys of ${list(others)} stay available, unless a client asks for them through ${list(lost)}.`,
       cut.length > 0 && `A client beyond the cut could still use ${list(cut)}.`,
       'To stay available, a shard needs replicas.',
     ]
       .filter(Boolean)
       .join(' '),
-    suggestions: repairs(world, stopped),
+    suggestions: [
+      missed && letAsk(now, clients[0]?.id ?? '', { type: 'get', key: missed.key }),
+      ...repairs(world, stopped),
+    ],
   }
+}
+
+const RULES = {
+  single: 'No other server shares its work.',
+  replicas:
+    'A client reads from the server that it asks. After a timeout it moves on to the next and stays there, so clients can end up at the same one.',
+  ranges:
+    'A key’s first letter picks its server, and names do not spread evenly over the alphabet. Drag a boundary to move keys, or use hashes.',
+  ring: 'A hash picks each key’s server, so keys with the same first letter are scattered.\nWith few keys, chance leaves the shares a little uneven. And no hash can spread the requests for one hot key.',
+}
+
+/** How the servers have shared the latest requests. */
+export function aboutLoad(now: Now): Situation {
+  const { view, world } = now
+  const { layout, keyCount } = view
+  const { server, most, total, isHot } = busiestOf(view)
+  // In a rush, numbers would change faster than anybody can read them.
+  const isRoutine = isBusy(world)
+  const why = `${server?.id} stores ${server?.keys} of ${plural(keyCount, 'key')}. ${RULES[layout]}`
+  const calm = (text: string): Situation => ({ state: 'calm', text, why, isRoutine, suggestions: [] })
+  if (layout === 'single') return calm('One server stores every key, and serves every request.')
+  if (layout === 'replicas') {
+    const text = isHot
+      ? `The reads are uneven: ${server?.id} serves far more than its share.`
+      : 'Any server can answer a read, but each must store every write.'
+    return isRoutine ? withStaleReads(calm(text), now) : calm(text)
+  }
+  if (most === 0) return calm('Each server stores its own part of the keys.')
+  if (isRoutine)
+    return calm(
+      isHot
+        ? `${server?.id} has ${server?.keys} of ${plural(keyCount, 'key')}, and far more than its share of the requests: a hot shard.`
+        : `No shard is hot${layout === 'ring' ? ': hashes spread the work' : ''}.`,
+    )
+  const hasServedAll = view.recent.every(({ missed }) => missed !== server?.id)
+  const busiest = `${server?.id} ${hasServedAll ? 'serves' : 'has the keys for'} ${most} of ${plural(total, 'request')}`
+  const shared = layout === 'ranges' ? 'No shard is hot' : 'Hashes spread the work'
+  return calm(isHot ? `${busiest}: a hot shard.` : `${shared}: at most, ${busiest}.`)
+}
+
+/** The clients and values of a rush are not drawn, so the headline names none. */
+function withStaleReads(told: Situation, { answers, actedAt }: Now): Situation {
+  const tells = answers.findLast(({ at, promise }) => at >= actedAt && promise !== 'kept')
+  if (tells?.verdict !== 'stale' || tells.promise === 'broken') return told
+  const why = `A replica gets each write later than the leader, and answers with the old value until then.\n${told.why}`
+  return { ...told, text: `${told.text} A replica has returned an old value.`, why, tells }
+}
+
+/** Cools a hot range with boundaries that give each server about as many keys. */
+export function evenRanges({ view, config }: Now): Situation['suggestions'][number] {
+  const { keys, servers, layout } = view
+  if (layout !== 'ranges' || !busiestOf(view).isHot) return null
+  const ranks = keys.map(({ key }) => rankOf(key)).toSorted((a, b) => a - b)
+  const starts = servers.map((_, i) => LETTERS[ranks[Math.floor((i * ranks.length) / servers.length)] ?? 0])
+  const splitAt = starts.slice(1).join(' ')
+  if (new Set(starts).size < starts.length || splitAt === config.splitAt) return null
+  return { label: 'Even out the ranges', begin: { config: { splitAt }, replay: true } }
 }
 
 /** The ranges of these servers, as `A–F and N–Z`. */

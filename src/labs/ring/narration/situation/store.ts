@@ -1,4 +1,6 @@
 import {
+  actionPhase,
+  type PhaseDraft,
   asks,
   crashOf,
   percent,
@@ -11,18 +13,19 @@ import type { RingConfig } from '../../protocol/config.ts'
 import type { Operation } from '../../protocol/operations.ts'
 import { positionOf } from '../../protocol/store/positions.ts'
 import { homeOf } from '../../view-model/controls.ts'
-import { isBusy, keyOnStage } from '../../view-model/focus.ts'
+import { keyOnStage } from '../../view-model/focus.ts'
+import { busiestOf } from '../../view-model/shards/load.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
 import { plainShares, shownShares } from '../../view-model/shares.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { aboutCopies, aboutFaults, aboutNewCopies } from './copies.ts'
 import { aboutMembership } from './membership.ts'
-import { actionPhase, arrangedPhases, type Draft } from './phases.ts'
+import { arrangedPhases } from './phases.ts'
 import { aboutQuorums } from './quorums.ts'
 import { repairPhases } from './repair-phases.ts'
 import { aboutAnswer, aboutOpenRequest, isOffStage } from './request.ts'
 import { requestPhases } from './request-phases.ts'
-import { aboutShards } from './shards.ts'
+import { aboutLoad, aboutShards, evenRanges } from './shards.ts'
 import { clip, list, type Now, type Teller, verb } from './words.ts'
 
 /** These need settings and faults of their own, so each opens a short story that ends in free play. */
@@ -45,7 +48,7 @@ export function situateStore(view: RingLabView, context: SuggestionContext): Sit
     aboutMembership,
     ...(isShards ? [aboutShards] : []),
     aboutNewCopies,
-    aboutCopies,
+    ...(isShards && view.n === 1 ? [] : [aboutCopies]),
     aboutFaults,
     ...(isShards ? [] : [aboutQuorums]),
   ]
@@ -66,7 +69,7 @@ function phasesOf({ phases }: Situation, now: Now): Situation['phases'] {
 }
 
 /** The user's last action, the request that it began or interrupted, and the repairs of the key on stage. */
-function lastActionPhases(now: Now): Draft {
+function lastActionPhases(now: Now): PhaseDraft {
   const { request, last, actedAt, key, world, view } = now
   if (last === undefined) return []
   const mending = key === null || world.workload !== null ? [] : repairPhases(now, key)
@@ -155,30 +158,6 @@ const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => 
 
 const calm = (text: string, why?: string): Situation => ({ state: 'calm', text, why, suggestions: [] })
 
-function aboutLoad({ view: { servers, layout, keyCount }, world }: Now): Situation {
-  if (layout === 'single') return calm('One server stores every key, and serves every request.')
-  if (layout === 'replicas') return calm('The replicas share the reads, but each stores every write.')
-  const loads = servers.map(({ reads, writes }) => reads + writes)
-  const [total, most] = [loads.reduce((a, b) => a + b, 0), Math.max(...loads)]
-  const rule =
-    layout === 'ranges'
-      ? 'A key’s first letter picks its server, and names do not spread evenly over the alphabet. Drag a boundary on the shelf to move keys, or use hashes.'
-      : 'A hash picks each key’s server, so keys with the same first letter are scattered. On the shelf, a key has its server’s colour.\nWith few keys, chance leaves the shares a little uneven. And no hash can spread the requests for one hot key.'
-  if (total === 0) return calm('Each server stores its own part of the keys.', rule)
-  const { id, keys = 0 } = servers[loads.indexOf(most)] ?? {}
-  const why = `${id} stores ${keys} of ${plural(keyCount, 'key')}. ${rule}`
-  const isHot = most * servers.length > total * 1.5
-  // In a rush, the numbers would change faster than anybody can read them.
-  if (isBusy(world))
-    return {
-      ...calm(isHot ? `${id} serves far more than its share: a hot shard.` : 'The work is shared.', why),
-      isRoutine: true,
-    }
-  const busiest = `${id} serves ${most} of ${plural(total, 'request')}`
-  const shared = layout === 'ranges' ? 'The work is shared' : 'Hashes spread the work'
-  return calm(isHot ? `${busiest}: a hot shard.` : `${shared}: at most, ${busiest}.`, why)
-}
-
 function aboutPlacement({ view, key }: Now): Situation {
   const { n, layout, servers, circle, stranded, keyCount } = view
   if (stranded > 0 && view.requests.length === 0)
@@ -202,11 +181,13 @@ function largestText({ coming, servers, size }: RingLabView): string {
   return `${servers[shares.indexOf(most)]?.id} comes first for ${percent(most)} of all hashes.`
 }
 
-function forShards({ view, world, done }: Now): Situation['suggestions'] {
-  const [busiest] = view.servers.toSorted((a, b) => b.reads + b.writes - a.reads - a.writes)
+function forShards(now: Now): Situation['suggestions'] {
+  const { view, world, done } = now
+  const busiest = busiestOf(view).server
   return [
     ...repairs(world).slice(0, 1),
     done.length === 0 && view.layout === 'ranges' && { control: 'layout=ring', label: 'Replay with hashes' },
+    evenRanges(now),
     done.length === 0 && busiest !== undefined && crashOf(busiest.id),
     { control: 'rush' },
     { label: 'Ask who likes mocha', ...asks(view.clients[0]?.id ?? '', { type: 'find', value: 'mocha' }) },

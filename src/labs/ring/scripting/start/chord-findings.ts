@@ -71,14 +71,18 @@ export const lookupFrom: StartQuestion<Ring, RingStart> = {
       {
         title: `Key ${text(id)} is stored at node ${text(successorOf(id, ids))}`,
         table: {
-          columns: ['From', 'Nodes that handle the lookup'],
-          rows: ids.map((from) => [text(from), lookupPath(from, id, ids, size).map(text).join(' → ')]),
+          columns: ['From', 'Route to the node that stores it'],
+          rows: ids.map((from) => [
+            text(from),
+            [...lookupPath(from, id, ids, size), successorOf(id, ids)].map(text).join(' → '),
+          ]),
         },
         runs: ids.map((from) => ({
           label: `From ${text(from)}`,
           commands: [{ type: 'act', process: nameOf(from), action: { type: 'lookup', id } }],
         })),
       },
+      fingerTables(start),
     ]
   },
 }

@@ -2,10 +2,10 @@ import { ms, type StartModel } from '../../../../kit/index.ts'
 import type { RingStart } from '../../protocol/store/positions.ts'
 import type { Ring } from '../../types.ts'
 import { chordFindings, fingersInStore, lookupFrom } from './chord-findings.ts'
-import { placementFindings } from './placement-findings.ts'
+import { placementFindings, whatMoves } from './placement-findings.ts'
 import { LIMITS, read, write } from './read.ts'
 import { hintFindings, readFindings } from './read-findings.ts'
-import { versionFindings, violations } from './version-findings.ts'
+import { nextWrite, versionFindings, violations } from './version-findings.ts'
 import { DEFAULT_CONFIG } from '../../protocol/config.ts'
 
 /** Without positions, there are as many servers as the versions name, and at least three. */
@@ -62,6 +62,7 @@ export const model: StartModel<Ring, RingStart> = {
     }
   },
   violations,
+  questions: [whatMoves, nextWrite],
   assumes: () => 'no server has counted a write twice after losing its disk',
   inputsFor: ({ versions: [first] }) => (first ? { picture: 'copies', followed: first.key } : {}),
   dialogFor: ({ protocol }) => (protocol === 'chord' ? CHORD_DIALOG : { base: QUIET_STORE }),

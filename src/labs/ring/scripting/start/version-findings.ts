@@ -1,7 +1,7 @@
-import { listOf, type StartFinding, type StartViolation } from '../../../../kit/index.ts'
+import { listOf, type StartFinding, type StartQuestion, type StartViolation } from '../../../../kit/index.ts'
 import { byTime, dotOf, stored, vectorsOf } from '../../protocol/store/given-versions.ts'
 import type { GivenVersion, RingStart } from '../../protocol/store/positions.ts'
-import { descends, merge, valuesOf, vectorText } from '../../protocol/store/versions.ts'
+import { descends, merge, valuesOf, vectorText, write } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { entriesText } from '../../view-model/vectors.ts'
 import { givenText } from './read.ts'
@@ -72,4 +72,27 @@ export function versionFindings({ versions }: RingStart): StartFinding<Ring>[] {
       ...(rows.length > 0 && { table: { columns: ['One', 'The other', 'Compared', 'Result'], rows } }),
     }
   })
+}
+
+export const nextWrite: StartQuestion<Ring, RingStart> = {
+  label: 'Which vector does the next write get?',
+  fields: [{ name: 'through', label: 'Coordinator', says: 'Its name in the vectors.', example: 'n1', size: 'short' }],
+  answer(given, start) {
+    const field = given.field('through')
+    const all = start.versions.filter(({ version }) => typeof version !== 'number')
+    if (all.length === 0) return [{ title: 'Give versions with vectors first' }]
+    if (!/^[a-z]\w{0,5}$/i.test(field.text)) field.expected('a name of up to 6 characters')
+    const typed = field.text.replace(/^[nsp](?=\d+$)/i, 'n')
+    const by =
+      all.flatMap(({ version }) => Object.keys(version)).find((name) => name.toLowerCase() === typed.toLowerCase()) ??
+      typed
+    const writes = [...new Set(all.map(({ key }) => key))].map((key) => {
+      const read = all.flatMap((one) => (one.key === key ? stored(one, all) : [])).reduce((a, b) => merge(a, b))
+      return {
+        title: `The next write of ${key} gets ${vectorText(write(read, read.clock, '', by, 0).clock)}`,
+        text: `Its client has read from all replicas, and sends their merged vector. ${by} adds one to its own entry.`,
+      }
+    })
+    return [...writes, ...versionFindings(start)]
+  },
 }

@@ -150,7 +150,8 @@ it.each([
 it('counts requests only while the numbers stand still', async () => {
   const { press, after } = await sandbox('shards')
   expect(after(seconds(1))).toBe('n2 serves 18 of 24 requests: a hot shard.')
-  expect(press('rush')).toBe('n2 serves far more than its share: a hot shard.')
+  expect(press('rush')).toBe('n2 has 18 of 24 keys, and far more than its share of the requests: a hot shard.')
+  expect(press('Even out the ranges', {}, seconds(2))).toBe('No shard is hot.')
 })
 
 it('cures the hot shard with hashes, and tells who has a key that got no answer', async () => {
@@ -167,7 +168,72 @@ it('names the keys that crashed and unreachable shards take away', async () => {
   const { player, after, cut } = await sandbox('shards')
   player.press({ commands: [{ type: 'crash', process: 'n2' }] })
   expect(after(ms(1))).toBe('n2 is down. Unavailable: 18 of 24 keys (G–M).')
-  expect(cut('n3')).toBe('n2 is down, and Ada cannot reach n3. Unavailable: 21 of 24 keys (G–Z).')
+  expect(cut('n3')).toBe('n2 is down, and Ada cannot reach n3. Unavailable to Ada: 21 of 24 keys (G–Z).')
+})
+
+it('compares all shards over the same requests after a crash', async () => {
+  const { player, press, after } = await sandbox('shards')
+  player.press({ commands: [{ type: 'crash', process: 'n3' }] })
+  press('read', { key: 'tom' }, seconds(3))
+  player.press({ commands: [{ type: 'restart', process: 'n3' }] })
+  expect(after(ms(100))).toBe('n2 serves 18 of 25 requests: a hot shard.')
+  expect(press('layout=ring')).toBe('Hashes spread the work: at most, n2 serves 10 of 25 requests.')
+})
+
+it('still calls a shard hot whose requests failed while it was down', async () => {
+  const { player, press, after } = await sandbox('shards')
+  player.press({ commands: [{ type: 'crash', process: 'n2' }] })
+  press('rush', {}, seconds(4))
+  player.press({ commands: [{ type: 'restart', process: 'n2' }] })
+  expect(after(ms(1))).toMatch(/^n2 has 18 of 24 keys.*a hot shard/)
+})
+
+it('tells a stale read in a rush without naming a client', async () => {
+  const { player, press, after, cut } = await sandbox('shards')
+  press('layout=replicas')
+  press('rush')
+  cut('n1')
+  after(seconds(4))
+  press('heal')
+  for (let i = 0; i < 40 && !player.look().situation.tells; i++) after(ms(500))
+  expect(after(0)).toMatch(/ A replica has returned an old value\.$/)
+  expect(player.look().situation.tells?.verdict).toBe('stale')
+})
+
+it('loses no write when a hashed shard is cut off in a rush', async () => {
+  const { player, press, after, cut } = await sandbox('shards')
+  press('layout=ring')
+  press('rush', {}, seconds(3))
+  cut('n1')
+  after(seconds(3))
+  press('heal', {}, seconds(2))
+  expect(player.look().context.answers.filter(({ verdict }) => verdict === 'lost')).toEqual([])
+})
+
+it('calls no write lost that a simultaneous one overtakes at the only copy', async () => {
+  const { player, press, after } = await sandbox('shards')
+  press('layout=ring')
+  press('write', { key: 'tom', value: 'tea', via: 'n1', client: 'c1' }, ms(1))
+  press('write', { key: 'tom', value: 'chai', via: 'n2', client: 'c2' })
+  after(ms(100))
+  const { events, answers } = player.look().context
+  expect(events.some(({ details }) => details?.type === 'overruled')).toBe(true)
+  expect(answers.filter(({ verdict }) => verdict === 'lost')).toEqual([])
+})
+
+it('reports replicas that share the reads unevenly', async () => {
+  const { player, press, after } = await sandbox('shards')
+  press('layout=replicas')
+  expect(press('rush', {}, seconds(2))).toMatch(/^Any server can answer a read/)
+  player.press({ commands: [{ type: 'move', process: 'c3', beside: 'n1' }] })
+  expect(after(seconds(2))).toBe('The reads are uneven: n1 serves far more than its share.')
+})
+
+it('tells a Chord lookup hop by hop, under one headline', async () => {
+  const { press, after, phases } = await sandbox('chord')
+  expect(press('lookup', {}, ms(1))).toMatch(/^n\d+ looks for key/)
+  const hops = Number(/after (\d+) hop/.exec(after(seconds(1)))?.[1])
+  expect(phases()?.map((text) => text.split(' ')[1])).toEqual([...Array(hops).fill('asks'), 'names', 'to'])
 })
 
 /** Three copies on three servers, of which n3 is cut off. */

@@ -1,5 +1,7 @@
 import { type RefObject, useCallback, useRef } from 'react'
+import { chosenClient, who } from '../../../../kit/index.ts'
 import {
+  type Box,
   Indoors,
   type LabProps,
   type Placed,
@@ -7,6 +9,7 @@ import {
   Scene,
   StagePart,
   useDrag,
+  useInputs,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
@@ -19,14 +22,25 @@ import { useFollowed } from '../selection.ts'
 import { lastSpeaker } from '../stage/Client.tsx'
 import { lookOf } from '../stage/messages.ts'
 import { ChosenSpeaker, Speaker } from '../stage/Speaker.tsx'
-import { boundariesOf, loadsUnder, moved, namesByLetter, rangesFor, splitText } from './ranges.ts'
+import { shardColor } from '../colours.ts'
+import { Alphabet } from './Alphabet.tsx'
+import {
+  boundariesOf,
+  moved,
+  namesByServer,
+  namesOf,
+  rangesFor,
+  rangeText,
+  requestsUnder,
+  splitText,
+} from './ranges.ts'
 import { layoutOf, type ShardsLayout } from './layout.ts'
 import { Shelf } from './Shelf.tsx'
 import { Workers } from './Workers.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 340 } : { width: 680, height: 300 })
 
-/** A row of servers, each with the pile of its work, over a shelf of the keys in order. */
+/** A row of servers, each with its latest requests beside it and its keys below it. */
 export function Shards(props: LabProps<RingLabView>) {
   const { view, world } = props
   const root = useRef<HTMLDivElement>(null)
@@ -34,20 +48,17 @@ export function Shards(props: LabProps<RingLabView>) {
   const isFree = usePicture() === undefined
   const isForecast = useShows('forecast', false)
   const [hasShelf, hasClients] = [useShows('shelf'), useShows('clients')]
-  const isSingle = view.layout === 'single'
-  const layout = useCallback(
-    (room: Room, all: readonly Placed[]) => layoutOf(room, all, { hasShelf, hasClients, isSingle }),
-    [hasShelf, hasClients, isSingle],
-  )
-  const { names, first, boundaries, ranges, loads, move } = useRanges(root, props, isForecast)
+  const [isSingle, hasRanges] = [view.layout === 'single', view.ranges !== null]
   const isQuiet = isBusy(world) || (view.customers.length > 0 && followed === null && !isByHand(view))
+  const chosen = useInputs((inputs) => chosenClient(inputs, view.clients))
+  const client = (props.guide === undefined ? chosen : isQuiet ? view.clients[0] : lastSpeaker(view))?.id
+  const layout = useCallback(
+    (room: Room, all: readonly Placed[]) => layoutOf(room, all, { hasShelf, hasClients, isSingle, hasRanges }, client),
+    [hasShelf, hasClients, isSingle, hasRanges, client],
+  )
+  const { first, boundaries, ranges, recent, move } = useRanges(root, props, isForecast)
   const Client = props.guide === undefined ? ChosenSpeaker : Speaker
-  const under = ({ cells }: ShardsLayout, { width, height }: Room) => {
-    const [cell] = cells.values()
-    return (
-      <Indoors {...{ width, height }} floor={cell ? cell.y + cell.height - 6 : height} panels={0} wall="wall-cool" />
-    )
-  }
+  const lost = unreachableShards(view, world)
   return (
     <div ref={root} className="ring-surface">
       <Scene
@@ -61,26 +72,54 @@ export function Shards(props: LabProps<RingLabView>) {
         {(laid) => (
           <>
             <StagePart name="shelf">
-              <Shelf
-                layout={laid}
-                {...{ view, names, first, ranges, boundaries }}
-                lost={unreachableShards(view, world)}
-                onMove={(props.begin && isFree) || isForecast || view.keyCount === 0 ? move : null}
-              />
+              {ranges && (
+                <Alphabet
+                  layout={laid}
+                  {...{ view, first, ranges, boundaries }}
+                  onMove={(props.begin && isFree) || isForecast || view.keyCount === 0 ? move : null}
+                />
+              )}
+              <Shelves boxes={laid.shelves} {...{ view, first, ranges, lost }} />
             </StagePart>
-            <Workers
-              layout={laid}
-              {...{ view, loads }}
-              customers={
-                ranges && view.servers.map((_, i) => view.customers.filter((name) => ranges[rankOf(name)] === i).length)
-              }
-            />
+            <Workers layout={laid} {...{ view, recent }} isWhole={lost.length === 0} />
             <Client view={view} stand={laid.stand} isQuiet={isQuiet} />
           </>
         )}
       </Scene>
     </div>
   )
+}
+
+function under({ cells }: ShardsLayout, { width, height }: Room) {
+  const [cell] = cells.values()
+  return <Indoors {...{ width, height }} floor={cell ? cell.y + cell.height - 6 : height} panels={0} wall="wall-cool" />
+}
+
+function Shelves(props: {
+  boxes: readonly Box[]
+  view: RingLabView
+  first: number
+  ranges: readonly number[] | null
+  lost: readonly string[]
+}) {
+  const { boxes, view, first, ranges, lost } = props
+  const owned = namesByServer(view, ranges)
+  return view.servers.map(({ id, keys, status }, i) => {
+    const [box, names = []] = [boxes[i], owned[i]]
+    const rule = ranges ? rangeText(ranges, i, first) : view.layout === 'ring' ? 'By hash' : 'A–Z'
+    const count = view.keys.length < view.keyCount ? keys : names.length
+    return (
+      box && (
+        <Shelf
+          key={id}
+          {...{ box, names, count, rule }}
+          color={shardColor(i)}
+          isUnavailable={lost.includes(id) || status === 'down'}
+          cutFrom={status === 'up' ? who(view.clients[0]?.id ?? '') : null}
+        />
+      )
+    )
+  })
 }
 
 /** Whether the latest request is a search, or names its server, which a workload never does. */
@@ -90,13 +129,12 @@ function isByHand(view: RingLabView): boolean {
   return what !== undefined && (what.type === 'find' || what.via !== undefined)
 }
 
-/** The ranges and their loads, as a drag in progress would leave them. The shelf is 1000 units wide. */
+/** The ranges and their loads, as a drag in progress would leave them. The alphabet is 1000 units wide. */
 function useRanges(root: RefObject<HTMLElement | null>, props: LabProps<RingLabView>, isForecast: boolean) {
   const { view } = props
-  const names = namesByLetter(view)
   const set = boundariesOf(view.ranges ?? [])
   // The digits come before A, and are left out while they are empty.
-  const first = [...names.keys(), ...set.map((i) => i - 1)].some((i) => i < 10) ? 0 : 10
+  const first = [...namesOf(view).map(rankOf), ...set.map((i) => i - 1)].some((i) => i < 10) ? 0 : 10
   const move = (index: number, to: number) => {
     const config = { splitAt: splitText(moved(set, index, to, first)) }
     // Stored keys would stay behind, so the run is repeated with the new ranges.
@@ -105,12 +143,12 @@ function useRanges(root: RefObject<HTMLElement | null>, props: LabProps<RingLabV
   }
   const letterAt = (x: number) => first + Math.round((x / 1000) * (LETTERS.length - first))
   const drag = useDrag(root, {
-    within: () => root.current?.querySelector('.ring-shelf'),
+    within: () => root.current?.querySelector('.ring-alphabet'),
     pick: (target) => target.closest<SVGElement>('[data-boundary]')?.dataset['boundary'] ?? null,
     onDrop: ({ subject, to }) => move(Number(subject), letterAt(to.x)),
   })
   const boundaries = drag === null ? set : moved(set, Number(drag.subject), letterAt(drag.to.x), first)
   const ranges = drag === null ? view.ranges : rangesFor(boundaries, view.servers.length)
-  const loads = (drag === null && !isForecast) || ranges === null ? view.servers : loadsUnder(view, ranges)
-  return { names, first, boundaries, ranges, loads, move }
+  const recent = (drag === null && !isForecast) || ranges === null ? view.recent : requestsUnder(view, ranges)
+  return { first, boundaries, ranges, recent, move }
 }

@@ -1,47 +1,45 @@
 import { plural } from '../../../../kit/index.ts'
-import { type Box, Label, memoByValue, middleOf, StagePart, steps, useShows, Tag } from '../../../../ui/index.ts'
-import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
+import { type Box, Label, middleOf, StagePart, useShows, Tag } from '../../../../ui/index.ts'
+import { busiestOf, evenShare } from '../../view-model/shards/load.ts'
+import type { EndedRequest, RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { shardColor } from '../colours.ts'
 import { conditionOf } from '../describe.ts'
-import { READ, WRITE } from '../stage/messages.ts'
+import { READ } from '../stage/messages.ts'
 import { Robot } from '../stage/Robot.tsx'
-import type { Load } from './ranges.ts'
-import type { ShardsLayout } from './layout.ts'
+import { ROBOT_ROOM, type ShardsLayout } from './layout.ts'
+import { type Grid, Pile } from './Pile.tsx'
 import { Records } from './Records.tsx'
 
 /** The most requests that a server should serve, where a lesson draws a limit. */
 const LIMIT = 30
-/** A full pile has this many blocks, in rows of `ACROSS`. */
-const BLOCKS = 60
-const ACROSS = 6
+const TALLEST_BLOCK = 44
 
 interface WorkersProps {
   layout: ShardsLayout
   view: RingLabView
-  loads: readonly Load[]
-  /** The shop's customers in each range, shown until there is work. */
-  customers: readonly number[] | null
+  recent: readonly EndedRequest[]
+  /** Whether every shard is in reach. Otherwise the rest get more than their share without being hot. */
+  isWhole: boolean
 }
 
-/** Each server with the pile of the requests that it has served. */
-export function Workers({ layout, view, loads, customers }: WorkersProps) {
+/** Each server with its pile of the latest requests. */
+export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
   const { cells, robot, isBeside, stacksCounts } = layout
   const [hasLimit, hasRecords] = [useShows('limit', false), useShows('records', false)]
-  const totals = loads.map(({ reads, writes }) => reads + writes)
-  const even = totals.reduce((a, b) => a + b, 0) / cells.size
-  const unit = Math.max(1, Math.ceil(Math.max(...totals) / BLOCKS))
-  const line = hasRecords ? null : hasLimit ? LIMIT : cells.size > 1 && even >= 5 ? even : null
-  // Servers that share the work stay near the limit, so their blocks can be taller.
-  const rows = Math.ceil(Math.max(LIMIT * 1.4, ...totals) / ACROSS)
-  const zoom = hasLimit && cells.size > 1 ? Math.max(1, BLOCKS / ACROSS / rows) : 1
-  const piles = Array.from(cells.values(), (cell) => pileIn(cell, layout, zoom))
+  const loads = view.servers.map(({ id }) => recent.filter(({ servers }) => servers.includes(id)))
+  const [even, busiest] = [evenShare(recent, cells.size), busiestOf({ ...view, recent })]
+  const line = hasLimit ? LIMIT : cells.size > 1 && even >= 5 ? even : null
+  const capacity = hasLimit ? Math.max(LIMIT * 1.5, ...loads.map(({ length }) => length)) : Math.max(24, recent.length)
   return (
     <>
       {view.servers.map((server, i) => {
-        const [cell, pile, load] = [cells.get(server.id), piles[i], loads[i]]
-        if (cell === undefined || pile === undefined || load === undefined) return null
-        const total = load.reads + load.writes
-        const isOver = line !== null && total > (hasLimit ? line : line * 1.5)
+        const [cell, requests = []] = [cells.get(server.id), loads[i]]
+        if (cell === undefined) return null
+        const [pile, total] = [pileIn(cell, layout), requests.length]
+        const writes = requests.filter(({ isWrite }) => isWrite).length
+        const failed = hasLimit ? 0 : recent.filter(({ missed }) => missed === server.id).length
+        const grid = gridIn(pile, capacity)
+        const isOver = !hasRecords && (hasLimit ? total > LIMIT : isWhole && busiest.isHot && busiest.server === server)
         const note = noteOf(view, server) ?? (isOver ? (hasLimit ? 'overloaded' : 'hot') : null)
         return (
           <g key={server.id} data-load={total} data-of={server.id}>
@@ -50,122 +48,134 @@ export function Workers({ layout, view, loads, customers }: WorkersProps) {
                 <Tag text={note} y={-robot * 0.75 - 16} color={view.search ? READ : 'var(--warn)'} />
               )}
             </Robot>
-            {even === 0 && view.customers.length > 0 && customers && (
-              <Customers count={customers[i] ?? 0} cell={cell} color={shardColor(i)} />
+            {hasRecords && (
+              <Records
+                view={view}
+                id={server.id}
+                box={isBeside ? pile : { ...pile, x: cell.x + 4, width: cell.width - 8 }}
+              />
             )}
-            {hasRecords && <Records view={view} id={server.id} box={recordsIn(cell, pile, isBeside)} />}
             <StagePart name="piles" usually={!hasRecords}>
-              <Pile box={pile} reads={load.reads / unit} writes={load.writes / unit} />
-              {cell.width > 30 && total > 0 && (
-                <Total {...{ total, unit, line, pile, note, isOver, isBeside }} width={cell.width} />
+              <Pile
+                {...grid}
+                {...{ writes, failed }}
+                served={total}
+                color={server.status === 'down' ? 'var(--dim)' : shardColor(i)}
+              />
+              <Level
+                {...{ grid, failed, line, isOver }}
+                total={total + failed}
+                note={isBeside ? null : note}
+                width={isBeside ? pile.width : cell.width}
+              />
+              {cell.width > 80 && total > 0 && (
+                <Counts {...{ writes, cell, pile }} reads={total - writes} isStacked={stacksCounts} />
               )}
-              {cell.width > 80 && total > 0 && <Counts {...{ load, cell, pile }} isStacked={stacksCounts} />}
             </StagePart>
           </g>
         )
       })}
-      {line !== null && (
-        <StagePart name="piles">
-          <Level {...{ layout, piles, line, unit, hasLimit }} />
-        </StagePart>
-      )}
+      <StagePart name="piles" usually={!hasRecords}>
+        <Legend {...{ layout, recent, line, hasLimit }} />
+      </StagePart>
     </>
   )
 }
 
-const Customers = ({ count, cell, color }: { count: number; cell: Box; color: string }) => (
-  <Label
-    text={[plural(count, 'customer'), `${count}`]}
-    {...{ x: cell.x + cell.width / 2, y: cell.y + cell.height + 16, width: cell.width, color }}
-    size={20}
-    least={14}
-    weight={700}
-  />
-)
+function pileIn(cell: Box, { robot, isBeside }: ShardsLayout): Box {
+  const left = isBeside ? ROBOT_ROOM : cell.width * 0.12
+  return {
+    x: cell.x + left,
+    y: cell.y + 20,
+    width: cell.width - left - (isBeside ? 16 : left),
+    height: cell.height - (isBeside ? 6 : robot * 1.3) - 20,
+  }
+}
 
-const recordsIn = (cell: Box, pile: Box, isBeside: boolean): Box =>
-  isBeside ? { ...pile, width: cell.width * 0.52 } : { ...pile, x: cell.x + 4, width: cell.width - 8 }
+function gridIn({ x, y, width, height }: Box, capacity: number): Grid {
+  const across = (capacity < LIMIT ? 4 : 5) * (width > 400 ? 2 : 1)
+  const pitch = Math.min(TALLEST_BLOCK, height / Math.ceil(capacity / across))
+  return { across, box: { x, y: y + height - pitch, width: width / across, height: pitch } }
+}
 
-interface TotalProps {
+/** A pile's total, and the dashed line across it. The line leaves a gap for the total. */
+function Level(props: {
+  grid: Grid
   total: number
-  /** Requests per block. */
-  unit: number
+  failed: number
   line: number | null
-  pile: Box
   width: number
   note: string | null
   isOver: boolean
-  isBeside: boolean
-}
-
-/** A pile's number stands on it. Near the dashed line it would read as the line's value, so it moves into the pile. */
-function Total({ total, unit, line, pile, width, note, isOver, isBeside }: TotalProps) {
-  const [x, foot, size] = [pile.x + pile.width / 2, pile.y + pile.height, isBeside ? 22 : 15]
-  const heightOf = (blocks: number) => (pile.height * blocks) / BLOCKS
-  const top = heightOf(Math.ceil(total / unit / ACROSS) * ACROSS)
-  const gap = line === null ? Infinity : heightOf(line / unit) - top
-  if ((note === null || isBeside) && gap > -size / 2 && gap < size + 10)
-    return (
-      <Tag hollow text={`${total}`} x={x} y={foot - Math.max(top, size + 8) / 2} size={size - 1} color="var(--ink)" />
-    )
+}) {
+  const { grid, total, failed, line, width, note, isOver } = props
+  const { box, across } = grid
+  const yOf = (rows: number) => box.y + (1 - rows) * box.height
+  const [half, y, level] = [(box.width * across) / 2, yOf(Math.ceil(total / across)) - 13, yOf((line ?? 0) / across)]
+  const gap = Math.abs(y - level) < 12 ? Math.min(half, failed > 0 ? 100 : 66) : 0
+  const counts =
+    failed > 0 ? [`${total - failed} served, ${failed} failed`, `${failed} failed`] : [plural(total, 'request')]
   return (
-    <Label
-      text={note && !isBeside ? [`${total}: ${note}`, `${total}`] : `${total}`}
-      {...{ width, x, size }}
-      y={foot - top - 13}
-      weight={700}
-      color={isOver ? 'var(--warn)' : undefined}
-      className="ring-total"
-    />
-  )
-}
-
-/** A dashed line across each pile, at the limit or at an even share. */
-function Level(props: { layout: ShardsLayout; piles: readonly Box[]; line: number; unit: number; hasLimit: boolean }) {
-  const { layout, piles, line, unit, hasLimit } = props
-  const text = `- - - ${hasLimit ? `limit: ${LIMIT} requests` : 'an even share'}${unit > 1 ? `; a block is ${unit} requests` : ''}`
-  // The line is named where it is, if that is above the robots and their labels.
-  const isNamed = hasLimit && unit === 1 && layout.isBeside && (piles[0]?.height ?? 0) / 2 > layout.robot * 1.25 + 42
-  return (
-    <g data-stage-part={hasLimit ? 'limit' : undefined}>
-      {piles.map(({ x, y, width, height }) => (
+    <g transform={`translate(${box.x + half} 0)`}>
+      {line !== null && (
         <path
-          key={x}
           className="ring-line"
-          d={`M${x - 8} ${y + height * (1 - line / unit / BLOCKS)}h${width + 16}`}
-          strokeWidth={2.5}
+          d={`M${-half - 8} ${level}H${-gap}M${half + 8} ${level}H${gap}`}
+          strokeWidth={2}
           strokeDasharray="6 6"
           style={{ stroke: 'var(--ink)' }}
         />
-      ))}
-      {isNamed ? (
-        piles.map(({ x, y, height }) => (
-          <Label
-            key={x}
-            text={`limit: ${LIMIT}`}
-            x={x - 14}
-            y={y + height * (1 - line / BLOCKS)}
-            anchor="end"
-            size={17}
-            weight={640}
-          />
-        ))
-      ) : (
-        <Label text={text} x={(layout.area?.width ?? 0) - 14} y={layout.legendY} anchor="end" weight={640} />
+      )}
+      {width > 30 && (total > 0 || note !== null) && (
+        <Label
+          text={[...(note ? [`${total}: ${note}`] : counts), `${total}`]}
+          y={y}
+          width={width - 6}
+          size={width > 130 ? 20 : 15}
+          weight={700}
+          color={isOver ? 'var(--warn)' : undefined}
+        />
       )}
     </g>
   )
 }
 
-function pileIn(cell: Box, { robot, isBeside }: ShardsLayout, zoom: number): Box {
-  const room = cell.height - (isBeside ? 0 : robot * 1.3) - 14
-  const width = Math.min(cell.width * (isBeside ? 0.44 : 0.7), 150)
-  return {
-    x: cell.x + (isBeside ? cell.width * 0.47 : (cell.width - width) / 2),
-    y: cell.y + 14 + room * (1 - zoom),
-    width,
-    height: room * zoom,
-  }
+function Legend(props: Pick<WorkersProps, 'layout' | 'recent'> & { line: number | null; hasLimit: boolean }) {
+  const { layout, recent, line, hasLimit } = props
+  // On a phone, the client stands in this corner.
+  const left = layout.stand.y < layout.legendY ? 84 : 14
+  const width = (layout.area?.width ?? 0) - left - 14
+  const failed = recent.filter(({ servers }) => servers.length === 0).length
+  const [count, fate] = [plural(recent.length, 'request'), failed > 0 ? `: ${failed} failed` : '']
+  const style = { y: layout.legendY, width: width / 2, size: width > 400 ? 17 : 13, weight: 640 }
+  return (
+    <>
+      {!hasLimit && recent.length > 0 && (
+        <Label
+          {...style}
+          text={[
+            `The last ${count} of all clients${fate}`,
+            `The last ${count}${fate}`,
+            `Last ${recent.length}${fate}`,
+            `${failed} failed`,
+          ]}
+          x={left}
+          anchor="start"
+          color={failed > 0 ? 'var(--warn)' : undefined}
+        />
+      )}
+      {line !== null && (
+        <g data-stage-part={hasLimit ? 'limit' : undefined}>
+          <Label
+            {...style}
+            text={`- - - ${hasLimit ? 'limit' : 'even share'}: ${Math.round(line)}`}
+            x={left + width}
+            anchor="end"
+          />
+        </g>
+      )}
+    </>
+  )
 }
 
 function noteOf(view: RingLabView, server: ServerView): string | null {
@@ -174,47 +184,11 @@ function noteOf(view: RingLabView, server: ServerView): string | null {
   return found === undefined ? null : `found ${found.length}`
 }
 
-/** Blocks from the bottom up, the writes first. Where blocks would be too small to see, two bars. */
-const Pile = memoByValue(function Pile({ box, reads, writes }: Load & { box: Box }) {
-  const [width, height] = [box.width / ACROSS, (box.height * ACROSS) / BLOCKS]
-  const foot = box.y + box.height
-  const part = (from: number, to: number) =>
-    width < 6
-      ? `M${box.x} ${foot - (from / ACROSS) * height}h${box.width}V${foot - (to / ACROSS) * height}H${box.x}z`
-      : steps(Math.round(from), Math.round(to), 1)
-          .map(
-            (i) =>
-              `M${box.x + (i % ACROSS) * width + 1} ${foot - Math.floor(i / ACROSS) * height - 1}h${width - 2}v${2 - height}h${2 - width}z`,
-          )
-          .join('')
-  return (
-    <>
-      <path d={`M${box.x - 2} ${foot + 1}h${box.width + 4}`} strokeWidth={3} style={{ stroke: 'var(--scene-wood)' }} />
-      <path d={part(0, writes)} style={{ fill: WRITE }} />
-      <path d={part(writes, writes + reads)} opacity={0.6} style={{ fill: READ }} />
-    </>
-  )
-})
-
-function Counts({ load, cell, pile, isStacked }: { load: Load; cell: Box; pile: Box; isStacked: boolean }) {
-  const [{ x }, y] = [middleOf(cell.width > 240 ? pile : cell), cell.y + cell.height + 16]
-  const isShort = !isStacked && cell.width < 190
-  const style = { size: cell.width > 210 ? 17 : 14, weight: 700 }
-  return (
-    <>
-      <Label
-        {...style}
-        text={isShort ? `${load.writes} w` : plural(load.writes, 'write')}
-        color={WRITE}
-        y={y}
-        {...(isStacked ? { x } : { x: x - 6, anchor: 'end' })}
-      />
-      <Label
-        {...style}
-        text={isShort ? `${load.reads} r` : plural(load.reads, 'read')}
-        color={READ}
-        {...(isStacked ? { x, y: y + 18 } : { x: x + 6, y, anchor: 'start' })}
-      />
-    </>
-  )
+function Counts(props: { writes: number; reads: number; cell: Box; pile: Box; isStacked: boolean }) {
+  const { writes, reads, cell, pile, isStacked } = props
+  const [{ x }, y] = [middleOf(cell.width > 285 ? pile : cell), cell.y + cell.height + 11]
+  const [solid, outlined] = [`■ ${plural(writes, 'write')}`, `□ ${plural(reads, 'read')}`]
+  const style = { x, width: cell.width - 6, weight: 560 }
+  if (!isStacked) return <Label {...style} y={y} text={[`${solid}\u2003${outlined}`, `${writes} w, ${reads} r`]} />
+  return [solid, outlined].map((text, i) => <Label key={text} {...style} text={text} y={y + 18 * i} size={14} />)
 }

@@ -8,71 +8,83 @@ export interface ShardsLayout extends Layout {
   robot: number
   /** Whether a pile stands beside its server, or above it. */
   isBeside: boolean
-  shelf: Box
+  /** The place of each server's keys. */
+  shelves: readonly Box[]
+  alphabet: Box
   stand: Stand
-  /** The height of the fans above the shelf, and the line of the piles' legend. */
-  fan: number
+  /** The line of the piles' legend. */
   legendY: number
   /** Whether the counts below a pile have two lines. */
   stacksCounts: boolean
 }
 
-const NARROW = { margin: 8, fan: 16, counts: 44, left: 4, right: 4, top: 92, legendY: 74, rise: 10 }
+/** The heights of a shelf's title and of each row of keys. */
+export const SHELF = { title: 26, row: 21 }
+/** The width that a robot takes beside its pile. */
+export const ROBOT_ROOM = 120
+const [ALPHABET, FAN] = [36, 20]
+
+const NARROW = { counts: 42, left: 4, right: 4, top: 92, legendY: 74, rise: 10 }
 const wide = (width: number, hasClients: boolean) => ({
-  margin: 20,
-  fan: 22,
-  counts: 28,
-  left: hasClients ? (width > 1000 ? 200 : 160) : 16,
+  counts: 25,
+  left: hasClients ? (width > 1000 ? 180 : 150) : 16,
   right: 16,
   top: 36,
-  legendY: 16,
+  legendY: 19,
   rise: Infinity,
 })
 
 /** The client stands left of the servers if there is room, and else above them. */
 function standIn(left: number, top: number, ground: number): Stand {
-  if (left < 100) return { x: 32, y: 60, size: 52, speech: { x: 68, y: 8, width: 190, height: 52 } }
+  if (left < 100) return { x: 38, y: 60, size: 52, speech: { x: 68, y: 8, width: 190, height: 52 } }
   const size = clamp((ground - top) * 0.5, 60, 130)
   return { x: left * 0.45, y: ground, size, speech: { x: 10, y: ground - size - 88, width: left - 12, height: 74 } }
 }
 
+function arcBetween(a: Spot | undefined, b: Spot | undefined, lift: number, rise: number) {
+  if (a === undefined || b === undefined) return null
+  return arcOver({ x: a.x, y: a.y - lift }, { x: b.x, y: b.y - lift }, Math.min(rise, Math.abs(a.x - b.x) * 0.2))
+}
+
+/** The rows of keys that leave the piles enough of this height. */
+const rowsFor = (height: number): number => clamp(Math.floor((height - 150) / 90), 1, 3)
+
 export function layoutOf(
   { width, height, narrow }: Room,
   processes: readonly Placed[],
-  { hasShelf, hasClients, isSingle }: Record<'hasShelf' | 'hasClients' | 'isSingle', boolean>,
+  { hasShelf, hasClients, isSingle, hasRanges }: Record<'hasRanges' | 'hasShelf' | 'hasClients' | 'isSingle', boolean>,
+  client: ProcessId | undefined,
 ): ShardsLayout {
-  const deep = height > 380 ? 104 : 92
-  const { margin, fan, counts, left, right, top, legendY, rise } = narrow ? NARROW : wide(width, hasClients)
-  const shelf = { x: margin, y: height - deep - 10, width: width - 2 * margin, height: deep }
-  const ground = (hasShelf ? shelf.y - fan : height - 12) - counts
+  const { counts, left, right, top, legendY, rise } = narrow ? NARROW : wide(width, hasClients)
+  const alphabet = { x: left + 4, y: height - ALPHABET - 8, width: width - left - right - 8, height: ALPHABET }
+  const deep = SHELF.title + 3 + SHELF.row * (rowsFor(height - top - counts) + (hasRanges ? 0 : 1))
+  const shelfY = (hasRanges ? alphabet.y - FAN : height - 8) - deep
+  const ground = (hasShelf ? shelfY : height - 12) - counts
   const ids = processes
     .filter(({ beside }) => beside === null)
     .slice(0, isSingle ? 1 : undefined)
     .map(({ id }) => id)
-  const boxes = row({ x: left, y: top, width: width - left - right, height: ground - top }, ids.length, 360)
+  const boxes = row(
+    { x: left, y: top, width: width - left - right, height: ground - top },
+    ids.length,
+    isSingle ? 640 : 440,
+  )
   const pitch = boxes[0]?.width ?? 0
-  const isBeside = pitch >= 210
-  const robot = Math.min(isBeside ? 96 : 60, pitch * (isBeside ? 0.36 : 0.8), (ground - top) * (isBeside ? 0.5 : 0.3))
+  const isBeside = pitch >= 230
+  const robot = Math.min(isBeside ? 88 : 60, pitch * (isBeside ? 0.36 : 0.8), (ground - top) * (isBeside ? 0.5 : 0.3))
   const cells = new Map(ids.map((id, i) => [id, boxes[i] as Box]))
   const spots = new Map<ProcessId, Spot>()
   for (const [id, cell] of cells)
-    spots.set(id, { x: cell.x + pitch * (isBeside ? 0.24 : 0.5), y: ground - robot / 2, r: robot / 2 })
+    spots.set(id, { x: cell.x + (isBeside ? ROBOT_ROOM : pitch) / 2, y: ground - robot / 2, r: robot / 2 })
   const stand = standIn(left, top, ground)
-  for (const { id, beside } of processes)
-    if (beside !== null) spots.set(id, { x: stand.x, y: stand.y - stand.size / 2, r: stand.size / 3 })
-  const route = (from: ProcessId, to: ProcessId) => {
-    const [a, b] = [spots.get(from), spots.get(to)]
-    if (a === undefined || b === undefined) return null
-    return arcOver(
-      { x: a.x, y: a.y - robot / 2 },
-      { x: b.x, y: b.y - robot / 2 },
-      Math.min(rise, Math.abs(a.x - b.x) * 0.2, ground - top - robot),
-    )
-  }
+  // One client is drawn, and the messages of all start there.
+  const door = { x: stand.x, y: stand.y - stand.size / 2, r: stand.size / 3 }
+  if (client !== undefined) spots.set(client, door)
+  const endOf = (id: ProcessId) => (processes.some((one) => one.id === id && one.beside) ? door : spots.get(id))
   return {
     spots,
-    route,
-    area: { x: 0, y: top, width, height: ground - top },
+    route: (from, to) => arcBetween(endOf(from), endOf(to), robot / 2, Math.min(rise, ground - top - robot)),
+    area: { x: 0, y: 0, width, height: hasShelf ? shelfY + deep : height },
     cutsAcross: true,
     gaps: (ids.length > 9 ? [] : ids.slice(1)).map((id, i) => ({
       at: {
@@ -87,9 +99,9 @@ export function layoutOf(
     cells,
     robot,
     isBeside,
-    shelf,
+    shelves: boxes.map(({ x }) => ({ x: x + pitch * 0.02, y: shelfY, width: pitch * 0.96, height: deep })),
+    alphabet,
     stand,
-    fan,
     legendY,
     stacksCounts: counts > 40 && !isBeside,
   }

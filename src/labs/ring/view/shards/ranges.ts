@@ -1,12 +1,6 @@
-import { group } from 'd3'
 import { rangeOf, rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'
-import type { RingLabView } from '../../view-model/view-types.ts'
-
-export interface Load {
-  reads: number
-  writes: number
-}
+import type { EndedRequest, RingLabView } from '../../view-model/view-types.ts'
 
 /** The letters at which the second and later ranges begin, as indices into `LETTERS`. */
 export const boundariesOf = (ranges: readonly number[]): number[] =>
@@ -23,18 +17,32 @@ export function moved(boundaries: readonly number[], index: number, to: number, 
   return boundaries.map((one, i) => (i === index ? place : (i < index ? Math.min : Math.max)(one, place + i - index)))
 }
 
-/** The requests sent so far, as these ranges would share them. */
-export function loadsUnder({ sent, servers }: RingLabView, ranges: readonly number[]): Load[] {
-  const loads = servers.map(() => ({ reads: 0, writes: 0 }))
-  for (const [i, { reads, writes }] of sent.entries()) {
-    const load = loads[ranges[i] ?? 0]
-    if (load === undefined) continue
-    load.reads += reads
-    load.writes += writes
-  }
-  return loads
+/** The latest requests, as these ranges would share them. */
+export const requestsUnder = ({ recent, servers }: RingLabView, ranges: readonly number[]): EndedRequest[] =>
+  recent.map((one) => {
+    if (one.key === null) return one
+    const owner = servers[ranges[rankOf(one.key)] ?? 0]?.id ?? ''
+    return one.servers.length === 0 ? { ...one, missed: owner } : { ...one, servers: [owner] }
+  })
+
+/** The stored keys and the shop's customers, in order. */
+export const namesOf = ({ keys, customers }: RingLabView): string[] =>
+  [...new Set([...customers, ...keys.map(({ key }) => key)])].toSorted()
+
+/** The names that belong to each server. */
+export function namesByServer(view: RingLabView, ranges: readonly number[] | null): string[][] {
+  const names = namesOf(view)
+  const stored = new Map(view.keys.map(({ key, owners }) => [key, owners]))
+  const ownersOf = (name: string) => stored.get(name) ?? [view.customerOwners[view.customers.indexOf(name)]]
+  return view.servers.map(({ id }, i) =>
+    names.filter((name) =>
+      ranges ? ranges[rankOf(name)] === i : view.layout !== 'ring' || ownersOf(name).includes(id),
+    ),
+  )
 }
 
-/** The stored keys and the shop's customers, by their first letter. */
-export const namesByLetter = ({ keys, customers }: RingLabView): Map<number, string[]> =>
-  group([...new Set([...customers, ...keys.map(({ key }) => key)])].toSorted(), rankOf)
+/** A server's letters from `first` on, as `G–M`. */
+export function rangeText(ranges: readonly number[], owner: number, first: number): string {
+  const ends = [ranges.indexOf(owner, first), ranges.lastIndexOf(owner)]
+  return [...new Set(ends)].map((i) => LETTERS[i]?.toUpperCase()).join('–')
+}

@@ -13,6 +13,7 @@ import {
 import { cycleText } from './cycle-words.ts'
 import { sessionOf } from '../../protocol/database/messages.ts'
 import type { DatabaseNote } from '../../protocol/database/notes.ts'
+import { SKIPPED } from '../../protocol/database/statements/computed.ts'
 import { sqlOf } from '../../protocol/database/statements/read.ts'
 import { viewRing } from '../../view-model/database/ring-view.ts'
 import { databaseState, sessionState } from '../../view-model/database/states.ts'
@@ -21,7 +22,7 @@ import type { DatabaseOutcome } from '../../protocol/database/state.ts'
 import type { Abort } from '../../protocol/database/statements/statement.ts'
 import type { TransactionEvent, TransactionId } from '../../protocol/database/store/types.ts'
 import type { Database } from '../../types.ts'
-import { ABORTS, isRoutine, operationText, outcomeText, preventedText, rowText, shownText } from './words.ts'
+import { ABORTS, isRoutine, operationText, outcomeText, preventedText, shownText } from './words.ts'
 
 /** The sentences of the database. Crashes and cuts are described in the same way for all labs. */
 export function story(event: Event<Database>, world: World<Database>): Sentence | null {
@@ -97,6 +98,10 @@ function tellOutcome(session: ProcessId, outcome: DatabaseOutcome, world: World<
   const hasEnded = type === 'commit' || outcome.type === 'aborted'
   const prevented = hasEnded ? preventedText(viewRing(world), levelIn(world)) : null
   if (prevented !== null) return say(prevented, [session], 'good')
+  if (outcome.type === 'result' && outcome.tag === SKIPPED)
+    return say(`${who(session)} has counted too few, and skips the statement`, [session])
+  if (outcome.type === 'unknown')
+    return say(`${who(session)} cannot tell whether the transaction counts`, [session], 'bad')
   if (line === undefined || !isRoutine(outcome))
     return say(`${who(session)} gets: ${text}`, [session], verdict === 'ok' ? 'plain' : 'bad')
   if (type === 'begin') return say(`${who(session)} begins a transaction`, [session])
@@ -105,11 +110,11 @@ function tellOutcome(session: ProcessId, outcome: DatabaseOutcome, world: World<
   const history = databaseState(world)?.history
   const rows = [...(history?.versions ?? [])]
     .filter(([, all]) => all.at(-1)?.by === line.transaction)
-    .map(([key]) => rowText(key))
+    .map(([key]) => `row ${key}`)
   const isOpen = history?.transactions.some(({ id, state }) => id === line.transaction && state === 'running') === true
   const changed = listOf(rows, { empty: 'no row', max: 3 })
   return say(
-    `${who(session)} has changed ${changed}${isOpen && rows.length > 0 ? ' under a lock, and has not committed yet' : ''}`,
+    `${who(session)} has changed ${changed}${isOpen && rows.length > 0 ? ', but has not committed yet' : ''}`,
     [session],
   )
 }

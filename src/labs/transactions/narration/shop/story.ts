@@ -8,7 +8,7 @@ import { aDrink, nameOf } from './labels.ts'
 export function story(event: Event<Shop>): Sentence | null {
   if (event.type === 'noted') {
     const told = noteSentence(event.process, event.note)
-    return told && { ...told, ...linkOf(event.process, event.note) }
+    return told && { ...told, ...linkOf(event.process, event.note), details: event.note }
   }
   if (event.type !== 'completed') return null
   const { process: id, outcome } = event

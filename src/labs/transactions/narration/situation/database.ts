@@ -1,11 +1,15 @@
 import {
+  actionPhase,
   asks,
   capitalize,
-  chainOf,
   crashOf,
+  failedPhase,
   type Headline,
   listOf,
   obstacle,
+  type Phase,
+  phase,
+  phasesInOrder,
   repairs,
   type Situation,
   type SuggestionContext,
@@ -13,27 +17,25 @@ import {
 } from '../../../../kit/index.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import { sessionOf } from '../../protocol/database/messages.ts'
-import { planOf } from '../../protocol/database/statements/plan.ts'
 import { LEVELS } from '../../protocol/database/statements/statement.ts'
-import { exampleOf } from '../../view-model/database/examples.ts'
+import { exampleOf, programOf } from '../../view-model/database/examples.ts'
 import { statementFacts } from '../../view-model/database/line-facts.ts'
 import { runNext } from '../../view-model/database/run-next.ts'
 import type { AnomalyView, DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
 import { meaningOf, preventedText } from '../database/words.ts'
 
 export function inDatabase(database: DatabaseView, context: SuggestionContext): Situation {
-  const { sessions, lines, graph, turn } = database
+  const { sessions, graph, turn } = database
   const told =
     halted(database, context) ?? crashed(database, context) ?? outcome(database, context) ?? latest(database, context)
   const ready = sessions
     .filter(({ next, busy, status }) => next.length > 0 && !busy && status === 'up')
     .toSorted((a, b) => Number(b.id === turn) - Number(a.id === turn))
   const other = graph.anomaly?.name === 'lost update' ? 'Write skew' : 'Lost update'
-  const last = lines.at(-1)
   return {
     ...told,
     ...withOpenCommit(told, database),
-    causes: chainOf(context, last && `${who(last.session)} ${deedOf(last)}`),
+    phases: statementPhases(database, context),
     suggestions: [
       ...(told.suggestions ?? []),
       ...ready.map((session) => goesNext(session)),
@@ -64,10 +66,28 @@ function withOpenCommit({ text, why }: Headline, { sessions, lines, status }: Da
   return { text: both.length > LONGEST_HEADLINE ? text : both, why: why ? `${doubt}\n${why}` : doubt }
 }
 
-function deedOf({ duty, doctor, session, text }: LineView): string {
-  if (duty === 'count') return 'counted the doctors on call'
-  if (duty === 'sign off' && doctor === who(session)) return 'signed off'
-  return `sent ${text.length > 40 ? `${text.slice(0, 39)}…` : text}`
+/** The way of the latest statement. Undefined once the user has done something else. */
+function statementPhases({ lines }: DatabaseView, context: SuggestionContext): Phase[] | undefined {
+  const { request, world, events } = context
+  const line = lines.findLast(({ session }) => session === request?.client)
+  const action = actionPhase(context)
+  if (!request || !line || (action && (request.answeredAt ?? Infinity) <= context.actedAt)) return undefined
+  const { session, state, count, value } = line
+  const [name, [word]] = [who(session), line.text.split(' ')]
+  const end = line.answer !== null && (events.findLast(({ at }) => at === request.answeredAt) ?? true)
+  if (line.isSkipped)
+    return [phase('check', 'the count is too low', end), phase('skip', `${name} sends no ${word}`, end)]
+  const sent = phase('send', `${name} sends ${word}`, request.cause)
+  const failure = state === 'unknown' ? 'no answer' : state === 'failed' ? 'refused' : line.isLost && 'rolled back'
+  if (failure) return phasesInOrder([sent, action, failedPhase('answer', failure, end)])
+  const hasRun = state === 'done' || world.flights.some(({ to, type }) => to === session && type === 'Result')
+  return phasesInOrder([
+    sent,
+    action,
+    state === 'waits' && phase('lock', 'wait for the lock'),
+    phase('run', 'the database runs it', hasRun),
+    phase('answer', `${name} gets ${count ?? value ?? 'the answer'}`, end),
+  ])
 }
 
 /** `Alice’s open transaction`. */
@@ -84,7 +104,9 @@ function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Head
     text: `${listOf(lost.map(({ id }) => who(id)))} must start again: the crash rolled back what was not committed.`,
     why: `${lostIn(lost)} existed only in the database’s memory. After the restart it has just the committed rows from its disk, so a commit would save nothing.`,
     suggestions: lost.map(({ id, planned, next, status }) => {
-      const sent = planOf((world.config as TransactionsConfig).plan, id).slice(0, planned - next.length)
+      const sent = programOf(world.config as TransactionsConfig)
+        .flatMap(({ session, statement }) => (session === id ? statement : []))
+        .slice(0, planned - next.length)
       const verbs = sent.map((statement) => statementFacts(statement).verb)
       const begin = verbs.findLastIndex((verb) => ['begin', 'commit', 'rollback'].includes(verb))
       const statements = [{ type: 'rollback' }, ...(verbs[begin] === 'begin' ? sent.slice(begin) : [])]
@@ -104,7 +126,7 @@ function halted({ status, sessions }: DatabaseView, { world }: SuggestionContext
   const suggestions = repairs(world, ['db'])
   // A statement under way may be a commit that has reached the disk.
   const lost = sessions.filter(({ transaction, busy }) => status === 'down' && transaction !== null && !busy)
-  const harm = lost.length > 0 ? `and has lost ${lostIn(lost)}` : 'so no statement is answered'
+  const harm = lost.length > 0 ? `and has lost ${lostIn(lost)}` : 'so it runs no statement'
   if (status !== 'up') return { state: 'stuck', text: `The database is ${status}, ${harm}.`, why, suggestions }
   const parted = sessions.find(({ id, busy }) => busy && obstacle(world, id, 'db') !== null)
   if (parted !== undefined)
@@ -170,8 +192,12 @@ function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, co
   }
 }
 
-/** Doctors who have just counted each other. */
-function ofCount(lines: readonly LineView[], last: LineView): Headline | null {
+/** What a doctor has just counted or done. */
+function ofDoctor(lines: readonly LineView[], last: LineView): Headline | null {
+  const name = who(last.session)
+  if (last.isSkipped) return { state: 'calm', tone: 'good', text: `${name} does not sign off, and stays on call.` }
+  if (last.duty === 'count' && last.count === '1')
+    return { state: 'calm', text: `${name} counts only 1 doctor on call, so it is not safe to leave.` }
   if (last.duty !== 'count' || last.count !== '2') return null
   const newest = [...new Map(lines.map((line) => [line.session, line])).values()]
   const names = newest.flatMap(({ session, duty, count }) =>
@@ -185,7 +211,10 @@ function ofCount(lines: readonly LineView[], last: LineView): Headline | null {
   }
 }
 
-function latest({ sessions, lines, graph, ring, turn }: DatabaseView, { world, events }: SuggestionContext): Headline {
+function latest(
+  { sessions, lines, graph, ring, turn, doctors }: DatabaseView,
+  { world, events }: SuggestionContext,
+): Headline {
   const asking = sessions.find(({ busy, waitsFor }) => busy && waitsFor.length === 0)
   if (asking !== undefined) return { state: 'busy', text: `${who(asking.id)} waits for the database’s answer.` }
   const last = lines.toSorted((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0)).at(-1)
@@ -206,9 +235,16 @@ function latest({ sessions, lines, graph, ring, turn }: DatabaseView, { world, e
       text: `${who(last.session)}’s commit saved nothing: the crash had already rolled the transaction back.`,
     }
   const order = graph.order?.map((id) => who(id)) ?? []
+  const stays = lines.filter(({ session }) => session === last.session).at(-2)?.isSkipped
+    ? ` ${who(last.session)} stays on call.`
+    : ''
   if (turn === null && order.length > 1 && ring.nodes.every(({ state }) => state === 'committed' || state === 'idle'))
-    return { state: 'calm', tone: 'good', text: `No anomaly: this is the same as running ${order.join(', then ')}.` }
-  const counted = ofCount(lines, last)
+    return {
+      state: 'calm',
+      tone: 'good',
+      text: `No anomaly: this is the same as running ${order.join(', then ')}.${stays}`,
+    }
+  const counted = doctors && ofDoctor(lines, last)
   if (counted !== null) return counted
   const told = events.findLast(({ about, kind }) => kind === undefined && about.includes(last.session))?.text
   const text = told !== undefined && told.length < 100 ? told : `${who(last.session)} has the answer`

@@ -1,7 +1,7 @@
 import { type Headline, listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
 import { SERVICE_OF, silenceOf } from '../../protocol/shop/steps.ts'
 import type { TicketView } from '../../view-model/shop/view-types.ts'
-import { atService, DOING, isTalking, type Now, stuck, waiting } from './waits.ts'
+import { atService, busy, isTalking, type Now, stuck, waiting } from './waits.ts'
 
 /** Where a saga stands, or null if it has ended. */
 export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
@@ -11,11 +11,7 @@ export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
   if (desk.course === 'back') return undoing(now, ticket, id)
   const fault = obstacle(now.world, 'desk', id)
   const paid = isOwed(ticket) ? `${name} has paid, but the order` : `${name}’s order`
-  if (fault === null)
-    return (
-      (id === 'bar' && withoutCup(now, ticket)) ||
-      atService(now, ticket, id, `${id} ${DOING[id]} for ${name}. Each step commits on its own.`)
-    )
+  if (fault === null) return (id === 'bar' && withoutCup(now, ticket)) || atService(now, ticket, id)
   const tries = `The desk gives up after try ${now.config.tries}; this is try ${Math.max(0, desk.silent) + 1}.`
   const why =
     'Silence does not tell whether the step happened. So the desk repeats it with the same key, and in the end undoes it to be safe.'
@@ -34,12 +30,13 @@ const RESUMES =
 const isOwed = ({ cells }: TicketView): boolean =>
   cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second !== 'undone')
 
+export const compensating = (ticket: TicketView): Headline =>
+  busy(`${who(ticket.customer)}’s order failed (${failureOf(ticket)}), so desk undoes its steps, last first.`)
+
 function undoing(now: Now, ticket: TicketView, id: ProcessId): Headline {
   const name = who(ticket.customer)
   const fault = obstacle(now.world, 'desk', id)
-  const undoes = id === 'till' && isOwed(ticket) ? `refunds ${name}` : 'undoes its step'
-  if (fault === null)
-    return atService(now, ticket, id, `${name}’s order failed (${failureOf(ticket)}), so ${id} ${undoes}.`)
+  if (fault === null) return atService(now, ticket, id, compensating(ticket))
   const isDesk = obstacle(now.world, 'desk', 'desk') !== null
   const order = id === 'till' ? '' : ` Steps are undone last first, so ${id} comes before the refund.`
   const paid = isOwed(ticket) ? `${name}’s payment is committed, so only a new transaction at till can undo it. ` : ''

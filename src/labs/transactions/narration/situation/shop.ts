@@ -7,6 +7,8 @@ import {
   type Headline,
   listOf,
   obstacle,
+  phase,
+  phasesInOrder,
   repairs,
   type Situation,
   type Suggestion,
@@ -17,9 +19,10 @@ import type { TransactionsConfig } from '../../protocol/config.ts'
 import { BARISTAS, SERVICES } from '../../protocol/shop/config.ts'
 import { focusOf, isToldToAbort, isTorn } from '../../view-model/shop/focus.ts'
 import type { CustomerView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
-import { failureOf, sagaOrder } from './saga.ts'
-import { twoPhaseOrder } from './two-phase.ts'
-import { busy, isTalking, type Now, stuck, waiting } from './waits.ts'
+import { orderPhases } from './order-phases.ts'
+import { compensating, failureOf, sagaOrder } from './saga.ts'
+import { aborting, twoPhaseOrder } from './two-phase.ts'
+import { isTalking, type Now, stuck, underWay, waiting } from './waits.ts'
 
 const RANKS = ['broken', 'stuck', 'waiting', 'busy', 'calm']
 
@@ -31,15 +34,26 @@ export function inShop(shop: ShopView, context: SuggestionContext): Situation {
   const tickets = shop.tickets.toSorted((a, b) => Number(b === focus) - Number(a === focus))
   const orders = tickets.map((ticket) => (shop.commit === 'saga' ? sagaOrder : twoPhaseOrder)(now, ticket))
   const unattended = shop.customers.filter(({ order }) => !orders[tickets.findIndex((one) => one.order === order)])
-  const all = [torn(focus), ...orders, ...unattended.map((customer) => ofCustomer(now, customer))]
-  const [told = idle(now, focus)] = all
-    .filter((one) => one !== null)
-    .toSorted((a, b) => RANKS.indexOf(a.state) - RANKS.indexOf(b.state))
+  // A customer who only waits to give up must not hide the user's newer order.
+  const isOvertaken = ({ id, order }: CustomerView) =>
+    request !== undefined && request.client !== id && (order !== focus?.order || isTalking(now, request.client, 'desk'))
+  const all = [
+    { told: torn(focus), ticket: focus },
+    ...orders.map((told, i) => ({ told, ticket: tickets[i] })),
+    ...unattended.flatMap((customer) => {
+      const [told, ticket] = [ofCustomer(now, customer), tickets.find(({ order }) => order === customer.order)]
+      return told?.state === 'waiting' && isOvertaken(customer) ? [] : { told, ticket }
+    }),
+  ]
+  const [{ told, ticket } = { told: idle(now, focus), ticket: focus }] = all
+    .flatMap((one) => (one.told === null ? [] : { ...one, told: one.told }))
+    .toSorted((a, b) => RANKS.indexOf(a.told.state) - RANKS.indexOf(b.told.state))
   const asked = request && `${who(request.client)} ordered`
   return {
     ...told,
     text: capitalize(withArticles(told.text)),
     why: told.why && withArticles(told.why),
+    phases: ticket ? orderPhases(shop, ticket, context) : told.phases,
     causes: chainOf(context, asked).map((cause) => ({ ...cause, text: withArticles(cause.text) })),
     suggestions: [...(told.suggestions ?? []), ...nextSteps(now, told, focus, context)].map((one) =>
       one && one.label !== undefined ? { ...one, label: withArticles(one.label) } : one,
@@ -67,17 +81,19 @@ function ofCustomer(now: Now, { id, order, status, place }: CustomerView): Headl
   const { world, shop } = now
   const name = who(id)
   const ticket = shop.tickets.find((one) => one.order === order)
-  if (place === 'shelf') return busy(`${name} fetches the drink.`)
+  if (place === 'shelf') return underWay(now, id)
   if (ticket?.hasCommit || ticket?.state === 'done') {
     const fault = obstacle(world, 'shelf', id)
     const why = 'Only the shelf calls the customer. The drink is on its disk.'
     if (fault !== null) return stuck(now, `${name} has paid, but is not called: ${fault}.`, why, ['shelf'])
-    return busy(`${name}’s order is committed, and shelf calls ${name}.`)
+    return underWay(now, id)
   }
   const isPaused = shop.services.some((one) => one.id === 'desk' && one.status !== 'up' && one.status !== 'down')
   if (isPaused) return stuck(now, `${name}’s order waits: ${obstacle(world, id, 'desk')}.`, ONLY_DESK, ['desk'])
-  if (isTalking(now, id, 'desk'))
-    return busy(ticket === undefined ? `${name} orders at desk.` : `desk tells ${name} that the order failed.`)
+  if (isTalking(now, id, 'desk') && obstacle(world, id, 'desk') === null) {
+    if (ticket !== undefined) return (shop.commit === 'saga' ? compensating : aborting)(ticket)
+    return { ...underWay(now, id), phases: phasesInOrder([phase('order', 'the order goes to the desk')]) }
+  }
   const fault = obstacle(world, id, 'desk')
   const isAborted = ticket?.hasCommit === false
   const lost = `Only desk answers customers. ${
@@ -117,7 +133,7 @@ function idle(now: Now, ticket: TicketView | undefined): Headline {
   if (absent.length > 0)
     return { state: 'calm', text: `${listOf(absent)}. The bar will notice that only by a timeout.` }
   if (shop.machines.every(({ works }) => !works))
-    return { state: 'calm', text: 'Both machines are broken, so a latte will fail after it is paid for.' }
+    return { state: 'calm', text: 'Both machines are broken, so a latte will fail.' }
   const text = isSaga
     ? 'A saga commits one step at a time, each in its own database.'
     : 'An order must commit in four databases, or in none.'

@@ -1,6 +1,6 @@
 import { type Headline, listOf, obstacle, type ProcessId, who } from '../../../../kit/index.ts'
 import type { CellView, TicketView } from '../../view-model/shop/view-types.ts'
-import { atService, busy, DOING, isTalking, type Now, stuck, waiting } from './waits.ts'
+import { atService, busy, isArriving, isTalking, type Now, stuck, underWay, waiting } from './waits.ts'
 
 const where = ({ cells }: TicketView, test: (cell: CellView) => boolean): ProcessId[] =>
   cells.filter(test).map(({ service }) => service)
@@ -13,15 +13,16 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
   const name = who(customer)
   const prepared = where(ticket, ({ second }) => second === 'due')
-  const parted = prepared.filter((id) => obstacle(now.world, 'desk', id) !== null)
+  const parted = prepared.filter(
+    (id) => obstacle(now.world, 'desk', id) !== null && !isArriving(now, 'Decision', 'desk', id),
+  )
   const isDeskUp = now.shop.services.some(({ id, status }) => id === 'desk' && status === 'up')
   if (isDeskUp && desk?.course === 'voting') return voting(now, ticket, desk.awaits)
   if (parted.length > 0) return inDoubt(now, ticket, parted, isDeskUp)
   if (isDeskUp && desk?.course === 'on') return working(now, ticket, desk.awaits[0] ?? 'till')
   const [asker] = prepared
   if (asker !== undefined) {
-    const decision = ticket.hasCommit ? 'commit' : 'abort'
-    const told = busy(`Phase 2: desk tells the services to ${decision} ${name}’s order.`)
+    const told = ticket.hasCommit ? underWay(now, customer) : aborting(ticket)
     if (prepared.some((id) => isTalking(now, 'desk', id))) return told
     const why = ticket.hasCommit
       ? 'The commit is in the desk’s log, so the desk repeats it to whoever asks.'
@@ -29,15 +30,28 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
     const text = `${named(prepared)} voted yes to ${name}’s order, and will ask desk for the decision.`
     return waiting(now, [asker, `doubt ${order}`], text, why) ?? told
   }
+  if (where(ticket, ({ first }) => first === 'ready').some((id) => isArriving(now, 'Prepare', 'desk', id)))
+    return underWay(now, customer)
+  if (
+    ticket.why !== null &&
+    ticket.state === 'open' &&
+    ticket.cells.some(({ service }) => isTalking(now, 'desk', service))
+  )
+    return aborting(ticket)
   const stopped = obstacle(now.world, 'desk', 'desk') ?? 'desk has dropped it'
-  const text = `${name}’s order stops before the vote: ${stopped}. The services will abort alone.`
+  const text =
+    ticket.why !== null
+      ? `${name}’s order is aborted. The services that have not heard that will abort alone.`
+      : `${name}’s order stops before the vote: ${stopped}. The services will abort alone.`
   const why =
     'A service that has not voted has promised nothing. Without a request to vote, it drops its work and frees its lock.'
   if (desk?.course === 'committed') return null
   return where(ticket, () => true).flatMap((id) => waiting(now, [id, `idle ${order}`], text, why) ?? [])[0] ?? null
 }
 
-function working(now: Now, ticket: TicketView, id: keyof typeof DOING): Headline {
+export const aborting = ({ customer }: TicketView): Headline => busy(`desk aborts ${who(customer)}’s order.`)
+
+function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
   const name = who(ticket.customer)
   const fault = obstacle(now.world, 'desk', id)
   const why =
@@ -46,14 +60,14 @@ function working(now: Now, ticket: TicketView, id: keyof typeof DOING): Headline
   const holder = now.shop.services.find((one) => one.id === id)?.lockedFor
   if (holder && where(ticket, ({ first }) => first === 'waits').includes(id))
     return busy(`${name}’s order waits for the lock of ${id}, which ${who(holder)} holds.`)
-  return atService(now, ticket, id, `${id} ${DOING[id]} for ${name}, under a lock. Nothing is committed yet.`)
+  return atService(now, ticket, id)
 }
 
 function voting(now: Now, { order, customer }: TicketView, silent: readonly ProcessId[]): Headline {
-  const told = busy(`Phase 1: desk has ${4 - silent.length} of 4 yes votes for ${who(customer)}’s order.`)
-  const faults = silent.map(
-    (id) => obstacle(now.world, 'desk', id) ?? (isTalking(now, 'desk', id) ? null : 'a message was lost'),
-  )
+  const told = underWay(now, customer)
+  const faults = silent
+    .filter((id) => !isArriving(now, 'Vote', id, 'desk'))
+    .map((id) => obstacle(now.world, 'desk', id) ?? (isTalking(now, 'desk', id) ? null : 'a message was lost'))
   const fault = faults.find((one) => one !== null)
   const text = `A vote for ${who(customer)}’s order is missing: ${fault}. The desk will abort.`
   const why =

@@ -20,6 +20,18 @@ export interface Now extends Pick<SuggestionContext, 'world'> {
 
 export const busy = (text: string): Headline => ({ state: 'busy', text })
 
+/** The one headline of an undisturbed order. Its phases tell the rest. */
+export const underWay = ({ shop }: Now, customer: ProcessId): Headline =>
+  busy(
+    `${who(customer)} orders a drink. ${shop.commit === 'saga' ? 'Each step commits on its own' : 'All four databases must commit, or none'}.`,
+  )
+
+/** Whether such a message will arrive, even if its sender has crashed since. */
+export const isArriving = ({ world }: Now, type: string, from: ProcessId, to: ProcessId): boolean =>
+  obstacle(world, to, to) === null &&
+  !world.cuts.some((link) => link.from === from && link.to === to) &&
+  world.flights.some((one) => one.type === type && one.from === from && one.to === to)
+
 /** Nothing goes on until these processes can talk. */
 export const stuck = ({ world }: Now, text: string, why: string, ids: readonly ProcessId[]): Headline => ({
   state: 'stuck',
@@ -41,7 +53,12 @@ export const isTalking = ({ world }: Now, ...ids: [ProcessId, ProcessId]): boole
   world.processes.some(({ id, unsynced }) => ids.includes(id) && unsynced > 0)
 
 /** The desk waits for a service that it can reach. */
-export function atService(now: Now, { order, customer, cells }: TicketView, id: ProcessId, doing: string): Headline {
+export function atService(
+  now: Now,
+  { order, customer, cells }: TicketView,
+  id: ProcessId,
+  doing = underWay(now, customer),
+): Headline {
   const { shop, world, config } = now
   const name = who(customer)
   const isMade = shop.commit === 'twoPhase' && cells.some(({ service, first }) => service === id && first === 'ready')
@@ -60,15 +77,9 @@ export function atService(now: Now, { order, customer, cells }: TicketView, id: 
   }
   const timers = world.processes.find((one) => one.id === id)?.timers ?? []
   const isWorking = hasCup || timers.some(({ timer }) => timer.startsWith('work ') || timer === `pickup ${order}`)
-  if (isWorking || isTalking(now, 'desk', id) || (id === 'bar' && isTalking(now, 'stock', id))) return busy(doing)
-  const text = `${name}’s order waits: a message between desk and ${id} was lost. The desk will ask again.`
-  const why = 'The desk cannot tell a lost request from a lost answer. It repeats the request, which does no harm.'
-  return waiting(now, ['desk', `again ${order}`], text, why) ?? busy(doing)
-}
-
-export const DOING = {
-  till: 'takes the payment',
-  stock: 'takes the beans',
-  bar: 'makes the drink',
-  shelf: 'gets the drink',
+  if (isWorking || isTalking(now, 'desk', id) || (id === 'bar' && isTalking(now, 'stock', id))) return doing
+  const text = `${name}’s order waits: a message between desk and ${id} was lost.`
+  const why =
+    'The desk cannot tell a lost request from a lost answer. After a timeout it repeats the request, which does no harm, unless it has run out of tries.'
+  return waiting(now, ['desk', `again ${order}`], text, why) ?? doing
 }

@@ -1,6 +1,6 @@
 import type { Request, TransactionId } from './store/types.ts'
 import type { Modes, Sql } from './sql/syntax.ts'
-import { type Answers, computed } from './statements/computed.ts'
+import { type Answers, computed, isSkipped, SKIPPED } from './statements/computed.ts'
 import { sqlOf } from './statements/read.ts'
 import { type Answer, type Statement, tagged } from './statements/statement.ts'
 
@@ -51,6 +51,7 @@ export function route(connection: Connection, { session, statement, problem, ...
       statement.type === 'rollback' ? { type: 'done', rows: 0 } : { type: 'aborted', why: 'over', by: null }
     return { transaction, answer }
   }
+  if (isSkipped(statement, () => earlier.answersOf(transaction))) return { transaction, answer: tagged(SKIPPED) }
   const sent = computed(statement, () => earlier.answersOf(transaction))
   if (sent === null) return { transaction, answer: { type: 'refused', why: 'read the row first' } }
   const alone = isNew && sql?.type !== 'begin' && connection.autocommit

@@ -100,6 +100,15 @@ describe('the textbook examples of the transactions lab', () => {
     })
   })
 
+  it.each([
+    ['doctors.sql', 'Alice false, Bob true'],
+    ['seat.sql', '1 7 12A Ann'],
+  ])('keeps the rule of %s if one session runs after the other', (name, rows) => {
+    const parts = example(name).split(/(?<=-- T\d\n)/)
+    const serial = ['T1\n', 'T2\n'].flatMap((end) => parts.filter((part) => part.endsWith(end)))
+    expect(outcomeOf(serial.join('')).rows).toBe(rows)
+  })
+
   it('ends two opposite transfers with a deadlock', () => {
     expect(outcomeOf(example('transfers.sql'))).toEqual({
       answers: 'T1 UPDATE 1; T2 UPDATE 1; T1 waited UPDATE 1; T2 40P01; T1 COMMIT; T2 ROLLBACK',
@@ -121,7 +130,7 @@ describe('the textbook examples of the transactions lab', () => {
     const { lines, levels } = runPlan(paste({ T1: example('doctors.sql') }).config)
     expect(lines[2]).toMatchObject({ text: 'SELECT count(*) FROM doctors WHERE on_call = true', answer: 'count = 2' })
     expect(levels?.map(({ anomaly, aborted }) => anomaly ?? aborted.join()).join('; ')).toBe(
-      'write skew; write skew; write skew; T2; write skew; write skew; T2; T2',
+      'write skew; write skew; write skew; T2; non-repeatable read; non-repeatable read; T2; T2',
     )
   })
 })

@@ -1,4 +1,5 @@
 import type { TransactionsConfig } from '../../protocol/config.ts'
+import { orderOf, type StatementOrder } from '../../protocol/database/statements/plan.ts'
 
 export interface Example extends Pick<TransactionsConfig, 'plan' | 'level'> {
   name: string
@@ -74,3 +75,18 @@ export const EXAMPLES: readonly Example[] = [
 
 export const exampleOf = ({ plan, schema, rows }: TransactionsConfig): Example | undefined =>
   EXAMPLES.find((one) => one.plan === plan && one.schema === schema && (schema !== '' || rows === 'x = 100'))
+
+/** A doctor signs off only after counting this many on call. */
+const ENOUGH = 2
+/** The same condition in plain SQL, where no application decides. */
+export const IF_ENOUGH = `AND (${COUNT}) >= ${ENOUGH}`
+
+/** The run's plan, in which a doctor's update depends on the count before it. */
+export function programOf(config: TransactionsConfig): StatementOrder {
+  const updates = exampleOf(config)?.doctors?.map(leave) ?? []
+  return orderOf(config.plan).map(({ session, statement }) => ({
+    session,
+    statement:
+      statement.type === 'sql' && updates.includes(statement.text) ? { ...statement, minCount: ENOUGH } : statement,
+  }))
+}

@@ -1,6 +1,7 @@
 import { isRoutine, outcomeText } from '../../narration/database/words.ts'
 import type { Expression, Sql } from '../../protocol/database/sql/syntax.ts'
 import type { DatabaseOutcome } from '../../protocol/database/state.ts'
+import { SKIPPED } from '../../protocol/database/statements/computed.ts'
 import { sqlOf } from '../../protocol/database/statements/read.ts'
 import type { Statement } from '../../protocol/database/statements/statement.ts'
 import type { AnswerFacts, StatementFacts } from '../view-types.ts'
@@ -77,6 +78,7 @@ function resultFacts(outcome: Extract<DatabaseOutcome, { type: 'result' }>, text
   return {
     brief: isRoutine(outcome) ? '' : text,
     ...(columns.length === 0 && changed >= 0 && { changed }),
+    ...(tag === SKIPPED && { isSkipped: true }),
     ...(tag === 'ROLLBACK' && { isRolledBack: true }),
   }
 }

@@ -13,7 +13,7 @@ import { sqlOf } from '../../protocol/database/statements/read.ts'
 import { sessionOf } from '../../protocol/database/messages.ts'
 import type { Database } from '../../types.ts'
 import type { DatabaseView, LineView, SessionView, TransactionsView } from '../view-types.ts'
-import { exampleOf } from './examples.ts'
+import { exampleOf, programOf } from './examples.ts'
 import { viewGraph } from './graph-view.ts'
 import { answerFacts, statementFacts } from './line-facts.ts'
 import { levelsOf } from './observe-levels.ts'
@@ -77,7 +77,7 @@ const LINES = 60
 function viewSession(world: World<Database>, id: ProcessId, store: Store | undefined): SessionView {
   const state = sessionState(world, id)
   const wait = store?.waits.find(({ by }) => sessionOf(by) === id)
-  const plan = orderOf(world.config.plan).flatMap(({ session, statement }, turn) =>
+  const plan = programOf(world.config).flatMap(({ session, statement }, turn) =>
     session === id ? [{ statement, turn }] : [],
   )
   return {

@@ -2,12 +2,18 @@ import type { CellView, ShopView, TicketView } from './view-types.ts'
 
 /** The order that the stage follows: the selected customer's, or else the one that most needs attention. */
 export function focusOf({ tickets, customers }: ShopView, selected: string | null = null): TicketView | undefined {
+  const lastEnded = tickets.findLastIndex(
+    ({ state, why }) => state === 'done' || state === 'writtenOff' || why !== null,
+  )
+  const recent = tickets.slice(Math.max(0, lastEnded))
   return (
     tickets.findLast(({ customer }) => customer === selected) ??
     tickets.find(({ state, cells }) => state === 'undoing' || cells.some(({ second }) => second === 'due')) ??
     tickets.find(({ state }) => state === 'open') ??
-    tickets.find(({ order, state }) => state === 'failed' && customers.some((one) => one.order === order)) ??
-    tickets.findLast(({ state, cells }) => state !== 'lost' && cells.some(({ first }) => first !== 'open')) ??
+    recent.find(({ order, state }) => state === 'failed' && customers.some((one) => one.order === order)) ??
+    tickets.findLast(
+      ({ state, cells, why }) => state !== 'lost' && (why !== null || cells.some(({ first }) => first !== 'open')),
+    ) ??
     tickets.find(({ state }) => state === 'lost') ??
     tickets.at(-1)
   )

@@ -162,7 +162,7 @@ function Line({ entry, layout, width, metrics }: LineProps) {
           anchor="start"
           isMono={!layout.isWard}
         >
-          {number === null || layout.isWard ? row : <Code text={row} tone={tone} />}
+          <Row {...{ entry, tone }} text={row} isPlain={number === null || layout.isWard} />
         </Label>
       ))}
       {answer !== '' && (
@@ -184,7 +184,9 @@ function Line({ entry, layout, width, metrics }: LineProps) {
 const KEYWORD =
   /\b([A-Z]{2,}|^T\d(?=:)|^(?:begin|read|find|write|add|update|insert|remove|commit|rollback|select|from|set|where))\b/
 
-function Code({ text, tone }: { text: string; tone: string }) {
+function Row({ entry, text, tone, isPlain }: { entry: Entry; text: string; tone: string; isPlain: boolean }) {
+  if (entry.isSkipped) return <tspan textDecoration="line-through">{text}</tspan>
+  if (isPlain) return text
   return [...text.split(KEYWORD).entries()].map(([i, part]) =>
     i % 2 === 0 ? (
       part

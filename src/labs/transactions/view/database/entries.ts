@@ -64,7 +64,9 @@ export function stepsOf({ lines, sessions }: DatabaseView): Step[] {
     ...planned.map(({ id, statement, text, isNext }): Step => {
       const facts = { ...statementFacts(statement), type: statement.type }
       const state = isNext ? 'next' : 'later'
-      return { ...facts, session: id, text, state, number: null, says: '', at: Number.MAX_SAFE_INTEGER }
+      const count = Number(lines.findLast(({ session }) => session === id)?.count)
+      const skip = statement.type === 'sql' && count < (statement.minCount ?? 0) && { isSkipped: true }
+      return { ...facts, ...skip, session: id, text, state, number: null, says: '', at: Number.MAX_SAFE_INTEGER }
     }),
   ]
 }
@@ -84,6 +86,7 @@ function wordOf({ verb, duty, doctor, count, state }: Step): string {
   if (duty === 'lock' && doctor && state !== 'waits') return `${state === 'failed' ? '✕ ' : ''}lock ${doctor}`
   if (state === 'failed') return 'refused'
   if (state === 'waits') return 'waits'
+  if (state === 'unknown' && verb === 'commit') return 'commit?'
   return duty === 'count' && count !== undefined ? `count: ${count}` : (duty ?? fit(verb, 9))
 }
 

@@ -67,9 +67,10 @@ function doctorSpeech(database: DatabaseView, id: string, own: readonly LineView
       ? { title: 'Two are on call.', text: 'So I can go home.', mood: 'happy' }
       : {
           title: `I count ${counted.count ?? counted.answer} on call.`,
-          text: 'I should stay.',
-          mood: 'worried',
+          text: 'So I stay.',
+          mood: 'calm',
         }
+  if (last.isSkipped || (isCommit(last) && own.at(-2)?.isSkipped)) return { title: 'I stay on call.', mood: 'calm' }
   const text = isCovered ? `${other} is on call.` : 'I know that I should stay.'
   if (last.duty === 'sign off' && last.doctor === name) return { title: 'I sign off.', text, mood: 'calm' }
   const isOff = rows.find((row) => row.id === name)?.versions.findLast((one) => one.committed)?.value === 'false'

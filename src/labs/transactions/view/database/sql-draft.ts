@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import type { TransactionsConfig } from '../../protocol/config.ts'
-import { orderOf } from '../../protocol/database/statements/plan.ts'
 import { statementText } from '../../protocol/database/statements/statement.ts'
 import type { Finding, SqlRequest } from '../../studies/sql/sql-plan.ts'
+import { IF_ENOUGH, programOf } from '../../view-model/database/examples.ts'
 
 export interface SqlDraft extends SqlRequest {
   /** The problems and notes of the last *Load*. */
@@ -19,7 +19,8 @@ const goOffCall = (name: string): string => `BEGIN ISOLATION LEVEL REPEATABLE RE
 SELECT count(*) FROM doctors
   WHERE on_call = true;
 UPDATE doctors SET on_call = false
-  WHERE name = '${name}';
+  WHERE name = '${name}'
+  ${IF_ENOUGH};
 COMMIT;`
 
 export const EXAMPLE = draftOf({
@@ -41,8 +42,8 @@ export function showRun(config: TransactionsConfig): void {
 }
 
 /** The run's SQL: a box for each session if they take turns, or else one script. Null if it has short statements. */
-export function draftOfRun({ schema, plan }: TransactionsConfig): SqlDraft | null {
-  const steps = orderOf(plan)
+export function draftOfRun(config: TransactionsConfig): SqlDraft | null {
+  const [{ schema }, steps] = [config, programOf(config)]
   if (steps.length === 0 || steps.some(({ statement }) => statement.type !== 'sql')) return null
   const sessions = [...new Set(steps.map(({ session }) => session))].toSorted()
   const takeTurns = steps.every(({ session }, i) => session === sessions[i % sessions.length])
@@ -51,7 +52,8 @@ export function draftOfRun({ schema, plan }: TransactionsConfig): SqlDraft | nul
   }
   for (const { session, statement } of steps) {
     const box = takeTurns ? session : 'T1'
-    texts[box] = `${texts[box] ?? ''}${statementText(statement)};${takeTurns ? '' : ` -- ${session}`}\n`
+    const condition = 'minCount' in statement ? `\n  ${IF_ENOUGH}` : ''
+    texts[box] = `${texts[box] ?? ''}${statementText(statement)}${condition};${takeTurns ? '' : ` -- ${session}`}\n`
   }
   return draftOf(texts)
 }

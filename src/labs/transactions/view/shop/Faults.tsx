@@ -1,5 +1,5 @@
 import { obstacle, type ProcessId, timerOf, who, type WorldView } from '../../../../kit/index.ts'
-import { Countdown, type Gap, Heal, type LabProps, pathOf } from '../../../../ui/index.ts'
+import { Countdown, type Gap, Heal, type LabProps, pathOf, Wall } from '../../../../ui/index.ts'
 import { BARISTAS, SERVICES } from '../../protocol/shop/config.ts'
 import type { PartProps } from './Counter.tsx'
 import type { FloorLayout } from './floor-layout.ts'
@@ -28,28 +28,41 @@ const WIRES = [...SERVICES.map((id) => ['desk', id]), ['stock', 'bar'], ...BARIS
 
 type FaultsProps = PartProps & Pick<LabProps<unknown>, 'world' | 'dispatch'>
 
-/** *Heal* on each cut wire that an order uses, and the timers that decide an order during a fault. */
+/**
+ * A wall across each cut wire that an order uses, one *Heal*, and the timers that decide an order during a fault. The
+ * shop is a star around the desk, so its wires say more than sides would.
+ */
 export function Faults(props: FaultsProps) {
   const { shop, layout, world, dispatch } = props
+  const cut = WIRES.flatMap(([a, b]) => {
+    const route = layout.route?.(a, b)
+    if (!route || linksOf(world, a, b).length === 0 || (a === 'stock' && shop.commit !== 'saga')) return []
+    const isUpright = a === 'desk' && !layout.narrow
+    return { name: `${who(a)} and ${who(b)}`, route, isUpright, ...route(isUpright ? 0.2 : a === 'stock' ? 0.5 : 0.9) }
+  })
+  const [first] = cut
   return (
     <>
-      {WIRES.map(([a, b]) => {
-        const [links, route] = [linksOf(world, a, b), layout.route?.(a, b)]
-        if (!route || links.length === 0 || (a === 'stock' && shop.commit !== 'saga')) return null
-        const name = `Heal the cut between ${who(a)} and ${who(b)}`
-        const isAside = a === 'desk' && !layout.narrow
-        const { x, y } = route(isAside ? 0.2 : a === 'stock' ? 0.5 : 0.9)
-        return (
-          <g key={name}>
-            <path className="shop-wire" style={{ stroke: 'var(--bad)' }} d={pathOf(route)} />
-            <Heal
-              name={name}
-              at={isAside ? { x: x - ASIDE - 8, y: y + 3 } : { x, y }}
-              onHeal={() => dispatch({ type: 'mend', links })}
+      {cut.map(({ name, route, isUpright, x, y }) => (
+        <g key={name}>
+          <path className="shop-wire" style={{ stroke: 'var(--bad)' }} d={pathOf(route)} />
+          {isUpright && (
+            <Wall
+              line={[
+                { x: x - layout.pitch / 2, y: y + 3 },
+                { x: x + layout.pitch / 2, y: y + 3 },
+              ]}
             />
-          </g>
-        )
-      })}
+          )}
+        </g>
+      ))}
+      {first && (
+        <Heal
+          name={`Heal the cut between ${cut.map(({ name }) => name).join(', ')}`}
+          at={first.isUpright ? { x: first.x - ASIDE - 8, y: first.y + 3 } : first}
+          onHeal={() => dispatch({ type: 'mend', links: world.cuts })}
+        />
+      )}
       {!layout.narrow && <Timers {...props} />}
     </>
   )
@@ -70,7 +83,7 @@ function Timers({ shop, ticket, layout, world }: FaultsProps) {
   return [
     watch('desk', desk.x + size(380, 280), desk.y - size(34, 22), [
       isHeld && [`votes ${order}`, 'aborts'],
-      isHeld && [`again ${order}`, 'asks again'],
+      isHeld && [`again ${order}`, 'times out'],
     ]),
     ...layout.services.map((id, i) =>
       watch(id, foot(i).x + pitch * 0.4, foot(i).y - 146 * art - 12, [

@@ -24,7 +24,7 @@ export const names = (servers: readonly { id: ProcessId }[]): string =>
     { max: 3 },
   )
 
-const isQuorate = ({ servers, quorum }: ZooView, { reaches }: ServerView): boolean =>
+export const isQuorate = ({ servers, quorum }: ZooView, { reaches }: ServerView): boolean =>
   servers.filter(({ id, votes }) => votes && reaches.includes(id)).length >= quorum
 
 /** Whether this server serves under that leader, and can talk to it. */
@@ -138,26 +138,19 @@ export function leaderless(view: ZooView, context: SuggestionContext): Situation
   const own = stalled(view, context)?.why ?? ''
   const why =
     `A leader needs the votes of ${quorum} servers, and the newest log wins. It then picks a new epoch, and copies its history to a quorum. Until then these servers answer nothing, not even reads.\n${own}`.trim()
-  const elected = able.findLast(({ role }) => role === 'leader')
-  if (elected !== undefined)
-    return {
-      state: 'busy',
-      text: `${elected.id} is the leader, and brings the others up to date.${meanwhile}`,
-      why,
-      suggestions,
-    }
+  const isElected = able.some(({ role }) => role === 'leader')
   const looking = able.filter(({ role }) => role === 'looking')
   const resends = looking.map(({ id }) => timerOf(context.world, id, 'resendVote'))
   const isIdle = resends.every((timer) => timer !== undefined && timer.dueAt - timer.setAt > SECOND)
-  if (looking.length > 0 && isIdle && !context.world.flights.some(({ type }) => type === 'Notification'))
+  if (!isElected && looking.length > 0 && isIdle && !context.world.flights.some(({ type }) => type === 'Notification'))
     return {
       state: 'waiting',
-      text: `A quorum can talk, but the votes were lost. They wait to be sent again.${meanwhile}`,
+      text: `A quorum can talk, but the election waits until the votes are sent again.${meanwhile}`,
       why: 'A server that hears no votes sends its own again, and doubles the wait each time, up to 60 s. Nothing tells it that the network is whole again.',
       waitsUntil: Math.min(...resends.map((timer) => timer?.dueAt ?? Infinity)),
       suggestions,
     }
-  const voting = looking.length > 1 ? `${names(looking)} vote for a leader` : 'An election begins'
+  const voting = `${names(able)} ${able.length === 1 ? 'is looking for' : 'are choosing'} a leader`
   return { state: 'busy', text: `${voting}.${meanwhile}`, why, suggestions }
 }
 

@@ -2,6 +2,7 @@ import type { Situate } from '../../../../kit/index.ts'
 import type { ZooView } from '../../view-model/view-types.ts'
 import { leaderless, workingLeader } from './ensemble.ts'
 import { lockSituation } from './locks.ts'
+import { stepsOf } from './phases.ts'
 import { openRequest, treeSituation } from './tree.ts'
 
 export const situate: Situate<ZooView> = (view, context) => {
@@ -11,5 +12,6 @@ export const situate: Situate<ZooView> = (view, context) => {
     ? (openRequest(view, context, leader) ?? ofTopic(view, context, leader))
     : leaderless(view, context)
   // A process that has just been resumed has overdue timers.
-  return now.waitsUntil === undefined ? now : { ...now, waitsUntil: Math.max(context.at, now.waitsUntil) }
+  const waitsUntil = now.waitsUntil && Math.max(context.at, now.waitsUntil)
+  return { ...now, waitsUntil, phases: stepsOf(view, context, now) }
 }

@@ -1,5 +1,6 @@
 import {
   acts,
+  capitalize,
   type Cause,
   chainOf,
   formatDuration,
@@ -66,7 +67,7 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   const clause = trouble?.clause ?? (isOrphan ? `${name} has left an old session behind` : null)
   if (clause === null) return null
   if ((ticket.expiresAt ?? 0) < context.at)
-    return { state: 'busy', text: `${name}’s session has expired, and its znode is being deleted.` }
+    return passing(view, 1) ?? { state: 'busy', text: `${name}’s session has expired, and its znode is being deleted.` }
   const { tickTime } = context.world.config as ZooConfig
   const timeout =
     owner.session === null || owner.session === 'expired' ? '' : ` of ${formatDuration(owner.session.timeout)}`
@@ -81,11 +82,20 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   }
 }
 
+const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ? 'the lead' : 'the lock')
+
+/** The lock goes to the owner of the znode at this place in the queue. */
+function passing(view: ZooView, place: number): Headline | null {
+  const heir = view.queue.tickets.filter(({ deleted }) => !deleted)[place]?.owner
+  if (!heir || view.queue.kind === 'register') return null
+  return { state: 'busy', text: `${capitalize(prizeOf(view))} passes to ${who(heir)}, who is next in the queue.` }
+}
+
 function holding(view: ZooView, context: SuggestionContext, leader: ServerView, live: readonly Ticket[]): Headline {
   const { queue, clients } = view
   if (queue.kind === 'register')
     return { state: 'calm', text: `${queue.path} lists ${plural(live.length, 'service')}.` }
-  const prize = queue.kind === 'elect' ? 'the lead' : 'the lock'
+  const prize = prizeOf(view)
   const holders = clients.filter(({ activity }) => activity === 'holding')
   const holder = holders.find(({ id }) => id === live[0]?.owner)
   if (holder === undefined) return vacant(view, context, leader, live[0], prize)
@@ -139,10 +149,12 @@ function vacant(
       suggestions: [{ control: 'crash' }],
     }
   if (next !== undefined)
-    return {
-      state: 'busy',
-      text: `${who(next.id)} has the lowest number, and ${next.activity === 'leaving' ? 'gives it up' : 'is about to learn it'}.`,
-    }
+    return (
+      passing(view, Number(next.activity === 'leaving')) ?? {
+        state: 'busy',
+        text: `${who(next.id)} gives up ${prize}.`,
+      }
+    )
   const willing = view.clients.filter(({ activity, status }) => activity !== 'idle' || status === 'down')
   const troubles = willing.map((one) => troubleOf(view, context, one, leader))
   if (willing.length === 0) return { state: 'calm', text: `Nobody has asked for ${prize}.` }

@@ -1,7 +1,7 @@
 // What becomes of a request, or of the lock, while no leader can commit.
 import { listOf, type Request, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { Operation } from '../../protocol/client/state.ts'
-import type { ServerView, ZooView } from '../../view-model/view-types.ts'
+import type { Entry, ServerView, ZooView } from '../../view-model/view-types.ts'
 import { operationText, shorten } from '../words.ts'
 
 /** `text` ends the headline, and `why` begins its reason. */
@@ -12,9 +12,14 @@ interface Stalled {
 
 export const isWrite = ({ operation }: Request): boolean => ['write', 'create'].includes((operation as Operation).type)
 
+export const isEntryOf =
+  ({ client, cause }: Request) =>
+  (entry: Entry): boolean =>
+    entry.client === client && !entry.isSession && entry.time >= cause.at
+
 /** The servers that have logged this write. */
-export const loggersOf = ({ servers }: ZooView, { client, cause }: Request): ServerView[] =>
-  servers.filter(({ log }) => log.some((one) => one.client === client && !one.isSession && one.time >= cause.at))
+export const loggersOf = ({ servers }: ZooView, request: Request): ServerView[] =>
+  servers.filter(({ log }) => log.some(isEntryOf(request)))
 
 export const stalled = (view: ZooView, context: SuggestionContext): Stalled | null =>
   view.topic === 'locks' ? stalledLock(view) : stalledRequest(view, context)

@@ -28,17 +28,7 @@ export function openRequest(view: ZooView, context: Context, leader: ServerView)
   const [asked, trouble] = [askedBy(client), troubleOf(view, context, client, leader)]
   const suggestions = [...waysOut(context, [client.id]), { control: 'crash', label: 'Crash the leader now' }]
   if (trouble === null) {
-    const entry = leader.log.findLast(
-      (one) => one.client === client.id && !one.isSession && one.time >= context.actedAt,
-    )
-    const step =
-      client.phase !== 'connected'
-        ? `waits for a connection to ${client.server}`
-        : entry === undefined
-          ? 'is on its way'
-          : entry.committed
-            ? `is committed as ${zxidText(entry.zxid)}`
-            : `is proposed as ${zxidText(entry.zxid)}, and needs ${view.quorum} logs`
+    const step = client.phase === 'connected' ? `is under way, through ${client.server}` : 'waits for a connection'
     const why = `${who(client.id)} talks to ${client.server}, which answers reads itself. A write goes to the leader ${leader.id}, and is answered once ${view.quorum} logs have it.`
     return { state: 'busy', text: `${asked} ${step}.`, why, suggestions }
   }

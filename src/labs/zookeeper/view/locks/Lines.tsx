@@ -14,7 +14,7 @@ import { cutsOff } from '../../view-model/controls.ts'
 import type { ClientView, ZooView } from '../../view-model/view-types.ts'
 import { colorOf } from '../colors.ts'
 import { Bell, Key } from '../marks.tsx'
-import { bellOf, type LocksLayout, waitingPlace, watchRoute } from './layout.ts'
+import { bellOf, type LocksLayout, waitingPlace, watchLine } from './layout.ts'
 
 interface LineProps {
   layout: LocksLayout
@@ -31,7 +31,8 @@ export function Cord({ layout, client, x, isTied, of }: LineProps & { isTied: bo
   const cuts = of.world.cuts.filter(({ from, to }) => from === id || to === id)
   // A partition also parts clients from each other, which says nothing about their lines to ZooKeeper.
   const isCutFrom = (server: string) => cuts.some(({ from, to }) => server === from || server === to)
-  const isCut = of.view.servers.every((one) => isCutFrom(one.id)) || isCutFrom(client.server ?? '')
+  const isCutOff = of.view.servers.every((one) => isCutFrom(one.id))
+  const isCut = isCutOff || isCutFrom(client.server ?? '')
   const isAlive = session !== null && session !== 'expired'
   const isHeard = isAlive && status === 'up' && phase === 'connected' && !isCut
   const at = { x, y: (clock.y + clock.r + worker.top) / 2 }
@@ -56,7 +57,7 @@ export function Cord({ layout, client, x, isTied, of }: LineProps & { isTied: bo
           <path d="M-14 -14h84v28h-84z" style={{ fill: 'transparent', stroke: 'none' }} />
           <circle r={11} />
           <path d="M-4 -4 4 4M4 -4 -4 4" />
-          <Label text="cut off" x={17} anchor="start" weight={640} />
+          <Label text={isCutOff ? 'cut off' : 'line cut'} x={17} anchor="start" weight={640} />
         </Mark>
       ) : (
         hasScissors &&
@@ -82,9 +83,11 @@ export function Watch({ layout, client, x, watched }: LineProps & { watched: str
   const { id, rings, watching } = client
   if (watching === null && !rings) return null
   const bell = bellOf(layout, x)
+  const { start, d } = watchLine(layout, x, watched)
   return (
     <g style={{ color: colorOf(id) }} aria-hidden="true" pointerEvents="none">
-      {!rings && <path className="zk-stroke" d={pathOf(watchRoute(layout, x, watched))} strokeDasharray="0.1 7" />}
+      {!rings && <path className="zk-stroke" d={d} strokeDasharray="0.1 7" />}
+      {!rings && <circle cx={start.x} cy={start.y} r={7} fill="currentColor" />}
       <Bell {...bell} r={layout.isRoomy ? 17 : 11} client={id} rings={rings} />
       {layout.isRoomy && <Label text="watch" x={bell.x - 4} y={bell.y + 32} weight={600} color={colorOf(id)} />}
     </g>

@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { type Flying, sidesOf, type WorldView } from '../../../../kit/index.ts'
+import type { Flying } from '../../../../kit/index.ts'
 import {
   Appear,
   Card,
@@ -57,7 +57,6 @@ export function LocksStage(props: LabProps<ZooView>) {
       {...{ layout, message, least }}
       world={withWaitingPlaces(props.world)}
       label={`The znodes under ${view.queue.path}, and their clients`}
-      cuts="none"
       under={(laid, room) => <Board view={view} layout={laid} room={room} columns={columns} />}
     >
       {(laid) => (
@@ -65,7 +64,6 @@ export function LocksStage(props: LabProps<ZooView>) {
           {view.servers.map((server) => (
             <Robot key={server.id} server={server} size={laid.robot} color={SERVER_COLOR} isTight />
           ))}
-          <Fences world={props.world} layout={laid} />
           {store !== null && (
             <StagePart name="file">
               <Store store={store} width={laid.store.width} height={laid.store.height} />
@@ -77,29 +75,6 @@ export function LocksStage(props: LabProps<ZooView>) {
       )}
     </Scene>
   )
-}
-
-/** A dotted line around each server that a cut parts from the largest side. */
-function Fences({ world, layout: { spots } }: { world: WorldView; layout: LocksLayout }) {
-  const apart = sidesOf(world)
-    .toSorted((a, b) => b.length - a.length)
-    .slice(1)
-    .flat()
-  return apart.map((id) => {
-    const spot = spots.get(id)
-    if (spot === undefined) return null
-    const [width, height] = 'r' in spot ? [2 * spot.r + 4, 2 * spot.r + 8] : [spot.width + 8, spot.height + 8]
-    return (
-      <rect
-        key={id}
-        className="cut-dots"
-        x={spot.x - width / 2}
-        y={spot.y - height / 2}
-        {...{ width, height }}
-        rx={14}
-      />
-    )
-  })
 }
 
 interface QueueProps {
@@ -228,7 +203,7 @@ function Clients(props: Omit<QueueProps, 'view'> & { of: LabProps<ZooView>; stor
             {...layout.clock}
             client={client.id}
             session={client.session}
-            isNew={client.hasExpired && (layout.isRoomy || layout.step >= 200 || !isFree)}
+            isNew={client.hasNewSession && (layout.isRoomy || layout.step >= 200 || !isFree)}
             words={layout.step >= 160 ? 2 : layout.step >= 118 && client.session !== 'expired' ? 1 : 0}
           />
         ))}

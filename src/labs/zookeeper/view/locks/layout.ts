@@ -2,6 +2,7 @@ import {
   type Box,
   clamp,
   type Layout,
+  pathOf,
   type Point,
   type Room,
   type Route,
@@ -76,8 +77,8 @@ export function layOutLocks({ width, height, narrow }: Room, { keys, urgent, ser
   const tall = narrow ? height - (hasStore ? 148 : 0) : Math.min(height, 560)
   const top = narrow ? 6 : 8 + (height - tall) / 2
   const board = { x: margin, y: top, width: width - 2 * margin, height: narrow ? 128 : clamp(tall * 0.29, 92, 140) }
-  const office = narrow ? { ...board, height: 56 } : { ...board, width: side - 12 }
-  const rail = { x: margin + side + 12, y: top + (narrow ? 62 : 20) }
+  const office = narrow ? { ...board, height: 56 } : { ...board, width: side + gap - 12 }
+  const rail = { x: margin + side + gap + 12, y: top + (narrow ? 62 : 20) }
   const ticketWidth = isRoomy ? Math.min(240, step - 84) : Math.min(112, step - 44)
   const ticket = {
     x: isRoomy ? -34 : -ticketWidth / 2,
@@ -106,13 +107,13 @@ export function layOutLocks({ width, height, narrow }: Room, { keys, urgent, ser
       spots.set(key, { x, y: head + worker.size / 2, width: worker.size * 0.56, height: worker.size })
   if (hasStore) spots.set('store', { ...store, x: store.x + store.width / 2, y: store.y + store.height / 2 })
   const layout = { board, office, robot, rail, ticket, clock, worker, ground, store, xs, step, isRoomy, narrow, spots }
-  return { ...layout, route: (from, to) => routeOf(layout, from, to) }
+  return { ...layout, hasSideLetters: true, route: (from, to) => routeOf(layout, from, to) }
 }
 
 function placeServers(office: Box, servers: readonly string[], narrow: boolean) {
   const rows = !narrow && servers.length > 5 ? 2 : 1
   const [across, left] = [Math.ceil(servers.length / rows), narrow ? 112 : 8]
-  const pitch = Math.min(narrow ? 56 : 80, (office.width - left - 6) / across)
+  const pitch = Math.min(narrow ? 76 : 108, (office.width - left - 6) / across)
   const robot = Math.min(
     pitch - 3,
     narrow ? 40 : (office.height - (rows > 1 ? 44 : 34)) / rows / (rows > 1 ? 1.05 : 1.24),
@@ -159,12 +160,24 @@ export const bellOf = ({ worker, isRoomy }: LocksLayout, x: number): Point => ({
   y: worker.top + worker.size * 0.12,
 })
 
-/** From the watched znode, or else from the parent's line, to the client's bell. */
-export function watchRoute(layout: LocksLayout, x: number, watchedKey: string | null): Route {
-  const { ticket, rail } = layout
+/** From the watched znode, or else from the parent's line, to the client's bell. It passes below the znodes in between. */
+export function watchLine(layout: LocksLayout, x: number, watchedKey: string | null): { start: Point; d: string } {
+  const { ticket, rail, board, step } = layout
   const [bell, watchedX] = [bellOf(layout, x), layout.xs.get(watchedKey ?? '')]
-  const end = { x: bell.x, y: bell.y - 16 }
-  if (watchedX === undefined) return straight({ x: bell.x - (layout.isRoomy ? 0 : 12), y: rail.y }, end)
-  const start = { x: watchedX + ticket.x + (watchedX < x ? ticket.width : 0), y: ticket.y + ticket.height - 8 }
-  return (t) => ({ x: end.x + (start.x - end.x) * (1 - t) ** 3, y: start.y + (end.y - start.y) * t ** 2 })
+  const [end, foot] = [{ x: bell.x, y: bell.y - 16 }, ticket.y + ticket.height]
+  if (watchedX === undefined) {
+    const start = { x: bell.x - (layout.isRoomy ? 0 : 12), y: rail.y }
+    return { start, d: pathOf(straight(start, end)) }
+  }
+  if (Math.round((x - watchedX) / step) === 1) {
+    const start = { x: watchedX + ticket.x + ticket.width, y: foot - 8 }
+    const curve: Route = (t) => ({
+      x: end.x + (start.x - end.x) * (1 - t) ** 3,
+      y: start.y + (end.y - start.y) * t ** 2,
+    })
+    return { start, d: pathOf(curve) }
+  }
+  const [turn, lane] = [10 * Math.sign(x - watchedX), board.y + board.height + 4]
+  const start = { x: watchedX + 2 * turn, y: foot }
+  return { start, d: `M${start.x} ${foot}V${lane - 10}q0 10 ${turn} 10H${end.x - turn}q${turn} 0 ${turn} 10V${end.y}` }
 }

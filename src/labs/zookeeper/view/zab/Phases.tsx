@@ -8,25 +8,17 @@ const PHASES: readonly Phase[] = ['election', 'discovery', 'synchronization', 'b
 export const phaseOf = (servers: readonly ServerView[]): Phase =>
   servers.filter(({ role }) => role === 'leader').toSorted((a, b) => b.epoch - a.epoch)[0]?.phase ?? 'election'
 
-/** Who is in each phase, unless all running servers are in the same one. */
-export function membersOf(servers: readonly ServerView[]): string[] {
-  const up = servers.filter(({ status }) => status === 'up')
-  const members = PHASES.map((phase) => up.flatMap((one) => (one.phase === phase ? one.id : [])).join(', '))
-  return members.filter(Boolean).length > 1 ? members : []
-}
-
 /** The four phases of Zab. A narrow strip names only the current one. */
-export const Phases = memoByValue(function Phases({ now, box, members }: { now: Phase; box: Box; members: string[] }) {
+export const Phases = memoByValue(function Phases({ now, box }: { now: Phase; box: Box }) {
   const shown = box.width > 560 ? PHASES : [now]
   return row(box, shown.length, 220).map((cell, i) => {
     const phase = shown[i] ?? now
     const isNow = phase === now
-    const [name, ids] = [`${PHASES.indexOf(phase) + 1} ${capitalize(phase)}`, members[PHASES.indexOf(phase)]]
     return (
       <g key={phase} data-phase={isNow ? phase : undefined}>
         <rect {...cell} x={cell.x + 3} width={cell.width - 6} rx={14} fill={isNow ? 'var(--ink)' : 'none'} />
         <Label
-          text={ids ? [`${name}: ${ids}`, name] : name}
+          text={`${PHASES.indexOf(phase) + 1} ${capitalize(phase)}`}
           {...middleOf(cell)}
           width={cell.width - 12}
           weight={isNow ? 640 : 400}

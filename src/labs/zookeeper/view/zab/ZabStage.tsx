@@ -28,7 +28,7 @@ import { moodOf, Visitor, wordsOf } from '../Visitor.tsx'
 import { Ballot } from './Ballot.tsx'
 import { layOutZab, type ZabLayout } from './layout.ts'
 import { ZabLogs } from './Logs.tsx'
-import { membersOf, phaseOf, Phases } from './Phases.tsx'
+import { phaseOf, Phases } from './Phases.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 340, height: 370 } : { width: 760, height: 310 })
 
@@ -95,8 +95,8 @@ export function ZabStage(props: LabProps<ZooView>) {
           </StagePart>
           {!(isFree && narrow) && <Notice byId={view.electsById} layout={layout} narrow={narrow} />}
           {isFree && <Banners {...{ view, sides, layout }} />}
-          <StagePart name="phases">
-            <Phases now={phaseOf(view.servers)} box={layout.phases} members={isFree ? membersOf(view.servers) : []} />
+          <StagePart name="phases" usually={!isFree}>
+            <Phases now={phaseOf(view.servers)} box={layout.phases} />
           </StagePart>
           <Clients of={props} layout={layout} narrow={narrow} />
         </>

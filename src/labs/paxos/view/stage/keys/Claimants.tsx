@@ -115,10 +115,12 @@ function listOf(
 type Place = ReturnType<typeof placesOf>[number]
 
 /** Each side has room for two people, or one on a phone. Open requests come first. */
-function placesOf({ width, columns, claimants }: Frame, claims: readonly Claim[]) {
+function placesOf({ width, columns, claimants, wings }: Frame, claims: readonly Claim[]) {
   const { size, y, xs } = claimants
   return [true, false].flatMap((isLeft) => {
-    const own = claims.filter(({ column }) => column < columns / 2 === isLeft)
+    const own = claims.filter(
+      ({ id, column }) => (wings[id] === 'left' || (wings[id] !== 'right' && column < columns / 2)) === isLeft,
+    )
     const kept = own.toReversed().toSorted((a, b) => Number(b.outcome === null) - Number(a.outcome === null))
     return own
       .filter((claim) => kept.indexOf(claim) < xs.length)

@@ -4,7 +4,7 @@ import { operationText, outcomeText } from '../../../narration/labels.ts'
 import type { Outcome } from '../../../protocol/operations.ts'
 import type { PaxosView, RoundView } from '../../../view-model/view-types.ts'
 import { roundIn } from '../../../view-model/ballots.ts'
-import { type Claim, isOverturned, ownerOf, tagOf } from '../../../view-model/claims.ts'
+import { type Claim, isOverturned, ownerOf, STEPS_PASSED, tagOf } from '../../../view-model/claims.ts'
 
 /** How far a conditional write has come. */
 export interface Progress {
@@ -15,15 +15,6 @@ export interface Progress {
   round: number | null
   /** The value of an earlier vote that the promises reported, and that must be saved first. */
   earlier?: { text: string; isSaved: boolean } | undefined
-}
-
-const PASSED: Readonly<Record<RoundView['phase'], number>> = {
-  prepare: 0,
-  repair: 0,
-  finish: 1,
-  read: 1,
-  propose: 2,
-  commit: 3,
 }
 
 export function progressOf({ servers }: PaxosView, claim: Claim, flights: readonly Flying[]): Progress | null {
@@ -38,7 +29,7 @@ export function progressOf({ servers }: PaxosView, claim: Claim, flights: readon
   // A failed check still takes a vote, on an update that changes nothing.
   if (outcome?.type === 'notApplied' || own?.changesNothing) return { passed: 1, failure: 'Not free', ...common }
   if (own === undefined) return { passed: -1, failure: null, round }
-  const passed = own.isForeign ? 1 : PASSED[own.phase]
+  const passed = own.isForeign ? 1 : STEPS_PASSED[own.phase]
   if (outcome !== null) return { passed, failure: 'No answer', ...common }
   return { passed, failure: own.isWaiting || isRefused(flights, server) ? 'Refused' : null, ...common }
 }

@@ -38,13 +38,14 @@ export const Pictogram = ({ command, x, size }: { command: string; x: number; si
 
 interface HomeProps {
   frame: Frame
+  isLeft: boolean
   isLit: boolean
   isOpen: boolean
   onWrite(key: string, value: string): void
 }
 
 /** The house that the commands control, as the most advanced server has executed them. Its lamp and door are switches. A phone has room only for the lamp. */
-export function Home({ frame, isLit, isOpen, onWrite }: HomeProps) {
+export function Home({ frame, isLeft, isLit, isOpen, onWrite }: HomeProps) {
   const { width, footY, house } = frame
   if (house === null)
     return (
@@ -57,7 +58,7 @@ export function Home({ frame, isLit, isOpen, onWrite }: HomeProps) {
     <Marks
       ids={['lamp', 'door']}
       label={`The home: lamp ${isLit ? 'on' : 'off'}, door ${isOpen ? 'open' : 'shut'}`}
-      transform={`translate(${x} ${footY}) scale(${scale})`}
+      transform={`translate(${isLeft ? width - x : x} ${footY}) scale(${scale})`}
     >
       <ellipse rx={100} ry={7} fill="var(--scene-shade)" />
       <path d="M-62 -138a50 50 0 0 1 100 0z" fill="var(--dome)" />

@@ -2,7 +2,7 @@ import { memoByValue, StagePart, useShows } from '../../../../../ui/index.ts'
 import type { PaxosView, ServerView } from '../../../view-model/view-types.ts'
 import { invoke } from '../../../view-model/controls.ts'
 import { Assembly, type SceneProps } from '../Assembly.tsx'
-import { Petitioner } from '../Petitioner.tsx'
+import { Petitioner, useIsSwapped } from '../Petitioner.tsx'
 import { ownerIn } from '../../../view-model/ballots.ts'
 import { type Frame } from '../frame.ts'
 import { RowHeadings } from '../RowHeadings.tsx'
@@ -14,6 +14,7 @@ import { isContested, OPEN_HUE, type Slot, slotsOf, speechOf, verdictOf } from '
 /** Multi-Paxos: below each server hangs its own copy of the log, and equal slots line up. */
 export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
   const { servers } = view
+  const isLeft = useIsSwapped(view, world, frame)
   const [showsCosts, showsPromises] = [useShows('costs'), useShows('promises')]
   const { groundY, isTight, margin } = frame
   const [top, roll] = [groundY + (isTight ? 9 : 14), isTight ? 20 : 30]
@@ -32,7 +33,7 @@ export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
       <Wall frame={frame} />
       <Petitioner view={view} world={world} frame={frame} />
       <StagePart name="home">
-        <Home frame={frame} isLit={held('lamp') === 'on'} isOpen={held('door') === 'open'} onWrite={write} />
+        <Home {...{ frame, isLeft }} isLit={held('lamp') === 'on'} isOpen={held('door') === 'open'} onWrite={write} />
       </StagePart>
       <Assembly
         {...{ view, world, frame }}

@@ -41,7 +41,7 @@ export const Island = memoByValue(function Island({ frame, mode }: { frame: Fram
         <path d="M0 0V-44q-60 -22 -120 8t-150 36z" fill="var(--scene-hill-far)" />
       </g>
       {mode === 'keys' ? <Courtyard frame={frame} /> : <Terrace frame={frame} />}
-      {mode === 'value' && frame.columns <= 3 && frame.inset > 40 && (
+      {mode === 'value' && frame.columns <= 3 && frame.inset > 40 && !Object.values(frame.wings).includes('right') && (
         <Olive x={frame.inset + 48} y={footY - 8} size={size / 96} />
       )}
     </g>

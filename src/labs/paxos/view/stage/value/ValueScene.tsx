@@ -3,7 +3,7 @@ import type { PaxosConfig } from '../../../protocol/config.ts'
 import { winnersOf } from '../../../view-model/ballots.ts'
 import type { ValueView } from '../../../view-model/view-types.ts'
 import { Assembly, type SceneProps } from '../Assembly.tsx'
-import { Petitioner } from '../Petitioner.tsx'
+import { Petitioner, useIsSwapped } from '../Petitioner.tsx'
 import { Cloth, Pole } from '../Flag.tsx'
 import type { Frame } from '../frame.ts'
 import { roundsOf, withoutPromises } from './rounds.ts'
@@ -15,6 +15,7 @@ const Properties = onDemand(async () => (await import('./Properties.tsx')).Prope
 /** Single-decree Paxos: the servers choose the colour of a flag, and each round gets a step of the stairs. */
 export function ValueScene({ view, world, frame, isFast, picked, onPick }: SceneProps) {
   const { servers, ballots, chosen } = view
+  const isSwapped = useIsSwapped(view, world, frame)
   const showsProperties = usePicture() === 'properties'
   const pick = ballots.find(({ ballot }) => ballot === picked)
   const most = Math.max(2, Math.min(4, Math.floor((frame.height - frame.groundY) / frame.leastPitch)))
@@ -28,6 +29,7 @@ export function ValueScene({ view, world, frame, isFast, picked, onPick }: Scene
           <Flagpole
             frame={frame}
             chosen={chosen}
+            isLeft={isSwapped}
             rival={winnersOf(view).find(({ text }) => text !== chosen?.text) ?? null}
             isKnown={servers.some(({ learned }) => learned !== null)}
           />
@@ -54,6 +56,7 @@ const Flagpole = memoByValue(function Flagpole(props: {
   chosen: ValueView | null
   rival: ValueView | null
   isKnown: boolean
+  isLeft: boolean
 }) {
   const { frame, chosen, rival } = props
   const isKnown = props.isKnown || rival !== null
@@ -72,7 +75,7 @@ const Flagpole = memoByValue(function Flagpole(props: {
             ? `${chosen.text} is chosen`
             : `${chosen.text} and ${rival.text} are both chosen`
       }
-      transform={`translate(${frame.width - margin - width - 14} 0)`}
+      transform={`translate(${props.isLeft ? side - width - 14 : frame.width - margin - width - 14} 0)`}
     >
       <Pole top={margin + 6} foot={footY - base} thickness={size * 0.055} />
       <g transform={`translate(0 ${footY}) scale(${base / 10})`}>

@@ -14,3 +14,15 @@ export function computed(statement: Statement, earlier: () => Answers): Statemen
     .findLast(({ id }) => id === row)
   return read === undefined ? null : { type: 'write', row, value: read.value + value }
 }
+
+/** The tag of the answer to a statement that the application does not send. */
+export const SKIPPED = 'skipped'
+
+/** Whether the transaction's last `SELECT count(*)` is too low for this statement, or there was none. */
+export function isSkipped(statement: Statement, earlier: () => Answers): boolean {
+  if (statement.type !== 'sql' || statement.minCount === undefined) return false
+  const counts = earlier().flatMap((answer) =>
+    answer?.type === 'result' && answer.columns[0] === 'count' ? Number(answer.rows[0]?.[0]) : [],
+  )
+  return (counts.at(-1) ?? 0) < statement.minCount
+}

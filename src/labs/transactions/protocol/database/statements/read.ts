@@ -49,6 +49,7 @@ function lengthProblem(expressions: readonly unknown[]): string | null {
 export function statementProblem(statement: Statement): string | null {
   if (statement.type !== 'sql') return lengthProblem(Object.values(statement)) ?? shortProblem(statement)
   if (typeof statement.text !== 'string') return 'expected the text of an SQL statement'
+  if (!Number.isSafeInteger(statement.minCount ?? 0)) return 'expected a whole number as minCount'
   const sql = parseSql(statement.text)
   return sql instanceof SqlError ? sql.message : null
 }

@@ -2,7 +2,10 @@ import { fail, ok, type Result } from '../../../../../kit/index.ts'
 import { conditionProblem, LONGEST_EXPRESSION, type Row, valueProblem } from './expression.ts'
 
 /** What a session can ask of the database. Outside of `begin` and `commit`, a statement is a transaction of its own. */
-export type Statement = ShortStatement | { readonly type: 'sql'; readonly text: string }
+export type Statement =
+  | ShortStatement
+  /** `minCount`: the application sends it only if its transaction has counted at least so many rows (`computed.ts`). */
+  | { readonly type: 'sql'; readonly text: string; readonly minCount?: number }
 
 /** The short language of scenarios. `where` and `set` are expressions over `id` and `value` (`expression.ts`). */
 export type ShortStatement =

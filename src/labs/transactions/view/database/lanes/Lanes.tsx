@@ -37,7 +37,7 @@ export function Lanes({ database, layout, dispatch }: PartProps & Pick<DatabaseP
               at={grid.at(slot, id)}
               outcome={isLost ? 'Lost in the crash' : step.says}
             >
-              <Station {...{ step, grid }} isLatest={!isLost && slot === latest} />
+              <Station {...{ step, grid }} isLatest={!isLost && !step.isSkipped && slot === latest} />
             </Statement>
           )
         })}
@@ -66,14 +66,15 @@ function Lane({ id, name, grid: { at, left, end, high, font } }: { id: string; n
 
 /** A session's latest statement is solid, and planned ones are dashed. */
 function Station({ step, grid: { wide, high, font }, isLatest }: { step: Step; grid: Grid; isLatest: boolean }) {
-  const { session, state, isLost } = step
+  const { session, state } = step
+  const isVoid = step.isLost ?? step.isSkipped
   const hasPlay = state === 'next' && wide - high * 0.8 > font * 3.6
-  const tone = isLost ? 'grey' : ['failed', 'waits', 'unknown'].includes(state) ? 'warn' : toneOf(session)
+  const tone = isVoid ? 'grey' : ['failed', 'waits', 'unknown'].includes(state) ? 'warn' : toneOf(session)
   const isPlanned = state === 'next' || state === 'later'
   const fill =
     state === 'later'
       ? 'scene-wall'
-      : isPlanned || isLost
+      : isPlanned || isVoid
         ? 'panel'
         : isLatest
           ? tone
@@ -101,14 +102,14 @@ function Station({ step, grid: { wide, high, font }, isLatest }: { step: Step; g
           fill={paint(tone)}
         />
       )}
-      <g textDecoration={isLost && step.verb !== 'rollback' && !step.isRolledBack ? 'line-through' : undefined}>
+      <g textDecoration={isVoid && step.verb !== 'rollback' && !step.isRolledBack ? 'line-through' : undefined}>
         <Text
           text={wordingsOf(step)}
           x={hasPlay ? high / 4 : 0}
           width={wide - (hasPlay ? high * 0.8 : 6)}
           size={font}
           weight={isLatest ? 640 : 480}
-          color={paint(isLatest ? 'on-strong' : isPlanned || isLost ? 'dim' : 'ink')}
+          color={paint(isLatest ? 'on-strong' : isPlanned || isVoid ? 'dim' : 'ink')}
         />
       </g>
     </>

@@ -16,7 +16,7 @@ const writes = ({ type, duty }: Step): boolean => type === 'write' || duty === '
 /** The latest finished reads and writes, in their order of time. */
 export const accessesOf = (database: DatabaseView): Step[] =>
   stepsOf(database)
-    .filter(({ state, row, duty }) => state === 'done' && (row ?? duty) !== undefined)
+    .filter(({ state, row, duty, isSkipped }) => state === 'done' && !isSkipped && (row ?? duty) !== undefined)
     .slice(-8)
 
 /** A doctor's count reads every row. */

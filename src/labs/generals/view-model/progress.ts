@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../../kit/index.ts'
-import type { CellView, GeneralsView, LogView } from '../../view-model/view-types.ts'
-import { personOf } from '../../view-model/describe.ts'
+import type { ProcessId } from '../../../kit/index.ts'
+import type { CellView, GeneralsView, LogView } from './view-types.ts'
+import { personOf } from './describe.ts'
 
 /** How far one replica has got with one sequence number. Requests are given by their digests. */
 export interface Progress {

@@ -1,0 +1,3 @@
+import { defineFacts } from '../../../kit/index.ts'
+
+export const FACT = defineFacts('merged')

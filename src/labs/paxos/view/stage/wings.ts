@@ -1,0 +1,16 @@
+import { type ProcessId, sidesOf, type WorldView } from '../../../../kit/index.ts'
+
+/** For each client, the end of the row that is on its side of a cut. Clients that may stand at either are left out. */
+export type Wings = Readonly<Record<ProcessId, 'left' | 'right' | 'neither'>>
+
+export function wingsOf(world: Pick<WorldView, 'processes' | 'cuts'>): Wings {
+  const sides = sidesOf(world)
+  const last = world.processes.findLast(({ beside }) => beside === null)?.id ?? ''
+  return Object.fromEntries(
+    world.processes.flatMap(({ id, beside }) => {
+      const side = sides.find((ids) => ids.includes(beside ?? ''))
+      const [isLeft, isRight] = [side === sides[0], side?.includes(last)]
+      return side === undefined || (isLeft && isRight) ? [] : [[id, isLeft ? 'left' : isRight ? 'right' : 'neither']]
+    }),
+  )
+}
