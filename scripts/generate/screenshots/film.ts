@@ -8,42 +8,41 @@ const ROOT = join(import.meta.dirname, '../../..')
 const VIEWPORT = { width: 1280, height: 720 }
 const SIZE = { width: 1024, height: 576 }
 const FPS = 6
-/** Simulated milliseconds between two frames. */
-const STEP_MS = 20
+const READING_SECONDS = 3
 const POINTER = '<path d="M2 2v22l6-6 4 9 4-2-4-8h8z" fill="#111" stroke="#fff" stroke-width="2"/>'
 
-/** Films the README's first picture: real clicks in Raft's sandbox. */
-export async function filmSandbox(browser: Browser): Promise<void> {
+export interface Film {
+  name: string
+  address: string
+  /** Simulated milliseconds between two frames. */
+  stepMs: number
+  /** In order: a selector of what to click, or the words of the caption to play to. */
+  script: readonly (string | RegExp)[]
+}
+
+/** Films real clicks on the page, as a GIF in `docs/images`. */
+export async function takeFilm(browser: Browser, { name, address, stepMs, script }: Film): Promise<void> {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block', reducedMotion: 'reduce' })
-  await open(page, '?lab=raft&sandbox')
-  const { hold, finish } = await camera(page, await browser.newPage())
+  await open(page, `${address}&paused`)
+  const { hold, saveAs } = await camera(page, await browser.newPage())
   const press = async (target: Locator) => {
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {}
     await pointAt(page, x + width / 2, y + height / 2)
-    await hold(3)
+    await hold(FPS / 2)
     await target.click()
+    await page.evaluate(async () => void (await window.netsplit.pause()))
   }
-  /** Plays until the caption has these words. */
   const playTo = async (words: RegExp) => {
     for (let left = 80; !words.test(await page.locator('.caption').innerText()); left--) {
-      if (left === 0) throw new Error(`the caption never matched ${words}`)
-      await page.evaluate(async (ms) => void (await window.netsplit.advance(ms)), STEP_MS)
+      if (left === 0) throw new Error(`${name}: the caption never matched ${words}`)
+      await page.evaluate(async (ms) => void (await window.netsplit.advance(ms)), stepMs)
       await hold(1)
     }
-    await hold(9)
+    await hold(READING_SECONDS * FPS)
   }
-  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first()
-  await page.evaluate(async () => void (await window.netsplit.advance(1)))
-  await press(button('Write'))
-  await playTo(/is committed/)
-  await press(button(/^Cut between n1, n2 and/))
-  await press(button('Write'))
-  await playTo(/leads term/)
-  await press(page.locator('[data-tool="heal"]'))
-  await playTo(/erased|agree/)
-  await press(page.locator('[data-power="n3"]'))
-  await playTo(/is committed/)
-  await finish()
+  for (const step of script) await (typeof step === 'string' ? press(page.locator(step).first()) : playTo(step))
+  await saveAs(join(ROOT, `docs/images/${name}.gif`))
+  await page.close()
 }
 
 /** A screenshot has no pointer, so one is drawn. */
@@ -99,7 +98,7 @@ async function camera(page: Page, blank: Page) {
       { png, frames },
     )
   }
-  const finish = async () => {
+  const saveAs = async (path: string) => {
     const saved = blank.waitForEvent('download')
     await film.evaluate(async ({ encoder }) => {
       Object.assign(document.createElement('a'), {
@@ -107,7 +106,7 @@ async function camera(page: Page, blank: Page) {
         download: 'film',
       }).click()
     })
-    await (await saved).saveAs(join(ROOT, 'docs/images/sandbox.gif'))
+    await (await saved).saveAs(path)
   }
-  return { hold, finish }
+  return { hold, saveAs }
 }

@@ -1,8 +1,8 @@
 // Retakes pictures from the built page: `npm run screenshots -- [LAB…]`. Without a lab, also those of the manual,
 // and with `--manual` only those.
 import { DESK, inBrowser } from '../../../bench/page/browser.ts'
-import { filmSandbox } from './film.ts'
-import { MANUAL_PICTURES, takeForManual } from './manual.ts'
+import { takeFilm } from './film.ts'
+import { FILMS, MANUAL_PICTURES, takeForManual } from './manual.ts'
 import { takeThumbnail, THUMBNAIL_VIEWPORT, thumbnailsOf } from './thumbnails.ts'
 
 const isManualOnly = process.argv.includes('--manual')
@@ -28,6 +28,6 @@ await inBrowser(async (browser) => {
     await takeForManual(page, picture)
     await page.close()
   }
-  if (owners.length === 0) await filmSandbox(browser)
+  for (const film of owners.length === 0 ? FILMS : []) await takeFilm(browser, film)
   return []
 })

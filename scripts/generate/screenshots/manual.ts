@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { DESK, open } from '../../../bench/page/browser.ts'
 import { saveWebp, toStop } from './capture.ts'
+import type { Film } from './film.ts'
 
 interface Picture {
   name: string
@@ -10,8 +11,6 @@ interface Picture {
   query?: string
   /** Whether the scenario pauses at its key moment. */
   pauses?: false
-  /** Half size, for the README's table. */
-  isSmall?: true
 }
 
 /** The pictures of the README and the guide. */
@@ -20,19 +19,46 @@ export const MANUAL_PICTURES: readonly Picture[] = [
   { name: 'guide-stage', scenario: 'raft/intro' },
   { name: 'guide-inspect', scenario: 'raft/intro', query: '&tools=all' },
   { name: 'guide-lesson', scenario: 'raft/elections', query: '&step=2', pauses: false },
-  { name: 'gossip', scenario: 'gossip/intro', query: '&step=3', pauses: false, isSmall: true },
-  { name: 'ring', scenario: 'ring/intro', query: '&step=99', pauses: false, isSmall: true },
+]
+
+const button = (name: string): string => `role=button[name="${name}"]`
+
+/** The README's animations. */
+export const FILMS: readonly Film[] = [
+  {
+    name: 'raft',
+    address: '?lab=raft&sandbox',
+    stepMs: 20,
+    script: [
+      button('Write'),
+      /is committed/,
+      'role=button[name=/^Cut between n1, n2 and/]',
+      button('Write'),
+      /leads term/,
+      '[data-tool="heal"]',
+      /erased|agree/,
+    ],
+  },
+  {
+    name: 'gossip',
+    address: '?lab=gossip&sandbox=rounds',
+    stepMs: 25,
+    script: [button('Write'), /All 15 servers know/],
+  },
+  {
+    name: 'ring',
+    address: '?lab=ring&sandbox=market',
+    stepMs: 12,
+    script: [button('Add a server'), /has joined[^]*drops/, button('Write'), /is saved/],
+  },
 ]
 
 const SETTLE_MS = 1_500
 
-export async function takeForManual(
-  page: Page,
-  { name, scenario, query = '', pauses, isSmall }: Picture,
-): Promise<void> {
+export async function takeForManual(page: Page, { name, scenario, query = '', pauses }: Picture): Promise<void> {
   await open(page, `?scenario=${scenario}${query}`)
   if (pauses !== false) await toStop(page)
   await page.waitForTimeout(SETTLE_MS)
-  const clip = { x: 0, y: 0, ...DESK.viewport, scale: isSmall === true ? 0.6 : 1 }
+  const clip = { x: 0, y: 0, ...DESK.viewport, scale: 1 }
   await saveWebp(page, join(import.meta.dirname, `../../../docs/images/${name}.webp`), clip, 85)
 }
