@@ -22,7 +22,7 @@ export function lostNews(
   { lostWrite }: GossipView,
   { last, done: commands, actedAt }: SuggestionContext,
 ): Headline | null {
-  if (lostWrite === null || last?.type !== 'crash') return null
+  if (lostWrite === null || last?.type !== 'crash' || lostWrite.lostAt < actedAt) return null
   const { name, server, at, wasSent } = lostWrite
   const since = commands.slice(commands.findLastIndex((one) => one.type === 'act' && one.process === server) + 1)
   if (since.some(({ type }) => type === 'restart') || (!wasSent && last.process !== server)) return null

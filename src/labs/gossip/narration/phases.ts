@@ -10,6 +10,7 @@ import {
   SECOND,
   type SuggestionContext,
 } from '../../../kit/index.ts'
+import { FEW } from '../scripting/topics.ts'
 import type { GossipView, Inquiry, RumourView } from '../view-model/view-types.ts'
 import {
   countText,
@@ -28,6 +29,7 @@ export const allKnow = (count: number): string => `${count > 1 ? 'all ' : ''}${k
 
 /** In real time. */
 const ROUND_LASTS = 1.5 * SECOND
+const PINGS_LAST = 1.2 * SECOND
 /** Later rounds share one phase, which counts them. */
 const OWN_ROUNDS = 3
 
@@ -156,16 +158,18 @@ function pingPhases({ settings }: GossipView, inquiry: Inquiry): Phase[] {
 }
 
 /** How the sides of a cut give each other up. */
-export function cutPhases({ sides }: GossipView, { events }: SuggestionContext): Phase[] {
+export function cutPhases({ sides, settings, servers, matrix }: GossipView, { events }: SuggestionContext): Phase[] {
   const live = sides.filter(({ running }) => running > 0)
   const sum = (key: 'dead' | 'doubted' | 'others') => live.reduce((total, side) => total + side[key], 0)
   const cut = events.findLast(({ command }) => command === 'cut')
   const first = (wanted: unknown) => cut && events.find(({ fact, seq }) => fact === wanted && seq > cut.seq)?.at
   const [dead, all] = [sum('dead'), sum('others')]
   const count = `${countText(dead)} of ${countText(all)} ${live.length > 2 ? 'verdicts' : 'dead to the other side'}`
+  // The pings of a few servers are drawn one by one, and a crowd is too dear to hurry.
+  const pace = servers.length > FEW && matrix !== null && { speed: settings.probeInterval / PINGS_LAST }
   return phasesInOrder([
     phase('cut', 'network cut', { at: cut?.at }),
-    phase('ping', 'pings get no ack', dead + sum('doubted') > 0 && { at: first(FACT.suspected) }),
+    { ...phase('ping', 'pings get no ack', dead + sum('doubted') > 0 && { at: first(FACT.suspected) }), ...pace },
     phase('suspect', 'suspects time out', dead > 0 && { at: first(FACT.declared) }),
     phase('dead', count, dead === all),
   ])

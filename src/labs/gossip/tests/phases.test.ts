@@ -65,12 +65,14 @@ describe.each([false, true])('with rounds: %s', (rounds) => {
     expect(took()).toBe(before)
   })
 
-  it('shows the outcome of a cut within 10 s, counts no crashed server, and heals', async () => {
+  it('shows the outcome of a cut within 7 s, counts no crashed server, and heals', async () => {
     const { look, press, watch, cut } = await open(rounds)
     press(order('crash', 'g8'), seconds(8))
-    expect(watch(cut(), 10_000)).toMatchObject({ ids: 'ping,suspect,dead,end', headlines: { length: 2 } })
+    const watched = watch(cut(), 10_000)
+    expect(watched).toMatchObject({ ids: 'ping,suspect,dead,end', headlines: { length: 2 } })
+    expect(watched.steps.at(-1)?.ms).toBeLessThan(7_000)
     expect(look().view.sides).toMatchObject([{ dead: 8 }, { running: 8 }])
-    expect(watch(writes('c1', 'g1', 'tea')).headlines).toHaveLength(2)
+    expect(watch(writes('c1', 'g1', 'tea'), 20_000).headlines).toHaveLength(2)
     const { headlines } = watch({ commands: [{ type: 'mend', links: look().context.world.cuts }] })
     expect(headlines).toEqual([expect.stringMatching(/has healed/), expect.stringMatching(/^All 14 running/)])
   })
@@ -109,6 +111,14 @@ it('calls a write lost that died with its only server', async () => {
   press(writes('c1', 'g1', 'secret'))
   expect(press(order('crash', 'g1'), seconds(8))).toMatch(/^“secret” is lost: g1 confirmed it/)
   expect(press(reads('c1', 'g2'))).toBe('g2 has no news: the write of “secret” at g1 was confirmed, but is lost.')
+})
+
+it('does not blame a later crash for a lost write', async () => {
+  const { press, look } = await open(true)
+  press(cutOff(['g1'], look().context.world))
+  press(writes('c1', 'g1', 'secret'), seconds(1))
+  expect(press(order('crash', 'g1'), seconds(1))).toMatch(/^“secret” is lost: every server/)
+  expect(press(order('crash', 'g9'))).not.toContain('is lost')
 })
 
 it('calls a tie a tie', async () => {

@@ -91,7 +91,7 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
     cost: costs.findLast(([rumour]) => rumour === latest)?.[1] ?? NO_COST,
     record: viewRecord(trails, rumours, world),
     pastCuts,
-    lostWrite: lastWrite && lossOf(world, lastWrite, rumours, costs),
+    lostWrite: lastWrite && lossOf(world, lastWrite, rumours, costs, trails),
     news,
     wrong: matrix === null ? null : countWrong(world, ids, matrix),
     totals: totalsOf(states),
@@ -167,7 +167,6 @@ function viewServer(seen: Seen, id: ProcessId, index: number): ServerView {
     isReviving: matrix !== null && dead > 0 && hasRefuted(world, id),
     patience: matrix !== null && suspects > 0 ? shortestPatience(world, id) : null,
     suspects: state?.suspicions.size ?? 0,
-    hasLost: (state?.lost.size ?? 0) > 0,
     score: state?.score ?? 0,
   }
 }

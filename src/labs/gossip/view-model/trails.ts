@@ -2,7 +2,6 @@ import type { Event, Micros, ProcessId, World } from '../../../kit/index.ts'
 import { type Pace, paceOf } from '../protocol/config.ts'
 import type { Gossip } from '../types.ts'
 import { MAX_MATRIX } from './beliefs.ts'
-import { carries } from './lost-write.ts'
 import type { Call, Learner, RoundCount } from './view-types.ts'
 import { roundAt } from './words.ts'
 
@@ -18,6 +17,8 @@ export interface Trail {
   /** Whether a fault held it up, so that its curve says nothing about its settings. */
   isDisturbed: boolean
   holders: Set<ProcessId>
+  /** When a copy was last lost, with its server or its message. */
+  lostAt: Micros | null
   /** The messages in flight that carry it as anti-entropy. They differ from gossip only by their channel. */
   syncs: Set<Gossip['message']>
   /** The round in which all running servers first knew. */
@@ -65,6 +66,7 @@ function newTrail(id: string, origin: ProcessId, world: World<Gossip>): Trail {
     ...settings,
     isDisturbed: world.cuts().length > 0 || world.ids('server').some((one) => world.status(one) === 'paused'),
     holders: new Set(),
+    lostAt: null,
     syncs: new Set(),
     doneIn: null,
     counts: [],
@@ -88,6 +90,7 @@ function follow(
     trail.calls = [...recent, { seq: event.seq, from, to, at: world.now, outcome }]
   }
   if (event.type === 'lost') {
+    trail.lostAt = world.now
     trail.isDisturbed ||= event.why === 'cut' && trail.doneIn === null
     if (!isSync) add(event.why === 'cut' || event.why === 'down' ? event.why : 'lost', 'lost')
   } else if (trail.holders.has(to)) {
@@ -115,6 +118,7 @@ function learn(trail: Trail, id: ProcessId, from: ProcessId | null, isSync: bool
 
 function forget(trail: Trail, id: ProcessId, world: World<Gossip>): void {
   if (!trail.holders.delete(id)) return
+  trail.lostAt = world.now
   trail.learners = trail.learners.map((one) => (one.id === id ? { crashedAt: world.now, ...one } : one))
   if (trail.doneIn !== null) return
   trail.isDisturbed = true
@@ -130,4 +134,9 @@ function count(trail: Trail, key: keyof typeof NO_COUNT | null, { now }: World<G
   const next = { ...(before ?? NO_COUNT), round, known: holders.size }
   if (key !== null) next[key]++
   if (counts.length < MOST_ROUNDS || next.learned > 0) counts.push(next)
+}
+
+export function carries(message: Gossip['message'], rumour: string): boolean {
+  if (message.type === 'Rumours') return message.rumours.includes(rumour)
+  return 'updates' in message && message.updates.some((one) => one.type === 'rumour' && one.rumour === rumour)
 }

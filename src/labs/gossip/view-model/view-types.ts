@@ -41,7 +41,7 @@ export interface GossipView {
   /** The latest few, the newest first. */
   rumours: readonly RumourView[]
   /** The latest write, if no server and no message has it any more. */
-  lostWrite: (Write & { name: string; wasSent: boolean }) | null
+  lostWrite: (Write & { name: string; wasSent: boolean; lostAt: Micros }) | null
   /** Who told whom the newest rumour. */
   record: RecordView | null
   /** What the newest rumour has cost. */
@@ -179,8 +179,6 @@ export interface ServerView {
   patience: { dueAt: Micros; full: Micros } | null
   /** How many it suspects itself. */
   suspects: number
-  /** Whether it has given up on a member. If not, it has never heard of those that it does not know. */
-  hasLost: boolean
   score: number
 }
 export interface SuspicionView {

@@ -1,5 +1,6 @@
 import { type Box, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
 import type { Verdict, verdictRows } from './verdicts.ts'
+import { wrap } from './wrap.ts'
 
 /** Each verdict's words, and its sign as a relative path from the middle of a cell of 20 units. */
 const LOOKS: Readonly<Record<Verdict, readonly [words: string, sign: string]>> = {
@@ -23,17 +24,6 @@ const Cells = ({ verdict, moves }: { verdict: Verdict; moves: readonly string[] 
   </g>
 )
 
-function legendOf(verdicts: readonly Verdict[], width: number) {
-  let [end, line] = [0, 0]
-  return verdicts.map((verdict) => {
-    const own = textWidth(LOOKS[verdict][0], 14, 400) + 22
-    if (end + own > width) [end, line] = [0, line + 1]
-    const x = end
-    end += own + 12
-    return { verdict, x, line }
-  })
-}
-
 /** Who seems alive: a row for each server's member table. */
 export const Matrix = memoByValue(function Matrix(props: {
   rows: ReturnType<typeof verdictRows>
@@ -46,7 +36,7 @@ export const Matrix = memoByValue(function Matrix(props: {
       cells.flatMap((cell, j) => (cell === verdict && i !== j ? `M${20 * j + 10} ${20 * i + 10}` : [])),
     )
   const shown = VERDICTS.filter((verdict, i) => (i < 4 && box.width > 380) || movesOf(verdict).length > 0)
-  const legend = legendOf(shown, box.width)
+  const legend = wrap(shown, (verdict) => textWidth(LOOKS[verdict][0], 14, 400) + 22, box.width, 12)
   const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
   const cell = Math.min(46, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
   const side = cell * rows.length
@@ -85,7 +75,7 @@ export const Matrix = memoByValue(function Matrix(props: {
           <Cells key={verdict} verdict={verdict} moves={movesOf(verdict)} />
         ))}
       </g>
-      {legend.map(({ verdict, ...at }) => (
+      {legend.map(({ entry: verdict, ...at }) => (
         <g key={verdict} transform={`translate(${box.x + at.x} ${y + side + 6 + LINE * (at.line + 0.5)})`}>
           <Cells verdict={verdict} moves={['M9 0']} />
           <Label text={LOOKS[verdict][0]} anchor="start" x={22} size={14} />

@@ -9,6 +9,7 @@ import { type Axis, axisOf, xOfColumn, xOfLearner } from './axis.ts'
 import { Curve } from './Curve.tsx'
 import { type NumberRow, Numbers } from './Numbers.tsx'
 import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
+import { wrap } from './wrap.ts'
 
 const LINE = 19
 const DASHES = ['6 5', '1 5', '10 4 1 4']
@@ -53,14 +54,16 @@ function planOf(props: Props) {
   const rows = isTiny ? [known] : [known, ...before, ...(isBrief ? [] : calls)]
   const keys = isTiny
     ? []
-    : keyLines(
+    : wrap(
         [
           ...(earlier.length > 0 ? [{ name: record.name, color: 'currentColor', dash: '' }, ...earlier] : []),
           ...(hasTree && record.learners.some((one) => one.byAntiEntropy)
             ? [antiEntropyKey(box.width > 400 && !isLow)]
             : []),
         ],
+        ({ name }) => textWidth(name, 14, 600) + 25,
         box.width,
+        14,
       )
   const [top, bottom] = [box.y + LINE + 4, box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)]
   const foot = bottom - LINE * rows.length - 4
@@ -121,7 +124,7 @@ export function Tellings(props: Props) {
         left={box.x}
         last={columns.length - 1}
       />
-      {keys.map(({ name, color, dash, x, line }) => (
+      {keys.map(({ entry: { name, color, dash }, x, line }) => (
         <g
           key={name}
           className="gossip-curve"
@@ -141,18 +144,6 @@ const antiEntropyKey = (isRoomy: boolean) => ({
   color: 'var(--ok)',
   dash: '3 5',
 })
-
-/** The legend's entries, wrapped into lines. */
-function keyLines(keys: readonly ReturnType<typeof antiEntropyKey>[], width: number) {
-  let [end, line] = [0, 0]
-  return keys.map((key) => {
-    const own = textWidth(key.name, 14, 600) + 25
-    if (end > 0 && end + own > width) [end, line] = [0, line + 1]
-    const x = end
-    end += own + 14
-    return { ...key, x, line }
-  })
-}
 
 /** The tree of a rival write, and below it that of the newest news. */
 function nodesOf(view: GossipView, record: RecordView, axis: Axis) {

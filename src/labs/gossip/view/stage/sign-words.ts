@@ -154,7 +154,7 @@ function bannerOf(side: SideView, point: Point): Sign {
 
 function beliefOf({ running, dead, doubted, forgotten }: SideView): string[] {
   const s = running === 1 ? 's' : ''
-  if (running === 0) return ['all down']
+  if (running === 0) return ['all stopped']
   if (forgotten > 0)
     return forgotten === dead
       ? [`${running === 1 ? 'has' : 'have'} forgotten\n${plural(dead, 'other')}`, `forgot ${dead}`]
