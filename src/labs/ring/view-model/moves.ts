@@ -9,11 +9,11 @@ export interface Move {
   to: ProcessId
 }
 
-/** The keys whose first owner a change of the ring alters, under both rules. Null where a rule does not apply. */
+/** The keys whose first owner a change of the ring alters under modulo placement. */
 export interface Moves {
   type: 'join' | 'leave' | 'move'
   server: ProcessId
-  onRing: readonly Move[] | null
+  /** Null for a token's move. */
   byRemainder: readonly Move[] | null
 }
 
@@ -24,30 +24,25 @@ export interface TokenDrag {
   to: number
 }
 
-/** The moves of the drag in progress, or else of the latest change. A server still joining is compared with the ring without it. */
-export function movesOf(view: RingLabView, circle: CircleView | null, drag: TokenDrag | null): Moves | null {
-  const isNewcomer =
-    view.change?.type === 'join' &&
-    view.change.server === drag?.server &&
-    view.servers.some(({ id, member }) => id === drag.server && member === 'joining')
-  const dragged = drag && { type: 'move' as const, server: drag.server, circle: view.coming, before: [], after: [] }
-  const change = isNewcomer ? view.change : (dragged ?? view.change)
-  if (change === null) return null
-  const { type, server, circle: former, before, after } = change
-  const under = (owners: (place: number) => (ProcessId | undefined)[]) =>
-    view.keys.flatMap(({ key, place }) => {
-      const [from, to] = owners(place)
-      return from && to && from !== to ? [{ key, from, to }] : []
-    })
-  return {
-    type,
-    server,
-    onRing: former && circle && under((place) => [former, circle].map((one) => view.servers[ownerAt(one, place)]?.id)),
-    byRemainder:
-      type === 'move'
-        ? null
-        : under((place) => [before, after].map((ids) => ids[hashAt(place, view.givenSize) % ids.length])),
-  }
+const movesUnder = ({ keys }: RingLabView, owners: (place: number) => (ProcessId | undefined)[]): Move[] =>
+  keys.flatMap(({ key, place }) => {
+    const [from, to] = owners(place)
+    return from && to && from !== to ? [{ key, from, to }] : []
+  })
+
+export function moduloMoves(view: RingLabView): Moves | null {
+  if (view.change === null) return null
+  const { type, server, before, after } = view.change
+  const owners = (place: number) => [before, after].map((ids) => ids[hashAt(place, view.givenSize) % ids.length])
+  return { type, server, byRemainder: type === 'move' ? null : movesUnder(view, owners) }
+}
+
+/** The moves of the drag in progress. A server still joining is compared with the ring without it. */
+export function dragMoves(view: RingLabView, circle: CircleView, { server }: TokenDrag): Move[] | null {
+  const { change, servers, coming } = view
+  const isJoining = servers.some(({ id, member }) => id === server && member === 'joining')
+  const former = isJoining && change?.type === 'join' && change.server === server ? change.circle : coming
+  return former && movesUnder(view, (place) => [former, circle].map((one) => servers[ownerAt(one, place)]?.id))
 }
 
 /** The circle with one token somewhere else. */

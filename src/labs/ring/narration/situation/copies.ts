@@ -247,7 +247,7 @@ export const aboutFaults: Teller = (now) => {
     }
   const text =
     sides.length === 1 && copies === key.owners.length
-      ? `${fault}, but ${verb(ids, 'has', 'have')} no copy of ${name}.`
+      ? `${fault}, but ${verb(ids, 'does', 'do')} not own ${name}.`
       : sides.length === 1
         ? `${fault}. ${copies} of ${plural(key.owners.length, 'owner')} of ${name} ${copies === 1 ? 'is' : 'are'} up${copies < Math.max(view.needs.r, view.needs.w) ? ', and other servers stand in for the rest' : ', so it can be read and written'}.`
         : able.length === 1

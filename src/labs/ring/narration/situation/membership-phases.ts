@@ -47,7 +47,9 @@ export function membershipPhases(now: Now, { id, moving, keys }: ServerView, typ
   } as const
   const dropped = countCopies(drops, 0)
   const isShared =
-    dropped > (now.view.change?.transfers.length ?? Infinity) && now.view.keys.length === now.view.keyCount
+    droppers.some((one) => one !== id) &&
+    dropped > (now.view.change?.transfers.length ?? Infinity) &&
+    now.view.keys.length === now.view.keyCount
   const isAdded = type === 'join' && now.last !== undefined && begin?.at === now.actedAt
   return arrangedPhases([
     isAdded

@@ -152,7 +152,7 @@ export const aboutAnswer: Teller = (now) => {
   const source = kept === undefined ? `${list(outcome.from)} answered` : 'the unconfirmed write was not undone'
   const read = good(
     `${who(client)} reads ${outcome.values[0] === undefined ? `no value for ${key}` : `${key} = ${clip(outcome.values[0])}`}: ${source}.`,
-    keyOf(now, what.key)?.copies.length
+    outcome.values.length > 0 || keyOf(now, what.key)?.copies.length
       ? [kept, readText(now)].filter(Boolean).join(' ')
       : `No server stores ${key}. Its hash still says which servers to ask.`,
   )

@@ -164,7 +164,8 @@ function aboutPlacement({ view, key }: Now): Situation {
     return calm(`${stranded} of ${plural(keyCount, 'key')} cannot be found: no owner has a copy.`)
   if (layout === 'replicas') return calm('The leader takes all writes, and any replica answers reads.')
   if (layout !== 'ring') return calm('Each key has one copy.')
-  if (n > servers.length) return calm(`N = ${n} needs ${n} servers, and the ring has ${servers.length}.`)
+  const members = servers.filter(({ member }) => member !== 'left').length
+  if (n > members) return calm(`N = ${n} needs ${n} servers, and the ring has ${members}.`)
   if (circle === null) return calm('A key’s server is its hash modulo the number of servers.')
   const next = n === 1 ? 'server' : `${n} servers`
   return key === null
@@ -172,8 +173,11 @@ function aboutPlacement({ view, key }: Now): Situation {
     : calm(whereText(key, view), `A key is stored on the next ${next} clockwise from its hash. ${largestText(view)}`)
 }
 
-const whereText = ({ key, place, owners }: KeyView, { size }: RingLabView): string =>
-  `The key “${clip(key)}” hashes to ${positionOf(place, size)}. Clockwise from there, ${list(owners)} ${verb(owners, 'stores', 'store')} it.`
+function whereText({ key, place, owners, copies }: KeyView, { size }: RingLabView): string {
+  const hasValue = copies.some(({ versions }) => versions.siblings.some(({ value }) => value !== null))
+  const stores = hasValue ? verb(owners, 'stores', 'store') : 'would store'
+  return `The key “${clip(key)}” hashes to ${positionOf(place, size)}. Clockwise from there, ${list(owners)} ${stores} it.`
+}
 
 function largestText({ coming, servers, size }: RingLabView): string {
   const shares = coming === null ? [] : shownShares(coming, servers.length, size)

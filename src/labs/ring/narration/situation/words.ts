@@ -23,7 +23,8 @@ export const verb = (subjects: readonly unknown[], one: string, many: string): s
   subjects.length === 1 ? one : many
 
 /** The user's own words must leave room for the sentence around them. */
-export const clip = (text: string): string => (text.length > 14 ? `${text.slice(0, 13)}…` : text)
+export const clip = (text: string): string =>
+  text.length > 14 ? `${text.slice(0, 13).replace(/\p{Surrogate}$/u, '')}…` : text
 
 /** Keys by name, or their number if the names would fill the headline. */
 export function keysText(keys: readonly { key: string }[]): string {

@@ -189,3 +189,37 @@ it('blames the crashed owners for a failed write, and shows only what counted fo
   expect(view.route?.legs.filter(({ isLate }) => isLate)).toHaveLength(1)
   expect(view.keys.flatMap((key) => quorumsOf(key, view))).toMatchObject([{ type: 'read', values: ['3kg'] }])
 })
+
+it('does not say that a server stores a key that nobody wrote', async () => {
+  const { play } = await market()
+  play({ ...asks('c1', { type: 'get', key: '__proto__' }), inputs: { followed: '__proto__' } })
+  expect(play({ commands: [{ type: 'network', settings: { loss: 0 } }] })).toMatch(/n2 would store it\.$/)
+})
+
+it('shortens a value between its characters', async () => {
+  const { play } = await market()
+  expect(play(asks('c1', { type: 'put', key: 'mango', value: '🥭'.repeat(8) }))).toContain('🥭… is saved')
+})
+
+it('tells a departure that leaves fewer servers than copies', async () => {
+  const { play, player } = await market()
+  for (const move of ['n=4', 'remove-server=n1']) play(move, ms(3000))
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('n1 drops 10 copies')
+  expect(play('w=1')).toBe('N = 4 needs 4 servers, and the ring has 3.')
+})
+
+it('does not deny the leftover copy of a crashed server', async () => {
+  const { play } = await market()
+  play({ commands: [{ type: 'configure', config: { dropMoved: false } }] })
+  for (const move of ['n=4', 'n=3']) play(move)
+  expect(play(order('crash', 'n1'))).toBe('n1 is down, but does not own mango.')
+})
+
+it('explains the read of a key that is not among those in view', async () => {
+  const { play, player } = await market()
+  const keys = Array.from({ length: 210 }, (_, i) => `k${i}`)
+  play({ commands: keys.flatMap((key) => asks('c1', { type: 'put', key, value: 'v' }).commands ?? []) })
+  const shown = new Set(player.look<RingLabView>().view.keys.map(({ key }) => key))
+  expect(play(asks('c1', { type: 'get', key: keys.find((key) => !shown.has(key)) }))).toContain('= v')
+  expect(player.look().situation.why).toMatch(/^Every server knows the ring/)
+})

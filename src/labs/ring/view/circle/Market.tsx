@@ -25,7 +25,6 @@ interface AroundProps {
   layout: Market
   view: RingLabView
   world: WorldView
-
   focus: Focus | null
   moves: Moves | null
 }
@@ -52,7 +51,7 @@ export function Around({ layout, view, world, focus, moves }: AroundProps) {
                 <MovesList {...{ box, moves }} total={view.keys.length} />
               ) : focus !== null && view.n === 1 ? (
                 <RemainderList {...{ box, view, focus }} />
-              ) : focus !== null && view.n > 1 ? (
+              ) : focus !== null ? (
                 <CopiesList {...{ box, view, focus }} />
               ) : (
                 <SharesList {...{ box, view }} />

@@ -25,7 +25,7 @@ import { lookOf } from '../stage/messages.ts'
 import { Robot } from '../stage/Robot.tsx'
 import { Key, Plate } from './Key.tsx'
 import { Around, Backdrop } from './Market.tsx'
-import { type Move, type Moves, movesOf } from '../../view-model/moves.ts'
+import { type Move, type Moves, moduloMoves } from '../../view-model/moves.ts'
 import { least, type Market, marketIn } from './layout.ts'
 
 interface StallsLayout extends Market {
@@ -38,7 +38,7 @@ const useColors = () => (useShows('shard-colours', false) ? shardColor : ownerCo
 /** Under modulo placement there is no ring. Each server has a stall for the keys with its remainder. */
 export function Stalls(props: LabProps<RingLabView>) {
   const { view, world } = props
-  const moves = useShows('moves') ? movesOf(view, null, null) : null
+  const moves = useShows('moves') ? moduloMoves(view) : null
   const followed = useFollowed()
   const focus = moves === null ? focusOf(view, world, followed) : null
   const hasClients = useShows('clients')

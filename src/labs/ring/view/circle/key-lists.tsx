@@ -82,13 +82,7 @@ export function MovesList({ box, moves, total }: { box: Box; moves: Moves; total
   return (
     <>
       <Heading box={box} text={`${moves.server} ${moves.type}s`} />
-      <Count
-        rule="by remainder (modulo)"
-        moved={moves.byRemainder ?? []}
-        color="var(--warn)"
-        total={total}
-        box={below(box)}
-      />
+      <Count moved={moves.byRemainder ?? []} total={total} box={below(box)} />
     </>
   )
 }
@@ -102,8 +96,8 @@ function Bar({ box, share, color }: { box: Box; share: number; color: string }) 
   )
 }
 
-function Count(props: { rule: string; moved: readonly Move[]; color: string; total: number; box: Box }) {
-  const { rule, moved, color, total, box } = props
+function Count({ moved, total, box }: { moved: readonly Move[]; total: number; box: Box }) {
+  const color = 'var(--warn)'
   const { x } = middleOf(box)
   const room = Math.min(box.height - 60, 110)
   const top = box.y + (box.height - room - 60) / 2
@@ -111,8 +105,15 @@ function Count(props: { rule: string; moved: readonly Move[]; color: string; tot
   const across = Math.ceil(moved.length / rows)
   const size = Math.min(42, room / rows, (box.width - 8) / across)
   return (
-    <g data-rule={rule}>
-      <Label text={[rule, 'by remainder']} x={x} y={top + 11} width={box.width} size={17} least={14} />
+    <g>
+      <Label
+        text={['by remainder (modulo)', 'by remainder']}
+        x={x}
+        y={top + 11}
+        width={box.width}
+        size={17}
+        least={14}
+      />
       <Label
         text={`${moved.length} of ${total} move`}
         x={x}

@@ -13,7 +13,6 @@ export interface Market extends Layout {
   /** The client's words beside the stalls. Above the client, they would cover the first one. */
   aside: Box
   settings: Point & { width: number; size: number }
-
   /** Whether the client and the board take turns in one place. */
   sharesBoard: boolean
 }
@@ -35,11 +34,9 @@ function narrowMarket({ width, height }: Room): Grounds {
     area,
     board,
     stand: { x: 44, y: height - 30, size: 80, speech },
-
     street: { ...area, x: 4, width: width - 8 },
     aside: speech,
     settings: { x: 6, y: 12, width: 110, size: 13 },
-
     sharesBoard: true,
   }
 }
@@ -56,11 +53,9 @@ function wideMarket({ width, height }: Room): Grounds {
     area: from(0),
     board,
     stand,
-
     street: from(140),
     aside: { x: stand.x + 48, y: height - 96, width: 170, height: 58 },
     settings: { x: 16, y: 24, width: 260, size: 17 },
-
     sharesBoard: false,
   }
 }

@@ -8,7 +8,7 @@ import type { Dropped } from '../../protocol/state.ts'
 import { tokenAt } from '../../view-model/circle-view.ts'
 import { isKey } from '../../view-model/draft.ts'
 import { isBurst, isBusy, keyOnStage, lossOf } from '../../view-model/focus.ts'
-import { type Move, movesOf, type TokenDrag, withToken } from '../../view-model/moves.ts'
+import { type Move, dragMoves, type TokenDrag, withToken } from '../../view-model/moves.ts'
 import { MOST_NUMBERED, notedShares, plainShares, shownShares } from '../../view-model/shares.ts'
 import { keysByHash } from '../../view-model/table/excerpt.ts'
 import { type Quorum, quorumsOf } from '../../view-model/table/quorums.ts'
@@ -55,7 +55,7 @@ export function useSubject({ view: whole, world, guide }: LabProps<RingLabView>,
   const isNews =
     useIsChangeNewer(whole, picked) && hasMoves && hovered === null && drag === null && (isMoving || !isTroubled)
   const view = isNews ? whole : { ...whole, change: null }
-  const dragged = drag && hasMoves ? (movesOf(whole, circle, drag)?.onRing ?? null) : null
+  const dragged = drag && hasMoves ? dragMoves(whole, circle, drag) : null
   const name = hovered ?? picked
   const hasChosen = hasKeys && view.change === null && drag === null && (isFollowing || name !== null)
   const chosen = hasChosen ? (unwrittenKey(view, config, name) ?? keyOnStage(view, world, name)) : null
