@@ -12,8 +12,8 @@ import { hueOf, withUnit } from '../answers.ts'
 import { useSides } from '../sides-state.ts'
 import type { Situation } from '../use-situation.ts'
 import { Clients } from './Clients.tsx'
-import { Ballots, Cables, Fog, Stuck, Tally, Wall } from './Network.tsx'
-import { rowOf, seat, type Seating, type Sizes } from './seating.ts'
+import { Ballots, Cables, Fog, Stuck, Tally } from './Network.tsx'
+import { gapOf, rowOf, seat, type Seating, type Sizes } from './seating.ts'
 import { Shop } from './Shop.tsx'
 import { ValueTag } from './ValueTag.tsx'
 import { Verdict } from './Verdict.tsx'
@@ -61,18 +61,20 @@ const nearMessage: LookOf = (flight, layout) => {
 export function Cluster({ name, side, isSlim, replicas, situation, ...props }: ClusterProps) {
   const { network, key, via } = situation
   const [servers, apart] = [situation.servers.join(' '), situation.apart.join(' ')]
+  const isSplit = network === 'split'
   const layout = useCallback(
-    (room: Room) => seat(room, { servers: servers.split(' '), apart: apart.split(' ').filter(Boolean), isSlim }),
-    [servers, apart, isSlim],
+    (room: Room) => {
+      const seating = seat(room, { servers: servers.split(' '), apart: apart.split(' ').filter(Boolean), isSlim })
+      return isSplit ? { ...seating, gaps: [gapOf(seating)] } : seating
+    },
+    [servers, apart, isSlim, isSplit],
   )
   const isTimed = useShows('times', false)
   // A story does not explain leaders, unless both stores have them or it times a write.
   const showsLeader = useSides((s) => s.plan?.question === undefined) || props.comparesLeaders || isTimed
 
-  const isSplit = network === 'split'
   const breaches = (useShows('verdicts') && situation.breaches?.[side]) || null
   const isBlind = !useShows('far-side') && isSplit
-  const heal = () => props.dispatch({ type: 'mend', links: props.world.cuts })
   const under = ({ sizes, row }: Seating) => (
     <>
       <Shop {...{ side, name, sizes }} rule={replicas.rule} hasVerdict={breaches !== null} />
@@ -86,7 +88,6 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
       message={isBlind ? nearMessage : message}
       label={name}
       mostPills={isSlim ? 2 : 6}
-      cuts={isSplit ? 'own' : 'drawn'}
       island={noIsland}
     >
       {({ row, sizes }) => (
@@ -95,7 +96,6 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
             {sizes.left > 0 && breaches !== null && <Verdict {...{ name, breaches, sizes }} {...tenseOf(situation)} />}
           </StagePart>
           {isBlind && <Fog sizes={sizes} />}
-          {isSplit && <Wall sizes={sizes} onHeal={heal} />}
           {sizes.left > 0 && !isBlind && <Reach {...{ row, sizes, replicas, situation }} world={props.world} />}
           {row.slice(0, isBlind ? situation.apart.length : undefined).map(({ id }) => (
             <Replica

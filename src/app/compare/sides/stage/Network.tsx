@@ -1,13 +1,10 @@
 import type { Replicas } from '../../../../ui/lab-view.ts'
-import { Mark } from '../../../../ui/stage/Mark.tsx'
 import { memoByValue } from '../../../../ui/stage/memo-by-value.ts'
 import { Pill, pillWidth } from '../../../../ui/stage/scene/shapes.tsx'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
 import { clientPlace, type Seating, type Sizes } from './seating.ts'
 
 type Row = Pick<Seating, 'row' | 'sizes'>
-
-const halfWall = ({ size }: Sizes): number => Math.max(5, size * 0.16)
 
 /** One cable above all servers, with a cord down to each, and each client's way to the nearest server. */
 export const Cables = memoByValue(function Cables({ row, sizes }: Row) {
@@ -28,35 +25,6 @@ export const Cables = memoByValue(function Cables({ row, sizes }: Row) {
   )
 })
 
-/** The cut, as a brick wall. A press on it heals the network. */
-export function Wall({ sizes, onHeal }: Pick<Seating, 'sizes'> & { onHeal(): void }) {
-  const { gap, floor, size, font, left, rail, shelf } = sizes
-  const [half, course] = [halfWall(sizes), Math.max(9, size * 0.15)]
-  const top = rail - (left === 0 ? 12 : font * 1.1)
-  const joints = Array.from({ length: Math.ceil((floor + 6 - top) / course) }, (_, i) => {
-    const y = floor + 6 - i * course
-    return `M${-half} ${y}h${2 * half}M${(i % 2 === 0 ? -half : half) / 3} ${y}V${Math.max(top, y - course)}`
-  })
-  return (
-    <Mark id="cut" label="Heal the network cut" className="sides-wall" at={{ x: gap, y: 0 }} onPress={onHeal}>
-      <ellipse className="sides-shade" cy={floor + 6} rx={half * 1.6} ry={5} />
-      <rect x={-half} y={top} width={2 * half} height={floor + 6 - top} />
-      <path className="sides-mortar" d={joints.join('')} />
-      <path className="sides-shade" d={`M${half * 0.55} ${top}H${half}V${floor + 6}H${half * 0.55}z`} />
-      <rect x={-half - 4} y={top - 5} width={2 * half + 8} height={8} rx={2} />
-      {left > 0 && (
-        <text
-          className="sides-name mid"
-          y={floor + 6 + shelf / 2 + font * 0.25}
-          style={{ fontSize: font, fill: 'var(--bad)' }}
-        >
-          Cut
-        </text>
-      )}
-    </Mark>
-  )
-}
-
 /** Covers the far side of the cut, of which the cut-off servers know nothing. */
 export function Fog({ sizes: { gap, width, floor, shelf, size, left } }: Pick<Seating, 'sizes'>) {
   const top = left === 0 ? floor - size * 1.6 : 0
@@ -75,11 +43,7 @@ export function Fog({ sizes: { gap, width, floor, shelf, size, left } }: Pick<Se
 export function Stuck({ sizes, text, color }: { sizes: Sizes; text: string; color: string }) {
   const { gap, rail, font } = sizes
   return (
-    <g
-      className="sides-stuck"
-      transform={`translate(${gap + halfWall(sizes)} ${rail}) scale(${font / 15})`}
-      aria-hidden="true"
-    >
+    <g className="sides-stuck" transform={`translate(${gap + 6} ${rail}) scale(${font / 15})`} aria-hidden="true">
       <circle cx={15} r={11} />
       <path d="M11-4l8 8m0-8l-8 8" />
       <Pill x={30 + pillWidth(text, 15) / 2} {...{ text, color }} />

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kernel/types.ts'
 import { between, clamp, distance, type Point } from '../../../../ui/stage/geometry.ts'
-import type { Layout, Room, Route, Spot } from '../../../../ui/stage/scene/layout.ts'
+import type { Gap, Layout, Room, Route, Spot } from '../../../../ui/stage/scene/layout.ts'
 
 /** The measures of one store's picture. */
 export interface Sizes {
@@ -91,6 +91,13 @@ export function seat(
   const area = { x: 0, y: top, width, height: floor + shelf - top }
   return { spots, ...routesOf(sizes, row, apart), sizes, row, area, cutsAcross: true }
 }
+
+/** Where the wall stands. On a narrow stage the shelf has no room for its label. */
+export const gapOf = ({ row, sizes: { gap, left, rail, floor, shelf } }: Seating): Gap => ({
+  at: { x: gap, y: left > 0 ? floor + shelf / 2 : rail },
+  left: row.flatMap(({ id, x }) => (x < gap ? id : [])),
+  right: row.flatMap(({ id, x }) => (x > gap ? id : [])),
+})
 
 /** Messages follow the cable, which a client reaches at the server next to it. To that server they go along the floor. */
 function routesOf(sizes: Sizes, row: Seating['row'], apart: readonly ProcessId[]) {
