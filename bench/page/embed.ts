@@ -9,7 +9,7 @@ const WATCH_MS = 10_000
 
 /** All ten in sight at once, in two rows: nothing of what spares those out of sight helps. */
 const TEN = `<!doctype html><html lang="en"><title>Ten</title>
-<style>body { display: grid; grid-template-columns: repeat(5, 1fr); gap: 8px; margin: 8px }</style>
+<style>body { display: grid; grid-template-columns: repeat(5, 1fr); gap: 8px; margin: 8px } netsplit-lab { height: 234px }</style>
 <script type="module" src="./netsplit-embed.js"></script>
 ${'<netsplit-lab scenario="raft/leader-crash"></netsplit-lab>'.repeat(LABS)}`
 
