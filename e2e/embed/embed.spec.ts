@@ -20,7 +20,7 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
   await page.setViewportSize({ width: 1024, height: 700 })
   await page.goto(`${place.url}plain/index.html`)
   const inside = page.locator('#lab').frameLocator('iframe')
-  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers, no leader')
+  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers elect a leader')
   // What is off the screen has not been asked for.
   expect(page.workers()).toHaveLength(1)
 
@@ -32,7 +32,7 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
   await page.getByRole('button', { name: 'Crash n1' }).click()
   await expect(inside.locator('[data-server="n1"]')).toHaveAccessibleName(/down/)
   await page.getByRole('button', { name: 'Back' }).click()
-  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers, no leader')
+  await expect(inside.getByRole('region', { name: 'Caption' })).toContainText('Five servers elect a leader')
 
   await page.evaluate('document.querySelector("#lab").play()')
   // The focus goes into the lab, and with it the keys.

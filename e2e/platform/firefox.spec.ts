@@ -60,7 +60,7 @@ test.describe('in Firefox', () => {
     const place = await serveFolder(`${root}dist-examples`, '/')
     await page.goto(`${place.url}plain/index.html`)
     const caption = page.locator('#lab').frameLocator('iframe').getByRole('region', { name: 'Caption' })
-    await expect(caption).toContainText('Five servers, no leader')
+    await expect(caption).toContainText('Five servers elect a leader')
     await page.getByRole('button', { name: 'Next step' }).click()
     await expect(caption).toContainText('A leader takes writes')
     await leave(lab)
