@@ -41,6 +41,12 @@ async function sendToFirstBeat(): Promise<boolean> {
   return isStuck
 }
 
+/** The reader has left the story, and no script will pause the run. */
+function playsFreely(): boolean {
+  const { detour, playing, script, fired } = useStore.getState()
+  return detour !== null && playing && fired.length >= script.length
+}
+
 /** The beat on screen, once playback has come to it. Null in a free run. */
 export async function beat(): Promise<ShownBeat | null> {
   if (leadNow() === null && !(await isLed())) return null
@@ -57,6 +63,7 @@ export async function beat(): Promise<ShownBeat | null> {
     if (leadNow()?.isSettled !== true) since = performance.now()
     if (!leadNow()?.isStory || leadNow()?.isPlaying || client.waiting) movedAt = performance.now()
     else if (performance.now() > movedAt + PAUSED_MS) break
+    if (playsFreely() && since > began + PAUSED_MS) return null
     isSent ||= await sendToFirstBeat()
     if (since > began + LIMIT_MS) throw new Error(`no beat came within ${LIMIT_MS / 1000} s`)
     await painted()
