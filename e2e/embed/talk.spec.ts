@@ -1,4 +1,4 @@
-import { copyFileSync, statSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { pageReady } from '../../src/playwright/page-ready.ts'
@@ -154,7 +154,37 @@ test('a story’s file presents by double click, and is the template of the next
   await present()
   await lab.server('n3').press('c')
   await expect(button(page, 'Back to the story')).toBeVisible()
+  expect(await step()).toBeUndefined()
   await page.keyboard.press('PageUp')
   await expect(lab.server('n3')).toHaveAttribute('data-status', 'up')
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
 })
+
+for (const name of ['gossip-scenario', 'raft-lesson'])
+  test(`the file of the old link ${name} holds that run, from its first step`, async ({ lab, page }) => {
+    const saved = readFileSync(`${root}src/files/saved-runs/saved/d7e1d8a/links.json`, 'utf8')
+    const { link } = JSON.parse(saved).find((one: { name: string }) => one.name === name)
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await page.goto(`/${link.slice(link.indexOf('#'))}`)
+    await pageReady(page)
+    const { atMs } = await lab.advance(1)
+    const fingerprint = await lab.fingerprint()
+    await button(page, 'Share').click()
+    const file = await download(page, 'HTML file')
+    await download(page, 'Script for decks')
+    const code = await page.getByRole('textbox', { name: 'Slide code' }).inputValue()
+    await page.goto(pathToFileURL(file).href)
+    await pageReady(page)
+    await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
+    expect((await lab.state()).atMs).toBeLessThan(atMs)
+    await lab.seek(atMs)
+    expect(await lab.fingerprint()).toBe(fingerprint)
+
+    await page.goto(writeDeck([code]))
+    const element = page.locator('netsplit-lab')
+    await waitingAt(element, 1)
+    await page.keyboard.press('PageDown')
+    await waitingAt(element, 2)
+    await page.keyboard.press('PageUp')
+    await waitingAt(element, 1)
+  })

@@ -50,6 +50,7 @@ export async function openRunOf(query: URLSearchParams, fragment: string, compla
   const { beat = 0 } = entryNow()
   const isOwn = isLessonLink(fragment) && (await openFragment(fragment))
   if (isRunLink(fragment) && (await openFragment(fragment))) {
+    if (query.has('rewind') && !query.has('embed')) await (await import('../open/open-step.ts')).rewindLink()
     if (query.has('present')) actions.setPresenting('on')
     return
   }

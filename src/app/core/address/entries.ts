@@ -21,7 +21,7 @@ export type PageName = keyof typeof PAGES
 export const DEFAULT_LAB = 'raft'
 
 const OF_PAGE = new RegExp(`^((${Object.values(PAGES).join('|')}|gallery)(=|$)|calc\\.)`)
-const OF_PLACE = new RegExp(`^(${PLACE_PARAMETERS.join('|')}|step|present|recording)(=|$)`)
+const OF_PLACE = new RegExp(`^(${PLACE_PARAMETERS.join('|')}|step|rewind|present|recording)(=|$)`)
 
 const partsOf = (search: string): string[] => search.slice(1).split('&').filter(Boolean)
 const searchOf = (parts: readonly string[]): string => parts.filter(Boolean).join('&').replace(/^./, '?$&')

@@ -10,7 +10,7 @@ const PARAMETERS: readonly string[] = [
   ...PLACE_PARAMETERS,
   ...Object.values(PAGES),
   ...'step paused present notes theme size tools gallery dev live recording'.split(' '),
-  ...'embed allow card controls inside slides stepwise still'.split(' '),
+  ...'embed allow card controls inside rewind slides stepwise still'.split(' '),
 ]
 
 const SCENARIOS = scenarios.map(({ id }) => id)

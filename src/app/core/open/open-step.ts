@@ -1,6 +1,7 @@
 import { stepWithWords } from '../../../files/scenario/steps.ts'
 import { actions } from '../actions.ts'
 import { goToStep, stepCount, stepWithin } from '../lesson/steps.ts'
+import { hush } from '../notices.ts'
 import { useStore } from '../store.ts'
 import { openNamed } from './open-scenario.ts'
 import { player } from '../time/playback.ts'
@@ -28,6 +29,12 @@ export async function openStep(
 export async function openBeat(index: number): Promise<void> {
   const { steps, seek } = await lessonSteps()
   if (index < steps) await seek(index)
+}
+
+/** Leaves a shared moment, and the notice about it, for the first step of its scenario. */
+export async function rewindLink(): Promise<void> {
+  hush('plain')
+  await openBeat(0)
 }
 
 /** Opens a built-in lesson at its first beat after the story that it begins with. */

@@ -1,21 +1,20 @@
 import { hasNotes, type LessonFile, writeLessonLink } from '../../../files/saved-runs/lesson-link.ts'
 import { sharedSides } from '../../compare/sides/share-sides.ts'
 import type { SidesPlan } from '../../compare/sides/sides-state.ts'
-import { chosenServer } from '../../core/chosen-server.ts'
 import { labIds } from '../../core/open/catalogue.ts'
 import type { PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import type { HtmlSubject } from '../../share/html-file/HtmlPart.tsx'
 import { fileOf } from '../../teach/maker/draft.ts'
 import { isPlayedByHand, playedDraft } from '../../teach/maker/played-draft.ts'
+import { scenarioToOpen, serverToOpen } from './html-opening.ts'
 
 /** The story or lesson on screen, or else the user's actions, or else the moment that `address` opens. */
 export function htmlSubject(address: string): HtmlSubject {
   const state = useStore.getState()
-  const { lab, scenario, detour, run } = state
+  const { lab, scenario } = state
   const id = lab?.engine.id ?? ''
-  // The file may begin before a server has joined.
-  const inside = run?.setup.processes.find((one) => one.id === chosenServer(state)?.server)?.id
+  const inside = serverToOpen(state)
   const own = (says: string, link: () => Promise<string>): HtmlSubject => ({
     name: [id, 'run'],
     says,
@@ -23,13 +22,13 @@ export function htmlSubject(address: string): HtmlSubject {
     content: async () => ({ query: { theme: state.theme, ...(inside && { inside }) }, link: await link() }),
   })
   if (!scenario?.steps.length && isPlayedByHand(state)) return own('Each click plays one of your actions.', playedLink)
-  const hasStorySetup = JSON.stringify(detour?.run.setup) === JSON.stringify(run?.setup)
-  const told = scenario ?? (hasStorySetup ? detour?.scenario : undefined)
-  if (told && (told.id || told.source)) {
-    // A scenario that came in a link has no source, but may have another seed.
-    const seed = told.runs === undefined ? run?.setup.seed : undefined
-    return toldSubject({ ...told, seed }, [id, told.title], [id, ...labsOf(told)])
-  }
+  const told = scenarioToOpen(state)
+  if (told) return toldSubject(told, [id, told.title], [id, ...labsOf(told)])
+  if (scenario?.id)
+    return {
+      ...toldSubject(scenario, [id, scenario.title], [id, ...labsOf(scenario)]),
+      content: async () => ({ query: { theme: state.theme, rewind: '' }, link: linkIn(address) }),
+    }
   return own('This run, waiting at this moment.', async () => linkIn(address))
 }
 
@@ -46,14 +45,12 @@ export function sidesSubject(plan: SidesPlan): HtmlSubject {
 }
 
 function toldSubject(
-  told: { id: string; source?: LessonFile | undefined; seed?: number | undefined },
+  { id, source }: { id: string; source?: LessonFile | undefined },
   name: readonly string[],
   labs: readonly string[],
 ): HtmlSubject {
-  const { id, source } = told
-  const seed = source?.seed ?? told.seed
   const file = id === '' ? source : undefined
-  const named = { scenario: id, ...(seed !== undefined && { seed: String(seed) }) }
+  const named = { scenario: id, ...(source?.seed !== undefined && { seed: String(source.seed) }) }
   return {
     name,
     says: `All steps from the first${file && hasNotes(file) ? ', with your speaker notes' : ''}.`,

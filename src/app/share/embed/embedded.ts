@@ -43,8 +43,9 @@ async function begin(query: URLSearchParams, firstFrame: Promise<void>): Promise
   const { hash } = location
   const problem = await Promise.race([firstFrame.then(() => null), nothingOpens()])
   if (problem !== null) return problem
-  const [step, inside] = [query.get('step'), query.get('inside')]
-  const isShared = IS_STEPWISE && (await isRun(hash))
+  const rewinds = query.has('rewind')
+  const [step, inside] = [query.get('step') ?? (rewinds ? '1' : null), query.get('inside')]
+  const isShared = IS_STEPWISE && !rewinds && (await isRun(hash))
   const hold = async (): Promise<void> => {
     await lastFrame()
     lookInside(inside)
