@@ -3,7 +3,7 @@ import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 import { Lab } from '../../src/playwright/index.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
-import { openDeck } from './reveal-deck.ts'
+import { openDeck, waitingAt } from './reveal-deck.ts'
 
 const LABS = [
   { id: 'raft', crash: 'n3', stories: ['intro'] },
@@ -48,6 +48,31 @@ for (const [i, { name, width, leastPx, open }] of PLACES.entries())
       }
     })
   }
+
+test('a lab that is alone on a slide of Marp fills it, with words of 20 px', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  const body = `<!doctype html><meta charset="utf-8"><body style="margin: 0">
+    <svg data-marpit-svg viewBox="0 0 1280 720"><foreignObject width="1280" height="720">
+    <section style="position: relative; height: 560px; padding: 80px">
+    <p><script src="netsplit-embed.classic.js"></script><netsplit-lab scenario="raft/intro" step="5" clicker></netsplit-lab></p>
+    </section></foreignObject></svg>`
+  await page.route('**/marp.html', (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto('/marp.html')
+  await waitingAt(page.locator('netsplit-lab'), 5)
+  const frame = await embedded(page)
+  expect((await page.locator('iframe').boundingBox())?.width).toBeCloseTo(1024, 0)
+  expect(await findingsOf(frame, 20 / (await zoomOf(frame)))).toEqual([])
+})
+
+test('the CAP comparison keeps its clients on a slide', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await openDeck(page, ['<netsplit-lab scenario="cap/intro" step="4" clicker></netsplit-lab>'])
+  await waitingAt(page.locator('netsplit-lab'), 4)
+  const frame = await embedded(page)
+  const client = frame.locator('.sides-picture').getByRole('group', { name: 'The careful store answers' })
+  await expect(client).toContainText('No answer')
+  expect(await findingsOf(frame, 20 / (await zoomOf(frame)))).toEqual([])
+})
 
 test('choosing a client in a presentation leaves the clicker its B', async ({ lab, page }) => {
   await presented(lab, 'raft')

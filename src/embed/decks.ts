@@ -44,6 +44,23 @@ export const toolOf = (lab: Element): Tool | undefined => TOOLS.find(({ slide })
 
 export const slideOf = (element: Element | null): Element | null => element?.closest(ofAll('slide')) ?? null
 
+/** A lab's text is sized for a slide that is this wide. */
+const SLIDE_WIDTH = 1000
+
+/** The factor that keeps a lab's text as large on Marp's wider slides. */
+export const zoomOf = (lab: Element): number =>
+  Math.max(1, (lab.closest<SVGSVGElement>('svg[data-marpit-svg]')?.viewBox.baseVal?.width ?? 0) / SLIDE_WIDTH)
+
+/** Whether a slide shows nothing but this lab. */
+export function isAloneOnSlide(lab: Element): boolean {
+  const parent = lab.parentElement
+  if (parent === null) return false
+  const isShown = (node: Node) =>
+    node instanceof Element ? !node.matches('script, style, br') : node instanceof Text && node.data.trim() !== ''
+  const hasNeighbour = [...parent.childNodes].some((node) => node !== lab && isShown(node))
+  return !hasNeighbour && (parent.matches('section, .slidev-layout') || (parent.matches('p') && isAloneOnSlide(parent)))
+}
+
 export const currentSlide = (): Element | null => document.querySelector(ofAll('current'))
 
 export const isDeckCovered = (): boolean => document.querySelector(ofAll('covered')) !== null

@@ -4,7 +4,16 @@ import { plays } from './pace.ts'
 import { watchPresence, whyNotHere } from './presence.ts'
 import type { LabKey, LabState, LabVerdict, Request, LabMessage } from './protocol.ts'
 import { followClicker, leaveClicker } from './clicker.ts'
-import { awaitPreview, awaitsPaper, isPreviewAddress, isPrintAddress, isPrinted, toolOf } from './decks.ts'
+import {
+  awaitPreview,
+  awaitsPaper,
+  isAloneOnSlide,
+  isPreviewAddress,
+  isPrintAddress,
+  isPrinted,
+  toolOf,
+  zoomOf,
+} from './decks.ts'
 import { isDocumentRead, pageFor } from './home.ts'
 import { hasClicker, isInBareReveal, isInDeck, keysOf, pressOnPage } from './keys.ts'
 import { Walk } from './walk.ts'
@@ -185,9 +194,11 @@ export class NetsplitLab extends Base {
     const why = whyNotHere()
     if (why !== null) return this.#fail(why)
     if (isSizedByPage(this)) this.toggleAttribute('data-netsplit-sized', true)
+    this.toggleAttribute('data-netsplit-alone', hasClicker(this) && isAloneOnSlide(this))
     const frame = document.createElement('iframe')
     frame.title = this.#label()
     frame.allow = 'fullscreen'
+    if (hasClicker(this)) frame.style.setProperty('--zoom', String(zoomOf(this)))
     this.#frame = frame
     this.#link = new LabLink(frame, (told) => this.#hear(told))
     watchPresence(frame, this.#link, (why) => this.#fail(why, true))

@@ -4,6 +4,9 @@
  */
 const IN_A_COLUMN = ':not([size="slide"], [size="projector"], [clicker], [style*="height"], [data-netsplit-sized])'
 
+/** These tools' slides are low, so text of 20 px needs all of one. */
+const FILLS_SLIDE = ':is([data-netsplit-deck="marp"], [data-netsplit-deck="slidev"])[data-netsplit-alone]:not([style])'
+
 /** Whether a stylesheet has overruled the spacer. The width then follows the height, at 16 / 10. */
 export function isSizedByPage(lab: HTMLElement): boolean {
   const [height, spacer] = [lab.clientHeight, Number.parseFloat(getComputedStyle(lab, '::before').paddingTop)]
@@ -18,9 +21,12 @@ export function styles(): CSSStyleSheet {
   sheet = new CSSStyleSheet()
   sheet.replaceSync(`
     :host { display: block; position: relative; box-sizing: border-box; aspect-ratio: 16 / 10; max-width: 100%; min-width: min(320px, 100%); min-height: 240px; overflow: hidden; }
-    :host([data-netsplit-deck="reveal"]) { width: 100%; aspect-ratio: 16 / 9; }
+    :host([data-netsplit-deck="reveal"]) { width: 100%; }
+    :host([data-netsplit-deck="reveal"]:not([style])) { max-height: calc(var(--slide-height) - 100px); }
     :host([data-netsplit-deck="slidev"]) { width: 100%; aspect-ratio: 2; }
     :host([data-netsplit-deck="marp"]) { width: 100%; aspect-ratio: 9 / 4; }
+    :host(${FILLS_SLIDE}) { position: absolute; inset: 0; height: 100%; }
+    :host(${FILLS_SLIDE}) iframe { width: calc(100% / var(--zoom, 1)); height: calc(100% / var(--zoom, 1)); scale: var(--zoom, 1); transform-origin: 0 0; }
     :host(${IN_A_COLUMN}) { aspect-ratio: auto; }
     :host(${IN_A_COLUMN})::before { content: ""; display: block; padding-top: max(62.5%, clamp(600px, 720px + 3 * (640px - 100%), 720px)); }
     :host([hidden]) { display: none; }

@@ -12,10 +12,12 @@ export const presentingScale = (): number => (scale ??= measure())
 /** A 1024 × 768 projector enlarges a reveal.js slide a little, so this gives 20 px there. */
 const ON_SLIDE = 1.4
 
+export const isOnSlide = (): boolean => document.documentElement.hasAttribute('data-slide')
+
 /** Raises a stage's scale until its smallest text has 20 px in a hall. A scene still shrinks where it needs more room. */
 export function hallScale(usual: number, isPresented: boolean): number {
   if (isPresented) return usual > 1 ? Math.max(usual, AT_720P) : usual
-  return document.documentElement.hasAttribute('data-slide') ? ON_SLIDE : usual
+  return isOnSlide() ? ON_SLIDE : usual
 }
 
 export function onResize(listener: () => void): () => void {

@@ -7,6 +7,7 @@ import { AnswersContext } from '../../../../ui/stage/answers.ts'
 import { StageChoiceContext } from '../../../../ui/stage/parts.tsx'
 import { useSize } from '../../../../ui/use-size.ts'
 import { Part } from '../../../frame/controls/Part.tsx'
+import { hallScale, isOnSlide } from '../../../frame/controls/present-scale.ts'
 import { useScale } from '../../../frame/controls/use-shown.ts'
 import { useStore } from '../../../core/store.ts'
 import { answersIn } from '../answers.ts'
@@ -43,15 +44,22 @@ const optionsOf = (sides: Pair<SideShown>) => SIDES.map((value) => ({ value, lab
 const hasLeaders = ({ lab, frame }: SideShown, key: string): boolean =>
   frame !== null && lab.view.replicas?.(frame.view, frame.world, key).leaders != null
 
+/** Two stores that cannot lie one above the other stand beside each other. A slim stage has cards in place of clients. */
+function arrangement(width: number, height: number, isShared: boolean) {
+  const isBeside = isShared && width < 840 && height < 440
+  const fitsClients = isOnSlide() && width >= 600 && height >= 230
+  return { isBeside, isSlim: isShared ? isBeside && !fitsClients : width < 700 }
+}
+
 /** Both clusters, with their answers to the latest request. */
 export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situation: Situation }) {
   const root = useRef<HTMLElement>(null)
-  const scale = useScale()
+  const usual = useScale()
   const { width = innerWidth, height = innerHeight } = useSize(root) ?? {}
   const choice = useSides((s) => s.plan?.steps[s.step]?.stage)
   const isShared = useSides((s) => !s.ownStages) && (choice?.picture ?? 'stores') === 'stores' && canSharePicture(sides)
-  // Two pictures with their clients need width or height.
-  const isSlim = isShared ? width / scale < 840 && height / scale < 440 : width / scale < 700
+  const scale = isShared ? hallScale(usual, false) : usual
+  const { isBeside, isSlim } = arrangement(width / scale, height / scale, isShared)
   const [main, choose] = useMainSide()
   const only = width / scale < WIDTH_OF_TWO ? main : undefined
   const hasBoth = only === undefined
@@ -64,7 +72,7 @@ export function SidesStage({ sides, situation }: { sides: Pair<SideShown>; situa
       ref={root}
       className="sides-stage"
       aria-label="Both clusters"
-      data-slim={isSlim || undefined}
+      data-slim={isSlim || isBeside || undefined}
       data-one={!hasBoth || undefined}
       data-own={!isShared || undefined}
     >
