@@ -6,7 +6,7 @@ import { comingCircle, type Member, presentCircle, type RingView, viewDigest } f
 import type { Ring } from '../types.ts'
 import { CUSTOMERS } from '../scripting/workload.ts'
 import { newestView, viewChange } from './change-view.ts'
-import { viewClient } from './client-view.ts'
+import { sentByLetter, viewClient } from './client-view.ts'
 import { sharesOf, viewCircle, viewRanges } from './circle-view.ts'
 import { allKnowOneRing, commonView, diskOf, serverState } from './cluster.ts'
 import { behind, viewKey, viewKeys } from './key-view.ts'
@@ -62,6 +62,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     route: made?.route ?? null,
     customers,
     customerOwners: layout === 'ring' ? customers.map((key) => viewKey(world, view, key, []).owners[0]) : [],
+    sent: sentByLetter(world),
     recent: recentRequests(world, past?.history, views),
     search: latestSearch(world),
     latest: latestKey(views),
@@ -114,6 +115,8 @@ function viewServer(
     suspects: self === null ? [] : Array.from(self.suspects, ([server, until]) => ({ server, until })),
     coordinating: self?.open.size ?? 0,
     dropped: self?.dropped ?? null,
+    reads: self?.reads ?? 0,
+    writes: self?.writes ?? 0,
     clockOffset: world.clock(id).offset,
     moving: self?.moving
       ? { type: self.moving.type, waitsFor: self.moving.waitsFor.slice(), keys: self.disk.shelf.size }

@@ -50,7 +50,7 @@ export function settingControls(view: RingLabView, context: ControlContext): Con
     isShards && {
       id: 'rush',
       label: `${world.workload ? 'Stop' : 'Start'} the rush`,
-      title: 'Clients send 60 requests a second',
+      title: 'Clients send up to 60 requests a second',
       setting: true,
       commands: [{ type: 'workload', workload: world.workload ? null : RUSH }],
     },

@@ -49,6 +49,8 @@ export interface RingLabView {
   customers: readonly string[]
   /** On a ring, the first owner of each of them, stored or not. */
   customerOwners: readonly (ProcessId | undefined)[]
+  /** The reads and writes that clients have sent, for each of the 36 first letters and digits. */
+  sent: readonly { reads: number; writes: number }[]
   /** The requests that ended last, oldest first. */
   recent: readonly EndedRequest[]
   /** The latest request, if it is a search by value. */
@@ -67,7 +69,7 @@ export interface EndedRequest {
   isWrite: boolean
   /** The servers that answered the read or store the write; none if it failed. */
   servers: readonly ProcessId[]
-  /** If it failed: the only server that has its key. */
+  /** If it failed: the only server that could have served it. */
   missed: ProcessId | null
 }
 export interface ClientView {
@@ -123,6 +125,9 @@ export interface ServerView {
   suspects: readonly { server: ProcessId; until: Micros }[]
   coordinating: number
   dropped: Dropped | null
+  /** The reads and writes that its store has served since it started. */
+  reads: number
+  writes: number
   /** How far its clock was set ahead. */
   clockOffset: Micros
   moving: { type: RingChange['type']; waitsFor: readonly ProcessId[]; keys: number } | null

@@ -1,4 +1,4 @@
-import { plural, repairs, type Situation, who } from '../../../../kit/index.ts'
+import { obstacle, plural, repairs, type Situation, who } from '../../../../kit/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'
 import { isBusy } from '../../view-model/focus.ts'
@@ -37,7 +37,7 @@ export const aboutShards: Teller = (now) => {
   const others = servers.flatMap(({ id }) => (lost.includes(id) || layout === 'single' ? [] : id))
   return {
     state: 'stuck',
-    text: `${faults.join(', and ')}. Unavailable${cut.length > 0 ? ` to ${client}` : ''}: ${count}${letters && ` (${letters})`}.`,
+    text: `${faults.join(', and ')}. Unavailable${cut.length > 0 ? ` to ${client}` : ''}: ${count}${letters && ` (${letters})`}.${still.length === 0 ? beyondCut(now, cut) : ''}`,
     why: [
       `Each key is stored on only one server, so nobody else has the keys of ${list(lost)}.`,
       others.length > 0 &&
@@ -52,6 +52,14 @@ export const aboutShards: Teller = (now) => {
       ...repairs(world, stopped),
     ],
   }
+}
+
+/** In a rush, the piles also show the failures of the clients on the other side. */
+function beyondCut({ view: { clients, keys, keyCount }, world }: Now, cut: readonly string[]): string {
+  const far = clients.find(({ id }) => cut.every((server) => obstacle(world, id, server) === null))
+  if (far === undefined || !isBusy(world) || keys.length < keyCount) return ''
+  const gone = keys.filter(({ owners }) => owners.every((id) => obstacle(world, far.id, id)))
+  return ` To the other side: ${gone.length || 'none'}.`
 }
 
 const RULES = {

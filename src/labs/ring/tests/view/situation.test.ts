@@ -171,6 +171,30 @@ it('names the keys that crashed and unreachable shards take away', async () => {
   expect(cut('n3')).toBe('n2 is down, and Ada cannot reach n3. Unavailable to Ada: 21 of 24 keys (G–Z).')
 })
 
+it('counts reads and writes by letter and by server, for scripts that read the view', async () => {
+  const { player, press, after } = await sandbox('shards')
+  after(seconds(1))
+  press('read', { key: 'tom' })
+  const { sent, servers } = player.look<RingLabView>().view
+  expect(sent[Number.parseInt('t', 36)]).toEqual({ reads: 1, writes: 1 })
+  expect(servers[2]).toMatchObject({ reads: 1, writes: 3 })
+})
+
+it('says what each side of a cut lacks in a rush', async () => {
+  const { press, cut } = await sandbox('shards')
+  press('layout=ring', {}, seconds(1))
+  press('rush')
+  expect(cut('n1')).toContain('to Ada: 18 of 24 keys. To the other side: 6.')
+})
+
+it('puts a failed write on the pile of the replicas’ leader', async () => {
+  const { player, press } = await sandbox('shards')
+  press('layout=replicas', {}, seconds(1))
+  player.press({ commands: [{ type: 'crash', process: 'n1' }] })
+  press('write', { key: 'tom', value: 'tea' }, seconds(3))
+  expect(player.look<RingLabView>().view.recent.at(-1)?.missed).toBe('n1')
+})
+
 it('compares all shards over the same requests after a crash', async () => {
   const { player, press, after } = await sandbox('shards')
   player.press({ commands: [{ type: 'crash', process: 'n3' }] })

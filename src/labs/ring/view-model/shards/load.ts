@@ -13,7 +13,7 @@ const LEAST_SHARE = 5
 
 /** The clients' history outlasts a crash, so it compares all servers over the same period. */
 export function recentRequests(
-  { now }: World<Ring>,
+  { now, config }: World<Ring>,
   history: Seen['history'],
   keys: readonly KeyView[],
 ): EndedRequest[] {
@@ -31,7 +31,8 @@ export function recentRequests(
       const stored = keys.find((one) => one.key === key)
       const servers = serversOf(outcome as Outcome, stored)
       const [owner = null, ...others] = stored?.owners ?? []
-      return { key, isWrite, servers, missed: servers.length === 0 && others.length === 0 ? owner : null }
+      const needsOwner = others.length === 0 || (isWrite && config.layout === 'replicas')
+      return { key, isWrite, servers, missed: servers.length === 0 && needsOwner ? owner : null }
     })
 }
 

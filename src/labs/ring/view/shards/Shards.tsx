@@ -10,6 +10,7 @@ import {
   StagePart,
   useDrag,
   useInputs,
+  useIsFreePlay,
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
@@ -19,7 +20,7 @@ import { LETTERS } from '../../view-model/circle-view.ts'
 import { unreachableShards } from '../../view-model/sides.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { useFollowed } from '../selection.ts'
-import { lastSpeaker } from '../stage/Client.tsx'
+import { Client as Bystander, lastSpeaker } from '../stage/Client.tsx'
 import { lookOf } from '../stage/messages.ts'
 import { ChosenSpeaker, Speaker } from '../stage/Speaker.tsx'
 import { shardColor } from '../colours.ts'
@@ -52,9 +53,11 @@ export function Shards(props: LabProps<RingLabView>) {
   const isQuiet = isBusy(world) || (view.customers.length > 0 && followed === null && !isByHand(view))
   const chosen = useInputs((inputs) => chosenClient(inputs, view.clients))
   const client = (props.guide === undefined ? chosen : isQuiet ? view.clients[0] : lastSpeaker(view))?.id
+  const [hasOthers, isCut] = [useIsFreePlay(), world.cuts.length > 0]
   const layout = useCallback(
-    (room: Room, all: readonly Placed[]) => layoutOf(room, all, { hasShelf, hasClients, isSingle, hasRanges }, client),
-    [hasShelf, hasClients, isSingle, hasRanges, client],
+    (room: Room, all: readonly Placed[]) =>
+      layoutOf(room, all, { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }, client),
+    [hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut, client],
   )
   const { first, boundaries, ranges, recent, move } = useRanges(root, props, isForecast)
   const Client = props.guide === undefined ? ChosenSpeaker : Speaker
@@ -83,12 +86,21 @@ export function Shards(props: LabProps<RingLabView>) {
             </StagePart>
             <Workers layout={laid} {...{ view, recent }} isWhole={lost.length === 0} />
             <Client view={view} stand={laid.stand} isQuiet={isQuiet} />
+            <Others stands={laid.others} />
           </>
         )}
       </Scene>
     </div>
   )
 }
+
+const Others = ({ stands }: { stands: ShardsLayout['others'] }) =>
+  [...stands].map(([id, stand]) => (
+    <g key={id}>
+      <rect x={stand.x - 29} y={stand.y - 1} width={58} height={25} rx={7} fill="var(--panel)" />
+      <Bystander {...{ id, stand }} words={null} />
+    </g>
+  ))
 
 function under({ cells }: ShardsLayout, { width, height }: Room) {
   const [cell] = cells.values()

@@ -76,7 +76,7 @@ export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
         )
       })}
       <StagePart name="piles" usually={!hasRecords}>
-        <Legend {...{ layout, recent, line, hasLimit }} />
+        <Legend {...{ layout, view, recent, line, hasLimit }} />
       </StagePart>
     </>
   )
@@ -140,8 +140,8 @@ function Level(props: {
   )
 }
 
-function Legend(props: Pick<WorkersProps, 'layout' | 'recent'> & { line: number | null; hasLimit: boolean }) {
-  const { layout, recent, line, hasLimit } = props
+function Legend(props: Pick<WorkersProps, 'layout' | 'view' | 'recent'> & { line: number | null; hasLimit: boolean }) {
+  const { layout, view, recent, line, hasLimit } = props
   // On a phone, the client stands in this corner.
   const left = layout.stand.y < layout.legendY ? 84 : 14
   const width = (layout.area?.width ?? 0) - left - 14
@@ -154,7 +154,9 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'recent'> & { line: number 
         <Label
           {...style}
           text={[
-            `The last ${count} of all clients${fate}`,
+            view.layout === 'replicas'
+              ? `The last ${count}${fate}. A write counts at each copy.`
+              : `The last ${count} of all clients${fate}`,
             `The last ${count}${fate}`,
             `Last ${recent.length}${fate}`,
             `${failed} failed`,

@@ -12,6 +12,8 @@ export interface ShardsLayout extends Layout {
   shelves: readonly Box[]
   alphabet: Box
   stand: Stand
+  /** The other clients, above their servers. */
+  others: ReadonlyMap<ProcessId, Stand>
   /** The line of the piles' legend. */
   legendY: number
   /** Whether the counts below a pile have two lines. */
@@ -41,18 +43,46 @@ function standIn(left: number, top: number, ground: number): Stand {
   return { x: left * 0.45, y: ground, size, speech: { x: 10, y: ground - size - 88, width: left - 12, height: 74 } }
 }
 
+const OTHER = { size: 72, room: 245 }
+
+function othersIn(cells: ShardsLayout['cells'], clients: readonly Placed[]): [ProcessId, Stand][] {
+  return [...cells].flatMap(([server, { x, y, height }]) => {
+    const own = clients.filter(({ beside }) => beside === server).slice(0, height < OTHER.room ? 0 : 2)
+    return own.map(({ id }, i): [ProcessId, Stand] => {
+      const feet = { x: x + (ROBOT_ROOM * (i + 0.5)) / own.length, y: y + OTHER.size + (height - OTHER.room) / 4 }
+      return [id, { ...feet, size: OTHER.size, speech: { ...feet, width: 0, height: 0 } }]
+    })
+  })
+}
+
+const spotOf = ({ x, y, size }: Stand): Spot => ({ x, y: y - size / 2, r: size / 3 })
+
+const gapsOf = (ids: readonly ProcessId[], cells: ShardsLayout['cells'], y: number) =>
+  (ids.length > 9 ? [] : ids.slice(1)).map((id, i) => ({
+    at: { x: cells.get(id)?.x ?? 0, y },
+    left: ids.slice(0, i + 1),
+    right: ids.slice(i + 1),
+  }))
+
 function arcBetween(a: Spot | undefined, b: Spot | undefined, lift: number, rise: number) {
   if (a === undefined || b === undefined) return null
-  return arcOver({ x: a.x, y: a.y - lift }, { x: b.x, y: b.y - lift }, Math.min(rise, Math.abs(a.x - b.x) * 0.2))
+  // A client above the servers sends from below its name.
+  const endOf = ({ x, y }: Spot) => ({
+    x,
+    y: y < Math.max(a.y, b.y) - 2 * OTHER.size ? y + OTHER.size / 2 + 28 : y - lift,
+  })
+  return arcOver(endOf(a), endOf(b), Math.min(rise, Math.abs(a.x - b.x) * 0.2))
 }
 
 /** The rows of keys that leave the piles enough of this height. */
 const rowsFor = (height: number): number => clamp(Math.floor((height - 150) / 90), 1, 3)
 
+type Shown = Record<'hasRanges' | 'hasShelf' | 'hasClients' | 'hasOthers' | 'isSingle' | 'isCut', boolean>
+
 export function layoutOf(
   { width, height, narrow }: Room,
   processes: readonly Placed[],
-  { hasShelf, hasClients, isSingle, hasRanges }: Record<'hasRanges' | 'hasShelf' | 'hasClients' | 'isSingle', boolean>,
+  { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }: Shown,
   client: ProcessId | undefined,
 ): ShardsLayout {
   const { counts, left, right, top, legendY, rise } = narrow ? NARROW : wide(width, hasClients)
@@ -77,23 +107,18 @@ export function layoutOf(
   for (const [id, cell] of cells)
     spots.set(id, { x: cell.x + (isBeside ? ROBOT_ROOM : pitch) / 2, y: ground - robot / 2, r: robot / 2 })
   const stand = standIn(left, top, ground)
-  // One client is drawn, and the messages of all start there.
-  const door = { x: stand.x, y: stand.y - stand.size / 2, r: stand.size / 3 }
-  if (client !== undefined) spots.set(client, door)
-  const endOf = (id: ProcessId) => (processes.some((one) => one.id === id && one.beside) ? door : spots.get(id))
+  const others = new Map(othersIn(cells, hasOthers && isBeside ? processes.filter(({ id }) => id !== client) : []))
+  for (const [id, other] of others) spots.set(id, spotOf(other))
+  if (client !== undefined) spots.set(client, spotOf(stand))
+  // A client that is not drawn borrows the first place, unless its messages could then seem to cross a cut.
+  const endOf = (id: ProcessId) =>
+    spots.get(id) ?? (!isCut && processes.some((one) => one.id === id && one.beside) ? spotOf(stand) : undefined)
   return {
     spots,
     route: (from, to) => arcBetween(endOf(from), endOf(to), robot / 2, Math.min(rise, ground - top - robot)),
     area: { x: 0, y: 0, width, height: hasShelf ? shelfY + deep : height },
     cutsAcross: true,
-    gaps: (ids.length > 9 ? [] : ids.slice(1)).map((id, i) => ({
-      at: {
-        x: cells.get(id)?.x ?? 0,
-        y: ground - Math.min(isBeside ? robot * 1.25 + 54 : robot + 24, ground - top - 16),
-      },
-      left: ids.slice(0, i + 1),
-      right: ids.slice(i + 1),
-    })),
+    gaps: gapsOf(ids, cells, ground - Math.min(isBeside ? robot * 1.25 + 54 : robot + 24, ground - top - 16)),
     // Messages that cannot rise cross the piles and their numbers.
     ...(rise < robot && { mostPills: 0 }),
     cells,
@@ -102,6 +127,7 @@ export function layoutOf(
     shelves: boxes.map(({ x }) => ({ x: x + pitch * 0.02, y: shelfY, width: pitch * 0.96, height: deep })),
     alphabet,
     stand,
+    others,
     legendY,
     stacksCounts: counts > 40 && !isBeside,
   }
