@@ -159,12 +159,12 @@ function streamStory(id: string, note: Note, world: World<Flow>): Sentence | nul
 
 export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'open' } {
   if (outcome.type === 'unknown') return { text: 'unknown', verdict: 'open' }
-  const { count, exact, of, recent = 0, done } = outcome
+  const { count, exact, of, recent, done } = outcome
   if (done !== undefined)
     return { text: `${count} (after ${done} of ${of} lines, not known to be exact)`, verdict: 'ok' }
-  if (recent > 0)
+  if (recent !== undefined && (recent > 0 || exact < of))
     return {
-      text: `${count} (${count - recent} exact for ${exact} of ${of} lines, and ${recent} from the speed view)`,
+      text: `${count} (${count - recent} from the batch view of ${plural(exact, 'line')}, and ${recent} from the speed view)`,
       verdict: 'ok',
     }
   return { text: exact === of ? String(count) : `${count} (exact for ${exact} of ${of} lines)`, verdict: 'ok' }

@@ -173,10 +173,10 @@ export const CASES: Record<string, Case> = {
     tells: /answer: 10 \(after 108 of 108 lines, not known to be exact\)/,
     until: '7s',
   },
-  'says which part of Lambda’s answer is exact': {
+  'says which part of Lambda’s answer is from the batch view': {
     setup: { config: { system: 'lambda', text: 'raven\n'.repeat(30) } },
     script: [{ when: 'the batch view covers 1 lines', do: { find: 'raven' } }],
-    tells: /answer: \d+ \((\d+) exact for \1 of 30 lines, and \d+ from the speed view\)/,
+    tells: /answer: \d+ \((\d+) from the batch view of \1 lines, and \d+ from the speed view\)/,
     until: '6s',
   },
   'counts words as Unicode segments them': {

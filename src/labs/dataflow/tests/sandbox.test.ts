@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import { findControl } from '../../../contract/controls/find-control.ts'
-import { must, seconds } from '../../../kit/index.ts'
+import { cutOff, must, seconds } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
+import { outcomeText } from '../narration/story.ts'
 import type { FlowView } from '../view-model/view-types.ts'
 
 const open = (topic: string) =>
@@ -178,7 +179,7 @@ it('says that a dead count task holds up all lines under exactly once', async ()
 })
 
 it.each([
-  ['m1', 'No job is running.'],
+  ['m1', 'The master will start the job by itself.'],
   ['w1', 'The job goes on, at the cost of doing some work twice.'],
 ])('after %s was down in a job, says “%s”', async (id, text) => {
   const player = await open('mapreduce')
@@ -187,4 +188,30 @@ it.each([
   player.wait(seconds(7))
   player.press({ commands: [{ type: 'restart', process: id }] })
   expect(player.look().situation.text).toBe(text)
+})
+
+it('blames no single worker when the store is cut off', async () => {
+  const player = await open('storm')
+  player.press(cutOff(['s1'], player.look().context.world))
+  expect(player.look().situation.text).toMatch(/^All three count tasks are cut off from the store/)
+})
+
+it.each([0, 2])('does not call a batch view exact, which a bug can spoil (%i recent)', (recent) => {
+  expect(outcomeText({ type: 'answer', count: 3 + recent, exact: 4, of: 9, recent }).text).toContain(
+    '(3 from the batch view of 4 lines',
+  )
+})
+
+it('keeps the latest lines and their repeats in the view, for scripts', async () => {
+  const player = await open('lambda')
+  player.wait(seconds(30))
+  for (const id of ['m1', player.look<FlowView>().view.hosts['acker'] ?? ''])
+    player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(12))
+  const { page, log, lambda } = player.look<FlowView>().view
+  expect(page.at(-1)?.number).toBe(lambda.appended)
+  expect(page.map(({ isTwice }) => isTwice)).toEqual(log.slice(-6).map(({ count, truth }) => count > truth))
+  expect(page.some(({ isTwice }) => isTwice)).toBe(true)
+  player.press({ commands: [{ type: 'crash', process: 'w1' }] })
+  expect(player.look<FlowView>().view.lambda.sent).toBeLessThan(lambda.sent)
 })

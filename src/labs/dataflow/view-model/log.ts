@@ -9,7 +9,7 @@ import type { LogLine } from './view-types.ts'
 
 const CHECKED_WORDS = 30
 
-const timesIn = (words: readonly string[] | undefined, word: string): number =>
+export const timesIn = (words: readonly string[] | undefined, word: string): number =>
   words?.filter((one) => one === word).length ?? 0
 export const batchCount = ({ batch }: Views, word: string): number =>
   totalOf(batch.rows.filter(([other]) => other === word))

@@ -9,7 +9,7 @@ import { partitionOf } from '../protocol/text/partition.ts'
 import { totalOf } from '../protocol/text/words.ts'
 import type { Flow, Outcome } from '../types.ts'
 import { jarsOf, lineOf } from './line.ts'
-import { batchCount, errorOf, logOf } from './log.ts'
+import { batchCount, errorOf, logOf, timesIn } from './log.ts'
 import {
   expectedIn,
   hostsInForce,
@@ -25,7 +25,7 @@ import {
 } from './states.ts'
 import { ageOf, countsSoFar, passesOf, taskOf } from './tasks.ts'
 import { arrivingWords, ticketsOf } from './tickets.ts'
-import type { FlowView, MachineView, Tally } from './view-types.ts'
+import type { FlowView, MachineView, Tally, TextLine } from './view-types.ts'
 
 const PAGE = 6
 const FIRST_WORDS = 8
@@ -50,11 +50,13 @@ export function observe(world: World<Flow>, window: Window = {}, past?: Past): F
   const commonest = expectedIn(world)
     .commonest.slice(0, COMMONEST)
     .map(([word]) => word)
+  const [stream, layers] = [streamOf(world, tally), layersOf(world, followed.word)]
+  const { sent, appended } = layers.lambda
   return {
     ...settingsOf(world.config),
     passes: system === 'rdd' ? passesOf(world) : [],
     followed,
-    page: corpus.lines.slice(0, PAGE).map((text, i) => ({ number: i + 1, text: text.slice(0, 120) })),
+    page: pageOf(world, system === 'lambda' ? Math.max(sent, appended) : (stream.line?.number ?? 0) + 2, followed.word),
     lines: corpus.lines.length,
     blocks: Array.from({ length: corpus.blocks }, (_, block) => beginningOf(corpus, block * corpus.linesPerBlock)),
     machines: world.processes.filter(({ role }) => role !== 'client').map(({ id }) => machineOf(world, id)),
@@ -72,8 +74,8 @@ export function observe(world: World<Flow>, window: Window = {}, past?: Past): F
     total: totalTally(world, totalOf(counts)),
     finished: isFinished(world),
     answer: answerIn(world, past),
-    ...streamOf(world, tally),
-    ...layersOf(world, followed.word),
+    ...stream,
+    ...layers,
   }
 }
 
@@ -108,7 +110,8 @@ function layersOf(world: World<Flow>, word: string): Pick<FlowView, 'log' | 'lam
     log: hasLog ? logOf(world, word, appended) : [],
     lambda: {
       batchLines: store.batch.lines,
-      sent: linesBegun(world),
+      sent: linesSent(world),
+      begun: linesBegun(world),
       appended,
       batch: batchCount(store, word),
       batchTruth: trueCount(corpusOf(world), word, store.batch.lines),
@@ -151,6 +154,17 @@ function followedIn(world: World<Flow>, tally: (word: string) => Tally): Tally {
   const isSpoiled = ({ word, count, truth }: Tally) =>
     system === 'lambda' ? errorOf(world, storeOf(world), word) !== 0 : count > truth
   return [usual, ...replayed].map(tally).find(isSpoiled) ?? tally(usual)
+}
+
+/** The lines that end at `last`, or the first ones. */
+function pageOf(world: World<Flow>, last: number, word: string): TextLine[] {
+  const { lines, words } = corpusOf(world)
+  const { recent } = storeOf(world)
+  const from = Math.max(0, Math.min(last, lines.length) - PAGE)
+  return lines.slice(from, from + PAGE).map((text, i) => {
+    const counted = recent.get(`${from + i} ${word}`)?.count ?? 0
+    return { number: from + i + 1, text: text.slice(0, 120), isTwice: counted > timesIn(words[from + i], word) }
+  })
 }
 
 const beginningOf = ({ lines, words, linesPerBlock }: Corpus, line: number) => ({

@@ -114,6 +114,8 @@ export interface Jar extends Tally {
 export interface TextLine {
   number: number
   text: string
+  /** Lambda: the speed view has the followed word of this line too often. */
+  isTwice: boolean
 }
 
 /** A line of a stream, and how often each of its words has been counted. */
@@ -127,7 +129,7 @@ export interface Ticket extends Pick<LineView, 'number' | 'isReplay' | 'dueAt'> 
 }
 
 /** A line of Lambda's log, with the count of the followed word in it. */
-export interface LogLine extends TextLine, Pick<Tally, 'count' | 'truth'> {
+export interface LogLine extends Omit<TextLine, 'isTwice'>, Pick<Tally, 'count' | 'truth'> {
   layer: 'batch' | 'speed' | 'unread'
   isMissing: boolean
   isOpen: boolean
@@ -144,7 +146,7 @@ export interface FlowView {
   keepCapitals: boolean
   batchEvery: Micros
   reducers: number
-  /** The first lines of the text. */
+  /** A few lines of the text: its first, or those around a stream's line. */
   page: readonly TextLine[]
   lines: number
   /** The beginning of each block. */
@@ -175,5 +177,14 @@ export interface FlowView {
   arriving: number
   log: readonly LogLine[]
   /** Lambda: the lines and the followed word's count in the batch view, and the error that only a batch run repairs. */
-  lambda: { batchLines: number; sent: number; appended: number; batch: number; batchTruth: number; error: number }
+  lambda: {
+    batchLines: number
+    sent: number
+    /** Like `sent`, with the lines of an earlier spout. */
+    begun: number
+    appended: number
+    batch: number
+    batchTruth: number
+    error: number
+  }
 }

@@ -34,7 +34,8 @@ function standing(now: Now): Headline {
   if (cause !== null) return stuck(now, `No task is handed out: ${cause}.`, why, [MASTER])
   if (latest !== null) return latest.done ? result(now, latest) : (jobTrouble(now, latest, 'The job') ?? progress(now))
   const waitsUntil = timerOf(now.world, MASTER, 'submit')?.dueAt
-  return { state: waitsUntil === undefined ? 'calm' : 'waiting', text: 'No job is running.', why, waitsUntil }
+  if (waitsUntil === undefined) return { state: 'calm', text: 'No job is running.', why }
+  return { state: 'waiting', text: 'The master will start the job by itself.', why, waitsUntil }
 }
 
 const isHeard = (now: Now, id: string | null): boolean => id !== null && hindrance(now, MASTER, id) === null

@@ -1,4 +1,5 @@
 import {
+  blockerOf,
   capitalize,
   crashOf,
   formatDuration,
@@ -111,7 +112,10 @@ function streamTrouble(now: Now): Headline | null {
   if (from === undefined || to === undefined) return null
   const master = capitalize(masterName(now))
   const still = [to, from].find((id) => statusOf(now, id) !== 'up')
-  const text = `${effectOf(now, still, hasSpare)}: ${hindrance(now, from, to)}`
+  const text =
+    still === undefined && isStoreCutOff(now)
+      ? `All three count tasks are cut off from the store, so they cannot add to ${system === 'lambda' ? 'the speed view' : 'its counts'}`
+      : `${effectOf(now, still, hasSpare)}: ${hindrance(now, from, to)}`
   const absent = hindrance(now, MASTER, MASTER)
   if (absent !== null && still !== undefined && workers.includes(still)) {
     const own = listOf(
@@ -130,6 +134,9 @@ function streamTrouble(now: Now): Headline | null {
   })
   return stuck(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
 }
+
+const isStoreCutOff = ({ view: { hosts }, world }: Now): boolean =>
+  [0, 1, 2].every((task) => blockerOf(world, hosts[`count ${task}`] ?? '', STORE)?.state === 'cut off')
 
 /** What the stream lacks without the machine `still`, or else through a cut. Its other tasks go on. */
 function effectOf({ view }: Now, still: string | undefined, mayMove: boolean): string {
@@ -232,6 +239,6 @@ function views(now: Now): Headline {
     return { state: 'calm', tone: 'good', text: `A batch run has repaired the count of ${quote(repaired)}.`, why }
   if (hasStartedRun(now) && sinceAction(now, 'viewLoaded').length === 0)
     return { state: 'busy', text: 'A batch run recounts the whole log, while the stream goes on.', why }
-  const text = `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${layers.sent - layers.batchLines} more.`
+  const text = `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${layers.begun - layers.batchLines} more.`
   return { state: 'calm', text, why, isRoutine: now.last === undefined }
 }

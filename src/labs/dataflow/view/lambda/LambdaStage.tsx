@@ -64,9 +64,9 @@ export function LambdaStage(props: LabProps<FlowView>) {
 
 /** A band from each view's lines to the view. */
 function Ribbons(drawn: Drawn) {
-  const { batchLines, sent } = drawn.view.lambda
+  const { batchLines, begun } = drawn.view.lambda
   return (['batch', 'speed'] as const).map((layer) => {
-    const from = layer === 'batch' ? stretchOf(drawn, 0, batchLines) : stretchOf(drawn, batchLines, sent)
+    const from = layer === 'batch' ? stretchOf(drawn, 0, batchLines) : stretchOf(drawn, batchLines, begun)
     const to = drawn.layout[layer]
     const edge = (a: number, b: number) => curved({ x: a, y: from.y + from.height }, { x: b, y: to.y + 2 }, 'y')
     const back = pathOf(edge(from.x + from.width, to.x + to.width - 6), 1, 0).replace('M', 'L')

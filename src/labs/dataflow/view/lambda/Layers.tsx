@@ -37,7 +37,7 @@ function batchNote({ lambda, job }: FlowView): Wordings {
 
 function speedNote({ lambda, log }: FlowView): string {
   const open = log.filter(({ isOpen }) => isOpen).length
-  return open > 0 ? `${plural(open, 'line')} not done` : behind(lambda.appended - lambda.sent)
+  return open > 0 ? `${plural(open, 'line')} not done` : behind(lambda.appended - lambda.begun)
 }
 
 const missingIn = (lines: FlowView['log']): number =>
@@ -105,7 +105,9 @@ function verdictOf({ followed: { count, truth }, lambda, log }: FlowView): { tex
   if (count === truth)
     return {
       text:
-        lambda.appended > lambda.sent ? [`✓ right up to line ${lambda.sent}`, `✓ to line ${lambda.sent}`] : '✓ right',
+        lambda.appended > lambda.begun
+          ? [`✓ right up to line ${lambda.begun}`, `✓ to line ${lambda.begun}`]
+          : '✓ right',
       color: 'var(--ok)',
     }
   if (count < truth && missingIn(log) === 0 && log.some(({ isOpen }) => isOpen))

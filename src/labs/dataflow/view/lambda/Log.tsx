@@ -89,8 +89,8 @@ const Cell = memoByValue(function Cell({ line, word, box }: { line: LogLine; wor
   const { number, text, layer, count, truth, isOpen, isMissing } = line
   const { x, y, width, height } = box
   const is = isMissing ? 'missing' : count > truth ? 'extra' : count === truth ? 'counted' : 'coming'
-  const spelling = text.split(/[^\p{L}\p{M}]+/u).find((one) => one.toLowerCase() === word) ?? ''
-  const { lines, size } = fitText([width > WITH_TEXT ? text : spelling, spelling, ''], {
+  const spelling = text.split(/[^\p{L}\p{M}]+/u).find((one) => one.toLowerCase() === word) ?? '…'
+  const { lines, size } = fitText([width > WITH_TEXT * 0.8 ? text : spelling, spelling, ''], {
     width: width - 10,
     size: 16,
     lines: 2,

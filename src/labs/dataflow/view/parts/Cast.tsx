@@ -50,7 +50,13 @@ export function Robot({ view, id, at, color = 'var(--blue)', face = 'calm', titl
         text={size < NAMED ? '' : id === 'l1' ? 'log' : id}
         {...(id === 'm1' && { crowned: true })}
       />
-      {isFreePlay && <Countdown timer={timeout ?? undefined} x={Math.max(spot.r * 0.8, 25)} y={spot.r * 0.55} />}
+      {isFreePlay && (
+        <Countdown
+          timer={timeout ?? undefined}
+          x={Math.max(spot.r * 0.8, 25) * (view.system === 'lambda' ? -1 : 1)}
+          y={spot.r * 0.55}
+        />
+      )}
       {title !== undefined && <Label text={title} y={spot.r + 14} size={14} color="var(--dim)" />}
     </Server>
   )

@@ -10,6 +10,7 @@ import {
   Scene,
   StagePart,
   type Standing,
+  useIsFreePlay,
   useShows,
 } from '../../../../ui/index.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
@@ -27,7 +28,11 @@ export function SparkStage(props: LabProps<FlowView>) {
   const { view } = props
   const program = view.job?.program ?? 'collect'
   const contentsOf = useShows('passed') ? partitionsOf : keptOf
-  const layout = useCallback((room: Room, all: readonly Standing[]) => layoutOf(program, room, all), [program])
+  const isFreePlay = useIsFreePlay()
+  const layout = useCallback(
+    (room: Room, all: readonly Standing[]) => layoutOf(program, room, all, isFreePlay),
+    [program, isFreePlay],
+  )
   const under = (laid: SparkLayout, room: Room) => (
     <>
       <Yard view={view} layout={laid} room={room} />
@@ -49,7 +54,7 @@ export function SparkStage(props: LabProps<FlowView>) {
       label="A Spark program and its partitions"
       message={(flight, laid) => lookOf(flight, laid as SparkLayout, view)}
     >
-      {(laid) => (
+      {(laid, { narrow }) => (
         <>
           <Workers view={view} layout={laid} />
           <StagePart name="code">
@@ -67,7 +72,7 @@ export function SparkStage(props: LabProps<FlowView>) {
           )}
           <Trails view={view} layout={laid} />
           <StagePart name="crew">
-            <Robot view={view} id="m1" title="master" color="var(--gold)" />
+            <Robot view={view} id="m1" title={narrow ? undefined : 'master'} color="var(--gold)" />
             <Ada side="right" />
           </StagePart>
         </>
@@ -77,14 +82,15 @@ export function SparkStage(props: LabProps<FlowView>) {
 }
 
 /** A crashed worker stands aside when another takes over the column below it. */
-function Workers({ view, layout: { spots, rows } }: { view: FlowView; layout: SparkLayout }) {
+function Workers({ view, layout: { spots, rows, program } }: { view: FlowView; layout: SparkLayout }) {
   const tasks = firstTasks(view)
+  const hasRoom = program !== null || !spots.has('m1')
   const workers = view.machines.filter(({ rack }) => rack !== null)
   const { width = 0 } = cellsOf(rows[0]?.box as Box, workers.length)[0] ?? {}
   return workers.map(({ id, status }, i) => {
     const [spot, below] = [spots.get(id), tasks.length === workers.length ? tasks[i] : undefined]
     if (spot === undefined || !('r' in spot)) return null
-    const isAside = status === 'down' && below !== undefined && isRedone(view, below)
+    const isAside = hasRoom && status === 'down' && below !== undefined && isRedone(view, below)
     const isBusy = view.tasks.some(({ worker, state }) => worker === id && state === 'running')
     const at = { ...spot, x: spot.x + (isAside ? Math.max(0, width / 2 - spot.r - 4) : 0) }
     return <Robot key={id} {...{ view, id, at }} color={workerColor(id)} face={isBusy ? 'calling' : 'calm'} />

@@ -34,10 +34,13 @@ export function layoutOf(
   program: Program,
   { width, height, narrow }: Room,
   processes: readonly Standing[],
+  isFreePlay: boolean,
 ): SparkLayout {
   const left = narrow ? 6 : clamp(width * 0.28, 304, 400)
   const head = clamp(narrow ? height * 0.2 : height * 0.24 - 20, 54, narrow ? 110 : 140)
-  const ids = workersIn(processes)
+  const workers = workersIn(processes)
+  // In the middle, the master leaves each worker above its own column.
+  const ids = narrow && isFreePlay ? workers.toSpliced(Math.ceil(workers.length / 2), 0, 'm1') : workers
   const main = { x: left + (narrow ? 0 : 12), width: width - left - (narrow ? 6 : 26) }
   const cells = row({ ...main, y: 0, height: head }, ids.length)
   const r = Math.min(head * 0.38, head * 0.16 + 15, (main.width / ids.length) * 0.45)

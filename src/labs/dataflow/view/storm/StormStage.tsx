@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import type { Flying } from '../../../../kit/index.ts'
+import { blockerOf, type Flying, type WorldView } from '../../../../kit/index.ts'
 import {
   bent,
   Outdoors,
@@ -17,7 +17,7 @@ import {
   usePicture,
   useShows,
 } from '../../../../ui/index.ts'
-import type { Config } from '../../protocol/config.ts'
+import { type Config, STORE } from '../../protocol/config.ts'
 import type { Hosts } from '../../protocol/messages.ts'
 import { type FlowView, WORD_ON_PILL } from '../../view-model/view-types.ts'
 import { Ada, Robot } from '../parts/Cast.tsx'
@@ -31,8 +31,8 @@ import { factsOf } from '../../view-model/message-facts.ts'
 
 const THREE = [0, 1, 2]
 const RULE = [
-  ['Same line as on the lid: skip', 'Same line: skip'],
-  ['Other line: add, and change the lid', 'Other line: add'],
+  ['A lid names the last line counted', 'Lid: last line counted', 'Lid: last line'],
+  ['The same line again is skipped', 'Same line: skip'],
 ]
 
 export function StormStage(props: LabProps<FlowView>) {
@@ -50,8 +50,8 @@ export function StormStage(props: LabProps<FlowView>) {
     <>
       <Outdoors {...room} horizon={room.height - 84} hills={room.height * 0.28} />
       {!room.narrow && <Towers layout={laid} room={room} hasNimbus={hasOthers} />}
-      <StagePart name="jars">{hasJars && <Pipes view={view} layout={laid} />}</StagePart>
-      <Ways layout={laid} split={line?.split ?? null} hasAcks={hasAcker && hasJars && !room.narrow} />
+      <StagePart name="jars">{hasJars && <Pipes {...{ view, world }} layout={laid} />}</StagePart>
+      <Ways {...{ view, world }} layout={laid} hasAcks={hasAcker && hasJars && !room.narrow} />
     </>
   )
   return (
@@ -82,11 +82,7 @@ export function StormStage(props: LabProps<FlowView>) {
           ) : (
             line && <Checksum line={line} box={laid.board} />
           )}
-          {THREE.map((task) => {
-            const lost = line?.tuples.find((tuple) => tuple.state === 'lost' && tuple.task === task)
-            const way = laid.wayOf(`split ${line?.split}`, `count ${task}`)
-            return lost && way && <LostWord key={task} word={lost.word} at={way(0.55)} />
-          })}
+          <LostWords {...{ view, world }} layout={laid} />
           {hasOthers && <Others view={view} layout={laid} />}
           <StagePart name="crew">{hasJars && <Ada side="left" />}</StagePart>
         </>
@@ -96,6 +92,21 @@ export function StormStage(props: LabProps<FlowView>) {
 }
 
 type Drawn = { view: FlowView; layout: StormLayout }
+type Linked = Drawn & { world: WorldView }
+
+/** Whether a running count task cannot reach the store. */
+const lacksStore = ({ hosts, state }: FlowView, world: WorldView, task: number): boolean => {
+  const blocker = blockerOf(world, hosts[`count ${task}`] ?? '', STORE)
+  return state !== 'memory' && (blocker?.id === STORE || blocker?.state === 'cut off')
+}
+
+/** The words that were lost before their count task. A blocked pipe has its own crosses. */
+const LostWords = ({ view, world, layout }: Linked) =>
+  THREE.filter((task) => !lacksStore(view, world, task)).map((task) => {
+    const lost = view.line?.tuples.find((tuple) => tuple.state === 'lost' && tuple.task === task)
+    const way = layout.wayOf(`split ${view.line?.split}`, `count ${task}`)
+    return lost && way && <LostWord key={task} word={lost.word} at={way(0.55)} />
+  })
 
 /** The store with its jars. Its rule gives way to the client's answer. */
 function Store({ view, layout: { jars, shelf } }: Drawn) {
@@ -122,7 +133,7 @@ function Store({ view, layout: { jars, shelf } }: Drawn) {
               y={board.y + board.height * (0.3 + 0.4 * i)}
               anchor="start"
               width={board.width - 22}
-              size={board.height > 60 ? 18 : 14}
+              size={board.height > 60 ? 15 : 14}
               weight={600}
               color="#f4f7f2"
             />
@@ -150,7 +161,8 @@ function Towers({ layout, room, hasNimbus }: { layout: StormLayout; room: Room; 
 }
 
 /** The store's shelf, and a pipe from each count task to the jars of its words. */
-function Pipes({ view: { jars, machines, hosts }, layout }: Drawn) {
+function Pipes({ view, world, layout }: Linked) {
+  const { jars, machines, hosts } = view
   if (layout.shelf === null) return null
   const isUp = (task: number) => machines.some(({ id, status }) => id === hosts[`count ${task}`] && status === 'up')
   const mouths = jarBoxes(layout.jars, jars.length).map((box) => middleOf(box).x)
@@ -167,25 +179,49 @@ function Pipes({ view: { jars, machines, hosts }, layout }: Drawn) {
           d={pipes(task)}
           stroke={isUp(task) ? taskColor(task) : 'var(--dim)'}
           data-thin={!isUp(task) || undefined}
+          data-cut={lacksStore(view, world, task) || undefined}
         />
       ))}
+      {jars.map(
+        ({ word, task }, i) =>
+          lacksStore(view, world, task) && (
+            <path
+              key={word}
+              className="df-arrow"
+              stroke="var(--bad)"
+              d={`M${mouths[i]} ${layout.jars.y - 14}m-6 -6l12 12m0 -12l-12 12`}
+            />
+          ),
+      )}
     </>
   )
 }
 
 /** Acks, and split tasks without the followed line, have thin ways. */
-function Ways({ layout, split, hasAcks }: { layout: StormLayout; split: number | null; hasAcks: boolean }) {
+function Ways({ view: { hosts, line }, world, layout, hasAcks }: Linked & { hasAcks: boolean }) {
   const draw = (from: string, to: string, isThin: boolean, stroke = 'var(--dim)') => {
     const way = layout.wayOf(from, to)
+    const isCut = blockerOf(world, hosts[from] ?? '', hosts[to] ?? '')?.state === 'cut off'
     return (
-      way && <path key={from + to} className="df-way" d={pathOf(way)} stroke={stroke} data-thin={isThin || undefined} />
+      way && (
+        <path
+          key={from + to}
+          className="df-way"
+          d={pathOf(way)}
+          stroke={stroke}
+          data-thin={isThin || undefined}
+          data-cut={isCut || undefined}
+        />
+      )
     )
   }
   return [
     hasAcks && draw('acker', 'spout', true),
     hasAcks && draw('count 2', 'acker', true),
     ...THREE.map((task) => draw('spout', `split ${task}`, false)),
-    ...THREE.flatMap((from) => THREE.map((to) => draw(`split ${from}`, `count ${to}`, from !== split, taskColor(to)))),
+    ...THREE.flatMap((from) =>
+      THREE.map((to) => draw(`split ${from}`, `count ${to}`, from !== line?.split, taskColor(to))),
+    ),
   ]
 }
 
@@ -194,12 +230,12 @@ function Task({ view, layout, task, title }: Drawn & { task: string; title?: str
   const color = task.startsWith('count') ? taskColor(Number(task.at(-1))) : undefined
   if (at === undefined || layout.spots.get(id) === at) return <Robot {...{ view, id, color, title }} />
   const isUp = view.machines.some((one) => one.id === id && one.status === 'up')
-  const half = Math.max(at.r, 27)
+  const half = Math.max(at.r * 1.25, 27)
   return (
     <g data-task={task} transform={`translate(${at.x} ${at.y})`} style={{ color: color ?? 'var(--blue)' }}>
       <rect className="df-wood" x={-3} width={6} height={at.r} />
       <rect className={isUp ? 'df-line' : 'df-lost'} x={-half} y={-15} width={2 * half} height={28} rx={6} />
-      <Label text={`${isUp ? 'on' : '✕'} ${id}`} y={-1} width={2 * half - 2} weight={640} />
+      <Label text={isUp ? [`task on ${id}`, `on ${id}`] : `✕ ${id}`} y={-1} width={2 * half - 2} weight={640} />
       {title && <Label text={title} y={at.r + 14} size={14} color="var(--dim)" />}
     </g>
   )
@@ -223,13 +259,28 @@ function Tasks({ view, layout, narrow }: Drawn & { narrow: boolean }) {
 
 /** Nimbus, and the workers without a station. */
 function Others({ view, layout: { spares, bench } }: Drawn) {
+  const hasTitles = bench.width / spares.length > 64
   const roleOf = (id: string) => (id === view.hosts['total'] ? 'total bolt' : 'no task')
   return (
     <g data-stage-part="others">
       <Robot view={view} id="m1" title="Nimbus" color="var(--gold)" />
       {spares.map((id) => (
-        <Robot key={id} {...{ view, id }} title={bench.width / spares.length > 64 ? roleOf(id) : undefined} />
+        <Robot key={id} {...{ view, id }} title={hasTitles ? roleOf(id) : undefined} />
       ))}
+      {!hasTitles && (
+        <Label
+          text={
+            spares.includes(view.hosts['total'] ?? '')
+              ? ['other workers', 'others']
+              : ['workers without a task', 'no task']
+          }
+          x={middleOf(bench).x}
+          y={bench.y + bench.height + 14}
+          width={bench.width}
+          size={14}
+          color="var(--dim)"
+        />
+      )}
     </g>
   )
 }

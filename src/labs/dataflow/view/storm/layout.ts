@@ -84,7 +84,7 @@ export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[
     wayOf,
     hasSideLetters,
     labels,
-    showsPower: !room.narrow && spares.length < 4,
+    showsPower: !room.narrow && spares.length < 7,
   }
 }
 
