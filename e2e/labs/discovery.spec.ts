@@ -93,3 +93,10 @@ test('discovery: a load balancer closes the road to a dead instance, and the oth
   await expect(page.locator('[data-road][data-open="false"]')).toHaveAttribute('data-road', '10.0.0.12')
   await expect(page.locator('[data-gauge="served"]')).toHaveText(/^\d\dserved since then$/)
 })
+
+test('discovery: the power button restarts a dead process', async ({ lab, page }) => {
+  await lab.open('?lab=discovery&topic=dns&sandbox')
+  await lab.crash('Crash f2’s process')
+  await page.locator('[data-power="f2"][aria-label="Restart f2"]').click()
+  await expect(lab.server('f2')).toHaveAttribute('data-running', 'true')
+})

@@ -13,6 +13,7 @@ const NO_TICKS: Ticks = { times: [], count: 0, last: 0 }
 export const NO_TOLL: Toll = {
   outage: null,
   failed: NO_TICKS,
+  network: null,
   served: NO_TICKS,
   lookups: NO_TICKS,
   checks: [],
@@ -27,7 +28,7 @@ export const freshAddresses = monitor<Discovery, { toll: Toll }, Toll>({
   name: 'Fresh Addresses',
   says: 'No request goes to an address whose instance has died.',
   source: 'this lab',
-  on: ['noted', 'crashed', 'started', 'sent'],
+  on: ['noted', 'crashed', 'started', 'sent', 'cut', 'mended'],
   begin: () => ({ toll: NO_TOLL }),
   copy: (memory) => ({ ...memory }),
   shows: ({ toll }) => toll,
@@ -44,6 +45,8 @@ function follow(toll: Toll, event: Event<Discovery>, world: W): Toll {
   if (event.type === 'noted') return onNote(toll, event.note, event.process, world)
   if (event.type === 'sent') return onSent(toll, event, world)
   if (event.type === 'started') return event.process === toll.outage?.address ? mark(toll, 'endedAt', world) : toll
+  if (event.type === 'cut') return { ...toll, network: { cutAt: event.at, healedAt: null } }
+  if (event.type === 'mended') return { ...toll, network: toll.network && { ...toll.network, healedAt: event.at } }
   if (event.type !== 'crashed') return toll
   const durable = world.durable(event.process)
   if (durable?.kind === 'instance') return die(toll, addressOf(event.process, durable.generation), world)
@@ -54,7 +57,7 @@ function onSent(toll: Toll, { message, process, to, at }: Extract<Event<Discover
   if (message.type === 'Request' && process === 'lb1')
     return { ...toll, forwarded: { ...toll.forwarded, [to]: (toll.forwarded[to] ?? 0) + 1 } }
   if (message.type === 'Reply' && message.result === 'ok' && to !== message.origin)
-    return { ...toll, served: tick(toll.served, at) }
+    return { ...toll, served: thinnedTick(toll.served, at) }
   if (message.type === 'CheckReply') {
     // Behind a load balancer, only its own checks decide.
     if (world.config.lookup === 'balancer' && to !== 'lb1') return toll
@@ -98,6 +101,13 @@ const tick = ({ times, count }: Ticks, at: Micros): Ticks => ({
   count: count + 1,
   last: at,
 })
+
+/** Keeps times from the whole period, so that a late gap still shows. */
+function thinnedTick({ times, count }: Ticks, at: Micros): Ticks {
+  const slotOf = (time = -Infinity) => Math.floor((time * 1.5 * MOST_TICKS) / (at + 1 - (times[0] ?? 0)))
+  const kept = times.length < 2 * MOST_TICKS ? times : times.filter((time, i) => slotOf(time) !== slotOf(times[i - 1]))
+  return { times: [...kept, at], count: count + 1, last: at }
+}
 
 function die(toll: Toll, address: string, world: W): Toll {
   if (toll.dead.includes(address)) return toll

@@ -152,7 +152,14 @@ function ownChecks(
     return undetected(instance, world)
   const text = works ? 'two checks must pass' : `${holder.strikes[address]} of ${fall} checks failed`
   const why = `The load balancer checks each instance every 2 s. It drops one after ${fall} failures in a row, so that one lost check does no harm. A silent instance fails a check only when the next is due.`
-  return waiting(context, timerOf(world, holder.id, 'check')?.dueAt, text, why)
+  const ends = [holder.id, instance.id]
+  const isDeciding =
+    holder.strikes[address] === fall - 1 &&
+    obstacle(world, holder.id, instance.id) === null &&
+    world.flights.some(
+      ({ type, from, to }) => ['Check', 'CheckReply'].includes(type) && ends.includes(from) && ends.includes(to),
+    )
+  return waiting(context, isDeciding ? undefined : timerOf(world, holder.id, 'check')?.dueAt, text, why)
 }
 
 function agentStep(

@@ -126,9 +126,12 @@ function factOf({ holder, address, instance, works }: Mismatch, { world }: Conte
   if (instance.address !== address) return `${name} still calls ${id}’s old address.`
   if (!instance.running) return `${name} still calls the dead ${id}.`
   if (instance.status !== 'up') return `${name} still calls the ${instance.status} ${id}.`
+  const beyond = holder.list
+    .map((one) => processAt(one.address))
+    .filter((other) => blockerOf(world, holder.id, other)?.state === 'cut off')
   return obstacle(world, holder.id, id) === null
     ? `${id} fails ${name}’s requests.`
-    : `${name} calls ${id} across a cut.`
+    : `${name} calls ${listOf([...new Set(beyond)], { max: 3 })} across a cut.`
 }
 
 /** Faults that no list can make up for. */
@@ -238,6 +241,16 @@ function allWell(view: DiscoveryView, context: Context): Situation {
       'good',
       'After five errors in a row, a caller puts an address aside. Each further ejection lasts 30 s longer.',
     )
+  const beyond = view.instances.flatMap(({ id }) => (blockerOf(world, holder.id, id)?.state === 'cut off' ? id : []))
+  const left = listOf(
+    holder.list.map(({ address }) => processAt(address)),
+    { max: 3 },
+  )
+  if (lookup === 'balancer' && beyond.length > 0)
+    return {
+      ...calm(`${name} cannot reach ${listOf(beyond, { max: 3 })}, and sends every request to ${left}.`),
+      suggestions: repairs(world),
+    }
   if (lookup !== 'hardcoded' && !quorate(view, world).some((id) => obstacle(world, holder.id, id) === null))
     return calm(
       `The registry has no majority within ${name}’s reach, but requests go on.`,

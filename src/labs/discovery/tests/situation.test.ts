@@ -129,3 +129,22 @@ it('does not blame a registry server’s crash for an earlier death', async () =
   press('kill', seconds(12))
   expect(press(crashOf('r1')).phases?.[0]?.text).toBe('f2’s fault is seen')
 })
+
+it('names every instance beyond a cut, before and after the load balancer drops them', async () => {
+  const { look, press, after } = await sandbox('balancer')
+  expect(press(cutOff(['m2', 'm3', 'r2', 'r3'], look().context.world)).text).toBe('lb1 calls f2 and f3 across a cut.')
+  expect(after(seconds(12)).text).toBe('lb1 cannot reach f2 and f3, and sends every request to f1.')
+  expect(look().offers[0]?.label).toBe('Heal the network')
+})
+
+it('charts a late cut as a gap in the served requests', async () => {
+  const { look, press, after } = await sandbox('balancer')
+  after(seconds(110))
+  const { at, world } = look().context
+  press(cutOff(['m1', 'm2', 'm3'], world), seconds(10))
+  press('Heal the network', seconds(10))
+  const { served, network } = look().view.toll
+  expect(network).toEqual({ cutAt: at, healedAt: at + seconds(10) })
+  expect(served.times.length).toBeLessThan(served.count)
+  expect(served.times.find((time) => time > at + seconds(1))).toBeGreaterThan(at + seconds(10))
+})

@@ -41,7 +41,9 @@ export interface DiscoveryView {
 export interface Toll {
   outage: Outage | null
   failed: Ticks
-  /** Behind a load balancer only. */
+  /** The latest cut. */
+  network: { cutAt: Micros; healedAt: Micros | null } | null
+  /** Behind a load balancer only. Its times are thinned out. */
   served: Ticks
   /** Of DNS only. */
   lookups: Ticks

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
+import type { Command } from '../../../kernel/command.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import { Power } from '../verbs/Power.tsx'
 import type { Spot } from './layout.ts'
@@ -11,6 +12,8 @@ export interface ServerProps {
   status: Status
   /** Defaults to the process's spot in the layout. */
   spot?: Spot
+  /** For a program that has died on a running machine: the command with which the power button restarts it. */
+  restart?: Command | undefined
   /** Further attributes, for styles and tests: `{ 'data-role': 'leader' }`. */
   data?: Readonly<Record<`data-${string}`, string | number | boolean | undefined>>
   /** Drawn around the origin, which is the centre of the spot. A screen reader reads its words after the name. */
@@ -21,7 +24,7 @@ export interface ServerProps {
 const MOST_TAB_STOPS = 16
 
 /** A process on a `Scene`: a button that opens its menu, and its power button. Put it inside a memoised component with plain props. */
-export function Server({ id, label, status, spot: own, data, children }: ServerProps) {
+export function Server({ id, label, status, spot: own, restart, data, children }: ServerProps) {
   const { layout, selected, open } = useScene()
   const spot = own ?? layout.spots.get(id)
   if (spot === undefined) return null
@@ -56,7 +59,7 @@ export function Server({ id, label, status, spot: own, data, children }: ServerP
         </g>
         <Outline className="server-focus" spot={spot} />
       </g>
-      <Power {...{ id, status, spot }} />
+      <Power {...{ id, status, spot, restart }} />
     </>
   )
 }

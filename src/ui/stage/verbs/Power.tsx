@@ -1,5 +1,6 @@
 import { useContext } from 'react'
 import { who } from '../../../base/names.ts'
+import type { Command } from '../../../kernel/command.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
 import { Icon } from '../../icons.tsx'
@@ -8,13 +9,15 @@ import { boxOf, type Spot } from '../scene/layout.ts'
 import { useScene } from '../scene/scene-context.ts'
 import { arm, CROWD, MOST_SHOWN, useArmed, VerbsContext } from './armed.ts'
 
+type PowerProps = { id: ProcessId; status: Status; spot: Spot; restart?: Command | undefined }
+
 /** Crashes or restarts a server. It follows the server's element, so that a click on the server never reaches it. */
-export function Power({ id, status, spot }: { id: ProcessId; status: Status; spot: Spot }) {
+export function Power({ id, status, spot, restart }: PowerProps) {
   const { layout, powered, dispatch } = useScene()
   const verbs = useContext(VerbsContext)
   const armed = useArmed()
-  const type = status === 'down' ? 'restart' : 'crash'
-  const isForbidden = useForbidden(type) !== null
+  const type = status === 'down' || restart ? 'restart' : 'crash'
+  const isForbidden = useForbidden(restart?.type ?? type) !== null
   if (verbs === null || isForbidden || !powered.has(id)) return null
   const own = layout.powerAt?.(id)
   if (own === null) return null
@@ -30,7 +33,7 @@ export function Power({ id, status, spot }: { id: ProcessId; status: Status; spo
       tabIndex={-1}
       aria-label={label}
       data-power={id}
-      data-is={status}
+      data-is={restart ? 'down' : status}
       data-shown={
         ((verbs.crash || armed === 'crash') && (powered.size <= MOST_SHOWN || layout.showsPower)) || undefined
       }
@@ -39,7 +42,7 @@ export function Power({ id, status, spot }: { id: ProcessId; status: Status; spo
       transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}
       onClick={({ currentTarget, detail }) => {
         if (armed !== 'crash' || powered.size <= CROWD) arm(null)
-        dispatch({ type, process: id })
+        dispatch(restart ?? { type, process: id })
         // A screen reader's click has no count, and keeps the focus.
         if (detail > 0) currentTarget.blur()
       }}

@@ -26,6 +26,8 @@ import { roofOf } from './routes.ts'
 
 type HousesProps = Pick<LabProps<DiscoveryView>, 'view' | 'world' | 'dispatch'> & { street: Street }
 
+const replacement = (process: string) => ({ type: 'act', process, action: { type: 'replace' } }) as const
+
 /** One house for each address. An instance that was replaced stays behind, dead, in its old one. */
 export function Houses({ view, street, world, dispatch }: HousesProps) {
   const { plots, instances, balancers, delays } = view
@@ -75,13 +77,7 @@ export function Houses({ view, street, world, dispatch }: HousesProps) {
           </g>
         )
       })}
-      {vacant && (
-        <Vacant
-          house={vacant}
-          mover={mover?.id}
-          onPress={(process) => dispatch({ type: 'act', process, action: { type: 'replace' } })}
-        />
-      )}
+      {vacant && <Vacant house={vacant} mover={mover?.id} onPress={(process) => dispatch(replacement(process))} />}
     </>
   )
 }
@@ -141,8 +137,9 @@ const Tenant = memo(
     const { running, status, trouble, served } = instance
     const face: Face =
       trouble !== null || isAlone ? 'worried' : served === 0 && generationAt(address) > 0 ? 'asleep' : 'happy'
+    const restart = !running && status === 'up' ? replacement(id) : undefined
     return (
-      <Server {...{ id, status }} label={describeInstance(instance)} data={{ 'data-running': running }}>
+      <Server {...{ id, status, restart }} label={describeInstance(instance)} data={{ 'data-running': running }}>
         <Machine {...looks} text={house.robot < 30 ? '' : id} face={face} status={running ? status : 'down'} />
       </Server>
     )

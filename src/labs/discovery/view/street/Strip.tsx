@@ -8,10 +8,10 @@ import { HELPER } from './routes.ts'
 const SPANS = [5, 10, 20, 40, 60, 120, 300, 600, 1200, 1800, 3600].map((span) => seconds(span))
 
 /** The axis is long enough from the start for what this method usually takes. */
-function spanOf({ lookup, delays, toll: { outage, failed } }: DiscoveryView, now: Micros): Micros {
+function spanOf({ lookup, delays, toll: { outage, failed } }: DiscoveryView, now: Micros, isFree: boolean): Micros {
   const usual = { hardcoded: 20, balancer: 10, watch: 5, dns: 20, configured: 0 }[lookup]
   const end =
-    lookup === 'dns' || outage?.endedAt === null || (lookup === 'balancer' && outage === null)
+    lookup === 'dns' || outage?.endedAt === null || (lookup === 'balancer' && (isFree || outage === null))
       ? now
       : Math.max(outage?.endedAt ?? 0, failed.last)
   const needed = Math.max(lookup === 'configured' ? delays.fileEvery : seconds(usual), end - (outage?.diedAt ?? 0))
@@ -44,7 +44,7 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
   const { width, height } = box
   const left = narrow ? 12 : Math.min(330, width * 0.3) - 30
   const [origin, top] = [outage?.diedAt ?? 0, narrow ? 28 : 1]
-  const end = origin + spanOf(view, now)
+  const end = origin + spanOf(view, now, isFree)
   const most = Math.max(30, ...rows.map(({ ticks }) => ticks.count))
   const gauge = (i: number): Box =>
     narrow
@@ -62,7 +62,11 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
         box={{ x: left, y: top, width: width - left - 16, height: height - top - 1 }}
         origin={origin}
         domain={[origin, end]}
-        moments={[outage && { at: origin, to: outage.endedAt ?? now, color: 'var(--bad)' }, ...momentsOf(view, now)]}
+        moments={[
+          outage && { at: origin, to: outage.endedAt ?? now, color: 'var(--bad)' },
+          ...momentsOf(view, now),
+          ...(isFree ? cutMoments(view, origin, end) : []),
+        ]}
         lanes={rows.map(({ ticks, color }) => laneOf(ticks, color, end))}
       />
     </g>
@@ -74,7 +78,7 @@ const laneOf = ({ times, count, last }: Ticks, color: string, end: Micros) => ({
   id: color,
   marks: times.filter((at) => at <= end).map((at) => ({ at, color, shape: 'tick' as const })),
   spans:
-    count > times.length && times.every((at) => at < end)
+    count > times.length && times.at(-1) !== last && times.every((at) => at < end)
       ? [{ from: times.at(-1) ?? last, to: Math.min(last, end), color }]
       : undefined,
 })
@@ -110,6 +114,12 @@ function Gauge(props: { box: Box; name: string[]; count: number; color: string; 
     </>
   )
 }
+
+const cutMoments = ({ toll: { network } }: DiscoveryView, from: Micros, to: Micros): TimeMoment[] =>
+  [
+    { at: network?.cutAt ?? -1, text: 'cut', color: 'var(--bad)' },
+    { at: network?.healedAt ?? -1, text: 'healed', color: 'var(--ok)' },
+  ].filter(({ at }) => at >= from && at <= to)
 
 function momentsOf({ toll: { outage }, lookup }: DiscoveryView, now: Micros): TimeMoment[] {
   if (outage === null) return [{ at: 0, text: 'start', color: 'var(--dim)' }]
