@@ -134,7 +134,7 @@ it.each([
     'transactions',
     ['begin', 'send', 'send'],
     'commit',
-    'begin, 2 of 2 stored, ask to commit, the coordinator logs it, 2 of 2 markers',
+    'begin, 2 of 2 stored, ask to commit, coordinator logs commit, 2 of 2 markers',
   ],
 ])('in %s, after %j, tells %s in two headlines and in steps', async (topic, before, action, steps) => {
   const play = await open(topic)
@@ -192,6 +192,7 @@ it.each([0, -1])('repeats work after the suggested crash halfway, in frame %i of
   const { text, phases } = play(must(offers[0]?.commands?.[0], 'a crash'), 4)
   expect(text).toMatch(/^So far, the group has processed \d records? twice/)
   expect(phases?.at(-1)).toMatchObject({ id: 'twice', state: 'failed' })
+  expect(play('send-batch', 4).text).toBe('Every record is processed. None was repeated this time.')
 })
 
 it('does not let a commit wait for a transaction that has timed out', async () => {
@@ -204,4 +205,21 @@ it('does not let a commit wait for a transaction that has timed out', async () =
 it('says that the readers wait for the copies, whatever the producer waits for', async () => {
   const play = await open('replication')
   expect(play('send', 0).text).toContain('It can be read once every in-sync replica has it')
+})
+
+it('names a new coordinator, and ticks no commit that only a replaced one has logged', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send', 'send']) play(id, 0.4)
+  play({ type: 'crash', process: 'b3' }, 0)
+  expect(play('commit', 4).text).toBe('Committed: Broker 1 took over as coordinator, and finished the transaction.')
+  play({ type: 'restart', process: 'b3' }, 3)
+  for (const id of ['begin', 'send', 'send']) play(id, 0.4)
+  cut(play, ['b1', 'b2'])
+  const { phases, context } = play('commit', 8)
+  expect(phases?.slice(2, 4)).toMatchObject([
+    { text: 'timed out', state: 'failed' },
+    { text: 'coordinator logs abort', state: 'now' },
+  ])
+  play({ type: 'mend', links: context.world.cuts }, 6)
+  expect(play('send', 3).text).toMatch(/is aborted. The producer is fenced/)
 })

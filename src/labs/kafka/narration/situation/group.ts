@@ -154,7 +154,8 @@ function result(
     ...(processed.twice > 0 ? [`processed ${plural(processed.twice, 'record')} twice`] : []),
     ...(processed.never > 0 ? [`skipped ${plural(processed.never, 'record')} for good`] : []),
   ]
-  if (faults.length > 0 && (tells !== undefined || last?.type !== 'act')) {
+  const hasMovedOn = last?.type === 'act' || (justSent(now).length > 0 && processed.never === 0)
+  if (faults.length > 0 && (tells !== undefined || !hasMovedOn)) {
     const text = `So far, the group has ${listOf(faults)}.`
     return { state: 'calm', tone: 'allowed', text, why: SAVES[saves], tells }
   }

@@ -19,6 +19,7 @@ import type {
   RequestView,
   TransactionView,
 } from '../../view-model/view-types.ts'
+import { latestDecision } from './decision.ts'
 import { eventsOf, isGivenUp, justSent, type Now, quote } from './words.ts'
 import { spellBrokers } from '../../view-model/names.ts'
 
@@ -121,9 +122,9 @@ export function transactionPhases(now: Now, { name, client, state }: Transaction
   const logs = view.partitions.filter(({ id }) => records.some(({ partition }) => partition === id))
   const stored = records.filter((one) => one.offset !== null || logs.some((log) => cellOf(shownCopy(log), one)))
   const asked = eventsOf(now, 'ends', began.seq).find(({ details }) => details.transaction === name)
-  const decided = eventsOf(now, 'decided', began.seq).find(
-    ({ seq, details }) => details.id === `tx-${client}` && (details.cause === 'timeout' || seq > (asked?.seq ?? seq)),
-  )
+  const latest = latestDecision(now)
+  const decided =
+    latest && (latest.details.cause === 'timeout' || latest.seq > (asked?.seq ?? Infinity)) ? latest : undefined
   const markers = eventsOf(now, 'marked', decided?.seq ?? Infinity).filter(
     ({ details }) => details.id === decided?.details.id,
   )
@@ -140,15 +141,18 @@ export function transactionPhases(now: Now, { name, client, state }: Transaction
         : phase('stored', count, !isShort),
     decided?.details.cause === 'timeout'
       ? failedPhase('asked', 'timed out', decided)
-      : phase('asked', marker ? `ask to ${marker}` : 'commit or abort', asked),
+      : asked && asked.details.marker !== marker
+        ? failedPhase('asked', `no ${asked.details.marker}`, decided)
+        : phase('asked', marker ? `ask to ${marker}` : 'commit or abort', asked),
   ]
   if (!decided && (state === 'unknown' || state === 'aborted' || state === 'committed'))
     return phasesInOrder([...opening, state === 'unknown' && failedPhase('decided', 'no answer')])
   const coordinator = view.transactions?.coordinator
+  const isLogged = decided?.isReplicated || markers.length > 0 || state === 'committed' || state === 'aborted'
   const isApart = !decided && asked && coordinator && obstacle(world, client, coordinator)
   return phasesInOrder([
     ...opening,
-    phase('decided', isApart ? `reach ${who(coordinator)}` : 'the coordinator logs it', decided),
+    phase('decided', isApart ? `reach ${who(coordinator)}` : `coordinator logs ${marker ?? 'it'}`, isLogged && decided),
     stored.length > 0 &&
       phase(
         'marked',

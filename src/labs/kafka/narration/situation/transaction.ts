@@ -2,6 +2,7 @@ import { blockerOf, crashOf, formatDuration, obstacle, repairs, who } from '../.
 import { TXNS } from '../../protocol/cluster.ts'
 import { countdownOf, shownCopy } from '../../view-model/chosen.ts'
 import type { ProducerView, TransactionsView, TransactionView } from '../../view-model/view-types.ts'
+import { latestDecision } from './decision.ts'
 import { heldRecords, withFate } from './fate.ts'
 import { troubleIn } from './partition.ts'
 import { eventsOf, type KafkaHeadline, logName, type Now, quote, quotes, stuck, unanswered } from './words.ts'
@@ -28,8 +29,7 @@ export function transaction(now: Now): KafkaHeadline {
 }
 
 /** Whether the coordinator has aborted the latest transaction after its timeout. */
-const hasTimedOut = (now: Now): boolean =>
-  eventsOf(now, 'decided', eventsOf(now, 'begins').at(-1)?.seq).at(-1)?.details.cause === 'timeout'
+const hasTimedOut = (now: Now): boolean => latestDecision(now)?.details.cause === 'timeout'
 
 /** A request that ends at a cut. Whatever else is wrong lies behind that cut. */
 function unheard(
@@ -78,6 +78,7 @@ function heldEnd(now: Now, { ids, latest }: TransactionsView): KafkaHeadline | n
 /** Trouble that holds up no request. */
 function besideTrouble(now: Now, last: TransactionView | undefined): KafkaHeadline | null {
   const trouble = troubleIn(now, now.view.partitions)
+  if (trouble?.state === 'busy' && now.view.producers.some(({ isFenced }) => isFenced)) return null
   if (last?.state === 'open' && !hasTimedOut(now))
     return withFate(trouble, 'The transaction is open, but', 'Its records count only after a commit.')
   if (last?.state !== 'committed') return trouble
@@ -108,7 +109,10 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
   }
   if (isFenced) {
     const why = 'A timeout or a new instance raises the epoch, so that late requests of the old one change nothing.'
-    const told = stuck(now, 'The producer is fenced: its epoch is out of date, and only a restart helps.', why, [id])
+    const text = hasTimedOut(now)
+      ? 'The transaction has timed out, and is aborted. The producer is fenced until it restarts.'
+      : 'The producer is fenced: its epoch is out of date, and only a restart helps.'
+    const told = stuck(now, text, why, [id])
     return { ...told, suggestions: [{ control: 'restart' }] }
   }
   const { state } = latest.findLast(({ client }) => client === id) ?? {}
@@ -154,6 +158,14 @@ function open(now: Now, { coordinator }: TransactionsView, { values }: Transacti
   return { state: waitsUntil === undefined ? 'calm' : 'waiting', text, why, waitsUntil, isRoutine: true }
 }
 
+/** The broker that became coordinator between the latest transaction's beginning and its last marker. */
+function newCoordinator(now: Now): string | null | undefined {
+  const began = eventsOf(now, 'begins').at(-1)?.seq ?? Infinity
+  const ended = eventsOf(now, 'marked', began).at(-1)?.seq ?? 0
+  return eventsOf(now, 'elected', began).findLast(({ seq, details }) => details.partition === TXNS && seq < ended)
+    ?.details.leader
+}
+
 function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadline {
   const { view, world, config } = now
   const timer = countdownOf(view, 'abort', coordinator ?? '')
@@ -173,11 +185,14 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
       `${quote(record)} ${record.state === 'ok' ? 'is stored' : 'got no receipt'}. It belongs to no transaction.`,
     )
   const { state, values = [] } = latest.at(-1) ?? {}
+  const heir = newCoordinator(now)
   if (state === 'committed')
     return calm(
       isApart
         ? 'Committed, but the consumer cannot reach every partition.'
-        : `Committed: the consumer gets ${quotes(values)}.`,
+        : heir
+          ? `Committed: ${who(heir)} took over as coordinator, and finished the transaction.`
+          : `Committed: the consumer gets ${quotes(values)}.`,
       'good',
     )
   if (state === 'unknown')

@@ -53,7 +53,7 @@ export function Board({ box, surface, heading, lines }: BoardProps) {
   )
 }
 
-const SHORT: Readonly<Record<string, string>> = { 'never arrives': 'lost', committed: 'commit', committing: 'commit' }
+const SHORT: Readonly<Record<string, string>> = { committed: 'commit', committing: 'commit' }
 
 function Line({ line: { state, note, word }, width, height }: Size & { line: BoardLine }) {
   const isStacked = width < 100 && height > 34
@@ -73,7 +73,8 @@ function Line({ line: { state, note, word }, width, height }: Size & { line: Boa
       : clamp(height * (state === 'read' ? 0.8 : 0.6), 15, state === 'read' && width > 190 ? 24 : 28)
   const fit = (text: string) =>
     fitText(text, { width: room, size: isStacked ? 16 : said && width < 120 ? 15 : largest })
-  const whole = fit(width < 100 ? (SHORT[word] ?? word) : word)
+  const isGapTooLong = state === 'gap' && textWidth(word, 16) > room
+  const whole = fit(isGapTooLong ? 'lost' : width < 100 ? (SHORT[word] ?? word) : word)
   // A line of the poem keeps its number where its name is cut off.
   const { lines, size } = whole.lines[0] !== word && /^line \d+$/.test(word) ? fit(`#${word.slice(5)}`) : whole
   return (

@@ -78,7 +78,7 @@ export function readBy({ recent, readings }: ConsumerView, lost: readonly Expose
   const isOf = (one: (typeof recent)[number]) => one.producer === loss?.producer
   if (loss === undefined || recent.some((one) => isOf(one) && one.line === loss.line)) return unique(lines)
   const place = recent.findLastIndex((one) => isOf(one) && one.line < loss.line) + 1
-  return unique(lines.toSpliced(place, 0, { key: 'gap', word: 'never arrives', state: 'gap' }))
+  return unique(lines.toSpliced(place, 0, { key: 'gap', word: `${wordOf(loss.value)}: lost`, state: 'gap' }))
 }
 
 /** A consumer may get a record twice. */

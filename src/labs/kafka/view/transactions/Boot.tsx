@@ -45,18 +45,21 @@ export function Goods(props: ParcelLook & Size) {
   const { word, width, height, state } = props
   if (state === 'marker') return <Sign {...{ word, width, height }} />
   if (!isBoot(word)) return <Parcel {...props} />
-  const size = Math.min(height * 0.7, width * 0.9)
+  const Shape = state === 'aborted' ? AbortedBoot : Boot
+  return <Shape x={0} y={height / 2} size={Math.min(height * 0.7, width * 0.9)} value={word} />
+}
+
+export function AbortedBoot(props: Point & { size: number; value: string }) {
+  const { x, y, size } = props
   const cross = size * 0.7
   return (
-    <g className="kafka-goods" data-state={state}>
-      <Boot x={0} y={height / 2} size={size} value={word} />
-      {state === 'aborted' && (
-        <path
-          className="kafka-crossed"
-          d={`M${-cross / 2} ${(height - size - cross) / 2}l${cross} ${cross}m0 ${-cross}l${-cross} ${cross}`}
-          strokeWidth={size / 13}
-        />
-      )}
+    <g className="kafka-aborted-boot">
+      <Boot {...props} />
+      <path
+        className="kafka-crossed"
+        d={`M${x - cross / 2} ${y - (size + cross) / 2}l${cross} ${cross}m0 ${-cross}l${-cross} ${cross}`}
+        strokeWidth={Math.max(2.5, size / 13)}
+      />
     </g>
   )
 }

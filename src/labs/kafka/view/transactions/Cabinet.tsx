@@ -1,12 +1,13 @@
 import { Appear, type Box, inset, middleOf, Presence } from '../../../../ui/index.ts'
 import { divide } from '../parts/rack-layout.ts'
-import { Boot } from './Boot.tsx'
+import { AbortedBoot, Boot } from './Boot.tsx'
 import { SIDES } from '../../view-model/boots.ts'
 
 export interface Pair {
   colour: string
   /** The values of the boots that are there. */
   boots: readonly string[]
+  aborted?: readonly string[]
   /** Once it is known, the boots that never come are outlined. */
   outcome: 'half' | 'neither' | 'both' | null
   /** The reason for the outcome. */
@@ -43,7 +44,7 @@ export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pa
   )
 }
 
-function Ledge({ colour, boots, outcome, note, box }: Pair & { box: Box }) {
+function Ledge({ colour, boots, aborted, outcome, note, box }: Pair & { box: Box }) {
   const hasWord = outcome !== null && box.width > 180
   const size = Math.min(box.height - 16, box.width * (box.width > 180 ? (hasWord ? 0.235 : 0.28) : 0.44))
   const [x, y] = [hasWord ? box.x + size * 1.1 + 8 : middleOf(box).x, box.y + box.height - 6]
@@ -57,7 +58,11 @@ function Ledge({ colour, boots, outcome, note, box }: Pair & { box: Box }) {
             <Appear key={value} x={x + size * (value.endsWith('left') ? -0.54 : 0.54)} y={y}>
               <title>{boots.includes(value) ? value : `${value} is missing`}</title>
 
-              <Boot x={0} y={0} size={size} value={value} isMissing={!boots.includes(value)} />
+              {aborted?.includes(value) ? (
+                <AbortedBoot x={0} y={0} size={size} value={value} />
+              ) : (
+                <Boot x={0} y={0} size={size} value={value} isMissing={!boots.includes(value)} />
+              )}
             </Appear>
           ))}
       </Presence>

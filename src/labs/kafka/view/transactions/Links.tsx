@@ -34,10 +34,16 @@ export function Links({ view, world, logs, layout }: Shown & { logs: readonly Pa
     const from = layout.isRoomy && Math.abs(i - desk) === 1 ? layout.racks[desk] : undefined
     const [last, cage] = [shelved.at(-1), around(heldOn(shelved))]
     const newest = shelved.findLast(({ cell }) => cell.marker === null && cell.value.startsWith(colour))?.cell
+    const hasRead = ({ recent }: ConsumerView) =>
+      recent.some(({ partition, offset }) => partition === log.id && offset === newest?.offset)
+    // Both ways share one lane, so the producer's gives way to the consumer's.
     const isUsed = (client: ProducerView | ConsumerView) =>
       'recent' in client
-        ? client.recent.some(({ partition, offset }) => partition === log.id && offset === newest?.offset)
-        : newest?.producer.endsWith(client.id) && newest.transaction !== 'committed' && client.status === 'up'
+        ? hasRead(client)
+        : newest?.producer.endsWith(client.id) &&
+          newest.transaction !== 'committed' &&
+          client.status === 'up' &&
+          !view.consumers.some(hasRead)
     return (
       <g key={log.id}>
         {from && newest && last?.cell.marker && decision.endsWith(last.cell.marker) && (

@@ -41,6 +41,7 @@ function received(view: KafkaView, { recent }: ConsumerView, colour: string): Pa
   return {
     colour,
     boots,
+    aborted: boots.filter((boot) => cells.findLast(({ value }) => value === boot)?.transaction === 'aborted'),
     note: cells.at(-1)?.transaction ?? 'no transaction',
     outcome: isComing ? null : (([isAborted ? 'neither' : null, 'half', 'both'] as const)[boots.length] ?? null),
   }

@@ -15,6 +15,7 @@ import { TXNS } from '../../protocol/cluster.ts'
 import type { KafkaConfig } from '../../protocol/config.ts'
 import type { KafkaView, PartitionView } from '../../view-model/view-types.ts'
 import { Chips, hasServerFault } from '../parts/Chips.tsx'
+import { isCut } from '../parts/cut-sides.ts'
 import { FitWindow } from '../parts/FitWindow.tsx'
 import { recordsLook } from '../parts/look.ts'
 import { type RackLayout, TABS_HEIGHT } from '../parts/rack-layout.ts'
@@ -26,12 +27,13 @@ import { Warehouse } from '../parts/Warehouse.tsx'
 import { bootIcon } from './Boot.tsx'
 import { isBoot, PAINTS } from '../../view-model/boots.ts'
 import { Coordinator } from './Coordinator.tsx'
+import { Hosts, Walls } from './Hosts.tsx'
 import { Links, markerRoute, routeOf } from './Links.tsx'
 import { PartitionRack } from './PartitionRack.tsx'
 import { isPaired, shelve } from './shelves.ts'
 import { Shoppers } from './Shoppers.tsx'
 import { transactionLayout } from './transaction-layout.ts'
-import { ClientSides } from '../parts/Clients.tsx'
+import { ClientSides, type Shown } from '../parts/Clients.tsx'
 import './transactions.css'
 
 const MOST_RACKS = 6
@@ -61,7 +63,7 @@ export function TransactionStage(props: LabProps<KafkaView>) {
       className="kafka"
       layout={layout}
       least={(narrow) => (narrow ? { width: 340, height: 420 } : { width: 860, height: 300 })}
-      message={(flight, laid) => lookOf(view, logs, flight, laid as RackLayout)}
+      message={(flight, laid) => lookOf({ view, world, layout: laid as RackLayout }, logs, flight)}
       under={(laid) => (
         <>
           <Backdrop layout={laid} desk={desk} />
@@ -83,6 +85,8 @@ export function TransactionStage(props: LabProps<KafkaView>) {
             )
           })}
           <Chips view={view} world={world} />
+          <Hosts view={view} world={world} logs={logs} layout={laid} />
+          <Walls view={view} world={world} logs={logs} layout={laid} />
           <Shoppers view={view} world={world} layout={laid} />
           <ClientSides world={world} layout={laid} />
         </>
@@ -118,7 +122,7 @@ const Backdrop = memo(function Backdrop({ layout, desk }: { layout: RackLayout; 
   )
 })
 
-function lookOf(view: KafkaView, logs: readonly PartitionView[], flight: Flying, layout: RackLayout): Look | null {
+function lookOf({ view, world, layout }: Shown, logs: readonly PartitionView[], flight: Flying): Look | null {
   const traffic = view.traffic.find(({ id }) => id === flight.id)
   const rackOf = (partition: string | null) => layout.racks[logs.findIndex(({ id }) => id === partition)]
   const [desk, rack] = [rackOf(TXNS), traffic && rackOf(traffic.type === 'end' ? TXNS : traffic.partition)]
@@ -131,7 +135,10 @@ function lookOf(view: KafkaView, logs: readonly PartitionView[], flight: Flying,
   }
   const way = client === undefined ? undefined : routeOf(layout, client, rack)
   if (way === undefined) return null
-  const route = client === flight.from ? way : reversed(way)
+  // No arrow reaches a rack beyond a cut.
+  const reach = isCut(world, client ?? null, logs[layout.racks.indexOf(rack)]?.leader ?? null) ? 0.3 : 1
+  const part = (share: number) => way(share * reach)
+  const route = client === flight.from ? part : reversed(part)
   if (traffic.type === 'records' && isBoot(value))
     return { icon: bootIcon(value), color: PAINTS[value.split(' ')[0] ?? ''], route }
   // The boots on the racks show that they have arrived.

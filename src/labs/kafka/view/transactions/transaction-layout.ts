@@ -14,10 +14,20 @@ export interface Arrangement {
   hasChips: boolean
 }
 
+/** The room that a server takes as a robot with words. With less, it is a chip. */
+const HOST = { width: 190, height: 31 }
+
+/** The distance between two such robots. Their row leaves room for the producer's name. */
+export const hostPitch = (width: number, servers: number): number => (width - 220) / servers
+
 /** Racks on both sides of the coordinator, who sits at a desk. */
 export function transactionLayout(room: Room, all: readonly Standing[], arrangement: Arrangement): RackLayout {
   const { count, desk, tabs, isPaired, hasChips } = arrangement
-  const above = { ...room, height: room.height - (hasChips ? CHIPS_HEIGHT / (room.narrow ? 1 : 2) : 0) }
+  const servers = all.filter(({ beside }) => beside === null)
+  const pitch = hostPitch(room.width, servers.length)
+  const hasRobots = !room.narrow && pitch >= HOST.width && room.height >= 440
+  const below = hasRobots ? HOST.height : CHIPS_HEIGHT / (room.narrow ? 1 : 2)
+  const above = { ...room, height: room.height - (hasChips ? below : 0) }
   const layout = rackLayout(above, all, count, tabs, { headroom: 44, side: room.width < 1100 ? 208 : 256 })
   const { area, unit, ground, narrow } = layout
   const bays = divide(area, count, 'x', count > 3 || narrow ? 8 : 36 * unit)
@@ -35,15 +45,18 @@ export function transactionLayout(room: Room, all: readonly Standing[], arrangem
     return { box, sign, keeper, slots: divide(inner, shelves, 'y', Math.max(9, 15 * unit)).toReversed() }
   })
   const line = { x: narrow ? 8 : 100, y: room.height - CHIPS_HEIGHT / 2, width: room.width - (narrow ? 16 : 200) }
+  const hosts = hasRobots
+    ? servers.map(({ id }, i) => [id, { x: 200 + i * pitch, y: room.height - 27, r: 21 }] as const)
+    : chipSpots(all, line)
   // Heal stays on the floor.
   const floor = narrow ? area : { ...area, y: ground + 4, height: 28 }
-  // The racks change brokers, so no wall could part the sides.
+  // The racks change brokers, so no single wall could part the sides.
   return {
     ...layout,
     ...room,
     racks,
     area: floor,
-    spots: new Map([...layout.spots, ...(hasChips ? chipSpots(all, line) : [])]),
+    spots: new Map([...layout.spots, ...(hasChips ? hosts : [])]),
     hasSideLetters: true,
   }
 }
