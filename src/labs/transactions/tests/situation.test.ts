@@ -7,6 +7,7 @@ import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { crashOf, cutOff } from '../../../contract/situation/faults.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
+import { levelsOf } from '../view-model/database/observe-levels.ts'
 import { runNext } from '../view-model/database/run-next.ts'
 import { focusOf } from '../view-model/shop/focus.ts'
 import type { TransactionsView } from '../view-model/view-types.ts'
@@ -81,7 +82,7 @@ it('names the lock that a session waits for, and what a crash of the database do
   const told = Array.from({ length: 6 }, () => play('run-next', 60).at(-1))
   expect(told.at(-1)).toBe('T2 waits for a lock that T1 holds.')
   expect(offer().label).toBe('T1 goes next')
-  expect(play(crash('db'), 100).at(-1)).toBe('The database is down, and has lost T1’s open transaction.')
+  expect(play(crash('db'), 100).at(-1)).toBe('The database is down, and has lost T1’s and T2’s open transactions.')
   expect(play(offer(), 100).at(-1)).toMatch(/^T1 and T2 must start again/)
   expect(offer().label).toBe('T1 starts again')
   expect(play(offer(), 200).at(-1)).toMatch(/^T2 must start again/)
@@ -147,4 +148,33 @@ it('promises no further try after the desk’s last one', async () => {
   expect(play({ commands: [{ type: 'restart', process: 'till' }] }, 10)).toEqual([
     'Ada’s order waits: a message between the desk and the till was lost.',
   ])
+})
+
+it('names both doctors after a crash, whatever they send next', async () => {
+  const { play, crash, offer } = await sandbox('isolation')
+  for (let i = 0; i < 5; i++) play('run-next', 100)
+  play(crash('db'), 200)
+  expect(play('run-next', 100).at(-1)).toContain('Alice’s and Bob’s open transactions')
+  play(offer(), 500)
+  expect(play('run-next', 100).at(-1)).toMatch(/^Alice and Bob must start again/)
+})
+
+it('keeps Bob on call at every level of the comparison if he goes after Alice', async () => {
+  const { next, player } = await sandbox('isolation')
+  for (const id of ['T1', 'T2']) for (let i = 0; i < 4; i++) next(id)
+  const results = levelsOf(player.timeline.world as never).map(({ rows }) => rows.match(/true/g)?.length)
+  expect(new Set(results)).toEqual(new Set([1]))
+})
+
+it('does not let an order wait once a service has timed out', async () => {
+  const { play, player } = await sandbox('two-phase')
+  play({ commands: [{ type: 'cut', links: [{ from: 'desk', to: 'stock' }] }] }, 10)
+  expect(play('order', 3000).at(-1)).toMatch(/^Ada’s order cannot commit: the till timed out, and the stock is cut/)
+  expect(player.look().situation.phases?.[0]).toMatchObject({ text: '1 of 4 timed out', state: 'failed' })
+})
+
+it('blames no single barista when all are down', async () => {
+  const { play, player, crash } = await sandbox('two-phase')
+  for (const { id } of player.look<TransactionsView>().view.shop?.machines ?? []) play(crash(id), 10)
+  expect(play('order', 1000)).toContain('Ada’s cup waits: every barista is down.')
 })

@@ -95,13 +95,17 @@ const lostIn = (lost: readonly SessionView[]): string =>
   `${listOf(lost.map(({ id }) => `${who(id)}’s`))} open transaction${lost.length > 1 ? 's' : ''}`
 
 /** Sessions whose transactions a crash has rolled back. Each can repeat its planned statements since its last `begin`. */
-function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Headline | null {
+function crashed({ sessions, lines }: DatabaseView, { world }: SuggestionContext): Headline | null {
   const lost = sessions.filter(({ isLost }) => isLost)
   if (lost.length === 0 || sessions.some(({ busy }) => busy)) return null
+  const unsaved = sessions.filter(({ id, isLost }) => {
+    const last = lines.findLast(({ session }) => session === id)
+    return isLost || (last?.verb === 'commit' && last.isLost && last.state !== 'unknown')
+  })
   return {
     state: 'calm',
     tone: 'allowed',
-    text: `${listOf(lost.map(({ id }) => who(id)))} must start again: the crash rolled back what was not committed.`,
+    text: `${listOf(unsaved.map(({ id }) => who(id)))} must start again: the crash rolled back what was not committed.`,
     why: `${lostIn(lost)} existed only in the database’s memory. After the restart it has just the committed rows from its disk, so a commit would save nothing.`,
     suggestions: lost.map(({ id, planned, next, status }) => {
       const sent = programOf(world.config as TransactionsConfig)
@@ -118,14 +122,16 @@ function crashed({ sessions }: DatabaseView, { world }: SuggestionContext): Head
 const goesNext = (session: SessionView) => ({ label: `${who(session.id)} goes next`, commands: [runNext(session)] })
 
 /** A database that stands still, a lost connection, a deadlock or a wait for a lock. */
-function halted({ status, sessions }: DatabaseView, { world }: SuggestionContext): Headline | null {
+function halted({ status, sessions, lines }: DatabaseView, { world }: SuggestionContext): Headline | null {
   const why =
     status === 'down'
       ? 'Committed rows are on its disk. Open transactions and their locks were in memory. A session may not notice that until the database is back.'
       : 'It keeps its open transactions and locks, and answers when it is resumed.'
   const suggestions = repairs(world, ['db'])
-  // A statement under way may be a commit that has reached the disk.
-  const lost = sessions.filter(({ transaction, busy }) => status === 'down' && transaction !== null && !busy)
+  // A commit under way may have reached the disk.
+  const isCommitting = ({ id, busy }: SessionView) =>
+    busy && lines.findLast(({ session }) => session === id)?.verb === 'commit'
+  const lost = sessions.filter((one) => status === 'down' && one.transaction !== null && !isCommitting(one))
   const harm = lost.length > 0 ? `and has lost ${lostIn(lost)}` : 'so it runs no statement'
   if (status !== 'up') return { state: 'stuck', text: `The database is ${status}, ${harm}.`, why, suggestions }
   const parted = sessions.find(({ id, busy }) => busy && obstacle(world, id, 'db') !== null)

@@ -11,6 +11,7 @@ import {
 import type { ShopNote } from '../../protocol/shop/notes.ts'
 import type { CellView, ShopView, TicketView } from '../../view-model/shop/view-types.ts'
 import { STEPS } from '../shop/step-words.ts'
+import { timedOut } from './two-phase.ts'
 
 /** The order's latest event line of this type, from one service or from any. */
 type LineOf = (type: ShopNote['type'], service?: string) => ToldEvent | undefined
@@ -39,6 +40,9 @@ function twoPhasePhases({ customers }: ShopView, ticket: TicketView, lineOf: Lin
       failedPhase('decide', why ?? 'no commit in the log', lineOf('decided')),
       phase('abort', 'services abort and unlock', state === 'failed' && (lineOf('finished') ?? true)),
     ]
+  const { length: gone } = timedOut(ticket)
+  if (gone > 0)
+    return [failedPhase('work', `${gone} of 4 timed out`, lineOf('finished')), phase('decide', 'desk aborts')]
   const worked = yes > 0 || desk?.course === 'voting' ? 4 : count(({ first }) => first === 'ready')
   const committed = count(({ second }) => second === 'committed')
   const isGone = !customers.some((one) => one.order === order)

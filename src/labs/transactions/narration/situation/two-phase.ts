@@ -8,6 +8,14 @@ const where = ({ cells }: TicketView, test: (cell: CellView) => boolean): Proces
 const named = (ids: readonly ProcessId[]): string =>
   ids.length > 2 ? `${ids.length > 3 ? 'all four' : 'three'} services` : listOf(ids)
 
+/** The services that have aborted alone, while the desk still hands out the work. */
+export const timedOut = (ticket: TicketView): ProcessId[] =>
+  where(
+    ticket,
+    ({ service, second }) =>
+      ticket.desk?.course === 'on' && second === 'undone' && !ticket.desk.awaits.includes(service),
+  )
+
 /** Where an order of two-phase commit stands, or null if no process works on it. */
 export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
@@ -56,15 +64,21 @@ function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
   const fault = obstacle(now.world, 'desk', id)
   const why =
     'An order commits in all four databases or in none, so the desk keeps asking. Services that wait too long for the vote abort alone.'
-  if (fault !== null) return stuck(now, `${name}’s order waits: ${fault}.`, why, [id])
+  const gone = timedOut(ticket)
+  const doomed = gone.length > 0 ? `${name}’s order cannot commit: ${named(gone)} timed out` : null
+  if (fault !== null) return stuck(now, `${doomed ? `${doomed}, and` : `${name}’s order waits:`} ${fault}.`, why, [id])
+  if (doomed) return { ...atService(now, ticket, id), text: `${doomed}, and will vote no.`, why }
   const holder = now.shop.services.find((one) => one.id === id)?.lockedFor
   if (holder && where(ticket, ({ first }) => first === 'waits').includes(id))
     return busy(`${name}’s order waits for the lock of ${id}, which ${who(holder)} holds.`)
   return atService(now, ticket, id)
 }
 
-function voting(now: Now, { order, customer }: TicketView, silent: readonly ProcessId[]): Headline {
-  const told = underWay(now, customer)
+function voting(now: Now, { order, customer, cells }: TicketView, silent: readonly ProcessId[]): Headline {
+  const refuser = cells.find(({ second }) => second === 'undone')?.service
+  const told = refuser
+    ? busy(`${who(customer)}’s order cannot commit: ${refuser} has aborted.`)
+    : underWay(now, customer)
   const faults = silent
     .filter((id) => !isArriving(now, 'Vote', id, 'desk'))
     .map((id) => obstacle(now.world, 'desk', id) ?? (isTalking(now, 'desk', id) ? null : 'a message was lost'))
@@ -91,7 +105,7 @@ function inDoubt(now: Now, ticket: TicketView, parted: readonly ProcessId[], isD
   const blocked = stuck(
     now,
     ending === null
-      ? `${name}’s order is blocked: ${named(parted)} voted yes, and ${fault}.`
+      ? `${name}’s order is blocked: ${named(parted)} voted yes, and ${fault}.${config.askOthers && others.length === 0 ? ' None knows the decision.' : ''}`
       : `${name}’s order is ${ending}, but ${first} has not heard that: ${fault}.`,
     `${rule}${inVain} ${name}’s lock stays until the decision arrives${queue ? ', and other orders wait for it' : ''}.`,
     ['desk', first],

@@ -70,7 +70,11 @@ export function atService(
   if (hasCup && !baristas.some(isMaking)) {
     const dueOf = (one: ProcessId) => timerOf(world, 'bar', `hand ${one}`)?.dueAt ?? Infinity
     const [first = ''] = baristas.toSorted((a, b) => dueOf(a) - dueOf(b))
-    const fault = obstacle(world, 'bar', first) ?? `${who(first)} has not answered`
+    const areAllDown = world.processes.every((one) => !baristas.includes(one.id) || one.status === 'down')
+    const areAllAway = baristas.length > 1 && baristas.every((one) => obstacle(world, 'bar', one) !== null)
+    const fault = areAllAway
+      ? `every barista is ${areAllDown ? 'down' : 'out of reach'}`
+      : (obstacle(world, 'bar', first) ?? `${who(first)} has not answered`)
     const why = `A cup that is not made in time goes to the next free barista. After ${config.remakes + 1} failed tries, the order fails.`
     const told = waiting(now, ['bar', `hand ${first}`], `${name}’s cup waits: ${fault}.`, why)
     if (told !== null) return told

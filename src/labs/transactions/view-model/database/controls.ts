@@ -101,7 +101,9 @@ function nextAction(database: DatabaseView, { at, mayBegin }: ControlContext): C
         : { title: `${turn}: ${session.next[0]?.text}`, commands: [runNext(session)] }),
     }
   const cure = graph.anomaly?.final === true ? graph.anomaly.excludedFrom : null
+  // The button holds only three words.
+  const label = `${cure === 'serializable' ? 'Replay as' : 'Use'} ${cure}`
   return cure === null || cure === level
     ? { id: 'start-over', label: 'Start over', primary: true, begin: {} }
-    : { id: 'replay', label: `Replay as ${cure}`, primary: true, advances: true, ...replayAt(cure, database, at) }
+    : { id: 'replay', label, primary: true, advances: true, ...replayAt(cure, database, at) }
 }

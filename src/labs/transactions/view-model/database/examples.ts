@@ -37,7 +37,7 @@ export const EXAMPLES: readonly Example[] = [
     // The application computes the new value, which SQL alone cannot say.
     name: 'Lost update',
     story: 'x is 100. Session T1 wants to add 30, and T2 wants to add 20.',
-    outcome: 'both read 100, so one addition overwrote the other',
+    outcome: 'both read 100, so one addition overwrote the other. x should be 150',
     level: 'read committed',
     schema: '',
     plan: 'T1: begin; read x | T2: begin; read x | T1: write x = read + 30 | T2: write x = read + 20 | T1: commit | T2: commit',

@@ -22,7 +22,7 @@ export function shopControls(shop: ShopView, { world, mayBegin }: ControlContext
     type: 'switch',
     setting: true,
     id: 'ask-others',
-    label: 'Ask each other',
+    label: 'Ask the others',
     short: 'Ask others',
     title: 'A service that hears no decision also asks the other services for it',
     on: askOthers,

@@ -34,7 +34,7 @@ const servesNoNewOrder: Holds = (copy) => {
 }
 
 const claims: Claim<TransactionsView>[] = [
-  { says: /^(\w+)’s (order (failed|stops|is aborted)|cup cannot|beans are taken)/, holds: isNeverServed },
+  { says: /^(\w+)’s (order (failed|stops|cannot commit|is aborted)|cup cannot|beans are taken)/, holds: isNeverServed },
   { says: /^(?:A vote for|The desk aborts) (\w+)’s order/, holds: isNeverServed },
   { says: /nobody can order|^No order can be served|a latte will fail/, holds: servesNoNewOrder },
   {
