@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { must } from '../../../base/assert.ts'
 import { seconds } from '../../../base/units.ts'
+import { findControl } from '../../../contract/controls/find-control.ts'
 import { acts, crashOf, cutOff } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
@@ -105,6 +106,7 @@ it('stands a cut-off miner at its own block, and counts the risk without it', as
     isReal: false,
     isSplit: false,
     hasStreet: true,
+    hasBuyer: false,
   }
   const { spots, xOf } = layoutOf(cast, { width: 1240, height: 476, narrow: false })
   expect(spots.get('n1')?.x).toBeLessThan(xOf(5))
@@ -157,4 +159,15 @@ it('does not draw a later fork as the double spend', async () => {
   player.wait(seconds(150))
   const [honest, other] = player.look<ChainView>().view.branches
   expect(other?.isAttackers).toBe(must(honest, 'a fork').blocks.some(({ payment }) => payment !== null))
+})
+
+it('lets Ben ship for an earlier payment while a newer one is on its way, and promises no publication', async () => {
+  const player = await Player.open(lab as never, lab.topics?.find(({ id }) => id === 'attacks') as never)
+  const control = (id: string) => must(findControl(player.look().controls, id), id)
+  player.press(control('pay'))
+  player.wait(seconds(3))
+  player.press(control('double-spend'))
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('n4’s secret race: 0 against 0')
+  expect(control('ship').disabled).toBeFalsy()
+  expect(player.press(control('ship'))).toEqual([])
 })

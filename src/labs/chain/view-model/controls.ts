@@ -105,13 +105,7 @@ function attacks(view: ChainView, { mayBegin, inputs }: ControlContext): Control
           ...acts(byHand.id, { type: 'publish', all: true }),
         },
     payment !== null && !payment.isShipped && !payment.isConflicted && mayBegin
-      ? {
-          id: 'ship',
-          label: 'Ship now',
-          short: 'Ship',
-          disabled: payment.isKnown ? null : 'Ben has not seen the payment',
-          ...acts(MERCHANT, { type: 'ship' }),
-        }
+      ? { id: 'ship', label: 'Ship now', short: 'Ship', ...acts(MERCHANT, { type: 'ship' }) }
       : { ...PAY, short: 'Pay' },
     { id: 'odds', label: 'Odds', on: isOdds, inputs: { odds: isOdds ? 'hidden' : 'shown' } },
     powerSlider(view, last, change),

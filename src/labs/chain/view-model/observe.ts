@@ -118,7 +118,6 @@ function followed(world: World<Chain>): PaymentView | null {
     ...payment,
     holders,
     isAtMerchant: holders.includes('n2'),
-    isKnown: merchant !== undefined,
     confirmations,
     lost: Math.max(lost, merchant?.lost ?? 0),
     isWaiting: ['n1', 'n2', ...(unheard ? [payment.from] : [])].some(

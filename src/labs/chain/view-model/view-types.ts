@@ -68,8 +68,6 @@ export interface PaymentView extends Payment {
   isAtMerchant: boolean
   /** All nodes that have it in this way. */
   holders: ProcessId[]
-  /** Whether the merchant has heard of it. */
-  isKnown: boolean
 }
 
 /** The block that one node is searching a nonce for, or has just found. */

@@ -17,7 +17,7 @@ import {
 import type { ChainView } from '../../view-model/view-types.ts'
 import { SHARED } from '../marks.tsx'
 import { Board } from '../surface/Board.tsx'
-import { MerchantLink, MovingCoin, Street } from '../surface/Street.tsx'
+import { hasBuyer, MerchantLink, MovingCoin, Street } from '../surface/Street.tsx'
 import { Blocks } from './Blocks.tsx'
 import { depthsOf, forkHeight, isEven, withoutSecret, withoutStrays, withSybils } from './branches.ts'
 import { Gallery } from './Gallery.tsx'
@@ -108,6 +108,7 @@ function castOf(view: ChainView, hasStreet: boolean): Cast {
     isReal: view.config.topic === 'work',
     isSplit,
     hasStreet,
+    hasBuyer: hasBuyer(view),
   }
 }
 

@@ -18,6 +18,7 @@ export interface Cast {
   isReal: boolean
   /** Whether people stand above the mine. */
   hasStreet: boolean
+  hasBuyer: boolean
 }
 
 /** A tunnel with its blocks, and the places for its name and its miners. */
@@ -145,10 +146,8 @@ export function layoutOf(cast: Cast, room: Room): MineLayout {
   ] as const
   const person = narrow || width < 760 ? 62 : ground - 26
   const stand = (x: number): Spot => ({ x, y: ground - person / 2, width: person / 2, height: person })
-  if (cast.hasStreet)
-    spots
-      .set('c1', stand(narrow ? 46 : person * 0.3 + 46))
-      .set(MERCHANT, stand(width - (narrow ? 92 : person * 1.45 + 56)))
+  if (cast.hasStreet && cast.hasBuyer) spots.set('c1', stand(narrow ? 46 : person * 0.3 + 46))
+  if (cast.hasStreet) spots.set(MERCHANT, stand(width - (narrow ? 92 : person * 1.45 + 56)))
   return {
     ...room,
     spots,
