@@ -183,5 +183,6 @@ test('a cut through PBFT is a wall, behind which too few vote for the next view'
   await lab.advance(900)
   await expect(page.locator('.cut-wall')).toHaveCount(1)
   await expect(page.locator('.generals-office')).toContainText('View 0')
+  await expect(page.getByRole('img', { name: 'Prepare: x = 1 from r0, r1' })).toContainText('cannot reach r0')
   await expect(page.getByRole('img', { name: 'Votes for view 1 from r0, r1: r1 has 2 of 3' })).toBeVisible()
 })

@@ -75,12 +75,12 @@ it('says which two requests a lying primary proposed for one line', async () => 
   expect(told().why).toContain('“x = 2” is saved all the same, on line 2.')
 })
 
-it('names the same side of a cut in the headline and in the steps', async () => {
+it('does not blame the side of a cut that has voted', async () => {
   const { player, press, told } = await open('pbft')
   player.press(cutOff(['r2', 'r3'], player.look().context.world))
   expect(told().phases?.[0]?.text).toBe('You cut off r0 and r1')
   press('write', 1000)
-  expect(told().text).toBe('Ada’s “x = 1” waits for 3 votes, but r0 and r1 are cut off.')
+  expect(told().text).toBe('Ada’s “x = 1” waits for 3 votes, but the cut leaves at most 2 together.')
   expect(told().phases?.at(-1)).toMatchObject({ text: 'prepare: 2 of 3 votes', state: 'failed' })
 })
 

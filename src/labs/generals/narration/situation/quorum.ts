@@ -10,7 +10,7 @@ import {
 import { followedClient } from '../../view-model/followed.ts'
 import type { GeneralsView, LogView, PersonView } from '../../view-model/view-types.ts'
 import { short } from '../labels.ts'
-import { absences, cutText, they } from './words.ts'
+import { absences, they } from './words.ts'
 
 /** These traitors never send a vote that counts. */
 export const isMute = ({ traitor }: PersonView): boolean => traitor === 'silent' || traitor === 'flip'
@@ -41,7 +41,7 @@ export function noQuorum(
   const causes = listOf([
     ...absences(replicas.filter(({ status }) => status !== 'up')),
     ...(mute.length > 0 ? [`${they(mute, 'sends', 'send')} no true votes`] : []),
-    ...(largest.length < voters.length ? [cutText(world)] : []),
+    ...(largest.length < voters.length ? [`the cut leaves at most ${largest.length} together`] : []),
   ])
   const client = followedClient(log)
   // An earlier request may have its votes already.
@@ -54,7 +54,7 @@ export function noQuorum(
     state: 'stuck',
     text:
       isTangled || full.length > 100 ? `${lead} ${quorum} voters that reach each other, and there are too few.` : full,
-    why: `${isTangled ? `The cuts leave no ${quorum} replicas that all reach each other` : `${causes}, so at most ${largest.length} of ${replicas.length} replicas can vote together`}. A new primary would not help, because a view change also takes ${quorum}.\nWith fewer, two groups could agree on different requests, so PBFT stops instead.`,
+    why: `${isTangled ? `The cuts leave no ${quorum} replicas that all reach each other` : `Too few of the ${replicas.length} replicas can vote: ${causes}`}. A new primary would not help, because a view change also takes ${quorum}.\nWith fewer, two groups could agree on different requests, so PBFT stops instead.`,
     isHopeless,
     suggestions: [...(isHopeless ? [] : repairs(world)), moreReplicas(log)],
   }

@@ -1,4 +1,5 @@
 import { useCallback } from 'react'
+import type { WorldView } from '../../../../kit/index.ts'
 import { type LabProps, type LookOf, Scene, useIsFreePlay, usePicture, useShows } from '../../../../ui/index.ts'
 import type { GeneralsView, LogView, PersonView, Split } from '../../view-model/view-types.ts'
 import { describe, personOf } from '../../view-model/describe.ts'
@@ -15,7 +16,8 @@ import { hasTrays, Trays } from './Trays.tsx'
 import { Votes } from './Votes.tsx'
 import { Waits } from './Waits.tsx'
 import { sellsTicket } from '../../view-model/tickets.ts'
-import { ViewRow } from './ViewRow.tsx'
+import { primaryIn, voteRows } from './vote-rows.ts'
+import { VoteTable } from './VoteTable.tsx'
 import { useLayout } from '../use-layout.ts'
 
 const least = (narrow: boolean) => (narrow ? { width: 350, height: 460 } : { width: 880, height: 370 })
@@ -26,7 +28,8 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
   const { quorum } = log
   const picture = usePicture()
   const isStory = picture !== 'logs' && sellsTicket(log, picture === 'pbft')
-  const followed = useIsFreePlay() && log.split === null ? followedLine(log) : undefined
+  const hasTable = useIsFreePlay() && !isStory
+  const followed = hasTable && log.split === null ? followedLine(log) : undefined
   const focus = isStory ? log.numbers[0] : (followed ?? focusOf(view, log))
   const split = isStory ? null : log.split
   const line = split?.number ?? focus?.number ?? 1
@@ -40,7 +43,7 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
     .filter((one) => one.sentAt < at && !liars.includes(one.from) && numberOf(one) === line)
     .map(({ type }) => PHASE_OF[type] ?? -1)
   const phase = Math.min(hasConfirms ? 2 : 1, Math.max(phaseOf(all, tallies), ...flying))
-  const hasRows = phase > 0 || tallies.some((one) => one.view !== tallies[0]?.view)
+  const hasRows = hasTable || phase > 0 || tallies.some((one) => one.view !== tallies[0]?.view)
   const winners = all.flatMap(({ isLoyal, executed }) => (isLoyal && executed?.split(':')[0]) || [])
   return (
     <Scene
@@ -55,21 +58,19 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
         <>
           <Hall office={office} />
           <Counter office={office} />
-          <Header {...{ office, log, phase, line }} />
+          {!hasTable && <Signs office={office} phase={phase} line={isStory ? null : line} />}
           <Awning width={office.width} scale={office.scale} />
-          {phase === 2 && hasTrays(office) ? (
-            <Trays {...{ office, all, quorum }} />
-          ) : hasRows ? (
-            <Rows {...{ office, tallies, quorum, liars, line }} />
+          {hasTable ? (
+            <Table {...{ office, world, log, tallies, liars, line }} />
           ) : (
-            <Proposals {...{ office, all }} />
+            <Rows {...{ office, all, phase, hasRows, tallies, quorum, liars, line }} />
           )}
         </>
       )}
     >
       {({ office }) => (
         <>
-          <Replicas {...{ office, view, log, all, line, phase }} />
+          <Replicas {...{ office, view, log, all, line, phase, hasTable }} />
           <Clients office={office} winners={[...new Set(winners)]} hasRows={hasRows} />
           {!isStory && <Waits {...props} office={office} />}
           {hasRemarks(office) && !playing && !flying.includes(1) && (
@@ -94,29 +95,34 @@ function useLook(line: number, liars: string, lastPhase: number, now: number): L
   )
 }
 
-/** In free play the phases are the steps below the headline, and the view takes the place of their signs. */
-const useHasViewRow = ({ isStory }: Office): boolean => useIsFreePlay() && !isStory
+interface Counted {
+  office: Office
+  tallies: readonly Tally[]
+  line: number
+  liars: readonly string[]
+}
 
-function Header({ office, log, phase, line }: { office: Office; log: LogView; phase: number; line: number }) {
-  const { view, viewChange, quorum } = log
-  return useHasViewRow(office) ? (
-    <ViewRow {...{ office, view, viewChange, quorum }} />
-  ) : (
-    <Signs office={office} phase={phase} line={office.isStory ? null : line} />
+function Table({ office, world, log, tallies, liars, line }: Counted & { world: WorldView; log: LogView }) {
+  return (
+    <VoteTable
+      {...{ office, liars }}
+      title={`Votes for line ${line} · View ${log.view}, primary ${primaryIn(log, log.view)}`}
+      rows={voteRows(log, tallies)}
+      quorum={log.quorum}
+      cuts={world.cuts}
+      down={world.processes.flatMap(({ id, status }) => (status === 'down' ? id : []))}
+    />
   )
 }
 
-function Rows(props: {
-  office: Office
-  tallies: readonly Tally[]
-  quorum: number
-  line: number
-  liars: readonly string[]
-}) {
-  const { tallies, ...common } = props
+function Rows(props: Counted & { all: readonly Progress[]; phase: number; hasRows: boolean; quorum: number }) {
+  const { tallies, all, phase, hasRows, ...common } = props
+  const { office, quorum } = common
+  if (phase === 2 && hasTrays(office)) return <Trays {...{ office, all, quorum }} />
+  if (!hasRows) return <Proposals {...{ office, all }} />
   return tallies.map((of, i) => {
     const other = tallies[1 - i]?.view ?? of.view
-    const row = common.office.isStory ? Number(of.digest.startsWith('c2:')) : tallies.length > 1 ? i : 0.5
+    const row = office.isStory ? Number(of.digest.startsWith('c2:')) : tallies.length > 1 ? i : 0.5
     const round = other === of.view ? null : other > of.view ? 'old' : 'new'
     return <Votes key={of.digest} {...common} {...{ of, row, round }} />
   })
@@ -129,9 +135,10 @@ function Replicas(props: {
   all: readonly Progress[]
   line: number
   phase: number
+  hasTable: boolean
 }) {
   const { office, view, log, all, line, phase } = props
-  const inRow = useHasViewRow(office) ? log.viewChange?.view : undefined
+  const inRow = props.hasTable ? log.viewChange?.view : undefined
   return all.map((of, i) => {
     const { id, executed, isLoyal } = of
     const { leads, active, view: number, executed: done = 0 } = log.replicas[i] ?? {}
