@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
@@ -146,4 +147,19 @@ test('the river shows every step of two letters, and stays when the last write w
   await page.getByRole('combobox', { name: 'On conflict' }).selectOption('lastWrite')
   await expect(page.getByRole('button', { name: 'Vector', exact: true })).toBeDisabled()
   await expect(page.locator('[data-event]')).toHaveCount(6)
+})
+
+test('a saved last-write run that names the shown clock opens at its moment, with its fingerprint', async ({
+  lab,
+  page,
+}) => {
+  const saved = readFileSync('src/files/saved-runs/saved/bcac9334/clocks-intro-conflicts.json', 'utf8')
+  const run = JSON.parse(saved) as { setup: { config: { shown: string } }; fingerprint: string }
+  run.setup.config.shown = 'vector'
+  await lab.open('?lab=clocks')
+  const buffer = Buffer.from(JSON.stringify(run))
+  await page.getByLabel('Scenario file').setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer })
+  await expect(page.getByRole('combobox', { name: 'On conflict' })).toHaveValue('lastWrite')
+  await expect(lab.caption).toContainText('Alice is down')
+  expect(await lab.fingerprint()).toBe(run.fingerprint)
 })

@@ -110,3 +110,15 @@ it('names the plan that the reader drops, not one that it never had', async () =
   const { press } = await open('logical')
   expect(press('propose', 'tell', 'propose', 'propose', 'tell').text).toBe('Ben drops Pizza for Alice’s Tacos.')
 })
+
+it('promises no reading of a letter that is sent into a cut', async () => {
+  const { player, press } = await open('logical')
+  player.press(cutOff(['alice'], player.look().context.world))
+  player.press(must(findControl(player.look().controls, 'tell'), 'tell'))
+  player.wait(seconds(0.2))
+  expect(press().text).toBe('Alice sends a letter, but Alice is cut off from Ben.')
+  expect(press().phases?.at(-1)?.text).toBe('the letter will be lost')
+  player.press({ commands: [{ type: 'mend', links: player.look().context.world.cuts }] })
+  player.wait(seconds(7))
+  expect(press().text).toContain('has not reached Ben')
+})

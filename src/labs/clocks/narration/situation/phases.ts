@@ -15,7 +15,7 @@ import { selectionOf } from '../../view-model/selection.ts'
 import { shownClock } from '../../view-model/subject.ts'
 import { spanText, stampOf, timeOfDay } from '../../view-model/times.ts'
 import type { ClocksView, EventView, FriendView, Readings } from '../../view-model/view-types.ts'
-import { friendOf } from '../../view-model/words.ts'
+import { friendOf, isNote } from '../../view-model/words.ts'
 import { FACT } from '../facts.ts'
 
 /** The event line at this instant. A true time is worked out from a drifting clock, so it may be rounded. */
@@ -62,6 +62,9 @@ export function planPhases(
     const refusal = context.events.find(({ fact, seq }) => fact === FACT.refused && seq > request.cause.seq)
     return [...sent, failedPhase('read', `${who(to)} ${refusal ? 'refuses' : 'has not read'} it`, refusal)]
   }
+  const letter = world.flights.findLast((one) => isNote(one) && one.from === id && one.to === to)
+  if (own && !read && letter && letter.endsAt < letter.arrivesAt)
+    return [...sent, phase('travel', 'the letter will be lost')]
   return [
     ...sent,
     phase('travel', 'the letter travels', endAt(context, read?.trueAt)),

@@ -76,11 +76,14 @@ function openRequest({ friends }: ClocksView, { request, world }: SuggestionCont
   const why = `Your request is a message too, and has not reached ${who(id)} yet.`
   const isWriting = world.processes.some((one) => one.id === request.client && one.unsynced > 0)
   const isComing = isWriting || world.flights.some(({ from }) => from === request.client)
-  const text = what.type === 'tell' ? sending(id) : `${who(id)} is about to ${deed}.`
+  const text = what.type === 'tell' ? sending(world, id, what.to) : `${who(id)} is about to ${deed}.`
   return isComing ? { state: 'busy', text, why } : null
 }
 
-const sending = (id: string): string => `${who(id)} sends a letter. Sending and reading each count as a step.`
+function sending(world: SuggestionContext['world'], from: string, to: string | undefined): string {
+  const blocked = to && obstacles(world, from, to)
+  return `${who(from)} sends a letter${blocked ? `, but ${blocked}` : ''}.`
+}
 
 /** The latest letter, if nobody has read it and no newer plan has followed. */
 function openLetter(
@@ -99,7 +102,7 @@ function openLetter(
   const isWriting = world.processes.some(({ id, unsynced, status }) => id === from && status === 'up' && unsynced > 0)
   if (isWriting || world.flights.some((one) => isNote(one) && one.from === from && one.to === to)) {
     const why = 'A letter carries the sender’s plans and logical clocks. The reader’s logical clocks jump above them.'
-    return { state: 'busy', text: sending(from), about, why }
+    return { state: 'busy', text: sending(world, from, to), about, why }
   }
   if (lines.some(({ fact, at }) => fact === FACT.refused && at >= sent.trueAt)) {
     const why =

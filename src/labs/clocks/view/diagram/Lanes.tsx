@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Micros, WorldView } from '../../../../kit/index.ts'
-import { Arrow, between, Pill, type Point } from '../../../../ui/index.ts'
+import { add, Arrow, between, Pill, type Point, unit } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { idOf } from '../../view-model/order.ts'
 import { isNote, planColor, shortPlan } from '../../view-model/words.ts'
@@ -55,31 +55,46 @@ export function Arrows({ placed }: { placed: Placed<DiagramSheet> }) {
 /** After this time, a message that is neither in flight nor received is lost. Before, it may be waiting for the disk. */
 const LOST_AFTER: Micros = 60_000
 
-/** Messages that have not arrived: pills in flight, and crosses for the lost ones. */
-export function UnderWay(props: {
+export function unreadIn(events: readonly EventView[]): EventView[] {
+  const heard = new Set(events.flatMap(({ kind, other }) => (kind === 'heard' && other !== null ? [idOf(other)] : [])))
+  return events.filter((event) => event.kind === 'told' && !heard.has(idOf(event)))
+}
+
+interface UnderWayProps {
   placed: Placed
   world: WorldView
   at: Micros
   /** Draws a message in flight, in place of a pill. */
   draw?(sent: EventView, start: Point, head: Point): ReactNode
-}) {
-  const { placed, world, at, draw } = props
+  /** The share of its way that a lost message covers. */
+  lostAt?(sent: EventView): number
+  /** Drawn in place of the cross. */
+  lostMark?: ReactNode
+}
+
+/** Messages that have not arrived: pills in flight, and crosses for the lost ones. */
+export function UnderWay(props: UnderWayProps) {
+  const { placed, world, at, draw, lostAt = () => 0.45, lostMark } = props
   const { events, sheet, along } = placed
-  const heard = new Set(events.flatMap(({ kind, other }) => (kind === 'heard' && other !== null ? [idOf(other)] : [])))
-  const open = events.filter((event) => event.kind === 'told' && !heard.has(idOf(event)))
+  const open = unreadIn(events)
   const targetOf = (event: EventView): Point => {
     const last = events.findLast(({ friend }) => friend === event.other?.friend)
     const reach = Math.max(along(event), last === undefined ? 0 : along(last) - 20) + 66 * placed.zoom
     return sheet.at(reach, sheet.friends.indexOf(event.other?.friend ?? ''))
   }
-  const flying = world.flights.filter(isNote).map(({ id, from, to, sentAt, arrivesAt }) => {
+  const lossOf = (event: EventView): Point => {
+    const across = sheet.at(along(event) + (lostMark ? 0 : 50), sheet.friends.indexOf(event.other?.friend ?? ''))
+    return between(pointOf(placed, event), across, lostAt(event))
+  }
+  const flying = world.flights.filter(isNote).map(({ id, from, to, sentAt, arrivesAt, endsAt }) => {
     const index = open.findLastIndex(
       (one) => one.friend === from && one.other?.friend === to && one.trueAt <= sentAt + 1,
     )
     const [event] = index < 0 ? [] : open.splice(index, 1)
     if (event === undefined) return null
     const start = pointOf(placed, event)
-    const head = between(start, targetOf(event), Math.min(1, (at - sentAt) / Math.max(1, arrivesAt - sentAt)))
+    const [end, until] = endsAt < arrivesAt ? [lossOf(event), endsAt] : [targetOf(event), arrivesAt]
+    const head = between(start, end, Math.min(1, (at - sentAt) / Math.max(1, until - sentAt)))
     if (draw !== undefined) return <g key={id}>{draw(event, start, head)}</g>
     const color = planColor(event.values[0])
     return (
@@ -90,15 +105,19 @@ export function UnderWay(props: {
     )
   })
   const lost = open.map((event) => {
-    const isForgotten = (events.find(({ friend }) => friend === event.other?.friend)?.trueAt ?? 0) > event.trueAt
+    const oldest = events.find(({ friend }) => friend === event.other?.friend)
+    const isForgotten = oldest !== undefined && oldest.number > 1 && oldest.trueAt > event.trueAt
     const waits = world.processes.some(({ id, status }) => id === event.other?.friend && status === 'paused')
     if (at - event.trueAt < LOST_AFTER || isForgotten || waits || along(event) < 0) return null
     const start = pointOf(placed, event)
-    const { x, y } = between(start, sheet.at(along(event) + 50, sheet.friends.indexOf(event.other?.friend ?? '')), 0.45)
+    const { x, y } = lossOf(event)
     return (
       <g key={idOf(event)} className="clocks-dropped">
-        <path d={segment(between(start, { x, y }, draw ? 0.35 : 0), { x, y })} strokeDasharray="4 5" />
-        <path d={`M${x - 9} ${y - 9}l18 18m0-18l-18 18`} />
+        <path
+          d={segment(add(start, unit(start, { x, y }), draw ? sheet.radius + 6 : 0), { x, y })}
+          strokeDasharray="4 5"
+        />
+        <g transform={`translate(${x} ${y})`}>{lostMark || <path d="M-9 -9l18 18m0-18l-18 18" />}</g>
       </g>
     )
   })

@@ -1,10 +1,8 @@
 import { memo, useMemo } from 'react'
-import { who } from '../../../../kit/index.ts'
 import { type Point, useIsFreePlay } from '../../../../ui/index.ts'
 import { dishSeal } from '../figures/Dish.tsx'
 import type { Subject } from '../../view-model/subject.ts'
-import type { EventView } from '../../view-model/view-types.ts'
-import { fateOf, heldBy } from './fate.ts'
+import { fateOf } from './fate.ts'
 import type { Delayed } from './use-stamping.ts'
 import { Words } from '../figures/Labels.tsx'
 
@@ -18,8 +16,6 @@ export function useKept(subject: Subject): Subject {
 
 interface DinnerProps extends Point {
   subject: Subject
-  events: readonly EventView[]
-  friends: readonly string[]
   delayed: Delayed
 }
 
@@ -32,17 +28,10 @@ function judged({ subject }: DinnerProps) {
   return { dishes, text: dishes.length === 1 ? `Dinner: ${dishes[0]}` : 'Both stay on the table' }
 }
 
-/** The dishes of the friend on whose bank the table stands. */
-function held({ subject, events, friends: [, host = ''] }: DinnerProps) {
-  const plans = heldBy(host, subject.first?.key, events)
-  const names = plans.length > 2 ? `${plans.length} plans` : plans.map((plan) => plan.slice(0, 8)).join(', ')
-  return { dishes: [...new Set(plans)].slice(0, 2), text: `${who(host)} has ${names}` }
-}
-
 /** A table that stands on the point. */
 export const Dinner = memo(function Dinner(props: DinnerProps) {
   const { x, y, subject, delayed } = props
-  const { dishes, text } = (useIsFreePlay() ? held : judged)(props)
+  const { dishes, text } = judged(props)
   return (
     <g transform={`translate(${x} ${y})`} aria-hidden="true" pointerEvents="none">
       <ellipse className="clocks-shade" rx={124} ry={7} />

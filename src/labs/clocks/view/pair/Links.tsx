@@ -6,7 +6,7 @@ import { pointOf, segment } from '../diagram/Lanes.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { idOf, orderBy } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
-import { hueOf, shortPlan } from '../../view-model/words.ts'
+import { hueOf } from '../../view-model/words.ts'
 import { Count, countWidth, type Notation } from './Count.tsx'
 import { Words } from '../figures/Labels.tsx'
 import { causesOf } from './in-sight.ts'
@@ -15,12 +15,12 @@ interface LinksProps {
   placed: Placed
   subject: Subject
   notation: Notation
-  /** A delivered letter would seem to be stuck on the cut, so it is left out. */
-  isCut: boolean
+  /** A cut, a note or an unread letter is on the river, so the delivered letter is left out. */
+  isRiverTaken: boolean
 }
 
 /** An arrow from each step to those that it led to. It is faint unless it leads to a compared step, and dotted where steps are left out. */
-export const Links = memo(function Links({ placed, subject: { first, second }, notation, isCut }: LinksProps) {
+export const Links = memo(function Links({ placed, subject: { first, second }, notation, isRiverTaken }: LinksProps) {
   const { sheet, events, along } = placed
   const { radius: r, look } = sheet
   const clear = r * look.link.clear
@@ -65,7 +65,7 @@ export const Links = memo(function Links({ placed, subject: { first, second }, n
           />
         )}
         {sent && <Link {...link} from={pointOf(placed, sent)} gaps={[r, slant]} />}
-        {sent && event === latest && !isCut && (
+        {sent && event === latest && !isRiverTaken && (
           <Post
             {...{ sent, sheet, notation }}
             at={between(
@@ -111,8 +111,7 @@ function Link(props: {
 export function Post({ sent, at, sheet, notation }: { sent: EventView; at: Point; sheet: Sheet; notation: Notation }) {
   const { clock, size } = notation
   if (!sheet.look.hasRemarks) return <Letter {...at} text="" color={hueColor(hueOf(sent.friend))} size={7} />
-  const plans =
-    sent.values.length > 1 ? sent.values.map(shortPlan).join(' ') : (sent.values[0]?.slice(0, 10) ?? 'no plan')
+  const plans = sent.values.length > 1 ? `${sent.values.length} plans` : (sent.values[0]?.slice(0, 10) ?? 'no plan')
   const r = size * 0.9
   const isSealed = clock === 'lamport' || clock === 'vector'
   return (

@@ -1,20 +1,21 @@
 import { useId, useMemo } from 'react'
-import { add, type LabProps, type Room, Scene, unit } from '../../../../ui/index.ts'
+import { add, type LabProps, type Room, Scene, unit, useIsFreePlay } from '../../../../ui/index.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
 import { pairSheetOf, type Placed, type Sheet } from './pair-sheet.ts'
-import { segment, UnderWay } from '../diagram/Lanes.tsx'
+import { segment, UnderWay, unreadIn } from '../diagram/Lanes.tsx'
 import { teller, TellGesture } from '../diagram/TellGesture.tsx'
 import { usePlaced, useSubject } from '../diagram/use-events.ts'
 import { House } from '../figures/House.tsx'
 import { leastStreet } from '../figures/street.ts'
 import { useNow } from '../figures/use-now.ts'
-import { hidden, hueOf } from '../../view-model/words.ts'
+import { hidden, hueOf, keyOf } from '../../view-model/words.ts'
 import { Banks } from './Banks.tsx'
 import { Call } from './Call.tsx'
 import { Conclusion } from './Conclusion.tsx'
 import { Count, type Notation } from './Count.tsx'
 import { Dinner, useKept } from './Dinner.tsx'
 import { contestIn } from './fate.ts'
+import { Holdings } from './Holdings.tsx'
 import { closeUp, keepInSight } from './in-sight.ts'
 import { Links, Post } from './Links.tsx'
 import { Gap, Rule, isClash } from './Notes.tsx'
@@ -60,6 +61,8 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   )
   const kept = useKept(contest)
   const stamping = useStamping(placed, clock)
+  const isFreePlay = useIsFreePlay()
+  const isRiverTaken = world.cuts.length > 0 || (isFreePlay && (isClash(subject) || unreadIn(events).length > 0))
   return (
     <LabelSize value={size}>
       <Banks {...{ sheet, room, size }} hasNote={isClash(subject) || placed !== scrolled || world.cuts.length > 0} />
@@ -68,21 +71,16 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
         <rect {...sheet.frame} rx={20} />
       </clipPath>
       <g clipPath={`url(#${clip})`} aria-hidden="true">
-        <Links {...{ placed, subject, notation }} isCut={world.cuts.length > 0} />
+        <Links {...{ placed, subject, notation, isRiverTaken }} />
       </g>
       <TellGesture sheet={sheet} onTell={teller(props)} />
       <Steps {...{ placed, subject, notation, stamping }} contest={kept} />
       <Call {...{ sheet, size }} />
       <Gap {...{ placed, subject, notation }} />
       <Rule {...{ placed, subject, notation }} />
-      {sheet.look.hasHouses && (
-        <Dinner
-          {...{ events, friends }}
-          x={card.x + card.width / 2}
-          y={sheet.at(0, 1).y + 24}
-          subject={kept}
-          delayed={stamping.last}
-        />
+      {sheet.look.hasHouses && isFreePlay && <Holdings {...{ sheet, events }} note={keyOf(view)} />}
+      {sheet.look.hasHouses && !isFreePlay && (
+        <Dinner x={card.x + card.width / 2} y={sheet.at(0, 1).y + 24} subject={kept} delayed={stamping.last} />
       )}
       <Conclusion {...{ sheet, subject, notation }} delayed={stamping.last} />
       {view.friends.map((friend) => (
@@ -119,6 +117,8 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
     <g aria-hidden="true">
       <UnderWay
         {...{ placed, world, at }}
+        lostAt={({ friend }) => (friend === sheet.friends[0] ? sheet.look.river : 1 - sheet.look.river) - 0.12}
+        lostMark={sheet.look.hasRemarks && <Unread size={notation.size} />}
         draw={(sent, start, head) => (
           <>
             <path
@@ -133,6 +133,17 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
         )}
       />
     </g>
+  )
+}
+
+function Unread({ size }: { size: number }) {
+  return (
+    <>
+      <rect className="clocks-paper" x={-2.2 * size} y={-0.8 * size} width={4.4 * size} height={1.6 * size} rx={6} />
+      <g stroke="none">
+        <Words text="unread" color="var(--bad)" />
+      </g>
+    </>
   )
 }
 

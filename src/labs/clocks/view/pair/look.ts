@@ -1,5 +1,7 @@
 export const WIDE = {
   nearest: 100,
+  /** The middle of the river, as a share of the way from the first path to the second. */
+  river: 0.353,
   board: { font: 20, legs: 18, aside: 0 },
   verdict: (width: number) => ({ x: width / 2, y: 180, width, wraps: false }),
   table: { pad: 28, head: 37, pitch: 42, zoom: 1, name: 22 },
@@ -14,6 +16,7 @@ export const WIDE = {
 
 export const NARROW = {
   nearest: 15,
+  river: 0.5,
   board: { font: 14, legs: 0, aside: 122 },
   verdict: (width: number) => ({ x: width - 68, y: 66, width: 116, wraps: true }),
   table: { pad: 14, head: 24, pitch: 36, zoom: 0.72, name: 15 },
