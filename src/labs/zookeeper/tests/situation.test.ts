@@ -79,7 +79,8 @@ it('names the holder without a quorum', async () => {
   const { after, press } = await sandbox('locks')
   after(seconds(1))
   press(crashOf('n1'), 0)
-  expect(press(crashOf('n3'), seconds(15)).text).toContain('Ada keeps the lock, but may not use it.')
+  expect(press(crashOf('n3'), seconds(5.5)).text).toContain('Ada may not use the lock.')
+  expect(after(seconds(10)).text).toContain('Ada has given up the session.')
 })
 
 it('restarts a server before it ends a delay', async () => {

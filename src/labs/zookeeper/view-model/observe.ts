@@ -109,6 +109,7 @@ function viewClient(world: World<Zoo>, id: ProcessId, session: ClientView['sessi
     knows: discovery?.names ?? [],
     watches: self?.watches.slice(0, 20) ?? [],
     events: self?.events ?? 0,
+    hasExpired: (self?.expiries ?? 0) > 0,
     hasNewSession: self !== null && self.expiries > 0 && self.session !== 0,
     isAhead: self !== null && isAhead(world, self),
     seen: self?.lastZxid ?? 0,

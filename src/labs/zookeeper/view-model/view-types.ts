@@ -95,6 +95,8 @@ export interface ClientView {
   knows: readonly string[]
   watches: readonly Watch[]
   events: number
+  /** It has lost an earlier session. */
+  hasExpired: boolean
   /** It has lost a session, and opened another. */
   hasNewSession: boolean
   /** It is connecting to a server that lacks what it has seen. */

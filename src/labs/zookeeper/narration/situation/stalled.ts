@@ -51,10 +51,15 @@ function stalledLock({ queue, clients }: ZooView): Stalled | null {
   const [name, prize] = [who(owner.id), queue.kind === 'elect' ? 'the lead' : 'the lock']
   const why = `Only a leader can end a session or delete a znode, so ${name}’s ticket stays the lowest.`
   if (owner.status !== 'up') return { text: `${name} is ${owner.status}, yet keeps ${prize}.`, why }
+  if (owner.hasExpired && (!owner.hasNewSession || head?.orphan))
+    return {
+      text: `${name} has given up the session.`,
+      why: `A client gives up its session after a long silence, and must queue again. ${why}`,
+    }
   return owner.activity === 'holding'
     ? { text: `${name} keeps ${prize}, and works on.`, why }
     : {
-        text: `${name} keeps ${prize}, but may not use it.`,
+        text: `${name} may not use ${prize}.`,
         why: `${why} But ${name} cannot tell whether the session is still alive, and writes nothing until a server confirms it.`,
       }
 }

@@ -177,7 +177,8 @@ export function watchLine(layout: LocksLayout, x: number, watchedKey: string | n
     })
     return { start, d: pathOf(curve) }
   }
-  const [turn, lane] = [10 * Math.sign(x - watchedX), board.y + board.height + 4]
+  // Each direction has its own lane.
+  const [turn, lane] = x > watchedX ? [10, board.y + board.height + 5] : [-10, board.y + board.height - 3]
   const start = { x: watchedX + 2 * turn, y: foot }
   return { start, d: `M${start.x} ${foot}V${lane - 10}q0 10 ${turn} 10H${end.x - turn}q${turn} 0 ${turn} 10V${end.y}` }
 }

@@ -27,7 +27,7 @@ testClaims<ZooView>(lab, check, [
   },
   { says: /Even reads fail/, holds: (copy) => nobodyCan(copy, { type: 'console', line: 'ls /' }) },
   {
-    says: /No lock can change hands|keeps the lock|The queue has stopped/,
+    says: /No lock can change hands|keeps the lock|may not use the lock|has given up the session|The queue has stopped/,
     holds: (copy, { view }) => headOf(later(copy)) === headOf(view),
   },
   {
