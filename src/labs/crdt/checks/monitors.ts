@@ -119,7 +119,7 @@ interface Removals {
   /** Each `remove`, with the tags that it had seen. The list is replaced, never changed. */
   removals: readonly { id: Id; removes: readonly Id[] }[]
   /** An item that has come back on the latest changed replica. If it was also added again, only its old tag is wrong. */
-  back: { item: string; isAddedAgain: boolean } | null
+  back: { item: string; isAddedAgain: boolean; others: readonly string[] } | null
 }
 
 export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
@@ -144,7 +144,8 @@ export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
     const returned = live
       .filter((tag) => isRemoved(tag.id))
       .map(({ item }) => ({ item, isAddedAgain: live.some((tag) => tag.item === item && !isRemoved(tag.id)) }))
-    memory.back = returned.find(({ isAddedAgain }) => !isAddedAgain) ?? returned[0] ?? null
+    const [first = returned[0], ...others] = returned.filter(({ isAddedAgain }) => !isAddedAgain)
+    memory.back = first ? { ...first, others: others.map(({ item }) => item) } : null
     if (memory.back === null) return null
     const how = memory.back.isAddedAgain
       ? ' with a tag that was removed'

@@ -30,4 +30,7 @@ it('says that an item is back only if nobody added it again', async () => {
   player.press(acts(ada, { type: 'remove', item: 'eggs' }))
   player.wait(seconds(3))
   expect(player.look().situation.text).toBe('“eggs” was removed, and is back.')
+  player.press(acts(ada, { type: 'remove', item: 'milk' }))
+  player.wait(seconds(3))
+  expect(player.look().view).toMatchObject({ returned: 'milk', alsoReturned: expect.arrayContaining(['eggs']) })
 })

@@ -31,6 +31,7 @@ export function observe(world: World<Crdt>, _window: Window, past?: Pick<Seen, '
     wrong: wrongResult(world, past),
     rightCount: shownBy(past, rightCount) ?? null,
     returned: shownBy(past, staysRemoved)?.item ?? null,
+    alsoReturned: shownBy(past, staysRemoved)?.others ?? [],
     isOversold: isOversold(world),
     isSyncRare: isSyncRare(world.config),
   }

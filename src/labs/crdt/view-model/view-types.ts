@@ -15,6 +15,7 @@ export interface CrdtView extends Pick<CrdtConfig, 'data' | 'tickets' | 'removeI
   rightCount: number | null
   /** An item that has come back although it was removed. */
   returned: string | null
+  alsoReturned: readonly string[]
   isOversold: boolean
   /** Synchronisations are so rare that each is worth a look. */
   isSyncRare: boolean

@@ -92,7 +92,7 @@ export function Line({ said, measures, isPending }: { said: Said; measures: Meas
       {!flag && value !== null && rest >= 40 && (
         <Label
           {...aside}
-          text={[`→ ${value}`, `${value}`, '']}
+          text={[...(keepsValue ? [`value ${value}`] : []), `→ ${value}`, `${value}`, '']}
           size={Math.min(size, 18)}
           least={Math.min(size, 16)}
           color="var(--dim)"

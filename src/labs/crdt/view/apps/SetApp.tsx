@@ -96,7 +96,7 @@ function ItemRow(props: AppProps & ItemView) {
   const on = `on ${castName(device.id)}’s laptop`
   return (
     <g data-item={item} data-present={isPresent}>
-      {isPresent && props.view.returned === item && (
+      {isPresent && [props.view.returned, ...props.view.alsoReturned].includes(item) && (
         <rect className="crdt-wrong" {...box} x={box.x - 4} width={box.width + 8} rx={10} />
       )}
       {icon > 0 && <Grocery item={item} x={box.x + icon / 2} y={y} size={icon} isFaint={!isPresent} />}

@@ -207,6 +207,11 @@ function Member({ layout, view, server }: { layout: RingLayout; view: ElectionVi
   )
 }
 
+function isAlone(id: string, hops: readonly Hop[]): boolean {
+  const sent = hops.filter(({ from }) => from === id)
+  return sent.length > 0 && sent.every(({ fate }) => fate === 'lost')
+}
+
 /** A server's latest decision, until it knows the winner. */
 function wordsOf(
   { id, leader, compared, election, candidateId: own }: ServerView,
@@ -215,7 +220,9 @@ function wordsOf(
   if (leader === id)
     return round.hops.some((hop) => hop.to === id && hop.id === own && hop.fate === 'arrived')
       ? `My ${own}\nis back!`
-      : null
+      : isAlone(id, round.hops)
+        ? 'Nobody\nanswers'
+        : null
   if (leader !== null || election === null) return null
   if (compared === null) return round.starters.includes(id) ? `I start:\nsend ${own}` : null
   if (compared.did === 'forwarded')

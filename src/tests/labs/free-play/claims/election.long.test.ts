@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../../../base/units.ts'
 import { findControl } from '../../../../contract/controls/find-control.ts'
-import { crashOf, type Effect, must, repairs } from '../../../../kit/index.ts'
+import { crashOf, cutOff, type Effect, must, repairs } from '../../../../kit/index.ts'
 import { check } from '../../../../labs/election/checks/situation.testing.ts'
 import { lab } from '../../../../labs/election/lab.ts'
 import type { ElectionView } from '../../../../labs/election/view-model/view-types.ts'
@@ -75,4 +75,13 @@ it.each([
   player.wait(seconds(1))
   expect(player.look().situation.text).toBe(text)
   expect(falseClaims(player, player.look<ElectionView>(), claims)).toEqual([])
+})
+
+it('does not speak of one winner when each side of a cut has its own', async () => {
+  const player = await Player.open(lab, must(sandboxesOf(lab)[0], 'the ring').topic)
+  press(player, 'skip-dead')
+  player.press(cutOff(['n1', 'n2'], player.look().context.world))
+  press(player, 'start-all')
+  player.wait(seconds(5))
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('5 of 5 know a winner')
 })
