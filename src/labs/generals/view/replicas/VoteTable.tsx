@@ -25,7 +25,7 @@ export const VoteTable = memoByValue(function VoteTable(props: Common & { title:
     <>
       <Label text={title} {...{ x, y, size }} anchor="start" weight={700} />
       {rows.map((row, i) => (
-        <g key={i.toString()} role="img" aria-label={row.label} transform={`translate(0 ${top + i * pitch})`}>
+        <g key={row.id} role="img" aria-label={row.label} transform={`translate(0 ${top + i * pitch})`}>
           <Row {...common} row={row} height={pitch - (narrow ? 1 : 5)} />
         </g>
       ))}

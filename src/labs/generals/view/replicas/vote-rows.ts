@@ -6,6 +6,7 @@ import { valueOf } from './layout.ts'
 
 /** One kind of vote for one proposal. */
 export interface VoteRow {
+  id: string
   title: string
   label: string
   voters: readonly ProcessId[]
@@ -28,6 +29,7 @@ export function voteRows(log: LogView, tallies: readonly Tally[]): VoteRow[] {
   const row = (title: string, noun: string, { digest, view }: Tally, voters: readonly ProcessId[]): VoteRow => {
     const [words, count, isOld] = [wordsOf(digest), voters.length, view < leading.view]
     return {
+      id: `${title} ${digest}`,
       title: isOld ? `In view ${view}` : title,
       label: `${title}: ${count > 0 ? `${words} from ${voters.join(', ')}` : 'no votes'}`,
       voters,
@@ -51,5 +53,5 @@ function viewChangeRow({ view: present, viewChange, quorum }: LogView): VoteRow[
   const score = view === present ? `✓ ${plural(count, 'vote')}` : `${primary} has ${count} of ${quorum}`
   const label = `Votes for view ${view} from ${voters.join(', ')}: ${score}`
   const says = [`view ${view}, led by ${primary}`, `view ${view}`, `${view}`, '✓']
-  return [{ title: 'View change', label, voters, says, hue: null, primary, count, score }]
+  return [{ id: 'view', title: 'View change', label, voters, says, hue: null, primary, count, score }]
 }
