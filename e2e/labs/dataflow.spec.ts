@@ -70,7 +70,7 @@ test('the caption names a dropped word', async ({ lab, page }) => {
 test('Storm draws a worker once, however many tasks it has', async ({ lab, page }) => {
   await lab.open('?lab=dataflow&topic=storm&sandbox&servers=4')
   await expect(page.locator('.stage-picture').getByText('w1', { exact: true })).toHaveCount(1)
-  await expect(page.locator('[data-task="count 1"]')).toHaveText('on w1')
+  await expect(page.locator('[data-task="count 1"]')).toHaveText('task on w1')
 })
 
 test('Lambda keeps its whole log in view, and Ada says what she got', async ({ lab, page }) => {

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode } from 'react'
 import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { LabTypes, ProcessId, Status } from '../../../kernel/types.ts'
 import { Power } from '../verbs/Power.tsx'
 import type { Spot } from './layout.ts'
 import { useScene } from './scene-context.ts'
@@ -12,8 +12,8 @@ export interface ServerProps {
   status: Status
   /** Defaults to the process's spot in the layout. */
   spot?: Spot
-  /** For a program that has died on a running machine: the command with which the power button restarts it. */
-  restart?: Command | undefined
+  /** For a program that has died on a running machine: the `act` with which the power button restarts it. */
+  restart?: Command<LabTypes> | undefined
   /** Further attributes, for styles and tests: `{ 'data-role': 'leader' }`. */
   data?: Readonly<Record<`data-${string}`, string | number | boolean | undefined>>
   /** Drawn around the origin, which is the centre of the spot. A screen reader reads its words after the name. */

@@ -1,7 +1,7 @@
 import { useContext } from 'react'
 import { who } from '../../../base/names.ts'
 import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, Status } from '../../../kernel/types.ts'
+import type { LabTypes, ProcessId, Status } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
 import { Icon } from '../../icons.tsx'
 import { add, type Point } from '../geometry.ts'
@@ -9,7 +9,7 @@ import { boxOf, type Spot } from '../scene/layout.ts'
 import { useScene } from '../scene/scene-context.ts'
 import { arm, CROWD, MOST_SHOWN, useArmed, VerbsContext } from './armed.ts'
 
-type PowerProps = { id: ProcessId; status: Status; spot: Spot; restart?: Command | undefined }
+type PowerProps = { id: ProcessId; status: Status; spot: Spot; restart?: Command<LabTypes> | undefined }
 
 /** Crashes or restarts a server. It follows the server's element, so that a click on the server never reaches it. */
 export function Power({ id, status, spot, restart }: PowerProps) {
@@ -17,7 +17,7 @@ export function Power({ id, status, spot, restart }: PowerProps) {
   const verbs = useContext(VerbsContext)
   const armed = useArmed()
   const type = status === 'down' || restart ? 'restart' : 'crash'
-  const isForbidden = useForbidden(restart?.type ?? type) !== null
+  const isForbidden = useForbidden(restart ? 'act' : type) !== null
   if (verbs === null || isForbidden || !powered.has(id)) return null
   const own = layout.powerAt?.(id)
   if (own === null) return null
