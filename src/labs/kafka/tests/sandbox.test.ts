@@ -223,3 +223,13 @@ it('names a new coordinator, and ticks no commit that only a replaced one has lo
   play({ type: 'mend', links: context.world.cuts }, 6)
   expect(play('send', 3).text).toMatch(/is aborted. The producer is fenced/)
 })
+
+it('awaits no marker for a record that a cut kept away, and does not blame a later crash for it', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  cut(play, ['b1'])
+  play('send', 1)
+  play({ type: 'mend', links: play('commit', 8).context.world.cuts }, 8)
+  expect(play('send', 0.5).phases?.at(-1)).toMatchObject({ text: '1 of 1 marker', state: 'done' })
+  expect(play({ type: 'crash', process: 'b1' }).text).toMatch(/^The producer gave up on .+\. Now Broker 1 is down/)
+})

@@ -48,9 +48,9 @@ export function heldRecords(now: Now, partitions: readonly PartitionView[]): Kaf
       `${who(old)} acknowledged ${quotes(records.map(({ value }) => value))}, but has been replaced. Whether that is lost depends on who leads next, and no other broker has a copy.`,
     )
   const lead = {
-    stored: `${subject} ${isOne ? 'is' : 'are'} stored, but not committed:`,
-    waiting: `${subject} ${isOne ? 'waits' : 'wait'} in the producer:`,
-    failed: `The producer gave up on ${subject}:`,
+    stored: `${subject} ${isOne ? 'is' : 'are'} stored, but not committed`,
+    waiting: `${subject} ${isOne ? 'waits' : 'wait'} in the producer`,
+    failed: `The producer gave up on ${subject}`,
   }[first.fate]
   const isAlike = records.every(({ fate }) => fate === first.fate)
   const tell = (fate: Pending['fate'], sentence: (values: string) => string) => {
@@ -63,5 +63,7 @@ export function heldRecords(now: Now, partitions: readonly PartitionView[]): Kaf
     ...tell('waiting', (values) => `The producer keeps trying to send ${values}, for up to ${limit}.`),
     ...tell('failed', (values) => `The producer got no receipt for ${values}, and no longer tries.`),
   ]
-  return withFate(troubleIn(now, blocked), isAlike ? lead : `${subject} are not committed:`, why.join(' '))
+  // The producer may have given up before this trouble began.
+  const link = records.some(({ fate }) => fate === 'failed') ? '. Now' : ':'
+  return withFate(troubleIn(now, blocked), (isAlike ? lead : `${subject} are not committed`) + link, why.join(' '))
 }

@@ -128,7 +128,13 @@ export function transactionPhases(now: Now, { name, client, state }: Transaction
   const markers = eventsOf(now, 'marked', decided?.seq ?? Infinity).filter(
     ({ details }) => details.id === decided?.details.id,
   )
-  const marked = logs.filter(({ id }) => markers.some(({ details }) => details.partition === id)).length
+  const marked = logs.filter(({ id }) => markers.some(({ details }) => details.partition === id))
+  // A partition that the coordinator never heard of gets no marker.
+  const known = [
+    ...stored.map((one) => one.partition),
+    ...(view.transactions?.ids.flatMap((one) => one.unmarked) ?? []),
+  ]
+  const due = logs.filter((log) => !decided || marked.includes(log) || known.includes(log.id)).length
   const marker = (decided ?? asked)?.details.marker
   const count = `${stored.length} of ${records.length} stored`
   const isShort = stored.length < records.length
@@ -156,8 +162,8 @@ export function transactionPhases(now: Now, { name, client, state }: Transaction
     stored.length > 0 &&
       phase(
         'marked',
-        `${marked} of ${plural(logs.length, 'marker')}`,
-        marked === logs.length && (markers.at(-1) ?? true),
+        `${marked.length} of ${plural(due, 'marker')}`,
+        marked.length === due && (markers.at(-1) ?? true),
       ),
   ])
 }
