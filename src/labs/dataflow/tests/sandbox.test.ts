@@ -215,3 +215,16 @@ it('keeps the latest lines and their repeats in the view, for scripts', async ()
   player.press({ commands: [{ type: 'crash', process: 'w1' }] })
   expect(player.look<FlowView>().view.lambda.sent).toBeLessThan(lambda.sent)
 })
+
+it('names the one line that lacks several words, and says which line is acked', async () => {
+  const player = await open('storm')
+  player.press({ commands: [{ type: 'crash', process: 'w2' }] })
+  const told = Array.from({ length: 80 }, () => {
+    player.wait(seconds(0.25))
+    const { text, phases = [] } = player.look().situation
+    return [text, ...phases.map((one) => one.text)]
+  }).flat()
+  expect([...new Set(told)].join('\n')).toMatch(
+    /Several words are missing, so line \d must[^]*(line \d|\d lines) acked/,
+  )
+})

@@ -98,3 +98,13 @@ it('does not blame a liar that votes along', async () => {
   player.press({ commands: [{ type: 'restart', process: 'r2' }] })
   expect(told().text).toMatch(/waits\. A quorum of 3 now has to include a liar\.$/)
 })
+
+it('does not pass the client’s timeout off as a view-change timer', async () => {
+  const { player, press, told } = await open('pbft')
+  press('add-traitor', 2000)
+  for (const id of ['r1', 'r2']) player.press(crashOf(id) as object)
+  press('write', 3000)
+  player.press({ commands: [{ type: 'restart', process: 'r1' }] })
+  expect(told().text).toContain('has to include a liar')
+  expect(told().phases?.find(({ state }) => state === 'now')?.text).toBe('Ada keeps trying')
+})

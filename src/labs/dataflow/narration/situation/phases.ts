@@ -69,7 +69,7 @@ export function streamPhases(now: Now, { state }: Headline): PhaseDraft {
       ? phase('replay', `${name} replayed`, replays.at(-1))
       : phase('replay', lines.size === 1 ? `replay ${name}` : 'next replay'),
     phase('count', 'all counted', replayed && isCounted),
-    phase('ack', 'acked', late.length === 0),
+    phase('ack', `${name} acked`, late.length === 0),
   ]
   return [
     givingUp(now),

@@ -180,7 +180,7 @@ function lostWord({ view: { tickets }, config, at }: Now): Headline | null {
     text:
       more.length === 0
         ? `${quote(lost.word)} is lost, so line ${late[0]?.number} must be replayed whole.`
-        : 'Several words are missing, so their lines must be replayed whole.',
+        : `Several words are missing, so ${late.length === 1 ? `line ${late[0]?.number}` : 'their lines'} must be replayed whole.`,
     why: `The spout waits between one and two times ${formatDuration(config.tupleTimeout)} for a line. ${REPLAY}`,
     suggestions: [{ control: 'replay' }],
   }

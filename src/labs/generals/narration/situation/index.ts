@@ -14,7 +14,7 @@ export const situate: Situate<GeneralsView> = (view, context) => {
   if (wall !== null) return ofMonitors(view, wall, context)
   if (council !== null) return withPhases(ofCouncil(view, council, context), councilPhases(council, context))
   const told = ofReplicas(view, log as LogView, context)
-  return told.causes ? told : withPhases(told, requestPhases(view, log as LogView, context, told.state))
+  return told.causes ? told : withPhases(told, requestPhases(view, log as LogView, context, told))
 }
 
 const withPhases = (told: Situation, draft: PhaseDraft): Situation => ({

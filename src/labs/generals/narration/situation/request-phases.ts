@@ -23,7 +23,7 @@ export function requestPhases(
   view: GeneralsView,
   log: LogView,
   context: SuggestionContext,
-  state: Situation['state'],
+  { state, waitsUntil }: Pick<Situation, 'state' | 'waitsUntil'>,
 ): PhaseDraft {
   const { request, actedAt } = context
   const [action, client] = [actionPhase(context), followedClient(log)]
@@ -36,14 +36,18 @@ export function requestPhases(
     )
     const change =
       state !== 'stuck' && log.replicas.filter(({ active }) => active).length < log.quorum && log.viewChange
+    // The countdown stands beside the step, so the step names the timer that it counts.
+    const isLastWait = state === 'waiting' && waitsUntil === nextTimer(context, [client.id], 'giveUp')?.dueAt
     return [
       action,
       phase('ask', `${who(client.id)} asks`, cause),
       newView(context, client.since),
-      change && change.view > log.view
-        ? phase('view change', `view ${change.view}: ${change.primary} has ${change.received} of ${log.quorum} votes`)
-        : state === 'waiting' &&
-          (timer ? phase('timers', 'view-change timers run') : phase('retry', `${who(client.id)} will ask all`)),
+      isLastWait
+        ? phase('retry', `${who(client.id)} keeps trying`)
+        : change && change.view > log.view
+          ? phase('view change', `view ${change.view}: ${change.primary} has ${change.received} of ${log.quorum} votes`)
+          : state === 'waiting' &&
+            (timer ? phase('timers', 'view-change timers run') : phase('retry', `${who(client.id)} will ask all`)),
       ...ordering(view, log, (digest) => digest === client.waitsFor),
       phase('reply', 'matching replies'),
     ]
