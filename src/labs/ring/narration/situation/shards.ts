@@ -71,6 +71,9 @@ const RULES = {
   ring: 'A hash picks each key’s server, so keys with the same first letter are scattered.\nWith few keys, chance leaves the shares a little uneven. And no hash can spread the requests for one hot key.',
 }
 
+/** Above this multiple of an even share, a pile is plainly over the line. */
+const UNEVEN = 1.25
+
 /** How the servers have shared the latest requests. */
 export function aboutLoad(now: Now): Situation {
   const { view, world } = now
@@ -96,6 +99,8 @@ export function aboutLoad(now: Now): Situation {
     )
   const hasServedAll = view.recent.every(({ missed }) => missed !== server?.id)
   const busiest = `${server?.id} ${hasServedAll ? 'serves' : 'has the keys for'} ${most} of ${plural(total, 'request')}`
+  if (layout === 'ring' && !isHot && most > (UNEVEN * total) / view.servers.length)
+    return calm(`Even with hashes, the work is uneven: ${busiest}.`)
   const shared = layout === 'ranges' ? 'No shard is hot' : 'Hashes spread the work'
   return calm(isHot ? `${busiest}: a hot shard.` : `${shared}: at most, ${busiest}.`)
 }

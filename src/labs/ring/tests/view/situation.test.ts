@@ -8,6 +8,7 @@ import { lab } from '../../lab.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { isOverwritten } from '../../view-model/focus.ts'
 import { observe } from '../../view-model/observe.ts'
+import { failuresText } from '../../view-model/shards/load.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { quietRing } from '../quiet-ring.testing.ts'
 
@@ -288,4 +289,18 @@ it('knows when read repair has replaced a confirmed write in every copy', () => 
   ring.world.apply({ type: 'mend', links: ring.links })
   ring.read('drink', 'n3')
   expect(isGone()).toBe(true)
+})
+
+it('does not praise hashes while one pile is well over the even share', async () => {
+  const { player, press, after } = await sandbox('shards')
+  press('layout=ring', {}, seconds(2))
+  const key = player.look<RingLabView>().view.keys.find(({ owners }) => owners[0] === 'n2')?.key
+  for (let i = 0; i < 2; i++) press('read', { key })
+  for (const type of ['pause', 'resume'] as const) player.press({ commands: [{ type, process: 'n3' }] })
+  expect(after(ms(100))).toBe('Even with hashes, the work is uneven: n2 serves 11 of 26 requests.')
+})
+
+it('counts the failed reads of replicas apart from the failed writes on the leader’s pile', () => {
+  const failed = [true, true, false].map((isWrite) => ({ key: 'tom', isWrite, servers: [], missed: null }))
+  expect([failed, failed.slice(2)].map(failuresText)).toEqual(['2 writes and 1 read', '1 read'])
 })

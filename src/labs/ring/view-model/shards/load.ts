@@ -1,4 +1,4 @@
-import type { ProcessId, Seen, World } from '../../../../kit/index.ts'
+import { plural, type ProcessId, type Seen, type World } from '../../../../kit/index.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { covers } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
@@ -55,4 +55,11 @@ export function busiestOf({ recent, servers, layout }: Pick<RingLabView, 'recent
   const [most, even] = [Math.max(...loads), evenShare(shared, servers.length)]
   const isHot = layout !== 'single' && even >= LEAST_SHARE && most > even * HOT
   return { server: servers[loads.indexOf(most)], most, total: shared.length, isHot }
+}
+
+/** Any replica could have served a read, so a failed one is on no pile, and is counted apart from the writes. */
+export function failuresText(failed: readonly EndedRequest[]): string {
+  const writes = failed.filter(({ isWrite }) => isWrite).length
+  const reads = failed.length - writes
+  return [writes > 0 && plural(writes, 'write'), reads > 0 && plural(reads, 'read')].filter(Boolean).join(' and ')
 }

@@ -1,6 +1,6 @@
 import { plural } from '../../../../kit/index.ts'
 import { type Box, Label, middleOf, StagePart, useShows, Tag } from '../../../../ui/index.ts'
-import { busiestOf, evenShare } from '../../view-model/shards/load.ts'
+import { busiestOf, evenShare, failuresText } from '../../view-model/shards/load.ts'
 import type { EndedRequest, RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { shardColor } from '../colours.ts'
 import { conditionOf } from '../describe.ts'
@@ -145,8 +145,10 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'view' | 'recent'> & { line
   // On a phone, the client stands in this corner.
   const left = layout.stand.y < layout.legendY ? 84 : 14
   const width = (layout.area?.width ?? 0) - left - 14
-  const failed = recent.filter(({ servers }) => servers.length === 0).length
-  const [count, fate] = [plural(recent.length, 'request'), failed > 0 ? `: ${failed} failed` : '']
+  const failures = recent.filter(({ servers }) => servers.length === 0)
+  const failed = failures.length
+  const which = view.layout === 'replicas' ? failuresText(failures) : failed
+  const [count, fate] = [plural(recent.length, 'request'), failed > 0 ? `: ${which} failed` : '']
   const style = { y: layout.legendY, width: width / 2, size: width > 400 ? 17 : 13, weight: 640 }
   return (
     <>
