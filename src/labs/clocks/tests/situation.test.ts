@@ -122,3 +122,27 @@ it('promises no reading of a letter that is sent into a cut', async () => {
   player.wait(seconds(7))
   expect(press().text).toContain('has not reached Ben')
 })
+
+it('does not blame a later crash for a letter that a cut has lost', async () => {
+  const { player, press } = await open('logical')
+  player.press(cutOff(['alice'], player.look().context.world))
+  press('propose', 'tell')
+  player.press({ commands: [{ type: 'mend', links: player.look().context.world.cuts }] })
+  player.press(crashOf('ben') as never)
+  expect(press().text).toBe('Alice’s letter with Pizza has not reached Ben. Now Ben is down.')
+})
+
+it('names both plans that one replaces, and none for a second letter', async () => {
+  const { press } = await open('logical')
+  press('propose', 'who=ben', 'propose', 'tell', 'who=alice', 'tell')
+  expect(press('propose', 'tell').text).toBe('Alice’s Tacos replaces Pizza and Sushi.')
+  expect(press('tell').text).toBe('Ben already has Tacos, and keeps it.')
+})
+
+it('puts a step into the past when a letter has changed what the friend holds', async () => {
+  const { player, press } = await open('logical')
+  press('propose')
+  player.press(must(findControl(player.look().controls, 'tell'), 'tell'))
+  player.wait(seconds(0.2))
+  expect(press('who=ben', 'propose').phases?.at(-1)?.text).toBe('Ben had Sushi')
+})

@@ -8,7 +8,7 @@ import type { EventView } from '../view-model/view-types.ts'
 import { fitAxis, placeEvents, placeOfNow } from '../view/diagram/axis.ts'
 import { verdictOf } from '../view/diagram/verdict.ts'
 import { boundTexts, overlapOf, replyTexts } from '../view/ntp/trips.ts'
-import { causesOf, closeUp } from '../view/pair/in-sight.ts'
+import { causesOf, closeUp, freeSpot } from '../view/pair/in-sight.ts'
 import type { Placed } from '../view/pair/pair-sheet.ts'
 import { type Subject, subjectOf } from '../view-model/subject.ts'
 import { eventsOf, eventText, idOf, orderBy, relationsTo } from '../view-model/order.ts'
@@ -132,4 +132,20 @@ describe('two full paths', () => {
   it('keep the compared steps, and mark each stamp that depends on a step that is left out', () => {
     expect(drawn(150)).toEqual(['whole', 'gone', 'dotted', 'whole', 'whole', 'dotted'])
   })
+})
+
+it('keeps times of day apart, and their plans in order, when the steps close up', () => {
+  const places = placeEvents(events, 50)
+  const along = (event: EventView) => (places.get(idOf(event)) ?? 0) - 200
+  const scrolled = { sheet: { look: { nearest: 100 }, radius: 26 }, events, zoom: 1, along }
+  const placed = closeUp(scrolled as unknown as Placed, {} as Subject, 50)
+  const shown = events.filter((event) => placed.along(event) >= 0)
+  expect(shown.length).toBeGreaterThan(10)
+  for (const [i, a] of shown.entries())
+    for (const b of shown.slice(i + 1).filter(({ friend, kind }) => friend === a.friend || kind === 'decided'))
+      expect(placed.along(b) - placed.along(a)).toBeGreaterThanOrEqual(a.friend === b.friend ? 50 : 0)
+})
+
+it('moves a note off an arrow, or finds no room for it', () => {
+  expect([20, 50, 200].map((half) => freeSpot(100, half, [0, 400], [[130, 150]]))).toEqual([100, 79, undefined])
 })

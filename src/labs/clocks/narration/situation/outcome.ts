@@ -63,15 +63,19 @@ export function outcome(
     : { state: 'calm', text, why }
 }
 
-/** What the newer plan did at the last friend that it reached, if that friend did not hold the older one. */
+/** What the newer plan did at the last friend that it reached, unless it just replaced the older one. */
 function arrival(events: readonly EventView[], older: EventView, newer: EventView): string | null {
   const heldBefore = ({ friend, number }: EventView) =>
     events.findLast((one) => one.friend === friend && one.number < number)?.holds ?? []
   const plan = newer.values.join()
+  const last = events.at(-1)
+  if (last?.kind === 'heard' && [last.holds, heldBefore(last)].every((held) => held.join() === plan))
+    return `${who(last.friend)} already has ${plan.slice(0, 20)}, and keeps it`
   const read = events.findLast((one) => one.holds.includes(plan) && !heldBefore(one).includes(plan))
-  if (read?.kind !== 'heard' || read.trueAt < newer.trueAt || heldBefore(read).includes(older.values.join()))
-    return null
+  if (read === undefined || read.trueAt < newer.trueAt) return null
   const dropped = heldBefore(read).flatMap((one) => (read.holds.includes(one) ? [] : one.slice(0, 12)))
+  if (read.kind !== 'heard' || heldBefore(read).includes(older.values.join()))
+    return dropped.length > 1 ? `${planOf(newer)} replaces ${listOf(dropped, { max: 2 })}` : null
   const deed = dropped.length > 0 ? `drops ${listOf(dropped, { max: 2 })} for` : 'has heard of'
   return `${who(read.friend)} ${deed} ${planOf(newer)}`
 }

@@ -41,8 +41,14 @@ export function planPhases(
     clock === 'vector' ? readingOf(clock, event, ids) : stampOf(event, clock, view.dial)
   const step = (name: string, text: string, event?: EventView) =>
     phase(name, event ? `${text}: ${stamp(event)}` : text, endAt(context, event?.trueAt))
+  const has = ({ friend, holds }: EventView) =>
+    events.findLast((one) => one.friend === friend)?.holds.join() === holds.join() ? 'has' : 'had'
   const held = (friend: string, event?: EventView) =>
-    phase('hold', event ? `${who(friend)} has ${plansText(event)}` : 'compare the plans', endAt(context, event?.trueAt))
+    phase(
+      'hold',
+      event ? `${who(friend)} ${has(event)} ${plansText(event)}` : 'compare the plans',
+      endAt(context, event?.trueAt),
+    )
   const kind = what.type === 'decide' ? 'decided' : 'told'
   const own = events.findLast((one) => one.friend === id && one.kind === kind && one.trueAt >= request.cause.at)
   if (own === undefined && !isMoving) return [action, failedPhase(kind, `${who(id)} has not acted on it`)]

@@ -126,9 +126,11 @@ function openLetter(
     !isCut && blockerOf(world, from, to)?.state === 'paused'
       ? `A paused friend neither sends nor reads letters. ${who(from)} keeps the plan on disk.`
       : `A letter is lost at a cut, or if its reader is down, and nobody repeats it. ${who(from)} keeps the plan on disk, and must tell ${who(to)} again${blocked ? ' after the repair' : ''}.`
+  // A fault that came after the sending may not be what stopped the letter.
+  const link = context.actedAt > sent.trueAt + 1 ? '. Now' : ':'
   return blocked === null
     ? { state: 'calm', tone: 'allowed', text: `${letter} has not reached ${who(to)}. Nobody sends it again.`, why }
-    : { state: 'stuck', text: `${letter} has not reached ${who(to)}: ${blocked}.`, about, why }
+    : { state: 'stuck', text: `${letter} has not reached ${who(to)}${link} ${blocked}.`, about, why }
 }
 
 /** The latest plan can get no further. */

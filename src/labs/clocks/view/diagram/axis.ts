@@ -15,8 +15,8 @@ const GROWTH_TAKES: Micros = 25 * MS
 export const gapBetween = (...pair: [EventView, EventView]): number =>
   [BETWEEN_DOTS, BESIDE_DECISION][pair.filter(({ kind }) => kind === 'decided').length] ?? BETWEEN_DECISIONS
 
-/** Places each event one gap after its causes, and each decision after everything that came before it. */
-export function placeEvents(events: readonly EventView[]): ReadonlyMap<string, number> {
+/** Places each event one gap after its causes, and each decision after everything that came before it. No gap in a lane is below `least`. */
+export function placeEvents(events: readonly EventView[], least = 0): ReadonlyMap<string, number> {
   const places = new Map<string, number>()
   const lasts = new Map<string, { at: number; event: EventView }>()
   let furthest = Number.NEGATIVE_INFINITY
@@ -25,7 +25,7 @@ export function placeEvents(events: readonly EventView[]): ReadonlyMap<string, n
     const isDecision = event.kind === 'decided'
     const sent = event.kind === 'heard' && event.other !== null ? places.get(idOf(event.other)) : undefined
     const at = Math.max(
-      last === undefined ? START : last.at + gapBetween(last.event, event),
+      last === undefined ? START : last.at + Math.max(least, gapBetween(last.event, event)),
       sent === undefined ? 0 : sent + SLANT,
       isDecision ? furthest + BETWEEN_DOTS : 0,
     )

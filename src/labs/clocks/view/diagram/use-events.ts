@@ -29,8 +29,8 @@ export function useSubject({ view, world }: LabProps<ClocksView>) {
   return { events, subject }
 }
 
-export function usePlaced<S extends Sheet>(sheet: S, events: readonly EventView[], at: Micros): Placed<S> {
-  const places = useMemo(() => placeEvents(events), [events])
+export function usePlaced<S extends Sheet>(sheet: S, events: readonly EventView[], at: Micros, least = 0): Placed<S> {
+  const places = useMemo(() => placeEvents(events, least), [events, least])
   const now = placeOfNow(events, places, at)
   return useMemo(() => {
     const { zoom, shift } = fitAxis(now, sheet.length, sheet.zooms)

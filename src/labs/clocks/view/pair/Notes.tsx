@@ -1,12 +1,13 @@
-import { Bubble, bubbleBox, clamp, textWidth } from '../../../../ui/index.ts'
+import { between, Bubble, bubbleBox, clamp, textWidth, useIsFreePlay } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import type { Placed } from './pair-sheet.ts'
-import { pointOf } from '../diagram/Lanes.tsx'
+import { pointOf, unreadIn } from '../diagram/Lanes.tsx'
+import { SLANT } from '../diagram/axis.ts'
 import { nounOf } from '../caption.ts'
 import { orderBy } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
 import { countWidth, type Notation } from './Count.tsx'
-import { causesOf, nearestOf } from './in-sight.ts'
+import { causesOf, freeSpot, nearestOf } from './in-sight.ts'
 import { Words } from '../figures/Labels.tsx'
 
 interface RuleProps {
@@ -44,9 +45,25 @@ function ruleOf(sent: EventView, heard: EventView, { clock }: Notation) {
 export const isClash = ({ first, second }: Subject): boolean =>
   first !== undefined && second !== undefined && orderBy('vector', first, second) === 'neither'
 
+/** The stretches of the river that arrows and unread letters take. */
+function crossings(placed: Placed, size: number): [number, number][] {
+  const { sheet, events, along, zoom } = placed
+  const unread = unreadIn(events)
+  return events.flatMap((event): [number, number][] => {
+    if (along(event) < 0) return []
+    const [at, { sent }] = [pointOf(placed, event), causesOf(event, placed)]
+    if (unread.includes(event)) return [[at.x - size * 3.4, at.x + SLANT * zoom + size * 3.4]]
+    if (sent === undefined) return []
+    const share = event.friend === sheet.friends[0] ? sheet.look.river : 1 - sheet.look.river
+    const { x } = between(at, pointOf(placed, sent), share)
+    return [[x - size, x + size]]
+  })
+}
+
 /** A note on the river, between two compared steps that no arrows link. */
 export function Gap({ placed, subject, notation: { size } }: RuleProps) {
   const { sheet } = placed
+  const isFreePlay = useIsFreePlay()
   const [top, bottom] = sheet.friends.map((id) => [subject.first, subject.second].find((one) => one?.friend === id))
   if (!sheet.look.hasRemarks || !isClash(subject) || top === undefined || bottom === undefined) return null
   if (Math.min(placed.along(top), placed.along(bottom)) < nearestOf(sheet)) return null
@@ -54,7 +71,9 @@ export function Gap({ placed, subject, notation: { size } }: RuleProps) {
   const arePlans = top.kind === 'decided' && bottom.kind === 'decided'
   const text = `no arrows link ${arePlans ? [top, bottom].map((one) => nounOf(one).slice(0, 10)).join(' and ') : 'the two'}`
   const half = textWidth(text, size, 700) / 2 + size * 0.7
-  const [x, y] = [clamp((a.x + b.x) / 2, sheet.frame.x + half, sheet.card.x), a.y + 122]
+  const [middle, y] = [clamp((a.x + b.x) / 2, sheet.frame.x + half, sheet.card.x), a.y + 122]
+  const x = isFreePlay ? freeSpot(middle, half, [sheet.frame.x - 190, sheet.card.x], crossings(placed, size)) : middle
+  if (x === undefined) return null
   return (
     <g className="clocks-counted before-walls" aria-hidden="true" pointerEvents="none">
       <rect className="clocks-paper" x={x - half} y={y - size} width={2 * half} height={2 * size} rx={size} />

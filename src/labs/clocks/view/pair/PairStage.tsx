@@ -1,5 +1,5 @@
 import { useId, useMemo } from 'react'
-import { add, type LabProps, type Room, Scene, unit, useIsFreePlay } from '../../../../ui/index.ts'
+import { add, between, type LabProps, type Point, type Room, Scene, unit, useIsFreePlay } from '../../../../ui/index.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
 import { pairSheetOf, type Placed, type Sheet } from './pair-sheet.ts'
 import { segment, UnderWay, unreadIn } from '../diagram/Lanes.tsx'
@@ -12,7 +12,7 @@ import { hidden, hueOf, keyOf } from '../../view-model/words.ts'
 import { Banks } from './Banks.tsx'
 import { Call } from './Call.tsx'
 import { Conclusion } from './Conclusion.tsx'
-import { Count, type Notation } from './Count.tsx'
+import { Count, countWidth, type Notation } from './Count.tsx'
 import { Dinner, useKept } from './Dinner.tsx'
 import { contestIn } from './fate.ts'
 import { Holdings } from './Holdings.tsx'
@@ -43,15 +43,16 @@ export function PairStage(props: LabProps<ClocksView>) {
 
 const NO_STEPS = { lamport: 0, vector: {}, wall: 0, hybrid: { l: 0, c: 0 } }
 
+/** The room that a step with a time of day needs along a level path, before zooming. */
+function timeWidthOf({ across, radius: r, zooms }: Sheet, notation: Notation): number {
+  if (across === 'x' || notation.clock !== 'wall') return 0
+  return (countWidth({ ...notation, event: { ...NO_STEPS, friend: '' }, r }) + r * 0.7) / zooms[0]
+}
+
 function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   const { view, world, sheet, room } = props
   const at = useNow(props)
   const { events, subject } = useSubject(props)
-  const inSight = useMemo(() => keepInSight(sheet, events, subject), [sheet, events, subject])
-  const contest = useMemo(() => contestIn(subject, events), [subject, events])
-  const scrolled = usePlaced(sheet, inSight, at)
-  const placed = useMemo(() => closeUp(scrolled, subject), [scrolled, subject])
-  const later = events.length - inSight.length
   const size = useLabelSize(props.scale)
   const clip = useId()
   const [{ clock }, { friends, card }, { isSlow, begins }] = [subject, sheet, view.dial]
@@ -59,9 +60,15 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
     () => ({ clock, friends, size, dial: { isSlow, begins } }),
     [clock, friends, size, isSlow, begins],
   )
+  const isFreePlay = useIsFreePlay()
+  const timeWidth = isFreePlay ? timeWidthOf(sheet, notation) : 0
+  const inSight = useMemo(() => keepInSight(sheet, events, subject, timeWidth), [sheet, events, subject, timeWidth])
+  const contest = useMemo(() => contestIn(subject, events), [subject, events])
+  const scrolled = usePlaced(sheet, inSight, at, timeWidth)
+  const placed = useMemo(() => closeUp(scrolled, subject, timeWidth), [scrolled, subject, timeWidth])
+  const later = events.length - inSight.length
   const kept = useKept(contest)
   const stamping = useStamping(placed, clock)
-  const isFreePlay = useIsFreePlay()
   const isRiverTaken = world.cuts.length > 0 || (isFreePlay && (isClash(subject) || unreadIn(events).length > 0))
   return (
     <LabelSize value={size}>
@@ -113,6 +120,12 @@ function Homes(props: Pick<LabProps<ClocksView>, 'view' | 'at'> & { sheet: Sheet
 function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed: Placed; notation: Notation }) {
   const { placed, world, at, notation } = props
   const { sheet } = placed
+  const staysOnRiver = useIsFreePlay() && sheet.look.walks
+  // The envelope stops where a delivered one lies, clear of its reader. Its line goes on.
+  const envelopeAt = (start: Point, head: Point) => {
+    const river = sheet.at(0, sheet.look.link.letterAt).y
+    return staysOnRiver ? between(start, head, Math.min(1, Math.abs((river - start.y) / (head.y - start.y)))) : head
+  }
   return (
     <g aria-hidden="true">
       <UnderWay
@@ -127,7 +140,7 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
               strokeWidth={sheet.radius * 0.15}
             />
             <g data-flying>
-              <Post {...{ sent, sheet, notation }} at={head} />
+              <Post {...{ sent, sheet, notation }} at={envelopeAt(start, head)} />
             </g>
           </>
         )}

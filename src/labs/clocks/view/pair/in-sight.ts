@@ -8,10 +8,15 @@ import type { Subject } from '../../view-model/subject.ts'
 export const nearestOf = ({ look }: Sheet): number => look.nearest
 
 /** The events without the later ones that would scroll a picked plan away. */
-export function keepInSight(sheet: Sheet, events: readonly EventView[], subject: Subject): readonly EventView[] {
+export function keepInSight(
+  sheet: Sheet,
+  events: readonly EventView[],
+  subject: Subject,
+  timeWidth: number,
+): readonly EventView[] {
   const { first, second, picksWinner, isShaded } = subject
   if (first === undefined || !picksWinner || !isShaded) return events
-  const places = placeEvents(events)
+  const places = placeEvents(events, timeWidth)
   const placeOf = (event: EventView) => places.get(idOf(event)) ?? 0
   const reach = (sheet.length - 25 - nearestOf(sheet)) / sheet.zooms[0] - SLANT
   const end = Math.min(placeOf(first), placeOf(second ?? first)) + reach
@@ -21,8 +26,11 @@ export function keepInSight(sheet: Sheet, events: readonly EventView[], subject:
 /** How far a reading stays behind its sending when the steps close up, before zooming. */
 const LEAST_SLANT = 12
 
-/** When the paths are full, the steps close up. Then the oldest give way, except for the compared ones. */
-export function closeUp(placed: Placed, { first, second }: Subject): Placed {
+/**
+ * When the paths are full, the steps close up. Then the oldest give way, except for the compared ones.
+ * @param timeWidth The room for a time of day, before zooming, if the steps show one. Plans then keep their true order.
+ */
+export function closeUp(placed: Placed, { first, second }: Subject, timeWidth = 0): Placed {
   const { sheet, events, along } = placed
   if (events.every((event) => along(event) >= nearestOf(sheet))) return placed
   const end = Math.max(...events.map(along)) + 1
@@ -30,6 +38,7 @@ export function closeUp(placed: Placed, { first, second }: Subject): Placed {
     const places = packed(
       placed,
       events.filter((event, i) => i >= oldest || event === first || event === second),
+      timeWidth,
     )
     if (oldest === events.length - 1 || Math.max(...places.values()) <= end)
       return { ...placed, along: (event) => places.get(idOf(event)) ?? -1 }
@@ -37,7 +46,7 @@ export function closeUp(placed: Placed, { first, second }: Subject): Placed {
 }
 
 /** Moves each step forward until it is in sight, and after its causes. */
-function packed({ sheet, along, zoom }: Placed, events: readonly EventView[]): Map<string, number> {
+function packed({ sheet, along, zoom }: Placed, events: readonly EventView[], timeWidth: number): Map<string, number> {
   const places = new Map<string, number>()
   const after = (id: string, gap: number) => (places.get(id) ?? -Infinity) + gap * zoom
   for (const [i, event] of events.entries()) {
@@ -45,7 +54,8 @@ function packed({ sheet, along, zoom }: Placed, events: readonly EventView[]): M
     const place = Math.max(
       along(event),
       nearestOf(sheet) + sheet.radius,
-      before ? after(idOf(before), gapBetween(before, event)) : 0,
+      before ? after(idOf(before), Math.max(timeWidth, gapBetween(before, event))) : 0,
+      ...(timeWidth > 0 && event.kind === 'decided' ? places.values() : []),
       event.kind === 'heard' && event.other ? after(idOf(event.other), LEAST_SLANT) : 0,
     )
     places.set(idOf(event), place)
@@ -60,4 +70,14 @@ export function causesOf(event: EventView, { events, along }: Placed) {
   const sent = shown.find((one) => event.kind === 'heard' && event.other !== null && idOf(one) === idOf(event.other))
   const isWhole = event.number === (before?.number ?? 0) + 1 && (event.kind !== 'heard' || sent !== undefined)
   return { before, sent, isWhole }
+}
+
+type Span = readonly [from: number, to: number]
+
+/** The middle of a note that is nearest to `wanted`, lies `within` and touches nothing `taken`. */
+export function freeSpot(wanted: number, half: number, within: Span, taken: readonly Span[]): number | undefined {
+  return [wanted, ...taken.flatMap(([from, to]) => [from - half - 1, to + half + 1])]
+    .filter((x) => x - half >= within[0] && x + half <= within[1])
+    .filter((x) => taken.every(([from, to]) => x + half < from || x - half > to))
+    .toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted))[0]
 }
