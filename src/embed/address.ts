@@ -20,6 +20,8 @@ export interface LabAddress {
   inside?: string | null
   /** It waits for the speaker at each step. */
   stepwise?: string | null
+  /** A run's link opens at its first step. */
+  rewind?: string | null
   still?: boolean
 }
 

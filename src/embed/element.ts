@@ -57,6 +57,7 @@ export const SAID = [
   'card',
   'inside',
   'stepwise',
+  'rewind',
 ] as const
 
 /** What `clicker` means for attributes that are not set. */

@@ -25,6 +25,7 @@ export interface LabAttributes {
   keys?: string | undefined
   card?: boolean | undefined
   stepwise?: boolean | undefined
+  rewind?: boolean | undefined
   /** The clicker steps through the lab, and then moves the deck on. */
   clicker?: boolean | undefined
   still?: boolean | undefined
