@@ -10,3 +10,13 @@ test('the plans of all releases are found, with the latest words', async () => {
   ])
   expect(plans).toEqual({ 'raft/intro': { a: plan('old'), b: plan('reworded'), c: plan('new') } })
 })
+
+test('a part that several plans share is stored once, however large it is', async () => {
+  // Longer than the 32 kB that DEFLATE looks back.
+  const about = Array.from({ length: 20_000 }, (_, i) => (i * i) % 9_973).join(' ')
+  const one = { 'raft/intro': { a: { ...plan('first'), about } } }
+  const two = { 'raft/intro': { ...one['raft/intro'], b: { ...plan('second'), about } } }
+  const [alone, both] = [await packPlans(one), await packPlans(two)]
+  expect(both.length).toBeLessThan(alone.length * 1.05)
+  expect(await loadPlans([['1.1.0.json', () => Promise.resolve(both)]])).toEqual(two)
+})

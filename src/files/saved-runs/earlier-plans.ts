@@ -14,9 +14,24 @@ import { digestOf, type SharedPlan } from './shared-run.ts'
 export type EarlierPlans = Readonly<Record<string, Readonly<Record<string, EarlierPlan>>>>
 type EarlierPlan = Omit<SharedPlan, 'id'>
 
-/** The one string in `earlier-plans/VERSION.json`. Versions of a plan are much alike, so they shrink to a twentieth. */
-export const packPlans = async (plans: EarlierPlans): Promise<string> =>
-  toBase64Url(await deflate(JSON.stringify(plans)))
+/** Parts of at least this many characters get a line of their own. */
+const LARGE_PART = 500
+
+/**
+ * The one string in `earlier-plans/VERSION.json`: compressed lines of JSON, of which the last holds the plans.
+ * The plans of a lesson repeat its steps and runs too far apart for DEFLATE, so `{ $line: n }` stands for an earlier line.
+ */
+export async function packPlans(plans: EarlierPlans): Promise<string> {
+  const lines = new Map<string, number>()
+  const withoutRepeats = (_key: string, part: unknown): unknown => {
+    const text = JSON.stringify(part)
+    if (text.length < LARGE_PART) return part
+    if (!lines.has(text)) lines.set(text, lines.size)
+    return { $line: lines.get(text) }
+  }
+  const last = JSON.stringify(JSON.parse(JSON.stringify(plans), withoutRepeats))
+  return toBase64Url(await deflate([...lines.keys(), last].join('\n')))
+}
 
 /** Merges the files of all releases, given by path. Of two plans with one digest, the later release's wins. */
 export async function loadPlans(files: readonly (readonly [string, () => Promise<string>])[]): Promise<EarlierPlans> {
@@ -32,7 +47,14 @@ const sortable = (path: string): string => path.replaceAll(/\d+/g, (digits) => d
 
 async function unpackPlans(packed: string): Promise<EarlierPlans> {
   const text = await inflate(must(fromBase64Url(packed), 'plans in base64url'), Number.POSITIVE_INFINITY)
-  return JSON.parse(must(text, 'compressed plans')) as EarlierPlans
+  const parts: unknown[] = []
+  for (const line of must(text, 'compressed plans').split('\n'))
+    parts.push(
+      JSON.parse(line, (_key, part: { $line?: number } | null) =>
+        part?.$line === undefined ? part : parts[part.$line],
+      ),
+    )
+  return parts.at(-1) as EarlierPlans
 }
 
 /** The plan of a built-in scenario or comparison, from its parsed file. Null if the file is invalid. */
