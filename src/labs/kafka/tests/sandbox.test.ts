@@ -190,7 +190,7 @@ it.each([0, -1])('repeats work after the suggested crash halfway, in frame %i of
   const play = await open('groups')
   play('send-batch', (context.at - context.actedAt) / 1e6)
   const { text, phases } = play(must(offers[0]?.commands?.[0], 'a crash'), 4)
-  expect(text).toMatch(/^So far, the group has processed \d records? twice/)
+  expect(text).toMatch(/^So far, the group has processed [2-9] records twice|^“m\d” was processed twice: by/)
   expect(phases?.at(-1)).toMatchObject({ id: 'twice', state: 'failed' })
   expect(play('send-batch', 4).text).toBe('Every record is processed. None was repeated this time.')
 })
@@ -232,4 +232,48 @@ it('awaits no marker for a record that a cut kept away, and does not blame a lat
   play({ type: 'mend', links: play('commit', 8).context.world.cuts }, 8)
   expect(play('send', 0.5).phases?.at(-1)).toMatchObject({ text: '1 of 1 marker', state: 'done' })
   expect(play({ type: 'crash', process: 'b1' }).text).toMatch(/^The producer gave up on .+\. Now Broker 1 is down/)
+})
+
+it('says what the timeout of a silent leader leads to', async () => {
+  const play = await open('replication')
+  const { text } = play({ type: 'crash', process: 'b1' })
+  expect(text).toBe('Broker 1, the leader of Partition 0, is down. After a timeout, it is replaced.')
+  expect(play(null, 2).view.partitions[0]?.leader).toBe('b2')
+  play({ type: 'crash', process: 'b3' }, 2)
+  expect(play({ type: 'crash', process: 'b2' }).text).toMatch(/After a timeout, it loses the lead.$/)
+  expect(play(null, 2).view.partitions[0]?.leader).toBeNull()
+})
+
+it('does not speak of a commit for records that are still in the producer', async () => {
+  const play = await open('groups')
+  play({ type: 'crash', process: 'b1' }, 0)
+  expect(play('send-batch', 0.4).text).toMatch(/^5 records are not delivered: Broker 1 is down/)
+})
+
+it('names the only repeated record and both its readers', async () => {
+  const play = await open('groups')
+  play(null, 1)
+  play('send-batch', 0.5)
+  expect(play({ type: 'crash', process: 'c1' }, 4).text).toBe('“m4” was processed twice: by Ada, and again by Ben.')
+})
+
+it.each([
+  ['commit', 'Committed, but the consumer is down. The records stay in the log.'],
+  ['abort', 'Aborted: the records stay in the log, but do not count.'],
+])('lets no crashed consumer wait or read, before and after %s', async (end, text) => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  expect(play({ type: 'crash', process: 'c1' }).text).toBe(
+    'The transaction is open, so its records do not count yet. A timeout would abort it.',
+  )
+  expect(play(end, 2).text).toBe(text)
+})
+
+it('says that not even the timeout ends a transaction without a coordinator', async () => {
+  const play = await open('transactions')
+  for (const id of ['begin', 'send']) play(id, 0.6)
+  for (const process of ['k1', 'b3']) play({ type: 'crash', process }, 0)
+  expect(play(null, 10).text).toBe(
+    'No coordinator can end the transaction: Broker 3 is down, and the controller is down.',
+  )
 })

@@ -65,5 +65,5 @@ export function heldRecords(now: Now, partitions: readonly PartitionView[]): Kaf
   ]
   // The producer may have given up before this trouble began.
   const link = records.some(({ fate }) => fate === 'failed') ? '. Now' : ':'
-  return withFate(troubleIn(now, blocked), (isAlike ? lead : `${subject} are not committed`) + link, why.join(' '))
+  return withFate(troubleIn(now, blocked), (isAlike ? lead : `${subject} are not delivered`) + link, why.join(' '))
 }

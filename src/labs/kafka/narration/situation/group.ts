@@ -13,6 +13,7 @@ import {
   justSent,
   type KafkaHeadline,
   type Now,
+  quote,
   quotes,
   stuck,
   unanswered,
@@ -143,6 +144,14 @@ function atWork({ view, world, config }: Now, { saves }: GroupView, shares: read
   return { state: 'busy', text, why: `A bookmark is a committed offset. ${SAVES[saves]}` }
 }
 
+/** Names the record and its readers, if one repeat is all that went wrong. */
+function onlyRepeat({ records, twice, never }: GroupView['processed']): string | undefined {
+  const [record, ...more] = Object.values(records).flatMap((all) => all.filter(({ by }) => by.length > 1))
+  if (twice !== 1 || never > 0 || more.length > 0 || record?.by.length !== 2) return undefined
+  const [first = '', second = ''] = record.by
+  return `${quote(record)} was processed twice: by ${who(first)}, and again by ${who(second)}.`
+}
+
 function result(
   now: Now,
   { protocol, members, moves, processed, saves }: GroupView,
@@ -156,7 +165,7 @@ function result(
   ]
   const hasMovedOn = last?.type === 'act' || (justSent(now).length > 0 && processed.never === 0)
   if (faults.length > 0 && (tells !== undefined || !hasMovedOn)) {
-    const text = `So far, the group has ${listOf(faults)}.`
+    const text = onlyRepeat(processed) ?? `So far, the group has ${listOf(faults)}.`
     return { state: 'calm', tone: 'allowed', text, why: SAVES[saves], tells }
   }
   const owners = members

@@ -88,11 +88,12 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
   if (timer !== undefined) {
     const fault = faultOf(now, leader, controller.id) ?? 'restarting'
     const heir = leaderAfter(view, partition, leader, config.unclean)
-    const risks = heir === null || countdownOf(view, 'fence', heir) ? [] : endangered(view, leader, config.unclean)
+    const hasHeir = heir !== null && !countdownOf(view, 'fence', heir)
+    const risks = hasHeir ? endangered(view, leader, config.unclean) : []
     const risk = risks.findLast((one) => one.partition === partition.id && one.writtenOn.includes(leader))
     const text = risk
       ? `${who(leader)} is ${fault}, and the next leader has no copy of ${quote(risk)}.`
-      : `${who(leader)}, the leader of ${log}, is ${fault}. The controller waits for its heartbeat.`
+      : `${who(leader)}, the leader of ${log}, is ${fault}. After a timeout, it ${hasHeir ? 'is replaced' : 'loses the lead'}.`
     const why = sessionWhy(now, leader)
     const cause = risk ? undefined : `${who(leader)} is ${fault}, and is still the leader of ${log}`
     return { state: 'waiting', text, cause, why, waitsUntil: timer.dueAt, about: [leader], tone: risk && 'allowed' }

@@ -80,11 +80,28 @@ function besideTrouble(now: Now, last: TransactionView | undefined): KafkaHeadli
   const trouble = troubleIn(now, now.view.partitions)
   if (trouble?.state === 'busy' && now.view.producers.some(({ isFenced }) => isFenced)) return null
   if (last?.state === 'open' && !hasTimedOut(now))
-    return withFate(trouble, 'The transaction is open, but', 'Its records count only after a commit.')
+    return (
+      withoutCoordinator(now) ??
+      withFate(trouble, 'The transaction is open, but', 'Its records count only after a commit.')
+    )
   if (last?.state !== 'committed') return trouble
   const why = 'The commit is in the replicated transaction log, so it does not depend on one broker.'
   return withFate(trouble, 'The transaction was committed, but now', why)
 }
+
+/** The coordinator is down, and no other broker takes over. */
+function withoutCoordinator(now: Now): KafkaHeadline | null {
+  const log = now.view.partitions.find(({ id }) => id === TXNS)
+  if (!log?.leader || log.replicas.some(({ role, status }) => role === 'leader' && status === 'up')) return null
+  const trouble = troubleIn(now, [log])
+  if (trouble?.state !== 'stuck') return null
+  const why = 'Only the coordinator commits or aborts a transaction, even after its timeout.'
+  return withFate(trouble, 'No coordinator can end the transaction:', why)
+}
+
+/** A consumer that stands still, or cannot reach the leader of some partition. */
+const absentReader = ({ view, world }: Now) =>
+  view.consumers.find(({ id }) => view.partitions.some(({ leader }) => obstacle(world, id, leader ?? id)))
 
 function torn({ latest }: TransactionsView): KafkaHeadline | null {
   const one = latest.find((each) => each.torn.length > 0)
@@ -152,7 +169,8 @@ function open(now: Now, { coordinator }: TransactionsView, { values }: Transacti
   const waitsUntil = countdownOf(now.view, 'abort', coordinator ?? '')?.dueAt
   const reader =
     now.config.isolation === 'read_committed' ? 'so the consumer waits' : 'but the consumer reads it anyway'
-  const text = `The transaction is open, ${reader}. A timeout would abort it.`
+  const effect = absentReader(now) ? 'so its records do not count yet' : reader
+  const text = `The transaction is open, ${effect}. A timeout would abort it.`
   if (unanswered(now.view).length > 0) return { state: 'busy', text, why }
   // It is the user's turn, so the clock must not hurry to the timeout.
   return { state: waitsUntil === undefined ? 'calm' : 'waiting', text, why, waitsUntil, isRoutine: true }
@@ -176,9 +194,7 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
   const why =
     'Kafka knows nothing of pairs. A read_committed consumer gets all records between Begin and Commit, or none.'
   const calm = (text: string, tone?: KafkaHeadline['tone']): KafkaHeadline => ({ state: 'calm', text, why, tone })
-  const isApart = view.consumers.some(({ id }) =>
-    view.partitions.some(({ leader }) => obstacle(world, id, leader ?? id)),
-  )
+  const absent = absentReader(now)
   const record = view.producers[0]?.requests.findLast(({ isPoem }) => !isPoem)
   if (record?.transaction === null && (now.request?.operation as { type?: string } | undefined)?.type === 'send')
     return calm(
@@ -186,13 +202,16 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
     )
   const { state, values = [] } = latest.at(-1) ?? {}
   const heir = newCoordinator(now)
+  if (state === 'committed' && absent !== undefined) {
+    const fault = absent.status === 'up' ? 'cannot reach every partition' : `is ${absent.status}`
+    const text = `Committed, but ${who(absent.id)} ${fault}. The records stay in the log.`
+    return { ...calm(text, 'good'), suggestions: repairs(world) }
+  }
   if (state === 'committed')
     return calm(
-      isApart
-        ? 'Committed, but the consumer cannot reach every partition.'
-        : heir
-          ? `Committed: ${who(heir)} took over as coordinator, and finished the transaction.`
-          : `Committed: the consumer gets ${quotes(values)}.`,
+      heir
+        ? `Committed: ${who(heir)} took over as coordinator, and finished the transaction.`
+        : `Committed: the consumer gets ${quotes(values)}.`,
       'good',
     )
   if (state === 'unknown')
@@ -200,7 +219,7 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
   if (state !== 'aborted')
     return calm('No transaction is open. One would make records in several partitions count together.')
   const reader = config.isolation === 'read_committed' ? 'skips them' : 'gets them anyway'
-  return calm(`Aborted: the records stay in the log, and the consumer ${reader}.`)
+  return calm(`Aborted: the records stay in the log, ${absent ? 'but do not count' : `and the consumer ${reader}`}.`)
 }
 
 function nextSteps(

@@ -122,8 +122,7 @@ function activityOf(
   isSeated: boolean,
 ): { says: string[]; mood: Mood } {
   const { id, state, waiting } = consumer
-  if (isCut(world, id, group.coordinator))
-    return { says: ['cannot reach the coordinator', 'no coordinator', 'no link'], mood: 'worried' }
+  if (isCut(world, id, group.coordinator)) return { says: ['cannot reach the coordinator', 'no link'], mood: 'worried' }
   if (isJoining(consumer)) return { says: ['joining'], mood: 'calm' }
   if (state === 'outside') return { says: ['leaving'], mood: 'calm' }
   if (group.state !== 'empty' && !group.members.some((one) => one.id === id))

@@ -48,7 +48,7 @@ function received(view: KafkaView, { recent }: ConsumerView, colour: string): Pa
 }
 
 const ORDERS: Readonly<Record<string, string>> = {
-  open: 'This is a transaction.',
+  open: 'My transaction is open.',
   committing: 'Commit!',
   aborting: 'Abort!',
 }
