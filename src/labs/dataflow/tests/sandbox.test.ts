@@ -24,7 +24,7 @@ it('is stuck without any copy of a block, and the suggestion leads out', async (
   expect(situation.why).toContain('w1 is down, w2 is down and w4 is down')
   player.press(must(offers[0], 'a suggestion'))
   player.wait(seconds(20))
-  expect(player.look().situation.text).toMatch(/^Job 1 counted 12 words .* which is right/)
+  expect(player.look().situation.text).toMatch(/^Job 1 took .* and counted 12 words, which is right/)
 })
 
 it('lists counts that add up to the total', async () => {
@@ -180,7 +180,7 @@ it('says that a dead count task holds up all lines under exactly once', async ()
 
 it.each([
   ['m1', 'The master will start the job by itself.'],
-  ['w1', 'The job goes on, at the cost of doing some work twice.'],
+  ['w1', 'The job goes on, at the cost of repeating map 1.'],
 ])('after %s was down in a job, says “%s”', async (id, text) => {
   const player = await open('mapreduce')
   player.wait(seconds(1.5))
@@ -227,4 +227,37 @@ it('names the one line that lacks several words, and says which line is acked', 
   expect([...new Set(told)].join('\n')).toMatch(
     /Several words are missing, so line \d must[^]*(line \d|\d lines) acked/,
   )
+})
+
+it('gives the steps of a job as a plan, and names the output that a crash has taken', async () => {
+  const player = await open('mapreduce')
+  player.wait(seconds(1.5))
+  expect(player.look().situation.text).toMatch(/^The job has three steps: map .*, shuffle .*, then reduce/)
+  player.press({ commands: [{ type: 'crash', process: 'w4' }] })
+  expect(player.look().situation.text).toBe(
+    'The job lacks map 4’s output: w4 is down, but the master has not given it up yet.',
+  )
+})
+
+it.each([
+  [['w4'], 'A count task waits to be moved: w4 is down, but Nimbus has not given it up yet.'],
+  [['w8'], 'The acker waits to be moved: w8 is down, but Nimbus has not given it up yet.'],
+  [['w4', 'w8'], 'Tasks wait to be moved: w4 and w8 are down, but Nimbus has not given them up yet.'],
+])('names the task that waits without %j', async (ids, text) => {
+  const player = await open('storm')
+  for (const id of ids) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(1))
+  expect(player.look().situation.text).toBe(text)
+})
+
+it('calls an empty batch view empty, and blames no worker when the log is cut off', async () => {
+  const player = await open('lambda')
+  expect(player.look().situation.text).toMatch(/^The batch view is still empty/)
+  player.press(cutOff(['l1'], player.look().context.world))
+  player.wait(seconds(3))
+  const { situation, view } = player.look<FlowView>()
+  expect(situation.text).toBe('Neither layer gets new lines: the log is cut off.')
+  player.wait(seconds(20))
+  const { begun, batchLines } = view.lambda
+  expect(player.look<FlowView>().view.lambda).toMatchObject({ begun, batchLines })
 })

@@ -87,11 +87,25 @@ export function jobTrouble(now: Now, { program }: Job, subject: string): Headlin
     return awaited(
       now,
       involved.map(({ worker }) => worker),
-      `${subject} waits${held.length > 0 ? ` for ${held.length > 1 ? `${held.length} tasks` : names(held)}` : ''}`,
+      `${subject} ${delayOf(
+        tasks,
+        held,
+        involved.filter(({ worker }) => isAwaited(worker)),
+      )}`,
       then,
     )
   }
   return withoutBlock(now, missing, `${subject} is stuck`)
+}
+
+/** What silent workers keep from a job: the `held` tasks that run there, or else output that nobody can fetch. */
+function delayOf(tasks: readonly TaskView[], held: readonly TaskView[], silent: readonly TaskView[]): string {
+  const few = (some: readonly TaskView[]) => (some.length > 1 ? `${some.length} tasks` : names(some))
+  if (held.length > 0) return `waits for ${few(held)}`
+  const lacking = silent.filter(({ stage, part }) =>
+    tasks.some((next) => PARENT[next.stage] === stage && next.inputs[part] === 'lost'),
+  )
+  return lacking.length > 0 ? `lacks ${lacking.length > 1 ? 'some output' : `${few(lacking)}’s output`}` : 'is not done'
 }
 
 const holdersOf = ({ view }: Now, { part }: TaskView) =>
@@ -134,10 +148,11 @@ function progress(now: Now): Headline {
       why: `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
     }
   }
-  if (tasks.some(({ runs, lostOn }) => runs > 0 && lostOn !== null))
+  const repeated = tasks.filter(({ runs, lostOn }) => runs > 0 && lostOn !== null)
+  if (repeated.length > 0)
     return {
       state: 'busy',
-      text: 'The job goes on, at the cost of doing some work twice.',
+      text: `The job goes on, at the cost of repeating ${names(repeated)}.`,
       why: system === 'rdd' ? LINEAGE : REDO,
     }
   return {
@@ -145,7 +160,7 @@ function progress(now: Now): Headline {
     text:
       system === 'rdd'
         ? 'Spark computes the partitions that the result needs.'
-        : 'The job runs: workers map their blocks, and reducers combine the output.',
+        : 'The job has three steps: map each block, shuffle the pairs by key, then reduce.',
     why: 'A stage starts when the one before it is done, because each of its tasks needs output from all of those.',
   }
 }
@@ -178,7 +193,7 @@ function result(now: Now, { failed, program, age, id }: Job): Headline {
   if (program === 'join')
     return { state: 'calm', text: 'The join kept the words that are in both halves of the text.', why }
   if (!isWordCount(view)) return { state: 'calm', text: 'The job is done, with one result for each key.', why }
-  const counted = `Job ${id} counted ${plural(total.count, 'word')} in ${formatDuration(Math.round(age / 1e5) * 1e5)}`
+  const counted = `Job ${id} took ${formatDuration(Math.round(age / 1e5) * 1e5)} and counted ${plural(total.count, 'word')}`
   if (total.count !== total.truth) return { state: 'broken', text: `${counted}, but the text has ${total.truth}.` }
   return { state: 'calm', tone: 'good', text: `${counted}, which is right. ${effort(view)}`.trim(), why }
 }

@@ -74,9 +74,18 @@ function layerTrouble(now: Now): Headline | null {
     const why = `Both layers read from the log. The speed layer can only finish the lines that it has read.${bug}\n${answers}`
     return stuck(now, `${effect}: ${log}.`, why, [LOG])
   }
+  if (told.state === 'stuck' && isLogCutOff(now)) {
+    const why = `Both layers read from the log. It still takes new lines, so answers grow old.\n${answers}`
+    return stuck(now, 'Neither layer gets new lines: the log is cut off.', why, [LOG])
+  }
   const other = speed && batch ? ` ${(told === speed ? batch : speed).text}` : ''
   return { ...told, why: `${told.why}\n${answers}${other}` }
 }
+
+const isLogCutOff = ({ view, world }: Now): boolean =>
+  view.machines.every(
+    ({ id, status }) => id === LOG || status !== 'up' || blockerOf(world, id, LOG)?.state === 'cut off',
+  ) && world.cuts.some(({ from }) => from === LOG)
 
 /** With no word in flight, *Drop a word* only waits for one, so it stands in the menu. */
 const dropping = ({ world }: Now) => [
@@ -96,7 +105,7 @@ function streamTrouble(now: Now): Headline | null {
   const workers = tasks.map(([, host]) => host)
   const hasSpare = machines.some(({ id, rack }) => rack !== null && hindrance(now, MASTER, id) === null)
   const moving = hasSpare
-    ? awaited(now, workers, 'Tasks wait to be moved', `Then it moves the tasks to other workers.\n${acks}`)
+    ? awaited(now, workers, tasksToMove(now, tasks), `Then it moves the tasks to other workers.\n${acks}`)
     : null
   if (moving !== null) return moving
   const killed = machines.find(({ id, timeout }) => workers.includes(id) && timeout?.timer === 'supervise')
@@ -133,6 +142,15 @@ function streamTrouble(now: Now): Headline | null {
     return own.length > 0 ? `${id} has ${listOf(own, { max: 3 })}. ` : []
   })
   return stuck(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
+}
+
+function tasksToMove({ view }: Now, tasks: readonly (readonly [task: string, host: string])[]): string {
+  const [first, ...more] = tasks.filter(([, host]) =>
+    view.machines.some(({ id, timeout }) => id === host && timeout?.timer === 'silence'),
+  )
+  if (first === undefined || more.length > 0) return 'Tasks wait to be moved'
+  const [kind, number] = first[0].split(' ')
+  return `${number === undefined ? `The ${kind}` : `A ${kind} task`} waits to be moved`
 }
 
 const isStoreCutOff = ({ view: { hosts }, world }: Now): boolean =>
@@ -239,6 +257,10 @@ function views(now: Now): Headline {
     return { state: 'calm', tone: 'good', text: `A batch run has repaired the count of ${quote(repaired)}.`, why }
   if (hasStartedRun(now) && sinceAction(now, 'viewLoaded').length === 0)
     return { state: 'busy', text: 'A batch run recounts the whole log, while the stream goes on.', why }
-  const text = `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${layers.begun - layers.batchLines} more.`
+  const recent = layers.begun - layers.batchLines
+  const text =
+    layers.batchLines === 0
+      ? 'The batch view is still empty, so the answer comes from the speed view alone.'
+      : `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${recent > 0 ? `${recent} more` : 'is empty'}.`
   return { state: 'calm', text, why, isRoutine: now.last === undefined }
 }

@@ -68,7 +68,7 @@ export function awaited(now: Now, workers: readonly (string | null)[], lead: str
   const subject = ids.length > 2 ? `${ids.length} workers` : listOf(ids)
   return {
     state: 'waiting',
-    text: `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but not yet given up by ${masterName(now)}.`,
+    text: `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but ${masterName(now)} has not given ${ids.length === 1 ? 'it' : 'them'} up yet.`,
     why: `A crash looks like a delay, so ${masterName(now)} gives a worker up only after ${formatDuration(now.config.lostAfter)} without a heartbeat. ${then}`,
     waitsUntil: Math.min(...silent.map(({ timeout }) => timeout?.dueAt ?? Infinity)),
     about: ids,

@@ -30,6 +30,7 @@ function batchNote({ lambda, job }: FlowView): Wordings {
   const age = behind(lambda.appended - lambda.batchLines)
   if (job === null) return age
   const time = `${Math.round(job.age / seconds(1))} s`
+  if (job.done && !job.failed && job.lines > lambda.batchLines) return [`${age}; the new view is not stored yet`, age]
   if (job.done && lambda.error !== 0) return [`${age}; the next run recounts from line 1`, age]
   if (job.done) return [`${age}; the job ${job.failed ? 'failed' : `took ${time}`}`, age]
   return [`recounting lines 1–${job.lines}, for ${time} so far`, `recounting 1–${job.lines}`]

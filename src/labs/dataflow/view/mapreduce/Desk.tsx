@@ -100,7 +100,7 @@ function Contents({ file: { part, state, sizes, pairs }, box, only }: { file: Fi
       : tiles(box, pairs.length, 3.6, 30)
   if (isAll && cells.every(({ width, height }) => width > 50 && height > 16))
     return [...pairs.entries()].map(([i, pair]) => (
-      <Chip key={i} pair={pair} box={inset(cells[i] as Box, 2, 1)} isFaint={only !== null && pair.word !== only} />
+      <Chip key={i} pair={pair} box={inset(cells[i] as Box, 1, 1)} isFaint={only !== null && pair.word !== only} />
     ))
   const hasName = box.width > 38 && box.height > 15
   const bars = inset({ ...box, x: box.x + (hasName ? 20 : 0), width: box.width - (hasName ? 20 : 0) }, 1, 2)
@@ -129,12 +129,12 @@ function Contents({ file: { part, state, sizes, pairs }, box, only }: { file: Fi
 function Chip({ pair: { word, count, task }, box, isFaint }: { pair: Pair; box: Box; isFaint: boolean }) {
   return (
     <>
-      <rect {...box} rx={box.height / 2} fill={isFaint ? 'var(--grey-soft)' : taskColor(task)} />
+      <rect {...box} rx={box.height > 26 ? 10 : 5} fill={isFaint ? 'var(--grey-soft)' : taskColor(task)} />
       <Label
         text={[`${word}, ${count}`, word]}
         {...middleOf(box)}
         size={15}
-        width={box.width - 4}
+        width={box.width - 6}
         weight={600}
         color={isFaint ? 'var(--dim)' : 'var(--on-strong)'}
       />

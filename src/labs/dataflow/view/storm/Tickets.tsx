@@ -96,7 +96,8 @@ function Slip(props: Pick<TicketsProps, 'timeout' | 'isFlat'> & { ticket: Ticket
 }
 
 function statusOf({ state, isReplay, isMoving, words }: Ticket): string[] {
-  if (state !== 'open') return [state === 'next' ? 'to send' : 'done']
+  if (state === 'done') return ['done']
+  if (state === 'next') return words.some(({ count }) => count > 0) ? ['to send again', 'again'] : ['to send']
   if (isReplay && isMoving) return ['replay on its way', 'replaying', 'open']
   return words.some(({ isMissing }) => isMissing) ? ['no ack: awaits replay', 'awaits replay', 'open'] : ['open']
 }
