@@ -40,10 +40,11 @@ export const check: SituationCheck<Gossip> = {
     const [, name = ''] = /“(.+?)”/.exec(text) ?? []
     const value = rumoursOf(world).find((one) => one.name === name && one.text !== name)?.id ?? name
     if (up.length === 0) return state === 'stuck' ? null : 'no server runs'
-    if (/^All \d+ .*know “/.test(text) && !up.every((id) => knows(id, value))) return `somebody lacks ${value}`
-    if (/cut off|is cut into|cross the cut/.test(text) && world.cuts().length === 0) return 'nothing is cut'
+    if (/^(All \d+|Both) .*know “/.test(text) && !up.every((id) => knows(id, value))) return `somebody lacks ${value}`
+    if (/cut off|is cut into|cross the cut|but only on its side/.test(text) && world.cuts().length === 0)
+      return 'nothing is cut'
     if (
-      /is spreading|so it replaces/.test(text) &&
+      /is spreading|replaces/.test(text) &&
       !up.some((a) => knows(a, value) && up.some((b) => a !== b && !world.isCut(a, b)))
     )
       return 'nobody can pass it on'

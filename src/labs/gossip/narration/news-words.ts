@@ -126,6 +126,8 @@ export function spreading(view: GossipView, rumour: RumourView, { network }: Wor
       `“${name}” is spreading on its side of the cut. Its rival “${beyond.name}” is beyond the cut.`,
       contestText(rumour, beyond),
     )
+  if (old && beyond && !view.sides.some(({ isHeard }) => isHeard))
+    return told(`“${name}” replaces “${old.name}”, but only on its side of the cut.`, contestText(rumour, old))
   return old
     ? told(`“${name}” is newer, so it replaces “${old.name}” as it spreads.`, contestText(rumour, old))
     : told(

@@ -13,15 +13,18 @@ export function everyoneKnows(view: GossipView, rumour: RumourView): Headline {
   const all =
     of === 1
       ? 'The only running server knows'
-      : `All ${countText(of)} ${of < servers.length ? 'running ' : ''}servers know`
+      : `${of === 2 ? 'Both' : `All ${countText(of)}`} ${of < servers.length ? 'running ' : ''}servers know`
   const old = rumours[1]
   const isTied = old !== undefined && isTie(id, old.id)
   const isTimed = rounds > 0 && cut === 0 && !isTied && rumour.lastAt === rumour.at.at(-1)
   const fact = `${all} “${name}”${isTimed ? `${inRounds ? ', after' : ' within'} ${span(rounds)}` : ''}.`
   const rival = isTimed ? record?.rival : null
+  const isRescued = isTimed && record?.late.length && record.learners.at(-1)?.byAntiEntropy
   const remark = rival
     ? `With ${rival.settings}, it took ${span(rival.doneIn)}.`
-    : old && (isTied ? `It won a tie with “${old.name}” by sorting last.` : replacedText(view, old))
+    : isRescued
+      ? 'The last one heard it by anti-entropy.'
+      : old && (isTied ? `It won a tie with “${old.name}” by sorting last.` : replacedText(view, old))
   const reason = rival ? CHANCE : old ? contestText(rumour, old) : MULTIPLY
   const cost =
     rival && settings.mode === 'memberlist' ? limitText(settings.mostCalls) : old && !rival ? '' : wasteText(record)

@@ -73,12 +73,13 @@ function restarted(view: GossipView, id: ProcessId, context: SuggestionContext):
     about: [id],
     why: `A crash erases the news and the member list, so ${id} gets them from others. ${REFUTATION}`,
   }
-  if (phases.some(({ state }) => state === 'now'))
+  const isBusy = phases.some(({ state }) => state === 'now')
+  if (isBusy && !(rumour && server.knows))
     return { ...told, state: 'busy', text: `${id} has restarted with an empty memory, and must catch up.` }
   const text = rumour
     ? `${id} forgot everything, and learned “${rumour.name}” from ${server.heard?.from ?? 'another server'}.`
     : `${id} has restarted, and is a member again.`
-  return { ...told, state: 'calm', tone: 'good', text }
+  return isBusy ? { ...told, state: 'busy', text } : { ...told, state: 'calm', tone: 'good', text }
 }
 
 /** The other side will not believe it alive, so only its wait for the news is told. */

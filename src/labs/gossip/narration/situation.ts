@@ -216,7 +216,8 @@ function stopped({ servers, matrix, rumours }: GossipView): Headline | null {
   if (buried === out.length)
     return { state: 'calm', tone: 'good', text: `${fact} All running servers know that.`, why, phases }
   const unknown = out.length === 1 ? 'that' : out.length === 2 ? 'about both' : 'about all of them'
-  return { state: 'busy', text: `${fact} Not everyone knows ${unknown} yet.`, why, phases }
+  const news = missed === 0 ? `Nobody suspects ${out.length === 1 ? 'it' : 'them'}` : `Not everyone knows ${unknown}`
+  return { state: 'busy', text: `${fact} ${news} yet.`, why, phases }
 }
 
 function idle({ servers, settings }: GossipView): Headline {

@@ -116,3 +116,45 @@ it('sums up each side of a cut', async () => {
   ])
   expect(look().situation.text).toBe('The network is cut into sides of 6 and 9. Each side believes the other dead.')
 })
+
+it('says that newer news stays on its side of a cut', async () => {
+  const { look, press, cut } = await open()
+  press(writes('c1', 'g1', 'pizza'), seconds(3))
+  cut(0)
+  press(writes('c1', 'g1', 'tea'), ms(100))
+  expect(look().situation.text).toBe('“tea” replaces “pizza”, but only on its side of the cut.')
+})
+
+it('says that nobody suspects two servers that have just crashed', async () => {
+  const { look, press } = await open()
+  for (const process of ['g4', 'g9']) press({ commands: [{ type: 'crash', process }] })
+  expect(look().situation.text).toBe('g4 and g9 have crashed. Nobody suspects them yet.')
+})
+
+it('tells a restarted server to catch up only while it lacks the news', async () => {
+  const { look, press } = await open()
+  press(writes('c1', 'g1', 'pizza'), seconds(3))
+  press({ commands: [{ type: 'crash', process: 'g4' }] }, seconds(10))
+  press({ commands: [{ type: 'restart', process: 'g4' }] })
+  expect(look().situation.text).toBe('g4 has restarted with an empty memory, and must catch up.')
+  for (let i = 0; i < 100 && !look().view.servers[3]?.knows; i++) press({}, ms(20))
+  expect(look().situation.text).toMatch(/^g4 forgot everything, and learned “pizza” from g\d+\.$/)
+  expect(look().situation.state).toBe('busy')
+})
+
+it('says “both” of two servers', async () => {
+  const { look, press } = await open()
+  const size = look().controls.find(({ id }) => id === 'other-size') as ButtonControl
+  press({ begin: { ...size.begin, servers: 2 } }, seconds(3))
+  press(writes('c1', 'g1', 'pizza'), seconds(1))
+  expect(look().situation.text).toMatch(/^Both servers know “pizza”/)
+})
+
+it('credits anti-entropy with a server that gossip missed', async () => {
+  const { look, press } = await open()
+  press({ commands: [{ type: 'network', settings: { loss: 0.9 } }] })
+  press(writes('c1', 'g1', 'pizza'))
+  for (let i = 0; i < 100 && look().view.record?.doneIn == null; i++) press({}, ms(200))
+  expect(look().view.record?.learners.at(-1)?.byAntiEntropy).toBe(true)
+  expect(look().situation.text).toMatch(/^All 15 servers know “pizza”.*\. The last one heard it by anti-entropy\.$/)
+})
