@@ -141,3 +141,12 @@ it('accounts for every call', () => {
   const { rounds, laterCalls } = record()
   expect(rounds.reduce((sum, one) => sum + one.useful + one.repeated, laterCalls)).toBe(view().cost.sent)
 })
+
+it('explains a settled tie until a server stops', () => {
+  const { run, view, write } = open(1)
+  write('red', 0)
+  write('blue', seconds(3), 'g15')
+  expect(rivalsOf(view())).toHaveLength(2)
+  run({ type: 'crash', process: 'g4' })
+  expect(rivalsOf(view())).toEqual([])
+})

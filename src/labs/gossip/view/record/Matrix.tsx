@@ -42,6 +42,8 @@ export const Matrix = memoByValue(function Matrix(props: {
   const side = cell * rows.length
   const [x, y] = [box.x + (box.width + NAMES - side) / 2, box.y + HEAD]
   const [down, across] = [Math.ceil(13 / cell), Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / cell)]
+  // A border skips the rows that hold a word.
+  const upright = rows.map(({ absence }) => (absence ? 'm0 ' : 'v') + cell).join('')
   const label = shown.map((verdict) => `${movesOf(verdict).length} ${LOOKS[verdict][0]}`).join(', ')
   return (
     <g className="gossip-matrix" role="img" aria-label={`What the servers believe about each other: ${label}`}>
@@ -66,7 +68,7 @@ export const Matrix = memoByValue(function Matrix(props: {
             <Label text={absence} className="note" x={side / 2} y={(i + 0.5) * cell} size={14} />
           )}
           {i > 0 && own !== rows[i - 1]?.side && (
-            <path className="gossip-border" d={`M0 ${i * cell}h${side}M${i * cell} 0v${side}`} />
+            <path className="gossip-border" d={`M0 ${i * cell}h${side}M${i * cell} 0${upright}`} />
           )}
         </g>
       ))}

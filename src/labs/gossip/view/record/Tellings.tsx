@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { type Box, clamp, Label, StagePart, textWidth } from '../../../../ui/index.ts'
-import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
+import type { GossipView, Learner, RecordView, RoundCount } from '../../view-model/view-types.ts'
 import { colourOf, newestColour } from '../colours.ts'
 import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
@@ -11,7 +11,7 @@ import { type NumberRow, Numbers } from './Numbers.tsx'
 import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
 import { wrap } from './wrap.ts'
 
-const LINE = 19
+const [LINE, INDENT] = [19, 58]
 const DASHES = ['6 5', '1 5', '10 4 1 4']
 
 type Props = PartProps & { record: RecordView; box: Box }
@@ -38,7 +38,7 @@ function planOf(props: Props) {
   const { view, layout, record, box, guide } = props
   const { hasTree, loser, earlier } = contentOf(props)
   const [isTiny, isLow, all] = [box.height < 120, box.height < 320, view.servers.length]
-  const indent = isTiny ? 46 : 58
+  const indent = isTiny ? 46 : INDENT
   const plot = { x: box.x + indent, width: box.width - indent }
   const expected = clamp(inStep(all, view.rumours[0]?.pace?.fanout ?? 2).length, 4, hasTree ? 6 : 11)
   const axis = axisOf(record, Math.max(expected, ...earlier.map(({ known }) => known.length)), plot)
@@ -148,9 +148,13 @@ const antiEntropyKey = (isRoomy: boolean) => ({
 /** The tree of a rival write, and below it that of the newest news. */
 function nodesOf(view: GossipView, record: RecordView, axis: Axis) {
   const { loser } = record
-  const rivals = (loser?.learners ?? []).map((one) => ({
+  // The columns are the winner's rounds, so a rival's head start stands to the left of them.
+  const isEarly = (one?: Learner) => one !== undefined && one.at < record.begunAt
+  const hasHeadStart = isEarly(loser?.learners[1])
+  const rivals = (loser?.learners ?? []).map((one, i) => ({
     ...one,
-    x: xOfLearner(axis, record, one),
+    x: hasHeadStart && isEarly(one) ? axis.x - axis.pitch / 2 - INDENT + 18 : xOfLearner(axis, record, one),
+    note: hasHeadStart && i === 0 ? `began before ${record.inRounds ? 'round' : 'time'} 0` : '',
     hasForgotten: serverOf(view, one.id)?.news !== loser?.id,
     color: `var(${colourOf(view, loser?.id ?? '')})`,
   }))

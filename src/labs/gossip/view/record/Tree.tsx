@@ -3,7 +3,7 @@ import { type Box, Label, memoByValue } from '../../../../ui/index.ts'
 import type { Learner } from '../../view-model/view-types.ts'
 import { lineTo } from '../stage/pointed.ts'
 
-type Node = Learner & { x: number; hasForgotten: boolean; color?: string }
+type Node = Learner & { x: number; hasForgotten: boolean; color?: string; note?: string }
 
 /** A server's first listener shares its row if there is room. Each other one begins a row below. */
 function arranged(nodes: readonly Node[], width: number) {
@@ -69,6 +69,16 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
             />
           )
         })}
+      {isNamed && nodes[0]?.note && (
+        <Label
+          text={nodes[0].note}
+          anchor="start"
+          x={at(0).x + width}
+          y={at(0).y - 1}
+          size={14}
+          color={nodes[0].color}
+        />
+      )}
       {[...nodes.entries()].map(([i, { id, hasForgotten, color }]) => (
         <g
           key={i}

@@ -28,7 +28,7 @@ export function Signs(props: PartProps) {
   return <Placed signs={signs} layout={props.layout} hasClients={props.guide !== 'beats'} />
 }
 
-/** Round a wide clearing, values stand beside their servers. Elsewhere they hang below them. */
+/** Round a wide clearing, values stand beside their servers. Elsewhere they hang below them, or inside if a neighbour is below. */
 const hasRoomOutside = ({ clearing, field, places }: GossipLayout): boolean =>
   Boolean(clearing) && field.width > 600 && places.size <= 20
 
@@ -51,7 +51,8 @@ const Placed = memo(
       <g pointerEvents="none" data-stage-part="beliefs">
         {signs.map((sign) => {
           const size = sign.kind === 'shared' && layout.field.width > 600 ? 22 : usual
-          const avoided = sign.kind === 'value' && !hasRoomOutside(layout) ? taken : [...taken, ...bodies]
+          const hangs = sign.kind === 'value' && !hasRoomOutside(layout)
+          const avoided = [...taken, ...(hangs ? bodiesOf(layout, sign.id) : bodies)]
           // A banner on a cut's line would belong to neither side.
           const found = placeOf(
             sign,
@@ -84,12 +85,15 @@ const Placed = memo(
     a.layout === b.layout && a.hasClients === b.hasClients && JSON.stringify(a.signs) === JSON.stringify(b.signs),
 )
 
-/** In a crowd, a sign may cover anything of a server but its name. */
-const bodiesOf = (layout: GossipLayout): Box[] =>
-  (layout.clearing ? [...layout.places] : []).flatMap(([id, place]) => [
-    outlineOf(place),
-    boxAround(add(place, layout.powerAt(id)), 8, 9),
-  ])
+/** In a crowd, a sign may cover anything of a server but its name. A hanging value may touch its `owner`, and buttons. */
+const bodiesOf = (layout: GossipLayout, owner?: string): Box[] =>
+  (layout.clearing ? [...layout.places] : []).flatMap(([id, place]) =>
+    id === owner
+      ? []
+      : owner
+        ? [outlineOf(place)]
+        : [outlineOf(place), boxAround(add(place, layout.powerAt(id)), 8, 9)],
+  )
 
 const linesOf = ({ cutLines }: GossipLayout): Box[] =>
   cutLines.flatMap(([a, b]) => range(0, 1, 0.08).map((share) => boxAround(between(a, b, share), 1, 1)))
@@ -117,7 +121,13 @@ function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, 
     const outwards = place && clearing ? unit(middleOf(field), place) : { x: 0, y: 1 }
     const points = place
       ? kind === 'value' && !hasRoomOutside(layout)
-        ? [{ x: place.x, y: place.y + place.r * 0.8 + 2 + height / 2 }]
+        ? [
+            { x: place.x, y: place.y + place.r * 0.8 + 2 + height / 2 },
+            ...(clearing ? [0, 0.5, 1] : []).map((rise) => ({
+              x: place.x - Math.sign(outwards.x) * (place.r + 2 + width / 2),
+              y: place.y - Math.sign(outwards.y) * rise * place.r,
+            })),
+          ]
         : around(place, outwards, { width, height })
       : (at as readonly Point[])
     const box = points

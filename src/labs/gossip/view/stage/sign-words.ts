@@ -32,10 +32,9 @@ export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
   const { view, inquiry, layout, at, guide, pointed } = props
   const { servers, read, rumours, sides } = view
   // After a heal, a tag on every accused server would hide the calls that bring the news.
-  const isCut = sides.length > 0 || (view.pastCuts.length > 0 && view.outlook !== null)
-  const troubled = servers.flatMap(
-    (server) => troubleTag(server, isCut, !layout.isGroup || (server.status !== 'up' && servers.length > FEW)) ?? [],
-  )
+  const revivals = guide !== 'beats' && sides.length === 0 ? revivalTags(servers) : []
+  const isCut = sides.length > 0 || (view.pastCuts.length > 0 && (view.outlook !== null || revivals.length > 1))
+  const troubled = servers.flatMap((server) => troubleTag(server, isCut, !layout.isGroup || servers.length > FEW) ?? [])
   const [rumour] = rumours
   const isFresh = guide === 'beats' && rumour?.at.length === 1 && props.picture !== 'calls'
   // In a clearing, the banners would hide the calls.
@@ -43,7 +42,7 @@ export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
   const tags = [
     ...(inquiry ? [targetTag(inquiry, at)] : []),
     ...(read && (guide === 'beats' || read.client === null) ? [answerTag(read)] : []),
-    ...(guide !== 'beats' && sides.length === 0 ? revivalTags(servers) : []),
+    ...revivals,
     ...(layout.isGroup || troubled.length <= MOST_TROUBLED ? troubled : []),
     ...(inquiry && showsBeliefs && servers.length <= FEW ? beliefTags(inquiry) : []),
     ...(inquiry && (servers.length <= FEW || ['ping', 'helpers'].includes(inquiry.step)) ? proberTags(inquiry) : []),
@@ -55,9 +54,13 @@ export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
       : []),
     ...(layout.isCanvas && pointed ? [tag(pointed, 'plain', pointed)] : []),
   ]
+  const firsts = tags.filter(({ id }, i) => tags.findIndex((one) => one.id === id) === i)
+  // A settled death matters less than what the sides of a cut believe.
+  const isSettled = ({ tone }: Sign) => tone === 'dead' && sides.length > 0
   return [
-    ...tags.filter(({ id }, i) => tags.findIndex((one) => one.id === id) === i),
+    ...firsts.filter((one) => !isSettled(one)),
     ...banners.flatMap((point, i) => (sides[i] ? bannerOf(sides[i], point) : [])),
+    ...firsts.filter(isSettled),
     ...outcomeSigns(props),
   ]
 }
@@ -142,7 +145,7 @@ function outcomeSigns(props: PartProps): Sign[] {
 
 function bannerOf(side: SideView, point: Point): Sign {
   const { ids, running, dead } = side
-  const title = running < ids.length ? `${running} running` : plural(running, 'server')
+  const title = plural(running || ids.length, 'server')
   return {
     kind: 'banner',
     id: ids[0] ?? '',
@@ -231,8 +234,8 @@ function troubleTag({ id, status, phase, reputed }: ServerView, isCut: boolean, 
   if (status === 'up' && (isCut || (reputed !== 'suspect' && reputed !== 'dead'))) return null
   const fact = status === 'down' ? 'crashed' : status === 'up' ? 'running' : status
   if (reputed === 'alive' || reputed === 'left') return tag(id, 'plain', who + fact, fact)
-  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${who}${fact}`, 'suspected')
+  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${who}${fact}`, `${who}suspected`)
   return status === 'down'
     ? tag(id, 'dead', `${who}${fact},\ndeclared dead`, `${who}dead`, 'dead')
-    : tag(id, 'wrong', `! Declared dead\nbut ${who}${fact}`, '! dead')
+    : tag(id, 'wrong', `! Declared dead\nbut ${who}${fact}`, `! ${who}dead`)
 }

@@ -7,10 +7,13 @@ import type { PartProps } from '../picture-props.ts'
 import { heldCalls } from './call-arrows.ts'
 import { hasPingDots } from './looks.ts'
 
-/** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone, unless they tie. */
+/** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone. A tie stays until a server stops. */
 export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView; words: string[] }[] {
   const [newest, ...older] = rumours
-  const rival = older.find(({ id }) => isTie(id, newest?.id ?? null) || servers.some(({ news }) => news === id))
+  const allRun = servers.every(({ status }) => status === 'up')
+  const rival = older.find(
+    ({ id }) => (allRun && isTie(id, newest?.id ?? null)) || servers.some(({ news }) => news === id),
+  )
   if (newest === undefined || rival === undefined) return []
   const timeOf = ({ id, begunAt }: RumourView, digits: number) => ((stampOf(id) ?? begunAt) / 1e6).toFixed(digits)
   const digits = [1, 3, 6].find((n) => timeOf(newest, n) !== timeOf(rival, n))
@@ -69,10 +72,10 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   return [...limited, rule, `Each calls ${fanout} at random`, `Fan-out ${fanout}`]
 }
 
-/** The calls go on after the record's last round, so the total names those too. */
+/** The calls go on after the record's last round, so the total names those too, unless the record has later columns. */
 function costOf({ cost, record, settings }: GossipView): string[] {
   const total = `Gossip has stopped after ${plural(cost.sent, 'call')}`
-  if (!record?.laterCalls) return [total]
+  if (!record?.laterCalls || record.late.length > 0) return [total]
   const last = record.rounds.length - 1
   const split = `${total}, ${countText(record.laterCalls)} of them after ${record.inRounds ? `round ${last}` : secondsText(last * record.interval)}`
   return [
