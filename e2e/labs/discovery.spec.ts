@@ -77,7 +77,7 @@ test('discovery: a call to a stale address is judged, and its cure is replayed',
   await lab.advance(10_000)
   await page.getByRole('button', { name: 'Call foo', exact: true }).click()
   await lab.advance(1500)
-  await expect(lab.caption).toContainText('The call to foo reached the dead 10.0.0.12')
+  await expect(lab.caption).toContainText('The call to foo tried the dead 10.0.0.12')
   await lab.caption.getByRole('button', { name: 'Replay with ejection' }).click()
   await expect(lab.caption).toContainText('3 of 3 answers')
 })

@@ -53,7 +53,7 @@ export const staleCalls = monitor<Discovery, Memory>({
         promised: false,
         title: address?.startsWith('lb') ? 'Balancer down' : 'Stale address',
         note: got,
-        text: `The call to foo reached the dead ${address}: ${got}.`,
+        text: `The call to foo tried the dead ${address}: ${got}.`,
       }),
     ),
 })

@@ -31,9 +31,9 @@ export interface Mismatch {
 /** A part of the news's way. */
 export type Leg = 'check' | 'report' | 'list'
 
-/** If it is stuck, `text` is the headline's second sentence. Otherwise it is the present phase. */
-type Step = Situation & { leg?: Leg }
-export type Awaited = Situation & { leg: Leg }
+/** If it is stuck, `text` is the headline's second sentence. Otherwise `reason` is, and `text` is the present phase. */
+type Step = Situation & { leg?: Leg; reason?: string }
+export type Awaited = Step & { leg: Leg }
 
 const on = (leg: Leg, step: Step): Awaited => ({ leg, ...step })
 const busy = (text: string, why: string): Step => ({ state: 'busy', text, why, suggestions: [] })
@@ -150,7 +150,7 @@ function ownChecks(
   const { world } = context
   if (!works && looksWell(instance, address) && obstacle(world, holder.id, instance.id) === null)
     return undetected(instance, world)
-  const text = works ? 'two checks must pass' : `${holder.strikes[address]} of ${fall} checks failed`
+  const text = works ? 'two checks must pass' : `${holder.strikes[address]} of ${fall} failed, next check`
   const why = `The load balancer checks each instance every 2 s. It drops one after ${fall} failures in a row, so that one lost check does no harm. A silent instance fails a check only when the next is due.`
   const ends = [holder.id, instance.id]
   const isDeciding =
@@ -219,6 +219,16 @@ function reportStep(context: SuggestionContext, agent: ProcessId, leader: Proces
   )
 }
 
+const cached = ({ delays }: DiscoveryView, context: SuggestionContext, { id, refreshAt }: ListView): Step => ({
+  ...waiting(
+    context,
+    refreshAt,
+    'the cache must expire',
+    `${who(id)} keeps each DNS answer for its TTL (time to live) of ${timeText(delays.dnsTtl)}. Nobody can take a cached answer back.`,
+  ),
+  reason: 'The cached DNS answer is out of date.',
+})
+
 /** The registry knows. Null if it needs a leader to say so. */
 function nextCopy(
   view: DiscoveryView,
@@ -253,13 +263,7 @@ function nextCopy(
       ),
       suggestions: [{ control: 'rewrite', label: 'Rewrite the file now' }],
     }
-  if (lookup === 'dns' && holder.refreshAt > context.at)
-    return waiting(
-      context,
-      holder.refreshAt,
-      'the cache must expire',
-      `${name} keeps each DNS answer for its TTL (time to live) of ${timeText(delays.dnsTtl)}. Nobody can take a cached answer back.`,
-    )
+  if (lookup === 'dns' && holder.refreshAt > context.at) return cached(view, context, holder)
   const silence = obstacle(world, holder.id, holder.server)
   if (silence !== null && !holder.limited)
     return waiting(

@@ -52,9 +52,10 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
   }[view.lookup]
   const others =
     failed.count > own ? `\nOf the ${failed.count} failures since ${id} died, the others had other causes.` : ''
+  const hasMoved = view.instances.some((one) => one.id === id && one.address !== address)
   return {
     ...told,
-    text: `${id}’s old address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`,
+    text: `${id}’s ${hasMoved ? 'old ' : ''}address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`,
     why: `${noticing(view, context, address)} ${copy}${others}`.trim(),
   }
 }

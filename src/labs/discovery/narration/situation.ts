@@ -116,13 +116,21 @@ const isAcrossCut = ({ holder, address, instance, works }: Mismatch, { world }: 
   instance.running &&
   blockerOf(world, holder.id, instance.id)?.state === 'cut off'
 
-function factOf({ holder, address, instance, works }: Mismatch, { world }: Context): string {
+/** Whether no request of this list can arrive, at any of several addresses. */
+const isUseless = ({ id, list }: ListView, { world }: Context): boolean =>
+  list.length > 1 && list.every(({ address, stale }) => stale || obstacle(world, id, processAt(address)) !== null)
+
+function factOf({ instances }: DiscoveryView, context: Context, mismatch: Mismatch): string {
+  const { holder, address, instance, works } = mismatch
+  const { world } = context
   const [name, id] = [who(holder.id), processAt(address)]
-  if (works)
-    return holder.list.length === 0
-      ? `${name} knows no address, although ${id} runs.`
-      : `${id} runs, but ${name} does not call it.`
+  if (works && holder.list.length > 0) return `${id} runs, but ${name} does not call it.`
+  if (works) {
+    const running = instances.flatMap((one) => (one.running && one.status === 'up' ? one.id : []))
+    return `${name} knows no address, although ${listOf(running, { max: 3 })} ${running.length === 1 ? 'runs' : 'run'}.`
+  }
   if (instance === undefined) return `${name}’s requests to ${id} fail: ${briefObstacle(world, holder.id, id)}.`
+  if (isUseless(holder, context)) return `No address on ${name}’s list works.`
   if (instance.address !== address) return `${name} still calls ${id}’s old address.`
   if (!instance.running) return `${name} still calls the dead ${id}.`
   if (instance.status !== 'up') return `${name} still calls the ${instance.status} ${id}.`
@@ -177,19 +185,21 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
   const worst = urgent.find(({ step }) => step.state === 'stuck') ?? urgent[0]
   if (worst !== undefined) {
     const { mismatch, step } = worst
+    const { reason, ...told } = step
+    const second = step.state === 'stuck' ? step.text : reason
     const others = failing.flatMap(({ mismatch: { holder, address } }) =>
       holder === mismatch.holder && address !== mismatch.address ? processAt(address) : [],
     )
     const also = others.length > 0 ? `Requests to ${listOf(others)} fail too.` : ''
-    const [id, fact] = [processAt(mismatch.address), factOf(mismatch, context)]
+    const [id, fact] = [processAt(mismatch.address), factOf(view, context, mismatch)]
     const isCopied =
       view.lookup === 'configured' &&
       !mismatch.works &&
       view.source.some(({ address, status }) => address === mismatch.address && status !== 'critical')
     const copied = isCopied && `A rewrite cannot drop ${id} yet: it copies the registry, which still lists ${id}.`
     return {
-      ...step,
-      text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact}${step.state === 'stuck' ? ` ${step.text}` : ''}`,
+      ...told,
+      text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact}${second ? ` ${second}` : ''}`,
       news: newsPhases(view, mismatch, step),
       why: [copied, step.why, `${noticing(view, context, mismatch.address)} ${also}`.trim()].filter(Boolean).join('\n'),
       suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...step.suggestions],

@@ -37,9 +37,9 @@ it('says why a crash is noticed later than a refused connection', async () => {
   ])
   expect(why).toContain('the port refuses, and the check fails at once')
   expect(silent.look().view.instances[0]?.agent?.timesOutIn).toBeGreaterThan(5)
-  expect(silent.pastTimer(seconds(2)).text).toMatch(/^f1’s old address was dropped after 1\d s/)
+  expect(silent.pastTimer(seconds(2)).text).toMatch(/^f1’s address was dropped after 1\d s/)
   const refusing = await sandbox('watch')
-  expect(refusing.press('kill', seconds(5)).text).toMatch(/^f2’s old address was dropped after [0-4]\b/)
+  expect(refusing.press('kill', seconds(5)).text).toMatch(/^f2’s address was dropped after [0-4]\b/)
 })
 
 it('is stuck on a dead address while the registry has no majority', async () => {
@@ -147,4 +147,39 @@ it('charts a late cut as a gap in the served requests', async () => {
   expect(network).toEqual({ cutAt: at, healedAt: at + seconds(10) })
   expect(served.times.length).toBeLessThan(served.count)
   expect(served.times.find((time) => time > at + seconds(1))).toBeGreaterThan(at + seconds(10))
+})
+
+it('blames the cache once the registry knows', async () => {
+  const { press } = await sandbox('dns')
+  expect(press('kill', seconds(5)).text).toBe('Ada still calls the dead f2. The cached DNS answer is out of date.')
+})
+
+it('calls an address old only if the instance has a new one', async () => {
+  const { press, pastTimer } = await sandbox('dns')
+  press('kill')
+  press('replace', seconds(5))
+  expect(pastTimer(seconds(2)).text).toMatch(/^f2’s old address was dropped/)
+})
+
+it('blames no single address when none on the list works', async () => {
+  const { look, press } = await sandbox('dns')
+  press(cutOff(['m1'], look().context.world))
+  for (const id of ['r1', 'r2', 'f2']) press(crashOf(id))
+  expect(press(crashOf('f3')).text).toBe(
+    'No address on Ada’s list works. The registry has no majority, so it cannot record that.',
+  )
+})
+
+it('counts down to the next check of a load balancer', async () => {
+  const { press, pastTimer } = await sandbox('balancer')
+  expect(press(crashOf('f2')).phases?.[1]?.text).toBe('0 of 3 failed, next check')
+  pastTimer(ms(100))
+  expect(pastTimer(ms(100)).phases?.[1]?.text).toBe('1 of 3 failed, next check')
+})
+
+it('tells of a dead load balancer, and names every instance that it forgets', async () => {
+  const { press } = await sandbox('balancer')
+  press(crashOf('lb1'))
+  expect(press('call', seconds(2)).text).toBe('The call to foo tried the dead lb1: 0 of 3 answers.')
+  expect(press('Restart lb1', 0).text).toBe('lb1 knows no address, although f1, f2 and f3 run.')
 })

@@ -45,6 +45,7 @@ export const Lamps = memo(function Lamps({
           y={-step / 2 - 13}
           width={width + 20}
           {...BAD}
+          size={14}
         />
       )}
     </g>

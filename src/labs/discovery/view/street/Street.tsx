@@ -47,6 +47,7 @@ export function Street(props: LabProps<DiscoveryView>) {
       message={looksFor(
         view.source.map(({ address }) => address),
         hasProbes,
+        view.balancers.some(({ strikes }) => Object.values(strikes).some((count) => count > 0)),
       )}
       island={noIsland}
       least={(narrow) => leastRoom(cast, narrow)}

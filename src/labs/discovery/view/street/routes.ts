@@ -91,9 +91,12 @@ function toAddress(street: Street, from: ProcessId, to: ProcessId, address: stri
   return isBack ? (share) => route(1 - share) : route
 }
 
-/** `listed` has the addresses in the catalogue, so that the report of another one is shown as news. */
+/**
+ * `listed` has the addresses in the catalogue, so that the report of another one is shown as news. With `hasStrikes`,
+ * checks fly without words, which would cover the count above the lamps.
+ */
 export const looksFor =
-  (listed: readonly string[], hasProbes: boolean): LookOf =>
+  (listed: readonly string[], hasProbes: boolean, hasStrikes: boolean): LookOf =>
   ({ type, label, payload, from, to }, layout) => {
     const street = layout as StreetLayout
     const address = label.slice(type.length + 1)
@@ -112,7 +115,7 @@ export const looksFor =
       case 'CheckReply': {
         const route = toAddress(street, from, to, address, true)
         return {
-          text: route && (type === 'Check' ? 'check' : color && 'failed'),
+          text: hasStrikes ? undefined : route && (type === 'Check' ? 'check' : color && 'failed'),
           color: color ?? HELPER,
           hollow: type === 'Check',
           route,

@@ -52,7 +52,7 @@ const claims: Claim<DiscoveryView>[] = [
     holds: (copy, _now, [, id]) => playOn(copy)[1].instances.find((one) => one.id === id)?.agent?.check === 'critical',
   },
   {
-    says: /(f\d)’s old address was dropped.* (\d+) requests? failed there/,
+    says: /(f\d)’s (?:old )?address was dropped.* (\d+) requests? failed there/,
     holds: (copy, { view }, [, , count]) => {
       const address = view.toll.outage?.address ?? ''
       const [before = 0, after = 0] = playOn(copy).map(({ toll }) => toll.piles[address])
