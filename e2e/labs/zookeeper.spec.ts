@@ -17,7 +17,7 @@ test('a paused holder and its successor both believe in the lock, and only fenci
   await expect(page.getByText('is the last to know').first()).toBeVisible()
   await dock('Resume Ada').click()
   await lab.advance(40)
-  await expect(lab.caption).toContainText('The store refuses Ada’s write')
+  await expect(lab.caption).toContainText('The file refuses Ada’s write')
   await expect(page.locator('[data-lane="refused"]')).toBeAttached()
   await page.getByRole('switch', { name: 'Fencing' }).click()
   await expect(page.locator('[data-version="lost"]')).toHaveText('Ben’s work: overwritten')

@@ -131,8 +131,8 @@ function twoHolders(world: World<Zoo>): WhyNot {
     'A holder that is paused or cut off loses its session, and is the last to know. So two clients can believe that the lowest number is theirs.',
     holders.length > 1 ? `Right now ${listOf(holders.map((id) => who(id)))} both believe it.` : null,
     world.config.mistakes.noFencing
-      ? 'This store does not check fencing tokens, so it accepts the writes of both.'
-      : 'Each write carries a fencing token, a number that grows with each holder. The store refuses a token below the highest that it has seen.',
+      ? 'This file does not check fencing tokens, so it accepts the writes of both.'
+      : 'Each write carries a fencing token, a number that grows with each holder. The file refuses a token below the highest that it has seen.',
   )
 }
 

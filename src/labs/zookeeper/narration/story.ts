@@ -181,7 +181,7 @@ function storeSentence({ by, verdict, number, newest }: StoreNote): Sentence | n
   if (verdict === 'accepted') return null
   return verdict === 'refused'
     ? say(
-        `The store refuses ${who(by)}’s write: token ${number} is older than ${who(newest.by)}’s token ${newest.number}`,
+        `The file refuses ${who(by)}’s write: token ${number} is older than ${who(newest.by)}’s token ${newest.number}`,
         [by],
         'good',
       )

@@ -112,3 +112,20 @@ it('opens no session without a quorum, and counts those that then expire togethe
       .join(),
   ).toContain('3 sessions expired')
 })
+
+it('calls the store a file, as the stage does', async () => {
+  const { after, press } = await sandbox('locks')
+  after(seconds(1))
+  press('pause', seconds(10))
+  expect(press('Resume Ada', seconds(1)).text).toMatch(/^The file refuses Ada’s write/)
+})
+
+it('says which of a client’s two sessions must expire', async () => {
+  const { after, press } = await sandbox('locks')
+  after(seconds(1))
+  press(crashOf('n3'), 0)
+  press(crashOf('n2'), seconds(16))
+  expect(press('Restart n2', seconds(3)).text).toBe(
+    'Ada has left an old session behind. The queue waits until that session expires.',
+  )
+})

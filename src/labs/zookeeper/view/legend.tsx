@@ -25,7 +25,7 @@ export const legend: readonly Sign[] = [
   { sign: <Bell x={0} y={0} r={18} client="c3" />, says: 'A watch, in the colour of its client. It fires once.' },
   {
     sign: <Key number={1} color={colorOf('c3')} r={12} />,
-    says: 'A fencing token. The store refuses a number below the highest that it has seen.',
+    says: 'A fencing token. The file refuses a number below the highest that it has seen.',
   },
   { sign: <Crown y={10} color="var(--dim)" />, says: 'The leader of the ensemble.' },
   {

@@ -64,8 +64,9 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
     ticket.orphan ||
     (owner.status === 'up' && owner.number === null && owner.phase === 'connecting' && owner.activity !== 'registered')
   const trouble = troubleOf(view, context, owner, leader)
-  const clause = trouble?.clause ?? (isOrphan ? `${name} has left an old session behind` : null)
-  if (clause === null) return null
+  const isLeft = isOrphan && !trouble?.isLasting
+  const clause = isLeft ? `${name} has left an old session behind` : trouble?.clause
+  if (clause === undefined) return null
   if ((ticket.expiresAt ?? 0) < context.at)
     return passing(view, 1) ?? { state: 'busy', text: `${name}’s session has expired, and its znode is being deleted.` }
   const { tickTime } = context.world.config as ZooConfig
@@ -76,7 +77,7 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
     text:
       trouble?.isLasting === false && !isOrphan
         ? `${clause}. ${name} must reach another server before the session expires.`
-        : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${name}’s session expires.`,
+        : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${isLeft ? 'that' : `${name}’s`} session expires.`,
     why: `${name}’s znode is ephemeral: it lasts as long as the session. The leader cannot tell a dead client from a slow one, so it waits for the whole timeout${timeout}. It checks once a tick, which adds up to ${formatDuration(tickTime)}.`,
     waitsUntil: ticket.expiresAt ?? context.at,
   }

@@ -9,6 +9,8 @@ type StoreView = NonNullable<ZooView['store']>
 /** A recent write that was refused, or should have been. */
 export const lateWrite = ({ writes }: StoreView) => writes.slice(-2).findLast(({ verdict }) => verdict !== 'accepted')
 
+const DOWN = { text: 'down: takes no writes', color: 'var(--bad)' }
+
 function verdictOf(store: StoreView): { text: string; color?: string } {
   const late = lateWrite(store)
   const newest = store.writes.findLast(({ verdict }) => verdict === 'accepted')
@@ -18,10 +20,22 @@ function verdictOf(store: StoreView): { text: string; color?: string } {
   return { text: newest === undefined ? 'checks tokens' : `accepts token ${newest.number} or higher` }
 }
 
+/** The saved writes. A refused write does not split the holder's work in two. */
+function versionsOf({ writes }: StoreView): StoreView['writes'] {
+  const versions: StoreView['writes'][number][] = []
+  for (const write of writes.filter(({ verdict }) => verdict !== 'refused')) {
+    const last = versions.at(-1)
+    if (last?.token === write.token && last.verdict === write.verdict)
+      versions.splice(-1, 1, { ...write, count: last.count + write.count })
+    else versions.push(write)
+  }
+  return versions
+}
+
 /** The resource behind the lock, as a file with its latest versions. It knows nothing of ZooKeeper. */
 export const Store = memoByValue(function Store(props: { store: StoreView; width: number; height: number }) {
   const { store, width, height } = props
-  const saved = store.writes.filter(({ verdict }) => verdict !== 'refused')
+  const saved = versionsOf(store)
   const rows = Math.max(2, Math.min(3, Math.floor((height - 76) / 30)))
   const pitch = Math.min(52, (height - (height > 150 ? 88 : 64)) / rows)
   const first = Math.max(0, saved.length - rows)
@@ -61,7 +75,7 @@ export const Store = memoByValue(function Store(props: { store: StoreView; width
           )
         })}
         <Label
-          {...verdict}
+          {...(store.status === 'down' ? DOWN : verdict)}
           x={width / 2}
           y={height - foot}
           width={width - 14}
