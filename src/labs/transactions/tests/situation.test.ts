@@ -155,7 +155,7 @@ it('names both doctors after a crash, whatever they send next', async () => {
   for (let i = 0; i < 5; i++) play('run-next', 100)
   play(crash('db'), 200)
   expect(play('run-next', 100).at(-1)).toContain('Alice’s and Bob’s open transactions')
-  play(offer(), 500)
+  for (const text of play(offer(), 500)) expect(text).toMatch(/^Alice and Bob must start again/)
   expect(play('run-next', 100).at(-1)).toMatch(/^Alice and Bob must start again/)
 })
 

@@ -98,7 +98,9 @@ const lostIn = (lost: readonly SessionView[]): string =>
 function crashed({ sessions, lines }: DatabaseView, { world }: SuggestionContext): Headline | null {
   const lost = sessions.filter(({ isLost }) => isLost)
   if (lost.length === 0 || sessions.some(({ busy }) => busy)) return null
-  const unsaved = sessions.filter(({ id, isLost }) => {
+  const unsaved = sessions.filter(({ id, isLost, transaction }) => {
+    // No session is busy, so a message from the database is the news of its restart.
+    if (transaction !== null && world.flights.some(({ from, to }) => from === 'db' && to === id)) return true
     const last = lines.findLast(({ session }) => session === id)
     return isLost || (last?.verb === 'commit' && last.isLost && last.state !== 'unknown')
   })

@@ -26,7 +26,7 @@ export function Desk({ shop, ticket, layout }: PartProps) {
   return (
     <Server id="desk" label={`${describeInShop(shop, 'desk')}, the ${role}`} status={status}>
       <g transform={`translate(${narrow ? 27 - width / 2 : 0} ${base - robot / 2})`}>
-        <Machine size={robot} color="var(--teal)" text={robot > 70 ? 'desk' : ''} face="calm" status={status} />
+        <Machine size={robot} color="var(--teal)" text={robot > 58 ? 'desk' : ''} face="calm" status={status} />
       </g>
       {narrow ? (
         <>

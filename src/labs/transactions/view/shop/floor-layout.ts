@@ -150,8 +150,13 @@ export function floorLayout(
   }
 }
 
-/** The desk's power button is on its beam, and that of a service on the counter beside its name. */
-function powerOf({ desk, spots, foot, pitch, names, services, size }: FloorLayout, id: ProcessId): Point | undefined {
+/**
+ * The desk's power button is beside its robot, or on its beam where two-phase commit needs that room for a bubble. That
+ * of a service is on the counter beside its name.
+ */
+function powerOf(layout: FloorLayout, id: ProcessId): Point | undefined {
+  const { desk, spots, foot, pitch, names, services, size, isSaga } = layout
+  if (id === 'desk' && isSaga) return { x: -desk.height * 0.32 - 16, y: -desk.height * 0.2 }
   if (id === 'desk') return { x: 22 - desk.width / 2 + size(30, 20), y: desk.height / 2 - size(19, 12) }
   if (isBarista(id)) return undefined
   const { y } = foot(services.indexOf(id as Service))
