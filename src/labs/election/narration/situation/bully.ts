@@ -1,4 +1,5 @@
 import {
+  blockerOf,
   cutOff,
   type Headline,
   obstacle,
@@ -15,7 +16,7 @@ import { type ElectionConfig, MISSED_HEARTBEATS } from '../../protocol/config.ts
 import type { Operation, Outcome } from '../../protocol/state.ts'
 import { starts, writeButton } from '../../view-model/controls.ts'
 import type { ElectionView, ServerView } from '../../view-model/view-types.ts'
-import { all, costOf, few, obstacleBetween } from './words.ts'
+import { all, elected, few, obstacleBetween } from './words.ts'
 import { bullyPhases } from './phases.ts'
 
 const RULE = 'A bully leads if no higher server answers in time.'
@@ -131,11 +132,27 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
   )
   if (news) return { state: 'busy', text: ELECTING, why: RULE }
   const ids = orphans.map(({ id }) => id)
-  const text = `${causeOf(first)}, but ${all(ids, 'has', 'have')} not noticed yet.`
+  const isCutOff = ({ id, leader }: ServerView) =>
+    leader === first.leader && blockerOf(world, id, leader ?? '')?.state === 'cut off'
+  const text = orphans.every(isCutOff)
+    ? `${all(ids, 'is', 'are')} cut off from the leader ${first.leader}, but ${ids.length === 1 ? 'has' : 'have'} not noticed yet.`
+    : `${causeOf(first)}, but ${all(ids, 'has', 'have')} not noticed yet.`
   const due = ids.flatMap((id) => timerOf(world, id, 'silence')?.dueAt ?? [])
   if (due.length === 0) return { state: 'stuck', text, why: 'Without heartbeats, only a new election finds that out.' }
   const why = `A follower starts an election after ${MISSED_HEARTBEATS} missed heartbeats. Until then it passes each request to its old leader.`
   return { state: 'waiting', waitsUntil: Math.min(...due), text, about: ids, why }
+}
+
+/** The leader may never have seen the request, because it can have gone to an earlier one. */
+function unanswered(asked: string, leader: string, isWaiting: boolean, { flights }: WorldView): Headline {
+  const why =
+    'A server passes a request to the leader that it knows. If that one is gone, the request is lost, and the client gives up after a timeout.'
+  if (!isWaiting) return { state: 'calm', tone: 'allowed', text: `${leader} leads, but ${asked} got no answer.`, why }
+  const isUnderWay = flights.some(({ type }) => type === 'Call' || type === 'Answer')
+  const text = isUnderWay
+    ? `${asked} needs an answer from the leader ${leader}.`
+    : `${leader} leads, but ${asked} has no answer.`
+  return { state: 'busy', text, why }
 }
 
 function settled(view: ElectionView, { world, request, last }: SuggestionContext): Headline {
@@ -157,8 +174,7 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
         text: `${asked} gets no answer: ${cause}.`,
         why: 'A client asks only its own server, and gives up after a timeout.',
       }
-    if (outcome === undefined)
-      return { state: 'busy', text: `${asked} needs an answer from the leader ${leader}.`, why }
+    if (outcome === undefined) return unanswered(asked, leader ?? '', request.verdict === 'waiting', world)
     if (outcome.type === 'saved' && outcome.by === leader)
       return {
         state: 'calm',
@@ -173,7 +189,7 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
     )
     const repeats =
       announced.length > 1 ? `${leader} won again whenever a lower server asked it, and told everybody each time.` : why
-    return { state: 'calm', tone: 'good', text: `${leader} leads. The election took ${costOf(view)}.`, why: repeats }
+    return { state: 'calm', tone: 'good', text: elected(view, leader ?? ''), why: repeats }
   }
   const isHighest = servers.findLast(({ status }) => status === 'up')?.id === leader
   return {

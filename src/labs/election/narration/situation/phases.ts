@@ -37,7 +37,9 @@ export function ringPhases(view: ElectionView, context: SuggestionContext): Phas
   const started = notes.findLast(({ type }) => type === 'started')
   const wins = notes.filter(({ type, seq }) => type === 'won' && seq > (started?.seq ?? 0))
   const [won, winners] = [wins[0], [...new Set(wins.map(({ by }) => by))]]
-  const start = [fault, phase('start', all(starters, 'starts', 'start'), started ?? true)]
+  const isEverybody = starters.length > 2 && starters.length === view.servers.length
+  const starting = isEverybody ? `all ${starters.length} start` : all(starters, 'starts', 'start')
+  const start = [fault, phase('start', starting, started ?? true)]
   const best = Math.max(0, ...hops.map(({ id }) => id))
   if (isOver && won === undefined) return [...start, failedPhase('lap', `the id ${best} does not come back`, last)]
   return [

@@ -3,13 +3,14 @@ import {
   crashOf,
   phasesInOrder,
   repairs,
+  sidesOf,
   type Situation,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { starts } from '../../view-model/controls.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
-import { all, costOf, few, obstacleBetween, unread } from './words.ts'
+import { all, elected, few, obstacleBetween, unread } from './words.ts'
 import { ringPhases } from './phases.ts'
 import { isSkipped } from '../../view-model/skips.ts'
 
@@ -29,7 +30,7 @@ function tell(view: ElectionView, context: SuggestionContext): Situation {
     return {
       state,
       tone: state === 'calm' ? 'allowed' : 'bad',
-      text: `${few(holders)} lead at the same time${cut ? `: ${cut}` : ''}.`,
+      text: `${few(holders)} lead at the same time${cut ? `: ${cut}` : state === 'calm' ? ', and only a new election ends that' : ''}.`,
       why,
       suggestions: cut ? [...wayOut(view, context).filter(Boolean), ...suggestions] : suggestions,
     }
@@ -68,10 +69,14 @@ function atRest(view: ElectionView, context: SuggestionContext, suggestions: Sit
     .find(Boolean)
   if (broken && (world.config as ElectionConfig).skipDead) {
     const skips = 'A server that cannot reach its successor sends to the next one.'
+    const side = sidesOf(world).find((ids) => ids.includes(leader))
+    const beyond = running.find(({ id }) => side?.includes(id) === false)
+    const cut = beyond && obstacleBetween(world, leader, beyond.id)
+    if (cut) return calm(`${leader} leads, but ${cut}. Each side can elect a leader of its own.`, skips)
     return calm(`${leader} leads. Elections skip the ring’s gaps: ${broken}.`, skips)
   }
   if (broken) return calm(`${leader} leads. The ring is broken, but nobody notices: ${broken}.`, ONE_FAULT)
-  return { ...calm(`${leader} leads.${round.isOver ? ` The election took ${costOf(view)}.` : ''}`), tone: 'good' }
+  return { ...calm(round.isOver ? elected(view, leader) : `${leader} leads.`), tone: 'good' }
 }
 
 const ONE_FAULT = 'The winning id must pass every server, so one crash or one cut link stops an election.'
@@ -94,6 +99,7 @@ function deadEnd(view: ElectionView, participants: readonly string[], { world }:
   const isDown = blockerOf(world, lost.from, lost.to)?.state === 'down'
   const cause = down.length > 1 && isDown ? `${few(down)} are down` : obstacleBetween(world, lost.from, lost.to)
   const what = lost.type === 'Elected' ? 'the result' : `the id ${lost.id}`
+  if (isDown && down.length === 1 && down[0] === lost.to) return `${what} was sent to ${lost.to}, which is down`
   return `${what} was lost on its way to ${lost.to}. ${cause ?? 'Nobody sends it again'}`
 }
 

@@ -22,6 +22,13 @@ export const obstacleBetween = (world: WorldView, a: string, b: string): string 
 export const costOf = ({ round: { total, formula } }: ElectionView): string =>
   `${plural(total, 'message')}${formula?.total.value === total ? `, which is ${formula.total.text}` : ''}`
 
+/** The winner and the election's cost, with the value of its formula's n. */
+export function elected(view: ElectionView, leader: string): string {
+  const { total, formula } = view.round
+  const n = formula?.total.value === total ? ` for n = ${view.servers.length}` : ''
+  return `${leader} leads. The election took ${costOf(view)}${n}.`
+}
+
 /** A message that lies unread at a paused process, and holds everything up. */
 export function unread({ round: { waitsFor } }: ElectionView, world: WorldView): Situation | null {
   if (waitsFor.length === 0) return null

@@ -231,7 +231,9 @@ function Clients({ layout: { clientAt, area, spots, step } }: { layout: BullyLay
     const { x, y } = clientAt(answer.client)
     const size = y - (spots.get('n1')?.floor ?? 0) - (step > 136 ? 78 : 64)
     const side = x - area.x < Math.min(260, area.width / 2) ? 'right' : 'left'
-    const { title, color } = answerBubble(answer)
+    const { title, text, color } = answerBubble(answer)
+    const name = who(answer.client)
+    const remark = answer.verdict === 'unknown' && text ? `${name}: ${text}` : name
     return (
       <g key={answer.client}>
         <Person
@@ -243,13 +245,7 @@ function Clients({ layout: { clientAt, area, spots, step } }: { layout: BullyLay
         <Bubble
           to={{ x: x + size * (side === 'right' ? 0.3 : -0.3), y: y - size * 0.55 }}
           {...{ side, title, color }}
-          text={
-            size > 80
-              ? answer.verdict === 'lost'
-                ? `${who(answer.client)} was told “saved”`
-                : who(answer.client)
-              : undefined
-          }
+          text={size > 80 ? (answer.verdict === 'lost' ? `${name} was told “saved”` : remark) : undefined}
           size={size > 80 ? 17 : 14}
           within={area}
         />
