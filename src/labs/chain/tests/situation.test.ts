@@ -153,6 +153,16 @@ it('says how far an attacker has fallen behind, and counts the risk from there',
   expect(odds * 9 ** (behind + 1)).toBeCloseTo(1)
 })
 
+it('says that Ben has shipped during a cut', async () => {
+  const player = await attacks()
+  player.press({ begin: { config: { power: 10 } } })
+  player.press(DOUBLE_SPEND)
+  player.wait(seconds(6))
+  player.press(cutOff(['n1', 'n4'], player.look().context.world))
+  player.wait(seconds(120))
+  expect(player.look().situation.text).toBe('Ben has shipped, and is paid so far on his side of the cut.')
+})
+
 it('does not draw a later fork as the double spend', async () => {
   const player = await attacks()
   for (let i = 0; i < 2; i++) player.press(player.look().offers[0] ?? {})
@@ -167,7 +177,7 @@ it('lets Ben ship for an earlier payment while a newer one is on its way, and pr
   player.press(control('pay'))
   player.wait(seconds(3))
   player.press(control('double-spend'))
-  expect(player.look().situation.phases?.at(-1)?.text).toBe('n4’s secret race: 0 against 0')
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('n4’s branch: 0 blocks against 0')
   expect(control('ship').disabled).toBeFalsy()
   expect(player.press(control('ship'))).toEqual([])
 })

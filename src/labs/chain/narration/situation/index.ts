@@ -143,6 +143,10 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
       text: `Ben has shipped, and is paid so far: ${id}’s branch is ${behind} blocks behind.`,
       why,
     }
+  const { payment } = view
+  const isPaid = payment?.from === id && payment.isShipped && payment.atMerchant > 0
+  if (isPaid && campsOf(view.nodes, context).length > 1)
+    return { state: 'calm', text: `Ben has shipped, and is paid so far on his side of the cut.`, why }
   if (strategy === 'doubleSpend' || strategy === 'byHand') return { state: 'calm', text: doubleSpending(id), why }
   return {
     state: 'calm',

@@ -85,7 +85,7 @@ function ofPurchase(view: ChainView, context: SuggestionContext): PhaseDraft {
 }
 
 const race = ({ branches: [own, secret] }: ChainView, id: string): Phase =>
-  phase('race', `${id}’s secret race: ${secret?.length ?? 0} against ${own?.length ?? 0}`)
+  phase('race', `${id}’s branch: ${plural(secret?.length ?? 0, 'block')} against ${own?.length ?? 0}`)
 
 function endOfRace({ from }: PaymentView, context: SuggestionContext): Phase {
   const published = publicationOf(context, from)

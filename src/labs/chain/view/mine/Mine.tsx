@@ -112,10 +112,13 @@ function castOf(view: ChainView, hasStreet: boolean): Cast {
   }
 }
 
+/** The branches’ labels are at the left edge, where no pebbles lie behind them. */
+const LABELS_WIDTH = 200
+
 const Earth = memoByValue(function Earth({ width, height, ground }: Record<'width' | 'height' | 'ground', number>) {
   const pebbles = Array.from({ length: Math.round(width / 26) }, (_, i) => {
     const [x, y] = [((i * 0.618) % 1) * width, ground + 20 + ((i * i * 0.137) % 1) * (height - ground - 26)]
-    return `M${x.toFixed(0)} ${y.toFixed(0)}h${2 + (i % 4) * 2}`
+    return x < LABELS_WIDTH ? '' : `M${x.toFixed(0)} ${y.toFixed(0)}h${2 + (i % 4) * 2}`
   })
   return (
     <g aria-hidden="true">

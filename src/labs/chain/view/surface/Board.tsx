@@ -104,7 +104,8 @@ function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: Ch
       ? ['No wait brings it below 0.1 %', 'never below 0.1 %']
       : [`Below 0.1 % after ${count(safe)} confirmations`, `below 0.1 % after ${count(safe)}`]
   const wait = plural(confirmations, 'confirmation')
-  const chase = useIsFreePlay() && chaseOf(view, attacker, world)
+  const isFreePlay = useIsFreePlay()
+  const chase = isFreePlay && chaseOf(view, attacker, world)
   const gap = chase && chase.behind > 0 ? `${plural(chase.behind, 'block')} behind` : 'level'
   const [figure, meaning, remark] = chase
     ? [
@@ -116,11 +117,13 @@ function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: Ch
         oddsText(odds),
         attacker.status === 'down'
           ? [`risk if ${attacker.id} returns for a new attack`, 'in a new attack']
-          : [
-              `risk if Ben ships after ${wait}`,
-              `risk if Ben ships after ${confirmations}`,
-              `risk after ${confirmations}`,
-            ],
+          : isFreePlay && view.payment?.isShipped
+            ? [`risk of a new attack on ${wait}`, 'in a new attack']
+            : [
+                `risk if Ben ships after ${wait}`,
+                `risk if Ben ships after ${confirmations}`,
+                `risk after ${confirmations}`,
+              ],
         reason || limit,
       ]
   return (
