@@ -9,6 +9,7 @@ import { fitAxis, placeEvents, placeOfNow } from '../view/diagram/axis.ts'
 import { verdictOf } from '../view/diagram/verdict.ts'
 import { boundTexts, overlapOf, replyTexts } from '../view/ntp/trips.ts'
 import { causesOf, closeUp, freeSpot } from '../view/pair/in-sight.ts'
+import { conclusionOf } from '../view/pair/board-text.ts'
 import type { Placed } from '../view/pair/pair-sheet.ts'
 import { type Subject, subjectOf } from '../view-model/subject.ts'
 import { eventsOf, eventText, idOf, orderBy, relationsTo } from '../view-model/order.ts'
@@ -20,6 +21,13 @@ const decision = (friend: string, value: string): EventView =>
   events.find((event) => event.friend === friend && event.kind === 'decided' && event.values[0] === value) as EventView
 
 describe('the events of the dinner', () => {
+  it('are ordered because of their timestamps only if those are vectors', () => {
+    const [first, second] = events.filter(({ friend }) => friend === events[0]?.friend) as [EventView, EventView]
+    const said = (clock: Subject['clock']) => conclusionOf([first, second], { clock, lost: new Set() }).text
+    expect(said('vector')).toContain('is never behind,\nso it')
+    expect(said('lamport')).toContain('is higher,\nand it')
+  })
+
   it('stand as the notes say, and as vector clocks do', () => {
     for (const event of events) {
       const relations = relationsTo(idOf(event), events)

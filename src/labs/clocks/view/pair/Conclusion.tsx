@@ -3,6 +3,7 @@ import { capitalize } from '../../../../kit/index.ts'
 import { hueColor, Label, textWidth, wrapText } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { nounOf } from '../caption.ts'
+import { conclusionOf, type Pair } from './board-text.ts'
 import type { Sheet } from './pair-sheet.ts'
 import { Board } from '../figures/Board.tsx'
 import { idOf, orderBy, readingOf } from '../../view-model/order.ts'
@@ -12,35 +13,6 @@ import { type Notation, numbersOf } from './Count.tsx'
 import type { Delayed } from './use-stamping.ts'
 import type { Look } from './look.ts'
 import { Words } from '../figures/Labels.tsx'
-
-type Pair = readonly [low: EventView, high: EventView]
-
-/** What the clock says about two events, and whether it is true. */
-function conclusionOf([low, high]: Pair, { clock, lost }: Subject): { text: string; tone: string } {
-  const order = orderBy('vector', low, high)
-  const [a = '', b = ''] = [low, high].map((event) => nounOf(event).slice(0, 10))
-  const areDays = low.kind === 'decided' && high.kind === 'decided' && low.key === high.key && a !== b
-  const tone = 'var(--bad)'
-  const verb = areDays ? 'replaces' : 'follows'
-  const lead = clock === 'vector' ? 'never behind' : 'higher'
-  if (order === 'before')
-    return {
-      text: `${capitalize(b)} is ${lead},\nso it ${verb} ${a}.`,
-      tone: 'var(--ink)',
-    }
-  if (order === 'after' && areDays && !lost.has(idOf(low)))
-    return { text: `${capitalize(b)} looks later,\nbut ${a} is newer.`, tone }
-  if (order === 'after')
-    return {
-      text: `${capitalize(a)} came later,\nbut ${lost.has(idOf(low)) ? 'is lost' : `${b} is higher`}.`,
-      tone,
-    }
-  if (clock !== 'vector') return { text: `${capitalize(b)} is higher,\nbut never saw ${a}.`, tone }
-  return {
-    text: `Each is ahead once:\n${areDays ? 'a clash, so keep both' : 'they are concurrent'}.`,
-    tone: 'var(--ink)',
-  }
-}
 
 /** A board that compares the timestamps of two events. */
 export const Conclusion = memo(function Conclusion(props: {
