@@ -22,7 +22,7 @@ async function sandbox(topic: string, servers?: number) {
   }
   const crash = (id: string) => crashOf(id) as Effect
   const cut = (...ids: string[]) => cutOff(ids, player.look().context.world) as Effect
-  return { play, crash, cut, offer: () => player.look().offers[0] as Effect & { label: string } }
+  return { player, play, crash, cut, offer: () => player.look().offers[0] as Effect & { label: string } }
 }
 
 it('says that neither of two proposers in the minority can reach a quorum', async () => {
@@ -100,4 +100,12 @@ it('says why a client beside a cut-off leader gave up', async () => {
   play(cut('n1'), 0)
   expect(play('write', 1000).at(-1)).toBe('Ada gave up on “lamp = on”: n1 reaches only 1 of 3 servers, and needs 2.')
   expect(offer().label).toBe('Heal the network')
+})
+
+it('names a round as the stage does when two ballots share its number', async () => {
+  const { player, play } = await sandbox('value')
+  const begin = (process: string, value: string) =>
+    ({ type: 'act', process, action: { type: 'begin', value } }) as const
+  play({ commands: [begin('n1', 'blue'), begin('n2', 'orange')] }, 10)
+  expect(player.look().situation.phases?.map(({ text }) => text)).toContain('n2: round 1.2')
 })

@@ -37,6 +37,7 @@ it.each([
   const now = view()
   const token = roundsOf(now, [], now.ballots[0], 4, hidesVotes).at(-1)?.tokens[2]
   expect([token?.kind, token?.report.at(-1)?.join(' ')]).toEqual(['promised', words])
+  for (const lines of token?.report ?? []) expect(lines.join(' ')).toContain('vote')
   expect(now.servers.map((server, i) => speechOf(now, server, i, undefined, hidesVotes))[2]?.title).toBe(`${words}.`)
 })
 

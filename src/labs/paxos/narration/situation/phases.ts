@@ -13,7 +13,7 @@ import type { PaxosConfig } from '../../protocol/config.ts'
 import type { Note } from '../../protocol/notes.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { commandText } from '../../protocol/value.ts'
-import { roundIn } from '../../view-model/ballots.ts'
+import { numberOf } from '../../view-model/ballots.ts'
 import { STEPS_PASSED } from '../../view-model/claims.ts'
 import type { BallotView } from '../../view-model/view-types.ts'
 import { FACT } from '../facts.ts'
@@ -69,7 +69,7 @@ function ofBallot(now: Now, { ballot, owner, value, boundBy, reports, cells, fat
   const knows = fate === 'chosen' && !isOpen && servers.some(({ id, learned }) => id === owner && learned !== null)
   const learned = linesOf(now, FACT.learned).find(({ about, seq }) => about[0] === owner && seq > (began?.seq ?? 0))
   return [
-    phase('began', `${owner}: round ${roundIn(ballot)}`, began ?? true),
+    phase('began', `${owner}: round ${numberOf({ ballot }, now.view.ballots)}`, began ?? true),
     phase('promises', `${value ? prepareQuorum : reports.length} of ${prepareQuorum} promises`, asks ?? value !== null),
     value !== null && boundBy !== null && phase('bound', `must take ${value.text}`, asks ?? true),
     fate === 'never'

@@ -1,7 +1,7 @@
 import { type Flying, plural } from '../../../../../kit/index.ts'
 import type { BallotView, CellView, PaxosView, ServerView, ValueView } from '../../../view-model/view-types.ts'
 import { explainBallot, explainCell } from '../../explain-board.ts'
-import { ownerIn, roundIn, winnersOf } from '../../../view-model/ballots.ts'
+import { numberOf, ownerIn, winnersOf } from '../../../view-model/ballots.ts'
 
 /** One step of the stairs: a ballot, with each server's promise or vote. */
 export interface Round {
@@ -77,13 +77,9 @@ const NO_VOTE: Token['report'] = [
   ['no vote', 'yet'],
 ]
 
-/** The counter alone, unless another ballot shares it. */
-const numberOf = ({ ballot }: BallotView, all: readonly BallotView[]): string =>
-  all.filter((one) => roundIn(one.ballot) === roundIn(ballot)).length > 1 ? ballot : `${roundIn(ballot)}`
-
 const reportOf = (value: string, round: string): Token['report'] => [
   [`I voted ${value}`, `in round ${round}`],
-  [value, `in round ${round}`],
+  [`voted ${value}`, `in round ${round}`],
   ['I voted', value],
 ]
 
