@@ -4,6 +4,7 @@ import { crashOf, cutOff } from '../../../kit/index.ts'
 import { Player } from '../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../lab.ts'
 import type { GeneralsView } from '../view-model/view-types.ts'
+import { proposalVerb } from '../view-model/progress.ts'
 
 async function open(id: string) {
   const player = await Player.open(lab as never, lab.topics?.find((topic) => topic.id === id) as never)
@@ -107,4 +108,9 @@ it('does not pass the client’s timeout off as a view-change timer', async () =
   player.press({ commands: [{ type: 'restart', process: 'r1' }] })
   expect(told().text).toContain('has to include a liar')
   expect(told().phases?.find(({ state }) => state === 'now')?.text).toBe('Ada keeps trying')
+})
+
+it('does not say that a primary was told its own proposal once it wants a new view', () => {
+  const verbOf = (id: string) => proposalVerb({ id, primary: 'r1' }, 'wants view 2')
+  expect(['r1', 'r2'].map(verbOf)).toEqual(['proposed', 'was told'])
 })

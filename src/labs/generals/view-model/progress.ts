@@ -101,3 +101,7 @@ export function phaseOf(all: readonly Progress[], tallies: readonly Tally[]): nu
   if (all.some(({ executed }) => executed !== null) || latest.some(({ confirmers }) => confirmers.length > 0)) return 2
   return latest.some(({ voters }) => voters.length > 1) ? 1 : latest.length > 0 ? 0 : -1
 }
+
+/** How a replica came by its proposal. Its author may have stopped being the primary. */
+export const proposalVerb = ({ id, primary }: Pick<Progress, 'id' | 'primary'>, role: string): string =>
+  id !== primary ? 'was told' : role === 'primary' ? 'proposes' : 'proposed'

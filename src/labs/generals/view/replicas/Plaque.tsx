@@ -2,7 +2,7 @@ import { hueColor, hueInk, memoByValue } from '../../../../ui/index.ts'
 import { requestHue, short, wordsOf } from '../../narration/labels.ts'
 import { INK, onPaper, paint, PAPER } from '../figures/paint.ts'
 import { columnX, type Office } from './layout.ts'
-import type { Progress } from '../../view-model/progress.ts'
+import { type Progress, proposalVerb } from '../../view-model/progress.ts'
 import { hasTrays } from './Trays.tsx'
 
 interface PlaqueProps {
@@ -32,7 +32,7 @@ function wordsOn({ office, of, phase, role, hasLiars, differs, gap }: PlaqueProp
     return [office.isStory ? 'sold to' : hasFetched ? 'fetched' : 'executed', name(executed), executed]
   if (phase === 2 && hasTrays(office)) return ['not sold', 'yet']
   if (phase === 2) return [`counts ${voters.length}`, `for ${name(told)}`, told]
-  return [role === 'primary' ? 'proposes' : 'was told', name(told), told]
+  return [proposalVerb(of, role), name(told), told]
 }
 
 /** What one replica knows, on the front of the counter. */
