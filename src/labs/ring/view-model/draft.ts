@@ -28,10 +28,13 @@ export function draftOf(view: RingLabView, world: WorldView, inputs: Inputs) {
   const held = new Set(stored.map((version) => version.value))
   let fresh = valueAfter(newest)
   for (let i = 0; i < stored.length; i++) if (held.has(fresh ?? '')) fresh = valueAfter(fresh)
-  const value = inputs['value'] ?? fresh ?? (isShop && newest === undefined ? 'latte' : '1')
+  fresh ??= isShop && newest === undefined ? 'latte' : '1'
+  const value = inputs['value'] ?? fresh
   return {
     key,
     value,
+    /** For a suggestion: writing a stored value again would make no copy differ. */
+    newValue: held.has(value) ? fresh : value,
     badKey: isKey(key) ? null : 'A key is 1 to 24 letters, digits, _, : or -.',
     badValue: /^\S{1,24}$/.test(value) ? null : 'A value is 1 to 24 characters without spaces.',
   }

@@ -70,3 +70,10 @@ export function positionText(place: number, size: number, others: Iterable<numbe
 /** The whole position nearest to the direction of a point from the origin. */
 export const positionAt = ({ x, y }: { x: number; y: number }, size: number): number =>
   Math.round((placeAt(Math.atan2(y, x)) / CIRCLE) * size) % size
+
+/** A place that is closer than `room` to one of the marks steps back from it, on its own side. */
+export const clearOf = (marks: readonly number[], place: number, room: number): number =>
+  marks.reduce(
+    (at, mark) => (ahead(mark, at) < room ? ahead(0, mark + room) : ahead(at, mark) < room ? ahead(room, mark) : at),
+    place,
+  )

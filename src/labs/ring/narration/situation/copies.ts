@@ -222,14 +222,14 @@ export const aboutFaults: Teller = (now) => {
   const name = clip(key.key)
   const able = sides.filter((side) => quorumOn(side, key, view).canRead && quorumOn(side, key, view).canWrite)
   const why = `${list(key.owners)} ${verb(key.owners, 'owns', 'own')} ${key.key}. A write needs ${view.needs.w} and a read ${view.needs.r} of them${view.sloppy ? ', or other servers that stand in' : ''}.`
-  const { copies } = quorumOn(sides.flat(), key, view)
+  const { copies, canRead, canWrite } = quorumOn(sides.flat(), key, view)
   if (able.length === 0)
     return {
       state: 'stuck',
       text:
         sides.length > 1
           ? `No side has enough owners of ${name} to both read and write.`
-          : `${fault}. ${copies === 0 ? `No owner of ${name} is` : `Too few owners of ${name} are`} up.`,
+          : `${fault}. ${copies === 0 ? `No owner of ${name} is` : `Too few owners of ${name} are`} up${canRead ? ' for a write' : canWrite ? ' for a read' : ''}.`,
       why,
       suggestions: [...repairs(world, key.owners), ...requestsFor(now, key, able)],
     }
@@ -258,12 +258,12 @@ export const aboutFaults: Teller = (now) => {
 
 /** One side can both read and write. With a low R or W, others can still do one of the two. */
 function soleSideText({ view, world }: Now, key: KeyView, side: readonly ProcessId[]): string {
-  const names = list(view.servers.flatMap(({ id, status }) => (side.includes(id) && status === 'up' ? id : [])))
+  const name = `${view.servers.find(({ id, status }) => side.includes(id) && status === 'up')?.id}’s side`
   const sides = sidesOf(world).map((ids) => quorumOn(ids, key, view))
   const [readers, writers] = [sides.filter((one) => one.canRead).length, sides.filter((one) => one.canWrite).length]
-  if (readers === writers) return `Only ${names} can read and write ${clip(key.key)}.`
+  if (readers === writers) return `Only ${name} can read and write ${clip(key.key)}.`
   const [shared, sole] = readers > writers ? ['read', 'write'] : ['write', 'read']
-  return `${sides.length === 2 ? 'Both' : Math.max(readers, writers)} can ${shared} ${clip(key.key)}; only ${names} can ${sole} it.`
+  return `${sides.length === 2 ? 'Both' : Math.max(readers, writers)} can ${shared} ${clip(key.key)}; only ${name} can ${sole} it.`
 }
 
 /** A write by a client that has a quorum, and a read by one that has none. */
@@ -273,7 +273,7 @@ function requestsFor(
   able: readonly (readonly ProcessId[])[],
 ): Situation['suggestions'] {
   const { view, world, inputs } = now
-  const { value, badValue } = draftOf(view, world, inputs)
+  const { newValue: value, badValue } = draftOf(view, world, inputs)
   const clients = view.clients.slice(0, 2).map(({ id }) => ({ id, home: homeOf(world, id) ?? '' }))
   const isServed = ({ id, home }: (typeof clients)[number]) =>
     able.some((side) => side.includes(home)) && obstacle(world, id, home) === null

@@ -40,7 +40,7 @@ export function membershipPhases(now: Now, { id, moving, keys }: ServerView, typ
   const texts = {
     join: [
       keys > 0 || ended ? `gets ${copies(keys)}${early}` : 'gets its keys',
-      arc ? `takes ${arc.from} to ${arc.to} from ${arc.next}` : 'is in the ring',
+      arc ? `takes hashes ${arc.from} to ${arc.to} from ${arc.next}` : 'is in the ring',
     ],
     leave: [sent > 0 ? `sends ${copies(sent)} to ${list(receivers)}` : 'hands over any keys', 'leaves'],
     move: ['exchanges keys', 'takes its new place'],

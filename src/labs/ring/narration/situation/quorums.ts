@@ -17,9 +17,9 @@ export const aboutQuorums: Teller = ({ view, last, config }) => {
       `${rule} A server that is no longer an owner ${config.dropMoved ? 'drops' : 'keeps'} its copy.`,
     )
   if (!('r' in last.config || 'w' in last.config)) return null
-  const sum = `W + R = ${needs.w} + ${needs.r}`
-  if (needs.w + needs.r <= n) return told(`${sum} is not above N = ${n}, so a read can miss a saved write.`, rule)
+  const [sum, copies] = [`W + R = ${needs.w} + ${needs.r}`, plural(n, 'copy', 'copies')]
+  if (needs.w + needs.r <= n) return told(`${sum} is not above the ${copies}, so a read can miss a saved write.`, rule)
   return sloppy
-    ? told(`${sum} is above N = ${n}, but with stand-ins a read can still miss a write.`, rule)
-    : told(`${sum} is above N = ${n}, so every read meets a server with the last saved write.`, rule)
+    ? told(`${sum} is above the ${copies}, but with stand-ins a read can still miss a write.`, rule)
+    : told(`${sum} is above the ${copies}, so every read meets a server with the last saved write.`, rule)
 }

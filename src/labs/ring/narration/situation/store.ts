@@ -94,6 +94,8 @@ const aboutOutage: Teller = ({ view, world }) =>
         suggestions: repairs(world),
       }
 
+const MANY_TOKENS = { control: 'tokens=64', label: 'Use 64 virtual nodes' }
+
 const FEW_KEYS =
   'A share counts all possible hashes. A few keys fall unevenly even on fair shares, like a few throws of a die. Thousands would follow the bars.'
 
@@ -139,21 +141,23 @@ const aboutReplay: Teller = ({ view, config, inputs, actedAt, at, answers }) => 
     plainShares(view, config, inputs['plainShares']),
     shownShares(view.coming, view.servers.length, view.size),
   ].map((shares) => Math.round(100 * Math.max(...shares)))
+  const isFew = after >= before && config.tokens > 1 && config.tokens < 64
   const luck =
     after >= before
       ? before > Math.ceil(100 / view.servers.filter(({ member }) => member !== 'left').length)
-        ? ' That is chance.'
+        ? ` That is bad luck${isFew ? ': try more' : ''}.`
         : ''
       : hasUnevenKeys(view)
         ? ' Few keys fall unevenly.'
         : ''
-  return told(
+  const shares = told(
     config.tokens === 1
       ? `With one position each, the largest share is ${after} %.`
       : `Largest share: ${before} % with one position each, ${after} % with ${config.tokens}.${wrong === undefined ? luck : ''}`,
     `You set ${plural(config.tokens, 'virtual node')}`,
     `Positions fall at random, so a few can be worse than one. With more, long and short arcs average out: four times as many halve the usual gap to the fair share.\n${FEW_KEYS}`,
   )
+  return { ...shares, suggestions: [isFew && MANY_TOKENS] }
 }
 
 const calm = (text: string, why?: string): Situation => ({ state: 'calm', text, why, suggestions: [] })
@@ -217,7 +221,7 @@ function forRing({ view, world, key, done, config }: Now): Situation['suggestion
     !did('crash') && victim !== undefined && crashOf(victim),
     view.n === 1 && { control: 'n=3', label: 'Keep 3 copies' },
     !did('cut') && { control: 'cut-clients', label: 'Cut the ring in two' },
-    config.tokens === 1 && view.n < view.servers.length && { control: 'tokens=64', label: 'Use 64 virtual nodes' },
+    config.tokens === 1 && view.n < view.servers.length && MANY_TOKENS,
     add,
     !did('act', done) && view.servers.length > view.n && { control: `remove-server=${victim}` },
     view.lastWrite && !config.streamCopies && { control: 'siblings' },

@@ -4,7 +4,7 @@ import { clockwise, type Member, presentCircle, ringOf, type RingView } from '..
 import { viewCircle } from '../../view-model/circle-view.ts'
 import { ownerAt, tokenAt } from '../../view-model/circle-view.ts'
 import { shownShares } from '../../view-model/shares.ts'
-import { angleOf, CIRCLE, MAX_SLICES, placeAt, slices, stretches } from '../../view/arcs.ts'
+import { angleOf, CIRCLE, clearOf, MAX_SLICES, placeAt, slices, stretches } from '../../view/arcs.ts'
 
 const place = fc.integer({ min: 0, max: CIRCLE - 1 })
 /** Include narrow ranges, so that some tokens collide or are adjacent. */
@@ -81,4 +81,9 @@ describe('the circle as it is drawn', () => {
 it('shows shares that are the differences of the labelled positions', () => {
   const circle = { at: Uint32Array.of(0.109 * CIRCLE, 0.401 * CIRCLE), owner: Uint16Array.of(0, 1), digest: 0 }
   expect(shownShares(circle, 2, 100).map((share) => Math.round(share * 100))).toEqual([70, 30])
+})
+
+it('keeps a key clear of a cut, on its own side and across zero', () => {
+  expect([95, 105, 150].map((place) => clearOf([100], place, 20))).toEqual([80, 120, 150])
+  expect([CIRCLE - 1, 6].map((place) => clearOf([5], place, 20))).toEqual([CIRCLE - 15, 25])
 })

@@ -10,6 +10,7 @@ import { lossOf } from '../../view-model/focus.ts'
 import { quorumsOf } from '../../view-model/table/quorums.ts'
 import { valuesText } from '../../view-model/standing.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
+import { noQuorumText } from '../../view/table/cell-words.ts'
 
 const order = (type: 'crash' | 'restart', process: string): Effect => ({ commands: [{ type, process }] })
 
@@ -222,4 +223,38 @@ it('explains the read of a key that is not among those in view', async () => {
   const shown = new Set(player.look<RingLabView>().view.keys.map(({ key }) => key))
   expect(play(asks('c1', { type: 'get', key: keys.find((key) => !shown.has(key)) }))).toContain('= v')
   expect(player.look().situation.why).toMatch(/^Every server knows the ring/)
+})
+
+it.each([
+  ['r=1', ' for a write', 'no write quorum'],
+  ['w=1', ' for a read', 'no read quorum'],
+  ['read', '', 'no quorum'],
+])('says which quorum two crashes take away, after %s', async (control, lack, legend) => {
+  const { player, play } = await market()
+  for (const move of ['n=3', control, order('crash', 'n2')]) play(move)
+  expect(play(order('crash', 'n3'))).toBe(`n2 and n3 are down. Too few owners of mango are up${lack}.`)
+  expect(noQuorumText(player.look<RingLabView>().view.needs)).toBe(legend)
+})
+
+it('compares W + R with the copies', async () => {
+  const { play } = await market()
+  play('n=3')
+  expect(play('r=1')).toBe('W + R = 2 + 1 is not above the 3 copies, so a read can miss a saved write.')
+  expect(play('w=3')).toBe(
+    'W + R = 3 + 1 is above the 3 copies, so every read meets a server with the last saved write.',
+  )
+})
+
+it('offers more virtual nodes when a few are no better than one', async () => {
+  const { player, play } = await market()
+  expect(play('tokens=4')).toMatch(/32 % with 4\. That is bad luck: try more\.$/)
+  expect(play(must(player.look().offers[0], 'a suggestion'))).toMatch(/28 % with 64\./)
+})
+
+it('suggests no write of a value that is stored already', async () => {
+  const { player, play } = await market()
+  play('n=3')
+  player.press({ inputs: { value: '1kg' } })
+  play('cut-clients')
+  expect(player.look().offers[0]?.label).toMatch(/ write 2kg$/)
 })

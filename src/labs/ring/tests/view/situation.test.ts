@@ -37,7 +37,7 @@ async function sandbox(topic = 'hashing') {
 it('tells what each side of a cut can do, and that the copies agree soon after the heal', async () => {
   const { press, cut, after } = await sandbox()
   expect(after(0)).toBe('The key “tina” hashes to 5. Clockwise from there, n5, n2 and n4 store it.')
-  expect(cut('n3', 'n4')).toBe('The network is cut into 2 sides. Only n1, n2 and n5 can read and write tina.')
+  expect(cut('n3', 'n4')).toBe('The network is cut into 2 sides. Only n1’s side can read and write tina.')
   expect(press('write', { client: 'c2' })).toBe('Ben’s tina = Paris is saved: n2 and n5 confirmed it.')
   expect(press('read', { client: 'c1' }, ms(50))).toBe('Ada’s read needs 2 answers, and n4 can get only 1.')
   expect(after(ms(150))).toBe('Ada’s read is refused: 2 owners of tina must answer, and only 1 can.')
@@ -50,7 +50,7 @@ it('says that both sides can read if R is 1, and names only running servers', as
   cut('n3', 'n4')
   press('r=1')
   player.press({ commands: [{ type: 'crash', process: 'n1' }] })
-  expect(after(0)).toBe('The network is cut into 2 sides. Both can read tina; only n2 and n5 can write it.')
+  expect(after(0)).toBe('The network is cut into 2 sides. Both can read tina; only n2’s side can write it.')
 })
 
 it('follows the key that the user chooses after a write', async () => {
@@ -84,7 +84,7 @@ it('lets a newcomer halve the longest arc of a lopsided ring', async () => {
   expect(phases()).toEqual([
     'You added n6 at 43',
     expect.stringMatching(/^n6 gets 6 copies, \d by anti-entropy$/),
-    'it takes 23 to 43 from n4',
+    'it takes hashes 23 to 43 from n4',
   ])
   expect(press('tokens=256')).toMatch(/^Largest share: 21 % with one position each/)
 })

@@ -2,20 +2,21 @@ import { Arrow, Label, Marks, memoByValue, type Point, polar } from '../../../..
 import { useMemo } from 'react'
 import { ownerAt, tokensAfter } from '../../view-model/circle-view.ts'
 import { isOutOfReach } from '../../view-model/table/cells.ts'
-import { ahead, angleOf, CIRCLE } from '../arcs.ts'
+import { ahead, angleOf, CIRCLE, clearOf } from '../arcs.ts'
 import { Key } from '../circle/Key.tsx'
 import { spread } from '../circle/layout.ts'
 import { ownerColor } from '../colours.ts'
 import { type Drawn, positionIn } from './subject.ts'
 
 /** The keys inside the ring, each with a line to its place. Where plates would crowd, only the lit keys keep theirs. */
-export function Keys({ layout: { centre, radius, band, plate, keyOrbit }, subject }: Drawn) {
+export function Keys({ layout: { centre, radius, band, plate, keyOrbit, cracks }, subject }: Drawn) {
   const { view, circle, keys, litKeys, chosen, dragged } = subject
   const most = (keyOrbit * 5) / plate
   const named = keys.length <= most ? keys : litKeys.size <= most ? keys.filter(({ key }) => litKeys.has(key)) : []
+  const gap = (plate * 1.1) / (2 * Math.PI * keyOrbit)
   const aside = useApart(
-    JSON.stringify(named.map(({ key, place }) => ({ key, place }))),
-    (plate * 1.1) / (2 * Math.PI * keyOrbit),
+    JSON.stringify(named.map(({ key, place }) => ({ key, place: clearOf(cracks, place, gap * 0.7 * CIRCLE) }))),
+    gap,
   )
   const isChanging = view.change !== null || dragged !== null
   return (

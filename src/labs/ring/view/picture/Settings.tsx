@@ -57,5 +57,5 @@ const promisesOf = ({ n, needs: { r, w } }: RingLabView) => ({
   small: `Write ${w} + read ${r} ≤ ${n}: reads can be old`,
   sloppy: 'Sloppy: a read can miss a write',
   uncopied: 'Some copies are not made yet',
-  certain: `Write ${w} + read ${r} > ${n}: they overlap`,
+  certain: `Write ${w} + read ${r} > ${n}: they\u00a0overlap`,
 })

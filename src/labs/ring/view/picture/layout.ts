@@ -53,6 +53,8 @@ export interface RingLayout extends Layout, Frame {
   powerAt(id: ProcessId): Point
   /** The gaps that are cut, where *Heal* stands. */
   heals: readonly Point[]
+  /** The places where a cut crosses the ring. */
+  cracks: readonly number[]
   /** The upper corners, if there are two sides and their verdicts have room there. */
   banners: readonly Box[]
 }
@@ -114,6 +116,7 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
     return a && b ? through(a, b, centre) : straight(edgeOf(start, end, 8), edgeOf(end, start, 8))
   }
   const borders = sectors.filter((one, i) => one.side !== sectors.at(i - 1)?.side)
+  const cracks = borders.length > MOST_CRACKS ? [] : borders.map(({ from }) => from)
   const placesOn = (border: number) =>
     [20, 46, 0]
       .map((out) => at(border, radius + out))
@@ -138,7 +141,8 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
     heals: heals.map((gap) => gap.at),
     banners:
       sides.length === 2 ? bannersOf(frame, sizes, [...figures, ...heals.map((gap) => boxAround(gap.at, 30, 16))]) : [],
-    cutLines: (borders.length > MOST_CRACKS ? [] : borders).map(({ from }) => [
+    cracks,
+    cutLines: cracks.map((from) => [
       centre,
       at(from, Math.min(orbit + robot, reachIn(frame.plaza, centre, angleOf(from)))),
     ]),

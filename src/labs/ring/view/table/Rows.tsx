@@ -88,7 +88,7 @@ export const cellText = (cell: Cell, { areMarks, pitch }: Columns): string =>
   areMarks
     ? KINDS[cell.kind][0]
     : fitText([...cellWordings(cell), ...(pitch < LEAST_FOR_A_PART ? [KINDS[cell.kind][0]] : [])], {
-        width: Math.min(pitch, 150) - 6,
+        width: Math.min(pitch, 150) - (pitch > 64 ? 10 : 6),
         size: 14,
         least: 14,
         font: weightOf(cell),

@@ -43,7 +43,9 @@ export const Shares = memoByValue(function Shares({ grid, columns, y, height, fa
       {columns.map(({ id, color, share, formerShare }, i) => (
         <g key={id} data-share={id}>
           <rect {...bar(i, share)} rx={3} style={{ fill: color }} />
-          {formerShare !== undefined && <rect {...bar(i, formerShare)} rx={3} className="ring-ghost" />}
+          {formerShare !== undefined && formerShare !== share && (
+            <rect {...bar(i, formerShare)} rx={3} className="ring-ghost" />
+          )}
           <Label
             text={isNarrow ? `${Math.round(share * 100)}` : percent(share)}
             x={middleOfColumn(grid, i)}

@@ -2,7 +2,7 @@ import { percent } from '../../../../kit/index.ts'
 import { memoByValue, sideSign } from '../../../../ui/index.ts'
 import { keysInView } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
-import { describeCell, quorumWordings, REPLIES } from './cell-words.ts'
+import { describeCell, noQuorumText, quorumWordings, REPLIES } from './cell-words.ts'
 import { type Column, tableColumns, tableRow } from './table-model.ts'
 
 const [MOST_ROWS, MOST_COLUMNS] = [48, 16]
@@ -36,7 +36,7 @@ export function SpokenTable({ subject }: { subject: Subject }) {
             <SpokenRow
               key={name}
               name={name}
-              hash={lacksQuorum ? `${hash}; no quorum` : hash}
+              hash={lacksQuorum ? `${hash}; ${noQuorumText(view.needs)}` : hash}
               cells={cells.map((cell) => [
                 cell.server,
                 describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : ''),

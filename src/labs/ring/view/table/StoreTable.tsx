@@ -3,7 +3,7 @@ import { plural } from '../../../../kit/index.ts'
 import { type Box, clamp, Label, Mark, type Point } from '../../../../ui/index.ts'
 import { keysInView, storingServers } from '../../view-model/table/excerpt.ts'
 import type { Drawn, Subject } from '../picture/subject.ts'
-import { KINDS, NO_QUORUM } from './cell-words.ts'
+import { KINDS, NO_QUORUM, noQuorumText } from './cell-words.ts'
 import { type Columns, columnsOf, LINE, rowsOf } from './grid.ts'
 import { cellText, Head, KeyRow } from './Rows.tsx'
 import { Shares } from './Shares.tsx'
@@ -79,7 +79,7 @@ function excerptOf(box: Box, subject: Subject, first: number | null) {
     const from = clamp(Math.round(first ?? 0), 0, keys.length - lines.count)
     const shown = first === null ? keysInView(keys, lines.count, chosen, view) : keys.slice(from, from + lines.count)
     const rows = shown.map((key) => tableRow(subject, key, columns))
-    return { ...lines, grid, columns, rows, note: noteOn(rows, grid, servers) }
+    return { ...lines, grid, columns, rows, note: noteOn(rows, grid, servers, view) }
   }
   const plain = fit(grid.areMarks)
   return plain.note === '' || grid.areMarks ? plain : fit(true)
@@ -102,12 +102,12 @@ function useScroll({ litKeys, keys, chosen, isBusy }: Subject) {
 }
 
 /** The columns that are left out, and the meaning of the marks in view. */
-function noteOn(rows: readonly Row[], grid: Columns, servers: number): string {
+function noteOn(rows: readonly Row[], grid: Columns, servers: number, { needs }: Subject['view']): string {
   const marked = rows
     .flatMap(({ cells }) => cells)
     .filter((cell) => cell.kind !== 'empty' && cellText(cell, grid).split(' ').includes(KINDS[cell.kind][0]))
   const legend = new Set(marked.map(({ kind }) => KINDS[kind].join(' ')))
-  if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} no quorum`)
+  if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} ${noQuorumText(needs)}`)
   if (grid.right - grid.left > 420 && marked.some(({ stamp }) => stamp)) legend.add('the later timestamp t wins')
   return [...(servers > grid.count ? [plural(servers - grid.count, 'more server')] : []), ...legend].join(' · ')
 }

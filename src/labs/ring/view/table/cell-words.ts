@@ -66,6 +66,10 @@ export function describeCell(cell: Cell): string {
 
 export const NO_QUORUM = '⚠\uFE0E'
 
+/** A key with too few owners loses the larger quorum first, and may still have the other. */
+export const noQuorumText = ({ r, w }: { r: number; w: number }): string =>
+  `no ${w > r ? 'write ' : r > w ? 'read ' : ''}quorum`
+
 export const REPLIES = { write: 'confirmed', read: 'answered' }
 
 export function quorumWordings({ type, client, values }: Quorum): string[] {
