@@ -37,17 +37,9 @@ async function openPage(page: Page, attributes: string): Promise<{ url: string; 
 }
 
 for (const [what, attributes, sentence] of [
-  [
-    'a page that is not the laboratory',
-    'src="/app/netsplit/"',
-    /^The page at \S+\/app\/netsplit\/ is not the laboratory/,
-  ],
-  [
-    'an address without a page',
-    'src="/nowhere/"',
-    /^There is no laboratory at \S+\/nowhere\/: the server answers 404\.$/,
-  ],
-  ['a server that does not answer', 'src="http://localhost:9/"', /^No laboratory answers at http:\/\/localhost:9\/\.$/],
+  ['a page that is not Netsplit', 'src="/app/netsplit/"', /^The page at \S+\/app\/netsplit\/ is not Netsplit/],
+  ['an address without a page', 'src="/nowhere/"', /^There is no lab at \S+\/nowhere\/: the server answers 404\.$/],
+  ['a server that does not answer', 'src="http://localhost:9/"', /^No lab answers at http:\/\/localhost:9\/\.$/],
   ['an unknown scenario', 'scenario="raft/nothing"', /^scenario: there is no scenario called “raft\/nothing”\.$/],
   ['an unknown lab', 'lab="chess"', /^lab: there is no lab called “chess”/],
   ['a wrong step', 'scenario="raft/leader-crash" step="9"', /^step: expected a whole number from 1 to 6, found 9\.$/],

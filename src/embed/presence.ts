@@ -23,16 +23,14 @@ export function whyNotHere(): string | null {
 
 function whyMissing(frame: HTMLIFrameElement): string {
   if (frame.src.startsWith('file:'))
-    return `No laboratory answers at ${placeOf(frame.src)}. Download the HTML file from Share, put it beside this page, and name it in “src”.`
+    return `No lab answers at ${placeOf(frame.src)}. Download the HTML file from Share, put it beside this page, and name it in “src”.`
   const status = statusOf(frame)
-  if (status === null) return `No laboratory answers at ${placeOf(frame.src)}.`
-  return status < 400
-    ? notTheLab(frame.src)
-    : `There is no laboratory at ${placeOf(frame.src)}: the server answers ${status}.`
+  if (status === null) return `No lab answers at ${placeOf(frame.src)}.`
+  return status < 400 ? notTheLab(frame.src) : `There is no lab at ${placeOf(frame.src)}: the server answers ${status}.`
 }
 
 const notTheLab = (address: string): string =>
-  `The page at ${placeOf(address)} is not the laboratory: “src” must say where its folder is served.`
+  `The page at ${placeOf(address)} is not Netsplit: “src” must say where its folder is served.`
 
 const placeOf = (address: string): string => address.replace(/[?#].*/, '')
 
