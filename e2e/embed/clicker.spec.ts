@@ -1,5 +1,5 @@
 import { expect, test } from '../support/lab-page.ts'
-import { frameOf, openDeck, slideNumber, waitingAt, writeDeck } from './reveal-deck.ts'
+import { frameOf, type LabElement, openDeck, slideNumber, waitingAt, writeDeck } from './reveal-deck.ts'
 
 const STORY = '<netsplit-lab scenario="raft/intro" clicker></netsplit-lab>'
 const scriptAt = (place = ''): string => `<script src="${place}/netsplit-embed.classic.js"></script>`
@@ -32,6 +32,29 @@ test('the clicker takes fragments and steps in the slide’s order, also beside 
   for (const key of ['PageDown', 'ArrowRight', 'Space']) await press(key)
   await waitingAt(lab, 2)
   await expect(shown).toHaveCount(1)
+})
+
+test('the next slide’s lab loads ahead, and shows its last outcome before the deck moves on', async ({ page }) => {
+  const beats = [{ tell: 'The start.' }, { delay: '5s', tell: 'The outcome.' }]
+  const scenario = JSON.stringify({ format: 1, lab: 'raft', title: 'Slow', seed: 1, speed: 0.01, beats, until: '60s' })
+  const slide = `${scriptAt()}<netsplit-lab scenario-src="slow.json" clicker></netsplit-lab>`
+  const files = { 'slow.json': scenario }
+  await openDeck(page, ['Title', slide, 'Words', STORY], { files, hasPlugin: false, transition: 'slide' })
+  const [lab, later] = [page.locator('netsplit-lab').first(), page.locator('netsplit-lab').last()]
+  await waitingAt(lab, 1)
+  await expect(lab.locator('iframe')).not.toBeInViewport()
+  await expect(later.locator('iframe')).toHaveCount(0)
+  await page.keyboard.press('PageDown')
+  await expect(lab).toBeInViewport({ ratio: 1 })
+  await page.keyboard.press('PageDown')
+  await expect.poll(() => lab.evaluate(({ state }: LabElement) => state?.arriving && state.at)).toBeGreaterThan(20)
+  await page.keyboard.press('PageDown')
+  await waitingAt(lab, 2)
+  await expect((await frameOf(lab)).locator('.caption h2')).toHaveText('The outcome.')
+  expect(await slideNumber(page)).toBe(1)
+  await page.keyboard.press('PageDown')
+  expect(await slideNumber(page)).toBe(2)
+  await waitingAt(later, 1)
 })
 
 test('a script on one slide does not change where the others load from', async ({ page }) => {

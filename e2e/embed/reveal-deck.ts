@@ -17,13 +17,14 @@ interface DeckOptions {
   files?: Record<string, string>
   hasPlugin?: boolean
   isPrinted?: boolean
+  transition?: string
 }
 
-const deckOf = (slides: readonly string[], hasPlugin: boolean): string =>
+const deckOf = (slides: readonly string[], hasPlugin: boolean, transition = 'none'): string =>
   `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
     <div class="reveal"><div class="slides">${slides.map((slide) => `<section>${slide}</section>`).join('')}</div></div>
     <script src="reveal.js"></script>${hasPlugin ? '<script src="/netsplit-embed.classic.js"></script>' : ''}
-    <script>Reveal.initialize({ hash: true, transition: 'none', plugins: [${hasPlugin ? 'Netsplit.revealPlugin()' : ''}] })</script>`
+    <script>Reveal.initialize({ hash: true, transition: '${transition}', plugins: [${hasPlugin ? 'Netsplit.revealPlugin()' : ''}] })</script>`
 
 /** Writes a deck without the plug-in into a folder, and returns its `file:` address. */
 export function writeDeck(folder: string, slides: readonly string[]): string {
@@ -38,7 +39,7 @@ export const slideNumber = (page: Page): Promise<number> => page.evaluate('Revea
 /** Opens a deck of the real reveal.js with these slides. */
 export async function openDeck(page: Page, slides: readonly string[], options: DeckOptions = {}): Promise<void> {
   const { files = {}, hasPlugin = true, isPrinted = false } = options
-  const deck = deckOf(slides, hasPlugin)
+  const deck = deckOf(slides, hasPlugin, options.transition)
   const answer = (route: Route) => {
     const name = new URL(route.request().url()).pathname.slice('/deck/'.length)
     if (name.startsWith('reveal.')) return route.fulfill({ path: REVEAL + name })

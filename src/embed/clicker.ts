@@ -1,29 +1,43 @@
-import { currentSlide, isBefore, isDeckCovered, isFragmentDue, isOnCurrentSlide, isWayBack } from './decks.ts'
+import {
+  currentSlide,
+  isBefore,
+  isDeckCovered,
+  isFragmentDue,
+  isOnCurrentSlide,
+  isWayBack,
+  slidesBeside,
+} from './decks.ts'
 import { giveBackFocus } from './keys.ts'
 import type { Walk } from './walk.ts'
 
 const DIRECTIONS: Partial<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 }
 
 /** The labs that follow the clicker. `isEntered` while the speaker is at their slide. */
-const labs = new Map<Element, { walk: Walk; isEntered: boolean }>()
+const labs = new Map<Element, { walk: Walk; setAhead: (on: boolean) => void; isEntered: boolean }>()
 let observer: MutationObserver | null = null
 let slide: Element | null = null
 /** The direction of the last change of slide. */
 let cameBy: 1 | -1 = 1
 
 /** Gives a lab the clicker's keys before the deck hears of them, as long as it has steps left. */
-export function followClicker(lab: Element, walk: Walk): void {
-  labs.set(lab, { walk, isEntered: false })
+export function followClicker(lab: Element, walk: Walk, setAhead: (on: boolean) => void): void {
+  labs.set(lab, { walk, setAhead, isEntered: false })
+  addEventListener('netsplit-ready', loadAhead)
   addEventListener('keydown', onKey, true)
-  observer ??= new MutationObserver(followDeck)
+  observer ??= new MutationObserver(() => {
+    followDeck()
+    loadAhead()
+  })
   observer.observe(document, { subtree: true, childList: true, attributeFilter: ['class', 'style', 'data-open'] })
   followDeck()
 }
 
 export function leaveClicker(lab: Element): void {
   labs.get(lab)?.walk.rest(false)
+  labs.get(lab)?.setAhead(false)
   labs.delete(lab)
   if (labs.size > 0) return
+  removeEventListener('netsplit-ready', loadAhead)
   removeEventListener('keydown', onKey, true)
   observer?.disconnect()
 }
@@ -41,6 +55,14 @@ function followDeck(): void {
     place.isEntered = isCurrent
     place.walk.rest(!isCurrent || isCovered)
   }
+}
+
+/** Loads the labs of the neighbouring slides, after those that the audience is waiting for. */
+function loadAhead(): void {
+  const isBusy = isDeckCovered() || [...labs.values()].some(({ walk, isEntered }) => isEntered && walk.isLoading)
+  const beside = isBusy ? [] : slidesBeside(slide)
+  for (const [lab, { walk, setAhead }] of labs)
+    setAhead(walk.isLoading && beside.some((one) => one.contains(lab)) && lab.clientWidth > 0)
 }
 
 function onKey(event: KeyboardEvent): void {

@@ -69,6 +69,16 @@ export const isDeckCovered = (): boolean => document.querySelector(ofAll('covere
 export const isOnCurrentSlide = (lab: Element): boolean | null =>
   slideOf(lab) === null || currentSlide() === null ? null : lab.closest(ofAll('current')) !== null
 
+/**
+ * The slides before and after the current one in reveal.js. It keeps them off screen, where a lab would not load until
+ * the audience looks at it.
+ */
+export function slidesBeside(current: Element | null): Element[] {
+  const slides = [...(current?.closest('.reveal')?.querySelectorAll('section:not(.stack)') ?? [])]
+  const index = current === null ? -1 : slides.indexOf(current)
+  return index === -1 ? [] : slides.filter((_, i) => Math.abs(i - index) === 1)
+}
+
 /** In document order, in which an element comes before its content. */
 export const isBefore = (a: Element, b: Element): boolean =>
   (a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0

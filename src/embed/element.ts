@@ -1,4 +1,5 @@
 import { labAddress } from './address.ts'
+import { setBackstage } from './backstage.ts'
 import { LabLink } from './link.ts'
 import { plays } from './pace.ts'
 import { watchPresence, whyNotHere } from './presence.ts'
@@ -84,6 +85,8 @@ export class NetsplitLab extends Base {
   #frame: HTMLIFrameElement | null = null
   #link: LabLink | null = null
   #state: LabState | null = null
+  /** Whether it is loading for a slide that is not on screen yet. */
+  #isAhead = false
   #asked: { step: number | null; playing: boolean | null; resting: boolean } = { ...NOTHING_ASKED }
   /** The load error and the element that displays it. */
   #problem: { why: string; place: HTMLElement } | null = null
@@ -181,7 +184,13 @@ export class NetsplitLab extends Base {
     leaveClicker(this)
     if (!this.isConnected || !hasClicker(this)) return this.removeAttribute('data-netsplit-deck')
     this.setAttribute('data-netsplit-deck', toolOf(this)?.name ?? '')
-    if (!this.#isStill() && !this.hasAttribute('waits')) followClicker(this, this.#walk)
+    if (!this.#isStill() && !this.hasAttribute('waits')) followClicker(this, this.#walk, (on) => this.#setAhead(on))
+  }
+
+  #setAhead(on: boolean): void {
+    this.#isAhead = on
+    if (on) this.#load()
+    if (this.#frame !== null) setBackstage(this.#frame, this, on)
   }
 
   #wait(waits: boolean): void {
@@ -211,6 +220,7 @@ export class NetsplitLab extends Base {
         return document.addEventListener('DOMContentLoaded', () => show(fragment), { once: true })
       frame.src = this.#address(fragment)
       this.#root.append(frame)
+      setBackstage(frame, this, this.#isAhead)
     }
     const file = this.getAttribute('scenario-src')
     if (file === null) show()

@@ -64,6 +64,8 @@ export interface LabState {
   steps: number
   /** It waits for the speaker: at its beat, at its shared moment, or at the end of a script's step. */
   waits?: boolean
+  /** It is still playing the way to the beat in `step`. */
+  arriving?: boolean
   processes: readonly { id: string; status: string }[]
 }
 

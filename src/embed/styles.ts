@@ -31,6 +31,7 @@ export function styles(): CSSStyleSheet {
     :host(${IN_A_COLUMN})::before { content: ""; display: block; padding-top: max(62.5%, clamp(600px, 720px + 3 * (640px - 100%), 720px)); }
     :host([hidden]) { display: none; }
     iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; color-scheme: auto; }
+    iframe[popover] { position: fixed; width: var(--width); height: var(--height); padding: 0; opacity: 0; pointer-events: none; }
     div { position: absolute; inset: 0; display: grid; place-content: center; justify-items: center; gap: 0.8em; padding: 1.5em; background: Canvas; color: CanvasText; font: clamp(15px, 1em, 26px) / 1.4 system-ui, sans-serif; text-align: center; overflow-wrap: anywhere; }
     button { font: inherit; }
   `)

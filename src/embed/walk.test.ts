@@ -20,6 +20,18 @@ test('quick clicks each count, and the deck gets those beyond either end', () =>
   expect(asked).toEqual([3, 4, 3, 2])
 })
 
+test('a click during the last step shows its outcome, and the next moves the deck', async () => {
+  const { walk, asked, clicks } = walkOf()
+  walk.begin({ step: 1, steps: 2 })
+  walk.click(1)
+  await new Promise((resolve) => setTimeout(resolve))
+  walk.hear({ step: 2, steps: 2, arriving: true })
+  expect([clicks(1, 1), asked]).toEqual([
+    [true, false],
+    [2, 2],
+  ])
+})
+
 test('a click goes on from a step that was taken in the lab', () => {
   const { walk, asked } = walkOf()
   walk.begin({ step: 1, steps: 5 })

@@ -7,6 +7,8 @@ export interface Walked {
   toStep(step: number): Promise<unknown>
 }
 
+type Progress = Pick<LabState, 'step' | 'steps' | 'arriving'>
+
 /** A lab that is loading keeps this many clicks. Further ones move the deck, which must never be stuck. */
 const MOST_EARLY = 3
 
@@ -19,7 +21,7 @@ const ignore = (): undefined => undefined
 export class Walk {
   readonly #lab: Walked
   readonly #first: () => number
-  #told: Pick<LabState, 'step' | 'steps'> | null = null
+  #told: Progress | null = null
   #step = 1
   #unanswered = 0
   #isResting = false
@@ -32,8 +34,12 @@ export class Walk {
     this.#first = first
   }
 
+  get isLoading(): boolean {
+    return this.#told === null && !this.#hasFailed
+  }
+
   /** The lab has loaded. */
-  begin(state: Pick<LabState, 'step' | 'steps'>): void {
+  begin(state: Progress): void {
     this.#told = state
     this.#step = state.step
     const step = this.#stepAtEntry(state.steps)
@@ -49,7 +55,7 @@ export class Walk {
   }
 
   /** Follows steps that were taken in the lab itself. */
-  hear(state: Pick<LabState, 'step' | 'steps'>): void {
+  hear(state: Progress): void {
     if (this.#told === null) return
     if (this.#unanswered === 0 && state.step !== this.#told.step) this.#step = state.step
     this.#told = state
@@ -69,8 +75,17 @@ export class Walk {
   /** Takes a click. Returns false if the lab has no step left in that direction. */
   click(by: 1 | -1): boolean {
     if (this.#told === null) return this.#keep(by)
-    if (by === 1 ? this.#step >= this.#told.steps : this.#step <= this.#first()) return false
+    if (by === 1 && this.#step >= this.#told.steps) return this.#finish(this.#told)
+    if (by === -1 && this.#step <= this.#first()) return false
     this.#go(this.#step + by)
+    return true
+  }
+
+  /** Shows the outcome of a last step that is still playing, so that the deck does not leave without it. */
+  #finish(told: Progress): boolean {
+    if (told.arriving !== true || this.#unanswered > 0) return false
+    this.#told = { ...told, arriving: false }
+    this.#jump(this.#step)
     return true
   }
 

@@ -15,7 +15,7 @@ import { covering } from '../../core/covering.ts'
 import { leaveKeys } from './keys.ts'
 import { IS_STEPWISE, isPlaying, isWaiting, pause, play, rest } from './playing.ts'
 import { frameAfter } from '../../core/lesson/steps.ts'
-import { putToolsAway, setFirstStep, stepBy, stepsOf, stepTo } from './stepping.ts'
+import { isArriving, putToolsAway, setFirstStep, stepBy, stepsOf, stepTo } from './stepping.ts'
 
 /** Hidden pages do not paint, so a reply waits at most this long for a frame. */
 const PAINT_MS = 250
@@ -104,6 +104,7 @@ function stateOf(state: PageState): LabState {
     playing: isPlaying(),
     ...stepsOf(state),
     ...(waits && { waits }),
+    ...(both === null && isArriving(state) && { arriving: true }),
     processes: (frame?.world.processes ?? []).map(({ id, status }) => ({ id, status })),
     ...both?.state(),
   }

@@ -24,9 +24,12 @@ export function stepsOf(state: PageState): { step: number; steps: number } {
   const { detour, scenario } = state
   if (scenario === null && detour !== null && hasOwnSteps(detour.scenario))
     return { step: detour.step + 1, steps: detour.scenario.steps.length }
-  const step = displayedStep(state)
-  return { step: heading === step + 1 && state.playing ? heading : step, steps: stepCount(state) }
+  return { step: displayedStep(state) + (isArriving(state) ? 1 : 0), steps: stepCount(state) }
 }
+
+/** Whether the lab is playing from one beat to the next. */
+export const isArriving = (state: PageState): boolean =>
+  state.playing && state.scenario !== null && heading === displayedStep(state) + 1
 
 /** Goes to a step, counted from 1. Returns null, or why there is no such step. */
 export function stepTo(to: number, { isJump = false } = {}): Promise<string | null> {
