@@ -59,7 +59,7 @@ function beyondCut({ view: { clients, keys, keyCount }, world }: Now, cut: reado
   const far = clients.find(({ id }) => cut.every((server) => obstacle(world, id, server) === null))
   if (far === undefined || !isBusy(world) || keys.length < keyCount) return ''
   const gone = keys.filter(({ owners }) => owners.every((id) => obstacle(world, far.id, id)))
-  return ` To the other side: ${gone.length || 'none'}.`
+  return ` The other side ${gone.length > 0 ? `misses ${plural(gone.length, 'key')}` : 'reaches all'}.`
 }
 
 const RULES = {

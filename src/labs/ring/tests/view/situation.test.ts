@@ -185,7 +185,7 @@ it('says what each side of a cut lacks in a rush', async () => {
   const { press, cut } = await sandbox('shards')
   press('layout=ring', {}, seconds(1))
   press('rush')
-  expect(cut('n1')).toContain('to Ada: 18 of 24 keys. To the other side: 6.')
+  expect(cut('n1')).toContain('to Ada: 18 of 24 keys. The other side misses 6 keys.')
 })
 
 it('puts a failed write on the pile of the replicas’ leader', async () => {
