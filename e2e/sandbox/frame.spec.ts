@@ -109,3 +109,22 @@ test('Present has the same dock in one row, with Settings behind a key', async (
   await expect(page.getByRole('dialog', { name: 'Settings' })).toBeVisible()
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
 })
+
+test('on a phone, the choices of Crash and Cut cover no server', async ({ lab, page }) => {
+  await page.setViewportSize(PHONE)
+  for (const address of ['?lab=gossip&sandbox=rounds', '?lab=ring&sandbox=market']) {
+    await lab.open(address)
+    await lab.settled()
+    const bottoms = await page
+      .locator('[data-server] .server-hit')
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().bottom))
+    expect(bottoms.length).toBeGreaterThan(3)
+    for (const [tool, name] of [
+      ['crash', 'What to crash'],
+      ['cut', 'Where to cut'],
+    ] as const) {
+      await lab.tool(tool).click()
+      expect((await page.getByRole('group', { name }).boundingBox())?.y).toBeGreaterThan(Math.max(...bottoms))
+    }
+  }
+})
