@@ -125,6 +125,8 @@ async function leavesAndReturns(page: Page): Promise<void> {
       await page.keyboard.press(key)
       await reaches(page, step)
     }
+    // A click before the outcome would only skip to it.
+    await page.waitForFunction(`!${STATE}.arriving`, null, { timeout: 60_000 })
     await page.mouse.click(640, 360)
     await page.keyboard.press(key)
   }
@@ -137,11 +139,13 @@ async function leavesAndReturns(page: Page): Promise<void> {
   await page.waitForURL(/#\/?1$/)
 }
 
-/** Waits until the lab in the middle of the window reports this step, with its five servers. */
+/** The state of the lab in the middle of the window. */
+const STATE = "document.elementFromPoint(640, 360)?.closest('netsplit-lab')?.state"
+
+/** Waits until the lab reports this step, with its five servers. */
 async function reaches(page: Page, step: number): Promise<void> {
-  const state = "document.elementFromPoint(640, 360)?.closest('netsplit-lab')?.state"
-  const isThere = `${state}?.step === ${step} && ${state}.processes.some(({ id }) => id === 'n5')`
+  const isThere = `${STATE}?.step === ${step} && ${STATE}.processes.some(({ id }) => id === 'n5')`
   await page.waitForFunction(isThere, null, { timeout: 15_000 }).catch(async () => {
-    throw new Error(`expected step ${step}, found ${JSON.stringify(await page.evaluate(`${state}?.step`))}`)
+    throw new Error(`expected step ${step}, found ${JSON.stringify(await page.evaluate(`${STATE}?.step`))}`)
   })
 }
