@@ -237,5 +237,5 @@ function troubleTag({ id, status, phase, reputed }: ServerView, isCut: boolean, 
   if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${who}${fact}`, `${who}suspected`)
   return status === 'down'
     ? tag(id, 'dead', `${who}${fact},\ndeclared dead`, `${who}dead`, 'dead')
-    : tag(id, 'wrong', `! Declared dead\nbut ${who}${fact}`, `! ${who}dead`)
+    : tag(id, 'wrong', `! Declared dead\nbut ${who}${isNamed ? 'is ' : ''}${fact}`, `! ${who}dead`)
 }
