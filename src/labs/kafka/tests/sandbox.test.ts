@@ -274,6 +274,6 @@ it('says that not even the timeout ends a transaction without a coordinator', as
   for (const id of ['begin', 'send']) play(id, 0.6)
   for (const process of ['k1', 'b3']) play({ type: 'crash', process }, 0)
   expect(play(null, 10).text).toBe(
-    'No coordinator can end the transaction: Broker 3 is down, and the controller is down.',
+    'The transaction cannot abort, and cannot commit: Broker 3 is down, and the controller is down.',
   )
 })

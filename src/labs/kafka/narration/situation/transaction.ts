@@ -96,7 +96,7 @@ function withoutCoordinator(now: Now): KafkaHeadline | null {
   const trouble = troubleIn(now, [log])
   if (trouble?.state !== 'stuck') return null
   const why = 'Only the coordinator commits or aborts a transaction, even after its timeout.'
-  return withFate(trouble, 'No coordinator can end the transaction:', why)
+  return withFate(trouble, 'The transaction cannot abort, and cannot commit:', why)
 }
 
 /** A consumer that stands still, or cannot reach the leader of some partition. */
