@@ -21,7 +21,7 @@ interface NumbersProps {
 
 export const Numbers = memoByValue(function Numbers({ rows, axis, left, last }: NumbersProps) {
   const widest = Math.max(...rows.flatMap(({ cells }) => cells.map((text) => textWidth(text, 14, 600))))
-  const stride = Math.ceil((widest + 2) / axis.pitch)
+  const stride = Math.ceil((widest + 6) / axis.pitch)
   const bar = Math.min(52, axis.pitch * 0.86)
   return rows.map(({ title, cells, color, isBold, shares = [], y }) => (
     <g key={y} data-row={title}>

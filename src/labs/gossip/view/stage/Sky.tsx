@@ -59,6 +59,7 @@ function Count(props: PartProps & { box: Box }) {
   const says = spread
     ? `${belief ? 'believe' : 'know'}${s} “${belief?.text ?? rumours[0]?.name}”`
     : 'servers are running'
+  const secondLine = belief ? `“${belief.text}”` : spread ? says : [says, 'are running']
   const size = Math.min(box.height * 0.95, box.width / (all.length + 4))
   const x = box.x + textWidth(countText(count).replaceAll(/\d/g, '0'), size, 700) + 6
   const [width, { y }] = [box.x + box.width - x, middleOf(box)]
@@ -78,8 +79,8 @@ function Count(props: PartProps & { box: Box }) {
         <Label {...line} text={fitLine(`of ${all} ${says}`, width, 15, 600)} y={y + 2} weight={600} />
       ) : (
         <>
-          <Label {...line} text={`of ${all}`} y={y - 10} size={17} weight={700} />
-          <Label {...line} text={spread ? says : [says, 'are running']} y={y + 10} size={17} weight={500} />
+          <Label {...line} text={belief ? `of ${all} believe${s}` : `of ${all}`} y={y - 10} size={17} weight={700} />
+          <Label {...line} text={secondLine} y={y + 10} size={17} weight={500} />
         </>
       )}
     </g>

@@ -74,7 +74,7 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
 
 /** The calls go on after the record's last round, so the total names those too, unless the record has later columns. */
 function costOf({ cost, record, settings }: GossipView): string[] {
-  const total = `Gossip has stopped after ${plural(cost.sent, 'call')}`
+  const total = `Gossip has stopped after ${countText(cost.sent)} ${cost.sent === 1 ? 'call' : 'calls'}`
   if (!record?.laterCalls || record.late.length > 0) return [total]
   const last = record.rounds.length - 1
   const split = `${total}, ${countText(record.laterCalls)} of them after ${record.inRounds ? `round ${last}` : secondsText(last * record.interval)}`
