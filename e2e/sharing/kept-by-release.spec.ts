@@ -29,7 +29,7 @@ async function handIn(page: Page): Promise<unknown> {
   return JSON.parse(readFileSync(await file.path(), 'utf8'))
 }
 
-for (const release of ['e246d58b', 'bcac9334'])
+for (const release of ['e246d58b', 'bcac9334', '61363f1c'])
   test.describe(release, () => {
     const kept = startWith(release)
 

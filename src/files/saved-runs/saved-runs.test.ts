@@ -68,6 +68,13 @@ it.each(['scenarios/search-raft-vote-twice.json', 'course/own-lesson.yaml'])('%s
   expect(await netsplit('run', join(SAVED, '09dac40a', file))).toMatchObject({ status: 0, stderr: '' })
 })
 
+it.each(['raft', 'gossip', 'ring'])('a %s run that 1.1.0 put into paced steps ends as it did', async (lab) => {
+  const { fingerprints } = read('61363f1c', 'browser/storage.json') as { fingerprints: Record<string, string> }
+  const { status, stdout } = await netsplit('run', join(SAVED, '61363f1c', `talk/${lab}.json`))
+  expect(status).toBe(0)
+  expect(stdout).toContain(`fingerprint ${fingerprints[lab]}`)
+})
+
 const REWRITTEN = {
   format: 1,
   lab: 'zookeeper',
