@@ -13,7 +13,12 @@ const wordsOf = (lab: Locator) => inside(lab).locator('.caption > div:not([data-
 const slideOf = (page: Page) => page.evaluate('Reveal.getIndices().h')
 
 async function crash(lab: Locator, id: string): Promise<void> {
-  await inside(lab).locator(`[data-server="${id}"]`).click()
+  const server = inside(lab).locator(`[data-server="${id}"]`)
+  await (await frameOf(lab)).evaluate(() => window.netsplit.settled())
+  // The power button that appears must not take the click.
+  await server.hover()
+  await expect(inside(lab).locator(`[data-power="${id}"]`)).toBeVisible()
+  await server.click()
   await inside(lab)
     .getByRole('menuitem', { name: /^Crash/ })
     .click()

@@ -58,12 +58,14 @@ function placePowerButtons(stage: Element): void {
     const { a: scale = 1, e: x = 0, f: y = 0 } = button.getScreenCTM() ?? {}
     const server = button.previousElementSibling?.querySelector('.server-hit')?.getBoundingClientRect() ?? room
     const r = 13 * scale
+    // An enlarged stage has larger buttons, which must still leave the server's middle free.
+    const finger = FINGER * Math.max(1, scale)
     const cost = (at: Point) =>
       Number(at.x - r < room.left || at.x + r > room.right || at.y - r < room.top || at.y + r > room.bottom) * 10 +
-      middles.filter((box) => overlaps(box, boxAround(at, FINGER - 4, FINGER - 4))).length * 100 +
+      middles.filter((box) => overlaps(box, boxAround(at, finger - 4, finger - 4))).length * 100 +
       Number(isAstray(at, server, servers)) * 5 +
       taken.filter((box) => overlaps(box, boxAround(at, r, r))).length
-    const reach = (size: number) => Math.max(FINGER + 1, size / 2 - 4 * scale)
+    const reach = (size: number) => Math.max(finger + 1, size / 2 - 4 * scale)
     const around = PLACES.map(([dx, dy]) => ({
       x: middleOf(server).x + offsetOf(dx, reach(server.width)),
       y: middleOf(server).y + offsetOf(dy, reach(server.height)),
