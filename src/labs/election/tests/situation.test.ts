@@ -32,6 +32,12 @@ it('expects no answer from a new leader to a write that went to the old one', as
   expect(told.join()).not.toContain('needs an answer')
 })
 
+it('does not count a crashed server among those that must learn of the winner', async () => {
+  const { player, play } = await open('bully')
+  play(crashOf('n5'), 1000)
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('4 of 4 know the winner')
+})
+
 it('names every follower that is cut off from the leader', async () => {
   const { play, cut } = await open('bully')
   expect(play(cut('n1', 'n2'), 10)).toEqual(['n1 and n2 are cut off from the leader n5, but have not noticed yet.'])

@@ -26,7 +26,9 @@ const faultPhase = (context: SuggestionContext) => context.last?.type !== 'act' 
 
 function followers({ servers }: ElectionView, winners: readonly string[]): string {
   if (winners.length === 0) return 'tell the others'
-  return `${servers.filter(({ leader }) => winners.includes(leader ?? '')).length} of ${servers.length} know ${winners.length > 1 ? 'a' : 'the'} winner`
+  const living = servers.filter(({ status }) => status !== 'down')
+  const knowing = living.filter(({ leader }) => winners.includes(leader ?? ''))
+  return `${knowing.length} of ${living.length} know ${winners.length > 1 ? 'a' : 'the'} winner`
 }
 
 export function ringPhases(view: ElectionView, context: SuggestionContext): PhaseDraft {
