@@ -133,7 +133,10 @@ it('tells a double spend in two headlines, with its steps', async () => {
     told.add(player.look().situation.text)
     player.wait(seconds(0.2))
   }
-  expect([...told][1]).toBe('Ben has shipped, and n4 has the coin back.')
+  expect([...told]).toEqual([
+    'n4 tries to undo its payment to Ben with a branch of its own.',
+    'Ben has shipped, and n4 has the coin back.',
+  ])
   expect(player.look().situation.phases?.map(({ text }) => text)).toEqual([
     'n4 pays',
     'Ben ships',

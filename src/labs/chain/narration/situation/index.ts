@@ -156,8 +156,8 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
   }
 }
 
-const doubleSpending = (id: string): string =>
-  `${id} pays Ben, and tries to take the coin back with a branch of its own.`
+/** It holds before and after Ben ships, so the headline need not change in the middle of the race. */
+const doubleSpending = (id: string): string => `${id} tries to undo its payment to Ben with a branch of its own.`
 
 /** A double spend whose heavier branch is on its way to Ben. */
 function ofPublished({ payment, branches: [own, rival] }: ChainView, context: SuggestionContext): Headline | null {
