@@ -5,13 +5,14 @@ import { labIds, loadLab } from './open/catalogue.ts'
 import { client, displayedMoment, moveCursor } from './time/playback.ts'
 import { chosenServer, ownChoice } from './chosen-server.ts'
 import { remember } from './preferences.ts'
-import { type PageActions, type PageState } from './state.ts'
+import type { PageActions } from './state.ts'
 import { useStore, update } from './store.ts'
 import { enterLab } from './open/enter-lab.ts'
 import { willOpen } from './open/pending.ts'
 import { say, hush } from './notices.ts'
 import type { Command } from '../../kernel/command.ts'
-import { runModeOf, amended } from './mode.ts'
+import { amended } from './mode.ts'
+import { modes } from './mode-actions.ts'
 import { takerOf, isTurnBackTaken } from './worker/filters.ts'
 import { leaveLink } from './address/entries.ts'
 import { autoplay } from './time/autoplay.ts'
@@ -28,9 +29,6 @@ let playedAt = 0
 let waitsAt: number | null = null
 
 export const MIN_SPEED = 0.01
-
-/** A comparison waits behind these. Any other dialog is about the page's own run, and ends it. */
-const OVER_COMPARISON: readonly PageState['dialog'][] = [null, 'course', 'manual', 'share', 'runs']
 
 export const actions: PageActions = {
   play() {
@@ -92,12 +90,7 @@ export const actions: PageActions = {
     )
   },
   closeMenu: () => update({ menu: null }),
-  openDialog(dialog) {
-    const { mode, notices } = get()
-    const next = OVER_COMPARISON.includes(dialog) ? mode : runModeOf(mode)
-    // Clear the plain notice, so that it does not cover the dialog.
-    update({ dialog, mode: next, menu: null, notices: { ...notices, plain: null } })
-  },
+  openDialog: (dialog) => modes.openDialog(dialog),
   setPanel: (panel) => update({ panel }),
   showDetails: (details) => update({ details }),
   keepOpen(part, open) {

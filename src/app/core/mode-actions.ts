@@ -4,12 +4,21 @@ import { update, useStore } from './store.ts'
 
 const get = useStore.getState
 
+/** A comparison waits behind these. Any other dialog is about the page's own run, and ends it. */
+const OVER_COMPARISON: readonly PageState['dialog'][] = [null, 'course', 'manual', 'share', 'runs']
+
 /** The changes of mode that keep the run on screen. `enterLab` makes those that open another. */
 export const modes = {
   /** Covers the page's run with two labs. */
   compare: (id: string, title: string): void =>
     update({ mode: { type: 'comparison', id, title, behind: runModeOf(get().mode) }, playing: false }),
   endComparison: (): void => update({ mode: runModeOf(get().mode) }),
+  openDialog(dialog: PageState['dialog']): void {
+    const { mode, notices } = get()
+    const next = OVER_COMPARISON.includes(dialog) ? mode : runModeOf(mode)
+    // Clear the plain notice, so that it does not cover the dialog.
+    update({ dialog, mode: next, menu: null, notices: { ...notices, plain: null } })
+  },
 
   /** Replaces the scenario by another telling of it, such as one with the answer to the reader's action. */
   retell: (scenario: PlannedScenario, playing = get().playing): void =>

@@ -1,4 +1,4 @@
-import { actions } from '../actions.ts'
+import { modes } from '../mode-actions.ts'
 import { client, displayedMoment, halt } from '../time/playback.ts'
 import { futuresOf, planOf, stillness } from './shared-now.ts'
 import { viewOf } from './shared-view.ts'
@@ -121,7 +121,7 @@ function warn(run: string): void {
   if (warned === run) return
   warned = run
   const text = 'This browser cannot keep this run: after a reload it is gone. Share saves it as a link or a file.'
-  sayAndOffer({ text, label: 'Share', take: () => actions.openDialog('share') }, 'bad')
+  sayAndOffer({ text, label: 'Share', take: () => modes.openDialog('share') }, 'bad')
 }
 
 function newId(): string {
