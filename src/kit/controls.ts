@@ -37,10 +37,12 @@ interface RequestSlot {
   value: Field
   write: Request
   read: Request
+  /** Adds *Delete*. */
+  remove?: Request
 }
 
 /** The request slot of a store: who asks, key, value, *Write* and *Read*. A field's problem disables what sends it. */
-export function requestControls({ inputs, clients, key, value, write, read }: RequestSlot): Control[] {
+export function requestControls({ inputs, clients, key, value, write, read, remove }: RequestSlot): Control[] {
   const options = clients.map(({ id, name }) => ({ value: id, label: name }))
   const badKey = key?.problem ?? null
   return [
@@ -49,6 +51,7 @@ export function requestControls({ inputs, clients, key, value, write, read }: Re
     { type: 'field', id: 'value', label: 'Value', ...value },
     { id: 'write', label: 'Write', primary: true, ...write, disabled: badKey ?? value.problem ?? write.disabled },
     { id: 'read', label: 'Read', ...read, disabled: badKey ?? read.disabled },
+    ...(remove ? [{ id: 'delete', label: 'Delete', ...remove, disabled: badKey ?? remove.disabled }] : []),
   ]
 }
 

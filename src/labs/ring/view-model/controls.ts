@@ -57,8 +57,8 @@ function requests(view: RingLabView, { world, inputs }: ControlContext): Control
       value: { value, problem: badValue },
       write: ask({ type: 'put', key, value }),
       read: ask({ type: 'get', key }),
+      remove: { ...ask({ type: 'delete', key }), title: `Delete ${key}` },
     }),
-    { id: 'delete', label: `Delete ${key}`, place: 'more', ...ask({ type: 'delete', key }, badKey) },
     !view.lastWrite && {
       id: 'write-blind',
       label: 'Write, and keep the old value as a sibling',
