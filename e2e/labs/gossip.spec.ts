@@ -42,7 +42,7 @@ test('by click: a rumour starts at the server that is picked, one is paused, a s
   page,
 }) => {
   await lab.open('?lab=gossip&seed=1&servers=12')
-  await lab.choose('g4', 'Start the rumour “deploy” here')
+  await lab.choose('g4', 'Tell it the news')
   await expect.poll(async () => viewOf(await lab.state()).rumours[0]?.text).toBe('deploy')
   await lab.until('rumour deploy has reached everyone', 5_000)
   // It hears nothing while it stands still, and the others soon know it.

@@ -17,7 +17,7 @@ async function openPaused(lab: LabPage, query = '?lab=raft&experiment'): Promise
   await lab.advance(20)
 }
 
-test('a power button crashes and restarts its server, and a click on the server opens five rows in place', async ({
+test('a power button crashes and restarts its server, and a click on the server opens six rows in place', async ({
   lab,
   page,
 }) => {
@@ -29,7 +29,14 @@ test('a power button crashes and restarts its server, and a click on the server 
 
   const before = await page.locator('.stage-slot').boundingBox()
   await lab.server('n2').click()
-  await expect(page.getByRole('menuitem')).toHaveText([/^Crash n2/, 'Cut it off', /^Pause it/, 'Look inside', 'More …'])
+  await expect(page.getByRole('menuitem')).toHaveText([
+    'Time out now',
+    /^Crash n2/,
+    'Cut it off',
+    /^Pause it/,
+    'Look inside',
+    'More …',
+  ])
   expect(await page.locator('.stage-slot').boundingBox()).toEqual(before)
   await page.getByRole('menuitem', { name: 'Crash n2' }).click()
   await expect(lab.server('n2')).toBeFocused()

@@ -10,15 +10,20 @@ const SLOWNESS = 20
 const FIFTH = -800_000
 const FAST = 500_000
 
-/** Less common faults that leave the process running. They have their own menu group. */
-export function furtherCommands({ processes }: Pick<WorldView, 'processes'>, id: ProcessId): ProcessCommand[] {
+/** Less common faults that leave the process running. The last argument is its present speed and drift. */
+export function furtherCommands(
+  { processes }: Pick<WorldView, 'processes'>,
+  id: ProcessId,
+  { factor = 1, driftPpm = 0 }: { factor?: number; driftPpm?: number } = {},
+): ProcessCommand[] {
   const status = processes.find((process) => process.id === id)?.status ?? 'down'
   const down = status === 'down' ? `${who(id)} is down` : null
-  const clock = (name: string, label: string, driftPpm: number): ProcessCommand => ({
+  const clock = (name: string, label: string, drift: number): ProcessCommand => ({
     id: name,
     label,
+    on: driftPpm === drift,
     disabled: null,
-    command: { type: 'clock', process: id, driftPpm },
+    command: { type: 'clock', process: id, driftPpm: driftPpm === drift ? 0 : drift },
   })
   return [
     {
@@ -29,14 +34,14 @@ export function furtherCommands({ processes }: Pick<WorldView, 'processes'>, id:
     },
     {
       id: 'slow',
-      label: 'Slow down, 20 times',
+      label: `${factor > 1 ? factor : SLOWNESS} times slower`,
+      on: factor > 1,
       disabled: down,
-      command: { type: 'slow', process: id, factor: SLOWNESS },
+      command: { type: 'slow', process: id, factor: factor > 1 ? 1 : SLOWNESS },
     },
-    { id: 'brisk', label: 'Normal speed', disabled: down, command: { type: 'slow', process: id, factor: 1 } },
     clock('clock-slow', 'Clock at a fifth of its speed', FIFTH),
     clock('clock-fast', 'Clock 1.5 times as fast', FAST),
-    clock('clock-right', 'Clock right again', 0),
+    ...([0, FIFTH, FAST].includes(driftPpm) ? [] : [clock('clock-drifts', 'Clock drifts', driftPpm)]),
     {
       id: 'wipe',
       label: 'Wipe the disk',

@@ -14,6 +14,10 @@ export type ProcessMenu<V> = (
 export interface MenuAction {
   id: string
   label: string
+  /** The menu begins with it. The lab's other items are under *More*. */
+  primary?: boolean
+  /** Makes it a switch in this state. `command` flips it. */
+  on?: boolean
   /** Why it cannot be done now, or null. */
   disabled: string | null
   command: Command<LabTypes>

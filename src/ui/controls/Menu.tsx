@@ -10,6 +10,7 @@ import {
   useRef,
 } from 'react'
 import './menu.css'
+import './switch.css'
 
 /** Why a menu closes. After `left` (a press outside) the focus stays where the user put it. */
 export type CloseReason = 'escaped' | 'left' | 'chosen'
@@ -48,7 +49,7 @@ export function MenuList({ ref, label, className, onEscape, children }: MenuList
   // An opened menu takes the focus once its owner has shown it, and before it is painted.
   useLayoutEffect(() => {
     const menu = root.current as HTMLDivElement
-    const first = menu.querySelector<HTMLElement>('[aria-checked="true"]') ?? itemsOf(menu)[0]
+    const first = menu.querySelector<HTMLElement>('[role="menuitemradio"][aria-checked="true"]') ?? itemsOf(menu)[0]
     queueMicrotask(() => first?.focus({ preventScroll: true }))
   }, [root])
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {
@@ -90,6 +91,8 @@ interface MenuItemProps {
   shortcut?: string | undefined
   /** Makes this a radio item. */
   checked?: boolean | undefined
+  /** Makes this a switch. */
+  on?: boolean | undefined
   /** A few words beside the label. */
   hint?: string | undefined
   /** A line below the label. */
@@ -102,14 +105,14 @@ interface MenuItemProps {
 }
 
 export function MenuItem(props: MenuItemProps) {
-  const { disabled = null, shortcut, checked, hint, detail, picture, onChoose, children } = props
+  const { disabled = null, shortcut, checked, on, hint, detail, picture, onChoose, children } = props
   const beforeChoice = useContext(BeforeChoice)
   const small = disabled ?? detail
   return (
     <button
       type="button"
-      role={checked === undefined ? 'menuitem' : 'menuitemradio'}
-      aria-checked={checked}
+      role={on !== undefined ? 'menuitemcheckbox' : checked === undefined ? 'menuitem' : 'menuitemradio'}
+      aria-checked={on ?? checked}
       aria-disabled={disabled === null ? undefined : true}
       aria-keyshortcuts={shortcut}
       tabIndex={-1}
@@ -122,6 +125,7 @@ export function MenuItem(props: MenuItemProps) {
     >
       {picture}
       <span>{children}</span>
+      {on !== undefined && <i className="switch" data-on={on || undefined} />}
       {hint !== undefined && disabled === null && <span className="hint">{hint}</span>}
       {shortcut !== undefined && <kbd aria-hidden="true">{shortcut}</kbd>}
       {small !== undefined && <small>{small}</small>}

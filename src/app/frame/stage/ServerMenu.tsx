@@ -2,6 +2,7 @@ import { Fragment, useLayoutEffect, useRef, useState } from 'react'
 import { who } from '../../../base/names.ts'
 import { furtherCommands } from '../../../contract/controls/further-process-commands.ts'
 import { processCommands } from '../../../contract/controls/process-commands.ts'
+import { adjustmentsOf } from '../../../contract/situation/adjustments.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
@@ -17,13 +18,13 @@ import { useStore } from '../../core/store.ts'
 import { type Shown, useShown } from '../controls/use-shown.ts'
 import './server-menu.css'
 
-/** The menu of a process: crash, cut off, pause, look inside, and the rest under *More*. */
+/** The menu of a process: the lab's main action, crash, cut off, pause, look inside, and the rest under *More*. */
 export function ServerMenu() {
   const menu = useStore((s) => s.menu)
   const shown = useShown()
   if (menu === null || shown === null) return null
   if (!shown.frame.world.processes.some((process) => process.id === menu.process)) return null
-  return <MenuOf key={menu.process} menu={menu} shown={shown} />
+  return <LoadedMenu key={menu.process} menu={menu} shown={shown} />
 }
 
 interface MenuProps {
@@ -35,13 +36,23 @@ interface MenuProps {
 const isGuided = ({ scenario, step }: PageState): boolean =>
   scenario !== null && (scenario.challenge !== null || scenario.steps[step]?.task !== undefined)
 
-const NO_OFFERS: Offers<unknown> = () => []
+/** Waits for the lab's items, because they would push the others from under the pointer. */
+function LoadedMenu(props: MenuProps) {
+  const offers = useLate(props.shown.lab.view.actions, true, actions.closeMenu)
+  return offers && <MenuOf {...props} offers={offers} />
+}
 
-function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
+function adjustmentOf(id: ProcessId, { frame }: Pick<Shown, 'frame'>) {
+  const { run } = useStore.getState()
+  const past = run?.commands.flatMap(({ at, command }) => (at <= frame.moment.at ? command : [])) ?? []
+  return run === null ? undefined : adjustmentsOf(run.setup, past).processes.get(id)
+}
+
+function MenuOf({ menu, shown: { lab, frame }, offers }: MenuProps & { offers: Offers<unknown> }) {
   const id = menu.process
   const { view, world } = frame
-  const offers = useLate(lab.view.actions, true) ?? NO_OFFERS
-  const inputs = useInputs()
+  const own = offers(view, id, world, useInputs())
+  const others = own.map((group) => group.filter(({ primary }) => !primary))
   const place = useRef<HTMLElement>(null)
   const [showsAll, showAll] = useState(false)
   const showsOwn = useStore(isGuided) || showsAll
@@ -69,14 +80,15 @@ function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
         <div className="menu-title" role="presentation">
           <strong title={id}>{who(id)}</strong> {afterName(lab.view.describe(view, world, id), id)}
         </div>
+        {items(own.flat().filter(({ primary }) => primary))}
         {items(mayCut ? [power, cutOff, pause] : [power, pause])}
         {mayOpen ? <MenuItem onChoose={(byKey) => lookInside(id, byKey)}>Look inside</MenuItem> : why}
-        {showsOwn && !showsAll && offers(view, id, world, inputs).map(lined)}
+        {showsOwn && !showsAll && others.map(lined)}
         {showsAll ? (
           <div ref={focusFirst} role="group" aria-label="More">
             {mayOpen && why}
             {items(reconnect)}
-            {[...offers(view, id, world, inputs), furtherCommands(world, id)].map(lined)}
+            {[...others, furtherCommands(world, id, adjustmentOf(id, { frame }))].map(lined)}
           </div>
         ) : (
           <MenuItem onChoose={() => showAll(true)}>More …</MenuItem>
@@ -89,7 +101,7 @@ function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
 const focusFirst = (group: HTMLElement | null) => group?.querySelector('button')?.focus()
 
 function Item({ action, process }: { action: Action & { shortcut?: string }; process: ProcessId }) {
-  const { command, also = [], inputs = {}, disabled, shortcut, label } = action
+  const { command, also = [], inputs = {}, disabled, shortcut, label, on } = action
   const forbidden = [command, ...also].map(whyForbidden).find(Boolean)
   const choose = (byKey: boolean) => {
     setInputs(inputs)
@@ -97,7 +109,7 @@ function Item({ action, process }: { action: Action & { shortcut?: string }; pro
     close(process, byKey && !action.asksFirst)
   }
   return (
-    <MenuItem disabled={forbidden ?? disabled} shortcut={shortcut} onChoose={choose}>
+    <MenuItem disabled={forbidden ?? disabled} shortcut={shortcut} on={on} onChoose={choose}>
       {label}
     </MenuItem>
   )

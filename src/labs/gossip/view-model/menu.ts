@@ -18,7 +18,8 @@ export const menu: ProcessMenu<GossipView> = (view, id) => {
   const items = [
     {
       id: 'tell',
-      label: `Start the rumour “${rumour}” here`,
+      label: 'Tell it the news',
+      primary: true,
       disabled: gone,
       command: act(id, { type: 'tell', rumour }),
     },

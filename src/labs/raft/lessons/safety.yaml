@@ -102,7 +102,7 @@ beats:
       expect: [always no violation]
     at: 1ms
     do: Here are five other logs. Elect the server with the shortest log that can still win.
-    say: Click it, and choose *More*, then *Time out now*.
+    say: Click it, and choose *Time out now*.
     stage: { picture: rows, show: [last-entries], hide: [next-index, match-index, commit-index, checks, messages, commits] }
     done: n4 is leader
     showMe: { timeout: n4 }

@@ -30,7 +30,8 @@ function raftActions(view: RaftView, id: ProcessId, world: WorldView, typed: Inp
   return [
     {
       id: 'timeout',
-      label: 'Time out now, and campaign',
+      label: 'Time out now',
+      primary: true,
       disabled: whyNoTimeout(server),
       command: { type: 'fire', process: id, timer: 'election' },
     },

@@ -50,7 +50,8 @@ function processMoves({ view, context: { world, inputs } }: Screen, check: Situa
   return world.processes.slice(0, 2 * MOST_SERVERS).flatMap(({ id }) => {
     const { power, pause, cutOff, reconnect } = processCommands(world, id)
     const own = check.menu?.(view, id, world, inputs).flat() ?? []
-    return [power, pause, cutOff, ...reconnect, ...furtherCommands(world, id), ...own]
+    const switchOff = furtherCommands(world, id, { factor: 2, driftPpm: 1 }).filter(({ on }) => on)
+    return [power, pause, cutOff, ...reconnect, ...furtherCommands(world, id), ...switchOff, ...own]
       .filter(({ disabled }) => disabled === null)
       .map(({ label, command, also = [], inputs }) => ({ ...moveOf(`${id}: ${label}`, command, ...also), inputs }))
   })

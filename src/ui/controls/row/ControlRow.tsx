@@ -51,7 +51,7 @@ function Button({ button, close }: { button: ButtonControl; close?: (() => void)
         if (!staysOpen) close?.()
       }}
     >
-      {type === 'switch' && <span className="switch" />}
+      {type === 'switch' && <span className="switch" data-on={on || undefined} />}
       {wordsOf(button)}
     </Tool>
   )
