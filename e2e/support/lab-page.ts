@@ -132,6 +132,7 @@ export class LabPage {
 
   /** Opens Timeline: the space-time diagram, single steps, jumps, branches and held messages. */
   async timeline(): Promise<Locator> {
+    await this.allControls()
     await expand(this.page.getByRole('button', { name: 'Timeline', exact: true }))
     await expect(this.page.getByRole('slider', { name: 'Space-time diagram' })).toBeVisible()
     return this.page.getByRole('group', { name: 'Timeline' })
@@ -167,6 +168,12 @@ export class LabPage {
     return this.page.locator('.dock')
   }
 
+  /** Shows the whole dock, if a story has folded it. */
+  async allControls(): Promise<void> {
+    const button = this.page.locator('.dock-unfold')
+    if (await button.isVisible()) await button.click()
+  }
+
   /** The dock's *Crash*, *Cut* or *Heal*. */
   tool(name: 'crash' | 'cut' | 'heal'): Locator {
     return this.page.locator(`[data-tool="${name}"]`)
@@ -174,6 +181,7 @@ export class LabPage {
 
   /** Arms *Crash* or *Cut* in the dock, and returns one of its offers. */
   async offer(tool: 'crash' | 'cut', name: string | RegExp): Promise<Locator> {
+    await this.allControls()
     if ((await this.tool(tool).getAttribute('aria-pressed')) !== 'true') await this.tool(tool).click()
     return this.page.locator('.armed-bar').getByRole('button', { name, exact: true })
   }
@@ -189,17 +197,20 @@ export class LabPage {
 
   /** Chooses who makes the next request. */
   async chooseClient(name: string): Promise<void> {
+    await this.allControls()
     await this.dock.getByRole('button', { name: /^Client/ }).click()
     await this.page.getByRole('menuitemradio', { name, exact: true }).click()
   }
 
   async write(value?: string, key?: string): Promise<void> {
+    await this.allControls()
     if (key !== undefined) await this.dock.getByRole('textbox', { name: 'Key' }).fill(key)
     if (value !== undefined) await this.dock.getByRole('textbox', { name: 'Value' }).fill(value)
     await this.dock.locator('[data-control="write"]').click()
   }
 
   async read(key?: string): Promise<void> {
+    await this.allControls()
     if (key !== undefined) await this.dock.getByRole('textbox', { name: 'Key' }).fill(key)
     await this.dock.locator('[data-control="read"]').click()
   }

@@ -25,6 +25,7 @@ import { useLanguage } from '../frame/caption/language.ts'
 import { makingOf } from '../core/mode.ts'
 import { modes } from '../core/mode-actions.ts'
 import './app.css'
+import './short-phone.css'
 
 /** Includes the Markdown parser, so it loads only for lessons and challenges. */
 const Guide = onDemand(async () => (await import('../learn/lesson/Lesson.tsx')).Guide)

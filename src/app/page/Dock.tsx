@@ -11,11 +11,17 @@ import { useStore } from '../core/store.ts'
 import { FaultButtons } from '../frame/dock/FaultButtons.tsx'
 import { RequestSlot } from '../frame/dock/LabControls.tsx'
 import { DockView } from '../frame/dock/DockView.tsx'
+import { unfoldDock, useNeededControls } from '../frame/dock/folding.ts'
+import { useIsShortPhone } from '../frame/dock/use-short-phone.ts'
 import { ProgressNote } from '../frame/dock/ProgressNote.tsx'
 import { Scrubber } from '../frame/dock/Scrubber.tsx'
 import { SpeedControl } from '../play/time/SpeedControl.tsx'
 
 const Timeline = later(async () => (await import('./Timeline.tsx')).Timeline)
+const HiddenControls = onDemand(
+  async () => (await import('../frame/dock/HiddenControls.tsx')).HiddenControls,
+  SettingsButton,
+)
 const NextStep = onDemand(async () => (await import('../share/embed/NextStep.tsx')).NextStep)
 
 /** The dock of the page's run. On a first visit it has only the play button. */
@@ -23,8 +29,7 @@ export const Dock = memo(function Dock() {
   const playing = useStore((s) => s.playing)
   const disabled = useStore((s) => (s.frame === null ? 'the lab is loading' : null))
   const welcome = useStore((s) => s.welcome)
-  const embedded = useStore((s) => s.embedded)
-  const presenting = useStore((s) => s.presenting !== null)
+  const needed = useNeededControls()
   const open = useStore((s) => s.timeline)
   const lab = useStore((s) => s.lab?.engine.id)
   const hasDozen = useStore((s) => [11, 12].includes(s.frame?.world.processes.length ?? 0))
@@ -42,17 +47,50 @@ export const Dock = memo(function Dock() {
       above={timeline}
       actions={
         <>
-          <RequestSlot key={lab} />
-          <FaultButtons />
+          <RequestSlot key={lab} needed={needed} />
+          <FaultButtons needed={needed} />
         </>
       }
-      onStep={stepToChange}
+      isFolded={needed !== undefined}
+      onStep={needed ? undefined : stepToChange}
       onToggle={actions.toggle}
     >
       <Scrubber />
+      {needed ? <UnfoldButton /> : <DockTools />}
+      <ProgressNote />
+    </DockView>
+  )
+})
+
+function UnfoldButton() {
+  const unfold = () => {
+    unfoldDock()
+    // This button is about to go.
+    document.querySelector<HTMLElement>('.dock-play')?.focus()
+  }
+  return (
+    <Tool
+      className="button quiet dock-unfold"
+      label="All controls"
+      title="Requests, faults, speed, settings and timeline"
+      onClick={unfold}
+    >
+      <Icon name="sliders" size={20} />
+      <span>All controls</span>
+    </Tool>
+  )
+}
+
+function DockTools() {
+  const embedded = useStore((s) => s.embedded)
+  const presenting = useStore((s) => s.presenting !== null)
+  const open = useStore((s) => s.timeline)
+  const isShortPhone = useIsShortPhone()
+  return (
+    <>
       <LiveButton />
       <SpeedControl />
-      <SettingsButton />
+      {presenting || (isShortPhone && !embedded) ? <HiddenControls /> : <SettingsButton />}
       <button
         type="button"
         className="button quiet opens-part dock-timeline"
@@ -74,7 +112,6 @@ export const Dock = memo(function Dock() {
         </Tool>
       )}
       {embedded && <NextStep />}
-      <ProgressNote />
-    </DockView>
+    </>
   )
-})
+}

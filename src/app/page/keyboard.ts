@@ -1,3 +1,4 @@
+import { flushSync } from 'react-dom'
 import { MS, type Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import { arm, useArmed } from '../../ui/stage/verbs/armed.ts'
@@ -8,6 +9,7 @@ import { useStore } from '../core/store.ts'
 import { stepToChange } from '../core/time/step-to-change.ts'
 import { processCommands } from '../../contract/controls/process-commands.ts'
 import { attempt } from '../frame/stage/process-commands.ts'
+import { unfoldDock } from '../frame/dock/folding.ts'
 import { heal } from '../frame/stage/heal.ts'
 import { nextSpeed } from '../core/time/speed.ts'
 import { askWhyHere } from '../core/answers/ask.ts'
@@ -94,7 +96,7 @@ function onPage(key: string, { theme, size, selected, menu, dialog, showsCut }: 
     case 'w':
       return did(focusRequest)
     case 'r':
-      return did(() => document.querySelector<HTMLElement>('[data-bar] [data-control="read"]')?.click())
+      return did(read)
     case 'o':
       return did(() => actions.openDialog('settings'))
     case 't':
@@ -136,8 +138,14 @@ function onPage(key: string, { theme, size, selected, menu, dialog, showsCut }: 
   }
 }
 
+function read(): void {
+  flushSync(unfoldDock)
+  document.querySelector<HTMLElement>('[data-bar] [data-control="read"]')?.click()
+}
+
 /** Focuses the stage's editor, or else the dock's last field or first button. */
 function focusRequest(): void {
+  flushSync(unfoldDock)
   const field = [...document.querySelectorAll<HTMLElement>('.dock-bar input[class="input"]')].at(-1)
   const first = document.querySelector<HTMLElement>('[data-write], .dock-bar button')
   ;(field ?? first)?.focus()

@@ -9,21 +9,30 @@ interface DockViewProps {
   above?: ReactNode
   /** The request slot and the faults. */
   actions?: ReactNode
+  /** A story has left only playback and the controls of its beat. */
+  isFolded?: boolean
   playing: boolean
   /** Why the run cannot be played now, or null. */
   disabled?: string | null
   onToggle(): void
   /** Adds a button for a step on each side of the play button. */
-  onStep?(by: 1 | -1): void
+  onStep?: ((by: 1 | -1) => void) | undefined
   /** The controls after the play button. */
   children?: ReactNode
 }
 
 /** The card at the bottom of the page: actions, play and time. */
-export function DockView({ above, actions, playing, disabled = null, onToggle, onStep, children }: DockViewProps) {
+export function DockView(props: DockViewProps) {
+  const { above, actions, isFolded, playing, disabled = null, onToggle, onStep, children } = props
   const isLed = useSuggestion(({ leads }) => leads)
   return (
-    <footer id="dock" className="dock" data-led={isLed ? '' : undefined} data-tall={above ? '' : undefined}>
+    <footer
+      id="dock"
+      className="dock"
+      data-led={isLed ? '' : undefined}
+      data-folded={isFolded ? '' : undefined}
+      data-tall={above ? '' : undefined}
+    >
       {above}
       <div className="dock-row">
         {actions !== undefined && (

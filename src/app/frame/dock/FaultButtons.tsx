@@ -7,13 +7,15 @@ import { Tool } from '../../../ui/Tool.tsx'
 import { useStore } from '../../core/store.ts'
 import { perform, whyNoCut } from './press.ts'
 
-/** *Crash* and *Cut* arm the pointer. *Heal* mends every cut. */
-export function FaultButtons() {
+/** *Crash* and *Cut* arm the pointer. *Heal* mends every cut. With `needed`, they show only if it names a fault. */
+export function FaultButtons({ needed }: { needed: readonly string[] | undefined }) {
   const armed = useArmed()
   const { all, row } = useLabControls()
   const { reasons } = useLimits()
   const noCut = useStore(({ lab, frame }) => (lab && frame ? whyNoCut({ lab, frame }) : null))
   const heal = findControl(all, 'heal')
+  const faults = all.filter(({ id, place = id }) => ['crash', 'cut', 'heal'].includes(place))
+  if (armed === null && needed?.some((name) => findControl(faults, name)) === false) return null
   return (
     <div className="dock-faults">
       <Tool

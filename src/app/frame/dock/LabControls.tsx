@@ -13,6 +13,7 @@ import { type Shown, useKept, useLabProps, useShownSlowly } from '../controls/us
 import { usePresses } from './DockControls.tsx'
 import { pageControls, perform } from './press.ts'
 import { useSuggestion } from './suggestion.ts'
+import { useIsShortPhone } from './use-short-phone.ts'
 
 function WithFrame({ children }: { children(shown: Shown): ReactNode }) {
   const shown = useKept(useShownSlowly())
@@ -61,15 +62,20 @@ function useOnStage(all: readonly Control[], suggested: string | undefined): rea
 
 const isRequest = ({ id, place, setting }: Control): boolean => !place && !setting && id !== 'cut' && id !== 'heal'
 
-/** The dock's request slot. With `only`, the controls that have these ids or options instead. */
-export const RequestSlot = memo(function RequestSlot({ only }: { only?: readonly string[] }) {
+interface RequestSlotProps {
+  /** Draws the controls that have these ids or options instead, whatever their place. */
+  only?: readonly string[]
+  /** Leaves out the requests that have none of these names. */
+  needed?: readonly string[] | undefined
+}
+
+/** The dock's request slot. */
+export const RequestSlot = memo(function RequestSlot({ only, needed }: RequestSlotProps) {
   const { all, onStage, row } = useLabControls()
   const claimed = useClaimed()
-  const controls = all.filter((one) =>
-    only === undefined
-      ? isRequest(one) && !(claimed.includes(one.id) && onStage.includes(one))
-      : only.some((id) => findControl([one], id)),
-  )
+  const controls = all
+    .filter((one) => only !== undefined || (isRequest(one) && !(claimed.includes(one.id) && onStage.includes(one))))
+    .filter((one) => (only ?? needed)?.some((name) => findControl([one], name)) ?? true)
   return (
     <div className="dock-bar" data-bar="">
       <Part name="The lab’s controls">
@@ -93,6 +99,9 @@ export const SettingsStrip = memo(function SettingsStrip() {
   const onStage = useLabControls((s) => s.onStage)
   const claimed = useClaimed()
   const hasNoMenu = useStore((s) => guideOf(s.scenario) !== null || isLessonNarrating(s))
+  // There the dock's *More controls* has them.
+  const [isShortPhone, embedded] = [useIsShortPhone(), useStore((s) => s.embedded)]
+  if (isShortPhone && !hasNoMenu && !embedded) return null
   const controls = onStage.filter(
     ({ id, setting, place }) => !claimed.includes(id) && (place === 'more' ? hasNoMenu : setting),
   )
