@@ -32,7 +32,7 @@ export function execute<T extends LabTypes>(
   const index = core.commandsDone
   const seq = core.record(COMMANDED, index, mixValue(37, command), 0)
   if (core.wants(COMMANDED)) core.emit({ seq, at: core.now, causes: [], type: 'commanded', command, index, scripted })
-  const why = forbidden(core, command, world) ?? perform(core, env, command, seq)
+  const why = forbidden(core, command, world) ?? perform(core, env, command, seq, world)
   if (why === null) return
   const refused = core.record(REFUSED, index, mixValue(41, why), 0)
   if (core.wants(REFUSED)) {
@@ -58,6 +58,7 @@ function perform<T extends LabTypes>(
   env: KernelEnv<T>,
   command: Command<T>,
   cause: number,
+  world: World<T>,
 ): string | null {
   switch (command.type) {
     case 'crash':
@@ -102,7 +103,7 @@ function perform<T extends LabTypes>(
     case 'invoke':
       return withRunning(core, command.client, (m) => invokeIfClient(core, env, m, command.operation, cause))
     case 'join':
-      return join(core, env, command.process, cause)
+      return join(core, env, command.process, cause, world)
     case 'configure':
       return command.restart === true
         ? reinstall(core, env, command, cause)
@@ -177,11 +178,16 @@ function join<T extends LabTypes>(
   env: KernelEnv<T>,
   process: ProcessSetup,
   cause: number,
+  world: World<T>,
 ): string | null {
   if (core.indexOf.has(process.id)) return `there is already a process called ${process.id}`
   if (core.engine.protocol.roles[process.role] === undefined) return `there is no role ${process.role}`
   if (core.machines.length >= MAX_PROCESSES) return `a run holds at most ${MAX_PROCESSES} processes`
-  start(core, env, core.addMachine(process), cause)
+  const admission = core.engine.protocol.admit?.(process.id, world) ?? { cuts: [] }
+  if ('refusal' in admission) return admission.refusal
+  const machine = core.addMachine(process)
+  if (admission.cuts.length > 0) cutOrMend(core, 'cut', admission.cuts, cause)
+  start(core, env, machine, cause)
   return null
 }
 

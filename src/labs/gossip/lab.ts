@@ -6,6 +6,7 @@ import { arrival } from './narration/arrival.ts'
 import { facts, payload } from './narration/payload.ts'
 import { routineText } from './narration/routine-words.ts'
 import { actionText, story } from './narration/story.ts'
+import { admit } from './protocol/admission.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { givenLatency } from './protocol/heartbeats.ts'
 import { digest, hue, label, size } from './protocol/messages.ts'
@@ -31,7 +32,7 @@ export const lab: Lab<Gossip> = {
     says: 'Servers pass news to a few others at random, and ping each other to detect crashes (the SWIM protocol).',
     subject: 'Membership and placement',
   },
-  protocol: { roles: { server }, size, digest, latency: givenLatency },
+  protocol: { roles: { server }, size, digest, latency: givenLatency, admit },
   defaults: {
     servers: 12,
     minServers: 2,

@@ -30,6 +30,8 @@ export type Timer =
   | 'leave'
   | 'reconnect'
   | 'rumour'
+  /** Never set. It fires when the rumour mode changes to one that pulls. */
+  | 'pull'
   | 'heartbeat'
   | `silence ${ProcessId}`
   | `row ${ProcessId}`

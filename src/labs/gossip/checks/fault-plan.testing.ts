@@ -7,7 +7,7 @@ import { lab } from '../lab.ts'
 import type { GossipConfig } from '../protocol/config.ts'
 import type { Gossip } from '../types.ts'
 import { isLive } from '../view-model/beliefs.ts'
-import { interruption, nextMove } from './moves.testing.ts'
+import { interruption, newcomer, nextMove } from './moves.testing.ts'
 import { recoveryProblem, repair } from './recovery.testing.ts'
 
 const MIN_COVERAGE: Coverage = {
@@ -16,6 +16,9 @@ const MIN_COVERAGE: Coverage = {
   'a running server declared dead': { counter: 'false death', share: 0.5 },
   'a forgotten member': { counter: 'forgets', share: 0.3 },
   'a rejoin': { counter: 'joined', share: 0.5 },
+  'a new server at 0 ms': { counter: 'added at 0', share: 0.02 },
+  'a new server during a cut': { counter: 'added in a cut', share: 0.2 },
+  'a new server whose seeds are all down': { counter: 'added without seeds', share: 0.05 },
   'a crash during a join': { counter: 'crash while joining', share: 0.1 },
   'a crash during a leave': { counter: 'crash while leaving', share: 0.03 },
   'a server that never returns': { counter: 'stays down', share: 0.2 },
@@ -44,8 +47,10 @@ export const plan: FaultPlan<Gossip> = {
   },
 }
 
-function injectFaults({ simulation, random, count }: FaultRun<Gossip>): void {
-  const move = nextMove(random, simulation)
+function injectFaults(run: FaultRun<Gossip>): void {
+  const { simulation, random, count } = run
+  const move = (simulation.now === 0 && random.chance(0.3) && newcomer(simulation)) || nextMove(random, simulation)
+  if (move.type === 'join') beforeJoin(run)
   simulation.apply(move)
   if (random.chance(0.5)) return
   simulation.advanceTo(simulation.now + random.int(ms(random.pick([20, 400]))))
@@ -53,6 +58,16 @@ function injectFaults({ simulation, random, count }: FaultRun<Gossip>): void {
   if (fault === null) return
   if (fault.type === 'crash') count(`crash while ${simulation.state(fault.process)?.phase}`)
   simulation.apply(fault)
+}
+
+/** Some newcomers find all their seeds crashed. */
+function beforeJoin({ simulation, random, count }: FaultRun<Gossip>): void {
+  if (simulation.now === 0) count('added at 0')
+  if (simulation.cuts().length > 0) count('added in a cut')
+  if (!random.chance(0.15)) return
+  for (const process of simulation.ids('server').slice(0, simulation.config.seeds))
+    simulation.apply({ type: 'crash', process })
+  count('added without seeds')
 }
 
 function drawSetup(seed: number, random: Random, config: Partial<GossipConfig>): Setup<Gossip> {

@@ -41,4 +41,10 @@ export const since7 = {
   followsJoinRetry: (run: Run) => run.rules >= 7,
   /** A server that is added at 0 s joins like any other. Before, it took itself for a member that all know. */
   joinsUnlessFounder: (run: Run) => run.rules >= 7,
+  /** A new server is refused where members are fixed, and stands on one side of a partition. Before, it bridged the cut. */
+  admitsNewcomers: (run: Run) => run.rules >= 7,
+  /** A starting server gossips that it is alive (memberlist `memberlist.go`, setAlive). Before, only its seeds did. */
+  announcesItself: (run: Run) => run.rules >= 7,
+  /** After a switch to pull, servers ask from the next round on. Before, each waited for its next probe. */
+  pullsAtOnce: (run: Run) => run.rules >= 7,
 }

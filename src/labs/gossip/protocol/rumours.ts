@@ -27,9 +27,11 @@ export function hearRumour(self: ServerState, rumour: string, from: ProcessId, e
   return true
 }
 
+export const mustStartAsking = (self: ServerState, config: GossipConfig): boolean => !self.asking && asks(config)
+
 /** Starts the pull cycle, if the rumour mode pulls and the cycle is not running. */
 export function startAsking(self: ServerState, env: Env<Gossip>): void {
-  if (self.asking || !asks(env.config)) return
+  if (!mustStartAsking(self, env.config)) return
   self.asking = true
   env.setTimer('rumour', untilGossip(self, env.config.rumourInterval, env))
 }

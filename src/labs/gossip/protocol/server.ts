@@ -17,8 +17,8 @@ import { shuffled } from './probe-order.ts'
 import { Queue } from './queue.ts'
 import { FIRST_INCARNATION, type Roster, rosterOf } from './roster.ts'
 import { since3, since7 } from '../legacy/versions.ts'
-import { hearRumour, onFeedback, onRumours, onRumourTick, startAsking, tell } from './rumours.ts'
-import { onGossipTick, piggyback, sendDatagram, sendStream } from './sending.ts'
+import { hearRumour, mustStartAsking, onFeedback, onRumours, onRumourTick, startAsking, tell } from './rumours.ts'
+import { broadcast, onGossipTick, piggyback, sendDatagram, sendStream } from './sending.ts'
 import { stamped, valueProblem } from './stamps.ts'
 import {
   copyState,
@@ -90,6 +90,8 @@ export const server: Process<Gossip> = {
     return action.type === 'probeNow' && self.probe !== null ? 'a probe is under way' : null
   },
 
+  dueOnConfigure: (self, place) => (since7.pullsAtOnce(place) && mustStartAsking(self, place.config) ? 'pull' : null),
+
   prefetch({ place, order, second, bytesBefore }, expires) {
     return place ^ second ^ bytesBefore ^ (expires ? order.size ^ order.key1 : 0)
   },
@@ -157,6 +159,8 @@ function newState(formed: boolean, env: Env<Gossip>): ServerState {
 
 function announceAndJoin(self: ServerState, env: Env<Gossip>): void {
   believe(self, env.self, 'alive', self.incarnation, env)
+  if (since7.announcesItself(env))
+    broadcast(self, { type: 'alive', node: env.self, incarnation: self.incarnation }, env)
   join(self, env)
 }
 
@@ -224,6 +228,8 @@ function onTimer(self: ServerState, timer: Timer, env: Env<Gossip>): void {
       return onLeaveTick(self, env)
     case 'reconnect':
       return onReconnectTick(self, env)
+    case 'pull':
+      return startAsking(self, env)
     case 'rumour':
       return onRumourTick(self, env)
     default:

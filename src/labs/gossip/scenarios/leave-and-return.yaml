@@ -14,4 +14,5 @@ expect:
   - g3 has left and g3 is down
   - { expect: g3 is up and everyone believes g3 is alive, after: 12s }
   - always no violation
-until: 15s
+# Gossip can miss a server. That one learns of the return by its first push/pull, within 60 s.
+until: 61s

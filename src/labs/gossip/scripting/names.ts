@@ -28,6 +28,7 @@ export const timerNames = {
     'leave',
     'reconnect',
     'rumour',
+    'pull',
     'heartbeat',
     'silence SERVER',
     'row SERVER',

@@ -1,8 +1,13 @@
-import { act, type Verb, withServer } from '../../../kit/index.ts'
-import { isLive, phaseOf } from '../view-model/beliefs.ts'
+import { act, joinVerb, type Verb, withServer } from '../../../kit/index.ts'
+import { isLive, phaseOf, seedsIn } from '../view-model/beliefs.ts'
 import type { Gossip } from '../types.ts'
 import { valueProblem } from '../protocol/stamps.ts'
-import { seedsOf } from '../protocol/joining.ts'
+import { whyFixed } from '../protocol/admission.ts'
+
+const join = joinVerb<Gossip>(
+  'A new server starts, and asks its seeds for the member list. During a partition, it is on g1’s side.',
+  'g16',
+)
 
 /** The actions that scenarios can use, such as `{ tell: r1, to: g3 }`. */
 export const verbs: readonly Verb<Gossip>[] = [
@@ -39,6 +44,13 @@ export const verbs: readonly Verb<Gossip>[] = [
     read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'read' })),
   },
   {
+    ...join,
+    read(value, options, world) {
+      const error = whyFixed(world.config)
+      return error === null ? join.read(value, options, world) : { error }
+    },
+  },
+  {
     name: 'leave',
     says: 'A server announces that it leaves, and shuts down once the announcement is sent.',
     example: { leave: 'g3' },
@@ -54,13 +66,7 @@ export const verbs: readonly Verb<Gossip>[] = [
       if (via !== undefined && (via === value || !world.ids('server').includes(via)))
         return { error: `via: expected another server, found “${via}”` }
       if (world.has(value) && world.status(value) === 'down' && phaseOf(world, value) === 'left') {
-        const seeds = seedsOf({
-          self: value,
-          config: world.configOf(value),
-          rules: world.rules,
-          peers: (role) => world.ids(role),
-        })
-        return via === undefined || seeds.includes(via)
+        return via === undefined || seedsIn(world, value).includes(via)
           ? { command: { type: 'restart', process: value } }
           : { error: `via: ${value} has left and shut down, and ${via} is not one of its seeds; restart it first` }
       }

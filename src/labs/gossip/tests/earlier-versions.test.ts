@@ -170,6 +170,26 @@ describe.each([
     expect(simulation.state('g4')?.phase === 'member').toBe(isFixed)
   })
 
+  it(`a new server gossips that it is alive: ${isFixed}`, () => {
+    const simulation = startAt(version)
+    simulation.advanceTo(seconds(1))
+    simulation.apply({ type: 'join', process: { id: 'g4', role: 'server' } })
+    expect(simulation.state('g4')?.news.has({ type: 'alive', node: 'g4', incarnation: 1 })).toBe(isFixed)
+  })
+
+  it(`fixed members refuse a new server: ${isFixed}`, () => {
+    const simulation = startAt(version, { detector: 'ring' })
+    simulation.apply({ type: 'join', process: { id: 'g4', role: 'server' } })
+    expect(simulation.has('g4')).toBe(!isFixed)
+  })
+
+  it(`all ask as soon as pull is switched on: ${isFixed}`, () => {
+    const simulation = startAt(version)
+    simulation.advanceTo(seconds(1))
+    simulation.apply({ type: 'configure', config: { rumourMode: 'pull' } })
+    expect(simulation.ids('server').every((id) => simulation.state(id)?.asking)).toBe(isFixed)
+  })
+
   it(`a server that is added at 0 s is known within a second: ${isFixed}`, () => {
     const simulation = startAt(version)
     simulation.apply({ type: 'join', process: { id: 'g4', role: 'server' } })

@@ -8,6 +8,8 @@ import { verbs } from '../scripting/verbs.ts'
 it.each([
   ['tell', 'r 1!', {}, 'expected a name of 1 to 20 letters, digits or _, found “r 1!”'],
   ['tell', 'r1', { to: 'h3' }, 'to: expected a server, found “h3”'],
+  ['join', 'n4', {}, 'expected a name such as “g16”, found “n4”'],
+  ['join', 'g2', {}, 'there is already a server called g2'],
   ['leave', 'g9', {}, 'expected a server, found “g9”'],
   ['rejoin', 'g1', { via: 'g9' }, 'via: expected another server, found “g9”'],
   ['rejoin', 'g1', { via: 'g1' }, 'via: expected another server, found “g1”'],

@@ -1,4 +1,5 @@
 import { instantAt, type Micros, type ProcessId, type World } from '../../../kit/index.ts'
+import { seedsOf } from '../protocol/joining.ts'
 import type { Standing } from '../protocol/roster.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Gossip } from '../types.ts'
@@ -23,6 +24,9 @@ export const phaseOf = (world: World<Gossip>, id: ProcessId): ServerState['phase
 export function beliefOf(world: World<Gossip>, holder: ProcessId, about: ProcessId): Standing | 'unknown' {
   return world.state(holder)?.members.get(about)?.standing ?? 'unknown'
 }
+
+export const seedsIn = (world: World<Gossip>, self: ProcessId): readonly ProcessId[] =>
+  seedsOf({ self, config: world.configOf(self), rules: world.rules, peers: (role) => world.ids(role) })
 
 /** The letter of a belief in the matrix. */
 const LETTERS: Record<Standing | 'unknown', string> = {

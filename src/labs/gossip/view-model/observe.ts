@@ -10,6 +10,7 @@ import {
   type World,
 } from '../../../kit/index.ts'
 import { boundedRetelling, NO_COST } from '../checks/monitors/dissemination.ts'
+import { joinSharesMembers } from '../checks/monitors/membership.ts'
 import {
   beliefOf,
   countWrong,
@@ -29,6 +30,7 @@ import {
 import { viewFocus } from './focus-view.ts'
 import { chooseInquiry, endOf, isOpen, pickInquiry } from './leads.ts'
 import { lossOf } from './lost-write.ts'
+import { viewNewcomer } from './newcomer.ts'
 import { outlookOf } from './outlook.ts'
 import { viewRecord } from './record.ts'
 import { viewRetries } from './retries.ts'
@@ -73,6 +75,7 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
   return {
     inquiry: picked ?? (inquiry !== null && isInFront(inquiry, rumours[0], leftAt, world.now) ? inquiry : null),
     isPicked: picked !== null,
+    newcomer: picked ? null : viewNewcomer(shownBy(past, joinSharesMembers) ?? null, world),
     sides: viewSides(world),
     answers,
     outlook: latest === undefined ? null : outlookOf(world, latest, isSpreading),

@@ -1,7 +1,6 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
-import { seedsOf } from '../protocol/joining.ts'
 import type { Gossip } from '../types.ts'
-import { beliefOf, isLive } from './beliefs.ts'
+import { beliefOf, isLive, seedsIn } from './beliefs.ts'
 import { isRepeated } from './spread.ts'
 import type { GossipView } from './view-types.ts'
 
@@ -27,6 +26,5 @@ function calls(world: World<Gossip>, from: ProcessId, to: ProcessId): boolean {
   const [state, config] = [world.state(from), world.configOf(from)]
   if (config.pushPullInterval > 0 && beliefOf(world, from, to) === 'alive') return true
   if (config.reconnectInterval > 0 && state?.lost.has(to)) return true
-  const seeds = () => seedsOf({ self: from, config, rules: world.rules, peers: (role) => world.ids(role) })
-  return config.joinRetry > 0 && state?.phase === 'joining' && seeds().includes(to)
+  return config.joinRetry > 0 && state?.phase === 'joining' && seedsIn(world, from).includes(to)
 }

@@ -13,6 +13,8 @@ export interface GossipView {
   viewpoint: ProcessId | null
   /** The failure detection that the stage follows. Null while a rumour or a read is the later matter. */
   inquiry: Inquiry | null
+  /** The server that was added last, until all have known it for a while or a command changes the subject. */
+  newcomer: NewcomerView | null
   /** Two running members that believe each other dead, or have forgotten each other. Null above `MAX_MATRIX` servers. */
   split: readonly [ProcessId, ProcessId] | null
   /** A read of the last few seconds. */
@@ -305,4 +307,21 @@ export interface Call {
   to: ProcessId
   at: Micros
   outcome: 'useful' | 'anti-entropy' | 'repeated' | 'lost' | 'cut' | 'down'
+}
+/** How the latest added server became known. Immutable. */
+export interface JoinTrail {
+  readonly id: ProcessId
+  readonly begunAt: Micros
+  /** When the latest server learned of it. */
+  readonly spreadAt: Micros
+  /** The messages that made it known, and its join requests that were lost. Empty above `MAX_MATRIX` servers. */
+  readonly calls: readonly Call[]
+  /** The server whose member list reached it first. */
+  readonly listed: Pick<Call, 'from' | 'at'> | null
+}
+export interface NewcomerView extends JoinTrail {
+  seeds: readonly ProcessId[]
+  /** The servers that have a row for it, of all others that hold a member list. */
+  knownTo: readonly ProcessId[]
+  of: number
 }

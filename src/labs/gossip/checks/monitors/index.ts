@@ -1,7 +1,7 @@
 import { probedInTime, strongCompleteness, suspicionAfterAsking } from './detection.ts'
 import { boundedRetelling } from './dissemination.ts'
 import { incarnationsNeverGoBack, ownIncarnation } from './incarnations.ts'
-import { accusedRefutes, noStrangers, pushPullOnlySuspects } from './membership.ts'
+import { accusedRefutes, joinSharesMembers, noStrangers, pushPullOnlySuspects } from './membership.ts'
 
 export const monitors = [
   strongCompleteness,
@@ -13,4 +13,5 @@ export const monitors = [
   pushPullOnlySuspects,
   noStrangers,
   boundedRetelling,
+  joinSharesMembers,
 ]

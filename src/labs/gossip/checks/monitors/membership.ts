@@ -2,6 +2,8 @@ import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
 import type { Updates } from '../../protocol/messages.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Gossip } from '../../types.ts'
+import { followJoin } from '../../view-model/newcomer.ts'
+import type { JoinTrail } from '../../view-model/view-types.ts'
 import { changedBy } from './memory.ts'
 
 /** Stateless: inspects the member list after each handler. */
@@ -17,6 +19,28 @@ export const noStrangers = monitor<Gossip, null>({
     const stranger = changed?.self.touched.find((node) => !world.has(node))
     if (changed === null || stranger === undefined) return null
     return { text: `${changed.id} holds ${stranger}, which never existed`, nodes: [changed.id] }
+  },
+})
+
+/** A join is a push/pull, so this covers both the seed and the newcomer. */
+export const joinSharesMembers = monitor<Gossip, { trail: JoinTrail | null }, JoinTrail | null>({
+  name: 'A join shares the members',
+  says: 'After a join or any other push/pull, a server knows every member that its partner lists as alive.',
+  source: 'memberlist memberlist.go, Join; state.go, mergeState',
+  on: ['commanded', 'invoked', 'noted', 'delivered', 'lost'],
+  begin: () => ({ trail: null }),
+  copy: (memory) => ({ ...memory }),
+  shows: ({ trail }) => trail,
+  watch(memory, event, world) {
+    memory.trail = followJoin(memory.trail, event, world)
+    if (event.type !== 'delivered' || event.message.type !== 'PushPull') return null
+    const [{ process: id, from }, self] = [event, world.state(event.process)]
+    if (self === null || !belongs(self)) return null
+    for (const [node, { standing }] of self.members.news(event.message.members)) {
+      if (standing === 'alive' && self.members.get(node) === undefined)
+        return { text: `${id} does not know ${node}, although ${from} has listed it`, nodes: [id, from] }
+    }
+    return null
   },
 })
 

@@ -1,0 +1,53 @@
+import { type Command, type Event, type ProcessId, SECOND, type World } from '../../../kit/index.ts'
+import type { Gossip } from '../types.ts'
+import { beliefOf, holdsBeliefs, MAX_MATRIX, seedsIn } from './beliefs.ts'
+import type { Call, JoinTrail, NewcomerView } from './view-types.ts'
+
+/** These may help a join along. Any other command changes the subject. */
+const REPAIRS = new Set<Command<Gossip>['type']>(['mend', 'restart', 'resume', 'message'])
+
+/** Adds an event to the trail. */
+export function followJoin(trail: JoinTrail | null, event: Event<Gossip>, world: World<Gossip>): JoinTrail | null {
+  if (event.type === 'commanded') {
+    const { command } = event
+    if (command.type === 'join' && !world.has(command.process.id) && world.config.detector === 'swim')
+      return { id: command.process.id, begunAt: event.at, spreadAt: event.at, calls: [], listed: null }
+    const view = REPAIRS.has(command.type) ? viewNewcomer(trail, world) : null
+    return view !== null && view.knownTo.length < view.of ? trail : null
+  }
+  if (trail === null || event.type === 'invoked') return null
+  if (event.type === 'noted' && event.note.type === 'believes' && event.note.node === trail.id)
+    return event.note.before === 'unknown' ? { ...trail, spreadAt: event.at } : trail
+  return event.type === 'delivered' || event.type === 'lost' ? followMessage(trail, event, world) : trail
+}
+
+function followMessage(
+  trail: JoinTrail,
+  event: Extract<Event<Gossip>, { type: 'delivered' | 'lost' }>,
+  world: World<Gossip>,
+): JoinTrail {
+  const { seq, at, process, message } = event
+  const add = (from: ProcessId, to: ProcessId, outcome: Call['outcome']): JoinTrail =>
+    world.ids('server').length > MAX_MATRIX || trail.calls.some((one) => one.to === to && one.outcome === 'useful')
+      ? trail
+      : { ...trail, calls: [...trail.calls.filter((one) => one.to !== to), { seq, at, from, to, outcome }] }
+  const isExchange = process === trail.id && message.type === 'PushPull' && trail.listed === null
+  if (event.type === 'lost')
+    return isExchange ? add(process, event.to, event.why === 'cut' || event.why === 'down' ? event.why : 'lost') : trail
+  if (isExchange) return { ...trail, listed: { from: event.from, at } }
+  return process !== trail.id && world.state(process)?.touched.includes(trail.id)
+    ? add(event.from, process, 'useful')
+    : trail
+}
+
+/** A finished join keeps the stage this long. */
+const STAYS = 5 * SECOND
+
+export function viewNewcomer(trail: JoinTrail | null, world: World<Gossip>): NewcomerView | null {
+  if (trail === null || !world.has(trail.id)) return null
+  const { id } = trail
+  const others = world.ids('server').filter((one) => one !== id && holdsBeliefs(world.state(one)))
+  const knownTo = others.filter((one) => beliefOf(world, one, id) !== 'unknown')
+  if (others.length > 0 && knownTo.length === others.length && world.now - trail.spreadAt > STAYS) return null
+  return { ...trail, seeds: seedsIn(world, id), knownTo, of: others.length }
+}
