@@ -19,7 +19,10 @@ const SPOKEN = { done: 'Done', failed: 'Failed', now: 'Now', coming: 'To come' }
 /** The phases of the user's last action, in one line. Each that has ended leads to its moment. */
 export function Phases({ phases, left }: PhasesProps) {
   const list = useRef<HTMLOListElement>(null)
-  const present = phases.findLastIndex(({ state }) => state !== 'coming')
+  const present = Math.max(
+    0,
+    phases.findLastIndex(({ state }) => state !== 'coming'),
+  )
   const size = useSize(list)
   const fitted = useRef('')
   // Only the browser knows how wide the words are. Measuring forces a layout, so a mere countdown skips it.
@@ -30,9 +33,12 @@ export function Phases({ phases, left }: PhasesProps) {
   })
   return (
     <ol ref={list} className="phases" aria-label="Steps">
-      {phases.map((phase) => (
+      {phases.map((phase, i) => (
         <li key={phase.id} data-state={phase.state} aria-current={phase.state === 'now' ? 'step' : undefined}>
           <Pill phase={phase} left={phase.state === 'now' ? left : 0} />
+          {i === present && phases.length > 1 && (
+            <span className="phase-count" data-count={`step ${i + 1} of ${phases.length}`} />
+          )}
         </li>
       ))}
     </ol>
@@ -67,17 +73,15 @@ function goTo(at: Micros): void {
   actions.seek(at)
 }
 
-/** Shrinks phases to dots until the line fits, beginning with those furthest from the present one. */
+/** If the line is too long, only the present phase stays in view, with its number. A screen reader still has all. */
 function fit(list: HTMLOListElement, present: number): void {
-  const items = [...list.children].map((item, i) => ({ item, distance: Math.abs(i - Math.max(0, present)) }))
-  const isTooLong = () => list.scrollWidth > list.clientWidth
-  const shrink = (item: Element, isDot: boolean) => {
-    item.toggleAttribute('data-dot', isDot)
-    item.querySelector('.phase-words')?.classList.toggle('visually-hidden', isDot)
+  const show = (isTight: boolean) => {
+    list.toggleAttribute('data-tight', isTight)
+    for (const [i, item] of [...list.children].entries()) {
+      const isHidden = item.classList.toggle('visually-hidden', isTight && i !== present)
+      item.querySelector('button')?.toggleAttribute('disabled', isHidden)
+    }
   }
-  list.removeAttribute('data-tight')
-  for (const { item } of items) shrink(item, false)
-  for (const { item, distance } of items.toSorted((a, b) => b.distance - a.distance))
-    if (distance > 0 && isTooLong()) shrink(item, true)
-  list.toggleAttribute('data-tight', isTooLong())
+  show(false)
+  if (list.scrollWidth > list.clientWidth) show(true)
 }
