@@ -74,7 +74,7 @@ test('pasted SQL has its problems beside their lines, and the boxes take turns',
   await expect(
     page.getByRole('img', { name: 'T1: SELECT count(*) FROM doctors WHERE on_call = true. count = 2' }),
   ).toBeVisible()
-  await expect(lab.caption).toContainText('This prevents it by refusing a request: Replay with serializable')
+  await expect(lab.caption).toContainText(/With serializable, a request is refused instead.*Replay with serializable/)
 })
 
 test('an opened SQL file runs again in the same order at another level', async ({ lab, page }) => {

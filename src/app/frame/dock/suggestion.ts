@@ -17,6 +17,8 @@ interface Suggestion {
   advance?: (() => void) | undefined
   /** The end of a story offers the experiment beside its caption. */
   offersExperiment?: boolean
+  /** The replay that prevents the wrong answer on screen. It comes before the lab's suggestions. */
+  cure?: { label: string; title: string; show(): void } | undefined
   /** The labels of free play's suggestions, one per line. */
   toTry?: string | undefined
 }

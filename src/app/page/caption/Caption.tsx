@@ -72,7 +72,11 @@ export const Caption = memo(function Caption({ step }: ComponentProps<typeof fea
               Back to the wrong answer
             </button>
           ) : wrong && !step && mayCure(state) ? (
-            <CureLine key={`${generation} ${wrong.operation} ${wrong.seq}`} answer={wrong} />
+            <CureLine
+              key={`${generation} ${wrong.operation} ${wrong.seq}`}
+              answer={wrong}
+              isSuggested={hasTools && !state.embedded}
+            />
           ) : (
             phases.length > 0 && <Phases phases={phases} left={left} />
           )

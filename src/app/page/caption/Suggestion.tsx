@@ -15,8 +15,11 @@ import { openSearch, useCanSearch } from '../../inspect/search/open-search.ts'
 import { useOnward } from '../../learn/story/use-onward.ts'
 import { hasOwnCuts, toggleCut } from '../../play/time/cut/toggle-cut.ts'
 
+/** `show` stands in for the effect of a control. */
+type Offer = ButtonControl & { show?(): void }
+
 interface SuggestionProps {
-  offers: readonly ButtonControl[]
+  offers: readonly Offer[]
   /** Nothing can help, so it suggests starting again. */
   isHopeless: boolean
   /** It is the way out of a stuck system. */
@@ -24,10 +27,12 @@ interface SuggestionProps {
 }
 
 /** One thing to try, and the other experiments in a menu behind it. */
-export function Suggestion({ offers, isHopeless, isUrgent }: SuggestionProps) {
+export function Suggestion({ offers: own, isHopeless, isUrgent }: SuggestionProps) {
+  const cure = useSuggestion((s) => s.cure)
+  const offers: readonly Offer[] = cure ? [{ id: 'cure', ...cure }, ...own] : own
   // While the pointer is on it, the suggestion stays for as long as it can be done.
   const [held, setHeld] = useState<string | undefined>()
-  const offer = isHopeless ? undefined : (offers.find(({ label }) => label === held) ?? offers[0])
+  const offer = isHopeless && !cure ? undefined : (offers.find(({ label }) => label === held) ?? offers[0])
   const label = offer === undefined ? 'Start again' : spelled(offer.label)
   // The speaker's notes are in another window.
   const toTry = offers.map((one) => spelled(one.label)).join('\n')
@@ -114,7 +119,8 @@ function MoreControls({ without }: { without: readonly ButtonControl[] }) {
 }
 
 /** The result of a command shows only while time passes. */
-function press(button: ButtonControl): void {
+function press(button: Offer): void {
+  if (button.show) return button.show()
   perform(button)
   if (button.commands !== undefined) actions.play()
 }
