@@ -27,8 +27,12 @@ export function LabMenu({ open, onClose, isComparison = false }: LabMenuProps) {
   const [showsScenarios, setShowsScenarios] = useState(false)
   if (showsScenarios) return <ScenarioMenu lab={open} onClose={onClose} />
   const close = () => onClose('chosen')
+  const parts = labsByPart()
+  // A phone has no tabs, so the main labs come first.
+  const first = parts.slice(0, innerWidth <= 640 ? 1 : 0)
   return (
     <Menu label="Labs" className="lab-menu" onClose={onClose}>
+      {first.length > 0 && <Chapters parts={first} open={open} onChoose={close} />}
       {!isComparison && (
         <div className="lab-menu-top">
           {open !== '' && (
@@ -52,19 +56,25 @@ export function LabMenu({ open, onClose, isComparison = false }: LabMenuProps) {
           </div>
         </div>
       )}
-      <div className="lab-menu-chapters">
-        <BeforeChoice value={close}>
-          {labsByPart().map(({ title, labs }) => (
-            <div key={title} role="group" aria-label={title}>
-              <div className="menu-title">{title}</div>
-              {labs.map((lab) => (
-                <LabCard key={lab.id} lab={lab} isOpen={lab.id === open} />
-              ))}
-            </div>
-          ))}
-        </BeforeChoice>
-      </div>
+      <Chapters parts={parts.slice(first.length)} open={open} onChoose={close} />
     </Menu>
+  )
+}
+
+function Chapters({ parts, open, onChoose }: { parts: ReturnType<typeof labsByPart>; open: string; onChoose(): void }) {
+  return (
+    <div className="lab-menu-chapters">
+      <BeforeChoice value={onChoose}>
+        {parts.map(({ title, labs }) => (
+          <div key={title} role="group" aria-label={title}>
+            <div className="menu-title">{title}</div>
+            {labs.map((lab) => (
+              <LabCard key={lab.id} lab={lab} isOpen={lab.id === open} />
+            ))}
+          </div>
+        ))}
+      </BeforeChoice>
+    </div>
   )
 }
 

@@ -15,17 +15,26 @@ import { StartButton } from '../../play/start/StartButton.tsx'
 import { isExperiment } from '../../core/mode.ts'
 import './top-bar.css'
 
+const ABOUT_STORY = 'A short guided story of this topic'
+
 /** The header. A first visit has only the labs, Course, Present and More. */
 export const TopBar = memo(function TopBar() {
   const welcome = useStore((s) => s.welcome)
   const hasLab = useStore((s) => !s.welcome && s.mode.type !== 'comparison')
   const hasQuestion = useStore((s) => isLessonNarrating(s) && Boolean(s.cameFrom))
+  // A later visit opens Raft without the welcome, in a run that is neither story nor experiment.
+  const isLanding = useStore((s) => s.mode.type === 'free' && s.detour === null && s.lab?.engine.id === 'raft')
   return (
     <header className="top-bar" lang="en" data-question={hasQuestion || undefined}>
       <h1 className="brand">Netsplit</h1>
       <LabPicker />
       <AssignmentButton />
       {hasLab && <ExperimentButton />}
+      {hasLab && isLanding && (
+        <button type="button" className="button quiet top-experiment top-story" title={ABOUT_STORY} onClick={storyHere}>
+          Story
+        </button>
+      )}
       {hasLab && <StartButton />}
       <DialogButton
         dialog="course"
@@ -59,7 +68,7 @@ function ExperimentButton() {
       type="button"
       className="button quiet top-experiment"
       data-repeated={isRepeated || undefined}
-      title={isCurrent ? 'A short guided story of this topic' : 'A free run of this topic, with things to try'}
+      title={isCurrent ? ABOUT_STORY : 'A free run of this topic, with things to try'}
       onClick={isCurrent ? storyHere : experimentHere}
     >
       <Icon name={isCurrent ? 'book' : 'flask'} size={18} />

@@ -5,7 +5,7 @@ import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { useCourse } from '../../frame/catalogue/use-course.ts'
 import { labIds } from '../../core/open/catalogue.ts'
-import { openExperiment } from '../../core/open/open-actions.ts'
+import { openExperiment, openStory } from '../../core/open/open-actions.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
@@ -59,6 +59,9 @@ export function Welcome() {
           onClick={act}
         >
           {label}
+        </Tool>
+        <Tool className="button quiet" title="Raft, one step at a time" onClick={() => openStory('raft')}>
+          Story ›
         </Tool>
         <Tool className="button quiet" onClick={() => (phase === 'before' ? openExperiment('raft') : carryOn(null))}>
           Experiment ›
