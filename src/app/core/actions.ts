@@ -126,12 +126,15 @@ export const actions: PageActions = {
 function send(commands: readonly Command<LabTypes>[], skipped?: 'challenge'): void {
   const [[first, ...also], moment] = [commands, displayedMoment()]
   if (moment === null || first === undefined) return
+  // A program's command leaves the clock alone.
+  const leavesLink = skipped === undefined && autoplay.linkedRun === get().generation
+  if (leavesLink) hush('plain')
   const taker = takerOf(commands, skipped)
   if (taker === 'challenge') return
   if (taker === undefined) client.command(first, moment, also)
   // A presentation starts paused, and a request gets its answer only while time passes.
   const isAsked = first.type === 'invoke' && get().presenting !== null
-  if (waitsAt === moment.steps || isAsked || autoplay.isHeldBack) actions.play()
+  if (waitsAt === moment.steps || isAsked || leavesLink || autoplay.isHeldBack) actions.play()
   waitsAt = null
 }
 

@@ -1,14 +1,18 @@
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { actions } from '../core/actions.ts'
 import type { Tone } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { useMark } from '../../ui/use-mark.ts'
 import './notice.css'
 
 /** Long enough to read a sentence twice. Errors stay until dismissed. */
 const LASTS_MS = 8000
 
-/** Shows non-blocking notices. */
+/** A notice with more characters does not fit the caption's second line. */
+const BRIEF = 90
+
+/** Shows non-blocking notices, never over the stage. */
 export function Notice() {
   const { plain, bad } = useStore((s) => s.notices)
   // Dismiss plain notices after a delay.
@@ -17,12 +21,30 @@ export function Notice() {
     const timer = setTimeout(() => actions.hush('plain'), LASTS_MS)
     return () => clearTimeout(timer)
   }, [plain])
+  const place = useRef<HTMLDivElement>(null)
+  const seesCaption = useStore((s) => s.dialog === null && !s.embedded)
+  useMark(place, 'data-brief-notice', seesCaption && bad === null && plain !== null && plain.length <= BRIEF)
+  const isShown = (plain ?? bad) !== null
+  useLayoutEffect(() => (isShown && place.current ? makeRoom(place.current) : undefined), [isShown])
   return (
-    <div className="notice-place">
+    <div ref={place} className="notice-place">
       <div role="status">{plain !== null && <Words text={plain} tone="plain" />}</div>
       <div role="alert">{bad !== null && <Words text={bad} tone="bad" />}</div>
     </div>
   )
+}
+
+/** The stage begins below notices that float at the top. Returns a function that takes the room back. */
+function makeRoom(place: HTMLElement): () => void {
+  const { style } = place.parentElement as HTMLElement
+  const measure = () =>
+    style.setProperty('--notice-room', `${getComputedStyle(place).position === 'fixed' ? place.offsetHeight : 0}px`)
+  const observer = new ResizeObserver(measure)
+  observer.observe(place)
+  return () => {
+    observer.disconnect()
+    style.removeProperty('--notice-room')
+  }
 }
 
 function Words({ text, tone }: { text: string; tone: Tone }) {

@@ -18,13 +18,17 @@ import { withBeats } from './with-beats.ts'
 import type { Cluster } from '../address/place.ts'
 import { EXPERIMENT, FREE, guided } from '../mode.ts'
 import { sayAndOffer } from '../notices.ts'
+import { isFrozen } from '../frozen.ts'
 import { features } from '../features.ts'
-import { mayAutoplay } from '../time/autoplay.ts'
+import { autoplay, mayAutoplay } from '../time/autoplay.ts'
 import { willOpen } from './pending.ts'
 
 /** Opens the run in a URL fragment and reports any problems. Returns true if at least the lab opened. */
 export async function openLink(fragment: string): Promise<boolean> {
-  return await openRunOrLab(await readLink(engineLoaders, fragment, findScenario))
+  const isOpen = await openRunOrLab(await readLink(engineLoaders, fragment, findScenario))
+  const state = useStore.getState()
+  if (isOpen && !autoplay.isOff && !state.embedded && !isFrozen(state)) autoplay.linkedRun = state.generation
+  return isOpen
 }
 
 /** Opens a run, or else its lab with a notice that says why. Returns true if either opened. */

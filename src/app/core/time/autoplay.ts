@@ -3,6 +3,8 @@ export const autoplay = {
   isHeldBack: false,
   /** An address with `paused` is being opened. */
   isOff: false,
+  /** The number of the run that a link has opened. It is paused only to show the shared moment, so an action plays on. */
+  linkedRun: -1,
 }
 
 export const isMotionReduced = (): boolean =>
