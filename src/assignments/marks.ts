@@ -1,3 +1,4 @@
+import { csvText } from '../files/csv.ts'
 import type { Seeds } from '../files/exercise/exercise.ts'
 import type { Check } from './job.ts'
 import type { Skipped } from './students.ts'
@@ -137,21 +138,5 @@ export function marksCsv({ seeds, tasks, students }: Marks): string {
     row.saved,
     earlierText(row),
   ])
-  return `\uFEFF${[head, ...rows].map((row) => `${row.map(csvCell).join(',')}\r\n`).join('')}`
-}
-
-/** Excel keeps 32,767 characters of a cell. */
-const MAX_CELL = 30_000
-
-/**
- * An apostrophe keeps a spreadsheet from taking text for a formula. It also follows a semicolon, at which Excel splits
- * cells in many countries.
- */
-function csvCell(value: string | number | null): string {
-  if (typeof value !== 'string') return String(value ?? '')
-  const text = value
-    .slice(0, MAX_CELL)
-    .replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ')
-    .replaceAll(/(^|;)(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'")
-  return `"${text.replaceAll('"', '""')}"`
+  return `\uFEFF${csvText([head, ...rows])}`
 }

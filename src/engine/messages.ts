@@ -31,7 +31,8 @@ import type { StudyProgress } from '../contract/definition/study.ts'
 import type { WorldView } from '../contract/narration/world-view.ts'
 import type { CompareJob, ComparedSide } from './compare/compare-job.ts'
 import type { CureJob, CureResult, FoundCure } from './cure/cure-job.ts'
-import type { SurveyFigure, SurveyJob, SurveyRow } from './metrics/survey-job.ts'
+import type { SurveyJob } from '../contract/survey/plan.ts'
+import type { Dot } from '../contract/survey/survey.ts'
 import type { SearchJob, SearchNews } from './search/search-job.ts'
 
 /**
@@ -215,7 +216,7 @@ export type FromEngine =
   | Chronicle
   /** The current run. Sent after opening, forking or a scripted command. */
   | { type: 'run'; run: number; value: AnyRun; fired: readonly Fired[]; tree: Tree }
-  | { type: 'surveyed'; run: number; figures: readonly SurveyFigure[]; rows: readonly SurveyRow[] }
+  | { type: 'surveyed'; run: number; dots: readonly Dot[] }
   | { type: 'progress'; run: number; at: Micros; target: Micros }
   | { type: 'studying'; run: number; progress: StudyProgress }
   /** A study's result, or why its request is invalid. */
@@ -338,7 +339,4 @@ export type {
   Script,
   SearchJob,
   SearchNews,
-  SurveyFigure,
-  SurveyJob,
-  SurveyRow,
 }

@@ -78,7 +78,6 @@ export const actions: PageActions = {
   toStep: (step) => willOpen(lesson().then(({ openStep }) => openStep(step))),
   startAfresh: (setup) => willOpen(afresh().then((begin) => begin.startAfresh(setup))),
   beginWith: (change, control) => willOpen(afresh().then((begin) => begin.beginWith(change, control))),
-  openSeed: (job, seed) => willOpen(afresh().then((begin) => begin.openSeed(job, seed))),
   select: (selected) => update({ selected }),
   openMenu: (process, at) => update({ menu: { process, ...at }, selected: process }),
   openServer(server) {

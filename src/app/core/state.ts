@@ -11,7 +11,6 @@ import type {
   JumpKind,
   Script,
   EventLine,
-  SurveyJob,
   Tree,
 } from '../../engine/messages.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -244,8 +243,6 @@ export interface PageActions {
   startAfresh(setup: Setup<LabTypes>): void
   /** Restarts with the current settings and this change. `control` is the id of the control that asks for it. */
   beginWith(change: NewRun, control?: string): void
-  /** Shows one of the runs of a survey on the stage, from its start. */
-  openSeed(job: SurveyJob, seed: number): void
   select(id: ProcessId | null): void
   openMenu(process: ProcessId, at: { x: number; y: number }): void
   closeMenu(): void

@@ -26,6 +26,7 @@ import type { ScriptReader } from './script-reader.ts'
 import type { SearchModel } from '../run/search-model.ts'
 import type { StartModel } from '../start/start-model.ts'
 import type { Study } from './study.ts'
+import type { Survey } from '../survey/survey.ts'
 import type { Named } from '../narration/namer.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import type { Transit, Wire } from '../../wire/wire.ts'
@@ -142,6 +143,8 @@ interface Analyses<T extends LabTypes> {
   readonly metrics?: readonly Metric<T>[]
   /** Calculations outside the run, by name. Loaded on demand. */
   readonly studies?: Readonly<Record<string, () => Promise<Study>>>
+  /** The questions that many runs answer. Loaded on demand. */
+  surveys?(): Promise<readonly Survey<T>[]>
   /** Hints for hunts. Loaded when a hunt starts. */
   readonly hunt?: () => Promise<HuntHints<T>>
   /** Allows a search of every order. Loaded when one starts. */

@@ -9,7 +9,8 @@ import { namerOf } from '../../contract/narration/namer.ts'
 import type { Place } from '../../contract/run/moment.ts'
 import { pageRecorders, recorders } from '../timeline/recorders.ts'
 import type { RunPast } from '../timeline/past.ts'
-import { measured, surveyFigures } from '../metrics/survey.ts'
+import { runMetrics } from '../../contract/survey/run-metrics.ts'
+import { measured } from '../metrics/measured.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import type { CompareJob, ComparedSide } from './compare-job.ts'
 import { Divergence, type Parting } from './divergence.ts'
@@ -102,7 +103,7 @@ export class Comparer {
     const answered = this.#sides.map(({ chronicle }) => chronicle.answered)
     return [
       { label: 'Operations answered', unit: 'count', values: answered as [number, number] },
-      ...surveyFigures(this.#lab).map(({ label, unit }, i) => ({
+      ...runMetrics(this.#lab).map(({ label, unit }, i) => ({
         label,
         unit,
         values: [a[i] ?? null, b[i] ?? null] as const,

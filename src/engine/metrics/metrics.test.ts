@@ -7,7 +7,7 @@ import type { LabTypes, World } from '../../kernel/types.ts'
 import { defaultSetup, freshRun } from '../../contract/definition/setup.ts'
 import { MetricsRecorder } from './metrics-recorder.ts'
 import { binLength, quantiles, viewMetrics } from './metrics-view.ts'
-import { surveyFigures, surveySeed } from './survey.ts'
+import { surveyPlayer } from '../survey/play.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 
@@ -131,28 +131,27 @@ describe('what is measured of a run', () => {
   })
 })
 
-describe('a survey of seeds', () => {
-  const job = { lab: 'raft', setup, commands: [], script: [], until: 3 * SECOND }
+describe('a survey of a metric', () => {
+  const run = freshRun<LabTypes>(raft, setup)
+  async function values(metric: string, seeds: number[], commands = run.commands) {
+    const measure = { metric, script: [], until: 3 * SECOND }
+    const play = await surveyPlayer(raft, { run: { ...run, commands }, measure })
+    return seeds.map((seed) => play(seed).value)
+  }
 
-  it('gives each seed the figures that its run has on the stage', () => {
-    const { values } = surveySeed(raft, job, 5)
-    const names = surveyFigures(raft).map(({ name }) => name)
-    expect(values).toHaveLength(names.length)
+  it('gives each seed the figures that its run has on the stage', async () => {
     const timeline = begin()
     timeline.seek(3 * SECOND)
     const { latency, spans } = timeline.metrics()
-    expect(values[names.indexOf('latency-p95')]).toBe(latency.all?.p95)
-    expect(values[names.indexOf('without-leader')]).toBe(spans[0]?.total)
-    expect(values[names.indexOf('broken')]).toBe(0)
+    expect(await values('latency-p95', [5])).toEqual([Number(latency.all?.p95) / 1000])
+    expect(await values('without-leader', [5])).toEqual([Number(spans[0]?.total) / 1000])
+    expect(await values('broken', [5])).toEqual([0])
   })
 
-  it('does in every run what the user did, and differs between seeds', () => {
-    const crash = { at: SECOND, command: { type: 'crash', process: 'n1' } as const }
-    const place = surveyFigures(raft).findIndex(({ name }) => name === 'without-leader')
-    const rows = [1, 2, 3, 4, 5, 6].map((seed) => surveySeed(raft, { ...job, commands: [crash] }, seed))
-    expect(new Set(rows.map(({ values }) => values[place])).size).toBeGreaterThan(3)
-    expect(rows.map(({ values }) => values.join())).not.toEqual(
-      [1, 2, 3, 4, 5, 6].map((seed) => surveySeed(raft, job, seed).values.join()),
-    )
+  it('does in every run what the user did, and differs between seeds', async () => {
+    const seeds = [1, 2, 3, 4, 5, 6]
+    const crashed = await values('without-leader', seeds, [{ at: SECOND, command: { type: 'crash', process: 'n1' } }])
+    expect(new Set(crashed).size).toBeGreaterThan(3)
+    expect(crashed).not.toEqual(await values('without-leader', seeds))
   })
 })

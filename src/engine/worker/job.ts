@@ -1,4 +1,5 @@
 import type { AnyLab, LabLoaders } from '../../contract/definition/definition.ts'
+import type { Dot } from '../../contract/survey/survey.ts'
 import { must } from '../../base/assert.ts'
 import type { Comparer } from '../compare/comparer.ts'
 import type { FromEngine, ToEngine } from '../messages.ts'
@@ -58,14 +59,14 @@ async function surveyJob(
   labs: LabLoaders,
   post: Post,
 ): Promise<Job> {
-  const [lab, survey] = await Promise.all([loadLab(labs, job.lab), import('../metrics/survey.ts')])
-  const figures = survey.surveyFigures(lab)
+  const [lab, { surveyPlayer }] = await Promise.all([loadLab(labs, job.run.lab), import('../survey/play.ts')])
+  const play = await surveyPlayer(lab, job)
+  const dots: Dot[] = []
   let next = from
   return {
     goOn() {
-      const row = survey.surveySeed(lab, job, next)
-      post({ type: 'surveyed', run, figures, rows: [row] })
-      next++
+      dots.push(play(next++))
+      if (next >= to) post({ type: 'surveyed', run, dots })
       return next >= to
     },
   }

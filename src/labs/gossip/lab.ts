@@ -86,6 +86,7 @@ export const lab: Lab<Gossip> = {
   story,
   arrival,
   routineText,
+  surveys: async () => (await import('./surveys/index.ts')).surveys,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   explain: async () => (await import('./narration/explain.ts')).explainer,

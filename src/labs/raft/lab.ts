@@ -136,6 +136,7 @@ export const lab: Lab<Raft> = {
     },
   },
   search: async () => (await import('./checks/search.ts')).model,
+  surveys: async () => [(await import('./surveys/failover.ts')).failover],
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   cures: async () => (await import('./checks/cures.ts')).cures,

@@ -103,6 +103,7 @@ const common: CommonParts<Ring> = {
   },
   nameOf: clientName,
   actionText,
+  surveys: async () => (await import('./surveys/index.ts')).surveys,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   cures: async () => (await import('./checks/cures.ts')).cures,

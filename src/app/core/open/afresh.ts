@@ -89,12 +89,3 @@ export async function beginWith(...[change, control]: Parameters<PageActions['be
   if (change.paused) update({ playing: false })
   offerUndo(left)
 }
-
-/** Opens one run of a survey. */
-export const openSeed: PageActions['openSeed'] = ({ lab, setup, commands, script }, seed) => {
-  const engine = get().lab?.engine
-  if (engine === undefined || engine.id !== lab) return
-  update({ selected: null, menu: null, playing: true })
-  const run = { ...freshRun<LabTypes>(engine, { ...setup, seed }), commands }
-  client.open(run, script, client.expectations, script.length > 0 ? 0 : engine.defaults.opensAt)
-}

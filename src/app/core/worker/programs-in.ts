@@ -5,12 +5,11 @@ export function programsIn(message: ToEngine): readonly string[] | null {
   switch (message.type) {
     case 'open':
       return sourcesIn(message.value.setup.config)
-    case 'survey':
-      return sourcesIn(message.job.setup.config)
     case 'compare':
       return sourcesIn(...message.job.sides.map(({ value }) => value.setup.config))
     case 'cure':
     case 'search':
+    case 'survey':
       return sourcesIn(message.job.run.setup.config)
     case 'test':
       return sourcesIn(message)

@@ -39,6 +39,8 @@ export interface RingConfig {
   /** Tokens of each server. */
   tokens: number
   hash: HashName
+  /** Hashed with each token's name, so another number gives another ring. 0 hashes the name alone. */
+  placementSeed: number
   /** Servers are spread over this many racks, in turn; 0 for none. */
   racks: number
   /** Versions that are concurrent are kept side by side, or the last write wins by its timestamp. */
@@ -121,6 +123,7 @@ export const DEFAULT_CONFIG: RingConfig = {
   w: 2,
   tokens: 8,
   hash: 'murmur3',
+  placementSeed: 0,
   racks: 0,
   versions: 'siblings',
   sloppyQuorum: true,

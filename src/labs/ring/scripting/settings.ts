@@ -156,6 +156,15 @@ export const SETTINGS: readonly Setting<Ring>[] = [
     applies: hasReplicas,
   },
   {
+    key: 'placementSeed',
+    label: 'Placement seed',
+    says: 'It is hashed with each server’s name, so another number puts the servers at other positions. 0: the name alone.',
+    source: 'this lab',
+    kind: count(0, 4_294_967_295),
+    live: false,
+    applies: isRing,
+  },
+  {
     key: 'racks',
     label: 'Racks',
     says: 'Servers are dealt to this many racks, and copies go to different ones; 0 for none.',

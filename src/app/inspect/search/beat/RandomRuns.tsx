@@ -2,7 +2,8 @@ import { range } from 'd3'
 import { useEffect, useState } from 'react'
 import { NUMBERS } from '../../../../ui/numbers.ts'
 import type { Size } from '../../../../ui/use-size.ts'
-import { cancelSurvey, startSurvey, useSurvey } from '../../../core/worker/survey-controller.ts'
+import { withoutScripted } from '../../../../contract/survey/plan.ts'
+import { NOT_STARTED, runSurvey } from '../../../core/worker/survey-pool.ts'
 import { useReportDrawn } from '../../../frame/tools/search-picture.ts'
 import { Drawing } from '../../../frame/tools/Drawing.tsx'
 import { useStore } from '../../../core/store.ts'
@@ -12,17 +13,15 @@ const RUNS = 1_000
 
 /** The lesson's run with the seeds 1 to 1,000: a dot for each, and a cross if it broke a rule. */
 export function RandomRuns() {
-  // The survey before this one says nothing about this beat.
-  const [earlier] = useState(useSurvey((s) => s.survey))
+  const [{ dots, isBusy }, setProgress] = useState(NOT_STARTED)
   useEffect(() => {
-    startSurvey(RUNS, useStore.getState().scenario?.until ?? 0)
-    return cancelSurvey
+    const { run, script, scenario } = useStore.getState()
+    if (run === null) return
+    const measure = { metric: 'broken', script, until: scenario?.until ?? 0 }
+    return runSurvey([{ run: withoutScripted(run), measure }], { first: 1, last: RUNS }, setProgress)
   }, [])
-  const survey = useSurvey((s) => (s.survey === earlier ? null : s.survey))
-  const isBusy = survey === null || survey.state === 'running'
   useReportDrawn(!isBusy)
-  const column = survey?.figures.findIndex(({ name }) => name === 'broken') ?? -1
-  const broke = survey?.rows.map(({ values }) => (values[column] ?? 0) > 0) ?? []
+  const broke = dots.flat().map(({ value }) => value !== 0)
   const failed = broke.filter(Boolean).length
   return (
     <div className="search-picture" aria-busy={isBusy}>

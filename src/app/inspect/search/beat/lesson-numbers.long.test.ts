@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { must } from '../../../../base/assert.ts'
 import { labsOnDisk } from '../../../../cli/loaders.ts'
 import type { SearchNews } from '../../../../engine/messages.ts'
-import { surveySeed } from '../../../../engine/metrics/survey.ts'
+import { surveyPlayer } from '../../../../engine/survey/play.ts'
 import { searchInSlices } from '../../../../engine/search/searching.ts'
 import { Timeline } from '../../../../engine/timeline/timeline.ts'
 import { readScenarioFile } from '../../../../files/scenario/scenario-file.ts'
@@ -38,10 +38,10 @@ async function pictureOf(index: number, words?: string) {
   return last
 }
 
-test('a thousand random runs miss the bug', { timeout: 60_000 }, () => {
+test('a thousand random runs miss the bug', { timeout: 60_000 }, async () => {
   const { run, script, until } = scenario
-  const job = { lab: lab.id, setup: run.setup, commands: [], script, until }
-  const broken = Array.from({ length: 1_000 }, (_, i) => surveySeed(lab, job, i + 1).values.at(-1))
+  const play = await surveyPlayer(lab, { run, measure: { metric: 'broken', script, until } })
+  const broken = Array.from({ length: 1_000 }, (_, i) => play(i + 1).value)
   expect(new Set(broken)).toEqual(new Set([0]))
 })
 

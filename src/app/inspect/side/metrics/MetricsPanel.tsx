@@ -2,12 +2,11 @@ import { actions } from '../../../core/actions.ts'
 import { LatencySection } from './LatencySection.tsx'
 import { SampleSection } from './SampleSection.tsx'
 import { SpanSection } from './SpanSection.tsx'
-import { SurveySection } from './SurveySection.tsx'
 import { TrafficSection } from './TrafficSection.tsx'
 import { useMetrics } from './use-metrics.ts'
 import './metrics.css'
 
-/** Metrics of the current run, and of the same setup under other seeds. */
+/** Metrics of the current run. */
 export function MetricsPanel() {
   const metrics = useMetrics()
   return (
@@ -24,7 +23,6 @@ export function MetricsPanel() {
           <TrafficSection metrics={metrics} />
         </>
       )}
-      <SurveySection />
       <section className="metric">
         <button type="button" className="button" onClick={() => actions.openDialog('calculators')}>
           Calculators…

@@ -1,5 +1,5 @@
 import { MS, SECOND, type Micros } from '../../../../base/units.ts'
-import type { SurveyFigure } from '../../../../engine/messages.ts'
+import type { RunMetric } from '../../../../contract/survey/run-metrics.ts'
 
 /** `8.4 ms`, `212 ms`, `1.25 s`: three digits are as many as one can compare at a glance. */
 export function duration(t: Micros): string {
@@ -24,7 +24,7 @@ export function threeDigits(x: number): string {
 }
 
 /** A figure's value with its unit. */
-export function valueText(value: number, unit: SurveyFigure['unit']): string {
+export function valueText(value: number, unit: RunMetric['unit']): string {
   switch (unit) {
     case 'duration':
       return duration(value)

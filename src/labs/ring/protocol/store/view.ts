@@ -83,13 +83,15 @@ const digests = new WeakMap<RingView, number>()
 interface TokenRules {
   tokens: number
   hash: HashName
+  placementSeed?: number
   start?: string
 }
 
 /** A server's first tokens: the given ones, or hashes of its name and each token's index. */
 export function tokensFor(id: ProcessId, rules: TokenRules): number[] {
   const [by, start] = [hashFunctions[rules.hash], givenRing(rules)]
-  const hashed = Array.from({ length: rules.tokens }, (_, i) => position(by, `${id}-${i}`)).toSorted((a, b) => a - b)
+  const name = rules.placementSeed ? `${rules.placementSeed}/${id}` : id
+  const hashed = Array.from({ length: rules.tokens }, (_, i) => position(by, `${name}-${i}`)).toSorted((a, b) => a - b)
   return start === null ? hashed : givenTokens(start, id, hashed)
 }
 
@@ -100,7 +102,7 @@ export function ringOf(
   rack: (index: number) => string | null = () => null,
 ): RingView {
   const racks = servers.map((_, i) => rack(i))
-  const key = `${rules.hash} ${rules.tokens} ${rules.start} ${servers.join(' ')} ${racks.join()}`
+  const key = `${rules.hash} ${rules.tokens} ${rules.placementSeed} ${rules.start} ${servers.join(' ')} ${racks.join()}`
   if (lastRing.key !== key) {
     const members = servers.map((id, i): [ProcessId, Member] => [
       id,

@@ -1,0 +1,189 @@
+import { fail, ok, type Result } from '../../base/result.ts'
+import { formatDuration, type Micros, SECOND } from '../../base/units.ts'
+import { same } from '../../check/plain.ts'
+import { isPreparation, type Run } from '../../kernel/run.ts'
+import type { LabTypes, Setup } from '../../kernel/types.ts'
+import type { AnyLab } from '../definition/definition.ts'
+import { serverCount, withConfig } from '../definition/setup.ts'
+import { whyUnused } from '../definition/unused-settings.ts'
+import type { Script } from '../script/script.ts'
+import { keptStartProblem, loadStart } from '../start/read-start.ts'
+import { startText } from '../start/start-of.ts'
+import { REPORTED, runMetrics } from './run-metrics.ts'
+import { settingText, variableSettings, withSettings } from './settings.ts'
+import type { Question, SurveySettings } from './survey.ts'
+
+export const MAX_ROWS = 8
+const MAX_SEEDS = 100_000
+const LAST_SEED = 4_294_967_295
+/** The sum of the servers of all runs. A run with a metric counts once for each `WORK_TIME` of its length. */
+const MAX_WORK = 2_000_000
+const WORK_TIME = 10 * SECOND
+
+/** Both ends count. */
+export interface SeedRange {
+  first: number
+  last: number
+}
+
+/** The runs of one row, as plain data. */
+export interface SurveyJob {
+  run: Run<LabTypes>
+  /** One of the lab's surveys, or a metric of the run with its commands and this script. */
+  measure: { survey: string } | { metric: string; script: Script; until: Micros }
+}
+
+export interface SurveyRequest extends SurveyJob {
+  /** Changes to all rows. */
+  settings?: SurveySettings
+  /** The changes of each row. `[{}]` is one row without a change. */
+  rows: readonly SurveySettings[]
+  seeds: SeedRange
+}
+
+export interface PlannedRow {
+  name: string
+  settings: SurveySettings
+  job: SurveyJob
+}
+
+/** A request that has been checked. */
+export interface SurveyPlan {
+  question: Question
+  /** What each run does. */
+  does: string
+  /** Names the settings that were changed for all rows. Empty if none was. */
+  changes: string
+  rows: readonly PlannedRow[]
+  seeds: SeedRange
+}
+
+/** Drops the commands that a script gave, because it gives them again under each seed. */
+export const withoutScripted = (run: Run<LabTypes>): Run<LabTypes> => ({
+  ...run,
+  commands: run.commands.filter((one) => one.scripted !== true || isPreparation(one)),
+})
+
+/** The setup of one run of a row. */
+export const seeded = (setup: Setup<LabTypes>, seed: number, { seedSetting }: Question): Setup<LabTypes> => ({
+  ...setup,
+  seed,
+  ...(seedSetting !== undefined && { config: { ...setup.config, [seedSetting]: seed } }),
+})
+
+/** Checks a request, and runs nothing. An error names the field and the fix. */
+export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<Result<SurveyPlan>> {
+  const { run, measure, seeds, settings: common = {} } = request
+  const asked = await questionOf(lab, measure)
+  if (!asked.ok) return asked
+  const question = asked.value
+  if (request.rows.length < 1 || request.rows.length > MAX_ROWS)
+    return fail(`rows: expected 1 to ${MAX_ROWS} values to compare, found ${request.rows.length}`)
+  const start = 'survey' in measure ? healthy(lab, run.setup) : run.setup
+  if (startText(start.config) !== '') await loadStart(lab)
+  const needed = { ...question.fixed, ...question.needs?.(start), ...common }
+  const rows: PlannedRow[] = []
+  for (const settings of request.rows) {
+    const read = withSettings(lab, start, { ...needed, ...settings })
+    if (!read.ok) return read
+    const setup = read.value
+    const problem = rowProblem(lab, question, setup, Object.keys({ ...common, ...settings }))
+    if (problem !== null) return fail(problem)
+    const commands = 'survey' in measure ? [] : run.commands
+    rows.push({
+      name: nameOf(lab, question, setup, settings),
+      settings,
+      job: { run: { ...run, setup, commands }, measure },
+    })
+  }
+  const problem = workProblem(rows, seeds)
+  if (problem !== null) return fail(problem)
+  const changed = Object.entries(needed)
+    .filter(([key, text]) => text !== settingText(lab, start, key) && !rows.every((row) => key in row.settings))
+    .map(([key, text]) => (!(key in common) && question.phrases?.[key]) || phraseOf(lab, key, text))
+  if (!same(start.config, run.setup.config)) changed.push('no mistakes or given state')
+  if (run.setup.workload && !start.workload) changed.push('no workload')
+  const changes = changed.length === 0 ? '' : `Changed for these runs: ${[...new Set(changed)].join('; ')}.`
+  return ok({ question, does: `In each run, ${question.does}.`, changes, rows, seeds })
+}
+
+export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Promise<Result<Question>> {
+  if ('survey' in measure) {
+    const surveys = (await lab.surveys?.()) ?? []
+    const survey = surveys.find(({ id }) => id === measure.survey)
+    const names =
+      surveys.map(({ id }) => `${lab.id}/${id}`).join(' or ') || `a metric, because ${lab.id} has no surveys`
+    return survey ? ok(survey) : fail(`survey: expected ${names}, found “${lab.id}/${measure.survey.slice(0, 60)}”`)
+  }
+  const metric = runMetrics(lab).find(({ name }) => name === measure.metric)
+  const names = runMetrics(lab).map(({ name }) => name)
+  if (metric === undefined)
+    return fail(`metric: expected one of ${names.join(', ')}, found “${measure.metric.slice(0, 60)}”`)
+  if (!(measure.until > 0)) return fail('until: expected a time above 0, as in “10s”')
+  const script = measure.script.length > 0 ? 'the script plays again, and ' : ''
+  return ok({
+    id: metric.name,
+    title: metric.label,
+    does: `${script}your commands are repeated literally: same servers, same times. It lasts ${formatDuration(measure.until)}`,
+    axis: metric.label,
+    unit: REPORTED[metric.unit].unit,
+    missing: 'no value',
+    costs: [],
+    comparisons: [],
+    color: 'blue',
+    why: [
+      'The seed decides every random choice: delays, losses, timeouts and partners. All rows use the same seeds.',
+      'A command names a server, not its role. If you crashed the leader, the same server may be a follower under another seed. A setting that you changed during the run changes again at that time, in every row.',
+      'A run has no value if it has nothing to measure, such as latency without a request.',
+    ],
+  })
+}
+
+function healthy(lab: AnyLab, setup: Setup<LabTypes>): Setup<LabTypes> {
+  const faults = Object.entries(lab.defaults.config).filter(([key]) => key === 'mistakes' || key === 'start')
+  return withConfig<LabTypes>(lab, { ...setup, workload: null }, { ...setup.config, ...Object.fromEntries(faults) })
+}
+
+function rowProblem(lab: AnyLab, question: Question, setup: Setup<LabTypes>, keys: readonly string[]): string | null {
+  for (const key of keys) {
+    const [fixed, found] = [question.fixed?.[key], settingText(lab, setup, key)]
+    if (fixed !== undefined && fixed !== found)
+      return `${key}: expected ${fixed}, which this survey needs, found ${found}`
+    if (key === question.seedSetting) return `${key}: each run sets it to its seed; choose other seeds instead`
+    const unused = whyUnused(lab, key, [setup.config])
+    if (unused !== null) return `${key}: ${unused}`
+  }
+  const misfit = keptStartProblem(lab, setup)
+  if (misfit !== null) return `${keys.join(', ')}: it does not fit the run’s given state: ${misfit}`
+  return question.refusal?.(setup) ?? null
+}
+
+function workProblem(rows: readonly PlannedRow[], { first, last }: SeedRange): string | null {
+  if (![first, last].every(Number.isInteger) || first < 0 || first > last || last > LAST_SEED)
+    return `seeds: expected a rising range of whole numbers from 0 to ${LAST_SEED}, found ${first}..${last}`
+  const workOf = ({ run, measure }: SurveyJob) =>
+    serverCount(run.setup.processes) * ('until' in measure ? Math.ceil(measure.until / WORK_TIME) : 1)
+  const most = Math.min(MAX_SEEDS, Math.floor(MAX_WORK / rows.reduce((sum, { job }) => sum + workOf(job), 0)))
+  const count = last - first + 1
+  return count <= most
+    ? null
+    : `seeds: ${count} runs of each row are too much work; use at most ${most}, or fewer rows or servers`
+}
+
+const spaced = (text: string): string => text.replaceAll(/(\d)(ms|s|%)/g, '$1 $2').replace('..', ' to ')
+
+const phraseOf = (lab: AnyLab, key: string, text: string): string =>
+  `${
+    variableSettings(lab)
+      .find((one) => one.key === key)
+      ?.label.split(':')[0]
+  } = ${spaced(text)}`
+
+function nameOf(lab: AnyLab, { comparisons }: Question, setup: Setup<LabTypes>, settings: SurveySettings): string {
+  const keys = Object.keys(settings).toSorted()
+  const known = comparisons.find(({ rows }) => same(Object.keys(rows[0] ?? {}).toSorted(), keys))
+  return (
+    known?.name(setup) ??
+    (keys.map((key) => phraseOf(lab, key, settingText(lab, setup, key))).join(', ') || 'your settings')
+  )
+}

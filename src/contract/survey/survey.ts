@@ -1,0 +1,110 @@
+import type { Micros } from '../../base/units.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { Event, EventType } from '../../kernel/event.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes, Setup, World } from '../../kernel/types.ts'
+import type { ToldEvent } from '../situation/suggestion.ts'
+
+/** Settings as a user types them: `{ gossipNodes: '2', servers: '100', loss: '10%', latency: '20ms..30ms' }`. */
+export type SurveySettings = Readonly<Record<string, string>>
+
+/** A question that many runs answer, with all that its chart or table says. */
+export interface Question<T extends LabTypes = LabTypes> {
+  readonly id: string
+  readonly title: string
+  /** What each run does, after “In each run,”. */
+  readonly does: string
+  /** What a value is: `from the crash to a new leader`. */
+  readonly axis: string
+  /** The unit of the values: `ms`, `rounds`. */
+  readonly unit: string
+  /** The unit after a 1, if it differs. */
+  readonly unitOfOne?: string
+  /** Set if each value is 0 or 1. These are the words for the two. */
+  readonly answers?: readonly [no: string, yes: string]
+  /** Describes a run without a value: `no leader`. */
+  readonly missing: string
+  /** The value at which a run gives up. */
+  limit?(setup: Setup<T>): number
+  /** What a row pays for its result. Each is shown as the mean of the row's runs. */
+  readonly costs: readonly { id: string; label: string; unit: string }[]
+  /** The reason for which some runs get a shape of their own: `split vote`. */
+  readonly cause?: string
+  /** The first one opens. */
+  readonly comparisons: readonly SurveyComparison<T>[]
+  /** The theory and its conditions, in paragraphs. */
+  readonly why: readonly string[]
+  /** The name of one of the theme's colours. */
+  readonly color: string
+  /** Settings without which the question has no meaning. No row may change them. */
+  readonly fixed?: SurveySettings
+  /** Further changes to the user's settings. */
+  needs?(setup: Setup<T>): SurveySettings
+  /** Short words for those changes, by setting. */
+  readonly phrases?: Readonly<Record<string, string>>
+  /** Why this setup cannot be measured, as `field: fix`, or null. */
+  refusal?(setup: Setup<T>): string | null
+  /** A setting that takes each run's seed too. */
+  readonly seedSetting?: string
+  /** The value of a perfectly even result. */
+  fair?(setup: Setup<T>): number
+  /** The sizes of the write set and the read set among `n` copies, for the picture of a row. */
+  quorums?(setup: Setup<T>): { n: number; w: number; r: number }
+  /** The arcs of a run's ring, for its small picture. Each ends at a share of the full turn. */
+  arcs?(setup: Setup<T>): readonly { end: number; hue: number }[]
+  /** The value of the run on the stage, or null if its last action is not of this kind or has no outcome yet. */
+  shown?(stage: StageResult<T>): number | null
+}
+
+/** A lab's question with the script that answers it once. */
+export interface Survey<T extends LabTypes = LabTypes> extends Question<T> {
+  /** The lessons that link to it. */
+  readonly lessons: readonly string[]
+  play(run: SurveyRun<T>): Measurement
+}
+
+/** Rows that are worth comparing. All name the same settings. */
+export interface SurveyComparison<T extends LabTypes = LabTypes> {
+  readonly id: string
+  readonly label: string
+  readonly rows: readonly SurveySettings[]
+  /** Changes to all rows, without which they would not differ. */
+  needs?(setup: Setup<T>): SurveySettings
+  /** A row's name, as it reads after “with”. */
+  name(setup: Setup<T>): string
+}
+
+/** The simulation that a survey's script drives. */
+export interface SurveyRun<T extends LabTypes> {
+  readonly setup: Setup<T>
+  readonly world: World<T>
+  /** Gives a command that leads up to the action. */
+  prepare(command: Command<T>): void
+  /** Gives a command as a user would. */
+  act(command: Command<T>): void
+  wait(time: Micros): void
+  /** Plays until `isDone` accepts an event of these types. Returns false if that takes longer than `limit`. */
+  until(types: readonly EventType[], limit: Micros, isDone: (event: Event<T>) => boolean): boolean
+}
+
+export interface Measurement {
+  /** Null if the run did not reach the outcome. */
+  value: number | null
+  /** In the order of the question's `costs`. */
+  costs: readonly (number | null)[]
+  hasCause?: boolean
+}
+
+/** One finished run. */
+export interface Dot extends Measurement {
+  seed: number
+  /** The commands that a survey's script gave. */
+  commands: readonly TimedCommand<LabTypes>[]
+}
+
+interface StageResult<T extends LabTypes> {
+  view: T['view']
+  /** The user's last command. */
+  last: TimedCommand<T> | undefined
+  lines: readonly ToldEvent[]
+}

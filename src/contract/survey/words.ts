@@ -1,0 +1,63 @@
+import type { PlannedRow, SurveyPlan } from './plan.ts'
+import { differ, rankOf, type RowSummary, summarize } from './summary.ts'
+import type { Dot, Question } from './survey.ts'
+
+/** `1,396 ms`, `4.2 s`, `49 %`. */
+export function amountText(value: number | null, unit = ''): string {
+  if (value === null) return '–'
+  const rounded = Number(value.toFixed(value >= 10 ? 0 : value >= 1 ? 1 : 2))
+  return `${rounded < 1000 ? rounded : rounded.toLocaleString('en')} ${unit}`.trim()
+}
+
+/** The result of one run of a row: `4 rounds`, `over 5,000 ms`, `old`. */
+export function resultText(question: Question, { job }: PlannedRow, value: number | null): string {
+  const { answers, unit, unitOfOne = unit, missing } = question
+  if (value !== null) return answers?.[value] ?? amountText(value, value === 1 ? unitOfOne : unit)
+  return question.limit ? `over ${amountText(question.limit(job.run.setup), unit)}` : missing
+}
+
+/** A row's main figure: its median, or `20 of 100 old`. */
+export function figureText(question: Question, row: PlannedRow, { median, yes, runs }: RowSummary): string {
+  if (question.answers === undefined) return resultText(question, row, median.value)
+  return `${amountText(yes)} of ${amountText(runs)} ${question.answers[1]}`
+}
+
+/** The results as cells of text, with the headings first. */
+export function surveyTable({ question, rows }: SurveyPlan, dots: readonly (readonly Dot[])[]): string[][] {
+  const { answers, costs } = question
+  const head = ['row', 'runs', ...(answers ?? ['least', 'median', 'greatest']), question.missing]
+  const lines = rows.flatMap((row, i) => {
+    const summary = summarize(dots[i] ?? [])
+    if (summary === null) return []
+    const { runs, missing, yes, least, median, greatest } = summary
+    const results = answers
+      ? [`${runs - missing - yes}`, `${yes}`]
+      : [least, median, greatest].map(({ value }) => resultText(question, row, value))
+    const paid = costs.map(({ unit }, cost) => amountText(summary.costs[cost] ?? null, unit))
+    return [[row.name, `${runs}`, ...results, `${missing}`, ...paid]]
+  })
+  return [[...head, ...costs.map(({ label }) => `${label}, mean`)], ...lines]
+}
+
+/** The figures of the highest and the lowest row, and a warning if chance can explain the difference. */
+export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (readonly Dot[])[]): string {
+  const { answers, unit } = question
+  const ranked = rows
+    .flatMap((row, i) => {
+      const runs = dots[i] ?? []
+      const summary = summarize(runs)
+      return summary ? { row, runs, summary, rank: answers ? summary.yes / summary.runs : rankOf(summary.median) } : []
+    })
+    .toSorted((a, b) => b.rank - a.rank)
+  const [high, low] = [ranked[0], ranked.at(-1)]
+  if (!high || !low) return 'No run has finished.'
+  const figure = ({ row, summary }: typeof high) =>
+    answers ? `${amountText(summary.yes)} of ${amountText(summary.runs)}` : figureText(question, row, summary)
+  if (!answers && low.summary.median.value === null && !question.limit)
+    return 'Most runs have nothing to measure for this metric.'
+  const lead = answers ? `${figure(high)} ${unit} were ${answers[1]}` : `The median is ${figure(high)}`
+  if (high === low) return `${lead} with ${high.row.name}.`
+  if (figure(high) === figure(low)) return `${lead} in every row.`
+  const isClear = differ(high.runs, low.runs, answers ? ({ value }) => value ?? 0 : rankOf)
+  return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${isClear ? '' : ' That may be chance.'}`
+}

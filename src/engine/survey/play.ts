@@ -1,0 +1,66 @@
+import { must } from '../../base/assert.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { labAt } from '../../contract/definition/rules.ts'
+import { seeded, type SurveyJob } from '../../contract/survey/plan.ts'
+import { REPORTED, runMetrics } from '../../contract/survey/run-metrics.ts'
+import type { Dot, Survey } from '../../contract/survey/survey.ts'
+import { eventSet } from '../../kernel/event.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
+import { Simulation } from '../../kernel/simulation.ts'
+import type { LabTypes, Setup } from '../../kernel/types.ts'
+import { measured } from '../metrics/measured.ts'
+import { recorders } from '../timeline/recorders.ts'
+import { Timeline } from '../timeline/timeline.ts'
+
+/** Returns the function that plays and measures one run of a row. */
+export async function surveyPlayer(newest: AnyLab, { run, measure }: SurveyJob): Promise<(seed: number) => Dot> {
+  const lab = labAt(newest, run.labVersion)
+  if ('survey' in measure) {
+    const found = (await lab.surveys?.())?.find(({ id }) => id === measure.survey)
+    const survey = must(found, `a survey called ${measure.survey}`)
+    return (seed) => playScript(lab, survey, seeded(run.setup, seed, survey))
+  }
+  const { metric, script, until } = measure
+  const column = runMetrics(lab).findIndex(({ name }) => name === metric)
+  const { size } = REPORTED[must(runMetrics(lab)[column], `a metric called ${metric}`).unit]
+  return (seed) => {
+    const setup = { ...run.setup, seed }
+    const timeline = new Timeline(lab, { ...run, setup }, { script, spacing: 0, recorders, metrics: true })
+    timeline.seek(until)
+    const value = measured(timeline, until)[column] ?? null
+    return { seed, value: value === null ? null : value / size, costs: [], commands: [] }
+  }
+}
+
+/** Plays without monitors, and only as far as the script asks. */
+function playScript(lab: AnyLab, survey: Survey, setup: Setup<LabTypes>): Dot {
+  const world = new Simulation<LabTypes>(lab, { setup, commands: [] })
+  const commands: TimedCommand<LabTypes>[] = []
+  function give(timed: TimedCommand<LabTypes>): void {
+    // A replay gives the command after all other steps of its instant.
+    world.advanceTo(timed.at)
+    world.apply(timed.command)
+    commands.push(timed)
+  }
+  const measurement = survey.play({
+    setup,
+    world,
+    prepare: (command) => give({ at: world.now, command, scripted: true }),
+    act: (command) => give({ at: world.now, command }),
+    wait: (time) => world.advanceTo(world.now + Math.round(time)),
+    until(types, limit, isDone) {
+      const end = world.now + limit
+      const seen = { isDone: false }
+      world.observer = {
+        wants: eventSet(types),
+        causes: false,
+        ids: false,
+        observe: (event) => void (seen.isDone ||= isDone(event)),
+      }
+      while (!seen.isDone && world.step(end));
+      world.observer = null
+      return seen.isDone
+    },
+  })
+  return { seed: setup.seed, ...measurement, commands }
+}

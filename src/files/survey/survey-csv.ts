@@ -1,0 +1,24 @@
+import type { SurveyPlan } from '../../contract/survey/plan.ts'
+import type { Dot } from '../../contract/survey/survey.ts'
+import { csvText } from '../csv.ts'
+
+/** A line for each run. `value` is empty if the run did not reach the outcome, and `note` says so. */
+export function surveyCsv({ question, rows }: SurveyPlan, dots: readonly (readonly Dot[])[]): string {
+  const { unit, costs, answers, missing, cause } = question
+  const keys = [...new Set(rows.flatMap(({ settings }) => Object.keys(settings)))]
+  const noteOf = ({ value, hasCause }: Dot) => (value === null ? missing : hasCause ? cause : answers?.[value]) ?? null
+  const cellOf = (text = '') => (/^\d+(\.\d+)?$/.test(text) ? Number(text) : text)
+  const lines = rows.flatMap(({ settings }, i) =>
+    (dots[i] ?? [])
+      .toSorted((a, b) => a.seed - b.seed)
+      .map((dot) => [
+        ...keys.map((key) => cellOf(settings[key])),
+        dot.seed,
+        dot.value,
+        unit,
+        ...dot.costs,
+        noteOf(dot),
+      ]),
+  )
+  return `${[...keys, 'seed', 'value', 'unit', ...costs.map(({ id }) => id), 'note'].join()}\r\n${csvText(lines)}`
+}

@@ -1,0 +1,64 @@
+import { byLoss, plural, type ProcessId, rowsOf, SECOND, type Setup, type Survey } from '../../../kit/index.ts'
+import { FACT } from '../narration/facts.ts'
+import type { Gossip } from '../types.ts'
+
+const VICTIM = 'g2'
+
+const patienceOf = ({ config }: Setup<Gossip>) => config.probeInterval * Math.max(60, 6 * config.suspicionMult)
+
+/** Nobody suspects a live server while every ping, or its repetition over TCP, gets through. */
+const lossy = ({ network }: Setup<Gossip>) => ({ streamProbe: 'off', ...(network.loss === 0 && { loss: '10%' }) })
+
+export const detection: Survey<Gossip> = {
+  id: 'detection',
+  title: 'How long until a crash is declared?',
+  does: 'one server crashes, and the others find out by pinging it',
+  axis: 'from the crash until a server declares it dead',
+  unit: 's',
+  missing: 'not declared',
+  limit: (setup) => patienceOf(setup) / SECOND,
+  costs: [{ id: 'liveSuspected', label: 'live servers suspected', unit: '' }],
+  color: 'teal',
+  lessons: ['swim'],
+  fixed: { detector: 'swim' },
+  needs: () => ({ bootstrap: 'formed' }),
+  comparisons: [
+    {
+      id: 'suspicion',
+      label: 'Suspicion time',
+      rows: rowsOf('suspicionMult', [1, 2, 4, 6]),
+      name: ({ config }) => `suspicion × ${config.suspicionMult}`,
+    },
+    {
+      id: 'helpers',
+      label: 'Helpers',
+      rows: rowsOf('indirectChecks', [0, 1, 3, 5]),
+      needs: lossy,
+      name: ({ config }) => plural(config.indirectChecks, 'helper'),
+    },
+    { ...byLoss('0%', '10%', '20%', '40%'), needs: () => ({ streamProbe: 'off' }) },
+  ],
+  why: [
+    'First some server must ping the crashed one. If each picks at random, a probe fails after about 1.6 probe intervals on average, however large the cluster is (SWIM §3.1).',
+    'Then the suspect gets time to refute: at least the multiplier × max(1, log₁₀ n) probe intervals. A shorter time finds a crash sooner, but gives a slow server less time to object.',
+    'Helpers do not speed this up. They ping over other paths, so that one lost packet does not make a live server a suspect.',
+  ],
+  play({ setup, world, wait, act, until }) {
+    wait(world.config.probeInterval)
+    act({ type: 'crash', process: VICTIM })
+    const crashedAt = world.now
+    const suspected = new Set<ProcessId>()
+    const isDeclared = until(['noted'], patienceOf(setup), (event) => {
+      const note = event.type === 'noted' ? event.note : null
+      if (note?.type === 'suspects' && note.node !== VICTIM) suspected.add(note.node)
+      return note?.type === 'declares' && note.node === VICTIM
+    })
+    return { value: isDeclared ? (world.now - crashedAt) / SECOND : null, costs: [suspected.size] }
+  },
+  shown({ last, lines }) {
+    if (last?.command.type !== 'crash') return null
+    const { process } = last.command
+    const verdict = lines.find(({ at, fact, about }) => at > last.at && fact === FACT.declared && about[1] === process)
+    return verdict ? (verdict.at - last.at) / SECOND : null
+  },
+}

@@ -1,0 +1,97 @@
+import {
+  byLatency,
+  byLoss,
+  byServers,
+  type Event,
+  type ProcessId,
+  rangeText,
+  seconds,
+  serversOf,
+  type Setup,
+  type Survey,
+  type SurveyRun,
+  toMs,
+} from '../../../kit/index.ts'
+import type { Raft } from '../types.ts'
+import { currentLeader } from '../view-model/observe.ts'
+
+const patienceOf = ({ config }: Setup<Raft>) => Math.max(seconds(3), 3 * config.electionTimeoutMax)
+const isWin = (event: Event<Raft>) => event.type === 'noted' && event.note.type === 'becameLeader'
+
+const FIRST_ELECTIONS = 30
+/** Multiples of this number spread evenly between two whole numbers. */
+const GOLDEN_RATIO = 1.618_033_988_75
+
+/** n1 gets a head start, so that even equal timeouts have a leader to lose. */
+function firstLeader({ setup, world, prepare, until, wait }: SurveyRun<Raft>): ProcessId | null {
+  for (let tries = 0; tries < FIRST_ELECTIONS && currentLeader(world) === null; tries++) {
+    prepare({ type: 'fire', process: 'n1', timer: 'election' })
+    if (!until(['noted'], 2 * world.config.electionTimeoutMax, isWin)) continue
+    // The crash falls anywhere between two heartbeats, as in the paper's §9.3.
+    wait(world.config.heartbeatInterval * (3 + ((setup.seed * GOLDEN_RATIO) % 1)))
+  }
+  return currentLeader(world)
+}
+
+export const failover: Survey<Raft> = {
+  id: 'failover',
+  title: 'How long is there no leader?',
+  does: 'the leader crashes, and the others elect a new one',
+  axis: 'from the crash to a new leader',
+  unit: 'ms',
+  missing: 'no leader',
+  limit: (setup) => toMs(patienceOf(setup)),
+  costs: [{ id: 'elections', label: 'elections', unit: '' }],
+  cause: 'split vote',
+  color: 'blue',
+  lessons: ['elections'],
+  needs: ({ processes }) => ({ ...(serversOf(processes).length < 3 && { servers: '3' }) }),
+  comparisons: [
+    {
+      id: 'timeouts',
+      label: 'Election timeouts',
+      rows: [150, 200, 300, 1000].map((max) => ({ electionTimeoutMin: '150ms', electionTimeoutMax: `${max}ms` })),
+      name: ({ config: { electionTimeoutMin: min, electionTimeoutMax: max } }) =>
+        `${min === max ? 'exactly ' : ''}${rangeText(min, max)}`,
+    },
+    byLatency('1ms..2ms', '5ms..10ms', '20ms..30ms', '50ms..75ms'),
+    {
+      ...byLatency('0.5ms..1ms', '2ms..4ms', '5ms..10ms', '20ms..30ms'),
+      id: 'narrow-timeouts',
+      label: 'Delay, at 150–155 ms',
+      needs: () => ({ electionTimeoutMin: '150ms', electionTimeoutMax: '155ms' }),
+    },
+    byLoss('0%', '10%', '20%', '40%'),
+    byServers(3, 5, 7, 9),
+  ],
+  why: [
+    'The first follower to time out asks for votes. It wins if its request reaches a majority before their own timers end. Otherwise several candidates split the vote, and all wait for another timeout.',
+    'So timeouts must differ by more than a message’s delay, and Raft draws them at random. A wider range makes split votes rarer, but the first timer ends later.',
+    'In the Raft paper’s Figure 16, 150–155 ms is enough, with a round trip of about 15 ms that includes the disk. Choose the comparison “Delay, at 150–155 ms” to see that range fail as messages get slower.',
+  ],
+  play(run) {
+    const leader = firstLeader(run)
+    if (leader === null) return { value: null, costs: [null] }
+    run.act({ type: 'crash', process: leader })
+    const crashedAt = run.world.now
+    const candidates = new Map<number, number>()
+    let wonTerm: number | undefined
+    const isElected = run.until(['noted'], patienceOf(run.setup), (event) => {
+      const note = event.type === 'noted' ? event.note : null
+      if (note?.type === 'becameCandidate') candidates.set(note.term, (candidates.get(note.term) ?? 0) + 1)
+      if (note?.type === 'becameLeader') wonTerm = note.term
+      return wonTerm !== undefined
+    })
+    return {
+      value: isElected ? toMs(run.world.now - crashedAt) : null,
+      costs: [Math.max(candidates.size, Number(isElected))],
+      hasCause: [...candidates].some(([term, count]) => count > 1 && term !== wonTerm),
+    }
+  },
+  shown({ last, lines }) {
+    if (last?.command.type !== 'crash') return null
+    const wins = lines.filter(({ isTurn, tone }) => isTurn && tone === 'good')
+    const [before, after] = [wins.findLast(({ at }) => at <= last.at), wins.find(({ at }) => at > last.at)]
+    return after && before?.about[0] === last.command.process ? toMs(after.at - last.at) : null
+  },
+}

@@ -1,0 +1,108 @@
+import { byLoss, ms, type ProcessId, serversOf, type Survey, type SurveyRun, toMs } from '../../../kit/index.ts'
+import type { Outcome } from '../protocol/operations.ts'
+import { keyPlace } from '../protocol/placement.ts'
+import { clockwise, presentCircle, ringOf } from '../protocol/store/view.ts'
+import type { Ring } from '../types.ts'
+
+const [KEY, OLD, NEW] = ['mango', '1kg', '2kg']
+const TIMEOUTS = 'timeouts to match'
+
+const write = (value: string) =>
+  ({ type: 'invoke', client: 'c1', operation: { type: 'put', key: KEY, value } }) as const
+
+/** Waits for the answer to a client's request. */
+function answerTo(client: ProcessId, { world, until }: SurveyRun<Ring>): { outcome?: Outcome; took: number } {
+  const askedAt = world.now
+  let outcome: Outcome | undefined
+  until(['completed'], 2 * world.config.clientTimeout, (event) => {
+    if (event.type === 'completed' && event.process === client) outcome = event.outcome
+    return outcome !== undefined
+  })
+  return { ...(outcome && { outcome }), took: toMs(world.now - askedAt) }
+}
+
+export const oldReads: Survey<Ring> = {
+  id: 'old-reads',
+  title: 'How often is a read old?',
+  does: 'Ben reads as soon as Ada’s write is confirmed',
+  axis: 'Ben’s read',
+  unit: 'reads',
+  answers: ['fresh', 'old'],
+  missing: 'failed',
+  costs: [
+    { id: 'writeMs', label: 'write', unit: 'ms' },
+    { id: 'readMs', label: 'read', unit: 'ms' },
+  ],
+  color: 'blue',
+  lessons: ['quorums'],
+  fixed: { protocol: 'dynamo', layout: 'ring' },
+  // With equal delays, the write reaches every copy before any read can.
+  needs: ({ config, processes }) => ({
+    ...(serversOf(processes).length < 3 && { servers: '3' }),
+    routing: 'beside',
+    n: '3',
+    w: `${Math.min(3, config.w)}`,
+    r: `${Math.min(3, config.r)}`,
+    latency: '1ms..100ms',
+    replicaTimeout: '250ms',
+    requestTimeout: '600ms',
+    clientTimeout: '1s',
+  }),
+  phrases: {
+    n: '3 copies',
+    latency: 'delays of 1 to 100 ms',
+    replicaTimeout: TIMEOUTS,
+    requestTimeout: TIMEOUTS,
+    clientTimeout: TIMEOUTS,
+  },
+  refusal: ({ processes }) =>
+    serversOf(processes).length < 2 ? 'servers: expected at least 2, one for Ada and one for Ben, found 1' : null,
+  comparisons: [
+    {
+      id: 'quorums',
+      label: 'W and R',
+      rows: [
+        { w: '1', r: '1' },
+        { w: '1', r: '2' },
+        { w: '2', r: '1' },
+        { w: '2', r: '2' },
+        { w: '3', r: '1' },
+      ],
+      name: ({ config: { w, r } }) => `W = ${w}, R = ${r}`,
+    },
+    byLoss('0%', '5%', '10%', '20%'),
+  ],
+  why: [
+    'A write is confirmed when W of the N copies have it. A read takes the newest of R answers. If W + R ≤ N, all R answers can come from copies that the write has not reached yet.',
+    'If W + R > N, the two sets share a server, so a read that starts after a confirmed write never misses it. This holds while the same N servers keep the key, no stand-in counts, and no disk loses data. Under last write wins, the clocks must agree too.',
+    'The price is time: a request waits for the slowest of its W or R answers, and fails if too few arrive. A failed request is neither fresh nor old.',
+  ],
+  quorums: ({ config }) => config,
+  play(run) {
+    const { world } = run
+    // Each asks a server that holds a copy. A forwarded request would give the write time to spread.
+    const owners = clockwise(
+      presentCircle(ringOf(world.ids('server'), world.config)),
+      keyPlace(world.config, KEY),
+      world.config.n,
+      world,
+    )
+    for (const [i, beside] of owners.slice(0, 2).entries()) {
+      const process = `c${i + 1}`
+      if (world.processes.some((one) => one.id === process && one.beside !== beside))
+        run.prepare({ type: 'move', process, beside })
+    }
+    run.prepare(write(OLD))
+    answerTo('c1', run)
+    run.wait(ms(150))
+    run.act(write(NEW))
+    const written = answerTo('c1', run)
+    if (written.outcome?.type !== 'written') return { value: null, costs: [null, null] }
+    // At the same instant, the two requests would count as concurrent.
+    run.wait(1)
+    run.act({ type: 'invoke', client: 'c2', operation: { type: 'get', key: KEY } })
+    const { outcome, took } = answerTo('c2', run)
+    if (outcome?.type !== 'read') return { value: null, costs: [written.took, null] }
+    return { value: Number(!outcome.values.includes(NEW)), costs: [written.took, took] }
+  },
+}
