@@ -52,6 +52,7 @@ export function happened(lab: AnyLab, now: ControlContext, seq: number, known: C
     done: own.map(({ command }) => command),
     last: own.at(-1)?.command,
     actedAt,
+    firstActedAt: own[0]?.at,
     request,
     requests,
     events: known.stories.slice(Math.max(0, end - MOST_EVENTS), end),

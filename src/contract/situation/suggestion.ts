@@ -26,6 +26,8 @@ export interface SuggestionContext extends ControlContext {
   last: Command<LabTypes> | undefined
   /** The instant of `last`, or 0. */
   actedAt: Micros
+  /** The instant of the user's first command. The page prepared whatever came before. */
+  firstActedAt?: Micros | undefined
   /** The user's latest request. */
   request: Request | undefined
   /** The latest request of each client that the user has asked, oldest first. */

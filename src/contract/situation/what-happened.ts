@@ -82,7 +82,8 @@ function faultWords(all: readonly Fault[]): string[] {
 }
 
 /** The most telling first, each in one or more wordings. */
-function outcomesOf({ request, last, actedAt, answers, events }: SuggestionContext, served?: string): string[][] {
+function outcomesOf(context: SuggestionContext, served?: string): string[][] {
+  const { request, last, actedAt, firstActedAt = 0, answers, events } = context
   const since = answers.filter(({ at }) => at >= actedAt)
   const right = since.filter((one) => one.verdict === 'right').length
   const wrong = answers.find((one) => one.operation === request?.id && isWrong(one))
@@ -90,7 +91,8 @@ function outcomesOf({ request, last, actedAt, answers, events }: SuggestionConte
   const answeredAt = request?.answeredAt ?? Infinity
   const isLatest = last?.type === 'invoke' || answeredAt >= actedAt
   const event = latestOutcome(events)
-  const lead = event !== undefined && event.at < actedAt ? 'Last result: ' : ''
+  const lead =
+    event === undefined || event.at >= actedAt ? '' : event.at < firstActedAt ? 'Before you began: ' : 'Last result: '
   const news = event ? [event.text, event.brief ?? event.text].map((text) => lead + asSentence(text)) : []
   const fresh = isLatest ? told : []
   return [

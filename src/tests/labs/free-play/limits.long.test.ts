@@ -96,6 +96,11 @@ describe('under a fault that a lab does not account for', () => {
     expect(player.look().situation.text).toMatch(/^Ada’s request “.+” was not confirmed\./)
   })
 
+  it('what the page prepared is not told as the user’s result', async () => {
+    const { play } = await open()
+    expect(play(loss(1)).situation.text).toMatch(/^Before you began: /)
+  })
+
   it('requests in the background are counted', async () => {
     const { play } = await open(discovery, 'balancer')
     const { situation, view } = play(loss(0.3), seconds(8))
