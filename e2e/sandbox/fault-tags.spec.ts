@@ -31,6 +31,13 @@ test('a fault that the picture does not draw has a tag, which ends it by keyboar
   await expect(tags.first()).toContainText(/cut/i)
 })
 
+test('a lab’s own fault has a tag too', async ({ lab, page }) => {
+  await lab.open('?lab=dataflow&topic=spark&sandbox')
+  await strike(lab, [{ type: 'act', process: 'w2', action: { type: 'throttle', factor: 10 } }])
+  await groupOf(page).getByRole('button', { name: 'w2’s tasks 10× slower' }).click()
+  await expect(groupOf(page)).toHaveCount(0)
+})
+
 for (const [query, width, height] of [
   ['', 390, 664],
   ['&present', 1024, 768],

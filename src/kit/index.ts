@@ -115,7 +115,7 @@ export type {
   NewRun,
 } from '../contract/controls/control.ts'
 export type { MenuAction, ProcessMenu } from '../contract/controls/menu.ts'
-export type { FaultKind } from '../contract/situation/fault.ts'
+export type { Fault, FaultKind } from '../contract/situation/fault.ts'
 export { chooseHeadline, rulesOver } from '../contract/situation/headline-rules.ts'
 export { whatHappened } from '../contract/situation/what-happened.ts'
 export { asCause, chainOf, eventOf } from '../contract/situation/chain.ts'

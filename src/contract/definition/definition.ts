@@ -7,7 +7,7 @@ import type { HistoryReader } from '../../check/reader.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { TestSupport } from '../conditions/findings.ts'
 import type { ControlContext, Controls, Inputs, NewRun } from '../controls/control.ts'
-import type { FaultKind } from '../situation/fault.ts'
+import type { Fault, FaultKind } from '../situation/fault.ts'
 import type { Situate } from '../situation/situation.ts'
 import type { Suggest } from '../situation/suggestion.ts'
 import type { CutModel } from '../cuts/cut-model.ts'
@@ -62,6 +62,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T>, Capabilities<T>, Ig
   situation?(): Promise<Situate<T['view']>>
   /** The kinds of fault under which its causes and predictions hold. Defaults to `down`, `paused` and `cut`. */
   readonly accountsFor?: readonly FaultKind[] | { of(config: T['config']): readonly FaultKind[] }['of']
+  /** The faults in force that the lab's own actions have made. They get tags, and its narration accounts for them. */
+  ownFaults?(view: T['view']): Fault[]
   /** Whether every message goes by stream, so that loss and duplication change nothing. */
   usesOnlyStreams?(config: T['config']): boolean
   /** Its pictures mark a single or one-way cut so clearly that it needs no tag. */

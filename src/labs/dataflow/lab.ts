@@ -17,6 +17,7 @@ import type { Flow } from './types.ts'
 import { controls } from './view-model/controls.ts'
 import { observe } from './view-model/observe.ts'
 import { pictures } from './view-model/pictures.ts'
+import { slowWorkers } from './view-model/slow-workers.ts'
 import { facts } from './view-model/message-facts.ts'
 
 /** The lines of the streams' stories, repeated so that an experiment lasts. */
@@ -77,6 +78,7 @@ export const lab: Lab<Flow> = {
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
   // Dropping a word is Storm's subject.
+  ownFaults: slowWorkers,
   accountsFor: ({ system }) => ['down', 'paused', 'cut', ...(system === 'stream' ? (['message'] as const) : [])],
   cures: async () => (await import('./checks/cures.ts')).cures,
   nameOf: (id) => (id === LOG ? 'log' : clientName(id)),

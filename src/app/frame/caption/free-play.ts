@@ -40,7 +40,7 @@ export async function loadFreePlay(engine: AnyLab): Promise<ReadFreePlay> {
     return {
       situation,
       phases: phasesOf(situation, context),
-      faults: context.faults,
+      faults: [...context.faults, ...(engine.ownFaults?.(frame.view) ?? [])],
       offers: suggestedButtons(suggestions, context, pageControls({ lab, frame })),
       request: request?.verdict === 'waiting' || last?.type === 'invoke' ? request : undefined,
     }
