@@ -110,3 +110,26 @@ test('discovery: checks carry no word on a phone, where it would cover a name', 
   await lab.settled()
   await expect(words).toHaveCount(0)
 })
+
+test('the word on a load balancer’s check covers no name, in a high or a low window', async ({ lab, page }) => {
+  await lab.open('?scenario=discovery/intro-balancer')
+  await expect(page.locator('[data-message]').getByText('check', { exact: true })).toHaveCount(3)
+  for (const height of [720, 640, 570]) {
+    await page.setViewportSize({ width: 1280, height })
+    for (const ms of [1_600, 1_630, 1_660]) {
+      await lab.seek(ms)
+      await lab.settled()
+      const covered = await page.locator('.stage text').evaluateAll((all) => {
+        const pills = all.filter((one) => one.textContent === 'check').map((one) => one.getBoundingClientRect())
+        return all.flatMap((one) => {
+          const b = one.getBoundingClientRect()
+          const isCovered = pills.some(
+            (a) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+          )
+          return isCovered && one.closest('[data-message]') === null ? one.textContent : []
+        })
+      })
+      expect(covered, `${ms} ms, ${height} px`).toEqual([])
+    }
+  }
+})

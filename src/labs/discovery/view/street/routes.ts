@@ -54,8 +54,8 @@ function aerialOf({ booths, homes, spots }: Street, id: ProcessId, towards: numb
     : { x: spot.x + Math.sign(towards - spot.x) * spot.r, y: spot.y }
 }
 
-function byAir({ narrow }: Street, a: Point, b: Point): Route {
-  const headroom = Math.max(0, (a.y + b.y) / 2 - 22)
+function byAir({ narrow }: Street, a: Point, b: Point, ceiling = 22): Route {
+  const headroom = Math.max(0, (a.y + b.y) / 2 - ceiling)
   return arcOver(a, b, narrow && Math.abs(a.y - b.y) > 40 ? 0 : Math.min(headroom, clamp(distance(a, b) / 7, 22, 64)))
 }
 
@@ -88,13 +88,17 @@ function toAddress(street: Street, from: ProcessId, to: ProcessId, address: stri
   if (house === undefined || booth === undefined || !(isBack || to.startsWith('f'))) return undefined
   const { x, y, width, height } = booth.sheet
   // On a phone the houses lie below the list.
-  const aerial = { x: x + width / 2, y: street.narrow ? y + height : y - 2 }
-  const route = flies ? byAir(street, aerial, roofOf(house)) : byRoad(street, booth, house)
+  const aerial = { x: x + width / 2, y: street.narrow ? y + height : y - 8 }
+  const route = flies ? byAir(street, aerial, roofOf(house), ceilingOf(street)) : byRoad(street, booth, house)
   return isBack ? (share) => route(1 - share) : route
 }
 
-/** On a phone, and between the registry and a strip, the word on a check would cover names. */
-const hasOpenSky = ({ narrow, strip, spots }: Street): boolean => !narrow && !(strip.height > 0 && spots.has('r1'))
+/** A check flies below the registry, with room for its word. */
+const ceilingOf = ({ source }: Street): number => (source === null ? 22 : source.y + source.height + 14)
+
+/** On a phone, and where the registry is close above the roofs, the word on a check would cover names. */
+const hasOpenSky = (street: Street): boolean =>
+  !street.narrow && [...street.houses.values()].every((house) => roofOf(house).y >= ceilingOf(street))
 
 /**
  * `listed` has the addresses in the catalogue, so that the report of another one is shown as news. With `hasStrikes`,
