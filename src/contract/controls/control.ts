@@ -71,6 +71,8 @@ interface Named {
   setting?: boolean
   /** A stage that draws it also shows it at a story's last beat. */
   outlastsStory?: boolean
+  /** The stage is of no use without this request, so a story's dock always has it. */
+  isEssential?: boolean
 }
 
 export interface ButtonControl extends Named, Effect {

@@ -75,7 +75,9 @@ export const RequestSlot = memo(function RequestSlot({ only, needed }: RequestSl
   const claimed = useClaimed()
   const controls = all
     .filter((one) => only !== undefined || (isRequest(one) && !(claimed.includes(one.id) && onStage.includes(one))))
-    .filter((one) => (only ?? needed)?.some((name) => findControl([one], name)) ?? true)
+    .filter(
+      (one) => (needed && one.isEssential) || ((only ?? needed)?.some((name) => findControl([one], name)) ?? true),
+    )
   return (
     <div className="dock-bar" data-bar="">
       <Part name="The lab’s controls">

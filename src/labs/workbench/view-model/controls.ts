@@ -16,6 +16,7 @@ export const controls = (
 ): Controls => [
   {
     ...button('run-tests', 'Run tests'),
+    isEssential: true,
     title: `Replay the run with this program, then run all tests (${modifier}+Enter)`,
     primary: step === undefined,
     disabled: refusal,
