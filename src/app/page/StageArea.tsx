@@ -17,6 +17,7 @@ import { SettingsStrip } from '../frame/dock/LabControls.tsx'
 import { headingOf } from '../frame/stage/heading.ts'
 import { Loading } from '../frame/stage/Loading.tsx'
 import { useBare } from '../frame/stage/use-bare.ts'
+import { useOffers } from '../frame/stage/use-offers.ts'
 import { useVerbs } from '../frame/stage/use-verbs.ts'
 import '../frame/stage/stage-area.css'
 
@@ -102,6 +103,8 @@ function exampleOf(state: PageState): string | undefined {
 
 function LabStage({ shown }: { shown: Shown }) {
   const { Stage } = shown.lab.view
+  // Loaded ahead, because a late first item would push the others from under the pointer.
+  useOffers(shown.lab.view)
   const bare = useBare()
   const own = useStore((s) => s.scenario?.steps[s.step]?.stage)
   // Free play keeps the picture of its story, with all its parts.

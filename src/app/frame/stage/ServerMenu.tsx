@@ -1,13 +1,11 @@
 import { Fragment, useLayoutEffect, useRef, useState } from 'react'
 import { who } from '../../../base/names.ts'
-import { furtherCommands } from '../../../contract/controls/further-process-commands.ts'
 import { processCommands } from '../../../contract/controls/process-commands.ts'
-import { adjustmentsOf } from '../../../contract/situation/adjustments.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
 import { whyForbidden } from '../../../ui/forbidden.ts'
-import type { Action, Offers } from '../../../ui/lab-view.ts'
+import type { Action } from '../../../ui/lab-view.ts'
 import { useLate } from '../../../ui/later.ts'
 import { focusServer } from '../../../ui/stage/verbs/focus-server.ts'
 import { actions } from '../../core/actions.ts'
@@ -16,6 +14,7 @@ import { canOpen } from '../../core/chosen-server.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { type Shown, useShown } from '../controls/use-shown.ts'
+import { useOffers } from './use-offers.ts'
 import './server-menu.css'
 
 /** The menu of a process: the lab's main action, crash, cut off, pause, look inside, and the rest under *More*. */
@@ -24,7 +23,7 @@ export function ServerMenu() {
   const shown = useShown()
   if (menu === null || shown === null) return null
   if (!shown.frame.world.processes.some((process) => process.id === menu.process)) return null
-  return <LoadedMenu key={menu.process} menu={menu} shown={shown} />
+  return <MenuOf key={menu.process} menu={menu} shown={shown} />
 }
 
 interface MenuProps {
@@ -36,26 +35,18 @@ interface MenuProps {
 const isGuided = ({ scenario, step }: PageState): boolean =>
   scenario !== null && (scenario.challenge !== null || scenario.steps[step]?.task !== undefined)
 
-/** Waits for the lab's items, because they would push the others from under the pointer. */
-function LoadedMenu(props: MenuProps) {
-  const offers = useLate(props.shown.lab.view.actions, true, actions.closeMenu)
-  return offers && <MenuOf {...props} offers={offers} />
-}
+const loadFurther = async () => (await import('./further-items.ts')).furtherItems
 
-function adjustmentOf(id: ProcessId, { frame }: Pick<Shown, 'frame'>) {
-  const { run } = useStore.getState()
-  const past = run?.commands.flatMap(({ at, command }) => (at <= frame.moment.at ? command : [])) ?? []
-  return run === null ? undefined : adjustmentsOf(run.setup, past).processes.get(id)
-}
-
-function MenuOf({ menu, shown: { lab, frame }, offers }: MenuProps & { offers: Offers<unknown> }) {
+function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
   const id = menu.process
   const { view, world } = frame
+  const offers = useOffers(lab.view)
   const own = offers(view, id, world, useInputs())
   const others = own.map((group) => group.filter(({ primary }) => !primary))
   const place = useRef<HTMLElement>(null)
   const [showsAll, showAll] = useState(false)
-  const showsOwn = useStore(isGuided) || showsAll
+  const further = useLate(loadFurther, showsAll)
+  const showsOwn = useStore(isGuided) && further === null
   const mayOpen = useStore((s) => canOpen(s, id))
   const { power, cutOff, pause, reconnect } = processCommands(world, id)
   const mayCut = lab.view.page?.without?.includes('partitions') !== true
@@ -83,12 +74,12 @@ function MenuOf({ menu, shown: { lab, frame }, offers }: MenuProps & { offers: O
         {items(own.flat().filter(({ primary }) => primary))}
         {items(mayCut ? [power, cutOff, pause] : [power, pause])}
         {mayOpen ? <MenuItem onChoose={(byKey) => lookInside(id, byKey)}>Look inside</MenuItem> : why}
-        {showsOwn && !showsAll && others.map(lined)}
-        {showsAll ? (
+        {showsOwn && others.map(lined)}
+        {further ? (
           <div ref={focusFirst} role="group" aria-label="More">
             {mayOpen && why}
             {items(reconnect)}
-            {[...others, furtherCommands(world, id, adjustmentOf(id, { frame }))].map(lined)}
+            {[...others, further(frame, id)].map(lined)}
           </div>
         ) : (
           <MenuItem onChoose={() => showAll(true)}>More …</MenuItem>

@@ -17,7 +17,6 @@ import type { Subject } from '../../../contract/narration/explain.ts'
 import type { FreePlay } from '../../frame/caption/free-play.ts'
 import { useFreePlay } from '../../frame/caption/use-free-play.ts'
 import { withoutCounts } from '../../../contract/pace/stretch.ts'
-import { Phases } from './Phases.tsx'
 import { TimeLeft } from './TimeLeft.tsx'
 import './free-caption.css'
 
@@ -28,6 +27,7 @@ const FreePlayWays = onDemand(async () => (await import('../../learn/story/FreeP
 const GUIDE = <FreePlayWays />
 const WAY_BACK = <FreePlayWays isBackOnly />
 const Suggestion = onDemand(async () => (await import('./Suggestion.tsx')).Suggestion)
+const Phases = onDemand(async () => (await import('./Phases.tsx')).Phases)
 const Spoken = later(async () => (await import('./Spoken.tsx')).Spoken)
 const FaultTags = later(async () => (await import('./FaultTags.tsx')).FaultTags)
 const CureLine = onDemand(async () => (await import('../../play/answers/CureLine.tsx')).CureLine)
