@@ -21,6 +21,7 @@ test('a changed block is mined again try by try, and a real header is checked', 
   await expect(page.locator('[data-behind]')).toHaveText('10 blocks behind')
   expect(Number(await page.locator('[data-tries]').getAttribute('data-tries'))).toBeGreaterThan(256)
 
+  await lab.allControls()
   await page.getByRole('button', { name: /Real header|Check a Bitcoin header/ }).click()
   await expect(page.getByText('000000000019d6689c085ae165831e934ff763ae46a2a6c172b3f1b60a8ce26f')).toBeVisible()
   await page.getByLabel(/Header in hex/).fill('0100')

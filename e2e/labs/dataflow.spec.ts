@@ -18,6 +18,7 @@ test('a user’s text is spread over the workers, stays across topics, and its r
   page,
 }) => {
   await lab.open('?scenario=dataflow/intro')
+  await lab.allControls()
   await page.getByRole('button', { name: /^Text|own text/ }).click()
   await page.getByRole('textbox', { name: 'Your text' }).fill('Ворон ворон 42\r\nrook a b c d e f\r\ng h i j k')
   await page.getByRole('button', { name: 'Count this text' }).click()

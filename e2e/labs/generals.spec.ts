@@ -88,6 +88,7 @@ test('on a phone, a traitor’s switches are as large as a finger', async ({ lab
 test('a second traitor splits four generals', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.readOnTo('Every board shows the same letters')
+  await lab.allControls()
   await page.getByRole('button', { name: /^Traitor: / }).click()
   await page.getByRole('button', { name: 'Add a second traitor' }).click()
   await expect(lab.caption).toContainText('The traitors win: L1 attacks, while L2 retreats')
@@ -95,6 +96,7 @@ test('a second traitor splits four generals', async ({ lab, page }) => {
 
 test('the words of a loyal general cannot be changed, and the menu says why', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
+  await lab.allControls()
   await chooseTraitor(lab, '')
   await expect(page.getByRole('button', { name: 'Traitor: none' })).toBeVisible()
   await lab.seek(110)

@@ -43,6 +43,7 @@ test('a duel chooses nothing until the user switches on the random wait', async 
 
 test('a write fills a slot of the log, and a second insert of a key is declined', async ({ lab, page }) => {
   const ask = async (name: RegExp) => {
+    await lab.allControls()
     await page.getByRole('button', { name }).click()
     await lab.advance(500)
   }

@@ -145,6 +145,7 @@ test('a saga refunds once, although its orchestrator crashes on the way', async 
   await lab.playStory()
   await expect(page.getByRole('button', { name: /^Ada \(c1\), a customer, orders nothing, 40 coins/ })).toBeVisible()
   await expect(page.getByText('refunded!', { exact: true })).toBeVisible()
+  await lab.allControls()
   await page.getByRole('button', { name: 'Repair machines' }).click()
   await expect((await lab.inspect('Events')).getByText('You repaired both machines')).toHaveCount(1)
 })

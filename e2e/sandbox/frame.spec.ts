@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { expect, test } from '../support/lab-page.ts'
 
 const LAPTOP = { width: 1280, height: 720 }
-const PHONE = { width: 390, height: 844 }
+const PHONE = { width: 390, height: 664 }
 
 /** The box of every control that is visible in the dock. */
 const dockBoxes = (page: Page) =>
@@ -14,10 +14,11 @@ const dockBoxes = (page: Page) =>
   )
 
 for (const viewport of [LAPTOP, PHONE]) {
-  test(`the dock keeps every box while a story is left, at ${viewport.width} px`, async ({ lab, page }) => {
+  test(`the unfolded dock keeps every box while a story is left, at ${viewport.width} px`, async ({ lab, page }) => {
     await page.setViewportSize(viewport)
     await lab.open('?scenario=kafka/intro')
     await lab.seek(880)
+    await lab.allControls()
     const before = await dockBoxes(page)
     expect((await lab.dock.boundingBox())?.height).toBeLessThan(viewport === LAPTOP ? 60 : 110)
     await lab.cut('Stop copying')
@@ -50,7 +51,7 @@ test('All labs has the main labs first, nothing twice, and names consistent hash
   expect(titles).toEqual([...new Set(titles)])
 })
 
-test('Start again keeps the settings, and its notice covers no control', async ({ lab, page }) => {
+test('Start again keeps the settings, and its notice covers neither a control nor the stage', async ({ lab, page }) => {
   await page.setViewportSize(LAPTOP)
   await lab.open('?lab=kafka&sandbox')
   const settings = page.getByRole('group', { name: 'Deciding settings' })
@@ -63,10 +64,12 @@ test('Start again keeps the settings, and its notice covers no control', async (
   expect((await lab.state()).world).toMatchObject({ config: { acks: 'all' } })
   const covered = await page.locator('.notice').evaluate((notice) => {
     const a = notice.getBoundingClientRect()
-    return [...document.querySelectorAll(':is(.top-bar, .dock, .caption, .stage-strip) button')].filter((one) => {
-      const b = one.getBoundingClientRect()
-      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-    }).length
+    return [...document.querySelectorAll(':is(.top-bar, .dock, .caption, .stage-strip) button, .stage-slot')].filter(
+      (one) => {
+        const b = one.getBoundingClientRect()
+        return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+      },
+    ).length
   })
   expect(covered).toBe(0)
   await expect((await lab.settings()).locator('.settings-scroll button').first()).toHaveText('Start again')
@@ -96,12 +99,15 @@ test('presses on the stage fill in a one-way cut, and Crash stays armed in a cro
   await expect(page.locator('[data-server][data-status="down"]')).toHaveCount(2)
 })
 
-test('Present has the same dock in one row, with Settings behind a key', async ({ lab, page }) => {
+test('Present has the same dock in one row, with Settings behind a menu and a key', async ({ lab, page }) => {
   await page.setViewportSize(LAPTOP)
   await lab.open('?lab=raft&sandbox&present')
   await expect(lab.tool('cut')).toBeInViewport({ ratio: 1 })
   expect((await lab.dock.boundingBox())?.height).toBeLessThan(70)
   await expect(lab.dock.getByRole('button', { name: 'Settings' })).toBeHidden()
+  await lab.dock.getByRole('button', { name: 'More controls' }).click()
+  await expect(page.getByRole('dialog', { name: 'More controls' })).toContainText(/Servers.*Settings/)
+  await page.keyboard.press('Escape')
   await page.keyboard.press('x')
   await expect(page.getByRole('group', { name: 'Where to cut' })).toBeVisible()
   await page.keyboard.press('Escape')
@@ -127,4 +133,45 @@ test('on a phone, the choices of Crash and Cut cover no server', async ({ lab, p
       expect((await page.getByRole('group', { name }).boundingBox())?.y).toBeGreaterThan(Math.max(...bottoms))
     }
   }
+})
+
+test('a story’s dock has only playback, until the reader acts or asks for more', async ({ lab, page }) => {
+  const write = lab.dock.getByRole('button', { name: 'Write' })
+  await lab.open('?scenario=raft/intro')
+  await expect(lab.dock.getByRole('button')).toHaveText(['', 'All controls'])
+  const box = await lab.dock.boundingBox()
+  await lab.choose('n2', /^Crash/)
+  await expect(write).toBeVisible()
+  expect(await lab.dock.boundingBox()).toEqual(box)
+  await lab.caption.getByRole('button', { name: 'Back to the story' }).click()
+  await expect(write).toBeHidden()
+  await lab.settled()
+  await page.keyboard.press('w')
+  await expect(lab.dock.getByRole('textbox', { name: 'Value' })).toBeFocused()
+  for (const frame of ['present', 'embed&controls=all']) {
+    await lab.open(`?scenario=raft/intro&${frame}`)
+    await expect(write).toBeVisible()
+  }
+})
+
+test('the welcome and a later visit both offer the story', async ({ lab, page }) => {
+  await page.goto('/')
+  await page.getByRole('button', { name: 'Story ›' }).click()
+  await expect(page.getByRole('region', { name: 'Story', exact: true })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Welcome' })).toBeHidden()
+  await lab.settled()
+  await lab.open('?lab=raft')
+  await page.getByRole('banner').getByRole('button', { name: 'Story' }).click()
+  await expect(page).toHaveURL(/scenario=raft\/intro/)
+})
+
+test('Delete is in the dock, and one switch slows a server and ends that', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  await lab.dock.getByRole('button', { name: 'Delete' }).click()
+  for (const checked of [false, true]) {
+    await lab.menu('n2')
+    await page.getByRole('menuitemcheckbox', { name: '20 times slower', checked }).click()
+    await expect(page.getByRole('region', { name: 'Active faults' })).toHaveCount(checked ? 0 : 1)
+  }
+  expect(JSON.stringify((await lab.state()).commands)).toMatch(/"delete".*"factor":20.*"factor":1\b/)
 })

@@ -4,7 +4,7 @@ import { Random, stream } from '../../src/base/random.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { labsOnPage } from '../support/built-in.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
-import { coveredByPower, legibilityFindings, LEAST_PX } from '../support/legibility.ts'
+import { coveredByPower, legibilityFindings, LEAST_PX, SHORT_PHONE } from '../support/legibility.ts'
 import { clickAny, type Move } from '../support/walk-moves.ts'
 import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
@@ -151,7 +151,8 @@ for (const size of SIZES) {
     })
 
     for (const [name, spans] of Object.entries(SPANS))
-      test(`${MOVES} random moves in ${name} move no control and hide no text`, async ({ lab }) => {
+      test(`${MOVES} random moves in ${name} move no control and hide no text`, async ({ lab, page }) => {
+        if (size.width === SHORT_PHONE.width) await page.setViewportSize(SHORT_PHONE)
         const random = new Random(stream(SEED, `${name} ${size.width}`))
         const { topics = [] } = must(await labsOnDisk()[name]?.(), name)
         const query = `lab=${name}&sandbox=${topics[0]?.namedSandbox?.name ?? ''}`

@@ -5,8 +5,12 @@ const SIZES = [
   { width: 1024, height: 768 },
   { width: 390, height: 844 },
 ]
+/** What a phone's browser leaves between its bars. The main labs must fit it. */
+export const SHORT_PHONE = { width: 390, height: 664 }
 export const LEAST_PX = 13
 const MOST_CONTROLS = 26
+/** A story folds the dock. */
+const MOST_CONTROLS_IN_STORY = 20
 /** Free play adds three deciding settings and three things to try. */
 export const MOST_CONTROLS_IN_FREE_PLAY = 32
 
@@ -48,14 +52,16 @@ export async function legibilityFindings(
   leastPx: number,
   mostControls = MOST_CONTROLS,
 ): Promise<string[]> {
-  const { controls, isTooWide } = await page.evaluate(measurePage)
+  const { controls, isFolded, isTooWide } = await page.evaluate(measurePage)
   const lines = JSON.parse(await page.evaluate(linesOnScreen)) as Line[]
   const still = lines.filter(({ moves }) => !moves)
   const found = [
     ...lines.filter(({ px }) => px < leastPx - 0.25).map(({ words, px }) => `“${words}” has ${px.toFixed(1)} px`),
     ...still.filter(({ isCut }) => isCut).map(({ words }) => `“${words}” is cut off`),
     ...still.flatMap((a) => still.filter((b) => overlap(a, b)).map((b) => `“${a.words}” overlaps “${b.words}”`)),
-    ...(controls > mostControls ? [`${controls} controls outside the stage`] : []),
+    ...(controls > (isFolded ? MOST_CONTROLS_IN_STORY : mostControls)
+      ? [`${controls} controls outside the stage`]
+      : []),
     ...(isTooWide ? ['the page is wider than the window'] : []),
     ...(lines.length === 0 ? ['no text'] : []),
   ]
@@ -71,7 +77,7 @@ function overlap(a: Line, b: Line): boolean {
 }
 
 /** Runs in the page, once it has settled. */
-async function measurePage(): Promise<{ controls: number; isTooWide: boolean }> {
+async function measurePage(): Promise<{ controls: number; isFolded: boolean; isTooWide: boolean }> {
   await (window as { netsplit?: { settled(): Promise<void> } }).netsplit?.settled()
   // Inspect is open only in a lesson step about one of its panels, whose rows are buttons.
   const controls = [...document.querySelectorAll('button, a[href], input, select, textarea, [role="slider"]')].filter(
@@ -82,7 +88,11 @@ async function measurePage(): Promise<{ controls: number; isTooWide: boolean }> 
   // A group of segments is one choice, and so are a button with its arrow and the answers to a question.
   const groups = '.segments, .split-button, .beat-choices'
   const choices = new Set(controls.map((control) => control.closest(groups) ?? control))
-  return { controls: choices.size, isTooWide: document.documentElement.scrollWidth > innerWidth }
+  return {
+    controls: choices.size,
+    isFolded: document.querySelector('.dock[data-folded]') !== null,
+    isTooWide: document.documentElement.scrollWidth > innerWidth,
+  }
 }
 
 /** Runs in the page. It returns JSON, which is much faster than Playwright's own serialisation. */
