@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
 
@@ -10,7 +10,18 @@ const CONTAINS: Readonly<Record<string, string[]>> = { jszip: ['immediate', 'lie
 
 /** Concatenates the licences of the packages that these modules belong to. Throws if a package has none. */
 export function notices(modules: readonly string[]): string {
-  return [...new Set(modules.flatMap(packageFoldersOf))].toSorted().map(noticeOf).join(RULE)
+  const files = [...new Set(modules.map(normalizePath))].toSorted()
+  const folders = [...new Set(files.flatMap(packageFoldersOf))].toSorted()
+  const text = folders
+    .map((folder) =>
+      noticeOf(
+        folder,
+        files.filter((file) => file.startsWith(`${folder}/`)),
+      ),
+    )
+    .join(RULE)
+  // Section 4(a) of the Apache License requires a copy of it, and a file's header only names it.
+  return /\bApache\b/.test(text) ? text + RULE + readFileSync(new URL('apache-2.0.txt', import.meta.url), 'utf8') : text
 }
 
 /** The page's licence followed by those of its dependencies. MIT and OFL require them in every copy. */
@@ -27,7 +38,7 @@ function packageFoldersOf(module: string): string[] {
 }
 
 /** Says where the source is, as the Mozilla Public License requires (§3.2). */
-function noticeOf(folder: string): string {
+function noticeOf(folder: string, files: readonly string[]): string {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8').trim()
   const { name, version, repository } = JSON.parse(read('package.json')) as Manifest
   const licence = readdirSync(folder).find((file) => /^licen[cs]e(\.\w+)?$/i.test(file))
@@ -35,7 +46,25 @@ function noticeOf(folder: string): string {
   const source = (typeof repository === 'string' ? repository : repository?.url)
     ?.replace(/^git\+/, '')
     .replace(/^(github:)?(?=[\w-]+\/)/, 'https://github.com/')
-  return `${name} ${version}\n${source === undefined ? '' : `Source code: ${source}\n`}\n${read(licence)}\n`
+  const own = read(licence)
+  const texts = new Set([own, ...files.flatMap((file) => otherNotices(file, own))])
+  return `${name} ${version}\n${source === undefined ? '' : `Source code: ${source}\n`}\n${[...texts].join('\n\nIt includes code with this notice:\n\n')}\n`
+}
+
+const COMMENT = /^[ \t]*\/\*[\s\S]*?\*\/|(?:^[ \t]*\/\/.*\r?\n)+/gm
+const HOLDER = /Copyright (?:\(c\) |© )?\d{4}[-–\d, ]*(?:present,? )?([\p{L} &]+)/giu
+
+/** The comments of a file that name a copyright holder whom its package's licence does not name. */
+function otherNotices(file: string, licence: string): string[] {
+  const comments = existsSync(file) ? (readFileSync(file, 'utf8').match(COMMENT) ?? []) : []
+  return comments
+    .filter((comment) => [...comment.matchAll(HOLDER)].some(([, holder = '']) => !licence.includes(holder.trim())))
+    .map((comment) =>
+      comment
+        .replace(/\*\/$/, '')
+        .replace(/^[ \t/*!]+/gm, '')
+        .trim(),
+    )
 }
 
 interface Manifest {
