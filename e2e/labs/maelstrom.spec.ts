@@ -70,7 +70,11 @@ test('--open serves the recording, also after a reload', async ({ page }) => {
   )
   try {
     await expect.poll(() => address).not.toBe('')
-    for (const open of [() => page.goto(address), () => page.reload()]) {
+    for (const open of [
+      () => page.goto(address),
+      () => page.reload(),
+      () => page.goto(new URL('open', address).href),
+    ]) {
       await open()
       await expect(page.getByText(/n0 was asked to echo/).first()).toBeVisible()
     }

@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process'
 import { BadInput } from './bad-input.ts'
 import { type HttpOptions, serveHttp } from './live/command.ts'
 import { currentIo } from './io.ts'
+import { openInBrowser } from './open-browser.ts'
 import { type PageServer, servePage } from './page-server.ts'
 import { printText } from './print.ts'
 import { momentLink, type MomentOptions } from './scenario/moment-link.ts'
@@ -45,15 +45,6 @@ async function serveMoment(file: string, options: Options): Promise<PageServer> 
     return path === '/moment'
   })
   return { ...server, url: `${server.url}moment` }
-}
-
-const OPENERS: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' }
-
-/** If this fails, the user still has the printed address. */
-function openInBrowser(url: string): void {
-  spawn(OPENERS[process.platform] ?? 'xdg-open', [url], { stdio: 'ignore', detached: true })
-    .on('error', () => {})
-    .unref()
 }
 
 export const interrupted = (): Promise<void> =>

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { formatInstant } from '../../base/units.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
@@ -7,13 +6,20 @@ import { BadInput } from '../bad-input.ts'
 import { currentIo } from '../io.ts'
 import { expectMethod, respond } from '../live/http.ts'
 import { labsOnDisk } from '../loaders.ts'
+import { openInBrowser } from '../open-browser.ts'
 import { servePage } from '../page-server.ts'
 import { complain, print, printJson } from '../print.ts'
+
+const QUERY = '?lab=maelstrom&recording'
 
 /** `--open`: serves the page with a recording until Ctrl-C. */
 export async function serveRecording(path: string, port: number): Promise<void> {
   const bytes = await readFile(path)
   const page = await servePage(port, (asked, response, request) => {
+    if (asked === '/open') {
+      response.writeHead(302, { location: `/${QUERY}` }).end()
+      return true
+    }
     if (asked !== '/recording') return false
     void respond(request, response, async () => {
       expectMethod(request, 'GET')
@@ -21,22 +27,14 @@ export async function serveRecording(path: string, port: number): Promise<void> 
     })
     return true
   })
-  const address = `${page.url}?lab=maelstrom&recording`
+  const address = page.url + QUERY
   let stopListening = (): void => {}
   const interrupted = new Promise<void>((resolve) => (stopListening = currentIo().onInterrupt(resolve)))
   complain(`The recording is open at ${address} (Ctrl-C ends it)`)
-  if (currentIo().isTerminal) openBrowser(address)
+  if (currentIo().isTerminal) openInBrowser(`${page.url}open`)
   await interrupted
   stopListening()
   await page.close()
-}
-
-function openBrowser(address: string): void {
-  const opener = process.platform === 'darwin' ? 'open' : process.platform === 'win32' ? 'explorer' : 'xdg-open'
-  // Without a browser, the printed address is enough.
-  spawn(opener, [address], { stdio: 'ignore', detached: true })
-    .on('error', () => {})
-    .unref()
 }
 
 /** `netsplit run FILE`: replays a recording without its programs. Returns whether the fingerprint is the same. */
