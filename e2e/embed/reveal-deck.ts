@@ -26,10 +26,12 @@ const deckOf = (slides: readonly string[], hasPlugin: boolean, transition = 'non
     <script src="reveal.js"></script>${hasPlugin ? '<script src="/netsplit-embed.classic.js"></script>' : ''}
     <script>Reveal.initialize({ hash: true, transition: '${transition}', plugins: [${hasPlugin ? 'Netsplit.revealPlugin()' : ''}] })</script>`
 
-/** Writes a deck without the plug-in into a folder, and returns its `file:` address. */
+const SPEAKER_VIEW = '<script src="plugin/notes.js"></script><script>Reveal.registerPlugin(RevealNotes)</script>'
+
+/** Writes a deck with the speaker view and without Netsplit's plug-in into a folder, and returns its `file:` address. */
 export function writeDeck(folder: string, slides: readonly string[]): string {
-  for (const name of ['reveal.js', 'reveal.css']) cpSync(REVEAL + name, join(folder, name))
-  writeFileSync(join(folder, 'deck.html'), deckOf(slides, false))
+  for (const name of ['reveal.js', 'reveal.css', 'plugin/notes.js']) cpSync(REVEAL + name, join(folder, name))
+  writeFileSync(join(folder, 'deck.html'), deckOf(slides, false) + SPEAKER_VIEW)
   return pathToFileURL(join(folder, 'deck.html')).href
 }
 

@@ -14,7 +14,11 @@ try {
   addressContent(JSON.parse(textOf('netsplit-content')) as Content | null)
   runCode()
 } catch (error) {
-  const text = `This file is damaged (${String(error)}). Save or copy it again.`
+  // A preview in a `blob:` or `srcdoc` frame may not change its address.
+  const isPreview = error instanceof DOMException && error.name === 'SecurityError'
+  const text = isPreview
+    ? 'This preview cannot run Netsplit. Download the file, and open it in your browser.'
+    : `This file is damaged (${String(error)}). Save or copy it again.`
   document.querySelector('.loading')?.replaceChildren(text)
   if (self !== top) parent.postMessage({ netsplit: 1, type: 'error', text }, '*')
 }

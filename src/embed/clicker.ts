@@ -6,11 +6,10 @@ import {
   isOnCurrentSlide,
   isWayBack,
   slidesBeside,
+  takesVerticalKeys,
 } from './decks.ts'
-import { giveBackFocus } from './keys.ts'
+import { directionOf, giveBackFocus, VERTICAL } from './keys.ts'
 import type { Walk } from './walk.ts'
-
-const DIRECTIONS: Partial<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 }
 
 /** The labs that follow the clicker. `isEntered` while the speaker is at their slide. */
 const labs = new Map<Element, { walk: Walk; setAhead: (on: boolean) => void; isEntered: boolean }>()
@@ -70,20 +69,12 @@ function onKey(event: KeyboardEvent): void {
   if (by === undefined || isDeckCovered()) return
   const isTaken = [...labs]
     .filter(([lab]) => (isOnCurrentSlide(lab) ?? isInView(lab)) && !isFragmentDue(lab, by))
+    .filter(([lab]) => !VERTICAL.includes(event.key) || takesVerticalKeys(lab))
     .toSorted(([a], [b]) => (isBefore(a, b) ? -by : by))
     .some(([, { walk }]) => walk.click(by))
   if (!isTaken) return
   event.preventDefault()
   event.stopImmediatePropagation()
-}
-
-function directionOf(event: KeyboardEvent): 1 | -1 | undefined {
-  const { key, shiftKey, ctrlKey, altKey, metaKey } = event
-  const [target] = event.composedPath()
-  const keepers = `input, textarea, select, [contenteditable]${key === ' ' ? ', button, summary' : ''}`
-  if (ctrlKey || altKey || metaKey || (target instanceof Element && target.matches(keepers))) return undefined
-  if (shiftKey) return key === ' ' ? -1 : undefined
-  return DIRECTIONS[key]
 }
 
 /** Whether the middle of the lab is on screen, with nothing over it. */

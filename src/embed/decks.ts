@@ -24,7 +24,8 @@ const TOOLS: readonly Tool[] = [
     name: 'marp',
     slide: '[data-marpit-svg]',
     current: '.bespoke-marp-active',
-    covered: '.bespoke-marp-overview[data-open="1"]',
+    // The overview is a second copy of the deck, in a frame.
+    covered: '.bespoke-marp-overview[data-open="1"], [data-bespoke-view="overview"]',
     fragment: '[data-bespoke-marp-fragment]',
     toCome: '[data-bespoke-marp-fragment="inactive"]',
   },
@@ -34,7 +35,8 @@ const TOOLS: readonly Tool[] = [
     current: '#slideshow .slidev-page:not([style*="display: none"], [class*="-leave-active"])',
     covered: '.z-modal .slidev-page',
     fragment: '.slidev-vclick-target',
-    toCome: '.slidev-vclick-hidden',
+    // `v-click.hide` is hidden after its click, and shown before.
+    toCome: ':is(.slidev-vclick-hidden, [data-slidev-clicks-start]):not(.slidev-vclick-current, .slidev-vclick-prior)',
   },
 ]
 
@@ -82,6 +84,19 @@ export function slidesBeside(current: Element | null): Element[] {
 /** In document order, in which an element comes before its content. */
 export const isBefore = (a: Element, b: Element): boolean =>
   (a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0
+
+/** Whether the lab is on a later slide than the current one. */
+export function isAhead(lab: Element): boolean {
+  const slide = currentSlide()
+  return slide !== null && !slide.contains(lab) && isBefore(slide, lab)
+}
+
+/**
+ * Whether ↓ and ↑ mean “next” and “previous” on the lab's slide. Elsewhere they scroll a page, move in a vertical stack,
+ * or skip a slide's clicks, as in Slidev.
+ */
+export const takesVerticalKeys = (lab: Element): boolean =>
+  lab.matches('[data-marpit-svg] *, .reveal :not(section.stack *), .reveal[data-navigation-mode="linear"] *')
 
 /** Slidev may add a slide's lab only on arrival, when the slide before is not known. */
 export const isWayBack = (from: Element | null, to: Element): boolean =>

@@ -17,6 +17,7 @@ import {
 } from './decks.ts'
 import { isDocumentRead, pageFor } from './home.ts'
 import { hasClicker, isInBareReveal, isInDeck, keysOf, pressOnPage } from './keys.ts'
+import { joinSpeakerView } from './speaker-view.ts'
 import { Walk } from './walk.ts'
 import { fileFragment } from './file.ts'
 import { isSizedByPage, styles } from './styles.ts'
@@ -184,6 +185,7 @@ export class NetsplitLab extends Base {
     leaveClicker(this)
     if (!this.isConnected || !hasClicker(this)) return this.removeAttribute('data-netsplit-deck')
     this.setAttribute('data-netsplit-deck', toolOf(this)?.name ?? '')
+    if (toolOf(this)?.name === 'reveal') joinSpeakerView()
     if (!this.#isStill() && !this.hasAttribute('waits')) followClicker(this, this.#walk, (on) => this.#setAhead(on))
   }
 
@@ -201,7 +203,7 @@ export class NetsplitLab extends Base {
   #load(): void {
     this.#observer?.disconnect()
     if (this.#frame !== null) return
-    const why = whyNotHere()
+    const why = whyNotHere(this)
     if (why !== null) return this.#fail(why)
     if (isSizedByPage(this)) this.toggleAttribute('data-netsplit-sized', true)
     this.toggleAttribute('data-netsplit-alone', hasClicker(this) && isAloneOnSlide(this))
@@ -303,10 +305,11 @@ export class NetsplitLab extends Base {
     if (playing !== null) void (playing ? this.play() : this.pause()).catch(() => undefined)
   }
 
-  /** A still picture shows how the steps end, unless `step` names one. */
+  /** A still picture shows how the steps end, unless `step` names one or it follows the audience's window. */
   #beginWalk(state: LabState): void {
     if (!this.#isStill()) this.#walk.begin(state)
-    else if (!this.hasAttribute('step') && state.steps > 1) void this.toStep(state.steps).catch(() => undefined)
+    else if (!this.hasAttribute('step') && !isPreviewAddress() && state.steps > 1)
+      void this.toStep(state.steps).catch(() => undefined)
   }
 
   /** Shows an error in place of the lab and notifies the host page. */

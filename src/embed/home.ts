@@ -9,7 +9,11 @@ export interface Home {
   isFromSlide: boolean
 }
 
-export const pageBeside = (script: string): string => new URL('./', script).href
+/** A script that a tool has copied into the document has no folder of its own. */
+export function pageBeside(script: string): string {
+  const base = [script, document.baseURI].find((address) => /^[\w+.-]+:\//.test(address))
+  return base === undefined ? './' : new URL('./', base).href
+}
 
 /**
  * The page for a lab without `src`: beside the script of its own slide, or else beside the deck's script. In Marp that

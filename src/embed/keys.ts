@@ -1,7 +1,30 @@
+import { slideOf } from './decks.ts'
 import type { LabKey } from './protocol.ts'
 
 /** The keys that a presentation clicker sends: back, forward, and two for blanking the screen. */
 export const CLICKER = 'PageUp PageDown b .'
+
+export const VERTICAL = ['ArrowUp', 'ArrowDown']
+
+const DIRECTIONS: Partial<Record<string, 1 | -1>> = {
+  PageDown: 1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ' ': 1,
+  PageUp: -1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+}
+
+/** Whether a key goes forward or back in a talk. */
+export function directionOf(event: KeyboardEvent): 1 | -1 | undefined {
+  const { key, shiftKey, ctrlKey, altKey, metaKey } = event
+  const [target] = event.composedPath()
+  const keepers = `input, textarea, select, [contenteditable]${key === ' ' ? ', button, summary' : ''}`
+  if (ctrlKey || altKey || metaKey || (target instanceof Element && target.matches(keepers))) return undefined
+  if (shiftKey) return key === ' ' ? -1 : undefined
+  return DIRECTIONS[key]
+}
 
 export const hasClicker = (lab: Element): boolean => (lab.getAttribute('clicker') ?? 'false') !== 'false'
 
@@ -14,7 +37,8 @@ export const isInDeck = (lab: Element): boolean => lab.closest('[data-marpit-svg
 /** The keys that a lab passes on to its page. Some clickers send arrows. */
 export function keysOf(lab: Element): { keys: string[]; spareKeys?: string[] } {
   const named = lab.getAttribute('keys')
-  if (hasClicker(lab)) return { keys: listed(`${CLICKER} ${named ?? ''}`), spareKeys: ['ArrowLeft', 'ArrowRight'] }
+  const spareKeys = ['ArrowLeft', 'ArrowRight', ...(slideOf(lab) === null ? [] : VERTICAL)]
+  if (hasClicker(lab)) return { keys: listed(`${CLICKER} ${named ?? ''}`), spareKeys }
   return { keys: listed(named ?? (isInDeck(lab) ? 'PageUp PageDown' : isInBareReveal(lab) ? CLICKER : '')) }
 }
 
@@ -29,6 +53,10 @@ export function pressOnPage(lab: Element, key: LabKey, announce: () => void): vo
   removeEventListener('keydown', hear, true)
   if (isPressed) return
   giveBackFocus(lab)
+  press(key)
+}
+
+export function press(key: LabKey): void {
   const send = (type: string) =>
     document.body.dispatchEvent(new KeyboardEvent(type, { ...key, bubbles: true, cancelable: true }))
   send('keydown')

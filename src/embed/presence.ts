@@ -12,11 +12,11 @@ export function watchPresence(frame: HTMLIFrameElement, link: LabLink, missing: 
   })
 }
 
-/**
- * Returns an error if a catch-all server has served the host page in place of Netsplit. The page would otherwise embed
- * itself recursively.
- */
-export function whyNotHere(): string | null {
+/** Why a lab cannot load in this document, or null. */
+export function whyNotHere(lab: Element): string | null {
+  if (lab.getAttribute('src')?.startsWith('data:'))
+    return 'A lab cannot be packed into its deck. In Quarto, add data-external="1" to <netsplit-lab>, and keep its file beside the deck.'
+  // A catch-all server has served the host page in place of Netsplit. The page would embed itself without end.
   const query = new URLSearchParams(location.search)
   return self !== top && query.has('embed') && query.has('allow') ? notTheLab(location.href) : null
 }
@@ -26,7 +26,10 @@ function whyMissing(frame: HTMLIFrameElement): string {
     return `No lab answers at ${placeOf(frame.src)}. Download the HTML file from Share, put it beside this page, and name it in “src”.`
   const status = statusOf(frame)
   if (status === null) return `No lab answers at ${placeOf(frame.src)}.`
-  return status < 400 ? notTheLab(frame.src) : `There is no lab at ${placeOf(frame.src)}: the server answers ${status}.`
+  if (status < 400) return notTheLab(frame.src)
+  const isQuarto = document.querySelector('meta[name="generator"][content^="quarto"]') !== null
+  const cure = isQuarto ? ' List its file under “resources” in the deck’s header, so that Quarto copies it.' : ''
+  return `There is no lab at ${placeOf(frame.src)}: the server answers ${status}.${cure}`
 }
 
 const notTheLab = (address: string): string =>

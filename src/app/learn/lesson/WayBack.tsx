@@ -9,6 +9,8 @@ export function WayBack() {
   const step = useStore((s) => s.detour?.step ?? 0)
   const say = useLabels()
   const cameFrom = useStore((s) => s.cameFrom)
+  // An audience has not left any lesson.
+  const isPresenting = useStore((s) => s.presenting !== null)
   if (cameFrom !== null) {
     return (
       <div className="way-back">
@@ -21,10 +23,10 @@ export function WayBack() {
   }
   return (
     <aside className="way-back" aria-label="Lesson paused">
-      <p role="status">{say('onYourOwn')}</p>
+      <p role="status">{isPresenting ? `${say('step')} ${step + 1}` : say('onYourOwn')}</p>
       <button type="button" className="button primary" title={`${say('step')} ${step + 1}`} onClick={backToLesson}>
         <Icon name="undo" />
-        {say('backToLesson')}
+        {say(isPresenting ? 'back' : 'backToLesson')}
       </button>
     </aside>
   )

@@ -3,6 +3,7 @@ import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { Bridge } from './bridge.ts'
 import { showFailure } from './failure.ts'
+import { watchImprovising } from './improvising.ts'
 import { watchKeys } from './keys.ts'
 import { labOnPage, titleOf } from './lab.ts'
 import { readOrigins } from './origins.ts'
@@ -15,6 +16,7 @@ import { firstAddress, openRunOf } from '../../core/address/address.ts'
 import { canOpen } from '../../core/chosen-server.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { sayAndOffer } from '../../core/notices.ts'
 import './small-frame.css'
 import './slide-size.css'
 
@@ -25,6 +27,8 @@ export function startEmbedded(search: string, firstFrame: Promise<void>): void {
   if (query.has('slides')) void firstFrame.then(async () => (await import('../slides/slide-frame.ts')).awaitJob())
   if (query.has('still')) keepStill()
   else watchPlaying()
+  if (query.get('size') === 'slide' && !query.has('controls') && !query.has('still')) watchImprovising()
+  if (isFramedByMoodle()) void firstFrame.then(offerWholePage)
   const { origins, problems } = readOrigins(query.getAll('allow'))
   if (problems.length > 0) void firstFrame.then(() => complain(problems))
   const begun = begin(query, firstFrame)
@@ -36,6 +40,14 @@ export function startEmbedded(search: string, firstFrame: Promise<void>): void {
     pause()
     showFailure(problem, ready)
   })
+}
+
+/** Moodle adds `embed=1` to an uploaded page, whose teacher meant all of it. */
+const isFramedByMoodle = (): boolean => /\/pluginfile\.php\/[^?]*\?embed=1$/.test(location.href)
+
+function offerWholePage(): void {
+  const take = (): void => void window.open(location.pathname, '_blank', 'noopener')
+  sayAndOffer({ text: 'Moodle shows only one lab here.', label: 'Open all of Netsplit', take }, 'plain')
 }
 
 /** Resolves with null when the lab reaches the requested step, or with an error message. */

@@ -8,6 +8,7 @@ import { isMotionReduced } from '../../core/time/autoplay.ts'
 import { hasOwnSteps, isByUser, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
 import { hideFailure } from './failure.ts'
+import { setImprovising } from './improvising.ts'
 import { IS_STEPWISE, isPlaying, isWanted, pause, play } from './playing.ts'
 
 const get = useStore.getState
@@ -54,6 +55,7 @@ async function goTo(to: number, isJump = false): Promise<string | null> {
   const { step: from, steps } = both?.state() ?? stepsOf(get())
   if (to < 1 || to > steps) return `step: expected a whole number from 1 to ${steps}, found ${to}`
   putToolsAway()
+  setImprovising(false)
   if (both !== null) return await both.toStep(to).then(() => null)
   const plays = isWanted()
   const isShown = !isJump && IS_STEPWISE && isPlaying() && to === from + 1 && !isMotionReduced()
