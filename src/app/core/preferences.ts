@@ -11,6 +11,7 @@ type Preference =
   | 'timeline'
   | 'welcome'
   | 'hints'
+  | 'hosted'
   | 'keys'
   | 'tools'
 

@@ -171,6 +171,7 @@ export interface PageState extends ModeViews {
     | 'compare'
     | 'practice'
     | 'role'
+    | 'qr'
     | 'runs'
     | 'why'
     | 'hunt'

@@ -14,6 +14,7 @@ import { DockView } from '../frame/dock/DockView.tsx'
 import { unfoldDock, useNeededControls } from '../frame/dock/folding.ts'
 import { useIsShortPhone } from '../frame/dock/use-short-phone.ts'
 import { ProgressNote } from '../frame/dock/ProgressNote.tsx'
+import { QrButton } from '../frame/dock/QrButton.tsx'
 import { Scrubber } from '../frame/dock/Scrubber.tsx'
 import { SpeedControl } from '../play/time/SpeedControl.tsx'
 
@@ -102,6 +103,7 @@ function DockTools() {
         <Icon name="timeline" size={20} />
         <span>Timeline</span>
       </button>
+      {presenting && <QrButton />}
       {presenting && (
         <Tool
           className="button quiet dock-end"

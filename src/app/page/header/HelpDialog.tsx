@@ -63,7 +63,7 @@ const KEYS: readonly { title: string; keys: readonly (readonly [keys: string, do
   {
     title: 'Page',
     keys: [
-      ['F', 'present: full screen; then Page ↓, Page ↑, B dark, N notes'],
+      ['F', 'present: full screen; then Page ↓, Page ↑, B dark, N notes, Q QR code'],
       ['G', 'course: lessons, labs, scenarios, challenges; then / searches'],
       ['S', 'share: a link to this moment, files'],
       ['O', 'open Settings'],

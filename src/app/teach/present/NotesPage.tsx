@@ -1,19 +1,21 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Words } from '../../learn/lesson/Words.tsx'
 import { openChannel, type Shown, type ToNotes, type ToPresenter } from './channel.ts'
-import { letterKeys } from '../../frame/controls/taken-keys.ts'
+import { CLICKER_KEYS } from './clicker-keys.ts'
+import { isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import '../../learn/lesson/lesson.css'
 import './notes.css'
+
+const KEYS: typeof CLICKER_KEYS = { ...CLICKER_KEYS, ArrowRight: 'goOn', ArrowLeft: 'goBack' }
 
 /** The speaker's window: notes, next step and elapsed time. It follows the presentation. */
 export function NotesPage() {
   const [shown, send] = usePresentation()
   useLayoutEffect(() => {
     document.title = 'Notes · Netsplit'
-    const onKey = ({ key }: KeyboardEvent) => {
-      if (key === 'PageDown' || key === 'ArrowRight') send('goOn')
-      if (key === 'PageUp' || key === 'ArrowLeft') send('goBack')
-      if (letterKeys.areOn && (key === 'b' || key === 'B')) send('blank')
+    const onKey = (event: KeyboardEvent) => {
+      const meaning = KEYS[event.key]
+      if (meaning !== undefined && !isTurnedOff(event)) send(meaning)
     }
     addEventListener('keydown', onKey)
     return () => removeEventListener('keydown', onKey)

@@ -3,13 +3,14 @@ import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { hasDock as isDocked } from '../../core/time/next-stop.ts'
+import { CLICKER_KEYS } from './clicker-keys.ts'
 import { byBeats, pageTalk, type Talk } from './course.ts'
 import { isAnythingOpen, keepFullScreen } from './full-screen.ts'
 import { followWithNotes, openNotes } from './notes-window.ts'
 import { onResize, presentingScale } from '../../frame/controls/present-scale.ts'
 import { drawTrail } from './trail.ts'
 import { panels } from '../../core/panels.ts'
-import { isTurnedOff } from '../../frame/controls/taken-keys.ts'
+import { isTakenBy, isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import './present.css'
 
 /** The presenter's buttons hide this long after the pointer last moved. */
@@ -30,6 +31,7 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   const isAwake = useAwake()
   useMark(place, 'data-presenting')
   useMark(place, 'data-awake', isAwake)
+  useMark(place, 'data-dark', blank)
   useFullScreen()
   useEffect(() => followWithNotes(talk), [talk])
   // The speaker decides when the run goes on. A link that opens in presentation mode plays by itself.
@@ -46,19 +48,40 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   return (
     <aside ref={place} className="present" aria-label="Presentation">
       <canvas ref={canvas} className="present-trail" />
-      {blank && (
-        <button type="button" className="present-blank" onClick={() => actions.setPresenting('on')}>
-          <span className="visually-hidden">The screen is dark: show it again (B)</span>
-        </button>
-      )}
+      {blank && <DarkScreen talk={talk} />}
       <div className="present-tools">
         <Key name="N" title="Speaker notes, in a window of their own" onClick={openNotes} label="Notes" />
         <Key name="B" title="Black out the screen" onClick={() => actions.setPresenting('blank')} label="Dark" />
         {!hasDock && (
-          <Key name="Esc" title="End the presentation" onClick={() => actions.setPresenting(null)} label="End" />
+          <>
+            <Key
+              name="Q"
+              title="A QR code of this moment, for the audience’s phones"
+              onClick={showCode}
+              label="QR code"
+            />
+            <Key name="Esc" title="End the presentation" onClick={() => actions.setPresenting(null)} label="End" />
+          </>
         )}
       </div>
     </aside>
+  )
+}
+
+const showCode = (): void => actions.openDialog('qr')
+
+/** Covers everything, and holds the run meanwhile. */
+function DarkScreen({ talk }: { talk: Talk }) {
+  useLayoutEffect(() => {
+    actions.closeMenu()
+    if (!talk.notes().playing) return
+    talk.pause()
+    return () => talk.play()
+  }, [talk])
+  return (
+    <button type="button" className="present-blank" onClick={() => actions.setPresenting('on')}>
+      <span className="visually-hidden">The screen is dark: show it again (B)</span>
+    </button>
   )
 }
 
@@ -105,21 +128,29 @@ function useClicker(talk: Talk): void {
   }, [talk])
 }
 
-function clicked({ key, timeStamp, target }: KeyboardEvent, talk: Talk): boolean {
-  const { presenting } = useStore.getState()
-  if (key.length === 1 && target instanceof HTMLInputElement && target.type === 'text') return false
-  switch (key) {
-    case 'PageDown':
-      if (presenting === 'blank') actions.setPresenting('on')
-      else talk.goOn(timeStamp)
+function clicked(event: KeyboardEvent, talk: Talk): boolean {
+  const { key, timeStamp, target } = event
+  const { presenting, dialog } = useStore.getState()
+  // No key acts on a run that nobody sees.
+  if (presenting === 'blank' && key !== 'Shift' && key !== 'Escape') {
+    if (!event.repeat) actions.setPresenting('on')
+    return true
+  }
+  if (dialog === 'qr' || (key.startsWith('Arrow') && isTakenBy(event))) return false
+  if (key.length === 1 && target instanceof HTMLInputElement && ['text', 'number'].includes(target.type)) return false
+  switch (CLICKER_KEYS[key] ?? key) {
+    case 'goOn':
+      talk.goOn(timeStamp)
       return true
-    case 'PageUp':
-      if (presenting === 'blank') actions.setPresenting('on')
-      else talk.goBack()
+    case 'goBack':
+      talk.goBack()
       return true
-    case 'b':
-    case 'B':
-      actions.setPresenting(presenting === 'blank' ? 'on' : 'blank')
+    case 'blank':
+      actions.setPresenting('blank')
+      return true
+    case 'q':
+    case 'Q':
+      showCode()
       return true
     case 'n':
     case 'N':

@@ -9,6 +9,7 @@ const talk: Talk = {
   goOn: () => (useSides.getState().playing ? strideSides(1) : playSides(true)),
   goBack: () => strideSides(-1),
   pause: () => playSides(false),
+  play: () => playSides(true),
   subscribe: useSides.subscribe,
   notes() {
     const { plan, sides, playing } = useSides.getState()

@@ -25,6 +25,7 @@ export interface Talk {
   goOn(pressedAt?: number): unknown
   goBack(): unknown
   pause(): void
+  play(): void
   notes(): Omit<Shown, 'type' | 'id' | 'blank'>
   /** For notes that do not come from the page's store. Returns an unsubscribe function. */
   subscribe?(listener: () => void): () => void
@@ -45,6 +46,7 @@ function noteWayBack(): void {
 /** A story or lesson that is on screen goes by its own beats. */
 export const byBeats = (talk: Talk): Talk => ({
   pause: talk.pause,
+  play: talk.play,
   goOn(pressedAt = performance.now()) {
     const { next, onward, notes, isStory } = useLead.getState().lead ?? {}
     if (next === undefined && onward !== undefined) noteWayBack()
@@ -78,6 +80,7 @@ export const pageTalk: Talk = {
   goOn,
   goBack,
   pause: () => halt(),
+  play: () => actions.play(),
   notes: () => notesOf(get()),
   subscribe: useSuggestion.subscribe,
 }

@@ -56,10 +56,11 @@ export function followWithNotes(talk: Talk): () => void {
     if (data.type === 'hello') {
       told = ''
       if (asked !== null) clearTimeout(asked)
-    }
-    if (data.type === 'goOn') talk.goOn()
-    if (data.type === 'goBack') talk.goBack()
-    if (data.type === 'blank') actions.setPresenting(useStore.getState().presenting === 'blank' ? 'on' : 'blank')
+    } else if (useStore.getState().dialog === 'qr') actions.openDialog(null)
+    else if (useStore.getState().presenting === 'blank') actions.setPresenting('on')
+    else if (data.type === 'goOn') talk.goOn()
+    else if (data.type === 'goBack') talk.goBack()
+    else if (data.type === 'blank') actions.setPresenting('blank')
     tell()
   }
   tell()

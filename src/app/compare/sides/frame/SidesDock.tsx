@@ -4,6 +4,7 @@ import { sidesControls } from '../../../../files/comparison/sides-controls.ts'
 import type { Pressable } from '../../../../contract/controls/find-control.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { DockControls } from '../../../frame/dock/DockControls.tsx'
+import { QrButton } from '../../../frame/dock/QrButton.tsx'
 import { DockView } from '../../../frame/dock/DockView.tsx'
 import { linearScale, useStoryScale } from '../../../frame/dock/scale.ts'
 import { type ScrubberMark, ScrubberView } from '../../../frame/dock/ScrubberView.tsx'
@@ -68,6 +69,7 @@ export function SidesDock({ sides, situation }: Props) {
       >
         Undo
       </Tool>
+      {presenting && <QrButton />}
       {presenting && (
         <Tool className="button quiet" title="End the presentation (Esc)" onClick={() => page.setPresenting(null)}>
           End

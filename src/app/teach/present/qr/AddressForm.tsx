@@ -1,0 +1,50 @@
+import { useId, useState } from 'react'
+import { openManual } from '../../../core/pages/open-manual.ts'
+import { EXAMPLE_ADDRESS, readHostedAddress } from './hosted-address.ts'
+
+/** Asks where phones can open Netsplit. */
+export function AddressForm({ address, onDone }: { address: string; onDone(address: string): void }) {
+  const [typed, setTyped] = useState(address)
+  const [problem, setProblem] = useState('')
+  const alert = useId()
+  return (
+    <form
+      className="qr-words"
+      onSubmit={(event) => {
+        event.preventDefault()
+        const read = readHostedAddress(typed)
+        if (read.ok) onDone(read.value)
+        else setProblem(read.error)
+      }}
+    >
+      <h2>Where can phones open Netsplit?</h2>
+      <p>They need a copy of this version on a web server. The code holds the run, so nothing is uploaded.</p>
+      <label data-first>
+        Address of a hosted copy
+        <input
+          ref={focus}
+          className="input"
+          inputMode="url"
+          placeholder={EXAMPLE_ADDRESS}
+          value={typed}
+          aria-invalid={problem !== ''}
+          aria-describedby={alert}
+          onChange={({ target }) => setTyped(target.value)}
+        />
+      </label>
+      <p id={alert} role="alert">
+        {problem}
+      </p>
+      <div className="qr-buttons">
+        <button type="submit" className="button primary">
+          Show the code
+        </button>
+        <button type="button" className="button" onClick={() => openManual('TEACHING', 'host-the-page')}>
+          How to host the page
+        </button>
+      </div>
+    </form>
+  )
+}
+
+const focus = (field: HTMLInputElement | null): void => field?.focus()

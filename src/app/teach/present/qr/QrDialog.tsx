@@ -1,0 +1,120 @@
+import { useEffect, useState } from 'react'
+import { encode } from 'uqr'
+import { Icon } from '../../../../ui/icons.tsx'
+import { actions } from '../../../core/actions.ts'
+import { recall, remember } from '../../../core/preferences.ts'
+import { useModal } from '../../../frame/controls/use-modal.ts'
+import { usePacked } from '../../../frame/controls/use-packed.ts'
+import { publicAddress } from '../../../share/slides/subject.ts'
+import { CLICKER_KEYS } from '../clicker-keys.ts'
+import { AddressForm } from './AddressForm.tsx'
+import { hallLink } from './hall-link.ts'
+import './qr.css'
+
+/** The capacity of a code of 125 × 125 modules. A camera that sees it 400 px high gets 3 px for each. */
+const MOST_CHARACTERS = 1_465
+/** The white margin that readers need, in modules. */
+const QUIET_ZONE = 4
+
+/** Fills the screen with a QR code of this moment, from which the audience can go on. */
+export function QrDialog() {
+  const dialog = useModal()
+  const link = usePacked(hallLink)
+  const own = publicAddress(location)
+  const [address, setAddress] = useState(() => own || (recall('hosted') ?? ''))
+  const [isAsking, setAsking] = useState(address === '')
+  useEffect(() => {
+    addEventListener('keydown', closeOnKey, true)
+    return () => removeEventListener('keydown', closeOnKey, true)
+  }, [])
+  const keep = (hosted: string): void => {
+    remember('hosted', hosted)
+    setAddress(hosted)
+    setAsking(false)
+    dialog.current?.querySelector('button')?.focus()
+  }
+  return (
+    <dialog ref={dialog} className="qr" aria-label="QR code" onCancel={close}>
+      <button type="button" className="icon-button quiet" aria-label="Close" title="Close (Esc)" onClick={close}>
+        <Icon name="close" size={24} />
+      </button>
+      {isAsking ? (
+        <AddressForm address={address} onDone={keep} />
+      ) : link === null ? null : link === 'failed' ? (
+        <NoCode why="The run changed while it was packed. Close this and try again." />
+      ) : link.ok ? (
+        <Invitation address={address} link={link.value} onChange={own === '' ? () => setAsking(true) : undefined} />
+      ) : (
+        <NoCode why={link.error} />
+      )}
+    </dialog>
+  )
+}
+
+function Invitation({
+  address,
+  link,
+  onChange,
+}: {
+  address: string
+  link: string
+  onChange: (() => void) | undefined
+}) {
+  const text = `${address}#${link}`
+  if (text.length > MOST_CHARACTERS) return <NoCode why={tooLong(text.length)} />
+  return (
+    <>
+      <Code text={text} />
+      <div className="qr-words">
+        <h2>Scan to go on from here</h2>
+        <a href={text} target="_blank" rel="noreferrer">
+          {new URL(address).host}
+        </a>
+        {onChange && (
+          <button type="button" className="button" onClick={onChange}>
+            Change address
+          </button>
+        )}
+      </div>
+    </>
+  )
+}
+
+const tooLong = (length: number): string =>
+  `This run is too long for a code that a hall can scan: its link has ${length} characters, and ${MOST_CHARACTERS} fit. Choose an earlier moment or a shorter run, or send the link from Share.`
+
+function NoCode({ why }: { why: string }) {
+  return (
+    <div className="qr-words">
+      <h2>No QR code for this run</h2>
+      <p role="alert">{why}</p>
+      <button type="button" className="button" onClick={() => actions.openDialog('share')}>
+        Share
+      </button>
+    </div>
+  )
+}
+
+/** Black on white in either theme. A screen has no stains, so the least error correction will do. */
+function Code({ text }: { text: string }) {
+  const { size, data } = encode(text, { ecc: 'L', boostEcc: true, border: QUIET_ZONE })
+  const modules = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))
+  return (
+    <svg className="qr-code" viewBox={`0 0 ${size} ${size}`} role="img" aria-label="QR code of this moment">
+      <rect width={size} height={size} fill="#fff" />
+      <path d={modules.join('')} fill="#000" />
+    </svg>
+  )
+}
+
+const close = (): void => actions.openDialog(null)
+
+/** The key that showed the code hides it, and so does the clicker. */
+function closeOnKey(event: KeyboardEvent): void {
+  const { key, target, repeat } = event
+  const isToggle = key in CLICKER_KEYS || ['q', 'Q', 'ArrowLeft', 'ArrowRight'].includes(key)
+  if (repeat || !(key === 'Escape' || (isToggle && !(target instanceof HTMLInputElement)))) return
+  event.preventDefault()
+  event.stopImmediatePropagation()
+  close()
+}

@@ -1,0 +1,44 @@
+import { fail, ok, type Result } from '../../../../base/result.ts'
+import type { Script } from '../../../../contract/script/script.ts'
+import { writeLink } from '../../../../files/saved-runs/link.ts'
+import { ONE_FUTURE, type SharedRun } from '../../../../files/saved-runs/shared-run.ts'
+import { sidesOnShow } from '../../../compare/sides/share-sides.ts'
+import { sharedNow } from '../../../core/keep/shared-now.ts'
+import { useStore } from '../../../core/store.ts'
+import { runOwner } from '../../../core/worker/filters.ts'
+
+/** Pauses, and makes a short link to the moment on screen, as a fragment without `#`. Null if the run keeps changing. */
+export async function hallLink(): Promise<Result<string> | null> {
+  const { mode, lab } = useStore.getState()
+  if (mode.type === 'comparison') {
+    const both = await sidesOnShow(mode.id)
+    return both && ok(await writeLink(both.lab, withoutNotes(both.shared), both.other))
+  }
+  if (runOwner()?.recording !== undefined) return fail('A recording has no link. Hand out its file from Share.')
+  const shared = await sharedNow()
+  return shared && lab && ok(await writeLink(lab.engine, onlyThisMoment(shared)))
+}
+
+/** A built-in scenario costs only its name. Any other is left out, with its words and all that is still to come. */
+function onlyThisMoment(shared: SharedRun): SharedRun {
+  const { run, plan, moment, view } = shared
+  const commands = run.commands.filter(({ at }) => at <= moment.at)
+  return {
+    ...shared,
+    ...(!plan?.id && { plan: null, fired: [], run: { ...run, commands } }),
+    futures: ONE_FUTURE,
+    view: { ...view, panel: null, selected: null },
+  }
+}
+
+/** Two sides need their script, whose reasons are the speaker's notes. */
+function withoutNotes(shared: SharedRun): SharedRun {
+  const { plan, beside } = shared
+  if (plan?.id !== '') return shared
+  const bare = (script: Script): Script => script.map(({ why: _, ...part }) => part)
+  return {
+    ...shared,
+    plan: { ...plan, script: bare(plan.script) },
+    ...(beside?.script && { beside: { ...beside, script: bare(beside.script) } }),
+  }
+}
