@@ -16,7 +16,8 @@ import type { Run } from '../kernel/run.ts'
 import type { CutHistory } from '../contract/cuts/cut-model.ts'
 import type { Window } from '../contract/definition/definition.ts'
 import type { Sentence, Tone } from '../contract/narration/sentence.ts'
-import type { Outcome, Stretch, Viewer } from '../contract/pace/stretch.ts'
+import type { Outcome, Replay, TestTitles } from '../contract/pace/played.ts'
+import type { Stretch, Viewer } from '../contract/pace/stretch.ts'
 import type { DecisionTarget, OpenedServer, ServerChoice } from '../contract/rules/opened-server.ts'
 import type { Moment, Place } from '../contract/run/moment.ts'
 import type { Expectation, Fired, Foreseen, Script, ScriptCommand, Watch } from '../contract/script/script.ts'
@@ -165,7 +166,9 @@ export type Question =
   /** How long the caption stays as it is at `from`. `speed` sets how far to look. The run stays where it is. */
   | { type: 'stretch'; from: Micros; speed: number; viewer: Viewer }
   /** The moment before the user's first action, and the outcome of each. The run stays where it is. */
-  | { type: 'outcomes'; speed: number; viewer: Viewer }
+  | { type: 'outcomes'; replay: Replay }
+  /** The user's actions as the source of a Playwright test. The run stays where it is. */
+  | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. */
   | { type: 'why'; subject: Subject; keepsIds?: boolean }
   /** What happened in another branch from an instant on. */
@@ -197,7 +200,9 @@ export type Answer =
   | { type: 'verb'; command: Command<LabTypes> }
   | { type: 'result'; found: Foreseen | null }
   | { type: 'stretch'; stretch: Stretch }
-  | { type: 'outcomes'; outcomes: Outcome[] }
+  /** `broken` names the monitors that have found a violation by `until`. */
+  | { type: 'outcomes'; outcomes: Outcome[]; until: Micros; broken: string[] }
+  | { type: 'test'; source: Result<string> }
   | { type: 'lanes'; lanes: Lanes }
   | { type: 'overview'; overview: Overview }
   | { type: 'cuts'; history: Result<CutHistory> }

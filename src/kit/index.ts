@@ -146,7 +146,7 @@ export type {
 } from '../contract/definition/config-file.ts'
 export type { CutContents, CutCount, CutEvent, CutModel, CutReport } from '../contract/cuts/cut-model.ts'
 export { noServerRuns } from '../contract/conditions/common-predicates.ts'
-export type { LabFindings, ServerFact } from '../contract/conditions/findings.ts'
+export type { LabFindings, LabOutcomes, ServerFact } from '../contract/conditions/findings.ts'
 export type { LabConsole } from '../contract/definition/console.ts'
 export type { Cure, Cures } from '../contract/definition/cures.ts'
 export type {

@@ -1,7 +1,7 @@
 import { toMs } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { HistoryReader } from '../../check/reader.ts'
-import { valuesRead } from '../../check/store-models.ts'
+import { endOfRequest } from '../../check/reply.ts'
 import { useStore } from '../core/store.ts'
 import type { Reply, RequestOptions, RunCalls } from '../core/test-api.ts'
 import { answerOf, expectTime } from '../core/test-snapshot.ts'
@@ -45,11 +45,7 @@ async function replyOfServer(kind: Kind, server: string): Promise<Reply> {
 }
 
 function replyOf(kind: Kind, history: HistoryReader, record: OperationRecord, limitMs: number): Reply {
-  const none = { value: null, values: [], operation: record.id }
-  if (record.return === null) return { status: 'waiting', ...none, tookMs: limitMs }
-  const tookMs = toMs(record.return - record.call)
-  const answer = history.answer(record.outcome, record.what)
-  if (answer.type !== 'returned') return { status: answer.type === 'never' ? 'failed' : 'unknown', ...none, tookMs }
-  const values = kind === 'read' ? valuesRead(answer.output).map(String) : []
-  return { status: 'ok', ...none, value: values.length === 1 ? (values[0] as string) : null, values, tookMs }
+  const operation = record.id
+  if (record.return === null) return { status: 'waiting', value: null, values: [], operation, tookMs: limitMs }
+  return { ...endOfRequest(kind, history, record), operation, tookMs: toMs(record.return - record.call) }
 }

@@ -10,11 +10,21 @@ export type LabFindings<T extends LabTypes> = (
   args: readonly string[],
 ) => readonly ServerFact[]
 
+/**
+ * What an exported test may expect now, the most telling first. Of each list, it takes the first condition that holds.
+ * `touched` has what the user's commands have named, and `word` quotes a value for a sentence.
+ */
+export type LabOutcomes<T extends LabTypes> = (
+  world: World<T>,
+  touched: Readonly<Record<'servers' | 'keys' | 'values', readonly string[]>> & { word: (text: string) => string },
+) => readonly (readonly string[])[]
+
 /** What `window.netsplit` needs of a lab beyond its verbs and sentences. */
 export interface TestSupport<T extends LabTypes> {
   /** The facts about the whole cluster that decide a sentence. */
   clusterFindings?(world: World<T>, pattern: string, args: readonly string[]): readonly string[]
   findings: LabFindings<T>
+  outcomes?: LabOutcomes<T>
   /** For a lab whose reads and writes are actions on a server: what that server has just answered to a read. */
   lastValueRead?(world: World<T>, server: ProcessId): string | null
 }

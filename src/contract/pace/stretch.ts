@@ -22,12 +22,6 @@ export interface CaptionState {
   speed?: number | undefined
 }
 
-/** Where an action of the user has led. */
-export interface Outcome {
-  at: Micros
-  headline: string
-}
-
 /** The choices on the page that a situation may depend on. */
 export interface Viewer extends Pick<ControlContext, 'inputs' | 'selected'> {
   window: Window

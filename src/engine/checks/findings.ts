@@ -73,7 +73,7 @@ function operationText({ lab: { history }, chronicle }: Timeline, name: string):
   return `${subject} ${answer.type === 'never' ? 'failed' : 'ended without a result, and may have happened'}`
 }
 
-function resultText(input: unknown, output: unknown): string {
+export function resultText(input: unknown, output: unknown): string {
   try {
     return outputText(input, output)
   } catch {

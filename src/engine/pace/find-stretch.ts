@@ -4,6 +4,7 @@ import { type CaptionState, type Stretch, withoutCounts } from '../../contract/p
 import { phasesOf } from '../../contract/situation/phases-of.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { type Narrator, situationNow } from './situation-now.ts'
+import { inSlices, type Work } from './work.ts'
 
 /** How far to look, in real seconds at the topic's speed. */
 const SECONDS_AHEAD = { wait: 240, routine: 6, other: 6 }
@@ -20,18 +21,12 @@ const STEPS_PER_LOOK = 100
 /** Looks ahead on a copy of the run. Each call does about `steps` steps, and returns null until the answer is known. */
 export function lookForStretch(shown: Timeline, narrator: Narrator, from: Micros, speed: number) {
   const copy = shown.copy()
-  const search = (function* () {
+  function* search(): Work<{ type: 'stretch'; stretch: Stretch }> {
     copy.seek(Math.max(from, copy.moment.at))
-    return yield* findStretch(copy, narrator, ({ kind }) => SECONDS_AHEAD[kind] * speed * SECOND)
-  })()
-  return (steps: number): { type: 'stretch'; stretch: Stretch } | null => {
-    for (let done = 0; done < steps; ) {
-      const step = search.next()
-      if (step.done === true) return { type: 'stretch', stretch: step.value }
-      done += step.value
-    }
-    return null
+    const stretch = yield* findStretch(copy, narrator, ({ kind }) => SECONDS_AHEAD[kind] * speed * SECOND)
+    return { type: 'stretch', stretch }
   }
+  return inSlices(search())
 }
 
 /** Plays a timeline on until its headline or its phases change, for at most `reach`. Yields the work done, in steps. */

@@ -1,68 +1,92 @@
+import { withNames } from '../../base/names.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
 import { isWrong } from '../../check/answers/judged-answer.ts'
-import type { Outcome, Viewer } from '../../contract/pace/stretch.ts'
-import { isOwnCommand } from '../../contract/situation/happened.ts'
+import { commandText } from '../../contract/narration/common-story.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import { actionsOf, keptCommands, type Outcome, type Replay, type UserAction } from '../../contract/pace/played.ts'
+import type { Situate } from '../../contract/situation/situation.ts'
+import type { Answer } from '../messages.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { findStretch } from './find-stretch.ts'
 import { type Narrator, situationNow } from './situation-now.ts'
+import { inSlices, seek, type Work } from './work.ts'
 
 /** How far to follow the last action beyond the moment on screen, in real seconds at the topic's speed. */
 const SECONDS_AHEAD = { situation: 240, events: 6 }
 /**
  * In real seconds: the `latest` event after a caption that still belongs to it, the `lull` at which to stop in a run that
- * never gets calm, and the time until an event's `effect` is on a disk.
+ * never gets calm, the time until an event's `effect` is on a disk, and the wait for a `calm` picture.
  */
-const SECONDS_TO_REST = { latest: 6, lull: 1, effect: 0.1 }
+const SECONDS_TO_REST = { latest: 6, lull: 1, effect: 0.1, calm: 4 }
 /** Limits the work on an action whose caption never comes to rest. */
 const MOST_STRETCHES = 60
-const SLICE = 1_000
-
-type Work<T> = Generator<number, T>
+/** Limits the search for a calm picture in a busy cluster. */
+const MOST_INSTANTS = 200
 
 /**
  * Replays a run to find the moment before the user's first action, and the outcome of each action. Each call of the
  * result does about `steps` steps, and returns null until the answer is known.
  */
-export async function lookForOutcomes(shown: Timeline, viewer: Viewer, speed: number) {
-  const situate = await shown.lab.situation?.()
-  const search = findOutcomes(shown, situate && { ...viewer, situate }, speed)
-  return (steps: number): { type: 'outcomes'; outcomes: Outcome[] } | null => {
-    for (let done = 0; done < steps; ) {
-      const step = search.next()
-      if (step.done === true) return { type: 'outcomes', outcomes: step.value }
-      done += step.value
-    }
-    return null
-  }
-}
+export const lookForOutcomes = async (shown: Timeline, replay: Replay) =>
+  inSlices(findOutcomes(shown, await shown.lab.situation?.(), replay))
 
-function* findOutcomes(shown: Timeline, narrator: Narrator | undefined, speed: number): Work<Outcome[]> {
-  const [{ lab, moment }, run] = [shown, shown.run()]
-  const actions = [...new Set(run.commands.filter((one) => isOwnCommand(lab, one)).map(({ at }) => at))]
-  const [first] = actions
-  if (first === undefined) return []
-  const timeline = new Timeline(lab, run, { recorders: pageRecorders })
-  if (first > 0) yield* seek(timeline, first - 1)
-  const outcomes = [{ at: first, headline: narrator ? headlineNow(timeline, narrator) : lab.about.title }]
-  const ahead = Math.round(SECONDS_AHEAD[narrator ? 'situation' : 'events'] * speed * SECOND)
-  for (const [i, acted] of actions.entries()) {
-    const next = actions[i + 1]
-    const [seen, end] = next === undefined ? [moment.at, Math.max(moment.at, acted + ahead)] : [next - 1, next - 1]
-    yield* seek(timeline, acted)
+export const narratorAt = (situate: Situate<unknown>, { inputs }: Replay, acted: Micros): Narrator => ({
+  situate,
+  selected: null,
+  window: {},
+  inputs: inputs[acted] ?? {},
+})
+
+export function* findOutcomes(
+  shown: Timeline,
+  situate: Situate<unknown> | undefined,
+  replay: Replay,
+): Work<Extract<Answer, { type: 'outcomes' }>> {
+  const [{ lab, reached }, run, { speed, removed }] = [shown, shown.run(), replay]
+  const all = actionsOf(lab, run.commands, speed)
+  const actions = all.filter(({ at }) => !removed.includes(at))
+  const commands = keptCommands(lab, run.commands, replay)
+  const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })
+  const ahead = Math.round(SECONDS_AHEAD[situate ? 'situation' : 'events'] * speed * SECOND)
+  const outcomes: Outcome[] = []
+  for (const [i, action] of actions.entries()) {
+    const narrator = situate && narratorAt(situate, replay, action.at)
+    if (action.at > 0) yield* seek(timeline, action.at - 1)
+    if (i === 0)
+      outcomes.push({ at: action.at, headline: narrator ? headlineNow(timeline, narrator) : lab.about.title })
+    const acted = action.commands.at(-1)?.at ?? action.at
+    const told = yield* tell(timeline, action, acted)
+    // The user stopped watching at their next action, even if that is removed.
+    const seen = (all.find(({ at }) => at > acted)?.at ?? replay.seen + 1) - 1
+    const end = (actions[i + 1]?.at ?? Math.max(seen, acted + ahead) + 1) - 1
     if (narrator)
       yield* comeToRest(timeline, narrator, yield* lastCaption(timeline, narrator, seen, end), { seen, end, speed })
     const { at, headline } = narrator
       ? { at: timeline.moment.at, headline: headlineNow(timeline, narrator) }
       : yield* lastEvent(timeline, end)
     // A step stands before the commands of its instant.
-    outcomes.push({ at: Math.max(at, acted + 1), headline })
+    outcomes.push({ at: Math.max(at, acted + 1), headline, action: told })
   }
-  return outcomes
+  const until = Math.max(reached, outcomes.at(-1)?.at ?? 0)
+  yield* seek(timeline, until)
+  const broken = timeline.chronicle.violations.filter(({ at }) => at <= until).map(({ monitor }) => monitor)
+  return { type: 'outcomes', outcomes, until, broken: [...new Set(broken)] }
 }
 
-function* seek(timeline: Timeline, at: Micros): Work<void> {
-  while (!timeline.seek(at, SLICE)) yield SLICE
+/** Plays an action from just before it, and puts it into words. Of quick changes, only the last is told. */
+function* tell(timeline: Timeline, { at, commands }: UserAction, acted: Micros): Work<NonNullable<Outcome['action']>> {
+  const { lab, chronicle } = timeline
+  const { config, network, disk, workload } = timeline.world
+  yield* seek(timeline, acted)
+  const { world } = timeline
+  const textOf = ({ command }: UserAction['commands'][number]) =>
+    command.type === 'mend' && world.cuts().length === 0
+      ? 'healed the network'
+      : commandText(lab, command, world.processes, { config, network, disk, workload })
+  const texts = withNames(namerOf(lab, world), () => commands.filter((one) => one.at === acted).map(textOf))
+  const refusal = chronicle.refusals.find((one) => one.at >= at && one.at <= acted && !one.scripted)?.why
+  return { at, text: texts.join(', '), ...(refusal !== undefined && { refusal }) }
 }
 
 /** When the last caption that the user has `seen` began. An action still under way then is followed up to `end`. */
@@ -102,10 +126,27 @@ function* comeToRest(
   for (const { at } of timeline.chronicle.stories.filter((line) => line.isRoutine !== true))
     if (at > rest && at <= Math.min(latest, rest + lull)) rest = at
   yield* seek(timeline, rest > captionAt ? Math.min(end, rest + span('effect')) : rest)
+  yield* seek(timeline, yield* calmest(timeline, narrator, Math.min(end, timeline.moment.at + span('calm'))))
+}
+
+/** The first instant up to `end` with the fewest messages in flight, as long as the headline stays. */
+function* calmest(timeline: Timeline, narrator: Narrator, end: Micros): Work<Micros> {
+  const headline = headlineNow(timeline, narrator)
+  const now = () => ({ at: timeline.moment.at, flights: [...timeline.world.flights()].length })
+  let best = now()
+  for (let i = 0; i < MOST_INSTANTS && best.flights > 0 && timeline.stepForward(end); i++) {
+    yield* seek(timeline, timeline.moment.at)
+    const here = now()
+    yield here.flights
+    if (here.flights >= best.flights) continue
+    if (headlineNow(timeline, narrator) !== headline) break
+    best = here
+  }
+  return best.at
 }
 
 /** As on the page, a wrong answer takes the place of a headline that does not tell it. */
-function headlineNow(timeline: Timeline, narrator: Narrator): string {
+export function headlineNow(timeline: Timeline, narrator: Narrator): string {
   const { situation, context } = situationNow(timeline, narrator)
   const isTold = situation.state === 'broken' || situation.state === 'stuck' || situation.tells !== undefined
   const wrong = context.answers.findLast((answer) => isWrong(answer) && answer.at >= context.actedAt)

@@ -15,7 +15,7 @@ import {
   loadSearch,
   loadStretchFinder,
   replayCuts,
-  replayOutcomes,
+  replayActions,
   type StretchFinder,
   tellStep,
 } from './on-demand.ts'
@@ -231,7 +231,8 @@ export class Session {
         this.#askStretch(timeline, id, question)
         return
       case 'outcomes':
-        this.#await(replayOutcomes(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
+      case 'test':
+        this.#await(replayActions(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
         return
       case 'result':
         this.#await(import('../script/look-ahead.ts'), ({ lookAhead }) =>

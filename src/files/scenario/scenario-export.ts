@@ -91,7 +91,7 @@ function setupFile(
   const { sync, ...rest } = differences(disk, usual.disk)
   const mistakes = lab.mistakes.filter((mistake) => hasMistake(lab, config, mistake)).map(({ name }) => name)
   const parts = {
-    config: configFile(lab, config),
+    config: configFile(lab, differences(config, usual.config)),
     start: writeStart(lab, config),
     mistakes,
     network: { ...links, ...(latency !== undefined && { latency: distributionFile(latency) }) },
@@ -103,12 +103,11 @@ function setupFile(
   return Object.keys(said).length === 0 ? {} : { setup: said }
 }
 
-/** The settings that differ from the lab's defaults. */
-function configFile(lab: AnyLab, config: object): Record<string, unknown> {
-  const changed = differences(config as Record<string, unknown>, lab.defaults.config as Record<string, unknown>)
+/** Some settings, as a file gives them. */
+export function configFile(lab: AnyLab, config: object): Record<string, unknown> {
   const said: Record<string, unknown> = {}
   for (const { key, kind } of lab.settings) {
-    const value = changed[key]
+    const value = (config as Record<string, unknown>)[key]
     if (value !== undefined) said[key] = kind.type === 'duration' ? timeText(value as Micros) : value
   }
   return said

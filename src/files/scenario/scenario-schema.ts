@@ -209,6 +209,8 @@ export const stage = fields({
   point: described(list(text, 12, 'things'), 'What this beat points at: a part, a process, “message TYPE” and so on.'),
 })
 
+export const inputs = v.record(text, text)
+
 const step = fields({
   title: v.pipe(text, v.nonEmpty('expected a title')),
   words: v.pipe(text, v.description('Markdown.')),
@@ -220,6 +222,10 @@ const step = fields({
   delay: v.optional(duration),
   highlight: v.optional(list(text, 12, 'things')),
   stage: v.optional(stage),
+  inputs: described(
+    inputs,
+    'What the author had picked on the way to this step, such as the key that the ring follows.',
+  ),
   speed: v.optional(speed),
   questions: v.optional(list(question, 4, 'questions')),
   offer: v.optional(v.pipe(text, v.description('What is done when the reader goes on, as a button says it.'))),

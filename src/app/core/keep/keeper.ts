@@ -1,6 +1,7 @@
 import { modes } from '../mode-actions.ts'
 import { client, displayedMoment, halt } from '../time/playback.ts'
 import { futuresOf, planOf, stillness } from './shared-now.ts'
+import { noteInputs } from './seen-inputs.ts'
 import { viewOf } from './shared-view.ts'
 import { useStore } from '../store.ts'
 import { browserStore, keepRun, type KeptRun } from './kept-runs.ts'
@@ -43,6 +44,7 @@ export function startKeeping(before: string | null): void {
   beforeLeaving.add(keepLeft)
   // A scenario may be open already.
   keepWithin(PERIOD_MS)
+  noteInputs()
   useStore.subscribe((state, last) => {
     if (state.frame === null && last.frame !== null) {
       id = newId()

@@ -1,6 +1,7 @@
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Step } from '../../../files/scenario/steps.ts'
+import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { useIsEdited } from './editing.ts'
 import { actions } from '../../core/actions.ts'
 import { openBytes } from '../../core/pages/open-bytes.ts'
@@ -46,7 +47,16 @@ function EditedLesson({ scenario }: { scenario: PlannedScenario }) {
 
 function Narrator({ scenario }: { scenario: PlannedScenario }) {
   useEffect(follow, [])
+  const inputs = useStore(authorsInputs)
+  useLayoutEffect(() => inputs && useInputs.setState(inputs, true), [inputs])
   return useIsRunNarrating() ? <features.Caption /> : <Lesson scenario={scenario} />
+}
+
+/** The `inputs` of the step on screen, or of the one to which the run is playing. */
+function authorsInputs(state: PageState) {
+  const { scenario, step, frame } = state
+  const isOnTheWay = (frame?.moment.at ?? 0) > (arrivalOf(state, step)?.at ?? Infinity)
+  return scenario?.source?.steps?.[isOnTheWay ? step + 1 : step]?.inputs
 }
 
 const NO_RECAP: readonly string[] = []

@@ -6,7 +6,6 @@ import { Modal } from '../../frame/controls/Modal.tsx'
 import { MakePart } from '../../teach/maker/MakePart.tsx'
 import { useStore } from '../../core/store.ts'
 import { subjectsOf } from '../../share/image-export/subjects.ts'
-import { PageSlidesPart } from '../../share/slides/SlidesPart.tsx'
 import { VideoPart } from '../../share/video/VideoPart.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { LinkPart, type Links } from './LinkPart.tsx'
@@ -16,8 +15,7 @@ import { ImagePart } from '../../share/sharing/ImagePart.tsx'
 import { ScenarioPart } from '../../share/sharing/ScenarioPart.tsx'
 import { TracePart } from '../../share/sharing/TracePart.tsx'
 import { runOwner } from '../../core/worker/filters.ts'
-import { HtmlPart } from '../../share/html-file/HtmlPart.tsx'
-import { htmlSubject } from './html-subject.ts'
+import { TalkPart } from './TalkPart.tsx'
 import '../../share/sharing/share-dialog.css'
 
 /** Shares the run as a link or file. Pauses the run, because a single moment is shared. */
@@ -40,16 +38,20 @@ function ShareRecording({ bytes }: { bytes: Uint8Array }) {
 function ShareRun() {
   const ready = usePacked(pack)
   return (
-    <Modal title="Share" className="share-dialog">
+    <Modal title="Share" className="share-dialog share-run">
       {ready === null && <p className="dim">The run is being packed…</p>}
       {ready === 'failed' && <p role="alert">The run changed while it was packed. Close this and try again.</p>}
       {ready !== null && ready !== 'failed' && (
-        <>
-          <LinkPart {...ready} />
-          <HtmlPart of={htmlSubject(ready.address)} />
-          <MakePart />
-          <Files {...ready} />
-        </>
+        <div className="share-columns">
+          <div>
+            <TalkPart address={ready.address} />
+            <MakePart />
+          </div>
+          <div>
+            <LinkPart {...ready} />
+            <Files {...ready} />
+          </div>
+        </div>
       )}
     </Modal>
   )
@@ -69,7 +71,6 @@ function Files({ shared }: Links) {
   const name = (extension: string) => fileName([lab.engine.id, title, formatInstant(shared.moment.at)], extension)
   return (
     <>
-      <PageSlidesPart />
       <VideoPart at={shared.moment.at} name={name} />
       <ImagePart
         subjects={subjectsOf(lab.view, shared.run.setup.config)}
@@ -93,20 +94,18 @@ function FilePart({ engine, shared, name }: FilePartProps) {
   return (
     <section aria-labelledby="share-files">
       <h3 id="share-files">Files</h3>
-      <ul className="share-files">
-        <li>
-          <button
-            type="button"
-            className="button"
-            onClick={() => save(name('run.json'), new Blob([writeRunFile(engine, shared)], { type: JSON_TYPE }))}
-          >
-            Save the run
-          </button>
-          <span className="dim">JSON. Dropped on the page it opens this moment again.</span>
-        </li>
+      <div className="share-picture">
+        <button
+          type="button"
+          className="button"
+          title="JSON. Dropped on the page, it opens this moment again"
+          onClick={() => save(name('run.json'), new Blob([writeRunFile(engine, shared)], { type: JSON_TYPE }))}
+        >
+          Save the run
+        </button>
         <ScenarioPart lab={engine} shared={shared} name={name} />
         <TracePart lab={engine} shared={shared} name={name} />
-      </ul>
+      </div>
     </section>
   )
 }

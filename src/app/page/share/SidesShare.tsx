@@ -2,7 +2,6 @@ import { formatInstant } from '../../../base/units.ts'
 import { ImagePart } from '../../share/sharing/ImagePart.tsx'
 import { STAGE } from '../../share/image-export/subjects.ts'
 import { fileName } from '../../frame/controls/save.ts'
-import { SlidesPart } from '../../share/slides/SlidesPart.tsx'
 import { VideoPart } from '../../share/video/VideoPart.tsx'
 import { useState } from 'react'
 import { type SidesPlan, useSides } from '../../compare/sides/sides-state.ts'
@@ -12,7 +11,7 @@ import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { CompareShare } from '../../compare/CompareShare.tsx'
 import { sharedSides } from '../../compare/sides/share-sides.ts'
 import { willOpen } from '../../core/open/pending.ts'
-import { HtmlPart } from '../../share/html-file/HtmlPart.tsx'
+import { Exports } from '../../share/exports/Exports.tsx'
 import { sidesSubject } from './html-subject.ts'
 import '../../share/sharing/share-dialog.css'
 
@@ -44,8 +43,7 @@ function SidesExports({ plan }: { plan: SidesPlan }) {
   const name = (extension: string) => fileName([plan.title, formatInstant(at)], extension)
   return (
     <div className="sides-exports">
-      <HtmlPart of={sidesSubject(left?.plan ?? plan)} />
-      <SlidesPart of={left?.plan ?? plan} />
+      <Exports html={sidesSubject(left?.plan ?? plan)} slides={left?.plan ?? plan} />
       <VideoPart {...{ at, until, name }} />
       <ImagePart subjects={[STAGE]} title={plan.title} {...{ at, name }} />
     </div>

@@ -4,24 +4,15 @@ import type { SidesPlan } from '../../compare/sides/sides-state.ts'
 import { labIds } from '../../core/open/catalogue.ts'
 import type { PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import type { HtmlSubject } from '../../share/html-file/HtmlPart.tsx'
-import { fileOf } from '../../teach/maker/draft.ts'
-import { isPlayedByHand, playedDraft } from '../../teach/maker/played-draft.ts'
-import { scenarioToOpen, serverToOpen } from './html-opening.ts'
+import { scenarioToOpen, serverToOpen } from '../../share/exports/html-opening.ts'
+import type { HtmlSubject } from '../../share/exports/makers.ts'
 
-/** The story or lesson on screen, or else the user's actions, or else the moment that `address` opens. */
+/** The story or lesson on screen, or else the moment that `address` opens. */
 export function htmlSubject(address: string): HtmlSubject {
   const state = useStore.getState()
   const { lab, scenario } = state
   const id = lab?.engine.id ?? ''
   const inside = serverToOpen(state)
-  const own = (says: string, link: () => Promise<string>): HtmlSubject => ({
-    name: [id, 'run'],
-    says,
-    labs: [id],
-    content: async () => ({ query: { theme: state.theme, ...(inside && { inside }) }, link: await link() }),
-  })
-  if (!scenario?.steps.length && isPlayedByHand(state)) return own('Each click plays one of your actions.', playedLink)
   const told = scenarioToOpen(state)
   if (told) return toldSubject(told, [id, told.title], [id, ...labsOf(told)])
   if (scenario?.id)
@@ -29,7 +20,12 @@ export function htmlSubject(address: string): HtmlSubject {
       ...toldSubject(scenario, [id, scenario.title], [id, ...labsOf(scenario)]),
       content: async () => ({ query: { theme: state.theme, rewind: '' }, link: linkIn(address) }),
     }
-  return own('This run, waiting at this moment.', async () => linkIn(address))
+  return {
+    name: [id, 'run'],
+    says: 'This run, waiting at this moment. Act in it to get slides, a video and a test.',
+    labs: [id],
+    content: async () => ({ query: { theme: state.theme, ...(inside && { inside }) }, link: linkIn(address) }),
+  }
 }
 
 /** Only the file with all labs has the comparisons. */
@@ -66,13 +62,6 @@ function toldSubject(
 function labsOf({ id, runs = [], steps }: PlannedScenario): string[] {
   const shown = steps.flatMap(({ highlight }) => highlight).map((thing) => /^scenario (.+)/.exec(thing)?.[1] ?? '')
   return [...runs.map(({ run }) => run.lab), ...[id, ...shown].flatMap((name) => name.split('/').slice(0, -1))]
-}
-
-/** A story, so that the speaker has the dock. */
-async function playedLink(): Promise<string> {
-  const draft = await playedDraft()
-  if (!draft.ok) throw new Error(draft.error)
-  return await writeLessonLink({ ...fileOf(draft.value), title: draft.value.run.title, ending: 'free-play' })
 }
 
 const linkIn = (address: string): string => address.slice(address.indexOf('#') + 1)

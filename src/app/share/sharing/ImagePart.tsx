@@ -57,7 +57,6 @@ export function ImagePart({ subjects, title, at, name }: ImagePartProps) {
           <CaptionChoice label="Caption of the picture" onChange={setCaption} />
         </fieldset>
       </div>
-      <p className="dim share-says">In this theme, with its fonts. The stage is 16:9.</p>
       <p role="status" className="dim">
         {said}
       </p>

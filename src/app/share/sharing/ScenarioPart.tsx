@@ -33,17 +33,18 @@ export function ScenarioPart({ lab, shared, name }: ScenarioPartProps) {
     setProblem(out.ok ? null : `${out.error}.`)
     if (out.ok) save(name('scenario.json'), new Blob([out.value], { type: 'application/json' }))
   }
+  const reach = isWithin ? 'includes the remaining events of this instant' : 'plays up to this moment'
   return (
-    <li>
-      <button type="button" className="button" onClick={() => void write()}>
+    <>
+      <button
+        type="button"
+        className="button"
+        title={`An editable script for this page or the command line. It ${reach}`}
+        onClick={() => void write()}
+      >
         Scenario
       </button>
-      <span className="dim" role={problem === null ? undefined : 'alert'}>
-        {problem ??
-          (isWithin
-            ? 'An editable script for this page or the command line. It includes the remaining events of this instant.'
-            : 'An editable script for this page or the command line. It plays up to this moment.')}
-      </span>
-    </li>
+      {problem !== null && <p role="alert">{problem}</p>}
+    </>
   )
 }

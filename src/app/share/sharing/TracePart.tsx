@@ -43,16 +43,13 @@ export function TracePart({ lab, shared, name }: TracePartProps) {
   return (
     <>
       {FORMATS.map((one) => (
-        <li key={one.format}>
-          <button type="button" className="button" onClick={() => void write(one)}>
-            {one.label}
-          </button>
-          <span className="dim">{one.says}</span>
-        </li>
+        <button key={one.format} type="button" className="button" title={one.says} onClick={() => void write(one)}>
+          {one.label}
+        </button>
       ))}
-      <li role="status" className="dim">
+      <p role="status" className="dim">
         {said}
-      </li>
+      </p>
     </>
   )
 }

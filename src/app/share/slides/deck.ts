@@ -1,3 +1,4 @@
+import type { ClipFormat } from '../../../contract/run/clip.ts'
 import type { SlideFile, SlideOptions } from '../../../contract/run/slides.ts'
 import type { SidesFile } from '../../../files/comparison/sides-schema.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
@@ -60,6 +61,12 @@ export interface SlideJob extends Pick<SlideOptions, 'format'> {
   seed: number | undefined
   url: string
   notes: boolean
+}
+
+/** That frame also films a run that was played by hand. */
+export interface FilmJob {
+  format: ClipFormat
+  played: ScenarioFile
 }
 
 /** What that frame answers. */

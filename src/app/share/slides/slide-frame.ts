@@ -1,5 +1,5 @@
 import type { SlideFile } from '../../../contract/run/slides.ts'
-import type { SlideJob, SlideNews } from './deck.ts'
+import type { FilmJob, SlideJob, SlideNews } from './deck.ts'
 import { walkDeck } from './walk.ts'
 import './slide-frame.css'
 
@@ -7,7 +7,7 @@ import './slide-frame.css'
 export function awaitJob(): void {
   const isOnDisk = location.protocol === 'file:'
   const tell = (news: SlideNews): void => parent.postMessage(news, isOnDisk ? '*' : location.origin)
-  const hear = ({ source, origin, data }: MessageEvent<SlideJob>): void => {
+  const hear = ({ source, origin, data }: MessageEvent<SlideJob | FilmJob>): void => {
     if (source !== parent || !(isOnDisk || origin === location.origin)) return
     removeEventListener('message', hear)
     make(data, (step, steps) => tell({ slides: 'progress', step, steps })).then(
@@ -16,7 +16,6 @@ export function awaitJob(): void {
     )
   }
   if (parent === window) return
-  document.documentElement.toggleAttribute('data-slides', true)
   addEventListener('message', hear)
   tell({ slides: 'ready' })
 }
@@ -24,7 +23,13 @@ export function awaitJob(): void {
 /** Office programs refuse longer addresses, and may call the whole file damaged. */
 const MOST_OFFICE_LINK = 2_000
 
-async function make(job: SlideJob, onProgress: (step: number, steps: number) => void): Promise<SlideFile<Blob>> {
+async function make(
+  job: SlideJob | FilmJob,
+  onProgress: (step: number, steps: number) => void,
+): Promise<SlideFile<Blob>> {
+  if ('played' in job)
+    return { file: await (await import('../video/played-film.ts')).filmPlayed(job, onProgress), slides: 0, warning: '' }
+  document.documentElement.toggleAttribute('data-slides', true)
   const write = job.format === 'pdf' ? (await import('./pdf.ts')).writePdf : (await import('./pptx.ts')).writePptx
   const deck = await walkDeck(job, onProgress)
   const isTooLong = (link: string | null) => job.format === 'pptx' && (link ?? '').length > MOST_OFFICE_LINK

@@ -15,11 +15,12 @@ import { drawImage } from '../image-export/draw.ts'
 import { pngAddressOf } from '../image-export/png.ts'
 import { stillness } from '../../core/keep/shared-now.ts'
 import { TransitionClock } from '../video/transition-clock.ts'
-import { COLORS, type Deck, type SlideJob } from './deck.ts'
+import { COLORS, type Deck, type SlideJob, type SlideWords } from './deck.ts'
 import { linkMaker } from './links.ts'
 import { assemble, type SeenSlide } from './assemble.ts'
+import { printable } from './notes.ts'
 import { wordsOnPage } from './words.ts'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
+import { hasOwnSteps, isPaced } from '../../core/time/next-stop.ts'
 import { playAt } from '../../core/time/playback.ts'
 
 const MOST_SLIDES = 300
@@ -39,13 +40,20 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
   for await (const { kind, step, steps } of beats()) {
     if (slides.length >= MOST_SLIDES) throw new Error(`expected at most ${MOST_SLIDES} slides; split the lesson`)
     const picture = kind === 'recap' ? null : await pictureOnPage()
-    const words = wordsOnPage(kind)
+    const words = (kind === 'tell' ? bareHeadline() : null) ?? wordsOnPage(kind)
     if (kind === 'recap' && words.words.length === 0) continue
     const [notes, question] = [notesOf(words.title), useLead.getState().lead?.question]
     slides.push({ kind, ...words, picture, notes, question, link: kind === 'recap' ? null : await links.here() })
     onProgress(step, steps)
   }
   return { title, lang, labels, slides: assemble(job, slides, links.start), colors: themeColors() }
+}
+
+/** An action's outcome has only its headline. The page's phases and tags would take room from some of the pictures. */
+function bareHeadline(): SlideWords | null {
+  const { scenario, step } = useStore.getState()
+  const { title = '', words } = scenario?.steps[step] ?? {}
+  return isPaced(scenario) && words === '' ? { above: '', title: printable(title), words: [], choices: [] } : null
 }
 
 const isComparing = (): boolean => useStore.getState().mode.type === 'comparison'
@@ -90,7 +98,7 @@ function camera(): () => Promise<string> {
   }
 }
 
-async function loadedStage(): Promise<Element> {
+export async function loadedStage(): Promise<Element> {
   for (const end = performance.now() + PATIENCE_MS; performance.now() < end; ) {
     await settled()
     // A picture that has just loaded needs a paint to lay itself out.

@@ -4,7 +4,7 @@ import { formatInstant, type Micros, parseDuration, SECOND } from '../../../base
 import { type Clip, type ClipFormat, clipProblem, secondsOf, usualSpeed } from '../../../contract/run/clip.ts'
 import { useStore } from '../../core/store.ts'
 import { CaptionChoice } from './CaptionChoice.tsx'
-import { canEncode } from './codecs.ts'
+import { videoFormat } from './codecs.ts'
 import { useRecording } from './use-recording.ts'
 import './video-part.css'
 
@@ -34,7 +34,7 @@ export function VideoPart({ at, until = Infinity, name }: VideoPartProps) {
   const planned = readClip(typed, 'webm')
   return (
     <section aria-labelledby={heading}>
-      <h3 id={heading}>Video</h3>
+      <h3 id={heading}>Video of a stretch</h3>
       <fieldset className="share-video" disabled={progress !== null}>
         {(['from', 'to', 'speed'] as const).map((key) => (
           <label key={key}>
@@ -71,10 +71,7 @@ export function VideoPart({ at, until = Infinity, name }: VideoPartProps) {
 /** Undefined until it is known; null if the browser has no encoder. */
 function useVideoFormat(): 'mp4' | 'webm' | null | undefined {
   const [format, setFormat] = useState<'mp4' | 'webm' | null>()
-  useEffect(() => {
-    const both = Promise.all([canEncode('mp4'), canEncode('webm')])
-    void both.then(([mp4, webm]) => setFormat(mp4 ? 'mp4' : webm ? 'webm' : null))
-  }, [])
+  useEffect(() => void videoFormat().then(setFormat), [])
   return format
 }
 

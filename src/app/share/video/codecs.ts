@@ -14,3 +14,7 @@ export async function canEncode(format: keyof typeof CODECS): Promise<boolean> {
   const config = { codec: CODECS[format], width, height, bitrate: BITRATE }
   return (await VideoEncoder.isConfigSupported(config).catch(() => null))?.supported === true
 }
+
+/** The best format that this browser can encode, or null. */
+export const videoFormat = async (): Promise<keyof typeof CODECS | null> =>
+  (await canEncode('mp4')) ? 'mp4' : (await canEncode('webm')) ? 'webm' : null

@@ -5,6 +5,7 @@ import type { ReadFreePlay } from '../../frame/caption/free-play.ts'
 import { freePlayReader } from '../../frame/caption/use-free-play.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { client, displayedMoment, moveCursor } from '../../core/time/playback.ts'
+import { isPaced } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { stillness } from '../../core/keep/shared-now.ts'
 import { withoutSuggestion } from './suggestions.ts'
@@ -46,7 +47,8 @@ function wordsOf(read: ReadFreePlay): FilmWords | null {
   const beat = scenario?.steps[step]
   const answer = beat?.answer && scenario?.answers?.find(({ title }) => title === beat.title)
   if (answer) return { text: answer.title, hint: withoutSuggestion(answer.say), tone: 'plain' }
-  const { text, hint, tone } = captionOf({ ...state, lab, frame, playing: true, situation: read(state)?.situation })
+  const told = isPaced(scenario) ? { ...state, script: [], fired: [] } : state
+  const { text, hint, tone } = captionOf({ ...told, lab, frame, playing: true, situation: read(state)?.situation })
   const isNarrated = script.some(({ say }) => say === hint)
   return { text, hint: isNarrated ? withoutSuggestion(hint) : '', tone }
 }

@@ -17,20 +17,48 @@ export interface Watcher {
 export async function recordClip(clip: Clip, { canvas, onProgress, signal }: Watcher = {}): Promise<Blob> {
   const problem = clipProblem(clip)
   if (problem !== null) throw new Error(problem)
-  const { width, height, fps } = CLIP_FORMATS[clip.format]
+  const shots = instantsOf(clip).map((at) => ({ at }))
+  return await record(clip, shots, canvas, (done) => {
+    signal?.throwIfAborted()
+    onProgress?.(done, shots.length)
+  })
+}
+
+/** One frame of a video. Its `title` replaces the run's caption. */
+export interface Shot {
+  at: Micros
+  title?: string
+}
+
+/** A picture whose instant stands still has ended its transitions after this many seconds. */
+const STILL_SECONDS = 1
+
+export async function record(
+  { format, caption }: Pick<Clip, 'format' | 'caption'>,
+  shots: Iterable<Shot> | AsyncIterable<Shot>,
+  canvas?: HTMLCanvasElement | null,
+  afterFrame?: (done: number) => void,
+): Promise<Blob> {
+  const { width, height, fps, mostSeconds } = CLIP_FORMATS[format]
   const sheet = Object.assign(canvas ?? document.createElement('canvas'), { width, height })
   const pen = sheet.getContext('2d', { alpha: false, willReadFrequently: true }) as CanvasRenderingContext2D
-  const encoder = await encoderFor(clip, pen)
-  const instants = instantsOf(clip)
+  const encoder = await encoderFor(format, pen)
   try {
-    await inStudio(clip.caption, async (studio) => {
-      for (const [i, at] of instants.entries()) {
-        signal?.throwIfAborted()
-        await studio.show(at, 1_000 / fps)
-        if (i === 0) await studio.settle()
-        await paintOn(pen, await studio.draw(''))
+    await inStudio(caption, async (studio) => {
+      let [done, repeats, last] = [0, 0, '']
+      for await (const { at, title } of shots) {
+        if (done >= mostSeconds * fps)
+          throw new Error(`the ${format} would last over ${mostSeconds} s; remove some actions`)
+        repeats = title !== undefined && last === `${at} ${title}` ? repeats + 1 : 0
+        last = `${at} ${title}`
+        if (repeats < STILL_SECONDS * fps) {
+          await studio.show(at, 1_000 / fps, title)
+          if (done === 0) await studio.settle()
+          await paintOn(pen, await studio.draw(''))
+        }
         await encoder.add()
-        onProgress?.(i + 1, instants.length)
+        done++
+        afterFrame?.(done)
       }
     })
   } catch (error) {
@@ -40,7 +68,7 @@ export async function recordClip(clip: Clip, { canvas, onProgress, signal }: Wat
   return await encoder.finish()
 }
 
-async function encoderFor({ format }: Clip, pen: CanvasRenderingContext2D): Promise<Encoder> {
+async function encoderFor(format: Clip['format'], pen: CanvasRenderingContext2D): Promise<Encoder> {
   const { fps } = CLIP_FORMATS[format]
   if (format === 'gif') return (await import('./gif.ts')).gifEncoder(pen, fps)
   if (!(await canEncode(format)))

@@ -12,8 +12,8 @@ import './studio.css'
 
 /** The page's stage at 1280 × 720 with a caption, whatever the window. */
 export interface Studio {
-  /** Shows an instant, `ms` of video after the frame before. */
-  show(at: Micros, ms: number): Promise<void>
+  /** Shows an instant, `ms` of video after the frame before. A `title` replaces the caption at once. */
+  show(at: Micros, ms: number, title?: string): Promise<void>
   /** Ends all transitions, and shows the newest caption. */
   settle(): Promise<void>
   draw(title: string): Promise<ExportedImage>
@@ -40,9 +40,10 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
   try {
     await painted()
     return await work({
-      async show(at, ms) {
+      async show(at, ms, title) {
         await set.seek(at)
         await clock.advance(ms)
+        caption.retitle(title)
         caption.advance(ms)
       },
       async settle() {
@@ -67,6 +68,7 @@ class FilmCaption {
   readonly #view: ReturnType<typeof filmCaption>
   readonly #words: () => FilmWords | null
   #shown: FilmWords | null = null
+  #title: string | undefined
   #age = 0
 
   constructor(root: HTMLElement, words: () => FilmWords | null) {
@@ -74,9 +76,15 @@ class FilmCaption {
     this.#words = words
   }
 
+  retitle(title: string | undefined): void {
+    if (title !== this.#title) this.#shown = null
+    this.#title = title
+  }
+
   advance(ms: number): void {
-    const told = this.#words()
-    if (told === null) return
+    const words = this.#words()
+    if (words === null) return
+    const told = { ...words, text: this.#title ?? words.text }
     const shown = this.#shown
     this.#age += ms
     if (shown !== null && told.text !== shown.text) {

@@ -5,10 +5,11 @@ import { Modal } from '../../frame/controls/Modal.tsx'
 import { type Draft, fileOf, titleOf } from './draft.ts'
 import { Field } from './Field.tsx'
 import { change, preview } from './maker-controller.ts'
+import { DraftExports } from './played/DraftExports.tsx'
 import { Ways } from './Ways.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 
-/** Names the lesson, and offers it as a link, a file or embed code. */
+/** Names the lesson, and offers it as a link, a file, embed code or an export. */
 export function FinishDialog({ draft }: { draft: Draft }) {
   const file = useMemo(() => fileOf(draft), [draft])
   const shape = useMemo(() => checkShape(file), [file])
@@ -25,12 +26,15 @@ export function FinishDialog({ draft }: { draft: Draft }) {
         caption="What to remember"
         label="What to remember"
         placeholder="One sentence on each line, shown after the last step (optional)"
-        lines={6}
+        lines={3}
         value={draft.recap}
         onChange={(recap) => change((now) => ({ ...now, recap }))}
       />
       {shape.ok ? (
-        <Ways file={file} onPresent={() => willOpen(preview(true))} />
+        <>
+          <Ways file={file} onPresent={() => willOpen(preview(true))} />
+          <DraftExports draft={draft} />
+        </>
       ) : (
         <p role="alert">{`${pathText(shape.problem.path)}: ${shape.problem.why}.`}</p>
       )}

@@ -168,6 +168,7 @@ function Steps({ draft: { steps, open } }: { draft: Draft }) {
 function Status({ draft, step }: { draft: Draft; step: DraftStep }) {
   const problem = maker.useMaker((s) => s.problem)
   const deleted = maker.useMaker((s) => s.deleted)
+  const withAction = maker.useMaker((s) => s.withAction)
   const now = useTimeText()
   const at = formatInstant(step.at)
   if (problem !== null)
@@ -180,6 +181,15 @@ function Status({ draft, step }: { draft: Draft; step: DraftStep }) {
     return (
       <p className="maker-status">
         Step deleted <Link label="Undo" onClick={() => maker.restoreStep(deleted)} />
+        {deleted.outcome?.action && (
+          <Link label="Remove its action too" onClick={() => willOpen(maker.removeAction(draft, deleted))} />
+        )}
+      </p>
+    )
+  if (withAction !== null)
+    return (
+      <p className="maker-status">
+        Action removed, the rest replayed <Link label="Undo" onClick={() => willOpen(maker.openDraft(withAction))} />
       </p>
     )
   return (

@@ -19,7 +19,10 @@ export function stepsToCopy({ scenario, run, speed }: PageState): readonly Step[
  * Plays to the last of these steps, and returns them at exact times with the run's answers ticked. The page's run then
  * holds their commands. Null if a step is never reached.
  */
-export async function copySteps(steps: readonly Step[], { until }: PlannedScenario): Promise<DraftStep[] | null> {
+export async function copySteps(
+  steps: readonly Step[],
+  { until, source }: PlannedScenario,
+): Promise<DraftStep[] | null> {
   const right = new Map<Question, number | null>()
   halt()
   await frameAfter(() => client.showMoment({ at: 0, steps: 0 }))
@@ -31,6 +34,7 @@ export async function copySteps(steps: readonly Step[], { until }: PlannedScenar
   }
   return steps.map((step, i) => ({
     ...copyStep(step),
+    ...defined({ inputs: source?.steps?.[i]?.inputs }),
     questions: step.questions.map((one) => copyQuestion(one, right.get(one) ?? null, one.by - i)),
   }))
 }

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import type { Micros } from '../../../base/units.ts'
 import { timeText } from '../../../files/scenario/scenario-export.ts'
 import {
+  inputs,
   type QuestionFile,
   type ScenarioFile,
   scenarioSchema,
@@ -20,6 +21,14 @@ const question = v.object({
   by: v.number(),
 })
 
+/** What came of an action of the user. The moment before the first one has no `action`. */
+const outcome = v.object({
+  headline: v.string(),
+  /** The headline before any action was removed. */
+  first: v.string(),
+  action: v.optional(v.object({ at: v.number(), text: v.string(), refusal: v.optional(v.string()) })),
+})
+
 const step = v.object({
   at: v.number(),
   title: v.string(),
@@ -28,6 +37,8 @@ const step = v.object({
   offer: v.string(),
   highlight: v.array(v.string()),
   stage: v.optional(stage),
+  inputs: v.optional(inputs),
+  outcome: v.optional(outcome),
   speed: v.nullable(v.number()),
   questions: v.array(question),
 })
@@ -42,6 +53,8 @@ export const draftSchema = v.object({
   recap: v.string(),
   language: v.optional(v.object(languageFields)),
   pace: v.optional(v.literal('auto')),
+  /** For a run that was played by hand: its `Replay`, with the steps of the actions that `run` leaves out. */
+  played: v.optional(v.object({ speed: v.number(), seen: v.number(), removed: v.array(step) })),
   /** In order of time. */
   steps: v.pipe(v.array(step), v.nonEmpty()),
   /** The index of the step in the editor. */
@@ -82,7 +95,12 @@ export const withoutOpenStep = (draft: Draft): Draft => ({
 export const hasWords = ({ title, words, notes, questions }: DraftStep): boolean =>
   title + words + notes !== '' || questions.length > 0
 
-export const titleOf = ({ title, steps }: Draft): string => title.trim() || steps[0]?.title.trim() || 'Untitled lesson'
+export const headlineOf = (one: DraftStep): string => one.title.trim() || (one.outcome?.headline ?? '')
+
+/** The run's own headline is no title for a lesson. */
+export function titleOf({ title, run, steps: [first] }: Draft): string {
+  return title.trim() || (first?.outcome ? `${run.title}: an experiment` : first?.title.trim()) || 'Untitled lesson'
+}
 
 /** The first thing that the writer must still fix, and its step. */
 export function problemOf({ steps }: Draft): { step: number; text: string } | null {
@@ -122,15 +140,16 @@ export function fileOf(draft: Draft): ScenarioFile {
 }
 
 function stepFile(one: DraftStep, index: number, count: number): StepFile {
-  const { at, title, words, notes, offer, highlight, stage: shown, speed, questions } = one
+  const { at, words, notes, offer, highlight, stage: shown, speed, questions } = one
   return {
     at: timeText(at),
-    title: title.trim() || `Step ${index + 1}`,
+    title: headlineOf(one) || `Step ${index + 1}`,
     words,
     ...(notes !== '' && { notes }),
     ...(offer !== '' && { offer }),
     ...(highlight.length > 0 && { highlight }),
     ...(shown !== undefined && { stage: shown }),
+    ...(one.inputs && { inputs: one.inputs }),
     ...(speed !== null && { speed }),
     ...(questions.length > 0 && { questions: questions.map((asked) => questionFile(asked, count - 1 - index)) }),
   }

@@ -15,12 +15,12 @@ export function keptDrafts(): Draft[] {
   }
 }
 
-/** Stores a draft as the one that this tab has open. Returns false if storage is blocked or full. */
-export function keepDraft(draft: Draft): boolean {
+/** Stores a draft. With `isOpen`, a reload of this tab opens it. Returns false if storage is blocked or full. */
+export function keepDraft(draft: Draft, isOpen = true): boolean {
   const others = keptDrafts().filter(({ id, steps }) => id !== draft.id && steps.some(hasWords))
   try {
     localStorage.setItem(KEY, JSON.stringify([draft, ...others].slice(0, MOST_DRAFTS)))
-    sessionStorage.setItem(DRAFT_KEY, draft.id)
+    if (isOpen) sessionStorage.setItem(DRAFT_KEY, draft.id)
     return true
   } catch {
     return false

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Result } from '../../../base/result.ts'
+import { fail, ok, type Result } from '../../../base/result.ts'
 import type { Micros } from '../../../base/units.ts'
 import { readScenario } from '../../../files/scenario/scenario.ts'
 import { scenarioOfRun } from '../../../files/scenario/scenario-export.ts'
@@ -15,8 +15,9 @@ import { client, displayedMoment } from '../../core/time/playback.ts'
 import { copySteps, stepsToCopy } from './copy-lesson.ts'
 import { type Draft, type DraftStep, fileOf, newStep, problemOf, withoutOpenStep, withStep } from './draft.ts'
 import { closeDraft, keepDraft, keptDrafts } from './kept-drafts.ts'
-import { isPlayedByHand, playedDraft } from './played-draft.ts'
-import { setInputs } from '../../../ui/controls/row/inputs.ts'
+import { listActions, useActionList } from './played/action-list.ts'
+import { isPlayedByHand, withoutActions } from './played/played-draft.ts'
+import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
 import { viewOf } from '../../core/keep/shared-view.ts'
 import { isExperiment, makingOf } from '../../core/mode.ts'
 import { modes } from '../../core/mode-actions.ts'
@@ -29,9 +30,11 @@ interface MakerState {
   problem: string | null
   /** The step that was deleted last, until the next change. */
   deleted: DraftStep | null
+  /** The draft before an action was removed, until the next change. */
+  withAction: Draft | null
 }
 
-export const useMaker = create<MakerState>()(() => ({ draft: null, problem: null, deleted: null }))
+export const useMaker = create<MakerState>()(() => ({ draft: null, problem: null, deleted: null, withAction: null }))
 
 const get = useStore.getState
 const complain = (text: string): void => actions.say({ text, tone: 'bad' })
@@ -41,7 +44,7 @@ export function change(edit: (draft: Draft) => Draft): void {
   const before = useMaker.getState().draft
   if (before === null) return
   const draft = edit(before)
-  useMaker.setState({ draft, problem: keepDraft(draft) ? null : NOT_KEPT, deleted: null })
+  useMaker.setState({ draft, problem: keepDraft(draft) ? null : NOT_KEPT, deleted: null, withAction: null })
 }
 
 export const changeStep = (edit: Partial<DraftStep>): void =>
@@ -57,7 +60,7 @@ export async function makeLesson(): Promise<void> {
   const lesson = copied.length > 0 ? scenario : null
   actions.openDialog(null)
   if (lesson === null && isPlayedByHand(get())) {
-    const played = await playedDraft()
+    const played = await listActions()
     return played.ok ? void (await openDraft(played.value)) : complain(`${played.error}.`)
   }
   // A sandbox was prepared before the user saw it.
@@ -94,7 +97,10 @@ export function backToEditor(): void {
   if (draft !== null) willOpen(openDraft({ ...draft, open: get().step }))
 }
 
-async function openDraft(draft: Draft): Promise<boolean> {
+export async function openDraft(given: Draft): Promise<boolean> {
+  // The draft's run becomes the page's, so its removed actions are gone, and the list must not overwrite it.
+  const draft = { ...given, ...(given.played && { played: { ...given.played, removed: [] } }) }
+  useActionList.setState({ draft: null })
   const read = await readScenario(engineLoaders, draft.run)
   if (!read.ok) complain(`This draft cannot be opened. ${read.error}.`)
   const lab = read.ok ? await loadLab(read.value.lab.id, { version: read.value.lab.version }) : null
@@ -153,7 +159,8 @@ let turns = 0
 export async function openStep(open: number): Promise<void> {
   const turn = ++turns
   change((draft) => ({ ...draft, open }))
-  const at = useMaker.getState().draft?.steps[open]?.at ?? 0
+  const { at = 0, inputs } = useMaker.getState().draft?.steps[open] ?? {}
+  if (inputs) useInputs.setState(inputs, true)
   const command = get().run?.commands.find((one) => one.at === at)
   actions.pause()
   if (command === undefined) return await frameAfter(() => actions.seek(at))
@@ -186,6 +193,21 @@ export function deleteStep(): void {
 export function restoreStep(step: DraftStep): void {
   change((draft) => withStep(draft, step))
   willOpen(openStep(useMaker.getState().draft?.open ?? 0))
+}
+
+/** Takes the action of a deleted step out of the run, and replays the others. */
+export async function removeAction(draft: Draft, deleted: DraftStep): Promise<void> {
+  const next = await withoutActions(draft, [deleted])
+  if (!next.ok) return useMaker.setState({ problem: `${next.error}.` })
+  if (await openDraft(next.value)) useMaker.setState({ withAction: withStep(draft, deleted) })
+}
+
+/** The draft with the words on screen, for *Share*. */
+export async function draftOnScreen(): Promise<Result<Draft> | null> {
+  await keepRun()
+  const { draft } = useMaker.getState()
+  const problem = draft && problemOf(draft)
+  return problem ? fail(`Step ${problem.step + 1} cannot be exported yet. ${problem.text}`) : draft && ok(draft)
 }
 
 /** Brings the draft's run up to date. If something is missing, opens that step, says so, and returns false. */

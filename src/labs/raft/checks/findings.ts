@@ -4,6 +4,8 @@ import type { ServerState } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 
+export { outcomes } from './outcomes.ts'
+
 const SHOWN_TERMS = 12
 
 export const findings: LabFindings<Raft> = (world, pattern, [key = '']) => {

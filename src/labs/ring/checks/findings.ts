@@ -6,6 +6,8 @@ import { commonView } from '../view-model/cluster.ts'
 import { allKeys, viewKey, viewKeys } from '../view-model/key-view.ts'
 import type { KeyView } from '../view-model/view-types.ts'
 
+export { outcomes } from './outcomes.ts'
+
 export const findings: LabFindings<Ring> = (world, pattern, args) => {
   const place = (pattern.match(/[A-Z]{2,}/g) ?? ['']).indexOf('KEY')
   if (place >= 0) return [copiesOf(viewKey(world, commonView(world), args[place] as string))]

@@ -19,7 +19,7 @@ const write = (player: Player) =>
   )
 
 async function outcomesOf({ timeline, speed }: Player) {
-  const search = await lookForOutcomes(timeline, { inputs: {}, selected: null, window: {} }, speed)
+  const search = await lookForOutcomes(timeline, { inputs: {}, removed: [], speed, seen: timeline.moment.at })
   return search(Infinity)?.outcomes ?? []
 }
 

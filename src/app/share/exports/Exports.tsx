@@ -1,0 +1,113 @@
+import { type ReactNode, useId, useState } from 'react'
+import { noSlidesReason, type SlideOptions } from '../../../contract/run/slides.ts'
+import { hasNotes } from '../../../files/saved-runs/lesson-link.ts'
+import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
+import { Tool } from '../../../ui/Tool.tsx'
+import { publicAddress, type SlideSubject } from '../slides/subject.ts'
+import { DeckLines } from './DeckLines.tsx'
+import { htmlMaker, type HtmlSubject, slidesMaker, testMaker, videoMaker } from './makers.ts'
+import { type MakeFile, useExport } from './use-export.ts'
+import '../sharing/share-dialog.css'
+import '../video/video-part.css'
+import './exports.css'
+
+interface ExportsProps {
+  heading?: string
+  html: HtmlSubject
+  slides: SlideSubject | null
+  /** A run that was played by hand, in steps, and the source of its test. */
+  played?: { file: ScenarioFile; test(): Promise<string> } | undefined
+  /** Why nothing can be exported just now. */
+  disabled?: string | null
+  /** Shows what is exported. */
+  children?: ReactNode
+}
+
+const MAKING_HTML =
+  import.meta.env.DEV || import.meta.env.MODE === 'start'
+    ? 'The server is building the template. The first time, this can take a minute.'
+    : 'Making the file…'
+const MAKING_SLIDES = 'Making the slides. Keep this tab visible.'
+const FILMING = 'Filming frame by frame, which can take a few minutes. Keep this tab visible.'
+
+/** Saves a story, a lesson or the user's actions in one click, in each format that can hold them. */
+export function Exports({ heading = 'For a talk', html, slides, played, disabled = null, children }: ExportsProps) {
+  const id = useId()
+  const [options, setOptions] = useState(() => ({ url: publicAddress(location), notes: true }))
+  const { progress, said, saved, start, cancel } = useExport()
+  const deck = slides && noSlidesReason(slides) === null && (slides.id !== '' || slides.source) ? slides : null
+  const button = (label: string, title: string, make: MakeFile, meanwhile: string) => (
+    <Tool
+      title={title}
+      disabled={progress ? 'A file is being made' : disabled}
+      onClick={() => void start(make, meanwhile)}
+    >
+      {label}
+    </Tool>
+  )
+  const deckButton = (label: string, title: string, format: SlideOptions['format']) =>
+    deck && button(label, title, slidesMaker(deck, { ...options, url: options.url.trim(), format }), MAKING_SLIDES)
+  return (
+    <section className="exports" aria-labelledby={id}>
+      <h3 id={id}>{heading}</h3>
+      {children}
+      <div className="exports-buttons">
+        {button('HTML file', 'The live lab, which follows your clicker', htmlMaker(html), MAKING_HTML)}
+        {deckButton('PowerPoint', 'A slide for each step. Keynote and Google Slides import it', 'pptx')}
+        {deckButton('PDF', 'A page for each step', 'pdf')}
+        {played && button('Video', 'At the speed Auto, without your pauses', videoMaker(played.file), FILMING)}
+        {played &&
+          button(
+            'Playwright test',
+            'Does what you did, and expects what you saw',
+            testMaker(played.file.title, played.test),
+            'Replaying the test…',
+          )}
+      </div>
+      <p className="share-says" aria-live="polite">
+        {said || <span className="dim">{html.says} The HTML file opens without a network, alone or in your deck.</span>}
+      </p>
+      <div className="share-filming" hidden={progress === null}>
+        <progress aria-label="Making the file" {...progress} />
+        <Tool onClick={cancel}>Cancel</Tool>
+      </div>
+      {saved.endsWith('.html') && <DeckLines name={saved} />}
+      {deck && (
+        <SlideChoices
+          {...options}
+          offersNotes={played === undefined || hasNotes(played.file)}
+          onChange={(change) => setOptions({ ...options, ...change })}
+        />
+      )}
+    </section>
+  )
+}
+
+interface SlideChoicesProps {
+  url: string
+  notes: boolean
+  offersNotes: boolean
+  onChange(change: { url: string } | { notes: boolean }): void
+}
+
+function SlideChoices({ url, notes, offersNotes, onChange }: SlideChoicesProps) {
+  return (
+    <div className="share-video exports-choices">
+      <label className="share-address">
+        Slides open live at
+        <input
+          inputMode="url"
+          placeholder="https://… (empty for no links)"
+          value={url}
+          onChange={({ target }) => onChange({ url: target.value })}
+        />
+      </label>
+      {offersNotes && (
+        <label className="share-notes">
+          <input type="checkbox" checked={notes} onChange={({ target }) => onChange({ notes: target.checked })} />
+          With the speaker’s notes
+        </label>
+      )}
+    </div>
+  )
+}

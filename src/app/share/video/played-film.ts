@@ -1,0 +1,56 @@
+import { type Micros, MS } from '../../../base/units.ts'
+import { Pacer } from '../../../contract/pace/pacer.ts'
+import { CLIP_FORMATS } from '../../../contract/run/clip.ts'
+import { openScenario } from '../../core/open/open-scenario.ts'
+import { useStore } from '../../core/store.ts'
+import { answerOf } from '../../core/test-snapshot.ts'
+import { viewerOf } from '../../core/time/auto.ts'
+import { client } from '../../core/time/playback.ts'
+import { beat } from '../slides/beat-calls.ts'
+import type { FilmJob } from '../slides/deck.ts'
+import { loadedStage } from '../slides/walk.ts'
+import { record, type Shot } from './record.ts'
+
+/** An outcome stays for this long, and for the time that its headline takes to read. */
+const OUTCOME_MS = { least: 1_000, word: 200, most: 6_000 }
+
+/** Films a run that was played by hand, as its HTML file plays it. It replaces the page's run. */
+export async function filmPlayed(
+  { played, format }: FilmJob,
+  onProgress: (step: number, steps: number) => void,
+): Promise<Blob> {
+  const problem = await openScenario(played)
+  if (problem !== null) throw new Error(problem)
+  await beat()
+  await loadedStage()
+  return await record({ format }, shots(1_000 / CLIP_FORMATS[format].fps, onProgress))
+}
+
+async function* shots(frameMs: number, onProgress: (step: number, steps: number) => void): AsyncGenerator<Shot> {
+  const { scenario, script, speed: usual } = useStore.getState()
+  const { steps = [], recorded = [] } = scenario ?? {}
+  let from: Micros | undefined
+  for (const [i, { part, title, speed }] of steps.entries()) {
+    const [at, left] = [script[part]?.at ?? 0, from ?? Infinity]
+    const acted = recorded.find((one) => one.at >= left && one.at < at && !one.scripted)?.at
+    for await (const now of instants(acted ?? left, at, speed ?? usual, frameMs)) yield { at: now }
+    // A step stands before the commands of its instant.
+    const shown = recorded.some((one) => one.at === at) ? Math.max(0, at - 1) : at
+    const holdMs = Math.min(OUTCOME_MS.most, OUTCOME_MS.least + title.split(/\s+/).length * OUTCOME_MS.word)
+    for (let ms = 0; ms < holdMs; ms += frameMs) yield { at: shown, title }
+    onProgress(i + 1, steps.length)
+    from = at
+  }
+}
+
+/** The instant of each frame at the speed *Auto*. A lab that does not tell its situation plays at `speed`. */
+async function* instants(from: Micros, to: Micros, speed: number, frameMs: number): AsyncGenerator<Micros> {
+  const pacer = useStore.getState().lab?.engine.situation && new Pacer()
+  for (let now = from; now < to; now = pacer?.advance(now, frameMs) ?? now + frameMs * MS * speed) {
+    yield Math.floor(now)
+    if (pacer?.wantsStretch !== true) continue
+    const viewer = viewerOf(useStore.getState(), client)
+    const { stretch } = answerOf(await client.ask({ type: 'stretch', from: Math.floor(now), speed, viewer }), 'stretch')
+    pacer.begin(stretch, now, speed)
+  }
+}

@@ -1,0 +1,54 @@
+import { create } from 'zustand'
+import { ok, type Result } from '../../../../base/result.ts'
+import type { Draft, DraftStep } from '../draft.ts'
+import { keepDraft } from '../kept-drafts.ts'
+import { actedAt, playedDraft, withoutActions } from './played-draft.ts'
+
+interface ActionListState {
+  /** It outlasts *Share*, so that the user can play on and keep their words. */
+  draft: Draft | null
+  isReplaying: boolean
+  problem: string | null
+}
+
+export const useActionList = create<ActionListState>()(() => ({ draft: null, isReplaying: false, problem: null }))
+
+/** Lists the actions of the page's run. Those that were listed before keep their words, and stay removed. */
+export async function listActions(): Promise<Result<Draft>> {
+  const fresh = await playedDraft()
+  const listed = fresh.ok ? await withEdits(fresh.value, useActionList.getState().draft) : fresh
+  if (listed.ok) useActionList.setState({ draft: listed.value, problem: null })
+  return listed
+}
+
+async function withEdits(fresh: Draft, edited: Draft | null): Promise<Result<Draft>> {
+  if (edited?.run.lab !== fresh.run.lab || edited.run.seed !== fresh.run.seed) return ok(fresh)
+  const removed = edited.played?.removed ?? []
+  const earlier = fresh.steps.map((step) => [...edited.steps, ...removed].find((one) => actedAt(one) === actedAt(step)))
+  if (!earlier.slice(1).some(Boolean)) return ok(fresh)
+  const steps = fresh.steps.map((step, i) => {
+    const { title, outcome } = earlier[i] ?? step
+    return title === outcome?.headline ? step : { ...step, title }
+  })
+  const draft = { ...fresh, id: edited.id, title: edited.title, steps }
+  const gone = steps.filter((_, i) => removed.some((one) => one === earlier[i]))
+  return gone.length === 0 || gone.length === steps.length - 1 ? ok(draft) : await withoutActions(draft, gone)
+}
+
+/** The browser keeps an edited list as a draft of the lesson editor. */
+export function editList(draft: Draft): void {
+  useActionList.setState({ draft })
+  keepDraft(draft, false)
+}
+
+/** Removes a step's action, or puts it back. */
+export async function toggleAction(draft: Draft, step: DraftStep): Promise<void> {
+  const removed = draft.played?.removed ?? []
+  useActionList.setState({ isReplaying: true })
+  const next = await withoutActions(
+    draft,
+    removed.includes(step) ? removed.filter((one) => one !== step) : [...removed, step],
+  )
+  useActionList.setState({ isReplaying: false, problem: next.ok ? null : `${next.error}.` })
+  if (next.ok) editList(next.value)
+}

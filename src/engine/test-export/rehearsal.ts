@@ -1,0 +1,103 @@
+import { type Micros, toMs } from '../../base/units.ts'
+import type { OperationRecord } from '../../check/history.ts'
+import { endOfRequest } from '../../check/reply.ts'
+import type { ScriptCommand } from '../../contract/script/script.ts'
+import { givenCommandProblem } from '../../files/saved-runs/new-command.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import { seek, type Work } from '../pace/work.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { viewWorld } from '../worker/world-view.ts'
+import { passes, type Support } from './facts.ts'
+import { expectation, literal } from './source.ts'
+import { verbOf } from './verb-of.ts'
+
+/** The default limit of `lab.write` and `lab.read`. */
+const REQUEST_LIMIT: Micros = 60_000_000
+
+/** Writes the statements of a test, and does to a timeline what each would do to the page. */
+export class Rehearsal {
+  readonly timeline: Timeline
+  /** False once a statement would fail. */
+  isSound = true
+  readonly #support: Support
+  /** The operations whose answer a statement has checked. */
+  readonly #checked = new Set<string>()
+  readonly #lines: string[] = []
+
+  constructor(timeline: Timeline, support: Support) {
+    this.timeline = timeline
+    this.#support = support
+  }
+
+  get now(): Micros {
+    return this.timeline.moment.at
+  }
+
+  /** The statements since the last call. */
+  takeLines(): string[] {
+    return this.#lines.splice(0)
+  }
+
+  *advance(by: Micros): Work<void> {
+    if (by <= 0) return
+    this.#lines.push(`await lab.advance(${toMs(by)})`)
+    yield* seek(this.timeline, this.now + by)
+  }
+
+  *seek(at: Micros): Work<void> {
+    if (at <= this.now) return
+    this.#lines.push(`await lab.seek(${toMs(at)})`)
+    yield* seek(this.timeline, at)
+  }
+
+  expect(condition: string): void {
+    this.isSound &&= passes(this.timeline, condition)
+    if (!this.#checked.has(condition.split(' ')[0] ?? '')) this.#lines.push(expectation(condition))
+  }
+
+  /** Gives a command, as a verb if it has one. With `awaits`, a write or a read plays on to its answer. */
+  *give(given: Command<LabTypes>, awaits: boolean): Work<void> {
+    const { lab, world, chronicle, seq } = this.timeline
+    const { said, command = given } = verbOf(lab, given, world) ?? {}
+    this.isSound &&= givenCommandProblem(lab, command, viewWorld(lab, world, [])) === null
+    if (!this.isSound) return
+    this.timeline.act(command)
+    const call = said ? callOf(said) : `lab.dispatch(${literal(command, '')})`
+    const refusal = chronicle.refusals.findLast((one) => one.seq > seq)
+    if (refusal) this.#lines.push(`await expect(${call}).rejects.toThrow(${literal(refusal.why)})`)
+    else this.#lines.push((said && (yield* this.#request(said, seq, awaits))) ?? `await ${call}`)
+  }
+
+  /** The statement that makes a request and checks its answer. Undefined if the verb is to be dispatched. */
+  *#request(said: ScriptCommand, since: number, awaits: boolean): Work<string | undefined> {
+    const { lab, world, chronicle } = this.timeline
+    const kind = 'write' in said ? 'write' : 'read'
+    const { [kind]: what, ...options } = said
+    const names = Object.keys(options)
+    if (typeof what !== 'string' || names.some((name) => !['via', 'client', 'mode'].includes(name))) return undefined
+    const call = `await lab.${kind}(${literal(what)}${names.length > 0 ? `, ${literal(options)}` : ''})`
+    if (lab.history === undefined) {
+      if (this.#support?.lastValueRead === undefined) return undefined
+      return kind === 'write'
+        ? call
+        : `expect((${call}).value).toBe(${literal(this.#support.lastValueRead(world, what))})`
+    }
+    const record = () => chronicle.history.records.findLast(({ callSeq, byCommand }) => byCommand && callSeq > since)
+    if (!awaits || record() === undefined) return undefined
+    for (const end = this.now + REQUEST_LIMIT; record()?.return === null && this.timeline.stepForward(end); ) yield 1
+    const ended = record() as OperationRecord
+    this.isSound &&= ended.return !== null
+    if (!this.isSound) return undefined
+    this.#checked.add(ended.id)
+    const { status, value, values } = endOfRequest(kind, lab.history, ended)
+    if (kind === 'write' || status !== 'ok') return `expect((${call}).status).toBe(${literal(status)})`
+    return `expect(${call}).toMatchObject(${literal(values.length > 1 ? { status, values } : { status, value })})`
+  }
+}
+
+function callOf(said: ScriptCommand): string {
+  const short = ['crash', 'restart'].find((name) => name in said)
+  if (short !== undefined) return `lab.${short}(${literal(said[short])})`
+  return said['heal'] === 'all' ? 'lab.heal()' : `lab.dispatch(${literal(said)})`
+}

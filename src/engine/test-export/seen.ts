@@ -1,0 +1,64 @@
+import type { Micros } from '../../base/units.ts'
+import { actionsOf, keptCommands, type Replay, type UserAction } from '../../contract/pace/played.ts'
+import type { Situate } from '../../contract/situation/situation.ts'
+import { findOutcomes, headlineNow, narratorAt } from '../pace/outcomes.ts'
+import { seek, type Work } from '../pace/work.ts'
+import { pageRecorders } from '../timeline/recorders.ts'
+import { Timeline } from '../timeline/timeline.ts'
+import { factsNow, passes, type Support } from './facts.ts'
+
+/** An action, and what the user saw come of it. */
+export interface SeenAction extends UserAction {
+  outcomeAt: Micros
+  headline: string
+  /** Its request had its answer by then, so a test may wait for that. */
+  isAnswered: boolean
+  /** The conditions that it made true. If there is none, one that it left true. */
+  facts: readonly string[]
+  /** Whether another run shows the same headline, answers, refusals and violations. */
+  isShownBy(timeline: Timeline): boolean
+}
+
+export interface Reader {
+  support: Support
+  situate: Situate<unknown> | undefined
+}
+
+/** Replays the run without its removed actions, and notes the outcome of each other one. */
+export function* seenActions(shown: Timeline, replay: Replay, { support, situate }: Reader): Work<SeenAction[]> {
+  const [{ lab }, run] = [shown, shown.run()]
+  const { outcomes } = yield* findOutcomes(shown, situate, replay)
+  const commands = keptCommands(lab, run.commands, replay)
+  const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })
+  const seen: SeenAction[] = []
+  for (const action of actionsOf(lab, run.commands, replay.speed)) {
+    const outcome = outcomes.find((one) => one.action?.at === action.at)
+    if (outcome === undefined) continue
+    const narrator = situate && narratorAt(situate, replay, action.at)
+    const done = [...seen, action].flatMap((one) => one.commands)
+    const facts = () => factsNow(timeline, support, done, narrator?.inputs['followed'])
+    yield* seek(timeline, seen.at(-1)?.outcomeAt ?? Math.max(0, action.at - 1))
+    const before = facts()
+    yield* seek(timeline, outcome.at)
+    const after = facts()
+    const fresh = after.filter((fact) => !before.includes(fact))
+    const look = (other: Timeline) => JSON.stringify([narrator && headlineNow(other, narrator), ...verdictsOf(other)])
+    const looked = look(timeline)
+    const request = timeline.chronicle.history.records.findLast(({ byCommand, call }) => byCommand && call >= action.at)
+    seen.push({
+      ...action,
+      outcomeAt: outcome.at,
+      headline: outcome.headline,
+      isAnswered: request !== undefined && request.return !== null,
+      facts: fresh.length > 0 ? fresh : after.slice(0, 1),
+      isShownBy: (other) => look(other) === looked && after.every((fact) => passes(other, fact)),
+    })
+  }
+  return seen
+}
+
+const verdictsOf = ({ lab, chronicle: { history, refusals, violations } }: Timeline) => [
+  history.records.filter((one) => one.byCommand).map((one) => one.return !== null && lab.outcomeText(one.outcome).text),
+  refusals.map(({ why }) => why),
+  [...new Set(violations.map(({ monitor }) => monitor))],
+]

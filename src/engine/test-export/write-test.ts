@@ -1,0 +1,130 @@
+import { fail, ok, type Result } from '../../base/result.ts'
+import { type Micros, MS, SECOND } from '../../base/units.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { keptCommands, type Replay, type TestTitles } from '../../contract/pace/played.ts'
+import type { ScriptCommand } from '../../contract/script/script.ts'
+import { isOwnCommand } from '../../contract/situation/happened.ts'
+import { readScenarioOf } from '../../files/scenario/scenario.ts'
+import { scenarioOfRun, timeText } from '../../files/scenario/scenario-export.ts'
+import { SCENARIO_DEFAULTS, type ScenarioFile } from '../../files/scenario/scenario-schema.ts'
+import type { AnyRun } from '../messages.ts'
+import { inSlices, seek, type Work } from '../pace/work.ts'
+import { pageRecorders } from '../timeline/recorders.ts'
+import { Timeline } from '../timeline/timeline.ts'
+import { Rehearsal } from './rehearsal.ts'
+import { type Reader, type SeenAction, seenActions } from './seen.ts'
+import { literal, testSource } from './source.ts'
+import { verbOf } from './verb-of.ts'
+
+/** How a test keeps time, from the most readable to the most faithful. */
+type Timing =
+  /** Leaves out the user's pauses, and waits for a round time: this multiple of what each outcome took. */
+  | { type: 'round'; slack: number }
+  /** Acts at the user's times, in this unit. */
+  | { type: 'timed'; unit: Micros }
+  /** The scenario holds the exact commands, and the test only watches. */
+  | { type: 'recorded' }
+
+const TIMINGS: readonly Timing[] = [
+  ...[1, 1.5, 3].map((slack) => ({ type: 'round', slack }) as const),
+  ...[MS, 1].map((unit) => ({ type: 'timed', unit }) as const),
+  { type: 'recorded' },
+]
+
+interface Job extends Reader {
+  lab: AnyLab
+  titles: TestTitles
+  actions: readonly SeenAction[]
+}
+
+/**
+ * Writes a run that was played by hand as a Playwright test. It rehearses each timing, and takes the first that leads to
+ * what the user saw. Each call of the result does about `steps` steps, and returns null until the answer is known.
+ */
+export async function lookForTest(shown: Timeline, replay: Replay, titles: TestTitles) {
+  const { lab } = shown
+  const [support, situate] = await Promise.all([lab.tests?.(), lab.situation?.()])
+  const run = { ...shown.run(), commands: keptCommands(lab, shown.run().commands, replay) }
+  const until = Math.max(SECOND, run.commands.at(-1)?.at ?? 0)
+  const file = await scenarioOfRun(lab, run, { title: 'Test', about: '', until, broken: [], marksScripted: true })
+  function* write(): Work<{ type: 'test'; source: Result<string> }> {
+    const actions = yield* seenActions(shown, replay, { support, situate })
+    const job = { lab, titles, actions, support, situate }
+    return { type: 'test', source: file.ok ? yield* firstFaithful(job, run, file.value) : file }
+  }
+  return inSlices(write())
+}
+
+function* firstFaithful(job: Job, run: AnyRun, file: ScenarioFile): Work<Result<string>> {
+  const [first, last] = [job.actions[0], job.actions.at(-1)]
+  if (first === undefined || last === undefined) return fail('There is no action to test')
+  const { lab, rules, seed, servers, setup, commands = [] } = file
+  const seconds = Math.ceil(Math.max(last.outcomeAt, run.commands.at(-1)?.at ?? 0) / SECOND)
+  const head = { lab, rules, seed, servers, ...(setup && { setup }), ...(seconds > 60 && { until: `${seconds}s` }) }
+  const given = run.commands.filter((one) => !isOwnCommand(job.lab, one))
+  const script = yield* scriptOf(job.lab, run, given)
+  const exact = { commands: commands.filter((_, i) => given.some((one) => one === run.commands[i])) }
+  // An action discards the exact commands after it, but not a script.
+  const starts = given.length === 0 ? [{}] : [...(script ? [{ script }] : []), exact]
+  for (const timing of TIMINGS)
+    for (const start of timing.type === 'recorded' ? [{ commands }] : starts) {
+      const source = yield* rehearse(job, { ...head, ...start }, timing)
+      if (source !== null) return ok(source)
+    }
+  return fail('No test replays this run. Save the run instead')
+}
+
+/** The commands that came with the run, as a script. Null if one of them has no verb. */
+function* scriptOf(lab: AnyLab, run: AnyRun, given: AnyRun['commands']): Work<object[] | null> {
+  const timeline = new Timeline(lab, run, { spacing: 0 })
+  const parts = new Map<Micros, ScriptCommand[]>()
+  for (const { at, command } of given) {
+    // A verb's defaults may depend on the earlier commands of its instant.
+    yield* seek(timeline, parts.has(at) ? at : Math.max(0, at - 1))
+    const verb = verbOf(lab, command, timeline.world)
+    if (verb === null) return null
+    parts.set(at, [...(parts.get(at) ?? []), verb.said])
+  }
+  return [...parts].map(([at, verbs]) => ({ at: timeText(at), do: verbs }))
+}
+
+/** The test's source, or null if it would fail or show something else than the user saw. */
+function* rehearse({ lab, titles, actions, support }: Job, opened: object, timing: Timing): Work<string | null> {
+  const read = readScenarioOf(lab, { ...SCENARIO_DEFAULTS, title: 'Test', ...opened })
+  if (!read.ok) return null
+  const { run, script } = read.value.scenario
+  const test = new Rehearsal(new Timeline(lab, run, { script, recorders: pageRecorders }), support)
+  yield* seek(test.timeline, 0)
+  if (timing.type === 'round') yield* test.advance(roundedUp(actions[0]?.at ?? 0))
+  const before = [`await lab.open(${literal(opened, '')})`, ...test.takeLines()]
+  const steps = []
+  for (const action of actions) {
+    yield* play(test, action, timing)
+    for (const fact of action.facts) test.expect(fact)
+    if (!test.isSound || (timing.type !== 'recorded' && !action.isShownBy(test.timeline))) return null
+    steps.push({ title: titles.actions[action.at] ?? action.headline, lines: test.takeLines() })
+  }
+  const after = test.timeline.chronicle.violations.length === 0 ? ['await expect(lab).toHaveNoViolation()'] : []
+  return testSource(titles.title, { before, steps, after })
+}
+
+/** Gives an action's commands, and goes on to its outcome. */
+function* play(test: Rehearsal, action: SeenAction, timing: Timing): Work<void> {
+  const { commands, outcomeAt, isAnswered } = action
+  if (timing.type === 'recorded') return yield* test.seek(outcomeAt)
+  const began = test.now
+  for (const one of commands) {
+    if (timing.type === 'timed') yield* test.seek(Math.ceil(one.at / timing.unit) * timing.unit)
+    yield* test.give(one.command, isAnswered && one === commands.at(-1))
+  }
+  // Without an answer to wait for, the time must pass even if nothing changes in it.
+  if ((isAnswered || outcomeAt - action.at < MS) && action.isShownBy(test.timeline)) return
+  if (timing.type === 'timed') yield* test.seek(Math.ceil(outcomeAt / timing.unit) * timing.unit)
+  else yield* test.advance(roundedUp(began + (outcomeAt - action.at) * timing.slack - test.now))
+}
+
+/** To whole milliseconds, with at most two digits that are not 0. */
+function roundedUp(time: Micros): Micros {
+  const unit = Math.max(MS, 10 ** (String(Math.round(time)).length - 2))
+  return Math.ceil(time / unit) * unit
+}

@@ -1,0 +1,21 @@
+import type { LabOutcomes } from '../../../kit/index.ts'
+import { valuesOf } from '../protocol/store/versions.ts'
+import type { Ring } from '../types.ts'
+import { commonView } from '../view-model/cluster.ts'
+import { viewKey } from '../view-model/key-view.ts'
+
+export const outcomes: LabOutcomes<Ring> = (world, { servers, keys, word }) => {
+  if (world.config.protocol === 'chord')
+    return ['all nodes know their neighbours', 'all fingers are right'].map((sentence) => [sentence, `not ${sentence}`])
+  const copiesOf = (key: string) =>
+    viewKey(world, commonView(world), key).copies.map(({ server, versions }) => {
+      const values = valuesOf(versions)
+      if (values.length > 1) return [`${key} has ${values.length} siblings on ${server}`]
+      return [values[0] === undefined ? `${server} holds no ${key}` : `${server} holds ${key} = ${word(values[0])}`]
+    })
+  return [
+    ['all replicas agree', 'not all replicas agree'],
+    ...servers.map((id) => [`${id} is in the ring`, `${id} has left the ring`]),
+    ...keys.flatMap(copiesOf),
+  ]
+}

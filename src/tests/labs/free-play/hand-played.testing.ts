@@ -1,0 +1,35 @@
+import { must } from '../../../base/assert.ts'
+import { Random, stream } from '../../../base/random.ts'
+import { type Micros, SECOND } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { actionsOf, type Replay } from '../../../contract/pace/played.ts'
+import { lookForTest } from '../../../engine/test-export/write-test.ts'
+import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { Player, sandboxesOf } from './player.testing.ts'
+import { randomMove } from './random-move.testing.ts'
+
+/** Five random moves in one of the lab's sandboxes. Some follow so closely that they overlap. */
+export async function playAtRandom(lab: AnyLab, seed: number, check?: SituationCheck): Promise<Player> {
+  const random = new Random(stream(seed, `${lab.id} by hand`))
+  const player = await Player.open(lab, random.pick(sandboxesOf(lab)).topic, { seed })
+  const watch = (seconds: number) => player.wait(1 + random.unit() * seconds * player.speed * SECOND)
+  watch(20)
+  while (actionsOf(lab, player.timeline.run().commands, player.speed).length < 5) {
+    player.press(randomMove(player, random, check))
+    watch(random.pick([1, 20, 40]))
+  }
+  return player
+}
+
+export function replayOf({ timeline, speed, inputs }: Player, removed: readonly Micros[] = []): Replay {
+  const atEach = Object.fromEntries(timeline.run().commands.map(({ at }) => [at, inputs]))
+  return { speed, removed, seen: timeline.moment.at, inputs: atEach }
+}
+
+/** The Playwright test that *Share* would save. */
+export async function exportedTest(player: Player, title: string): Promise<string> {
+  const write = await lookForTest(player.timeline, replayOf(player), { title, actions: {} })
+  const { source } = must(write(Infinity), 'a test')
+  if (!source.ok) throw new Error(source.error)
+  return source.value
+}
