@@ -91,7 +91,7 @@ beats:
     when: tomato read 7kg
     tell: Start again with four servers, and bend the range of hashes into a ring.
     say: We scale the hashes, which go up to 4.3 billion, to positions from 0 to 99. Each server stands at the **hash** of its name, and owns the arc that ends there.
-    stage: { hide: [clients, keys, followed, middle] }
+    stage: { hide: [clients, keys, followed, middle, board] }
     why: The mango’s hash of about 4.19 billion lies 97 % of the way round. The ring still has a point for every hash, and only our labels are rounded.
 
   - tell: Each key lies at its hash too, and belongs to the next server clockwise.
@@ -110,8 +110,8 @@ beats:
   - when: n5 is in the ring
     delay: 160ms
     reveal: n5 takes the arc from 92 to 9, so only the mango and the apples move.
-    say: Every other key still meets the same server first. This is **consistent hashing**.
-    stage: { show: [followed] }
+    say: The table shows that every other key stays where it was. This is **consistent hashing**.
+    stage: { show: [followed, board] }
     check: [n5 owns mango, n5 owns apples, the join of n5 moves at most 20 percent of the keys]
     why: The number of servers appears nowhere in the rule, so a change of that number cannot upset it.
 

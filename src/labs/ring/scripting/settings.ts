@@ -95,7 +95,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
   {
     key: 'versions',
     label: 'Concurrent writes',
-    says: 'Kept side by side by dotted version vectors, or the last one wins by the clock of the server that was asked.',
+    says: 'Kept side by side by dotted version vectors, or the last one wins by the clock of the server that was asked. Cassandra’s drivers use the client’s clock by default.',
     source: 'Dynamo §4.4; Preguiça et al. 2012; Cassandra',
     kind: choice(['siblings', 'lastWrite']),
     live: false,

@@ -38,7 +38,7 @@ export function addServer(view: RingLabView, context: ControlContext) {
     label: 'Add a server',
     title: `${id} joins with an empty disk and takes over some keys`,
     commands,
-    inputs: { newcomer: undefined },
+    inputs: { newcomer: undefined, dismissed: undefined },
     disabled: problem,
   }
 }

@@ -5,7 +5,7 @@ import { viewCircle } from './circle-view.ts'
 import { clientStates } from './client-view.ts'
 import { serverState } from './cluster.ts'
 import { moduloTransfers, transfersBetween } from './table/transfers.ts'
-import type { ChangeView, KeyView } from './view-types.ts'
+import type { Activity, ChangeView, KeyView } from './view-types.ts'
 
 /** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
 export function newestView(world: World<Ring>, common: RingView): RingView {
@@ -21,6 +21,7 @@ export function viewChange(
   view: RingView,
   onCircle: boolean,
   keys: readonly KeyView[],
+  { copiesSetAt }: Activity,
 ): ChangeView | null {
   const ids = world.ids('server')
   const [change] = ids
@@ -31,6 +32,7 @@ export function viewChange(
   if (change === undefined || member === undefined) return null
   // With another N or further servers, its counts would no longer be those of what happened.
   if (change.n !== world.config.n || change.servers !== ids.length) return null
+  if (copiesSetAt !== null && copiesSetAt >= change.at) return null
   // A token that moves together with the first writes only shapes the first ring.
   const endsIt = (at: number) => at > change.at || (at === change.at && change.type === 'move')
   if (world.workload === null && clientStates(world).some(({ sentAt }) => endsIt(sentAt))) return null

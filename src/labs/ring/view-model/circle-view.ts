@@ -59,24 +59,24 @@ export function tokenAt({ at }: CircleView, place: number): number {
 /** The owner of a position, as an index into the view's servers. */
 export const ownerAt = (circle: CircleView, place: number): number => circle.owner[tokenAt(circle, place)] as number
 
-export interface PassedToken {
-  index: number
-  id: ProcessId
-  owner: number
-  /** Whether its server or its rack already has a copy. */
-  isSkipped: boolean
+/** The place of the token that gives a key its last owner. */
+export function endOfWalk({ place, owners }: KeyView, circle: CircleView, { servers }: RingLabView): number {
+  const [first, wanted] = [tokenAt(circle, place), new Set(owners)]
+  for (let step = 0; step < circle.at.length; step++) {
+    const index = (first + step) % circle.at.length
+    wanted.delete(servers[circle.owner[index] ?? 0]?.id ?? '')
+    if (wanted.size === 0) return circle.at[index] ?? place
+  }
+  return place
 }
 
-/** The tokens clockwise from a key, up to that of its last owner. */
-export function tokensAfter({ place, owners }: KeyView, { circle, servers }: RingLabView): PassedToken[] {
-  if (circle === null) return []
-  const [first, wanted] = [tokenAt(circle, place), new Set(owners)]
-  const passed: PassedToken[] = []
-  while (wanted.size > 0 && passed.length < circle.at.length) {
-    const index = (first + passed.length) % circle.at.length
-    const owner = circle.owner[index] ?? 0
-    const id = servers[owner]?.id ?? ''
-    passed.push({ index, id, owner, isSkipped: !wanted.delete(id) })
-  }
-  return passed
+/** The servers that give arcs to this one between two circles, or take arcs from it, by index. */
+export function partnersOf(index: number, before: CircleView, after: CircleView): number[] {
+  const pairs = [before, after].flatMap(({ at, owner }) =>
+    Array.from(
+      at.filter((_, i) => owner[i] === index),
+      (place) => [ownerAt(before, place), ownerAt(after, place)],
+    ),
+  )
+  return [...new Set(pairs.flat())].filter((other) => other !== index).toSorted((a, b) => a - b)
 }

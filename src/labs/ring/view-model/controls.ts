@@ -91,7 +91,10 @@ function faults(view: RingLabView, { world, inputs }: ControlContext): Controls 
 function cutBetweenClients({ servers, clients, coming }: RingLabView, world: WorldView): Control | false {
   const [ada, ben] = clients.map(({ id }) => homeOf(world, id))
   if (ada === undefined || ben === undefined || ada === ben) return false
-  const around = [...new Set(Array.from(coming?.owner ?? [], (i) => servers[i]?.id ?? ''))]
+  const owners = [...new Set(coming?.owner)]
+  // Servers with virtual nodes stand in the order of their names.
+  const seated = owners.length === coming?.owner.length ? owners : owners.toSorted((a, b) => a - b)
+  const around = seated.map((i) => servers[i]?.id ?? '')
   const neighbours = [-1, 1].flatMap((step) => around.at((around.indexOf(ben) + step) % around.length) ?? [])
   const side = [ben, ...neighbours.filter((id) => id !== ada).slice(0, servers.length > 3 ? 1 : 0)]
   const others = servers.flatMap(({ id }) => (side.includes(id) ? [] : id))

@@ -41,7 +41,11 @@ export function draftOf(view: RingLabView, world: WorldView, inputs: Inputs) {
 }
 
 /** The stage follows the key of a request. */
-export const inputsAfter = (operation: KeyOperation): Inputs => ({ followed: operation.key })
+export const inputsAfter = (operation: KeyOperation): Inputs => ({
+  followed: operation.key,
+  record: undefined,
+  dismissed: undefined,
+})
 
 /** The ways to merge siblings: keep one of them, or all. */
 export function mergesOf(values: readonly string[]): { label: string; short: string; value: string }[] {

@@ -15,6 +15,7 @@ import { latestKey, latestSearch, unstoredKeys, viewRequests } from './request-v
 import { viewTrees } from './trees-view.ts'
 import type { CircleView, KeyView, RingLabView, ServerView } from './view-types.ts'
 import { withWrites } from './writes-view.ts'
+import { NO_ACTIVITY } from '../checks/monitors/activity.ts'
 import { siblingsAreConcurrent } from '../checks/monitors/versions.ts'
 import { givenRing, ringSize } from '../protocol/store/positions.ts'
 
@@ -35,6 +36,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
   const selected = newest[ids[window['server'] ?? -1] ?? '']
   const customers = config.sampleData === 'customers' ? CUSTOMERS : []
   const made = shownBy(past, siblingsAreConcurrent)
+  const { route = null, lastRoute = null, writeRoute = null, activity = NO_ACTIVITY } = made ?? {}
   return {
     layout,
     size: ringSize(config),
@@ -49,7 +51,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     servers,
     circle,
     coming: onCircle ? viewCircle(comingCircle(newest), ids) : null,
-    change: layout === 'ring' ? viewChange(world, newest, onCircle, shown) : null,
+    change: layout === 'ring' ? viewChange(world, newest, onCircle, shown, activity) : null,
     ranges: viewRanges(config, ids.length),
     agreed: allKnowOneRing(world),
     keys: shown.map((key) => (isLastWrite(config) ? key : withWrites(key, made?.writes, config))),
@@ -59,8 +61,10 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     disputed: views.filter(({ agreed }) => !agreed).length,
     stranded: views.filter(({ owners, copies }) => !copies.some(({ server }) => owners.includes(server))).length,
     requests: viewRequests(world, view, views),
-    route: made?.route ?? null,
-    lastRoute: made?.lastRoute ?? null,
+    route,
+    lastRoute,
+    writeRoute,
+    activity,
     customers,
     customerOwners: layout === 'ring' ? customers.map((key) => viewKey(world, view, key, []).owners[0]) : [],
     sent: sentByLetter(world),

@@ -18,6 +18,7 @@ export const pictures: readonly Picture[] = [
       numbers: 'the positions of servers and keys',
       followed: 'the marks on the key that was asked for last',
       board: 'the table of who stores what, or the board beside the stalls',
+      shares: 'the count of 1,000 keys in place of the table; usually drawn while there are no keys',
       moves: 'the keys that the latest join, departure or drag has moved',
       settings: 'the values of N, W and R',
       inside: 'the servers in a row inside the ring; usually hidden',

@@ -12,9 +12,9 @@ import type { RingConfig } from '../protocol/config.ts'
 import { givenRing } from '../protocol/store/positions.ts'
 import { addServerAt } from './add-server.ts'
 import { pictureOf } from './pictures.ts'
-import { noteShares } from './shares.ts'
+import { notePlaces } from './shares.ts'
 import { removeServer } from './table/remove-server.ts'
-import { restocker } from './table/restock.ts'
+import { inputsWithTokens, restocker } from './table/restock.ts'
 import type { RingLabView } from './view-types.ts'
 
 const RUSH = { rate: 60, readShare: 0.8, keys: 24, distribution: 'uniform' } as const
@@ -182,9 +182,9 @@ function switches(view: RingLabView, { world, at }: ControlContext): Controls {
 function placement(view: RingLabView, context: ControlContext): Controls {
   const config = context.world.config as RingConfig
   const { tokens } = config
-  const plainShares = noteShares(view, config, context.inputs['plainShares'])
+  const plainPlaces = notePlaces(view, config, context.inputs)
   const disabled = view.givenSize === undefined ? null : 'The positions that you set up decide this.'
-  const replay = (to: number) => replayWith({ tokens: to }, context.at, { plainShares })
+  const replay = (to: number) => replayWith({ tokens: to }, context.at, inputsWithTokens(to, plainPlaces))
   // Writing the keys again takes all of them in view, and a network that loses none.
   const canRestock =
     view.keyCount === view.keys.length && context.world.workload === null && context.world.network.loss === 0

@@ -1,6 +1,7 @@
+import type { Inputs, ProcessId } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import { placeOfPosition, positionOf } from '../protocol/store/positions.ts'
-import { presentCircle, ringOf } from '../protocol/store/view.ts'
+import { type Member, presentCircle, tokensFor } from '../protocol/store/view.ts'
 import { sharesOf, viewCircle } from './circle-view.ts'
 import type { CircleView, RingLabView } from './view-types.ts'
 
@@ -13,27 +14,29 @@ export function shownShares(circle: CircleView, servers: number, size: number): 
   return sharesOf({ ...circle, at: circle.at.map((at) => placeOfPosition(positionOf(at, size), size)) }, servers)
 }
 
-const membersOf = ({ servers }: RingLabView) => servers.flatMap(({ id, member }) => (member === 'left' ? [] : id))
+export const hashedPlace = (id: ProcessId, config: RingConfig): number =>
+  tokensFor(id, { ...config, tokens: 1 })[0] ?? 0
 
-/** The shares that were on screen before virtual nodes were set, as long as the members are the same. */
-export function notedShares(view: RingLabView, noted: string | undefined): number[] | null {
-  const [members, shares] = noted?.split('|') ?? []
-  return members === membersOf(view).join() && shares ? shares.split(',').map((share) => Number(share) || 0) : null
+/** The input `plainPlaces`, which outlasts virtual nodes: the places of the servers that stood away from their hashes. */
+export const notePlaces = ({ servers }: RingLabView, config: RingConfig, inputs: Inputs): string =>
+  config.tokens === 1
+    ? servers.map(({ id, token }) => (token === hashedPlace(id, config) ? '' : token)).join()
+    : (inputs['plainPlaces'] ?? '')
+
+/** A server's noted place, or else its hash. */
+export function plainPlace(id: ProcessId, { servers }: RingLabView, config: RingConfig, noted = ''): number {
+  const text = noted.split(',')[servers.findIndex((one) => one.id === id)] ?? ''
+  return /^\d+$/.test(text) ? Number(text) : hashedPlace(id, config)
 }
 
-/** These servers' shares without virtual nodes. A server may have been moved away from its hash. */
-export function plainShares(view: RingLabView, config: RingConfig, noted: string | undefined): number[] {
-  const ids = view.servers.map(({ id }) => id)
-  const sharesIn = (circle: CircleView) => shownShares(circle, ids.length, view.size)
-  if (config.tokens === 1 && view.coming !== null) return sharesIn(view.coming)
-  return (
-    notedShares(view, noted) ??
-    sharesIn(viewCircle(presentCircle(ringOf(membersOf(view), { ...config, tokens: 1 })), ids))
-  )
+/** The servers of a circle, with one position each. */
+export function plainCircle({ owner }: CircleView, view: RingLabView, config: RingConfig, noted?: string): CircleView {
+  const [ids, present] = [view.servers.map(({ id }) => id), new Set(owner)]
+  const members = ids
+    .filter((_, i) => present.has(i))
+    .map((id): [ProcessId, Member] => [
+      id,
+      { tokens: [plainPlace(id, view, config, noted)], status: 'normal', rack: null, version: 1 },
+    ])
+  return viewCircle(presentCircle(Object.fromEntries(members)), ids)
 }
-
-/** The input `plainShares`, which outlasts a replay. */
-export const noteShares = (view: RingLabView, config: RingConfig, noted: string | undefined): string =>
-  `${membersOf(view).join()}|${plainShares(view, config, noted)
-    .map((share) => share.toFixed(4))
-    .join()}`

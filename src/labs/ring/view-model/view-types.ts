@@ -47,6 +47,9 @@ export interface RingLabView {
   route: RequestRoute | null
   /** The same, kept after later commands. */
   lastRoute: RequestRoute | null
+  /** That of the latest write or delete. */
+  writeRoute: RequestRoute | null
+  activity: Activity
   /** The keys that the shop's workload draws from; empty for other workloads. */
   customers: readonly string[]
   /** On a ring, the first owner of each of them, stored or not. */
@@ -64,6 +67,14 @@ export interface RingLabView {
   trees: TreesView | null
   /** The tokens of the server selected in the window, ascending. */
   tokens: readonly number[]
+}
+/** The latest action that decides what the picture is about. */
+export interface Activity {
+  /** One request, the ring's shape, or all keys, as after a crash. */
+  about: 'request' | 'ring' | 'keys'
+  at: Micros
+  /** When N was set, if that came after the latest join, leave or move. */
+  copiesSetAt: Micros | null
 }
 export interface EndedRequest {
   /** Null for a search by value. */

@@ -6,14 +6,8 @@ export const useFollowed = (): string | null => useInputs(({ followed }) => foll
 
 export const follow = (key: string | null): void => setInputs({ followed: key ?? undefined })
 
-/** How often the user has clicked a key. A click on the followed key counts too: it turns the picture back to it. */
-export const useChoices = create<number>(() => 0)
-
-/** Chooses a key for the picture, the headline and the dock. */
-export function choose(key: string): void {
-  setInputs({ followed: key, key: undefined })
-  useChoices.setState((count) => count + 1, true)
-}
+/** Chooses a key for the picture, the headline and the dock. The picture turns away from the `dismissed` action. */
+export const choose = (key: string, dismissed?: string): void => setInputs({ followed: key, key: undefined, dismissed })
 
 /** The key under the pointer. */
 export const useHovered = create<string | null>(() => null)

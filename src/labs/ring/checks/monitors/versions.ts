@@ -2,7 +2,8 @@ import { monitor } from '../../../../kit/index.ts'
 import { dotText } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
-import type { RequestRoute } from '../../view-model/view-types.ts'
+import type { Activity, RequestRoute } from '../../view-model/view-types.ts'
+import { activityAfter, NO_ACTIVITY } from './activity.ts'
 import { ROUTE_EVENTS, routeAfter } from './route.ts'
 import { copyWrites, follows, learn, type Writes } from './writes.ts'
 
@@ -11,6 +12,8 @@ interface Past {
   writes: Writes
   route: RequestRoute | null
   lastRoute: RequestRoute | null
+  writeRoute: RequestRoute | null
+  activity: Activity
 }
 
 /** Siblings must be concurrent: neither writer had seen the other version. */
@@ -19,13 +22,15 @@ export const siblingsAreConcurrent = monitor<Ring, Past, Past>({
   says: 'Of two versions that stand side by side, neither was written by a client that had seen the other.',
   source: 'Preguiça et al. 2012; DeCandia et al. 2007 §4.4',
   on: ['noted', ...ROUTE_EVENTS],
-  begin: () => ({ writes: new Map(), route: null, lastRoute: null }),
+  begin: () => ({ writes: new Map(), route: null, lastRoute: null, writeRoute: null, activity: NO_ACTIVITY }),
   copy: (past) => ({ ...past, writes: copyWrites(past.writes) }),
   key: ({ writes }) => writes,
   shows: (past) => past,
   watch(memory, event, world) {
     memory.route = routeAfter(memory.route, event, world)
     memory.lastRoute = memory.route ?? memory.lastRoute
+    if (memory.route?.isRead === false) memory.writeRoute = memory.route
+    memory.activity = activityAfter(memory.activity, event, memory.route)
     learn(memory.writes, event)
     if (event.type !== 'noted' || !('key' in event.note)) return null
     const { key } = event.note

@@ -42,7 +42,12 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
   return [
     phase('ask', `${who(client)} asks ${server}`, !isSending && (passed ?? wrote ?? cause)),
     passed && phase('pass', `passed on to ${passed.about[1]}`, wrote ?? (end && passed)),
-    wrote && phase('store', `${wrote.about[0]} writes it`, wrote),
+    wrote &&
+      phase(
+        'store',
+        `${wrote.about[0]} writes ${what.type === 'delete' && !now.config.mistakes.noTombstones ? 'a tombstone' : 'it'}`,
+        wrote,
+      ),
     failure === undefined && quorumPhase(now, what, outcome, progress),
     failure ?? phase('answer', `answer to ${who(client)}`, end),
   ]

@@ -1,9 +1,8 @@
 import { type ControlContext, type Effect, ms, type ProcessId } from '../../../../kit/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
-import { tokensFor } from '../../protocol/store/view.ts'
 import type { Action } from '../../types.ts'
-import { noteShares } from '../shares.ts'
+import { hashedPlace, notePlaces, plainPlace } from '../shares.ts'
 import { standingOf } from '../standing.ts'
 import type { KeyView, RingLabView } from '../view-types.ts'
 
@@ -20,19 +19,22 @@ function currentValues(key: KeyView, view: RingLabView): string[] {
 }
 
 /** Moves each server back to the position that it had without virtual nodes. */
-const movesBack = (places: string, { servers }: RingLabView, config: RingConfig) =>
-  servers.flatMap(({ id, member }, i) => {
-    const [token = 0] = tokensFor(id, { ...config, tokens: 1 })
-    const to = Number(places.split(',')[i]) || token
+const movesBack = (places: string, view: RingLabView, config: RingConfig) =>
+  view.servers.flatMap(({ id, member }) => {
+    const [token, to] = [hashedPlace(id, config), plainPlace(id, view, config, places)]
     return to === token || member === 'left' ? [] : act(id, { type: 'moveToken', token, to })
   })
+
+/** Virtual nodes open the tab that shows their effect. */
+export const inputsWithTokens = (tokens: number, plainPlaces: string) => ({
+  plainPlaces,
+  record: tokens > 1 ? 'load' : undefined,
+})
 
 /** A new run with another number of virtual nodes. It has the same members, keys and values, and none of the faults. */
 export function restocker(view: RingLabView, { world, inputs, playing }: ControlContext): (tokens: number) => Effect {
   const config = world.config as RingConfig
-  const plainPlaces =
-    config.tokens === 1 ? view.servers.map(({ token }) => token).join() : (inputs['plainPlaces'] ?? '')
-  const plainShares = noteShares(view, config, inputs['plainShares'])
+  const plainPlaces = notePlaces(view, config, inputs)
   const shape = [
     ...view.servers.flatMap(({ id, member }) => (member === 'left' ? act(id, { type: 'leave' }) : [])),
     ...world.processes.flatMap(({ id, beside }) =>
@@ -47,7 +49,7 @@ export function restocker(view: RingLabView, { world, inputs, playing }: Control
     const commands = [...first.map((command) => ({ at: ms(10), command })), ...writes]
     return {
       begin: { config: { tokens }, paused: !playing, prepared: { commands, from: STOCKED } },
-      inputs: { plainPlaces, plainShares, replayed: 'restocked', replayedAt: `${STOCKED}` },
+      inputs: { ...inputsWithTokens(tokens, plainPlaces), replayed: 'restocked', replayedAt: `${STOCKED}` },
     }
   }
 }

@@ -32,10 +32,12 @@ interface KeyProps {
   size: number
   color: string
   isFaint: boolean
+  /** The action that a press dismisses. */
+  action?: string
 }
 
 /** A key that the user can pick. The stage then follows it, and the dock reads and writes it. */
-export function Key({ of, position, at, size, color, isFaint }: KeyProps) {
+export function Key({ of, position, at, size, color, isFaint, action }: KeyProps) {
   const { key, owners, agreed, copies } = of
   const isChosen = useFollowed() === key
   const isStray = !copies.some(({ server }) => owners.includes(server))
@@ -48,7 +50,7 @@ export function Key({ of, position, at, size, color, isFaint }: KeyProps) {
       selected={isChosen}
       data={{ 'data-key': key, 'data-disputed': !agreed || undefined, 'data-faint': isFaint || undefined }}
       onPoint={(pointed) => hover(pointed ? key : null)}
-      onPress={() => choose(key)}
+      onPress={() => choose(key, action)}
     >
       <circle r={Math.max(10, size / 2)} fill="transparent" />
       <Plate name={key} {...{ size, color }} />

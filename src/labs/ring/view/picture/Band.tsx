@@ -30,7 +30,14 @@ export const Band = memo(
     return (
       <g className="ring-disc" aria-hidden="true" transform={`translate(${centre.x} ${centre.y})`}>
         <circle r={radius + band / 2 + 4} opacity={0.8} style={{ fill: 'var(--panel)' }} />
-        <Glow parts={moved} {...{ radius, band }} />
+        {isPlain ? (
+          <Glow parts={moved} {...{ radius, band }} />
+        ) : (
+          <path
+            d={moved.map((part) => bandPath(part, radius + band / 2 + 4, radius + band / 2 + 12)).join('')}
+            fill={ownerColor(view.servers.findIndex(({ id }) => id === view.change?.server))}
+          />
+        )}
         <g className="ring-band" data-fine={circle.at.length > MAX_HANDLES || undefined}>
           {Array.from(
             group(slices(circle), ({ owner }) => owner),
@@ -48,7 +55,9 @@ export const Band = memo(
             },
           )}
         </g>
-        <g className="ring-coming">{pending.length > 0 && <path d={outline(pending)} />}</g>
+        <g className="ring-coming">
+          {pending.length > 0 && circle.at.length <= MAX_HANDLES && <path d={outline(pending)} />}
+        </g>
         {hasHandles &&
           Array.from(circle.at, (token, i) => (
             <g

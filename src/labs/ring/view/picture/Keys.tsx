@@ -1,21 +1,23 @@
 import { Arrow, Label, Marks, memoByValue, type Point, polar } from '../../../../ui/index.ts'
 import { useMemo } from 'react'
-import { ownerAt, tokensAfter } from '../../view-model/circle-view.ts'
+import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
 import { isOutOfReach } from '../../view-model/table/cells.ts'
 import { ahead, angleOf, CIRCLE, clearOf } from '../arcs.ts'
 import { Key } from '../circle/Key.tsx'
 import { spread } from '../circle/layout.ts'
 import { ownerColor } from '../colours.ts'
-import { type Drawn, positionIn } from './subject.ts'
+import { type Drawn, keysOnRing, positionIn } from './subject.ts'
 
 /** The keys inside the ring, each with a line to its place. Where plates would crowd, only the lit keys keep theirs. */
-export function Keys({ layout: { centre, radius, band, plate, keyOrbit, cracks }, subject }: Drawn) {
-  const { view, circle, keys, litKeys, chosen, dragged } = subject
+export function Keys({ layout, subject }: Drawn) {
+  const { centre, radius, band, plate, keyOrbit } = layout
+  const { view, circle, litKeys, chosen, dragged, action } = subject
+  const keys = keysOnRing(subject)
   const most = (keyOrbit * 5) / plate
   const named = keys.length <= most ? keys : litKeys.size <= most ? keys.filter(({ key }) => litKeys.has(key)) : []
   const gap = (plate * 1.1) / (2 * Math.PI * keyOrbit)
   const aside = useApart(
-    JSON.stringify(named.map(({ key, place }) => ({ key, place: clearOf(cracks, place, gap * 0.7 * CIRCLE) }))),
+    JSON.stringify(named.map(({ key, place }) => ({ key, place: platePlace({ layout, subject }, place) }))),
     gap,
   )
   const isChanging = view.change !== null || dragged !== null
@@ -41,7 +43,7 @@ export function Keys({ layout: { centre, radius, band, plate, keyOrbit, cracks }
             <Key
               of={one}
               position={positionIn(subject, one.place)}
-              {...{ at, color, isFaint }}
+              {...{ at, color, isFaint, action }}
               size={place === undefined ? 9 : plate * (isLit ? 1.12 : 0.94)}
             />
           </g>
@@ -50,6 +52,27 @@ export function Keys({ layout: { centre, radius, band, plate, keyOrbit, cracks }
     </Marks>
   )
 }
+
+/** A plate keeps clear of the walls. One between a server and the wall right after it goes over to its owner's side. */
+export function platePlace({ layout: { sectors, cracks, plate, keyOrbit }, subject }: Drawn, place: number): number {
+  const passed = sectors.find(({ id, to }) => {
+    const token = subject.tokens.get(id) ?? place
+    return (
+      cracks.includes(to) &&
+      token !== place &&
+      ahead(token, place) <= ahead(token, to) &&
+      ahead(token, to) < CIRCLE / 20
+    )
+  })
+  return clearOf(cracks, passed?.to ?? place, ((plate * 0.85) / (2 * Math.PI * keyOrbit)) * CIRCLE)
+}
+
+/** While one key is the subject, the others are dots on the band. */
+export const OtherKeys = ({ layout: { centre, radius, band }, subject: { keys, chosen } }: Drawn) =>
+  keys.map(({ key, place }) => {
+    const { x, y } = polar(centre, angleOf(place), radius)
+    return key !== chosen?.key && <circle key={key} className="ring-dot" cx={x} cy={y} r={Math.min(4, band / 4)} />
+  })
 
 /** Plates with almost the same hash step aside until they are this share of the ring apart, and keep their order. */
 const useApart = (keys: string, gap: number) =>
@@ -64,7 +87,7 @@ const useApart = (keys: string, gap: number) =>
 /** Whether the walk has room inside the ring, where it numbers the owners. Otherwise their labels do. */
 export const isWalkInside = ({ layout, subject }: Drawn): boolean =>
   layout.clearing >= 108 &&
-  subject.route === null &&
+  !subject.isOneKey &&
   subject.loss === null &&
   subject.isPlain &&
   subject.sides.length < 2 &&
@@ -74,7 +97,7 @@ export const isWalkInside = ({ layout, subject }: Drawn): boolean =>
 export function Walk({ layout, subject }: Drawn) {
   const { centre, radius, band, robot, clearing, sectors } = layout
   const { chosen, isPlain } = subject
-  if (chosen === null || subject.route !== null || subject.loss !== null || subject.sides.length > 1) return null
+  if (chosen === null || subject.isOneKey || subject.loss !== null || subject.sides.length > 1) return null
   if (!isPlain) return <Clockwise {...{ layout, subject }} />
   const isInside = isWalkInside({ layout, subject })
   const r = isInside ? clearing - 14 : radius + band / 2 + 12
@@ -104,9 +127,9 @@ export function Walk({ layout, subject }: Drawn) {
 }
 
 /** The walk past virtual nodes. A short one is drawn long enough to show its direction. */
-function Clockwise({ layout: { centre, clearing }, subject: { chosen, view } }: Drawn) {
+function Clockwise({ layout: { centre, clearing }, subject: { chosen, view, circle } }: Drawn) {
   if (chosen === null || clearing < 80) return null
-  const last = view.circle?.at[tokensAfter(chosen, view).at(-1)?.index ?? -1] ?? chosen.place
+  const last = endOfWalk(chosen, view.circle ?? circle, view)
   const length = Math.max(ahead(chosen.place, last), CIRCLE / 16)
   const route = (share: number) => polar(centre, angleOf(chosen.place + share * length), clearing - 8)
   return (

@@ -1,15 +1,16 @@
 import { listOf, percent, plural, type ProcessId, who } from '../../../../kit/index.ts'
-import { fitText, Label, type Wordings } from '../../../../ui/index.ts'
+import { fitText, Label, Tag, tagWidth, type Wordings } from '../../../../ui/index.ts'
 import type { Dropped } from '../../protocol/state.ts'
 import { stampText, type Version } from '../../protocol/store/versions.ts'
 import { writerOf } from '../../view-model/focus.ts'
-import { tokensAfter } from '../../view-model/circle-view.ts'
+import { partnersOf } from '../../view-model/circle-view.ts'
+import { shownShares } from '../../view-model/shares.ts'
 import { isOutOfReach } from '../../view-model/table/cells.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import type { ChangeView, KeyView, RingLabView } from '../../view-model/view-types.ts'
+import { ownerColor } from '../colours.ts'
 import { handoverOf } from './Handover.tsx'
 import { isWalkInside } from './Keys.tsx'
-import { NextTokens, stripWidth } from './NextTokens.tsx'
 import { type Drawn, positionIn, type Subject } from './subject.ts'
 
 interface Statement {
@@ -18,40 +19,49 @@ interface Statement {
   end?: Wordings | undefined
   /** Whether the title is a count, and the last line a warning. */
   isCount?: boolean
-  /** The key whose next tokens replace the last line, if they fit. */
-  magnified?: KeyView | undefined
+  /** A numbered list that replaces the last line, if it fits. */
+  owners?: readonly ProcessId[] | undefined
+  color?: string
 }
 
 /** One short statement: about the server under the pointer, the keys that move, or the chosen key. */
 export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessId | undefined }) {
   const { centre, clearing } = layout
-  const { title, text, end, isCount, magnified } = statementOf(subject, pointed)
+  const { title, text, end, isCount, owners = [], color = 'var(--ink)' } = statementOf(subject, pointed)
   const hasArrow = subject.chosen ? isWalkInside({ layout, subject }) : handoverOf({ layout, subject }) !== null
   const width = 2 * clearing - (hasArrow ? 58 : 16)
   const isLarge = clearing >= 100
   if (clearing < 46) return null
-  const passed = magnified ? tokensAfter(magnified, subject.view) : []
-  const tokens = [passed, passed.filter(({ isSkipped }) => !isSkipped)].find(
-    (some) => some.length > 0 && stripWidth(some) <= width,
-  )
+  const tags = owners.map((id, i) => ({
+    text: owners.length > 1 ? `${i + 1}. ${id}` : id,
+    color: ownerColor(subject.view.servers.findIndex((one) => one.id === id)),
+  }))
+  const pitch = Math.max(0, ...tags.map((tag) => tagWidth(tag.text))) + 3
+  const hasList = tags.length > 0 && tags.length * pitch <= 2 * clearing
   const big = isCount ? (isLarge ? 36 : 22) : isLarge ? 19 : 16
   const lines = [
-    ...linesOf(title, width * 0.95, big, 700, 1, 'var(--ink)'),
+    ...linesOf(title, width * 0.95, big, 700, 1, color),
     ...linesOf(text, width, isLarge ? 16 : 14, 450, 1, isCount ? 'var(--ink)' : 'var(--dim)'),
-    ...(end && !tokens
+    ...(end && !hasList
       ? linesOf(end, width * 0.9, isLarge ? 16 : 14, 700, clearing < 60 ? 1 : 2, isCount ? 'var(--warn)' : 'var(--ink)')
       : []),
   ]
   const heightOf = (some: typeof lines) => some.reduce((sum, { size }) => sum + size + (isLarge ? 7 : 3), 0)
-  const top = centre.y - (heightOf(lines) + (tokens ? 28 : 0)) / 2
+  const top = centre.y - (heightOf(lines) + (hasList ? 28 : 0)) / 2
   return (
     <>
       {lines.map((line, i) => (
         <Label key={line.text} {...line} x={centre.x} y={top + heightOf(lines.slice(0, i)) + heightOf([line]) / 2} />
       ))}
-      {magnified && tokens && (
-        <NextTokens name={magnified.key} tokens={tokens} x={centre.x} y={top + heightOf(lines) + 15} />
-      )}
+      {hasList &&
+        tags.map((tag, i) => (
+          <Tag
+            key={tag.text}
+            {...tag}
+            x={centre.x + (i - (tags.length - 1) / 2) * pitch}
+            y={top + heightOf(lines) + 17}
+          />
+        ))}
     </>
   )
 }
@@ -62,7 +72,7 @@ function linesOf(wordings: Wordings, width: number, most: number, weight: number
 }
 
 function statementOf(subject: Subject, pointed: ProcessId | undefined): Statement {
-  const { view, circle, chosen, dragged, shares } = subject
+  const { view, circle, chosen, dragged, balances } = subject
   const count = (some: number) => ({ title: `${some} of ${view.keys.length}`, isCount: true })
   if (dragged)
     return {
@@ -73,10 +83,11 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
   if (index >= 0) {
     const [arcs, share] = [
       plural(circle.owner.filter((owner) => owner === index).length, 'arc'),
-      percent(shares[index] ?? 0),
+      percent(shownShares(circle, view.servers.length, view.size)[index] ?? 0),
     ]
     return { title: [`${pointed} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
   }
+  if (balances && view.change) return aboutArcs(subject, view.change)
   const gone = view.keys.filter((key) => isOutOfReach(key, view))
   const holders = new Set(gone.flatMap(({ owners, copies }) => [...owners, ...copies.map(({ server }) => server)]))
   const down = view.servers.flatMap(({ id, status }) => (status === 'down' && holders.has(id) ? id : []))
@@ -93,6 +104,20 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
     title: plural(view.keyCount, 'key'),
     text: `on ${plural(view.servers.filter(({ member }) => member !== 'left').length, 'server')}`,
     isCount: true,
+  }
+}
+
+function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: ChangeView): Statement {
+  const [index, before] = [view.servers.findIndex(({ id }) => id === server), former ?? circle]
+  const color = `color-mix(in srgb, ${ownerColor(index)} 85%, var(--ink))`
+  if (type === 'move') return { title: `${server} moves`, text: '', color }
+  const arcs = (type === 'leave' ? before : circle).owner.filter((owner) => owner === index).length
+  const others = plural(partnersOf(index, before, circle).length, 'server')
+  const [verb, way] = type === 'leave' ? ['had', `${arcs > 1 ? 'they go' : 'it goes'} to`] : ['takes', 'from']
+  return {
+    title: [`${server} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
+    text: [`${way} ${others}`, ''],
+    color,
   }
 }
 
@@ -133,10 +158,8 @@ function aboutKey(chosen: KeyView, subject: Subject): Statement {
   const next = ids.length > 1 ? `next ${ids.length} servers` : 'next server'
   return {
     title: [`${key} hashes to ${position}`, `${key} at ${position}`, `hash ${position}`],
-    text: subject.isPlain
-      ? [`${next} clockwise:`, `${next}:`, 'belongs to']
-      : [`next virtual ${ids.length > 1 ? 'nodes' : 'node'}:`, 'belongs to'],
-    magnified: subject.isPlain ? undefined : chosen,
+    text: [`${next} clockwise:`, `${next}:`, 'belongs to'],
+    owners: subject.isPlain ? undefined : owners,
     end: [listOf(ids, { max: 5 }), ids.join(' ')],
   }
 }

@@ -31,7 +31,7 @@ export function People(props: PeopleProps) {
   const chosen = useInputs((inputs) => chosenClient(inputs, view.clients)?.id)
   const [ada, ben, cleo] = view.clients
   const isCleo = cleo !== undefined && (chosen === cleo.id || timeOf(cleo) > (ada ? timeOf(ada) : -1))
-  const hasRoom = layout.kind === 'roomy'
+  const hasRoom = layout.people[2]?.x !== layout.people[0]?.x
   const isThere = cleo !== undefined && (isCleo || (hasRoom && timeOf(cleo) >= 0))
   return (
     <>
@@ -66,7 +66,7 @@ function isOutdated({ asking, receipt }: ClientView, { world, at, of }: PeoplePr
 function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
   const { view, world, dispatch, layout, of, client, box } = props
   const { id, asking, receipt } = client
-  const said = useWords(client, view)
+  const said = useWords(client, view, true)
   const spot = layout.spots.get(id)
   if (spot === undefined || 'r' in spot) return null
   const { routing } = world.config as RingConfig
@@ -97,7 +97,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
         mood={words?.mood ?? 'calm'}
         facing={isLeft ? 'right' : 'left'}
       />
-      {layout.sectors.some((one) => one.side > 0) && (
+      {layout.lettered.has(id) && (
         <SideSign
           of={who(id)}
           side={side}
@@ -108,7 +108,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
       {words && box && (
         <Speech
           box={box}
-          words={box.width < 140 && words.mood !== 'happy' ? { ...words, text: undefined } : words}
+          words={box.width < 140 && typeof words.text === 'string' ? { ...words, text: undefined } : words}
           from={{ x: spot.x, y: spot.y - spot.height / 4 }}
         />
       )}

@@ -1,7 +1,6 @@
 import { type SyntheticEvent, useCallback, useRef, useState } from 'react'
 import type { Flying, ProcessId, WorldView } from '../../../../kit/index.ts'
 import {
-  Card,
   Cloud,
   Label,
   type LabProps,
@@ -10,6 +9,7 @@ import {
   type Placed,
   type Room,
   Scene,
+  setInputs,
   StagePart,
   useInputs,
   useShows,
@@ -19,31 +19,30 @@ import type { RingLabView } from '../../view-model/view-types.ts'
 import { settingsText } from '../describe.ts'
 import { lookOf } from '../stage/messages.ts'
 import { useTokenDrag } from '../stage/use-token-drag.ts'
+import { RecordCard } from '../table/RecordCard.tsx'
+import { SpokenBalance } from '../table/SpokenBalance.tsx'
 import { SpokenTable } from '../table/SpokenTable.tsx'
-import { StoreTable } from '../table/StoreTable.tsx'
 import { Band } from './Band.tsx'
 import { Handover } from './Handover.tsx'
-import { Keys, Walk } from './Keys.tsx'
+import { Keys, OtherKeys, Walk } from './Keys.tsx'
 import { type Cast, layoutOf, type RingLayout, withWholeTable } from './layout.ts'
 import { Middle } from './Middle.tsx'
 import { People, Wires } from './People.tsx'
 import { Replicas } from './Replicas.tsx'
-import { Route } from './Route.tsx'
 import { Settings, useToolRows } from './Settings.tsx'
-import { Slices, Verdicts } from './Sides.tsx'
 import { type Drawn, type Subject, useSubject } from './subject.ts'
 import './picture.css'
 
-const least = (narrow: boolean) => (narrow ? { width: 350, height: 340 } : { width: 680, height: 280 })
+const least = (narrow: boolean) => (narrow ? { width: 350, height: 300 } : { width: 680, height: 280 })
 
 /** The ring with its servers and keys, and beside it the table of who stores what. */
 export function RingPicture(props: LabProps<RingLabView>) {
   const root = useRef<HTMLDivElement>(null)
   const subject = useSubject(props, useTokenDrag(root, props))
-  const { view, isPlain } = subject
+  const { isPlain } = subject
   // A server with one arc stands at it, so only virtual nodes need pointing out.
   const [server, setServer] = useState<ProcessId>()
-  const pointed = isPlain ? undefined : server
+  const pointed = isPlain || subject.isOneKey ? undefined : server
   const point = ({ target }: SyntheticEvent) => {
     const mark = target as Element
     setServer(mark.closest<SVGElement>('[data-server]')?.dataset['server'])
@@ -54,12 +53,7 @@ export function RingPicture(props: LabProps<RingLabView>) {
   const under = (laid: RingLayout, room: Room) => (
     <Ground layout={laid} world={props.world} {...{ room, subject, pointed }} />
   )
-  const over = (laid: RingLayout) => (
-    <>
-      {cast.hasTable && <SpokenTable subject={subject} />}
-      <Settings frame={laid} view={view} rows={cast.toolRows} />
-    </>
-  )
+  const over = (laid: RingLayout) => <Over layout={laid} {...{ subject, cast }} onFold={toggleTable} />
   return (
     <div
       ref={root}
@@ -68,6 +62,7 @@ export function RingPicture(props: LabProps<RingLabView>) {
       onPointerLeave={() => setServer(undefined)}
       onFocus={point}
       onBlur={() => setServer(undefined)}
+      data-one-key={subject.isOneKey || undefined}
       data-cut={subject.sides.length > 1 || undefined}
     >
       <Scene
@@ -81,13 +76,27 @@ export function RingPicture(props: LabProps<RingLabView>) {
           <>
             {!laid.isUnfolded && <Parts {...props} {...{ subject, pointed }} layout={laid} />}
             <StagePart name="board">
-              <Card {...laid.card} rx={16} />
-              <StoreTable layout={laid} subject={subject} onFold={toggleTable} />
+              <RecordCard layout={laid} subject={subject} hasTabs={props.guide !== 'beats'} />
             </StagePart>
           </>
         )}
       </Scene>
     </div>
+  )
+}
+
+function Over({ layout, subject, cast, onFold }: Drawn & { cast: Cast; onFold(): void }) {
+  const { view, balances } = subject
+  return (
+    <>
+      {cast.hasTable && (balances ? <SpokenBalance balances={balances} /> : <SpokenTable subject={subject} />)}
+      {cast.hasTable && layout.kind === 'narrow' && (
+        <button type="button" className="button ring-corner" data-picture="none" onClick={onFold}>
+          {layout.isUnfolded ? 'Ring' : balances ? '1,000 keys' : 'Table'}
+        </button>
+      )}
+      {cast.toolRows > 0 && <Settings frame={layout} view={view} rows={cast.toolRows} />}
+    </>
   )
 }
 
@@ -102,12 +111,13 @@ function Ground({
   return (
     <>
       <Outdoors width={room.width} height={room.height} horizon={layout.horizon} hills={70} ground="sand" />
-      {layout.kind === 'roomy' && layout.banners.length === 0 && <Cloud x={76} y={70} size={0.6} />}
+      {layout.kind === 'roomy' && isPlain && <Cloud x={76} y={70} size={0.6} />}
       {!layout.isUnfolded && (
         <>
           {layout.hasClients && <Wires {...{ view, world }} of={chosen} />}
-          <Band {...{ layout, view, circle, isPlain }} lit={pointed} />
-          <Slices layout={layout} />
+          <g onClick={() => subject.isOneKey && setInputs({ dismissed: subject.action })}>
+            <Band {...{ layout, view, circle, isPlain }} lit={pointed} />
+          </g>
         </>
       )}
     </>
@@ -128,11 +138,12 @@ function useLayout(cast: Cast) {
   return [layout, () => setWantsTable(!wantsTable)] as const
 }
 
-function useCast({ seats, sides, isPlain }: Subject): Cast {
+function useCast({ seats, sides, isPlain, view }: Subject): Cast {
   return {
     seats,
     sides,
     isPlain,
+    hasFewCopies: view.n < 3,
     isInside: useShows('inside', false),
     hasClients: useShows('clients'),
     hasTable: useShows('board'),
@@ -146,13 +157,11 @@ function Parts({
   pointed,
   ...props
 }: Drawn & LabProps<RingLabView> & { pointed: ProcessId | undefined }) {
-  const { view, chosen, sides, flights, isBusy } = subject
+  const { view, chosen, sides, flights, isBusy, isOneKey, loss, route } = subject
   const [drawn, isStory] = [{ layout, subject }, props.guide === 'beats']
   const isServer = (id: ProcessId) => view.servers.some((one) => one.id === id)
-  const hasSettings = useShows('settings', isStory && view.n > 1)
-  const corners = hasSettings || chosen === null ? [] : layout.banners
+  const hasMiddle = sides.length < 2 && (!isOneKey || (loss !== null && route === null))
   const isCrossed =
-    corners.length === 0 &&
     !isBusy &&
     (props.playing || !isStory) &&
     flights.some((one) => isServer(one.from) && isServer(one.to) && message(one)?.text)
@@ -160,19 +169,15 @@ function Parts({
     <>
       <StagePart name="walk">
         <Walk {...drawn} />
-        {pointed === undefined && <Route {...drawn} />}
       </StagePart>
       <StagePart name="keys">
         <Handover {...drawn} />
+        {isOneKey && <OtherKeys {...drawn} />}
         <Keys {...drawn} />
       </StagePart>
       <StagePart name="middle" usually={!useShows('inside', false)}>
         <g className="ring-middle" data-yields={isCrossed || undefined}>
-          {sides.length > 1 && chosen ? (
-            <Verdicts {...drawn} of={chosen} corners={corners} />
-          ) : (
-            (subject.route === null || pointed !== undefined) && <Middle {...drawn} pointed={pointed} />
-          )}
+          {hasMiddle && <Middle {...drawn} pointed={pointed} />}
         </g>
       </StagePart>
       <Replicas {...drawn} />
@@ -183,7 +188,7 @@ function Parts({
         <Label
           className="ring-settings"
           text={settingsText(view)}
-          x={10}
+          x={layout.corners.length > 0 ? 72 : 10}
           y={14}
           width={layout.plaza.width * 0.3}
           anchor="start"

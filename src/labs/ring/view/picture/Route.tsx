@@ -1,96 +1,137 @@
 import {
   Arrow,
+  type Box,
+  boxAround,
   distance,
+  overlaps,
   pathOf,
   type Route as Way,
   routeIn,
   steps,
   Tag,
   tagWidth,
-  type Point,
 } from '../../../../ui/index.ts'
-import type { Leg } from '../../view-model/view-types.ts'
-import { ahead, placeAt } from '../arcs.ts'
+import { standingOf } from '../../view-model/standing.ts'
+import type { Leg, RequestRoute } from '../../view-model/view-types.ts'
 import { READ, WRITE } from '../stage/messages.ts'
-import type { Drawn } from './subject.ts'
+import type { Stack } from './cards.ts'
+import { sideAt } from './gaps.ts'
+import type { RingLayout } from './layout.ts'
+import type { Drawn, Subject } from './subject.ts'
 
-/** An arrow for each message that carried the latest request, or for its answer. A blocked one ends in a cross. */
-export function Route({ layout, subject: { route, sides, flights, view } }: Drawn) {
-  if (route === null) return null
-  const { centre, clearing, banners, spots } = layout
-  const hasRoom = clearing >= 90 && (sides.length < 2 || banners.length > 0)
-  const isUnderWay = ({ from, to }: Leg) =>
-    flights.some((one) => one.type.includes('Replica') && [from, to].includes(one.from) && [from, to].includes(one.to))
-  const taken: (Point & { width: number })[] = []
-  const legs = route.legs.flatMap((leg) => {
-    const [way, end] = [routeIn(layout, leg.from, leg.to), spots.get(leg.to)]
-    if (way === null || end === undefined) return []
-    const isSilent = route.isDone && leg.request !== null && leg.answer === null && !isUnderWay(leg)
-    const answer = leg.blocker
-      ? null
-      : leg.isLate
-        ? 'late'
-        : isSilent
-          ? 'no answer'
-          : leg.answer && (leg.answer.length > 9 ? 'answered' : leg.answer)
-    const text = `${leg.to}: ${answer}`
-    const width = tagWidth(text)
-    const isFree = ({ x, y }: Point) =>
-      taken.every((one) => Math.abs(one.y - y) > 27 || Math.abs(one.x - x) > (one.width + width) / 2)
-    const inside = (point: Point) => {
-      const share = Math.min(1, (clearing - width / 2) / Math.max(1, distance(point, centre)))
-      return { x: centre.x + (point.x - centre.x) * share, y: centre.y + (point.y - centre.y) * share }
-    }
-    const at =
-      hasRoom && answer
-        ? steps(0.3, 0.8, 0.05)
-            .map((share) => inside(way(share)))
-            .findLast(isFree)
-        : undefined
-    if (at) taken.push({ ...at, width })
-    const isFromClient = view.clients.some(({ id }) => id === leg.from)
-    const gap = isFromClient ? 0 : Math.max(0, layout.robot / 2 + 6 - distance(way(1), end))
-    const isFaint = isSilent || leg.isLate || leg.blocker !== null
-    const color = isFaint ? 'var(--dim)' : route.isRead ? READ : WRITE
-    return { id: `${leg.from} ${leg.to}`, leg, way, gap, isFaint, text, at, color }
+/** The messages of the latest request, and of a write that a read's owners have missed. A blocked one ends in a cross. */
+export function Route({ layout, subject, route, stacks }: Drawn & { route: RequestRoute; stacks: readonly Stack[] }) {
+  const lines = [...missedWrite(route, subject), route].flatMap((one) =>
+    one.legs.flatMap((leg) => {
+      const way = wayOf(leg, layout, stacks)
+      const id = `${one.operation} ${leg.from} ${leg.to}`
+      return way
+        ? { id, leg, way, isRead: one.isRead, color: one.isRead ? READ : WRITE, ...fateOf(leg, one, subject) }
+        : []
+    }),
+  )
+  const taken = [
+    ...stacks.map(({ box }) => box),
+    ...layout.heals.map((at) => boxAround(at, 30, 16)),
+    ...lines.map(({ way, leg }) => boxAround(way(leg.blocker ? 1 : 0), 9, 9)),
+  ]
+  const said = new Set<string>()
+  const tags = lines.flatMap(({ id, way, text, color }) => {
+    const at = text && !said.has(text) && placeTag(text, way, layout, taken)
+    if (!at) return []
+    said.add(text)
+    return <Tag key={id} {...at} {...{ text, color }} hollow />
   })
   return (
-    <g className="ring-route" aria-hidden="true" pointerEvents="none">
-      {legs.map(({ id, leg, way, gap, color, isFaint }) =>
+    <g className="ring-route" pointerEvents="none">
+      {lines.map(({ id, leg, way, color, isFaint, isRead }) =>
         leg.blocker ? (
-          <Blocked key={id} way={way} end={leg.blocker === 'cut' ? shareAtCut(layout, leg, way) : 0.88} />
+          <Blocked key={id} {...{ way, color }} />
         ) : (
-          <Arrow
-            key={id}
-            route={leg.answer === null ? way : (share) => way(1 - share)}
-            {...{ gap, color }}
-            width={isFaint ? 1.5 : 2.5}
-            dashed={isFaint}
-          />
+          <g key={id} opacity={isFaint ? 0.45 : 1}>
+            <Arrow
+              route={isRead && leg.answer !== null ? (share) => way(1 - share) : way}
+              color={color}
+              width={isFaint ? 1.5 : 2.5}
+              dashed={isFaint}
+            />
+          </g>
         ),
       )}
-      {legs.map(
-        ({ id, text, color, at, isFaint }) => at && <Tag key={id} {...at} {...{ text, color }} hollow={isFaint} />,
-      )}
+      {tags}
     </g>
   )
 }
 
-/** Where a way leaves its sender's side, or else its middle. */
-function shareAtCut({ centre, sectors }: Drawn['layout'], leg: Leg, way: Way): number {
-  const sender = sectors.find(({ id }) => id === leg.from)
-  const isAcross = ({ x, y }: Point) => {
-    const place = placeAt(Math.atan2(y - centre.y, x - centre.x))
-    return sectors.some(({ from, to, side }) => side !== sender?.side && ahead(from, place) < ahead(from, to))
-  }
-  return (sender && steps(0.1, 0.9, 0.02).find((share) => isAcross(way(share)))) ?? 0.5
+/** The way of the key's latest write, as far as it explains why an owner lacks it. */
+function missedWrite({ isRead }: RequestRoute, { view, chosen }: Subject): RequestRoute[] {
+  const write = view.writeRoute
+  if (!isRead || chosen === null || write?.key !== chosen.key) return []
+  const isMissed = ({ to, blocker, request }: Leg) =>
+    blocker !== null && request !== null && standingOf(chosen, to, view) !== 'current'
+  const legs = write.legs.filter((leg) => isMissed(leg) || (leg.request === null && leg.blocker === null))
+  return legs.some(isMissed) ? [{ ...write, legs }] : []
 }
 
-function Blocked({ way, end }: { way: Way; end: number }) {
-  const { x, y } = way(end)
+/** Whether a message did not count, and the words for what the copies do not show. */
+function fateOf(leg: Leg, { isDone, isRead }: RequestRoute, { flights, quorums }: Subject) {
+  const { from, to, request, answer, blocker, isLate } = leg
+  if (blocker) return { isFaint: true, text: `${isRead ? 'read' : 'write'} blocked` }
+  const isUnderWay = flights.some(
+    (one) => one.type.includes('Replica') && [from, to].includes(one.from) && [from, to].includes(one.to),
+  )
+  if (isDone && request !== null && answer === null && !isUnderWay) return { isFaint: true, text: `${to}: no answer` }
+  const got = quorums.find(({ type }) => type === 'read')?.values
+  if (!isRead || answer === null || got === undefined || answer === (got.join(' | ') || 'no value'))
+    return { isFaint: isLate, text: null }
+  return { isFaint: isLate, text: `${to}: ${isLate ? 'too late' : answer.length > 9 ? 'differs' : answer}` }
+}
+
+const SHARES = [...steps(0, 1, 0.02), 1]
+
+/** The part of a message's way between the cards at its ends. A wall ends it early. */
+function wayOf(leg: Leg, layout: RingLayout, stacks: readonly Stack[]): Way | null {
+  const way = routeIn(layout, leg.from, leg.to)
+  if (way === null) return null
+  const isOn = (id: string) => (share: number) =>
+    stacks.some((one) => one.id === id && overlaps(one.box, boxAround(way(share), 6, 6))) ||
+    distance(way(share), layout.spots.get(id) ?? layout.centre) < layout.robot / 2 + 8
+  const wall = leg.blocker === 'cut' ? shareAtWall(layout, way) : undefined
+  const end = wall ?? SHARES.filter((share) => share > 0.55).find(isOn(leg.to)) ?? 1
+  const start = SHARES.filter((share) => share < Math.min(0.45, end)).findLast(isOn(leg.from)) ?? 0
+  return (share) => way(start + share * (end - start))
+}
+
+/** Just before a way leaves its sender's side, or else its middle. */
+function shareAtWall(layout: RingLayout, way: Way): number {
+  const across = SHARES.find((share) => sideAt(layout, way(share)) !== sideAt(layout, way(0)))
+  if (across === undefined || layout.cracks.length === 0) return 0.5
+  return SHARES.findLast((share) => share < across && distance(way(share), way(across)) > 17) ?? 0
+}
+
+/** A free place on or beside a way, inside the ring and clear of the walls. It is taken from then on. */
+function placeTag(text: string, way: Way, layout: RingLayout, taken: Box[]) {
+  const half = tagWidth(text) / 2
+  const places = [0, -24, 24, -40].flatMap((dy) =>
+    [0, -half, half].flatMap((dx) => [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx, y: y + dy }))),
+  )
+  const at = places.find(
+    ({ x, y }) =>
+      [x - half - 8, x + half + 8].every(
+        (end) =>
+          distance({ x: end, y }, layout.centre) < layout.clearing + 8 &&
+          (layout.cracks.length === 0 || sideAt(layout, { x: end, y }) === sideAt(layout, way(0))),
+      ) && !taken.some((box) => overlaps(box, boxAround({ x, y }, half, 13))),
+  )
+  if (at) taken.push(boxAround(at, half, 13))
+  return at
+}
+
+function Blocked({ way, color }: { way: Way; color: string }) {
+  const { x, y } = way(1)
   return (
-    <g className="ring-line">
-      <path d={pathOf(way, 0, end)} strokeWidth={1.5} strokeDasharray="3 5" style={{ stroke: 'var(--dim)' }} />
+    <g className="ring-line" data-blocked>
+      <path d={pathOf(way)} strokeWidth={2.5} strokeDasharray="5 6" style={{ stroke: color }} />
       <path d={`M${x - 6} ${y - 6}l12 12m0 -12l-12 12`} strokeWidth={3.5} style={{ stroke: 'var(--bad)' }} />
     </g>
   )

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
 import { StageControls, useIsOnStage } from '../../../../ui/index.ts'
 import { overlapOf } from '../../view-model/table/quorums.ts'
@@ -13,38 +13,60 @@ export function useToolRows(hasSwitches: boolean): number {
 
 const FOLDED = ['tokens', 'n', 'w', 'r']
 
-/** The deciding settings, below the table. Where room is short, a button unfolds all but those for the servers. */
+/** Unfolded settings cover the picture, so they close with a request, a join, a leave, Escape or a press elsewhere. */
+function useUnfolding({ route, change }: RingLabView) {
+  const root = useRef<HTMLDivElement>(null)
+  const action = route?.operation ?? (change && `${change.type} ${change.server}`)
+  const [{ isOpen, last }, setState] = useState({ isOpen: false, last: action })
+  if (action !== last) setState({ isOpen: isOpen && action === null, last: action })
+  useEffect(() => {
+    if (!isOpen) return
+    const listening = new AbortController()
+    const close = () => setState((state) => ({ ...state, isOpen: false }))
+    addEventListener('pointerdown', ({ target }) => root.current?.contains(target as Node) || close(), listening)
+    addEventListener('keydown', ({ key }) => key === 'Escape' && close(), listening)
+    return () => listening.abort()
+  }, [isOpen])
+  return { root, isOpen, toggle: () => setState({ isOpen: !isOpen, last }) }
+}
+
+/** The deciding settings, below the table. Where room is short, a button unfolds some, and on a phone all. */
 export function Settings({ frame: { kind, tools }, view, rows }: { frame: Frame; view: RingLabView; rows: number }) {
-  const [isOpen, setOpen] = useState(false)
-  const isFolded = kind !== 'roomy'
+  const { root, isOpen, toggle } = useUnfolding(view)
+  const [isFolded, isNarrow] = [kind !== 'roomy', kind === 'narrow']
+  const hasMore = rows > 1 || isNarrow
   const overlap = overlapOf(view)
+  const servers = <StageControls ids={['add-server', 'remove-server']} />
   return (
     <div
+      ref={root}
       className="ring-tools"
       data-kind={kind}
-      hidden={rows === 0}
-      style={{ left: tools.x, top: tools.y, width: tools.width, height: tools.height }}
+      style={isNarrow ? undefined : { left: tools.x, top: tools.y, width: tools.width, height: tools.height }}
     >
-      <StageControls ids={['add-server', 'remove-server']} />
-      {isFolded && rows > 1 && (
+      {!isNarrow && servers}
+      {isFolded && hasMore && (
         <div className="stage-controls">
           <button
             type="button"
-            className="button"
+            className={isNarrow ? 'button ring-corner' : 'button'}
             title="Copies, quorums and virtual nodes"
             aria-expanded={isOpen}
-            onClick={() => setOpen(!isOpen)}
+            onClick={toggle}
           >
-            {isOpen ? 'Close' : plural(view.n, 'copy', 'copies')}
+            {isOpen ? 'Close' : isNarrow ? 'Servers' : plural(view.n, 'copy', 'copies')}
           </button>
         </div>
       )}
-      <div className="ring-quorum" hidden={rows < 2 || (isFolded && !isOpen)}>
+      <div className="ring-quorum" hidden={!hasMore || (isFolded && !isOpen)}>
+        {isNarrow && servers}
         <StageControls ids={['tokens']} direction="column" className="ring-tokens-slider" />
         <StageControls ids={['n', 'w', 'r']} />
-        <p className="stage-controls" data-overlap-is={overlap}>
-          {promisesOf(view)[overlap]}
-        </p>
+        {rows > 1 && (
+          <p className="stage-controls" data-overlap-is={overlap}>
+            {promisesOf(view)[overlap]}
+          </p>
+        )}
         {rows > 2 && <StageControls ids={['sloppy', 'siblings']} />}
       </div>
     </div>

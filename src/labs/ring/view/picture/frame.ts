@@ -2,6 +2,8 @@ import { type Box, clamp, type Room, type Spot } from '../../../../ui/index.ts'
 
 /** The parts that take room from the ring. */
 export interface Parts {
+  /** Whether each server has one token, and stands at it. Otherwise the servers stand outside. */
+  isPlain: boolean
   hasClients: boolean
   hasTable: boolean
   /** The rows of settings, where none is folded away. */
@@ -10,7 +12,7 @@ export interface Parts {
 
 /** The places around the ring. Nothing in the run moves them. */
 export interface Frame {
-  /** Only `roomy` shows all settings at once. `narrow` has the table below the ring. */
+  /** Only `roomy` shows all settings at once. `narrow` folds them and the table away. */
   kind: 'roomy' | 'tight' | 'narrow'
   /** The room for the ring and its servers. */
   plaza: Box
@@ -18,6 +20,8 @@ export interface Frame {
   card: Box
   table: Box
   tools: Box
+  /** The room of the buttons that unfold them. */
+  corners: readonly Box[]
   horizon: number
   /** Ada, Ben and Cleo. */
   people: readonly Spot[]
@@ -58,8 +62,9 @@ export function frameOf(room: Room, parts: Parts): Frame {
     kind: isRoomy ? 'roomy' : 'tight',
     plaza: { x: 0, y: 0, width: right, height },
     ...inCard(card, isRoomy ? 14 : 9, isRoomy ? parts.toolRows * 42 : Math.min(1, parts.toolRows) * 38),
+    corners: [],
     horizon: height - 72,
-    people: [52, right - 52, isRoomy ? 140 : 52].map((x) => person(x, feet, size)),
+    people: [52, right - 52, isRoomy && parts.isPlain ? 140 : 52].map((x) => person(x, feet, size)),
     speech: [
       { ...speech, x: 6 },
       { ...speech, x: right - bubble.width - 6 },
@@ -91,20 +96,35 @@ function withStreet(
   }
 }
 
-/** A narrow frame whose card takes the ring's room too, below the button that leads back. */
-export function unfolded({ card, tools }: Frame) {
-  const top = 46
-  return inCard({ ...card, y: top, height: card.y + card.height - top }, 8, tools.height)
+/** The buttons in a narrow stage's upper corners, which unfold the table and the settings. */
+const CORNER = { y: 3, width: 62, height: 44 }
+
+/** A narrow frame whose card takes the ring's room, below those buttons. */
+export function unfolded({ card }: Frame) {
+  const top = CORNER.height + 2 * CORNER.y
+  return inCard({ ...card, y: top, height: card.y + card.height - top }, 8, 0)
 }
 
-/** The card lies below the ring, and has a few rows. */
+/** The ring comes first. The card lies below it, if that leaves room for a few rows. */
 function narrowFrame({ width, height }: Room, { hasClients, hasTable, toolRows }: Parts): Frame {
-  const [tools, street] = [Math.min(1, toolRows) * 46, hasClients ? STREET : 0]
-  const tall = tools + (hasTable ? Math.max(60, height - tools - street - Math.min(width * 0.8, 380)) : 0)
-  const ground = height - tall - 4
+  const street = hasClients ? 48 : 0
+  const spare = height - street - clamp(width * 0.82, 316, 380) - 4
+  const tall = hasTable && spare >= 104 ? spare : 0
+  const ground = height - (tall && tall + 4)
+  const speech = { y: ground - 48, width: width / 2 - 84, height: 44 }
   return {
     kind: 'narrow',
-    ...withStreet(width, ground, hasClients),
-    ...inCard({ x: 4, y: ground, width: width - 8, height: tall }, 8, tools),
+    ...inCard({ x: 4, y: height - tall - 4, width: width - 8, height: tall }, 8, 0),
+    plaza: { x: 0, y: 0, width, height: ground - street },
+    horizon: ground - 54,
+    people: [38, width - 38, 38].map((x) => person(x, ground - 44, 44)),
+    speech: [
+      { ...speech, x: 81 },
+      { ...speech, x: width / 2 + 3 },
+    ],
+    corners: [...(hasTable ? [3] : []), ...(toolRows > 0 ? [width - CORNER.width - 3] : [])].map((x) => ({
+      ...CORNER,
+      x,
+    })),
   }
 }

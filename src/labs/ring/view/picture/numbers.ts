@@ -1,41 +1,18 @@
 import { add, type Box, boxAround, overlaps, polar, tagWidth } from '../../../../ui/index.ts'
-import { ownerAt, tokensAfter } from '../../view-model/circle-view.ts'
+import { ownerAt } from '../../view-model/circle-view.ts'
 import { MOST_NUMBERED } from '../../view-model/shares.ts'
-import { angleOf, CIRCLE } from '../arcs.ts'
-import { spread } from '../circle/layout.ts'
+import { angleOf } from '../arcs.ts'
 import { ownerColor } from '../colours.ts'
-import { type Drawn, positionIn } from './subject.ts'
+import { type Drawn, keysOnRing, positionIn } from './subject.ts'
 
 /** Up to this many virtual nodes carry their server's name, and fewer on a small ring. */
 const MOST_NAMED = 32
 
-/** A longer walk names only the virtual nodes that get a copy. */
-const MOST_WALKED = 8
-
-/** The places of the virtual nodes on the chosen key's walk, each with that of its name. Names fan out in their order. */
-function fanOf({ layout, subject: { chosen, view, isPlain, circle } }: Drawn): Map<number, number> {
-  if (chosen === null || isPlain || circle.at.length <= MOST_NUMBERED || circle.digest !== view.circle?.digest)
-    return new Map()
-  const walked = tokensAfter(chosen, view)
-    .filter(({ isSkipped }, _, all) => !isSkipped || all.length <= MOST_WALKED)
-    .map(({ index }) => circle.at[index] ?? 0)
-  const gap = (34 / (2 * Math.PI * layout.radius)) * CIRCLE
-  return new Map(
-    spread(
-      walked.map((place) => ({ token: place, place })),
-      gap,
-    ).map(({ token, place }) => [token, place]),
-  )
-}
-
-/** Whether the mark of zero would cover a virtual node of the walk. */
-const isZeroCrowded = (fan: Map<number, number>): boolean =>
-  [...fan.keys()].some((place) => Math.min(place, CIRCLE - place) < CIRCLE / 50)
-
 /** The positions on the band: of a few virtual nodes, of the lit keys or in a calm picture all, and zero. Each needs a free place. */
 export function numbersOf({ layout, subject }: Drawn) {
   const { centre, radius, robot, sectors, spots, heals, speech } = layout
-  const { view, circle, keys, litKeys, isPlain } = subject
+  const { view, circle, litKeys, isPlain } = subject
+  const keys = keysOnRing(subject)
   const owned = (place: number) => ({
     place,
     text: positionIn(subject, place),
@@ -48,48 +25,37 @@ export function numbersOf({ layout, subject }: Drawn) {
   const numbered = [...new Set([...lit, ...(hasAll ? keys : [])])]
   const named =
     isPlain || tokens.length > 0 || circle.at.length > Math.min(MOST_NAMED, radius / 4) ? [] : [...circle.at]
-  const fan = fanOf({ layout, subject })
   const nameAt = (place: number) => ({ ...owned(place), text: ownerOf(place) })
   const marks = [
     ...tokens.map((mark) => ({
       ...mark,
       text: `${ownerOf(mark.place)}${radius > 130 ? ' at' : ':'} ${mark.text}`,
     })),
-    ...Array.from(fan.keys(), nameAt),
     ...numbered
       .filter(({ key, place }) => key !== positionIn(subject, place))
       .map(({ place }) => ({ ...owned(place), hollow: true, ink: 'var(--ink)' })),
-    ...(isZeroCrowded(fan) ? [] : [{ place: 0, text: '0', color: 'var(--dim)' }]),
-    ...named.filter((place) => !fan.has(place)).map(nameAt),
+    { place: 0, text: '0', color: 'var(--dim)' },
+    ...named.map(nameAt),
   ]
   const taken = [
     ...(layout.hasClients ? speech : []),
     ...sectors.map(({ id }) => boxAround(add(spots.get(id) ?? centre, layout.powerAt(id), 1), 7, 7)),
     ...sectors.flatMap(({ id }) => spots.get(id) ?? []).map((spot) => boxAround(spot, robot * 0.42, robot * 0.42)),
-    ...(heals.length > 0
-      ? [...heals.map((at) => boxAround(at, 24, 10)), ...sectors.map(({ sign }) => boxAround(sign, 10, 10))]
-      : []),
+    ...layout.corners,
+    ...heals.map((at) => boxAround(at, 24, 10)),
+    ...sectors.flatMap(({ id, sign }) => (layout.lettered.has(id) ? boxAround(sign, 10, 10) : [])),
   ]
   return marks.flatMap(({ place, ...tag }) => {
     // A wide tag on the flank would reach the keys.
     const overhang = Math.max(0, tagWidth(tag.text) / 2 - 18) * Math.abs(Math.cos(angleOf(place)))
-    const box = (fan.has(place) ? [36, 23, 0, -6] : fan.size > 0 ? [0] : named.length > 0 ? [0, 23, 34] : [0, 23])
-      .map((out) =>
-        boxAround(
-          polar(centre, angleOf(fan.get(place) ?? place), radius + out + overhang),
-          tagWidth(tag.text) / 2 - 1,
-          10,
-        ),
-      )
+    const box = (named.length > 0 ? [0, 23, 34] : [0, 23])
+      .map((out) => boxAround(polar(centre, angleOf(place), radius + out + overhang), tagWidth(tag.text) / 2 - 1, 10))
       .flatMap((one) => (place === 0 ? [0, 6, -6, 12, -12] : [0]).map((aside) => ({ ...one, x: one.x + aside })))
       .concat(tokens.some((token) => token.place === place) ? nudged({ layout, subject }, place, tag.text) : [])
-      .find(
-        (one) =>
-          one.y > 2 && (!fan.has(place) || isWithin(one, layout.plaza)) && !taken.some((other) => overlaps(one, other)),
-      )
+      .find((one) => one.y > 2 && isWithin(one, layout.plaza) && !taken.some((other) => overlaps(one, other)))
     if (box === undefined) return []
     taken.push(box)
-    return { place, box, tag, foot: fan.has(place) ? polar(centre, angleOf(place), radius + layout.band / 2) : null }
+    return { place, box, tag }
   })
 }
 

@@ -10,6 +10,7 @@ import {
   steps,
 } from '../../../../ui/index.ts'
 import { NAMED } from '../stage/Robot.tsx'
+import { sideAt } from './gaps.ts'
 import type { RingLayout } from './layout.ts'
 
 const shared = (a: Box, b: Box): number =>
@@ -22,8 +23,10 @@ export class Placer {
   readonly #room: Box
   readonly #taken: Box[]
   readonly #band: Box[]
+  readonly #isOpen: boolean
 
-  constructor(layout: RingLayout, taken: readonly Box[]) {
+  /** An open ring has no keys or words inside, so labels go there. */
+  constructor(layout: RingLayout, taken: readonly Box[], isOpen: boolean) {
     const {
       centre,
       radius,
@@ -36,6 +39,7 @@ export class Placer {
       cutLines = [],
     } = layout
     this.#layout = layout
+    this.#isOpen = isOpen
     this.#room = { x: 2, y: 2, width: width - 4, height: height - 4 }
     this.#band = [
       ...steps(0, 6.28, 0.1).map((angle) => polar(centre, angle, radius)),
@@ -43,19 +47,22 @@ export class Placer {
     ]
       .map((point) => boxAround(point, band / 2, band / 2))
       .concat(layout.gaps.map(({ at }) => boxAround(at, 14, 14)))
-    this.#taken = [
-      ...taken,
-      ...layout.banners,
+    const inside = [
       boxAround(centre, radius * 0.8, radius * 0.45),
       boxAround(centre, radius * 0.45, radius * 0.8),
-      ...(hasClients ? speech : []),
-      ...sectors.flatMap(({ sign }) =>
-        layout.robot < NAMED || layout.heals.length === 0 ? [] : boxAround(sign, 12, 12),
-      ),
-      ...sectors.map(({ id }) => boxAround(add(spots.get(id) ?? centre, layout.powerAt(id), 1), 12, 12)),
       ...steps(0, 6.28, 0.2).map((angle) =>
         boxAround(polar(centre, angle, layout.keyOrbit), layout.plate / 2, layout.plate / 2),
       ),
+    ]
+    this.#taken = [
+      ...taken,
+      ...layout.corners,
+      ...(isOpen ? [] : inside),
+      ...(hasClients ? speech : []),
+      ...sectors.flatMap(({ id, sign }) =>
+        layout.robot < NAMED || !layout.lettered.has(id) ? [] : boxAround(sign, 12, 12),
+      ),
+      ...sectors.map(({ id }) => boxAround(add(spots.get(id) ?? centre, layout.powerAt(id), 1), 12, 12)),
       ...layout.heals.map((at) => boxAround(at, 28, 15)),
       ...Array.from(spots.values(), (spot) =>
         'r' in spot
@@ -65,19 +72,21 @@ export class Placer {
     ]
   }
 
-  /** The best box of this size beside a mark: free, outside the ring and close. It is taken from then on. Null if none is free. */
+  /** The best box of this size beside a mark: free, close and on its side of a wall. It is taken from then on. Null if none is free. */
   beside(mark: Point, reach: number, width: number, height: number): Box | null {
-    const { centre, radius } = this.#layout
-    const boxes = [0, 12, 30].flatMap((further) =>
+    const { centre, radius, cracks } = this.#layout
+    const boxes = [0, 12, 30, ...(this.#isOpen ? [46] : [])].flatMap((further) =>
       WAYS.map(([dx, dy], rank) => {
         const at = { x: mark.x + dx * (reach + further + width / 2), y: mark.y + dy * (reach + further + height / 2) }
         const box = boxAround(at, width / 2, height / 2)
         const covered = (all: readonly Box[]) => all.reduce((sum, other) => sum + shared(box, other), 0)
         const outside = width * height - shared(box, this.#room)
         const isInside = distance(middleOf(box), centre) < radius
+        const isAcross = cracks.length > 0 && sideAt(this.#layout, at) !== sideAt(this.#layout, mark)
         const hidden = covered(this.#taken) + outside
-        const cost = (hidden > 20 ? Infinity : 20 * hidden) + 2 * covered(this.#band) + (isInside ? 700 : 0)
-        return { box, cost: cost + further * 8 + rank * 14 }
+        const cost =
+          (hidden > 20 ? Infinity : 20 * hidden) + 2 * covered(this.#band) + (isInside === this.#isOpen ? 0 : 700)
+        return { box, cost: cost + (isAcross ? 5000 : 0) + further * 8 + rank * 14 }
       }),
     )
     const { box, cost } = boxes.reduce((best, one) => (one.cost < best.cost ? one : best))

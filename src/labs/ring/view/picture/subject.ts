@@ -1,4 +1,3 @@
-import { mean } from 'd3'
 import { useState } from 'react'
 import { type Flying, type ProcessId, sidesOf } from '../../../../kit/index.ts'
 import { type LabProps, useInputs, useShows } from '../../../../ui/index.ts'
@@ -9,12 +8,13 @@ import { tokenAt } from '../../view-model/circle-view.ts'
 import { isKey } from '../../view-model/draft.ts'
 import { isBurst, isBusy, keyOnStage, lossOf } from '../../view-model/focus.ts'
 import { type Move, dragMoves, type TokenDrag, withToken } from '../../view-model/moves.ts'
-import { MOST_NUMBERED, notedShares, plainShares, shownShares } from '../../view-model/shares.ts'
+import { MOST_NUMBERED } from '../../view-model/shares.ts'
+import { type Balance, balancesOf, type Rings } from '../../view-model/table/balance.ts'
 import { keysByHash } from '../../view-model/table/excerpt.ts'
 import { type Quorum, quorumsOf } from '../../view-model/table/quorums.ts'
 import type { CircleView, KeyView, RingLabView } from '../../view-model/view-types.ts'
-import { angleOf, CIRCLE, positionText } from '../arcs.ts'
-import { useChoices, useFollowed, useHovered } from '../selection.ts'
+import { CIRCLE, positionText } from '../arcs.ts'
+import { useFollowed, useHovered } from '../selection.ts'
 import type { Cast, RingLayout } from './layout.ts'
 
 /** What the ring and the table both show. */
@@ -38,49 +38,71 @@ export interface Subject extends Pick<Cast, 'seats' | 'sides' | 'isPlain'> {
   dragged: readonly Move[] | null
   /** The chosen key, or the ones that move. */
   litKeys: ReadonlySet<string>
-  shares: readonly number[]
-  formerShares: readonly number[] | null
+  /** Whether the picture is only about the chosen key and its copies. */
+  isOneKey: boolean
+  /** The counts of 1,000 keys, while their tab is open. */
+  balances: readonly Balance[] | null
+  /** Identifies the latest request or change, so that a click can dismiss it. */
+  action: string
   isBusy: boolean
 }
 
-export function useSubject({ view: whole, world, guide }: LabProps<RingLabView>, drag: TokenDrag | null): Subject {
-  const config = world.config as RingConfig
-  const planned = whole.coming as CircleView
+export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null): Subject {
+  const { view: whole, world, guide } = props
+  const [config, planned, isStory] = [world.config as RingConfig, whole.coming as CircleView, guide === 'beats']
   const circle = drag === null ? planned : withToken(planned, drag)
   const [hovered, picked, sides] = [useHovered(), usePicked(), sidesOf(world)]
   const [hasMoves, hasKeys, isFollowing] = [useShows('moves'), useShows('keys'), useShows('followed')]
-  const isTroubled =
-    sides.length > 1 || whole.servers.some(({ status, member }) => status === 'down' && member !== 'left')
-  const isMoving = whole.servers.some(({ moving }) => moving !== null)
-  const isNews =
-    useIsChangeNewer(whole, picked) && hasMoves && hovered === null && drag === null && (isMoving || !isTroubled)
+  const action = `${whole.activity.about} ${whole.activity.at} ${planned.digest}`
+  const isDismissed = useInputs((inputs) => inputs['dismissed'] === action)
+  const isNews = useIsChangeNews(props, picked) && !isDismissed && hasMoves && hovered === null && drag === null
   const view = isNews ? whole : { ...whole, change: null }
   const dragged = drag && hasMoves ? dragMoves(whole, circle, drag) : null
   const name = hovered ?? picked
   const hasChosen = hasKeys && view.change === null && drag === null && (isFollowing || name !== null)
   const chosen = hasChosen ? (unwrittenKey(view, config, name) ?? keyOnStage(view, world, name)) : null
-  const route = useRoute(view, guide === 'beats' ? null : chosen)
-  const noted = useInputs((inputs) => inputs['plainShares'])
-  const sharesIn = (one: CircleView) => shownShares(one, view.servers.length, view.size)
-  const isSplit = config.tokens > 1 && view.givenSize === undefined
-  const former = drag ? planned : isSplit && notedShares(view, noted) ? null : whole.change?.circle
+  const keys = hasKeys ? keysByHash(view, chosen) : []
+  const former = drag ? planned : ((hasMoves ? whole.change?.circle : null) ?? circle)
+  const balances = useBalances(props, [former, circle], keys.length > 0)
+  const seating = seatsOf(view, circle)
+  const told = isStory || isBusy(world) ? null : chosen
   return {
-    ...seatsOf(view, circle),
+    ...seating,
+    ...requestOf(view, isDismissed || balances ? null : told, sides.length > 1 && !seating.isPlain),
     view,
     circle,
     sides,
     chosen,
     dragged,
-    route,
-    loss: chosen && guide !== 'beats' && !isBusy(world) ? lossOf(chosen, view) : null,
+    keys,
+    balances,
+    action,
+    loss: told && lossOf(told, view),
     flights: world.flights,
-    keys: hasKeys ? keysByHash(view, chosen) : [],
-    quorums: chosen && view.n > 1 && guide !== 'beats' && !isBusy(world) ? quorumsOf(chosen, view) : [],
+    quorums: told && view.n > 1 ? quorumsOf(told, view) : [],
     litKeys: new Set((dragged ?? view.change?.transfers ?? (chosen ? [chosen] : [])).map(({ key }) => key)),
-    shares: sharesIn(circle),
-    formerShares: former ? sharesIn(former) : isSplit ? plainShares(view, config, noted) : null,
     isBusy: isBusy(world) || isBurst(view),
   }
+}
+
+/** Unless the user or a beat chooses, the tab is open without keys, and while virtual nodes are the subject of free play. */
+function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings, hasKeys: boolean) {
+  const config = world.config as RingConfig
+  const [tab, noted] = [useInputs((inputs) => inputs['record']), useInputs((inputs) => inputs['plainPlaces'])]
+  const isSplit = config.tokens > 1 && view.givenSize === undefined
+  const isSubject = isSplit && guide === undefined && view.activity.about === 'ring' && world.workload === null
+  const isWanted = tab === undefined || guide === 'beats' ? !hasKeys || isSubject : tab === 'load'
+  const [isOpen, hasBoard] = [useShows('shares', isWanted), useShows('board')]
+  const about = isOpen && hasBoard ? JSON.stringify([config, noted, rings.map(({ digest }) => digest)]) : null
+  // Counting takes milliseconds, and the view is new in every frame.
+  const [last, setLast] = useState<{ about: string | null; balances: Balance[] | null }>({
+    about: null,
+    balances: null,
+  })
+  if (last.about === about) return last.balances
+  const balances = about === null ? null : balancesOf(rings, view, config, guide === 'beats' ? undefined : noted)
+  setLast({ about, balances })
+  return balances
 }
 
 /** The key that the user has typed, clicked or asked for, whichever came last. */
@@ -93,24 +115,26 @@ function usePicked(): string | null {
   return picked
 }
 
-/** The route of this key's latest request, until the user clicks a key. */
-function useRoute({ route, clients }: RingLabView, key: KeyView | null): Subject['route'] {
-  const [operation, choices] = [route?.operation, useChoices()]
-  const [last, setLast] = useState({ operation, choices })
-  if (last.operation !== operation) setLast({ operation, choices })
-  if (route === null || route.key !== key?.key || last.choices !== choices) return null
-  const client = clients.find(({ id }) => id === route.legs[0]?.from)
-  return client !== undefined && (client.asking?.at === route.at || client.receipt?.operation === operation)
-    ? route
-    : null
+/** A request shows its key alone. So does a cut among virtual nodes, where no wall could keep keys with their owners. */
+function requestOf({ route, lastRoute, activity, clients }: RingLabView, key: KeyView | null, isScattered: boolean) {
+  if (key === null) return { isOneKey: false, route: null }
+  const client = clients.find(({ id }) => id === route?.legs[0]?.from)
+  const isDrawn =
+    route?.key === key.key && (client?.asking?.at === route.at || client?.receipt?.operation === route.operation)
+  return {
+    isOneKey: isDrawn || isScattered || (activity.about === 'request' && lastRoute?.key === key.key),
+    route: isDrawn ? route : null,
+  }
 }
 
-/** Whether the ring has changed since the user last picked a key. */
-function useIsChangeNewer({ change, coming }: RingLabView, picked: string | null): boolean {
-  const [ring, pick] = [change && coming?.digest, `${useChoices()} ${picked}`]
-  const [last, setLast] = useState({ ring, pick })
-  if (last.ring !== ring) setLast({ ring, pick })
-  return last.pick === pick || picked === null
+/** Whether the ring has changed since the user last picked a key. Once the change is over, a fault matters more. */
+function useIsChangeNews({ view: { change, coming, servers }, world }: LabProps<RingLabView>, picked: string | null) {
+  const ring = change && coming?.digest
+  const [last, setLast] = useState({ ring, picked })
+  if (last.ring !== ring) setLast({ ring, picked })
+  const isTroubled =
+    sidesOf(world).length > 1 || servers.some(({ status, member }) => status === 'down' && member !== 'left')
+  return (last.picked === picked || picked === null) && (!isTroubled || servers.some(({ moving }) => moving !== null))
 }
 
 /** Where a key would go that no server has heard of. Racks and a mistake change the walk, so they get no preview. */
@@ -137,19 +161,9 @@ function seatsOf({ servers }: RingLabView, { at, owner }: CircleView) {
   const tokens = new Map(isPlain ? Array.from(at, (token, i) => [servers[owner[i] ?? 0]?.id ?? '', token]) : [])
   const seats = servers.map(({ id, token }, i) => ({
     id,
-    place: isPlain ? (tokens.get(id) ?? token ?? 0) : ((i + 0.5) / servers.length) * CIRCLE,
+    place: isPlain ? (tokens.get(id) ?? token ?? 0) : ((i - 0.5) / servers.length) * CIRCLE,
   }))
   return { isPlain, tokens, seats }
-}
-
-/** The indices of a cut's sides, as they lie on the ring from left to right. */
-export function sidesFromLeft({ sides, seats }: Pick<Subject, 'sides' | 'seats'>): number[] {
-  const xOf = (side: number) =>
-    mean(
-      seats.filter(({ id }) => sides[side]?.includes(id)),
-      ({ place }) => Math.cos(angleOf(place)),
-    ) ?? 0
-  return [...sides.keys()].toSorted((a, b) => xOf(a) - xOf(b))
 }
 
 /** A position, with decimals if a key and a numbered token would otherwise seem to share it. */
@@ -164,3 +178,7 @@ export interface Drawn {
   layout: RingLayout
   subject: Subject
 }
+
+/** The keys that have a plate. Beside the counts of 1,000 keys, a few others would only mislead. */
+export const keysOnRing = ({ keys, chosen, isOneKey, balances }: Subject): readonly KeyView[] =>
+  isOneKey || balances ? keys.filter(({ key }) => key === chosen?.key) : keys

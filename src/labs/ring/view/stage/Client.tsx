@@ -33,7 +33,11 @@ const UNSEEN: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** What a client says: its open request, or else its latest answer with the verdict on it. A loss stays. */
-export function useWords({ asking, receipt, written }: ClientView, view: RingLabView): Words | null {
+export function useWords(
+  { asking, receipt, written }: ClientView,
+  view: RingLabView,
+  namesSource = false,
+): Words | null {
   const answers = useAnswers()
   const isLesson = usePicture() !== undefined
   if (asking !== null) return { ...requestOf(asking.what, asking.server), color: 'var(--dim)', mood: 'calm' }
@@ -52,6 +56,7 @@ export function useWords({ asking, receipt, written }: ClientView, view: RingLab
       ...(fault.verdict === 'stale' &&
         !isLesson &&
         isEmptyRead(receipt) && { text: ['it had a value', 'out of date'] }),
+      ...(fault.verdict === 'stale' && namesSource && sourceOf(receipt)),
       ...shortOf(fault.verdict, fault === lost ? written : receipt),
       ...((fault.verdict === 'unknown' || (fault.verdict === 'refused' && receipt.what.type === 'get')) &&
         silenceOf(receipt)),
@@ -62,6 +67,9 @@ export function useWords({ asking, receipt, written }: ClientView, view: RingLab
     return { title: `Saved ${receipt.what.value}`, text: 'since overwritten', color: 'var(--dim)', mood: 'calm' }
   return told
 }
+
+const sourceOf = ({ outcome }: Receipt) =>
+  outcome.type === 'read' && { text: [`from ${listOf(outcome.from, { max: 3 })}`, 'out of date'] }
 
 /** Its bubble names no writer, because the missed value may be one that the page has prepared. */
 const isEmptyRead = ({ outcome }: Receipt): boolean => outcome.type === 'read' && outcome.values.length === 0

@@ -1,4 +1,4 @@
-import { fitText, Label, memoByValue, SideSign, sideTint, Tag } from '../../../../ui/index.ts'
+import { fitText, Label, memoByValue, SideSign, Tag } from '../../../../ui/index.ts'
 import type { Cell } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { Produce } from '../circle/Produce.tsx'
@@ -14,7 +14,7 @@ interface Line {
   y: number
 }
 
-/** The servers' names and positions. A cut tints their columns down to `bottom`. */
+/** The servers' names and positions. A cut runs down to `bottom`. A side in several pieces needs letters. */
 export const Head = memoByValue(function Head({
   grid,
   columns,
@@ -23,22 +23,14 @@ export const Head = memoByValue(function Head({
   isTall,
 }: Line & { bottom: number; isTall: boolean }) {
   const { pitch } = grid
+  const borders = columns.filter(({ side }, i) => side !== columns[i - 1]?.side).length
+  const hasLetters = borders > new Set(columns.map(({ side }) => side)).size
   return columns.map((column, i) => {
     const { id, color, status, hasLeft, side } = column
     const x = middleOfColumn(grid, i)
-    const sign = side === undefined ? null : pitch >= 58 ? 'beside' : isTall ? 'below' : null
+    const sign = hasLetters ? (pitch >= 58 ? 'beside' : isTall ? 'below' : null) : null
     return (
       <g key={id} data-column={id}>
-        {side !== undefined && (
-          <rect
-            x={x - pitch / 2}
-            y={y - 2}
-            width={pitch}
-            height={bottom - y + 4}
-            opacity={0.13}
-            style={{ fill: sideTint(side) }}
-          />
-        )}
         {i > 0 && (sign === null || pitch >= 36) && side !== columns[i - 1]?.side && (
           <path className="ring-table-cut" d={`M${x - pitch / 2} ${y}V${bottom}`} />
         )}
@@ -98,19 +90,27 @@ const weightOf = ({ kind, values }: Cell): number => (values.length === 0 || kin
 
 /** One key. Below it stand the servers that replied to its last write and read. */
 export const KeyRow = memoByValue(function KeyRow(
-  props: Line & { row: Row; height: number; quorums: readonly Quorum[]; isChosen: boolean },
+  props: Line & {
+    row: Row
+    height: number
+    quorums: readonly Quorum[]
+    isChosen: boolean
+    isMuted: boolean
+    action: string
+  },
 ) {
-  const { grid, columns, y, row, height, quorums, isChosen } = props
+  const { grid, columns, y, row, height, quorums, isChosen, isMuted, action } = props
   const { left, right, start, pitch } = grid
-  const [width, tall] = [Math.min(pitch, 150) - 4, Math.min(26, height - 3)]
+  const [width, tall] = [Math.min(pitch, 150) - (pitch > 70 ? 8 : 4), Math.min(26, height - 3)]
   const color = row.isOutOfReach ? 'var(--bad)' : row.lacksQuorum ? 'var(--warn)' : undefined
   return (
     <g
       className="ring-row"
       data-row={row.name}
+      data-muted={isMuted || undefined}
       data-lit={row.isLit || undefined}
       transform={`translate(0 ${y + height / 2})`}
-      onClick={() => choose(row.name)}
+      onClick={() => choose(row.name, action)}
     >
       <rect x={left - 4} y={-height / 2} width={right - left + 8} height={height + quorums.length * LINE} rx={8} />
       <g transform={`translate(${left + 10} 0)`}>
@@ -143,7 +143,7 @@ export const KeyRow = memoByValue(function KeyRow(
             >
               <title>{describeCell(cell)}</title>
               <rect x={-width / 2} y={-tall / 2} width={width} height={tall} rx={6} />
-              <Label text={cellText(cell, grid)} size={14} weight={weightOf(cell)} />
+              <Label text={cellText(cell, grid)} size={14} weight={isMuted ? 450 : weightOf(cell)} />
             </g>
           ),
       )}
@@ -155,7 +155,7 @@ export const KeyRow = memoByValue(function KeyRow(
 })
 
 function Replies({ grid, columns, y, quorum }: Line & { quorum: Quorum }) {
-  const line = { y, size: 14, weight: 560, color: quorum.type === 'write' ? WRITE : READ }
+  const line = { y, size: 14, weight: 640, color: quorum.type === 'write' ? WRITE : READ }
   return (
     <g data-quorum={quorum.type} data-servers={quorum.servers.toSorted().join(' ')}>
       <Label

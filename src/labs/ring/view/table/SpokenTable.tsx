@@ -1,4 +1,3 @@
-import { percent } from '../../../../kit/index.ts'
 import { memoByValue, sideSign } from '../../../../ui/index.ts'
 import { keysInView } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
@@ -43,14 +42,6 @@ export function SpokenTable({ subject }: { subject: Subject }) {
               ])}
             />
           ))}
-          <SpokenRow
-            name="Share of the ring"
-            hash=""
-            cells={columns.map(({ id, share, formerShare }) => [
-              id,
-              percent(share) + (formerShare === undefined ? '' : `, before ${percent(formerShare)}`),
-            ])}
-          />
         </tbody>
       </table>
     </div>

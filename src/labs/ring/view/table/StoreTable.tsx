@@ -2,80 +2,59 @@ import { useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
 import { type Box, clamp, Label, Mark, type Point } from '../../../../ui/index.ts'
 import { keysInView, storingServers } from '../../view-model/table/excerpt.ts'
-import type { Drawn, Subject } from '../picture/subject.ts'
+import type { Subject } from '../picture/subject.ts'
 import { KINDS, NO_QUORUM, noQuorumText } from './cell-words.ts'
 import { type Columns, columnsOf, LINE, rowsOf } from './grid.ts'
 import { cellText, Head, KeyRow } from './Rows.tsx'
-import { Shares } from './Shares.tsx'
 import { type Row, tableColumns, tableRow } from './table-model.ts'
-import './table.css'
 
 const SMALL = { size: 14, anchor: 'end', color: 'var(--dim)' } as const
 
-/** Who stores what. It is drawn in SVG, so that exported pictures have it. Screen readers get `SpokenTable`. */
-export function StoreTable({ layout, subject, onFold }: Drawn & { onFold(): void }) {
-  const { table: box, kind, isUnfolded } = layout
-  const { view, keys, chosen, quorums, shares } = subject
+/** Who stores what. Screen readers get `SpokenTable`. */
+export function StoreTable({ box, subject }: { box: Box; subject: Subject }) {
+  const { view, keys, chosen, quorums, isOneKey, action } = subject
   const [first, scrollTo] = useScroll(subject)
-  const { grid, columns, rows, note, hasTitle, head, top, pitch, bottom, count, ...lines } = excerptOf(
-    box,
-    subject,
-    first,
-  )
-  const title = keys.length > 0 ? 'Who stores what' : 'Who owns how much'
+  const { grid, columns, rows, note, isTall, top, pitch, bottom, count, ...lines } = excerptOf(box, subject, first)
   const open = lines.hasQuorums ? rows.findIndex(({ name }) => name === chosen?.key) : -1
   const scroll = (by: number) => scrollTo(clamp((first ?? 0) + by, 0, keys.length - count))
   const isCut = count < keys.length
-  const isFolded = isCut && kind === 'narrow' && !isUnfolded
-  const corner = { x: hasTitle ? grid.right - 118 : box.x - 2, y: box.y + 12 }
-  const fair = 1 / Math.max(1, shares.filter(Boolean).length)
   const total = Math.max(keys.length, view.keyCount)
   return (
     <g className="ring-table" onWheel={({ deltaY }) => isCut && scroll(deltaY / 40)}>
       <g aria-hidden="true">
-        {hasTitle && <Label text={title} x={box.x} y={box.y + 12} size={18} weight={700} anchor="start" />}
-        {keys.length > 0 && (hasTitle || !isCut) && (
+        {keys.length > 0 && (isTall || !isCut) && (
           <>
             <Label text="key" x={box.x} y={top - 11} {...SMALL} anchor="start" />
             <Label text="hash" x={grid.start - 4} y={top - 11} {...SMALL} />
           </>
         )}
-        <Head {...{ grid, columns, bottom }} y={head} isTall={hasTitle} />
+        <Head {...{ grid, columns, bottom, isTall }} y={box.y} />
         {rows.map((row, i) => (
           <KeyRow
             key={row.name}
-            {...{ grid, columns, row }}
+            {...{ grid, columns, row, action }}
             y={top + i * pitch + (open >= 0 && i > open ? quorums.length * LINE : 0)}
             height={pitch}
             quorums={i === open ? quorums : []}
+            isMuted={isOneKey && row.name !== chosen?.key}
             isChosen={row.name === chosen?.key}
           />
         ))}
         {lines.hasNote && <Label text={note} x={grid.right} y={bottom + 10} width={box.width} {...SMALL} />}
-        {lines.shares.height > 0 && (
-          <Shares {...{ grid, columns }} {...lines.shares} fair={fair} hasCopies={view.n > 1} />
-        )}
       </g>
-      {isCut && !isFolded && <Pager at={corner} {...{ count, total, scroll }} />}
-      {(isFolded || isUnfolded) && (
-        <FoldButton
-          at={isFolded ? corner : { x: box.x, y: 24 }}
-          text={isFolded ? `All ${total} keys` : 'Show the ring'}
-          onPress={onFold}
-        />
-      )}
+      {isCut && <Pager at={{ x: box.x - 2, y: box.y + 12 }} {...{ count, total, scroll }} />}
     </g>
   )
 }
 
 /** The columns and rows that fit. A note takes its room from the rows. */
 function excerptOf(box: Box, subject: Subject, first: number | null) {
-  const { view, keys, chosen, quorums, isPlain } = subject
+  const { view, keys, chosen, quorums } = subject
   const servers = storingServers(view).length
   const grid = columnsOf(box, servers)
   const columns = tableColumns(subject, grid.count)
   const fit = (hasNote: boolean) => {
-    const lines = rowsOf(box, { keys: keys.length, quorums: quorums.length, isSplit: !isPlain, hasNote })
+    const lines = rowsOf(box, { keys: keys.length, quorums: quorums.length, hasNote })
     const from = clamp(Math.round(first ?? 0), 0, keys.length - lines.count)
     const shown = first === null ? keysInView(keys, lines.count, chosen, view) : keys.slice(from, from + lines.count)
     const rows = shown.map((key) => tableRow(subject, key, columns))
@@ -110,16 +89,6 @@ function noteOn(rows: readonly Row[], grid: Columns, servers: number, { needs }:
   if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} ${noQuorumText(needs)}`)
   if (grid.right - grid.left > 420 && marked.some(({ stamp }) => stamp)) legend.add('the later timestamp t wins')
   return [...(servers > grid.count ? [plural(servers - grid.count, 'more server')] : []), ...legend].join(' · ')
-}
-
-function FoldButton({ at, text, onPress }: { at: Point; text: string; onPress(): void }) {
-  return (
-    <Mark id="fold" label={text} className="ring-fold" data={{ 'data-picture': 'none' }} {...{ at, onPress }}>
-      <path d="M0-18h116v36H0z" fill="transparent" />
-      <rect y={-12} width={116} height={24} rx={12} />
-      <Label text={text} x={58} width={108} size={14} weight={640} color="var(--accent)" />
-    </Mark>
-  )
 }
 
 function Pager({ at, count, total, scroll }: { at: Point; count: number; total: number; scroll(rows: number): void }) {

@@ -9,7 +9,7 @@ export const KINDS: Readonly<Record<CellKind, readonly [mark: string, name: stri
   conflict: ['*', 'in conflict'],
   unconfirmed: ['?', 'unconfirmed'],
   siblings: ['+', 'siblings'],
-  deleted: ['†', 'deleted'],
+  deleted: ['†', 'tombstone'],
   leftover: ['○', 'left over'],
   hint: ['h', 'hint'],
   coming: ['…', 'on its way'],
@@ -40,6 +40,8 @@ export function cellWordings(cell: Cell): string[] {
       return [`moved to ${cell.movesTo}`, `to ${cell.movesTo}`, mark]
     case 'leftover':
       return [name, ...(cell.movesTo ? [`${mark} to ${cell.movesTo}`, `to ${cell.movesTo}`] : []), mark]
+    case 'deleted':
+      return [name, value, mark]
     case 'coming':
       return [name, 'coming', mark]
     case 'missing':

@@ -16,7 +16,7 @@ const MOST_WITH_VALUES = 6
 const LEAST_PITCH = 26
 const LEAST_ROW = 19
 /** The height of a line of small print. */
-export const LINE = 19
+export const LINE = 21
 
 export function columnsOf({ x, width }: Box, servers: number): Columns {
   const names = width > 420 ? 138 : 120
@@ -38,35 +38,26 @@ interface Content {
   keys: number
   quorums: number
   hasNote: boolean
-  /** With virtual nodes, the shares are the subject. */
-  isSplit: boolean
 }
 
-/** The table's vertical measures. A low table drops its title, then its shares, and then its small print. */
-export function rowsOf({ y, height }: Box, { keys, quorums, hasNote, isSplit }: Content) {
-  const hasTitle = height >= 330
-  const head = y + (hasTitle ? 28 : 0)
-  const top = head + (hasTitle ? 44 : 26)
-  const room = y + height - top
-  const shares =
-    room > 200 ? (isSplit ? 64 : hasTitle ? 40 : 22) : room >= 80 || keys === 0 || (isSplit && room > 42) ? 22 : 0
-  const spareLines = Math.floor((room - shares - LEAST_ROW) / LINE)
+/** The table's vertical measures. A low table drops the servers' positions, and then its small print. */
+export function rowsOf({ y, height }: Box, { keys, quorums, hasNote }: Content) {
+  const isTall = height >= 290
+  const top = y + (isTall ? 46 : 26)
+  const room = y + height - top - (isTall ? 4 : 0)
+  const spareLines = Math.floor((room - LEAST_ROW) / LINE)
   const lines = quorums <= spareLines ? quorums : 0
   const note = hasNote && lines < spareLines ? LINE : 0
-  const body = room - shares - note - lines * LINE
+  const body = room - note - lines * LINE
   const count = Math.min(keys, Math.max(1, Math.floor(body / LEAST_ROW)))
   const pitch = clamp(body / Math.max(1, count), LEAST_ROW, 36)
-  const bottom = top + count * pitch + lines * LINE
-  const bars = shares === 0 ? 0 : Math.min(y + height - bottom - note, keys === 0 ? 300 : 120)
   return {
-    hasTitle,
-    head,
+    isTall,
     top,
     count,
     pitch,
-    bottom,
+    bottom: top + count * pitch + lines * LINE,
     hasQuorums: lines > 0,
     hasNote: note > 0,
-    shares: { y: y + height - bars, height: bars },
   }
 }

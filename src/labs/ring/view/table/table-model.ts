@@ -16,8 +16,6 @@ export interface Column {
   position: string | undefined
   /** Undefined without a cut. */
   side: number | undefined
-  share: number
-  formerShare: number | undefined
 }
 
 export interface Row {
@@ -33,7 +31,7 @@ export interface Row {
 
 /** At most `count` servers, by position. */
 export function tableColumns(subject: Subject, count: number): Column[] {
-  const { view, chosen, tokens, seats, sides, shares, formerShares } = subject
+  const { view, chosen, tokens, seats, sides } = subject
   const places = new Map(seats.map(({ id, place }) => [id, place]))
   const servers = sort(storingServers(view), ({ id }) => places.get(id))
   return serversInView(servers, count, chosen, view).map((server) => {
@@ -46,8 +44,6 @@ export function tableColumns(subject: Subject, count: number): Column[] {
       hasLeft: member === 'left',
       position: token === undefined ? undefined : positionIn(subject, token),
       side: sides.length > 1 ? sides.findIndex((side) => side.includes(id)) : undefined,
-      share: shares[index] ?? 0,
-      formerShare: formerShares?.[index],
     }
   })
 }

@@ -1,5 +1,6 @@
 import { plural, repairs } from '../../../../../kit/index.ts'
 import { UNDER_WAY } from '../../../protocol/membership.ts'
+import { partnersOf } from '../../../view-model/circle-view.ts'
 import { arrivedOf } from '../../../view-model/table/transfers.ts'
 import type { ChangeView, RingLabView } from '../../../view-model/view-types.ts'
 import { membershipPhases } from '../membership-phases.ts'
@@ -66,13 +67,23 @@ export const MEMBERSHIP_RULES = [
   rule({
     id: 'changed',
     when: ({ changed }) => changed,
-    say: ({ view, context }, change) => ({
-      ...calm(outcomeText(view, change), MOVES),
+    say: ({ view, config, context }, change) => ({
+      ...calm((config.tokens > 1 && arcsText(view, change)) || outcomeText(view, change), MOVES),
       about: [change.server],
       phases: membershipPhases(context, change.subject, change.type),
     }),
   }),
 ]
+
+/** A few stored keys would hide that virtual nodes spread a change over many servers. */
+function arcsText({ servers, coming }: RingLabView, { type, server, circle }: ChangeView): string | null {
+  if (type === 'move' || circle === null || coming === null) return null
+  const index = servers.findIndex(({ id }) => id === server)
+  const others = partnersOf(index, circle, coming).flatMap((i) => servers[i]?.id ?? [])
+  if (others.length === 0) return null
+  const names = others.length > 3 ? `${others.length} servers` : list(others)
+  return `${server} ${DONE[type]}. Its arcs ${type === 'join' ? 'come from' : 'go to'} ${names}.`
+}
 
 /** With one copy it names keys, and otherwise it counts copies. */
 function outcomeText(view: RingLabView, { type, server, transfers, byModulo }: ChangeView): string {

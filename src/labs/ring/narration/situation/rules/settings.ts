@@ -1,6 +1,6 @@
 import { plural } from '../../../../../kit/index.ts'
 import { positionOf } from '../../../protocol/store/positions.ts'
-import { plainShares, shownShares } from '../../../view-model/shares.ts'
+import { plainCircle, shownShares } from '../../../view-model/shares.ts'
 import { copyOf } from '../../../view-model/standing.ts'
 import { weakWriteOf } from '../../../view-model/table/quorums.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
@@ -33,9 +33,12 @@ export const REPLAY_RULES = [
     id: 'tokens-replayed',
     when: ({ replayed, view }) => (replayed === 'restocked' || replayed === 'tokens') && view.coming,
     say({ view, config, context }, coming) {
-      const largest = (shares: number[]) => Math.round(100 * Math.max(...shares))
-      const before = largest(plainShares(view, config, context.inputs['plainShares']))
-      const after = largest(shownShares(coming, view.servers.length, view.size))
+      const largest = (circle: typeof coming) =>
+        Math.round(100 * Math.max(...shownShares(circle, view.servers.length, view.size)))
+      const [before, after] = [
+        largest(plainCircle(coming, view, config, context.inputs['plainPlaces'])),
+        largest(coming),
+      ]
       if (config.tokens === 1) return calm(`With one position each, the largest share is ${after} %.`, CHANCE)
       const text = `Largest share: ${before} % with one position each, ${after} % with ${config.tokens}.`
       return calm(text, CHANCE, after >= before && config.tokens < 64 && MANY_TOKENS)

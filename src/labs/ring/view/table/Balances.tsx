@@ -1,0 +1,139 @@
+import { extent, sum } from 'd3'
+import { percent } from '../../../../kit/index.ts'
+import { type Box, Label, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { type Balance, type Load, takenBy } from '../../view-model/table/balance.ts'
+import { ownerColor } from '../colours.ts'
+import { balanceTitles, changeText, movesText } from './balance-words.ts'
+
+/** The room for a group's title, and for the name and the numbers beside a bar. */
+const [TITLE, NAME, NUMBERS] = [28, 34, 88]
+/** Lower rows have no text. */
+const LEAST_PITCH = 15
+
+interface BalancesProps {
+  box: Box
+  balances: readonly Balance[]
+  /** With copies, a server stores more than its own arcs. */
+  hasCopies: boolean
+}
+
+/** A bar for each server, and below them those without virtual nodes, on one scale. */
+export const Balances = memoByValue(function Balances({ box, balances, hasCopies }: BalancesProps) {
+  const shown = balances.slice(0, box.height < 180 ? 1 : 2)
+  const longest = Math.max(1, ...shown.flatMap(({ loads }) => loads.map(({ keys, gave }) => keys + gave)))
+  const hasNote = hasCopies && box.height >= 130
+  const [unit, height] = [(box.width - NAME - NUMBERS) / longest, (box.height - (hasNote ? 18 : 0)) / shown.length]
+  return (
+    <g className="ring-balances" aria-hidden="true">
+      {shown.map((balance, i) => (
+        <g
+          key={balance.tokens}
+          data-compared={i > 0 || undefined}
+          transform={`translate(${box.x} ${box.y + i * height})`}
+        >
+          <Bars {...{ balance, unit, height }} width={box.width} titles={balanceTitles(balance, i)} />
+        </g>
+      ))}
+      {hasNote && (
+        <Label
+          text="Only each key’s first copy counts."
+          x={box.x}
+          y={box.y + box.height - 11}
+          size={14}
+          anchor="start"
+          color="var(--dim)"
+        />
+      )}
+    </g>
+  )
+})
+
+function Bars(props: { balance: Balance; titles: readonly string[]; unit: number; width: number; height: number }) {
+  const { balance, titles, unit, width, height } = props
+  const members = balance.loads.filter(({ isMember }) => isMember)
+  const leaver = balance.loads.find(({ isMember, gave }) => !isMember && gave > 0)
+  const pitch = Math.min(44, (height - TITLE - (height > 140 ? 10 : 0)) / members.length)
+  const [moves, hasText] = [movesText(balance), pitch >= LEAST_PITCH]
+  const note = moves ?? (hasText ? 'share of the ring' : `${extent(members, ({ keys }) => keys).join(' to ')} keys`)
+  const noteStart = width - textWidth(note, 14, 640)
+  return (
+    <>
+      <Label text={titles} x={0} y={14} width={noteStart - 26} size={16} weight={700} anchor="start" />
+      {leaver && (
+        <rect x={noteStart - 18} y={8} width={12} height={12} rx={3} style={{ fill: ownerColor(leaver.index) }} />
+      )}
+      <Label
+        text={note}
+        x={width}
+        y={14}
+        size={14}
+        anchor="end"
+        {...(moves ? { weight: 640 } : { color: 'var(--dim)' })}
+      />
+      {members.map((load, i) => (
+        <g key={load.id} data-load-of={load.id} transform={`translate(${NAME} ${TITLE + pitch * (i + 0.5)})`}>
+          <Bar {...{ load, unit, hasText }} height={pitch * 0.8} />
+          {hasText && !moves && (
+            <Label text={percent(load.share)} x={width - NAME} size={14} anchor="end" color="var(--dim)" />
+          )}
+        </g>
+      ))}
+    </>
+  )
+}
+
+/** The keys that it kept, those that it took in their former owners' colours, and an outline for those that it gave. */
+function Bar({ load, unit, height, hasText }: { load: Load; unit: number; height: number; hasText: boolean }) {
+  const { id, index, keys, took, gave } = load
+  const parts = [{ from: index, keys: keys - takenBy(load) }, ...took]
+  const span = (start: number, count: number) => ({
+    x: start * unit,
+    y: -height / 2,
+    width: Math.max(0.5, count * unit - 1.5),
+    height,
+    rx: Math.min(5, height / 4),
+  })
+  const [change, end, moved] = [changeText(load), (keys + gave) * unit, (gave + takenBy(load)) * unit]
+  const isInside = took.length + Math.sign(gave) === 1 && height >= 16 && moved > textWidth(change, 14, 700) + 4
+  return (
+    <>
+      {parts.map(
+        (part, i) =>
+          part.keys > 0 && (
+            <rect
+              key={part.from}
+              data-kept={i === 0 || undefined}
+              {...span(
+                sum(parts.slice(0, i), (one) => one.keys),
+                part.keys,
+              )}
+              style={{ fill: ownerColor(part.from) }}
+            />
+          ),
+      )}
+      {gave > 0 && <rect className="ring-ghost" {...span(keys, gave)} />}
+      {hasText && (
+        <>
+          <Label text={id} x={-NAME} weight={700} anchor="start" />
+          <Label text={`${keys}`} x={end + 6} weight={700} anchor="start" />
+          {isInside ? (
+            <Label
+              text={change}
+              x={end - moved / 2 - 1}
+              size={14}
+              weight={700}
+              color={gave > 0 ? 'var(--ink)' : 'var(--on-strong)'}
+            />
+          ) : (
+            <Label
+              text={change && `(${change})`}
+              x={end + 10 + textWidth(`${keys}`, 15, 700)}
+              size={14}
+              anchor="start"
+            />
+          )}
+        </>
+      )}
+    </>
+  )
+}

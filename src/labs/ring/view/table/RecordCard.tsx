@@ -1,0 +1,60 @@
+import { type Box, Card, Label, Mark, Marks, setInputs } from '../../../../ui/index.ts'
+import type { Drawn } from '../picture/subject.ts'
+import { Balances } from './Balances.tsx'
+import { StoreTable } from './StoreTable.tsx'
+import './table.css'
+
+const TITLES = { table: 'Who stores what', load: 'With 1,000 keys' }
+
+/** The card beside the ring. It is drawn in SVG, so that exported pictures have it. */
+export function RecordCard({ layout, subject, hasTabs }: Drawn & { hasTabs: boolean }) {
+  const { card, table, kind, isUnfolded = false } = layout
+  const { balances, view } = subject
+  if (card.height === 0) return null
+  const open = balances ? 'load' : 'table'
+  const isWhole = kind !== 'narrow' || isUnfolded
+  const head = isWhole && (hasTabs || balances || table.height >= 330) ? (kind === 'tight' ? 32 : 40) : 0
+  const box = { ...table, y: table.y + head, height: table.height - head }
+  return (
+    <>
+      <Card {...card} rx={16} />
+      {head > 0 &&
+        (hasTabs ? (
+          <Tabs box={{ ...table, y: table.y + 2, height: head - 6 }} open={open} />
+        ) : (
+          <Label text={TITLES[open]} x={table.x} y={table.y + 14} size={18} weight={700} anchor="start" />
+        ))}
+      {balances ? <Balances {...{ box, balances }} hasCopies={view.n > 1} /> : <StoreTable {...{ box, subject }} />}
+    </>
+  )
+}
+
+function Tabs({ box: { x, y, height }, open }: { box: Box; open: string }) {
+  const width = 146
+  return (
+    <Marks label="What the card shows" ids={Object.keys(TITLES)} transform={`translate(${x - 3} ${y})`}>
+      <rect className="ring-tabs" width={2 * width} height={height} rx={11} />
+      {Object.entries(TITLES).map(([id, title], i) => (
+        <Mark
+          key={id}
+          id={id}
+          label={title}
+          className="ring-tab"
+          at={{ x: i * width, y: 0 }}
+          selected={id === open}
+          onPress={() => setInputs({ record: id })}
+        >
+          <path d={`M0 -6h${width}v${height + 10}H0z`} fill="transparent" />
+          {id === open && <rect x={2} y={2} width={width - 4} height={height - 4} rx={9} />}
+          <Label
+            text={title}
+            x={width / 2}
+            y={height / 2}
+            weight={id === open ? 700 : 560}
+            color={id === open ? 'var(--ink)' : 'var(--dim)'}
+          />
+        </Mark>
+      ))}
+    </Marks>
+  )
+}

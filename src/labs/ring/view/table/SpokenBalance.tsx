@@ -1,0 +1,25 @@
+import { memo } from 'react'
+import { percent, plural } from '../../../../kit/index.ts'
+import type { Balance } from '../../view-model/table/balance.ts'
+import { balanceTitles, changeText, movesText } from './balance-words.ts'
+
+/** The bars for screen readers. */
+export const SpokenBalance = memo(function SpokenBalance({ balances }: { balances: readonly Balance[] }) {
+  return balances.map((balance, i) => {
+    const title = [balanceTitles(balance, i)[0], movesText(balance) ?? []].flat().join(': ')
+    return (
+      <ul key={title} className="visually-hidden" aria-label={title}>
+        {balance.loads.map(
+          (load) =>
+            load.isMember && (
+              <li key={load.id}>
+                {[`${load.id}: ${plural(load.keys, 'key')}`, changeText(load), `${percent(load.share)} of the ring`]
+                  .filter(Boolean)
+                  .join(', ')}
+              </li>
+            ),
+        )}
+      </ul>
+    )
+  })
+})
