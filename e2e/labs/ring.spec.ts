@@ -224,10 +224,12 @@ test('the table follows a join, more copies, a typed key and a departure', async
   await expect(middle).toContainText('4 of 20copies moved')
   await expect(page.locator('[data-client="c1"]')).toHaveAttribute('data-asks', 'n1')
 
-  await page.setViewportSize({ width: 390, height: 844 })
-  await page.getByRole('button', { name: 'All 10 keys' }).click()
+  await page.setViewportSize({ width: 390, height: 664 })
+  await lab.settled()
+  expect((await page.locator('.ring-band').boundingBox())?.width).toBeGreaterThanOrEqual(260)
+  await page.getByRole('button', { name: 'Table', exact: true }).click()
   await expect(page.locator('[data-row]')).toHaveCount(10)
-  await page.getByRole('button', { name: 'Show the ring' }).click()
+  await page.getByRole('button', { name: 'Ring', exact: true }).click()
   await expect(lab.server('n1')).toBeVisible()
 })
 
@@ -235,7 +237,7 @@ test('a cut shows a quorum on one side only, and the copies agree after the heal
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
   await lab.cut('Between Ada and Ben')
-  await expect(page.locator('.side-banner')).toHaveText([/tina: no quorum1 owner/, /tina: read, write2 owners/])
+  await expect(lab.caption).toContainText(/Only n.’s side can read and write tina/)
   await expect(page.getByRole('button', { name: /^Heal the cut/ })).toHaveCount(1)
   await expect(page.locator('[data-column]').first()).toHaveAttribute('data-column', 'n5')
   await lab.chooseClient('Ben')
@@ -254,16 +256,66 @@ test('a cut shows a quorum on one side only, and the copies agree after the heal
   await expect(page.locator('[data-row="tina"] [data-kind="fresh"]')).toHaveCount(3)
 })
 
+test('a stale read shows one key, its copies and the blocked write, until a click on the ring', async ({
+  lab,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await lab.open('?lab=ring&sandbox=market')
+  await lab.dispatch({ type: 'configure', config: { n: 3 } })
+  await lab.advance(400)
+  await lab.cut('Between Ada and Ben')
+  await page.getByRole('button', { name: '3 copies' }).click()
+  await lab.write('2kg')
+  await expect(page.locator('.ring-quorum')).toBeHidden()
+  await lab.advance(200)
+  await lab.chooseClient('Ben')
+  await lab.read()
+  await lab.advance(200)
+  await expect(page.locator('.ring-key')).toHaveCount(1)
+  await expect(page.locator('.ring-row:not([data-muted])')).toHaveAttribute('data-row', 'mango')
+  await expect(page.locator('[data-cards]')).toHaveText(['old: 1kg', 'old: 1kg', '2kg'])
+  await expect(page.locator('[data-blocked]')).toHaveCount(3)
+  await expect(page.locator('.ring-route')).toContainText('write blocked')
+  await expect(page.locator('.ring-picture').getByText(/^[AB]$/)).toHaveCount(0)
+  await page.locator('.ring-disc').click({ position: { x: 90, y: 160 } })
+  await expect(page.locator('.ring-key')).toHaveCount(10)
+})
+
+test('with one copy, a wall leaves each key on its owner’s side', async ({ lab, page }) => {
+  await lab.open('?lab=ring&sandbox=market')
+  await lab.cut('Between Ada and Ben')
+  await lab.advance(10)
+  await lab.settled()
+  const onBensSide = await page.evaluate(() => {
+    const lines = [...document.querySelectorAll<SVGElement>('.cut-wall')].map(
+      ({ dataset }) => dataset['line']?.split(' ').map(Number) ?? [],
+    )
+    const [cx = 0, cy = 0] = lines[0] ?? []
+    const angle = (x = 0, y = 0) => Math.atan2(y - cy, x - cx)
+    return [...document.querySelectorAll<SVGGElement>('.ring-key')].flatMap((key) => {
+      const { e, f } = key.transform.baseVal.getItem(0).matrix
+      return lines.filter(([, , x, y]) => angle(x, y) < angle(e, f)).length === 1 ? [key.dataset['key']] : []
+    })
+  })
+  expect(onBensSide).toEqual(['apples', 'aubergine', 'broccoli', 'mango'])
+})
+
 test('virtual nodes even out the shares, and siblings are merged as the user chooses', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
-  const shares = rowOf(page, 'Share of the ring')
-  await expect(shares).toContainText('41 %')
+  const size = async () => Math.round((await page.locator('.ring-band').boundingBox())?.width ?? 0)
+  const plain = await size()
   await page.getByRole('slider', { name: 'Virtual nodes' }).fill('3')
-  await expect(shares).toContainText('20 %, before 41 %')
+  await expect(page.getByRole('list', { name: 'With 64 virtual nodes each' })).toContainText(/n4: \d+ keys, 20\s%/)
+  await expect(page.getByRole('list', { name: 'With one position each' })).toContainText(/n4: \d+ keys, 41\s%/)
+  expect(await size()).toBe(plain)
+  await expect(page.locator('.ring-middle')).toContainText(/1\. n.2\. n.3\. n./)
   await expect(lab.caption).toContainText('a new run with the same servers')
   await lab.server('n4').hover()
   await expect(page.locator('.ring-middle')).toContainText('n4 has 64 arcs')
+  await page.getByRole('button', { name: 'Who stores what' }).press('Enter')
+  await expect(rowOf(page, 'tina')).toContainText('Rome')
 
   await lab.open('?lab=ring&topic=copies&sandbox')
   await lab.advance(1)

@@ -49,6 +49,7 @@ beats:
     when: mango read 1kg
     tell: Four servers share a shop’s stock. Each item is a key.
     say: A **hash** turns a key’s name into a number. Divide it by 4, and the remainder picks the server.
+    stage: { hide: [clients] }
     check: [there are 10 keys, every key lies with its owners]
     why: >-
       A hash function always turns the same name into the same number, and scatters different names evenly. So any
@@ -110,7 +111,7 @@ beats:
   - when: n5 is in the ring
     delay: 160ms
     reveal: n5 takes the arc from 92 to 9, so only the mango and the apples move.
-    say: The table shows that every other key stays where it was. This is **consistent hashing**.
+    say: Every other key still meets the same server first. This is **consistent hashing**.
     stage: { show: [followed, board] }
     check: [n5 owns mango, n5 owns apples, the join of n5 moves at most 20 percent of the keys]
     why: The number of servers appears nowhere in the rule, so a change of that number cannot upset it.

@@ -38,8 +38,7 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
   const now: StoreContext = { ...given, view, key, config: given.world.config as RingConfig }
   const facts = storeFacts(now)
   const ruled = chooseHeadline(STORE_RULES, facts, now)
-  // An earlier result may be that of a write which the page has prepared.
-  const told = ruled ?? whatHappened({ ...now, events: now.events.filter(({ at }) => at >= now.actedAt) })
+  const told = ruled ?? whatHappened(sinceLastAction(now))
   const causes = replayCauses(facts)
   const ways = ruled?.state === 'calm' || ruled?.state === 'busy' ? [] : repairs(now.world, told.about)
   const tour = facts.shards ? forShards(now) : forRing(now)
@@ -49,6 +48,13 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
     suggestions: [...(told.suggestions ?? []), ...ways, ...tour, ...EXPERIMENTS],
   }
 }
+
+/** An earlier result may be that of a write which the page has prepared, and the present faults did not cause it. */
+const sinceLastAction = (now: StoreContext): StoreContext => ({
+  ...now,
+  events: now.events.filter(({ at }) => at >= now.actedAt),
+  request: now.request?.verdict === 'waiting' || isAnswerShown(now) ? now.request : undefined,
+})
 
 /** A change of the settings is named even while the headline is about something else. */
 function phasesOf(phases: readonly Phase[] | undefined, now: StoreContext): readonly Phase[] {

@@ -12,7 +12,7 @@ import { valuesText } from '../../view-model/standing.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { noQuorumText } from '../../view/table/cell-words.ts'
 
-const order = (type: 'crash' | 'restart', process: string): Effect => ({ commands: [{ type, process }] })
+const order = (type: 'crash' | 'restart' | 'wipe', process: string): Effect => ({ commands: [{ type, process }] })
 
 /** Each move returns the headline a while later. */
 async function market(seed = 1) {
@@ -332,4 +332,32 @@ it('promises nothing while every message is lost, and blames the loss for a fail
   for (const move of ['n=3', order('crash', 'n2')]) play(move)
   expect(play({ commands: [{ type: 'network', settings: { loss: 1 } }] })).toBe('n2 is down, and packet loss is 100 %.')
   expect(play('read')).toBe('Ada’s read got no answer: a message from Ada to n4 was lost.')
+})
+
+it('does not return to an earlier join when a change of copies is taken back', async () => {
+  const { player, play } = await market()
+  for (const move of ['add-server', 'n=2', 'n=1']) play(move)
+  expect(player.look<RingLabView>().view.change).toBeNull()
+  play('n=2', 0)
+  play('add-server')
+  expect(player.look<RingLabView>().view.change?.server).toBe('n6')
+})
+
+it('stays with a request through a cut, until a crash or a change of the ring', async () => {
+  const { player, play } = await market()
+  const subjects = ['write', 'cut-clients', order('crash', 'n1'), 'read', 'add-server'].map((move) => {
+    play(move)
+    return player.look<RingLabView>().view.activity.about
+  })
+  expect(subjects).toEqual(['request', 'request', 'keys', 'request', 'ring'])
+})
+
+it.each([
+  [['tokens=64', 'remove-server=n2'], 'n2 has left. Its arcs go to n1, n3 and n4.'],
+  [['n=3', order('crash', 'n1'), order('crash', 'n2')], 'mango has enough owners up, but 6 other keys do not.'],
+  [[order('crash', 'n2'), 'n=3'], 'n2 is down, with the only copy of apples, aubergine and mango.'],
+  [[order('crash', 'n1'), order('wipe', 'n1'), order('restart', 'n1')], 'after losing all that was on its disk.'],
+])('tells what the followed key alone would hide (%#)', async (moves, text) => {
+  const { play } = await market()
+  expect(moves.map((move) => play(move)).at(-1)).toContain(text)
 })

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { must } from '../../../../base/assert.ts'
 import { Random, stream } from '../../../../base/random.ts'
 import { ms, seconds } from '../../../../base/units.ts'
 import { healAll } from '../../../../kit/testing/fault-runs.ts'
@@ -6,7 +7,7 @@ import { cutOff, usualFault } from '../../../../kit/testing/faults.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { items } from '../../protocol/store/shelf.ts'
 import type { Ring } from '../../types.ts'
-import { tokensAfter } from '../../view-model/circle-view.ts'
+import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
 import { diskOf } from '../../view-model/cluster.ts'
 import { type CellKind, cellOf, isOutOfReach } from '../../view-model/table/cells.ts'
 import { keysByHash, keysInView } from '../../view-model/table/excerpt.ts'
@@ -202,8 +203,9 @@ it('the only copies on a removed server stay out of reach, and are no leftovers'
   expect(gone.map((key) => cellOf(key, 'n2', view, []).kind)).toEqual(['fresh', 'fresh', 'fresh'])
 })
 
-it('the tokens after a key lead to its owners in order', () => {
+it('the walk from a key ends at its last owner', () => {
   const view = stocked({ n: 3, tokens: 64 }).view()
-  const taken = view.keys.map((key) => tokensAfter(key, view).flatMap(({ id, isSkipped }) => (isSkipped ? [] : id)))
-  expect(taken).toEqual(view.keys.map(({ owners }) => owners))
+  const circle = must(view.circle, 'the circle')
+  const ends = view.keys.map((key) => view.servers[ownerAt(circle, endOfWalk(key, circle, view))]?.id)
+  expect(ends).toEqual(view.keys.map(({ owners }) => owners.at(-1)))
 })

@@ -46,12 +46,14 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
   return [
     {
       id: 'write',
+      primary: true,
       label: `Write ${key} = ${value} here`,
       disabled: wrong ?? badKey ?? badValue,
       ...ask({ type: 'put', key, value }),
     },
     {
       id: 'read',
+      primary: true,
       label: `Read ${key} here`,
       disabled: wrong ?? badKey,
       ...ask({ type: 'get', key }),

@@ -5,7 +5,7 @@ import { ownerAt } from '../circle-view.ts'
 import { plainCircle, shownShares } from '../shares.ts'
 import type { CircleView, RingLabView } from '../view-types.ts'
 
-export const SAMPLE = Array.from({ length: 1000 }, (_, i) => `key${i}`)
+export const SAMPLE = Array.from({ length: 1000 }, (_, i) => `key-${i}`)
 
 /** One server's part of the sample, as first owner. */
 export interface Load {

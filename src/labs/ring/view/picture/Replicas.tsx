@@ -84,8 +84,8 @@ const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; st
           >
             <rect x={-width / 2} y={1 - pitch / 2} width={width} height={pitch - 2} rx={pitch / 2 - 1} />
             {fruit && (
-              <g transform={`translate(${18 - width / 2} 0)`}>
-                <Produce name={fruit} size={FRUIT - 4} />
+              <g transform={`translate(${pitch / 2 + 2 - width / 2} 0)`}>
+                <Produce name={fruit} size={size + 3} />
               </g>
             )}
             <Label {...{ text, size }} x={fruit ? FRUIT / 2 : 0} weight={640} />

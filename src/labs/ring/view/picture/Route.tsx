@@ -112,14 +112,16 @@ function shareAtWall(layout: RingLayout, way: Way): number {
 /** A free place on or beside a way, inside the ring and clear of the walls. It is taken from then on. */
 function placeTag(text: string, way: Way, layout: RingLayout, taken: Box[]) {
   const half = tagWidth(text) / 2
-  const places = [0, -24, 24, -40].flatMap((dy) =>
-    [0, -half, half].flatMap((dx) => [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx, y: y + dy }))),
+  const places = [-24, 24, 0, -44, -64].flatMap((dy) =>
+    [0, -half / 2, half / 2, -half, half].flatMap((dx) =>
+      [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx, y: y + dy })),
+    ),
   )
   const at = places.find(
     ({ x, y }) =>
       [x - half - 8, x + half + 8].every(
         (end) =>
-          distance({ x: end, y }, layout.centre) < layout.clearing + 8 &&
+          distance({ x: end, y }, layout.centre) < layout.clearing + 14 &&
           (layout.cracks.length === 0 || sideAt(layout, { x: end, y }) === sideAt(layout, way(0))),
       ) && !taken.some((box) => overlaps(box, boxAround({ x, y }, half, 13))),
   )

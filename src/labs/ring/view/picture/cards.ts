@@ -76,7 +76,7 @@ function stackOf(
     const isLarge = size > small
     const lines = some.map((card) => {
       const text = fitText(card.text, { width: most - 10, size, least: size, font: 640 }).lines.join(' ')
-      const fruit = isLarge ? card.fruit : undefined
+      const fruit = kind === 'roomy' && most === WIDTHS.roomy ? card.fruit : undefined
       return { ...card, text, fruit, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) + (fruit ? FRUIT : 0) }
     })
     const width = Math.max(...lines.map((line) => line.width))

@@ -4,6 +4,7 @@ import {
   type Box,
   boxAround,
   distance,
+  inset,
   middleOf,
   type Point,
   polar,
@@ -75,6 +76,7 @@ export class Placer {
   /** The best box of this size beside a mark: free, close and on its side of a wall. It is taken from then on. Null if none is free. */
   beside(mark: Point, reach: number, width: number, height: number): Box | null {
     const { centre, radius, cracks } = this.#layout
+    const goesInside = this.#isOpen && distance(mark, centre) < radius + 1
     const boxes = [0, 12, 30, ...(this.#isOpen ? [46] : [])].flatMap((further) =>
       WAYS.map(([dx, dy], rank) => {
         const at = { x: mark.x + dx * (reach + further + width / 2), y: mark.y + dy * (reach + further + height / 2) }
@@ -85,13 +87,13 @@ export class Placer {
         const isAcross = cracks.length > 0 && sideAt(this.#layout, at) !== sideAt(this.#layout, mark)
         const hidden = covered(this.#taken) + outside
         const cost =
-          (hidden > 20 ? Infinity : 20 * hidden) + 2 * covered(this.#band) + (isInside === this.#isOpen ? 0 : 700)
+          (hidden > 20 ? Infinity : 20 * hidden) + 2 * covered(this.#band) + (isInside === goesInside ? 0 : 700)
         return { box, cost: cost + (isAcross ? 5000 : 0) + further * 8 + rank * 14 }
       }),
     )
     const { box, cost } = boxes.reduce((best, one) => (one.cost < best.cost ? one : best))
     if (cost === Infinity) return null
-    this.#taken.push(box)
+    this.#taken.push(this.#isOpen ? inset(box, -8) : box)
     return box
   }
 }

@@ -69,7 +69,7 @@ export function seated(frame: Frame, cast: Seating) {
 }
 
 /** Steps aside from a place, in distances between neighbours, the shortest first. */
-const ASIDE = steps(0, 0.9, 0.02).flatMap((step) => [-step, step])
+const ASIDE = steps(0, 0.9, 0.02).flatMap((step) => [step, -step])
 
 /** The nearest free places in the same order, or null if a server finds none. */
 function freeSeats(

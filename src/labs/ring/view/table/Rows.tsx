@@ -14,7 +14,7 @@ interface Line {
   y: number
 }
 
-/** The servers' names and positions. A cut runs down to `bottom`. A side in several pieces needs letters. */
+/** The servers' names and positions. A cut runs down to `bottom`. Letters are for sides that no wall can part. */
 export const Head = memoByValue(function Head({
   grid,
   columns,
@@ -23,7 +23,7 @@ export const Head = memoByValue(function Head({
   isTall,
 }: Line & { bottom: number; isTall: boolean }) {
   const { pitch } = grid
-  const borders = columns.filter(({ side }, i) => side !== columns[i - 1]?.side).length
+  const borders = columns.filter(({ side }, i) => side !== columns.at(i - 1)?.side).length
   const hasLetters = borders > new Set(columns.map(({ side }) => side)).size
   return columns.map((column, i) => {
     const { id, color, status, hasLeft, side } = column
@@ -88,17 +88,19 @@ export const cellText = (cell: Cell, { areMarks, pitch }: Columns): string =>
 
 const weightOf = ({ kind, values }: Cell): number => (values.length === 0 || kind === 'leftover' ? 450 : 640)
 
+interface KeyRowProps extends Line {
+  row: Row
+  height: number
+  quorums: readonly Quorum[]
+  isChosen: boolean
+  /** Another key is the subject, so its cells are plain text. */
+  isMuted: boolean
+  /** The action that a click dismisses. */
+  action: string
+}
+
 /** One key. Below it stand the servers that replied to its last write and read. */
-export const KeyRow = memoByValue(function KeyRow(
-  props: Line & {
-    row: Row
-    height: number
-    quorums: readonly Quorum[]
-    isChosen: boolean
-    isMuted: boolean
-    action: string
-  },
-) {
+export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
   const { grid, columns, y, row, height, quorums, isChosen, isMuted, action } = props
   const { left, right, start, pitch } = grid
   const [width, tall] = [Math.min(pitch, 150) - (pitch > 70 ? 8 : 4), Math.min(26, height - 3)]

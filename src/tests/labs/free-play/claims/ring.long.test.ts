@@ -264,6 +264,7 @@ const tests: RuleTests<RingLabView> = {
       'w=3',
     ),
   },
+  'only-holder-down': { play: market('crash n2', 'n=3', LONG) },
   lossy: { play: market({ type: 'network', settings: { loss: 0.3 } }) },
   'link-cut': { play: market({ type: 'cut', links: LINK }) },
   'copies-set': { play: threeCopies() },

@@ -4,7 +4,7 @@ import { partnersOf } from '../../../view-model/circle-view.ts'
 import { arrivedOf } from '../../../view-model/table/transfers.ts'
 import type { ChangeView, RingLabView } from '../../../view-model/view-types.ts'
 import { membershipPhases } from '../membership-phases.ts'
-import { rule } from '../store-facts.ts'
+import { rule, type StoreFacts } from '../store-facts.ts'
 import { areNamed, busy, calm, clip, keysText, list, stuck, twoQuorums, warning } from '../words.ts'
 
 const DONE = { join: 'has joined', leave: 'has left', move: 'has moved' } as const
@@ -67,13 +67,21 @@ export const MEMBERSHIP_RULES = [
   rule({
     id: 'changed',
     when: ({ changed }) => changed,
-    say: ({ view, config, context }, change) => ({
-      ...calm((config.tokens > 1 && arcsText(view, change)) || outcomeText(view, change), MOVES),
+    say: (facts, change) => ({
+      ...calm(changeText(facts, change), MOVES),
       about: [change.server],
-      phases: membershipPhases(context, change.subject, change.type),
+      phases: membershipPhases(facts.context, change.subject, change.type),
     }),
   }),
 ]
+
+function changeText({ view, config, context }: StoreFacts, change: ChangeView): string {
+  const { type, server } = change
+  // The keys that went with the disk are in no count.
+  if (type === 'join' && context.done.some((one) => one.type === 'wipe' && one.process === server))
+    return `${server} has joined again, after losing all that was on its disk.`
+  return (config.tokens > 1 && arcsText(view, change)) || outcomeText(view, change)
+}
 
 /** A few stored keys would hide that virtual nodes spread a change over many servers. */
 function arcsText({ servers, coming }: RingLabView, { type, server, circle }: ChangeView): string | null {

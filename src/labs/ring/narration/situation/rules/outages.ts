@@ -1,8 +1,9 @@
 import { plural, repairs, who } from '../../../../../kit/index.ts'
+import { quorumOn } from '../../../view-model/sides.ts'
 import { copyOf } from '../../../view-model/standing.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
 import { requestsAcross } from '../suggestions.ts'
-import { calm, clip, keysText, letAsk, list, ONE_COPY, stoppedText, stuck, verb } from '../words.ts'
+import { calm, clip, keysText, letAsk, list, ONE_COPY, stoppedText, stuck, verb, warning } from '../words.ts'
 
 type Outage = NonNullable<StoreFacts['outage']>
 
@@ -51,14 +52,33 @@ export const OUTAGE_RULES = [
       return stuck(text, why, ...repairs(context.world, key.owners), ...requests)
     },
   }),
+  rule({
+    id: 'only-holder-down',
+    when({ outage, stopped: [server, other], faults, view }) {
+      const keys = view.keys.filter(({ copies }) => copies.every((copy) => copy.server === server?.id))
+      return outage && !other && faults.length === 1 && keys.length > 0 && view.keyCount === view.keys.length && keys
+    },
+    say: ({ stopped, context }, keys) =>
+      warning(
+        `${stoppedText(stopped)}, with the only copy of ${keysText(keys)}.`,
+        'A new copy can only be made from another one.',
+        ...repairs(context.world),
+      ),
+  }),
 ]
 
-function ownersText({ stopped, view: { needs } }: StoreFacts, { key, sides: [side], able }: Outage): string {
+function ownersText({ stopped, view }: StoreFacts, { key, sides: [side], able }: Outage): string {
+  const { needs, keys, keyCount } = view
   const [fault, name, up] = [stoppedText(stopped), clip(key.key), side?.copies ?? 0]
   if (able.length === 0) {
     const use = side?.canRead ? ' for a write' : side?.canWrite ? ' for a read' : ''
     return `${fault}. ${up === 0 ? `No owner of ${name} is` : `Too few owners of ${name} are`} up${use}.`
   }
+  const lacking = keys
+    .map((one) => quorumOn(side?.servers ?? [], one, view))
+    .filter(({ canRead, canWrite }) => !canRead || !canWrite)
+  if (lacking.length > 0 && keys.length === keyCount)
+    return `${fault}. ${name} has enough owners up, but ${plural(lacking.length, 'other key does', 'other keys do')} not.`
   if (up === key.owners.length) return `${fault}, but ${verb(stopped, 'does', 'do')} not own ${name}.`
   const so =
     up < Math.max(needs.r, needs.w) ? 'and other servers stand in for the rest' : 'so it can be read and written'
