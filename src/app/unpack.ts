@@ -3,7 +3,7 @@ import { strFromU8, strToU8, unzlibSync } from 'fflate'
 import type { Content } from '../files/saved-runs/html-file.ts'
 import { replaceAddress } from './core/address/entries.ts'
 
-const NAMES_CONTENT = ['lab', 'scenario', 'topic', 'sandbox', 'experiment', 'notes']
+const NAMES_CONTENT = ['lab', 'scenario', 'topic', 'sandbox', 'experiment', 'survey', 'notes']
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? ''
 

@@ -50,6 +50,7 @@ export const SAID = [
   'topic',
   'experiment',
   'sandbox',
+  'survey',
   'servers',
   'seed',
   'step',

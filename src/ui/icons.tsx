@@ -26,6 +26,7 @@ const filled = (d: string): ReactNode => <path d={d} fill="currentColor" stroke=
 const path = (d: string): ReactNode => <path d={d} />
 
 const SHAPES = {
+  dots: <path d="M2 13h0M6 13h0M10 13h0M14 13h0M6 8.5h0M10 8.5h0M6 4h0" strokeWidth={3} />,
   flask: path('M5.5 2h5M6.5 2v4.2L2.9 12.5a1 1 0 0 0 .9 1.5h8.4a1 1 0 0 0 .9-1.5L9.5 6.2V2M4.5 10h7'),
   book: path('M8 4C6.5 2.8 4.5 2.6 2 3v9.5c2.5-.4 4.5-.2 6 1 1.5-1.2 3.5-1.4 6-1V3c-2.5-.4-4.5-.2-6 1zv9.5'),
   play: filled('M4.5 2.8v10.4c0 .5.5.8.9.5l8-5.2c.4-.3.4-.8 0-1L5.4 2.3c-.4-.3-.9 0-.9.5z'),

@@ -23,6 +23,7 @@ export interface Features {
   /** Shows two runs of one lab. */
   compareShared(shared: ReadRun['shared']): Promise<void>
   compareBranch(id: number): Promise<void>
+  openSurvey(name?: string): Promise<void>
   /** Returns to the state that the user set up. */
   restartRun(): Promise<void>
   programTools(): Promise<ProgramTools>

@@ -108,8 +108,8 @@ export interface PageState extends ModeViews {
   place: Place
   /** The scenario's question. It stays while the user goes on in the same topic. */
   question: string | undefined
-  /** The way back to the exercise that opened this run. */
-  cameFrom: { label: string; open(): void } | null
+  /** The way back to the exercise or chart that opened this run. `about` says which run it is. */
+  cameFrom: { label: string; about?: string; open(): void } | null
   script: Script
   fired: readonly Fired[]
   run: AnyRun | null
@@ -177,6 +177,7 @@ export interface PageState extends ModeViews {
     | 'hunt'
     | 'search'
     | 'start'
+    | 'survey'
     | 'history'
     | null
   panel: string | null

@@ -35,12 +35,14 @@ const SidesView = onDemand(async () => (await import('../compare/sides/SidesView
 const SidesInspect = onDemand(async () => (await import('../compare/sides/frame/SidesInspect.tsx')).SidesInspect)
 const SidesPresent = onDemand(async () => (await import('../teach/present/SidesPresent.tsx')).SidesPresent)
 
+const SurveyPage = onDemand(async () => (await import('./SurveyPage.tsx')).SurveyPage)
 const WayBack = onDemand(async () => (await import('../learn/lesson/WayBack.tsx')).WayBack)
 const FrozenGuide = onDemand(async () => (await import('./FrozenGuide.tsx')).FrozenGuide)
 const Maker = onDemand(async () => (await import('../teach/maker/Maker.tsx')).Maker)
 const Present = onDemand(async () => (await import('../teach/present/Present.tsx')).PresentPage)
 const SidePanel = later(async () => (await import('../inspect/side/SidePanel.tsx')).SidePanel)
 
+const closeChart = () => actions.openDialog(null)
 const endPresentation = () => actions.setPresenting(null)
 
 /** What the styles need to know of the page. */
@@ -68,7 +70,8 @@ export function App() {
   const dialogs = useStore(({ dialog, menu }) => dialog !== null || menu !== null)
   const isComparing = useStore((s) => s.mode.type === 'comparison')
   const welcome = useStore((s) => s.welcome)
-  const inspecting = useStore((s) => s.details && !s.embedded)
+  const isSurveying = useStore((s) => s.dialog === 'survey')
+  const inspecting = useStore((s) => s.details && !s.embedded) && !isSurveying
   // Parts that keep data of a run in their own state start again in another lab.
   const lab = useStore((s) => s.lab?.engine.id)
   const isArmed = useArmed((tool) => tool !== null)
@@ -86,6 +89,10 @@ export function App() {
         {isComparing ? (
           <Part name="The comparison" onClose={modes.endComparison}>
             <SidesView />
+          </Part>
+        ) : isSurveying ? (
+          <Part name="The chart" onClose={closeChart}>
+            <SurveyPage />
           </Part>
         ) : (
           <>

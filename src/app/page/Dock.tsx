@@ -7,6 +7,7 @@ import { Part } from '../frame/controls/Part.tsx'
 import { LiveButton } from '../play/live/LiveButton.tsx'
 import { SettingsButton } from '../play/settings/SettingsButton.tsx'
 import { stepToChange } from '../core/time/step-to-change.ts'
+import { openSurvey } from '../core/pages/open-survey.ts'
 import { useStore } from '../core/store.ts'
 import { FaultButtons } from '../frame/dock/FaultButtons.tsx'
 import { RequestSlot } from '../frame/dock/LabControls.tsx'
@@ -83,6 +84,7 @@ function UnfoldButton() {
 }
 
 function DockTools() {
+  const isFree = useStore(({ mode }) => ['free', 'experiment', 'story'].includes(mode.type))
   const embedded = useStore((s) => s.embedded)
   const presenting = useStore((s) => s.presenting !== null)
   const open = useStore((s) => s.timeline)
@@ -91,6 +93,17 @@ function DockTools() {
     <>
       <LiveButton />
       <SpeedControl />
+      {isFree && (
+        <Tool
+          className="button quiet dock-runs"
+          label="Many runs"
+          title="Was that luck? Compare settings over hundreds of runs"
+          onClick={() => openSurvey()}
+        >
+          <Icon name="dots" size={20} />
+          <span>Many runs</span>
+        </Tool>
+      )}
       {presenting || (isShortPhone && !embedded) ? <HiddenControls /> : <SettingsButton />}
       <button
         type="button"

@@ -6,6 +6,8 @@ import { openManual } from '../core/pages/open-manual.ts'
 import { Caption } from './caption/Caption.tsx'
 
 const maker = () => import('../teach/maker/maker-controller.ts')
+/** The chart loads beside the code that starts its runs. */
+const survey = async () => (await Promise.all([import('../play/survey/open.ts'), import('./SurveyPage.tsx')]))[0]
 
 /** Each feature loads on first use. */
 export const FEATURES: Features = {
@@ -17,6 +19,7 @@ export const FEATURES: Features = {
     bytes: async () => (await import('../core/pages/open-bytes.ts')).openBytes(),
     history: async (text) => (await import('../core/pages/open-history.ts')).openHistory(text),
     role: async (role) => (await import('../learn/be-the-server/roles.ts')).openRole(role),
+    survey: async (name) => await (await survey()).openFromAddress(name),
     practice: async (address) => await (await import('../learn/practice/session.ts')).openAddress(address),
   },
   openSides: async (sided, id) => await (await import('../compare/sides/open-sides.ts')).openSides(sided, id),
@@ -25,6 +28,7 @@ export const FEATURES: Features = {
   sidesLesson: async () => (await import('../compare/sides/sides-state.ts')).useSides.getState().plan,
   compareShared: async (shared) => (await import('../compare/share-comparison.ts')).openComparison(shared),
   compareBranch: async (id) => (await import('../compare/compare-branch.ts')).compareBranch(id),
+  openSurvey: async (name) => await (await survey()).openFromPage(name),
   restartRun: async () => (await import('../play/start/start-run.ts')).restartRun(),
   programTools: async () => (await import('../play/program/program-tools.ts')).tools,
   continueDraft: async (id) => await (await maker()).continueDraft(id),

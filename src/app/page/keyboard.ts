@@ -18,6 +18,8 @@ import { isTakenBy, watchClicks } from '../frame/controls/taken-keys.ts'
 import { panels } from '../core/panels.ts'
 
 const LEAP: Micros = 100 * MS
+/** The other keys act on the run, which waits behind the chart of *Many runs*. */
+const OVER_CHART = new Set(['t', 'l', 'f', 'g', 'Escape'])
 const KEEPS_WELCOME = new Set([' ', '?', 'g', 't', 'escape'])
 
 /** Installs the global shortcuts, which yield to a focused element that needs the key. */
@@ -35,6 +37,7 @@ function onKeyDown(event: KeyboardEvent): void {
 
 function press(event: KeyboardEvent, state: Keyed): boolean {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key
+  if (state.dialog === 'survey' && !OVER_CHART.has(key)) return false
   if (event.ctrlKey || event.metaKey) {
     if (key === 'z') return did(() => (event.shiftKey ? actions.redo() : actions.undo()))
     return key === 'y' && did(() => actions.redo())

@@ -104,7 +104,9 @@ export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<R
   if (!same(start.config, run.setup.config)) changed.push('no mistakes or given state')
   if (run.setup.workload && !start.workload) changed.push('no workload')
   const changes = changed.length === 0 ? '' : `Changed for these runs: ${[...new Set(changed)].join('; ')}.`
-  return ok({ question, does: `In each run, ${question.does}.`, changes, rows, seeds })
+  const [count, ...others] = new Set(rows.map(({ job }) => serverCount(job.run.setup.processes)))
+  const size = others.length === 0 && count !== 1 ? ` of ${count} servers` : ''
+  return ok({ question, does: `In each run${size}, ${question.does}.`, changes, rows, seeds })
 }
 
 export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Promise<Result<Question>> {
@@ -120,13 +122,14 @@ export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Pr
   if (metric === undefined)
     return fail(`metric: expected one of ${names.join(', ')}, found “${measure.metric.slice(0, 60)}”`)
   if (!(measure.until > 0)) return fail('until: expected a time above 0, as in “10s”')
+  const { unit } = REPORTED[metric.unit]
   const script = measure.script.length > 0 ? 'the script plays again, and ' : ''
   return ok({
     id: metric.name,
     title: metric.label,
     does: `${script}your commands are repeated literally: same servers, same times. It lasts ${formatDuration(measure.until)}`,
-    axis: metric.label,
-    unit: REPORTED[metric.unit].unit,
+    axis: unit === 'ms' || unit === '%' ? `${metric.label}, in ${unit}` : metric.label,
+    unit,
     missing: 'no value',
     costs: [],
     comparisons: [],

@@ -14,7 +14,7 @@ export interface Question<T extends LabTypes = LabTypes> {
   readonly title: string
   /** What each run does, after “In each run,”. */
   readonly does: string
-  /** What a value is: `from the crash to a new leader`. */
+  /** The label of the axis: `ms from the crash to a new leader`. */
   readonly axis: string
   /** The unit of the values: `ms`, `rounds`. */
   readonly unit: string
@@ -58,6 +58,8 @@ export interface Question<T extends LabTypes = LabTypes> {
 
 /** A lab's question with the script that answers it once. */
 export interface Survey<T extends LabTypes = LabTypes> extends Question<T> {
+  /** The topic in which *Many runs* opens it. */
+  readonly topic: string
   /** The lessons that link to it. */
   readonly lessons: readonly string[]
   play(run: SurveyRun<T>): Measurement

@@ -39,8 +39,8 @@ function playScript(lab: AnyLab, survey: Survey, setup: Setup<LabTypes>): Dot {
   function give(timed: TimedCommand<LabTypes>): void {
     // A replay gives the command after all other steps of its instant.
     world.advanceTo(timed.at)
+    commands.push(timed.scripted ? timed : { ...timed, within: world.stepsHere })
     world.apply(timed.command)
-    commands.push(timed)
   }
   const measurement = survey.play({
     setup,

@@ -5,7 +5,7 @@ import { recall } from '../preferences.ts'
 import { draftBefore } from '../keep/tab.ts'
 import type { PageSize, Theme } from '../state.ts'
 import { update, useStore } from '../store.ts'
-import { DEFAULT_LAB, entryNow, writeAddress } from './entries.ts'
+import { DEFAULT_LAB, entryNow, placeText, writeAddress } from './entries.ts'
 import { clusterIn } from './place.ts'
 import { features } from '../features.ts'
 import { autoplay } from '../time/autoplay.ts'
@@ -108,6 +108,7 @@ const NOT_BARE = [
   'bytes',
   'history',
   'practice',
+  'survey',
   'be',
 ]
 
@@ -137,7 +138,8 @@ async function openNamedScenario(id: string, seed: number | null, complaints: st
 }
 
 async function openNamedLab(query: URLSearchParams, seed: number | null, complaints: string[]): Promise<void> {
-  const asked = query.get('lab')
+  const surveyed = labIds.find((id) => !query.has('lab') && query.get('survey')?.startsWith(`${id}/`))
+  const asked = surveyed ?? query.get('lab')
   if (asked !== null && !labIds.includes(asked)) {
     complaints.push(`lab: there is no lab called “${asked}”; expected one of ${labIds.join(', ')}.`)
     if (query.has('embed')) return
@@ -146,6 +148,14 @@ async function openNamedLab(query: URLSearchParams, seed: number | null, complai
   const limits = query.has('servers') ? ((await loadLab(id))?.engine.defaults ?? null) : null
   const servers = limits === null ? null : readWhole(query, 'servers', limits.minServers, limits.maxServers, complaints)
   const change = { ...(seed !== null && { seed }), ...(servers !== null && { servers }) }
+  if (surveyed !== undefined) {
+    const { openExperiment } = await import('../open/open-experiment.ts')
+    await openExperiment(id, query.get('topic') ?? undefined, clusterIn(query), change)
+    // The address must still name this run when the chart has closed.
+    if (!query.has('embed'))
+      writeAddress({ place: placeText(useStore.getState().place) + (query.has('present') ? '&present' : '') })
+    return
+  }
   if (!query.has('topic') && !clusterIn(query)) return void (await openLab(id, change))
   await (await import('../open/open-topic.ts')).openTopic(id, query, change, complaints)
 }

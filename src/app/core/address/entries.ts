@@ -6,6 +6,7 @@ import { PLACE_PARAMETERS, type Place, placeIn } from './place.ts'
 /** The dialogs that are pages of their own, and the parameter that names each. */
 export const PAGES = {
   practice: 'practice',
+  survey: 'survey',
   role: 'be',
   history: 'history',
   bytes: 'bytes',
@@ -20,7 +21,7 @@ export type PageName = keyof typeof PAGES
 /** Used when the address names no lab. */
 export const DEFAULT_LAB = 'raft'
 
-const OF_PAGE = new RegExp(`^((${Object.values(PAGES).join('|')}|gallery)(=|$)|calc\\.)`)
+const OF_PAGE = new RegExp(`^((${Object.values(PAGES).join('|')}|gallery)(=|$)|(calc|survey)\\.)`)
 const OF_PLACE = new RegExp(`^(${PLACE_PARAMETERS.join('|')}|step|rewind|present|recording)(=|$)`)
 
 const partsOf = (search: string): string[] => search.slice(1).split('&').filter(Boolean)

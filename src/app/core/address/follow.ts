@@ -105,7 +105,7 @@ export function nameBeat(beat: number): void {
 export async function openPageOfAddress(): Promise<void> {
   const page = pageInAddress()
   if (page === undefined) return
-  if (page !== 'manual' && trail.queries.get(page) === queryOfPage()) actions.openDialog(page)
+  if (page !== 'manual' && page !== 'survey' && trail.queries.get(page) === queryOfPage()) actions.openDialog(page)
   else await features.pages[page](queryNow().get(PAGES[page]) ?? '')
 }
 

@@ -21,7 +21,7 @@ export const didYouMeanScenario = (id: string): string => didYouMean(id, SCENARI
 export function addressProblems(): string[] {
   const { query, complaints, linkProblem } = firstAddress
   const unknown = [...new Set(query.keys())]
-    .filter((key) => !PARAMETERS.includes(key) && !key.startsWith('calc.'))
+    .filter((key) => !PARAMETERS.includes(key) && !/^(calc|survey)\./.test(key))
     .map(
       (key) =>
         `${key}: there is no such parameter${didYouMean(key, PARAMETERS) || `; expected one of ${PARAMETERS.join(', ')}`}`,

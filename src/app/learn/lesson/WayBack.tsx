@@ -14,6 +14,7 @@ export function WayBack() {
   if (cameFrom !== null) {
     return (
       <div className="way-back">
+        {cameFrom.about !== undefined && <p role="status">{cameFrom.about}</p>}
         <button type="button" className="button primary" onClick={() => cameFrom.open()}>
           <Icon name="undo" />
           {cameFrom.label}

@@ -30,6 +30,7 @@ const Suggestion = onDemand(async () => (await import('./Suggestion.tsx')).Sugge
 const Phases = onDemand(async () => (await import('./Phases.tsx')).Phases)
 const Spoken = later(async () => (await import('./Spoken.tsx')).Spoken)
 const FaultTags = later(async () => (await import('./FaultTags.tsx')).FaultTags)
+const WasThatLuck = onDemand(async () => (await import('../../play/survey/SurveyLinks.tsx')).WasThatLuck)
 const CureLine = onDemand(async () => (await import('../../play/answers/CureLine.tsx')).CureLine)
 
 const SILENT: CaptionWords = { text: '', hint: '', tone: 'plain', seq: null }
@@ -63,7 +64,11 @@ export const Caption = memo(function Caption({ step }: ComponentProps<typeof fea
       <CaptionView
         {...{ text, hint, tone, longest }}
         mark={isLongPast(at, state) && <span className="caption-when">At {formatInstant(at ?? 0)}: </span>}
-        after={left > 0 && phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />}
+        after={
+          left > 0
+            ? phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />
+            : !step && maySurvey(state) && <WasThatLuck state={state} />
+        }
         guide={hasTools ? state.detour !== null && WAY_BACK : !step && isOfStory(state) && GUIDE}
         tools={step?.guide ?? (hasTools && suggestionOf(free))}
         offer={
@@ -125,6 +130,12 @@ const isOfStory = ({ question, detour, scenario }: PageState): boolean =>
 
 /** No story, lesson, challenge or script has the word, and the page has all its controls. */
 const isFreePlay = (state: PageState): boolean => mayCure(state) && !isNarrated(state)
+
+const maySurvey = (state: PageState): boolean =>
+  isFreePlay(state) &&
+  state.cameFrom === null &&
+  state.lab?.engine.surveys !== undefined &&
+  state.run?.commands.some(isByUser) === true
 
 const isNarrated = ({ scenario, script, run }: PageState): boolean =>
   isStoryInBeats(scenario) ||

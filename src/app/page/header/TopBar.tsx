@@ -19,7 +19,7 @@ const ABOUT_STORY = 'A short guided story of this topic'
 
 /** The header. A first visit has only the labs, Course, Present and More. */
 export const TopBar = memo(function TopBar() {
-  const welcome = useStore((s) => s.welcome)
+  const hasRun = useStore((s) => !s.welcome && s.dialog !== 'survey')
   const hasLab = useStore((s) => !s.welcome && s.mode.type !== 'comparison')
   const hasQuestion = useStore((s) => isLessonNarrating(s) && Boolean(s.cameFrom))
   // A later visit opens Raft without the welcome, in a run that is neither story nor experiment.
@@ -51,7 +51,7 @@ export const TopBar = memo(function TopBar() {
       >
         Present
       </button>
-      {!welcome && <RunButtons />}
+      {hasRun && <RunButtons />}
       <MoreButton />
       <FileChooser />
     </header>

@@ -18,7 +18,7 @@ const REST_MS = 3_000
 
 /** Presents the page's own run. */
 export function PresentPage() {
-  const hasDock = useStore(isDocked)
+  const hasDock = useStore((s) => isDocked(s) && s.dialog !== 'survey')
   return <Present talk={pageTalk} hasDock={hasDock} />
 }
 

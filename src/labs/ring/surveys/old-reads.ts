@@ -34,6 +34,7 @@ export const oldReads: Survey<Ring> = {
     { id: 'readMs', label: 'read', unit: 'ms' },
   ],
   color: 'blue',
+  topic: 'copies',
   lessons: ['quorums'],
   fixed: { protocol: 'dynamo', layout: 'ring' },
   // With equal delays, the write reaches every copy before any read can.

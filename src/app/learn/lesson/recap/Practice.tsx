@@ -4,6 +4,7 @@ import { useTopics } from '../../../frame/catalogue/topics.ts'
 import { useStore } from '../../../core/store.ts'
 import { lessonById } from '../../../frame/catalogue/lessons.ts'
 import { DIFFICULTIES } from '../../../../files/scenario/course.ts'
+import { LessonSurvey } from '../../../play/survey/SurveyLinks.tsx'
 import { PracticeLink } from '../../practice/PracticeLinks.tsx'
 
 /** The challenge that the lesson names, or else the easiest of its topic or, failing that, of its lab. */
@@ -28,6 +29,7 @@ export function Practice({ id }: { id: string }) {
   return (
     <p className="lesson-practice">
       <PracticeLink lesson={id} />
+      <LessonSurvey lesson={id} />
       <button
         type="button"
         className="link-button"

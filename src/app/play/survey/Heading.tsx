@@ -1,0 +1,104 @@
+import { formatDuration } from '../../../base/units.ts'
+import { runMetrics } from '../../../contract/survey/run-metrics.ts'
+import { BeforeChoice, Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
+import { useMenuButton } from '../../../ui/controls/MenuButton.tsx'
+import { Popover } from '../../../ui/controls/Popover.tsx'
+import { Icon } from '../../../ui/icons.tsx'
+import { LENGTHS, MY_RUN, NOTHING, otherSettings } from './choice.ts'
+import { change, jobOnPage } from './open.ts'
+import type { Chart } from './session.ts'
+
+/** The question, what each run does, and the setting that is compared. */
+export function Heading({ chart }: { chart: Chart }) {
+  const { lab, choice, plan } = chart
+  const { run, measure, compare } = choice
+  const { comparisons } = plan.question
+  return (
+    <header className="survey-heading">
+      <QuestionMenu chart={chart} />
+      <div className="survey-choices" data-picture="none">
+        {'until' in measure && (
+          <select
+            className="select"
+            aria-label="Length of each run"
+            value={measure.until}
+            onChange={({ target }) => change({ ...choice, measure: { ...measure, until: Number(target.value) } })}
+          >
+            {[...new Set([...LENGTHS, measure.until])].map((length) => (
+              <option key={length} value={length}>
+                {formatDuration(length)} each
+              </option>
+            ))}
+          </select>
+        )}
+        <label>
+          Compare
+          <select
+            className="select"
+            value={compare}
+            onChange={({ target }) => change({ run, measure, compare: target.value })}
+          >
+            {comparisons.map(({ id, label }) => (
+              <option key={id} value={id}>
+                {label}
+              </option>
+            ))}
+            <option value={NOTHING}>Nothing</option>
+            <optgroup label="Settings">
+              {otherSettings(lab, plan.question, plan.rows[0]?.job.run.setup ?? run.setup).map(({ key, label }) => (
+                <option key={key} value={key}>
+                  {label}
+                </option>
+              ))}
+            </optgroup>
+          </select>
+        </label>
+      </div>
+      <p>
+        {plan.does} {plan.changes}
+      </p>
+    </header>
+  )
+}
+
+function QuestionMenu({ chart: { lab, surveys, choice, plan } }: { chart: Chart }) {
+  const { open, close, button } = useMenuButton()
+  const isMine = 'metric' in choice.measure
+  const ask = (survey: string) => change(isMine ? jobOnPage(survey) : { run: choice.run, measure: { survey } })
+  const measure = (metric: string) => {
+    const wish = isMine ? choice : jobOnPage(MY_RUN)
+    change({ ...wish, measure: { ...wish.measure, metric } })
+  }
+  return (
+    <div>
+      <h2>
+        <button type="button" title="Choose another question" {...button}>
+          {isMine && 'My run: '}
+          {plan.question.title}
+          <span data-picture="none">
+            <Icon name="chevronDown" />
+          </span>
+        </button>
+      </h2>
+      {open && (
+        <Popover>
+          <Menu label="Questions" onClose={close}>
+            <BeforeChoice value={() => close('chosen')}>
+              {surveys.map(({ id, title }) => (
+                <MenuItem key={id} checked={id === plan.question.id} onChoose={() => ask(id)}>
+                  {title}
+                </MenuItem>
+              ))}
+              {surveys.length > 0 && <hr className="menu-line" />}
+              {runMetrics(lab).map(({ name, label }) => (
+                <MenuItem key={name} checked={name === plan.question.id} onChoose={() => measure(name)}>
+                  My run: {label}
+                </MenuItem>
+              ))}
+            </BeforeChoice>
+          </Menu>
+        </Popover>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,103 @@
+import { type FormEvent, useState } from 'react'
+import { same } from '../../../check/plain.ts'
+import { MAX_ROWS } from '../../../contract/survey/plan.ts'
+import { kindOf, variableSettings } from '../../../contract/survey/settings.ts'
+import { capitalize } from '../../../kit/text.ts'
+import { willOpen } from '../../core/open/pending.ts'
+import { inOrder, isLarge, NOTHING } from './choice.ts'
+import { PopoverButton } from './PopoverButton.tsx'
+import { type Chart, choose } from './session.ts'
+
+/** A row's name, which opens its values. */
+export function RowButton({ chart, index, isOwn }: { chart: Chart; index: number; isOwn: boolean }) {
+  const name = capitalize(chart.plan.rows[index]?.name ?? '')
+  if (chart.choice.compare === NOTHING) return <p className="survey-label">{name}</p>
+  return (
+    <PopoverButton
+      title="Change this row"
+      className="survey-label"
+      text={
+        <>
+          {name} {isOwn && <small>your setting</small>}
+        </>
+      }
+    >
+      {(close) => <RowForm {...{ chart, index, close }} />}
+    </PopoverButton>
+  )
+}
+
+export function AddRow({ chart }: { chart: Chart }) {
+  const { compare, rows } = chart.choice
+  if (compare === NOTHING) return null
+  return (
+    <PopoverButton title="Add a row" text="Add a row">
+      {(close) =>
+        rows.length < MAX_ROWS ? (
+          <RowForm {...{ chart, close }} index={rows.length} />
+        ) : (
+          <p>A chart has at most {MAX_ROWS} rows. Choose a row’s name to change or remove it.</p>
+        )
+      }
+    </PopoverButton>
+  )
+}
+
+function RowForm({ chart: { lab, choice }, index, close }: { chart: Chart; index: number; close(): void }) {
+  const [row, setRow] = useState(choice.rows[index] ?? choice.rows.at(-1) ?? {})
+  const [problem, setProblem] = useState<string | null>(null)
+  const others = choice.rows.toSpliced(index, 1)
+  const labelOf = (key: string) => variableSettings(lab).find((one) => one.key === key)?.label ?? key
+  const apply = (rows: typeof others) => {
+    const runs = isLarge(choice.run, rows) && !isLarge(choice.run, choice.rows) ? undefined : choice.runs
+    willOpen(
+      choose({ ...choice, rows, runs }).then((refusal) =>
+        refusal === null ? close() : setProblem(refusal.replace(/^\w+/, labelOf)),
+      ),
+    )
+  }
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    if (others.some((other) => same(other, row))) setProblem('The chart has this row. Enter another value')
+    else apply(inOrder([...others, row]))
+  }
+  return (
+    <form onSubmit={submit}>
+      {Object.entries(row).map(([key, value]) => {
+        const kind = kindOf(lab, key)
+        const options = kind?.type === 'choice' ? kind.among : kind?.type === 'switch' ? ['off', 'on'] : null
+        const onChange = ({ target }: { target: { value: string } }) => setRow({ ...row, [key]: target.value.trim() })
+        return (
+          <label key={key}>
+            {labelOf(key)}
+            {options ? (
+              <select className="select" {...{ value, onChange }}>
+                {options.map((option) => (
+                  <option key={option}>{option}</option>
+                ))}
+              </select>
+            ) : (
+              <input
+                className="input"
+                maxLength={40}
+                {...{ value, onChange }}
+                onFocus={({ target }) => target.select()}
+              />
+            )}
+          </label>
+        )
+      })}
+      {problem !== null && <p role="alert">{problem}.</p>}
+      <footer>
+        <button type="submit" className="button primary">
+          Run it
+        </button>
+        {index < choice.rows.length && others.length > 0 && (
+          <button type="button" className="button" onClick={() => apply(others)}>
+            Remove the row
+          </button>
+        )}
+      </footer>
+    </form>
+  )
+}

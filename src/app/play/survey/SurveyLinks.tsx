@@ -1,0 +1,48 @@
+import { useCallback } from 'react'
+import type { Survey } from '../../../contract/survey/survey.ts'
+import { useLate } from '../../../ui/later.ts'
+import { engineLoaders } from '../../core/open/engines.ts'
+import { openSurvey } from '../../core/pages/open-survey.ts'
+import type { PageState } from '../../core/state.ts'
+import { lastActionOf, ownResult } from './own-result.ts'
+import './survey-links.css'
+
+function useSurveysOf(lab = ''): readonly Survey[] {
+  const load = useCallback(async () => ({ lab, surveys: await (await engineLoaders[lab]?.())?.surveys?.() }), [lab])
+  const loaded = useLate(load, true)
+  return (loaded?.lab === lab && loaded.surveys) || []
+}
+
+/** Follows the headline after an outcome that a survey measures. */
+export function WasThatLuck({ state }: { state: PageState }) {
+  const lab = state.run?.lab
+  const survey = useSurveysOf(lab).find((one) => lastActionOf(state) && ownResult(one, state) !== null)
+  if (survey === undefined) return null
+  return (
+    <button
+      type="button"
+      className="link-button survey-luck"
+      title={`Many runs: ${survey.title}`}
+      onClick={() => openSurvey(`${lab}/${survey.id}`)}
+    >
+      Was that luck?
+    </button>
+  )
+}
+
+/** For a recap. `lesson` is `raft/elections`. */
+export function LessonSurvey({ lesson }: { lesson: string }) {
+  const [lab, name = ''] = lesson.split('/')
+  const survey = useSurveysOf(lab).find(({ lessons }) => lessons.includes(name))
+  if (survey === undefined) return null
+  return (
+    <button
+      type="button"
+      className="link-button"
+      title={survey.title}
+      onClick={() => openSurvey(`${lab}/${survey.id}`)}
+    >
+      Many runs
+    </button>
+  )
+}

@@ -1,0 +1,168 @@
+import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
+import { rankOf } from '../../../contract/survey/summary.ts'
+import { amountText, resultText, surveyHeadline, surveyTable } from '../../../contract/survey/words.ts'
+import { surveyCsv } from '../../../files/survey/survey-csv.ts'
+import { Icon } from '../../../ui/icons.tsx'
+import { useStore } from '../../core/store.ts'
+import type { SurveyProgress } from '../../core/worker/survey-pool.ts'
+import { forPointer } from '../../frame/caption/CaptionView.tsx'
+import { fileName, save } from '../../frame/controls/save.ts'
+import { useAddress } from '../../frame/tools/use-address.ts'
+import { queryOf } from './address.ts'
+import { DotChart } from './chart/DotChart.tsx'
+import { RUN_COUNTS } from './choice.ts'
+import { Heading } from './Heading.tsx'
+import { backToRun, change } from './open.ts'
+import { PopoverButton } from './PopoverButton.tsx'
+import { AddRow } from './RowEditor.tsx'
+import { type Chart, isWhole, startRuns, stopRuns } from './session.ts'
+import { type Own, useOwn } from './use-own.ts'
+import '../../../ui/stage/figures/scenery.css'
+import './survey.css'
+
+type Shown = SurveyProgress & { chart: Chart }
+
+/** *Many runs*, in the place of stage, caption and dock. `share` is the content of its *Share*. */
+export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
+  const { chart, dots, isBusy } = shown
+  const { plan } = chart
+  const own = useOwn(chart)
+  const root = useRef<HTMLElement>(null)
+  const embedded = useStore((s) => s.embedded)
+  useAddress(queryOf(chart.parameters), 'chart')
+  // The button that opened the chart is gone. An embed must not take the keys from its deck.
+  useEffect(() => {
+    if (!embedded) root.current?.focus()
+  }, [embedded])
+  return (
+    <main
+      ref={root}
+      className="survey"
+      tabIndex={-1}
+      lang="en"
+      aria-label="Many runs"
+      aria-busy={isBusy}
+      style={{ '--dot': `var(--${plan.question.color})` } as CSSProperties}
+    >
+      <div className="survey-scene">
+        <div className="survey-card">
+          <Heading chart={chart} />
+          <DotChart {...{ chart, dots, own }} />
+        </div>
+      </div>
+      <div className="survey-caption">
+        <div role="status">
+          <h2>{isBusy ? 'Playing the runs…' : surveyHeadline(plan, dots)}</h2>
+          <p>{remarkOf(shown, own)}</p>
+        </div>
+        <PopoverButton title="Why?" text="Why?" className="link-button">
+          {() => plan.question.why.map((text) => <p key={text}>{text}</p>)}
+        </PopoverButton>
+      </div>
+      <Tools {...shown}>
+        {!embedded && (
+          <PopoverButton title="Share this chart" text="Share">
+            {() => <div className="survey-share">{share}</div>}
+          </PopoverButton>
+        )}
+      </Tools>
+      {!isBusy && (
+        <div className="visually-hidden">
+          <Table {...shown} />
+        </div>
+      )}
+    </main>
+  )
+}
+
+function remarkOf({ chart, dots, isBusy, problem }: Shown, { row, value }: Own): string {
+  const { question, rows } = chart.plan
+  const hint = forPointer('Click a dot to watch its run.')
+  if (problem !== null) return `The runs stopped: ${problem}.`
+  if (isBusy) return hint
+  if (!isWhole(chart, dots)) return `You stopped after ${amountText(dots.flat().length)} runs.`
+  if (question.answers) return `A sample cannot show that something never happens. ${hint}`
+  const [planned, runs = []] = [rows[row], dots[row]]
+  if (value === null || planned === undefined) return hint
+  const [lower, higher] = [-1, 1].map((sign) => runs.filter((dot) => Math.sign(rankOf(dot) - value) === sign).length)
+  return `Your run: ${resultText(question, planned, value)}. Of ${amountText(runs.length)} like it, ${lower} came out lower and ${higher} higher. ${hint}`
+}
+
+function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
+  const { chart, dots, isBusy } = shown
+  const { choice, plan, lab } = chart
+  const isGuided = useStore((s) => s.mode.type === 'lesson')
+  const saveCsv = () =>
+    save(fileName([lab.id, plan.question.id], 'csv'), new Blob([surveyCsv(plan, dots)], { type: 'text/csv' }))
+  return (
+    <div className="survey-tools">
+      <button type="button" className="button" onClick={backToRun}>
+        <Icon name="chevronLeft" />
+        <span>{isGuided ? 'Back to the lesson' : 'Back to my run'}</span>
+      </button>
+      <div className="survey-progress">
+        {!isWhole(chart, dots) && (
+          <>
+            <progress aria-label="Finished runs" max={choice.runs * choice.rows.length} value={dots.flat().length} />
+            <button type="button" className="button quiet" onClick={() => (isBusy ? stopRuns() : startRuns())}>
+              {isBusy ? 'Stop' : 'Run again'}
+            </button>
+          </>
+        )}
+      </div>
+      <select
+        className="select"
+        aria-label="Runs in each row"
+        value={choice.runs}
+        onChange={({ target }) => change({ ...choice, runs: Number(target.value) })}
+      >
+        {RUN_COUNTS.map((count) => (
+          <option key={count} value={count}>
+            {amountText(count)} runs
+          </option>
+        ))}
+      </select>
+      <AddRow chart={chart} />
+      <PopoverButton title="The results as a table" text="Table, CSV">
+        {() => (
+          <>
+            <Table {...shown} />
+            <footer>
+              <button type="button" className="button" onClick={saveCsv}>
+                Save as CSV
+              </button>
+            </footer>
+          </>
+        )}
+      </PopoverButton>
+      {children}
+    </div>
+  )
+}
+
+function Table({ chart: { plan }, dots }: Shown) {
+  const [head = [], ...lines] = surveyTable(plan, dots)
+  return (
+    <table aria-label={plan.question.title}>
+      <thead>
+        <tr>
+          {head.map((text) => (
+            <th key={text} scope="col">
+              {text}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {lines.map(([name, ...cells]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {cells.map((text, i) => (
+              <td key={head[i + 1]}>{text}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,168 @@
+import { max } from 'd3'
+import { type CSSProperties, useMemo, useRef } from 'react'
+import type { PlannedRow } from '../../../../contract/survey/plan.ts'
+import { type RowSummary, summarize } from '../../../../contract/survey/summary.ts'
+import type { Dot, Question } from '../../../../contract/survey/survey.ts'
+import { amountText, figureText, resultText } from '../../../../contract/survey/words.ts'
+import { Menu, MenuItem } from '../../../../ui/controls/Menu.tsx'
+import { useMenuButton } from '../../../../ui/controls/MenuButton.tsx'
+import { Popover } from '../../../../ui/controls/Popover.tsx'
+import { useSize } from '../../../../ui/use-size.ts'
+import { useScale } from '../../../frame/controls/use-shown.ts'
+import { RowButton } from '../RowEditor.tsx'
+import type { Chart } from '../session.ts'
+import type { Own } from '../use-own.ts'
+import { watch } from '../watch.ts'
+import { type Axis, bandLayout, piledLayout } from './layout.ts'
+import { Legend, Quorums } from './marks.tsx'
+import { MedianMark, Plot } from './Plot.tsx'
+import './chart.css'
+
+/** A row for each setting, and a dot for each run. */
+export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (readonly Dot[])[]; own: Own }) {
+  const { question, rows } = chart.plan
+  const firstPlot = useRef<HTMLDivElement>(null)
+  const [room, scale, { runs }] = [useSize(firstPlot), useScale(), chart.choice]
+  const summaries = useMemo(() => dots.map(summarize), [dots])
+  const layout = useMemo(() => {
+    if (room === null || dots.length === 0) return null
+    const marks = [own.value, ...rows.map(({ job }) => question.fair?.(job.run.setup))].flatMap((mark) => mark ?? [])
+    return question.answers ? bandLayout(dots, room, runs) : piledLayout(dots, room, runs, marks, scale)
+  }, [dots, room, runs, scale, own.value, question, rows])
+  return (
+    <div
+      className="survey-chart"
+      data-band={question.answers && ''}
+      style={{ '--costs': question.costs.length } as CSSProperties}
+    >
+      <div className="survey-heads" aria-hidden="true">
+        <Legend question={question} dots={dots.flat()} />
+        <span>
+          {!question.answers && (
+            <>
+              <MedianMark /> median
+            </>
+          )}
+        </span>
+        {question.costs.map(({ id, label }) => (
+          <span key={id} className="survey-cost">
+            {label}, mean
+          </span>
+        ))}
+      </div>
+      {rows.map((row, i) => (
+        // oxlint-disable-next-line react/no-array-index-key -- a row keeps its place and the focus while its values change
+        <div key={i} className="survey-row" role="group" aria-label={row.name}>
+          <div className="survey-name">
+            <RowButton chart={chart} index={i} isOwn={own.row === i} />
+            {question.quorums && <Quorums {...question.quorums(row.job.run.setup)} />}
+          </div>
+          <Plot
+            ref={i === 0 ? firstPlot : undefined}
+            {...{ chart, row, layout }}
+            spots={layout?.rows[i] ?? []}
+            median={summaries[i]?.median}
+            own={own.row === i ? own.value : null}
+            namesFair={i === 0}
+          />
+          {summaries[i] ? (
+            <Figure {...{ chart, row }} summary={summaries[i]} dots={dots[i] ?? []} />
+          ) : (
+            <div className="survey-figure" />
+          )}
+          <Costs question={question} own={summaries[i]} all={summaries} />
+        </div>
+      ))}
+      {!question.answers && <AxisLabels question={question} axis={layout?.axis} />}
+    </div>
+  )
+}
+
+/** A row's main figure. Its menu has typical runs, for the keyboard and for touch. */
+function Figure({
+  chart,
+  row,
+  summary,
+  dots,
+}: {
+  chart: Chart
+  row: PlannedRow
+  summary: RowSummary
+  dots: readonly Dot[]
+}) {
+  const { open, close, button } = useMenuButton()
+  const { question } = chart.plan
+  const runs = question.answers
+    ? [1, 0, null].map((value) => ({
+        name: `first ${resultText(question, row, value)}`,
+        dot: dots.find((dot) => dot.value === value),
+      }))
+    : (['least', 'median', 'greatest'] as const).map((name) => ({ name, dot: summary[name] }))
+  const isAmiss = question.answers ? summary.yes > 0 : summary.median.value === null
+  return (
+    <div className="survey-figure" data-amiss={isAmiss || undefined}>
+      <button type="button" title="Watch a run of this row" {...button}>
+        {figureText(question, row, summary)}
+        {question.answers && summary.missing > 0 && (
+          <small>
+            {' '}
+            {summary.missing} {question.missing}
+          </small>
+        )}
+      </button>
+      {open && (
+        <Popover>
+          <Menu label="Watch a run" onClose={close}>
+            {runs.map(
+              ({ name, dot }) =>
+                dot && (
+                  <MenuItem
+                    key={name}
+                    hint={resultText(question, row, dot.value)}
+                    onChoose={() => watch(chart, row, dot)}
+                  >
+                    Watch the {name} run
+                  </MenuItem>
+                ),
+            )}
+          </Menu>
+        </Popover>
+      )}
+    </div>
+  )
+}
+
+function Costs({
+  question,
+  own,
+  all,
+}: {
+  question: Question
+  own: RowSummary | null | undefined
+  all: readonly (RowSummary | null)[]
+}) {
+  const most = max(all.flatMap((summary) => summary?.costs.map(Number) ?? [])) || 1
+  return question.costs.map(({ id, label, unit }, i) => (
+    <p key={id} className="survey-cost">
+      <span className="visually-hidden">{label}: </span>
+      {amountText(own?.costs[i] ?? null, unit)}
+      <i style={{ width: `${(100 * (own?.costs[i] ?? 0)) / most}%` }} />
+    </p>
+  ))
+}
+
+function AxisLabels({ question, axis }: { question: Question; axis: Axis | undefined }) {
+  return (
+    <div className="survey-axis" aria-hidden="true">
+      {axis?.ticks.map((tick) => (
+        <span key={tick} style={{ left: axis.x(tick) }}>
+          {tick.toLocaleString('en')}
+        </span>
+      ))}
+      {axis?.breakAt != null && (
+        <span style={{ left: axis.x(null) }}>{question.limit || question.fair ? 'more' : 'other'}</span>
+      )}
+      <p>{question.axis}</p>
+    </div>
+  )
+}

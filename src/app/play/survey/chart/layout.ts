@@ -1,0 +1,120 @@
+import { groups, max, min, quantile, range, scaleLinear, tickStep } from 'd3'
+import type { Dot } from '../../../../contract/survey/survey.ts'
+import type { Size } from '../../../../ui/use-size.ts'
+
+export interface Spot {
+  dot: Dot
+  x: number
+  y: number
+}
+
+/** The places of all dots. Every row has a plot of the same size. */
+export interface Layout {
+  rows: readonly (readonly Spot[])[]
+  /** The distance between the centres of two dots. */
+  pitch: number
+  axis?: Axis
+}
+
+export interface Axis {
+  /** A value beyond the axis, or none, is placed behind the break. */
+  x(value: number | null): number
+  ticks: readonly number[]
+  breakAt: number | null
+  /** The middle and the width of the pile that a value belongs to. */
+  pileOf(value: number | null): { middle: number; width: number }
+}
+
+type Rows = readonly (readonly Dot[])[]
+
+const PITCHES = [...range(26, 8, -1), ...range(8, 0.4, -0.25)]
+const PAD = 12
+const PILE_WIDTH = 30
+/** A few far values would squeeze all others, so the axis may end after this share of each row. */
+const BULK = 0.97
+
+function axisOf(rows: Rows, width: number, marks: readonly number[], scale: number): Axis {
+  const known = rows.map((dots) => dots.flatMap(({ value }) => value ?? []))
+  const values = [...known.flat(), ...marks]
+  const [least = 0, most = 1] = [min(values), max(values)]
+  const bulk = max([...known.map((row) => quantile(row, BULK) ?? 0), ...marks]) ?? most
+  const top = most > 1.25 * bulk && bulk > least ? bulk : most
+  const isCounted = values.every(Number.isInteger) && top - least <= 30
+  const bottom = isCounted || least > top / 4 ? least : 0
+  const step = isCounted ? 1 : tickStep(bottom, top > bottom ? top : bottom + 1, Math.max(14, width / PILE_WIDTH))
+  const low = isCounted ? bottom - 0.5 : Math.floor(bottom / step) * step
+  const binOf = (value: number) => Math.floor((value - low) / step)
+  const high = low + (binOf(top) + 1) * step
+  const isBeyond = (value: number | null) => value === null || binOf(value) > binOf(top)
+  const beyond = max(rows, (dots) => dots.filter(({ value }) => isBeyond(value)).length / dots.length) ?? 0
+  const tail = beyond === 0 ? 0 : Math.max(64 * scale, beyond > 0.2 ? width * 0.2 : 0)
+  const along = scaleLinear([low, high], [PAD, width - tail - PAD])
+  const pile = { middle: width - tail / 2, width: tail - PAD }
+  return {
+    x: (value) => (isBeyond(value) ? pile.middle : along(value ?? 0)),
+    ticks: along
+      .ticks((width - tail) / ((isCounted ? 44 : 100) * scale))
+      .filter((tick) => tick < high && (!isCounted || Number.isInteger(tick))),
+    breakAt: tail === 0 ? null : width - tail,
+    pileOf: (value) =>
+      isBeyond(value)
+        ? pile
+        : {
+            middle: along(low + (binOf(value ?? 0) + 0.5) * step),
+            width: (along(step) - along(0)) * (isCounted ? 0.9 : 1),
+          },
+  }
+}
+
+/** Piles dots up along one axis, as large as the fullest pile allows once each row has `runs`. `marks` must fit on the axis. */
+export function piledLayout(
+  rows: Rows,
+  { width, height }: Size,
+  runs: number,
+  marks: readonly number[],
+  scale = 1,
+): Layout {
+  const axis = axisOf(rows, width, marks, scale)
+  const piles = rows.map((all) =>
+    groups(all, ({ value }) => axis.pileOf(value).middle).map(([, dots]) => ({
+      ...axis.pileOf(dots[0]?.value ?? null),
+      dots,
+      expected: (dots.length * runs) / all.length,
+    })),
+  )
+  const fits = (size: number) =>
+    piles.flat().every((pile) => Math.ceil(pile.expected / Math.floor(pile.width / size)) * size <= height - 4)
+  const pitch = PITCHES.find(fits) ?? 0.5
+  const spotsOf = ({ middle, width: room, dots }: (typeof piles)[number][number]) => {
+    const columns = Math.max(1, Math.floor(room / pitch))
+    const used = Math.min(columns, dots.length)
+    // Each layer fills from its middle outwards.
+    const offsets = range(used)
+      .map((column) => column - (used - 1) / 2)
+      .toSorted((a, b) => Math.abs(a) - Math.abs(b))
+    return dots.map((dot, i) => ({
+      dot,
+      x: middle + ((offsets[i % used] ?? 0) * room) / columns,
+      y: height - 1 - (Math.floor(i / used) + 0.5) * pitch,
+    }))
+  }
+  return { rows: piles.map((row) => row.flatMap(spotsOf)), pitch, axis }
+}
+
+/** For a question of yes or no: a band of all runs, with the yeses first and then those without an answer. */
+export function bandLayout(rows: Rows, { width, height }: Size, runs: number): Layout {
+  const pitchOf = (lines: number) => Math.min(32, width / (runs / lines), (height - 8) / lines)
+  const [lines = 1] = range(1, 21)
+    .filter((count) => runs % count === 0)
+    .toSorted((a, b) => pitchOf(b) - pitchOf(a))
+  const pitch = pitchOf(lines)
+  const spotsOf = (dots: readonly Dot[]) =>
+    dots
+      .toSorted((a, b) => (b.value ?? 0.5) - (a.value ?? 0.5))
+      .map((dot, i) => ({
+        dot,
+        x: (Math.floor(i / lines) + 0.5) * pitch,
+        y: height / 2 + ((i % lines) - (lines - 1) / 2) * pitch,
+      }))
+  return { rows: rows.map(spotsOf), pitch }
+}

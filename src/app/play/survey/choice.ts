@@ -1,0 +1,92 @@
+import { type Micros, parseDuration } from '../../../base/units.ts'
+import { same } from '../../../check/plain.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { serverCount } from '../../../contract/definition/setup.ts'
+import { whyUnused } from '../../../contract/definition/unused-settings.ts'
+import { rowsOf } from '../../../contract/survey/comparisons.ts'
+import { MAX_ROWS, type SurveyJob } from '../../../contract/survey/plan.ts'
+import { kindOf, settingText, variableSettings, withSettings } from '../../../contract/survey/settings.ts'
+import type { Question, SurveySettings } from '../../../contract/survey/survey.ts'
+import type { LabTypes, Setup } from '../../../kernel/types.ts'
+
+/** All that the user has chosen. It determines the chart, and the address holds it. */
+export interface Choice extends SurveyJob {
+  /** One of the question's comparisons, a setting, or `NOTHING`. */
+  compare: string
+  rows: readonly SurveySettings[]
+  runs: number
+}
+
+/** A choice whose missing parts take their defaults. */
+export type Wish = SurveyJob & { [Part in 'compare' | 'rows' | 'runs']?: Choice[Part] | undefined }
+
+export const NOTHING = 'nothing'
+export const MY_RUN = 'my-run'
+export const RUN_COUNTS = [20, 100, 1000]
+export const LENGTHS: readonly Micros[] = [5e6, 10e6, 30e6, 60e6]
+
+/** A cluster with more servers begins with the fewest runs. */
+const LARGE = 100
+
+export const isLarge = ({ setup }: Choice['run'], rows: Choice['rows']): boolean =>
+  rows.some(({ servers }) => Number(servers ?? serverCount(setup.processes)) > LARGE)
+
+/** The settings that can be compared beside the question's own comparisons. */
+export const otherSettings = (lab: AnyLab, question: Question, { config }: Setup<LabTypes>) =>
+  variableSettings(lab).filter(
+    ({ key }) =>
+      whyUnused(lab, key, [config]) === null &&
+      ![question.seedSetting, lab.variantSetting, ...Object.keys(question.fixed ?? {})].includes(key) &&
+      !question.comparisons.some(({ rows }) => same(Object.keys(rows[0] ?? {}), [key])),
+  )
+
+/** The values that a setup has for a row's settings. */
+export const rowIn = (lab: AnyLab, setup: Setup<LabTypes>, row: SurveySettings = {}): SurveySettings =>
+  Object.fromEntries(Object.keys(row).map((key) => [key, settingText(lab, setup, key)]))
+
+export function completed(lab: AnyLab, question: Question, wish: Wish): Choice {
+  const { run, measure } = wish
+  const keys = wish.rows && Object.keys(wish.rows[0] ?? {})
+  const fitting = question.comparisons.find(({ rows }) => !keys || same(Object.keys(rows[0] ?? {}), keys))
+  const compare = wish.compare ?? fitting?.id ?? keys?.[0] ?? NOTHING
+  const rows = wish.rows ?? firstRows(lab, question, run.setup, compare)
+  return { run, measure, compare, rows, runs: wish.runs ?? (isLarge(run, rows) ? 20 : 100) }
+}
+
+/** The suggested rows, and one with the user's own setting. */
+function firstRows(lab: AnyLab, question: Question, own: Setup<LabTypes>, compare: string): SurveySettings[] {
+  if (compare === NOTHING) return [{}]
+  const needed = withSettings(lab, own, { ...question.fixed, ...question.needs?.(own) })
+  const setup = needed.ok ? needed.value : own
+  const suggested =
+    question.comparisons.find(({ id }) => id === compare)?.rows ?? rowsOf(compare, valuesAround(lab, setup, compare))
+  const valid = [rowIn(lab, setup, suggested[0]), ...suggested].flatMap((row) => {
+    const read = withSettings(lab, setup, row)
+    return read.ok ? [rowIn(lab, read.value, row)] : []
+  })
+  return inOrder(valid).slice(0, MAX_ROWS)
+}
+
+function valuesAround(lab: AnyLab, setup: Setup<LabTypes>, key: string): readonly (string | number)[] {
+  if (key === 'loss') return ['0%', '10%', '25%']
+  if (key === 'latency') return ['5ms..10ms', '20ms..40ms', '80ms..160ms']
+  const [kind, own] = [kindOf(lab, key), amountOf(settingText(lab, setup, key))]
+  if (kind?.type === 'choice') return kind.among
+  if (kind?.type === 'switch') return ['off', 'on']
+  if (kind?.type === 'duration') return own === 0 ? ['100ms', '1s'] : [`${own / 2}us`, `${own * 2}us`]
+  return [Math.ceil(own / 2), Math.min(Math.max(1, own * 2), kind?.max ?? lab.defaults.maxServers)]
+}
+
+/** NaN for a word. */
+const amountOf = (text = ''): number => parseDuration(text.split('..')[0] ?? '') ?? Number.parseFloat(text)
+
+/** Sorts rows by their values, and drops repeated ones. */
+export const inOrder = (rows: readonly SurveySettings[]): SurveySettings[] =>
+  rows
+    .filter((row, i) => rows.findIndex((other) => same(other, row)) === i)
+    .toSorted(
+      (a, b) =>
+        Object.keys(a)
+          .map((key) => amountOf(a[key]) - amountOf(b[key]))
+          .find(Boolean) ?? 0,
+    )

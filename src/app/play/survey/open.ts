@@ -1,0 +1,93 @@
+import { must } from '../../../base/assert.ts'
+import { SECOND } from '../../../base/units.ts'
+import { setupNow } from '../../../contract/controls/new-run.ts'
+import { type SurveyJob, withoutScripted } from '../../../contract/survey/plan.ts'
+import { actions } from '../../core/actions.ts'
+import { firstAddress } from '../../core/address/address.ts'
+import { queryNow, queryOfPage } from '../../core/address/entries.ts'
+import { labIds } from '../../core/open/catalogue.ts'
+import { openExperiment } from '../../core/open/open-experiment.ts'
+import { willOpen } from '../../core/open/pending.ts'
+import { useStore } from '../../core/store.ts'
+import { halt } from '../../core/time/playback.ts'
+import { runOwner } from '../../core/worker/filters.ts'
+import { queryOf, readWish } from './address.ts'
+import { LENGTHS, MY_RUN, type Wish } from './choice.ts'
+import { ownResult } from './own-result.ts'
+import { choose, stopRuns, useSurvey } from './session.ts'
+import { backToChart, isWatching } from './watch.ts'
+
+const get = useStore.getState
+
+let wasPlaying = false
+
+/** Leaving stops the work. Opening another run leaves, and the run behind the chart stays paused. */
+useStore.subscribe((state, before) => {
+  if (before.dialog !== 'survey') return
+  if (state.dialog !== 'survey') stopRuns()
+  else if (state.place !== before.place || state.mode.type !== before.mode.type) actions.openDialog(null)
+  else if (state.playing) halt()
+})
+
+export function backToRun(): void {
+  actions.openDialog(null)
+  if (wasPlaying) actions.play()
+}
+
+/** A survey with the settings on the stage, or the run on the stage with its commands. */
+export function jobOnPage(id: string): SurveyJob {
+  const { lab, frame, script, operations, scenario } = get()
+  const [run, { engine }] = [must(get().run, 'a run'), must(lab, 'a lab')]
+  if (id !== MY_RUN) {
+    const setup = frame === null ? run.setup : setupNow(engine, run.setup, frame.world)
+    return { run: { ...run, setup, commands: [] }, measure: { survey: id } }
+  }
+  const needed = Math.max(scenario?.until ?? 0, (run.commands.at(-1)?.at ?? 0) + 2 * SECOND)
+  const until = LENGTHS.find((length) => length >= needed) ?? Math.ceil(needed / SECOND) * SECOND
+  const span = engine.metrics?.find(({ kind }) => kind === 'span')?.name
+  const metric = operations.length > 0 ? 'latency-p50' : (span ?? 'messages')
+  return { run: withoutScripted(run), measure: { metric, script, until } }
+}
+
+const refuse = (problem: string | null): void =>
+  problem === null
+    ? undefined
+    : actions.say({ text: `These runs cannot start. ${problem.replace(/[^?]$/, '$&.')}`, tone: 'bad' })
+
+/** Changes the open chart. */
+export const change = (wish: Wish): void => willOpen(choose(wish).then(refuse))
+
+async function show(name: string, query = new URLSearchParams()): Promise<string | null> {
+  const [, lab = '', id = ''] = /^([^/]*)\/(.*)$/.exec(name) ?? []
+  if (!labIds.includes(lab))
+    return `survey: expected a lab and its survey, as in gossip/rounds, found “${name.slice(0, 60)}”`
+  if (get().run?.lab !== lab) await openExperiment(lab, undefined, undefined)
+  if (runOwner() !== undefined) return 'This run comes from programs outside the page, so it cannot be repeated'
+  const wish = await readWish(query, jobOnPage(id))
+  const problem = wish.ok ? await choose(wish.value) : wish.error
+  if (problem !== null) return problem
+  wasPlaying = get().playing
+  halt()
+  actions.openDialog('survey')
+  return null
+}
+
+/** Without a name, it opens the survey that fits the user's last action, or else the topic. */
+export async function openFromPage(name?: string): Promise<void> {
+  if (isWatching()) return await backToChart()
+  const { lab, run, place } = get()
+  if (lab === null || run === null) return
+  const topic = place.topic ?? lab.engine.topics?.find((one) => one.includes(run.setup))?.id
+  const surveys = (await lab.engine.surveys?.()) ?? []
+  const measured = surveys.find((one) => !one.seedSetting && ownResult(one, get()) !== null)
+  const fitting = measured ?? surveys.find((one) => one.topic === topic)
+  refuse(await show(name ?? `${run.lab}/${fitting?.id ?? MY_RUN}`))
+}
+
+export async function openFromAddress(name: string): Promise<void> {
+  const { chart } = useSurvey.getState()
+  if (chart !== null && queryOf(chart.parameters) === queryOfPage()) return await backToChart()
+  const problem = await show(name, queryNow())
+  if (problem !== null) firstAddress.complaints.push(problem)
+  refuse(problem)
+}

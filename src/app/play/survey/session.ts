@@ -1,0 +1,57 @@
+import { create } from 'zustand'
+import { must } from '../../../base/assert.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { labAt } from '../../../contract/definition/rules.ts'
+import { planSurvey, questionOf, type SurveyPlan } from '../../../contract/survey/plan.ts'
+import { variableSettings } from '../../../contract/survey/settings.ts'
+import type { Survey } from '../../../contract/survey/survey.ts'
+import { engineLoaders } from '../../core/open/engines.ts'
+import { NOT_STARTED, runSurvey, type SurveyProgress } from '../../core/worker/survey-pool.ts'
+import { parametersOf } from './address.ts'
+import { type Choice, completed, NOTHING, type Wish } from './choice.ts'
+
+export interface Chart {
+  /** With the rules of the chart's runs. */
+  lab: AnyLab
+  surveys: readonly Survey[]
+  choice: Choice
+  plan: SurveyPlan
+  parameters: Record<string, string>
+}
+
+/** The last chart and its runs. It is kept while the user watches one of them. */
+export const useSurvey = create<SurveyProgress & { chart: Chart | null }>()(() => ({ ...NOT_STARTED, chart: null }))
+
+let stop = (): void => undefined
+
+export const stopRuns = (): void => stop()
+
+export function startRuns(chart = useSurvey.getState().chart): void {
+  stop()
+  if (chart === null) return
+  useSurvey.setState({ ...NOT_STARTED, chart })
+  const jobs = chart.plan.rows.map(({ job }) => job)
+  stop = runSurvey(jobs, chart.plan.seeds, (progress) => useSurvey.setState(progress))
+}
+
+export const isWhole = ({ choice }: Chart, dots: SurveyProgress['dots']): boolean =>
+  dots.length > 0 && dots.every(({ length }) => length === choice.runs)
+
+/** Replaces the chart and starts its runs. Returns why that is refused, or null. */
+export async function choose(wish: Wish): Promise<string | null> {
+  const newest = await must(engineLoaders[wish.run.lab], 'the lab of a survey')()
+  const lab = labAt(newest, wish.run.labVersion)
+  const question = await questionOf(lab, wish.measure)
+  if (!question.ok) return question.error
+  const { comparisons } = question.value
+  const known = [...comparisons.map(({ id }) => id), NOTHING]
+  if (wish.compare !== undefined && ![...known, ...variableSettings(lab).map(({ key }) => key)].includes(wish.compare))
+    return `survey.compare: expected ${known.join(', ')} or a setting, found “${wish.compare.slice(0, 40)}”`
+  const choice = completed(lab, question.value, wish)
+  const settings = comparisons.find(({ id }) => id === choice.compare)?.needs?.(choice.run.setup) ?? {}
+  const plan = await planSurvey(lab, { ...choice, settings, seeds: { first: 1, last: choice.runs } })
+  if (!plan.ok) return plan.error
+  const [surveys = [], parameters] = await Promise.all([lab.surveys?.(), parametersOf(newest, choice)])
+  startRuns({ lab, surveys, choice, plan: plan.value, parameters })
+  return null
+}
