@@ -5,7 +5,7 @@ test('by keyboard alone: crash the leader, see the next, cut the network, write,
   const old = await lab.leader()
   await lab.server(old).focus()
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('menuitem').first()).toBeFocused()
+  await expect(page.getByRole('menuitem', { name: /^Crash/ })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(lab.server(old)).toHaveAttribute('data-status', 'down')
   const { view } = await lab.until('there is a leader')

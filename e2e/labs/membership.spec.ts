@@ -50,7 +50,7 @@ test('servers are taken in, made learners, removed and promoted by click and by 
 
   // By keyboard alone: the learner becomes a voter again.
   await lab.server(one).press('Enter')
-  await expect(page.getByRole('menuitem', { name: /^Crash/ })).toBeFocused()
+  await expect(page.getByRole('menuitem', { disabled: false }).first()).toBeFocused()
   await page.keyboard.press('End')
   await page.keyboard.press('Enter')
   while (!(await promote.evaluate((item) => item === document.activeElement))) await page.keyboard.press('ArrowDown')

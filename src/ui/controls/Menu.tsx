@@ -49,7 +49,11 @@ export function MenuList({ ref, label, className, onEscape, children }: MenuList
   // An opened menu takes the focus once its owner has shown it, and before it is painted.
   useLayoutEffect(() => {
     const menu = root.current as HTMLDivElement
-    const first = menu.querySelector<HTMLElement>('[role="menuitemradio"][aria-checked="true"]') ?? itemsOf(menu)[0]
+    const items = itemsOf(menu)
+    const first =
+      menu.querySelector<HTMLElement>('[role="menuitemradio"][aria-checked="true"]') ??
+      items.find((item) => !item.ariaDisabled) ??
+      items[0]
     queueMicrotask(() => first?.focus({ preventScroll: true }))
   }, [root])
   const onKeyDown = (event: KeyboardEvent<HTMLDivElement>) => {

@@ -94,7 +94,10 @@ function toAddress(street: Street, from: ProcessId, to: ProcessId, address: stri
 }
 
 /** A check flies below the registry, with room for its word. */
-const ceilingOf = ({ source }: Street): number => (source === null ? 22 : source.y + source.height + 14)
+function ceilingOf({ source, spots, server, narrow }: Street): number {
+  const registry = source === null && !narrow ? spots.get('r1') : undefined
+  return registry === undefined ? 22 : registry.y + server / 2 + 36
+}
 
 /** On a phone, and where the registry is close above the roofs, the word on a check would cover names. */
 const hasOpenSky = (street: Street): boolean =>
