@@ -3,6 +3,8 @@ import { labsOnDisk } from './cli/loaders.ts'
 import { optionsProblem } from './cli/options-problem.ts'
 import type { SearchOptions } from './cli/search/library.ts'
 import type { SearchReport } from './cli/search/run-search.ts'
+import type { SurveyOptions } from './cli/survey/library.ts'
+import type { SurveyReport } from './cli/survey/report.ts'
 import { type Host, runToEnd, type ScenarioResult } from './engine/script/run-scenario.ts'
 import { type Checkpoint, type Commands, type Observer, Simulation as KernelSimulation } from './kernel/simulation.ts'
 import type { Run } from './kernel/run.ts'
@@ -67,6 +69,14 @@ export async function runScenario(
  */
 export async function search(target: string | object, options: SearchOptions = {}): Promise<SearchReport> {
   return await (await import('./cli/search/library.ts')).searchTarget(target, options)
+}
+
+/**
+ * Measures many runs: of a named survey such as `gossip/rounds`, or of a scenario (the content of its file, parsed) with
+ * a `metric`. Rejects with a `RangeError` for bad input or too much work, before anything runs.
+ */
+export async function survey(target: string | object, options: SurveyOptions = {}): Promise<SurveyReport> {
+  return await (await import('./cli/survey/library.ts')).surveyTarget(target, options)
 }
 
 /** The lab version of the simulation that took each checkpoint. */
@@ -169,6 +179,6 @@ export type { Run } from './kernel/run.ts'
 export type { PlannedRun, PlannedSetup } from './contract/definition/planned-run.ts'
 export { eventSet } from './kernel/event.ts'
 export type { ScenarioResult } from './engine/script/run-scenario.ts'
-export type { SearchOptions, SearchReport }
+export type { SearchOptions, SearchReport, SurveyOptions, SurveyReport }
 export { defaultSetup, freshRun } from './contract/definition/setup.ts'
 export * from './labs.generated.ts'

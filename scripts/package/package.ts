@@ -17,6 +17,7 @@ const ENTRIES = {
   'hunt-worker': 'src/cli/hunt/worker.ts',
   'check-worker': 'src/cli/check/worker.ts',
   'grade-worker': 'src/cli/grade/worker.ts',
+  'survey-worker': 'src/cli/survey/worker.ts',
   'figures-worker': 'src/cli/figures/worker.ts',
   bench: 'bench/packed.ts',
 }

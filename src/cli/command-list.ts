@@ -71,6 +71,28 @@ export const COMMANDS: readonly CommandEntry[] = [
     load: async () => (await import('./check/command.ts')).checkCommand,
   },
   {
+    name: 'survey',
+    takes: 'NAME|SCENARIO',
+    summary: 'measure many runs, and compare the values of a setting',
+    details: `A named survey starts from the sandbox of its lab (docs/SURVEY.md). ${SCENARIOS}`,
+    options: {
+      '--vary <SETTING=A,B>': 'a row for each value; if repeated, for each combination',
+      '--compare <NAME>': 'instead of --vary: one of the survey’s own comparisons; its first by default',
+      '--set <SETTING=A>': 'change a setting in all rows; may be repeated',
+      '--seeds <A..B>': 'the seeds of each row; 1..100 by default',
+      '--metric <NAME>': 'for a scenario: what to measure',
+      '--csv <FILE>': 'write a line for each run',
+      ...JOBS,
+      ...JSON_OUTPUT,
+    },
+    examples: [
+      'gossip/rounds --vary gossipNodes=1,2,4 --seeds 1..100',
+      'raft/failover --compare loss --csv failover.csv',
+      'raft/leader-crash --metric messages --vary servers=5,7',
+    ],
+    load: async () => (await import('./survey/command.ts')).surveyCommand,
+  },
+  {
     name: 'hunt',
     takes: 'LAB|PROGRAM',
     summary: 'run under random faults, and shrink what breaks to a scenario',

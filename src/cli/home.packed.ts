@@ -17,6 +17,7 @@ export const home: Home = {
     hunt: program('hunt-worker.js'),
     check: program('check-worker.js'),
     grade: program('grade-worker.js'),
+    survey: program('survey-worker.js'),
     figures: program('figures-worker.js'),
     bench: program('bench.js'),
   },

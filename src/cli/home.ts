@@ -15,8 +15,8 @@ export interface Home {
   manifest: string
   /** The built page. */
   page: string
-  /** Entry points of the child processes for hunts, checks, marking, figures and benchmarks. */
-  programs: { hunt: URL; check: URL; grade: URL; figures: URL; bench: URL }
+  /** Entry points of the child processes for hunts, checks, marking, surveys, figures and benchmarks. */
+  programs: { hunt: URL; check: URL; grade: URL; survey: URL; figures: URL; bench: URL }
 }
 
 const root = join(import.meta.dirname, '../..')
@@ -34,6 +34,7 @@ export const home: Home = {
     hunt: program('src/cli/hunt/worker.ts'),
     check: program('src/cli/check/worker.ts'),
     grade: program('src/cli/grade/worker.ts'),
+    survey: program('src/cli/survey/worker.ts'),
     figures: program('src/cli/figures/worker.ts'),
     bench: program('bench/run.mjs'),
   },

@@ -8,6 +8,7 @@ import { complain, paint } from './print.ts'
 type Start = (entry: CommandEntry, args: readonly string[], options: OptionValues) => Promise<void>
 
 const WIDTH = 110
+const REPEATABLE = new Set(['node', 'vary', 'set'])
 export const EXIT_CODES =
   'Exit codes: 0 passed, 1 failed, 2 bad input, 3 no verdict (search, maelstrom), 130 interrupted. Messages go to standard error.'
 
@@ -60,7 +61,7 @@ function optionOf(command: string, flags: string, help: string): Option {
   return option.argParser((value: string, earlier: string | undefined) => {
     if (value.startsWith('--')) throw new BadInput(`${option.long}: expected a value, found the option “${value}”`)
     if (earlier === undefined) return value
-    if (option.long === '--node') return `${earlier},${value}`
+    if (REPEATABLE.has(option.name())) return `${earlier},${value}`
     if (option.long === '--config')
       throw new BadInput('--config: expected one file, found several; put the settings into one')
     const twice = `${option.long}: expected one value, found “${earlier}” and “${value}”`

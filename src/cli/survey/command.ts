@@ -1,0 +1,86 @@
+import { existsSync } from 'node:fs'
+import { extname } from 'node:path'
+import type { SurveyPlan } from '../../contract/survey/plan.ts'
+import { surveyTable } from '../../contract/survey/words.ts'
+import { surveyCsv } from '../../files/survey/survey-csv.ts'
+import { BadInput } from '../bad-input.ts'
+import { expectOutput, fileOf, readJobs, readSeeds, readText, scenarioIn, STDIN, writeOutput } from '../files.ts'
+import { INTERRUPTED, interruptible } from '../io.ts'
+import { complain, print, printJson, printTable } from '../print.ts'
+import { StatusLine } from '../progress.ts'
+import { playAll } from './batches.ts'
+import { reportOf } from './report.ts'
+import { findSurvey, planNamed, planScenario, surveyNames } from './request.ts'
+
+type Options = Partial<Record<'vary' | 'compare' | 'set' | 'seeds' | 'metric' | 'csv' | 'jobs', string>> & {
+  json?: boolean
+}
+
+/** `survey NAME|SCENARIO`. The results do not depend on `--jobs`. */
+export async function surveyCommand([target, ...more]: readonly string[], options: Options): Promise<number> {
+  if (target === undefined)
+    throw new BadInput(`survey: expected a scenario or one of ${(await surveyNames()).join(', ')}`)
+  if (more.length > 0) throw new BadInput(`survey: expected one survey or scenario, found also “${more.join(' ')}”`)
+  const jobs = readJobs(options.jobs)
+  const plan = await planOf(target, options)
+  await expectOutput(options.csv, '--csv')
+  return await interruptible(async (signal) => {
+    const status = new StatusLine()
+    const dots = await playAll(plan, { jobs, signal, onProgress: (done, all) => status.show(`${done} of ${all} runs`) })
+    status.clear()
+    if (signal.aborted) {
+      complain(`stopped after ${dots.flat().length} runs`)
+      return INTERRUPTED
+    }
+    const report = reportOf(plan, dots)
+    if (options.json === true) printJson(report)
+    else {
+      const [head = [], ...rows] = surveyTable(plan, dots)
+      print(report.title, report.about, '')
+      printTable(head, rows)
+      print('', report.headline)
+    }
+    if (options.csv !== undefined) await writeOutput(options.csv, '--csv', surveyCsv(plan, dots))
+    return 0
+  })
+}
+
+async function planOf(target: string, { vary, set, seeds, compare, metric }: Options): Promise<SurveyPlan> {
+  const choices = {
+    vary: vary === undefined ? undefined : Object.fromEntries(readLists(vary, '--vary')),
+    set: set === undefined ? undefined : Object.fromEntries(readLists(set, '--set').map(onlyValue)),
+    seeds: seeds === undefined ? undefined : readSeeds(seeds),
+    compare,
+    metric,
+  }
+  const file = fileOf(target)
+  const isFile = file === STDIN || extname(file) !== '' || existsSync(file)
+  // A survey and a built-in scenario may share a name. Only the scenario takes a metric.
+  const isScenario = isFile && (metric !== undefined || (await findSurvey(target)) === undefined)
+  const plan = isScenario
+    ? await planScenario(await scenarioIn(await readText(file), file), choices)
+    : await planNamed(target, choices)
+  if (!plan.ok) throw new BadInput(plan.error.replace(/^(?=(vary|set|seeds|compare|metric):)/, '--'))
+  return plan.value
+}
+
+/** Reads `w=1,2,r=1,2`, which is also what a repeated option gives. */
+function readLists(text: string, option: string): [key: string, values: string[]][] {
+  const lists = new Map<string, string[]>()
+  for (const part of text.split(/,(?=[^,]*=)/)) {
+    const [key = '', list = '', ...rest] = part.split('=').map((word) => word.trim())
+    const values = list.split(',').map((word) => word.trim())
+    if (key === '' || values.includes('') || rest.length > 0)
+      throw new BadInput(
+        `${option}: expected a setting as in “servers=${option === '--set' ? '5' : '3,5'}”, found “${part}”`,
+      )
+    if (lists.has(key)) throw new BadInput(`${option}: found ${key} twice; give it once`)
+    lists.set(key, values)
+  }
+  return [...lists]
+}
+
+function onlyValue([key, [value = '', ...more]]: [string, string[]]): [string, string] {
+  if (more.length > 0) throw new BadInput(`--set: expected one value for ${key}; use --vary to compare several`)
+  return [key, value]
+}

@@ -1,0 +1,40 @@
+import type { Result } from '../../base/result.ts'
+import type { SurveyPlan } from '../../contract/survey/plan.ts'
+import { readScenario } from '../../files/scenario/scenario.ts'
+import { optionsProblem } from '../options-problem.ts'
+import { labsWithPrograms } from '../program/labs.ts'
+import { playAll } from './batches.ts'
+import { reportOf, type SurveyReport } from './report.ts'
+import { planNamed, planScenario, type SurveyChoices } from './request.ts'
+
+export interface SurveyOptions extends SurveyChoices {
+  signal?: AbortSignal
+}
+
+/** The library's `survey`. */
+export async function surveyTarget(target: unknown, options: SurveyOptions): Promise<SurveyReport> {
+  const problem =
+    optionsProblem('survey', options, ['vary', 'compare', 'set', 'seeds', 'metric', 'signal']) ?? shapeProblem(options)
+  if (problem !== null) throw new RangeError(problem)
+  const plan = await planOf(target, options)
+  if (!plan.ok) throw new RangeError(plan.error)
+  const dots = await playAll(plan.value, { jobs: 1, signal: options.signal })
+  options.signal?.throwIfAborted()
+  return reportOf(plan.value, dots)
+}
+
+const isRecord = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
+
+function shapeProblem({ vary = {}, set = {}, seeds, metric = '' }: SurveyOptions): string | null {
+  if (!isRecord(vary) || !Object.values(vary).every(Array.isArray))
+    return 'vary: expected a list for each setting, as in { servers: [3, 5] }'
+  if (!isRecord(set)) return 'set: expected a value for each setting, as in { servers: 3 }'
+  if (typeof metric !== 'string') return 'metric: expected its name, as in “messages”'
+  return optionsProblem('seeds', seeds, ['first', 'last'])
+}
+
+async function planOf(target: unknown, choices: SurveyChoices): Promise<Result<SurveyPlan>> {
+  if (typeof target === 'string') return await planNamed(target, choices)
+  const read = await readScenario(labsWithPrograms(), target)
+  return read.ok ? await planScenario(read.value, choices) : read
+}

@@ -1,0 +1,88 @@
+import { didYouMean } from '../../base/did-you-mean.ts'
+import { fail, ok, type Result } from '../../base/result.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { MAX_ROWS, planSurvey, type SeedRange, type SurveyPlan } from '../../contract/survey/plan.ts'
+import { runMetrics } from '../../contract/survey/run-metrics.ts'
+import type { SurveySettings } from '../../contract/survey/survey.ts'
+import type { Scenario } from '../../files/scenario/scenario.ts'
+import { sandboxRun } from '../../files/survey/sandbox.ts'
+import { labsOnDisk } from '../loaders.ts'
+
+type Value = string | number | boolean
+
+export interface SurveyChoices {
+  /** The values to compare, as in `{ gossipNodes: [1, 2, 4] }`. Several settings give a row for each combination. */
+  vary?: Readonly<Record<string, readonly Value[]>> | undefined
+  /** Instead of `vary`: one of a named survey's own comparisons. The default is its first. */
+  compare?: string | undefined
+  /** Settings for all rows, as in `{ loss: '10%' }`. */
+  set?: Readonly<Record<string, Value>> | undefined
+  /** The default is 1 to 100. */
+  seeds?: SeedRange | undefined
+  /** For a scenario: what to measure. */
+  metric?: string | undefined
+}
+
+const SEEDS = { first: 1, last: 100 }
+
+export async function surveyNames(): Promise<string[]> {
+  const names = Object.entries(labsOnDisk()).map(async ([lab, load]) =>
+    ((await (await load()).surveys?.()) ?? []).map(({ id }) => `${lab}/${id}`),
+  )
+  return (await Promise.all(names)).flat()
+}
+
+export async function findSurvey(name: string) {
+  const lab = await Object.entries(labsOnDisk()).find(([id]) => name.startsWith(`${id}/`))?.[1]()
+  const survey = (await lab?.surveys?.())?.find(({ id }) => name === `${lab?.id}/${id}`)
+  return lab && survey && { lab, survey }
+}
+
+/** Starts from the sandbox that the lab's tab opens. */
+export async function planNamed(name: string, choices: SurveyChoices): Promise<Result<SurveyPlan>> {
+  const { vary, compare, metric, seeds = SEEDS } = choices
+  const found = await findSurvey(name)
+  if (found === undefined) {
+    const names = await surveyNames()
+    return fail(`survey: expected a scenario or one of ${names.join(', ')}, found “${name}”${didYouMean(name, names)}`)
+  }
+  const { lab, survey } = found
+  if (metric !== undefined) return fail(`metric: ${name} has its own; leave it out, or give a scenario`)
+  if (vary && compare !== undefined) return fail('compare: it chooses the rows, as vary does; leave one of them out')
+  const comparison = survey.comparisons.find(({ id }) => id === (compare ?? id))
+  if (comparison === undefined)
+    return fail(`compare: expected one of ${survey.comparisons.map(({ id }) => id).join(', ')}, found “${compare}”`)
+  const changes = changesOf(choices, comparison.rows)
+  if (!changes.ok) return changes
+  const run = await sandboxRun(labsOnDisk(), lab)
+  const settings = { ...(!vary && comparison.needs?.(run.setup)), ...changes.value.settings }
+  return await planSurvey(lab, { run, measure: { survey: survey.id }, rows: changes.value.rows, settings, seeds })
+}
+
+export async function planScenario(
+  { lab, scenario: { run, runs = [], script, until } }: { lab: AnyLab; scenario: Scenario },
+  choices: SurveyChoices,
+): Promise<Result<SurveyPlan>> {
+  const { metric, compare, seeds = SEEDS } = choices
+  if (runs.length > 1) return fail(`beats: expected a scenario with one run, found ${runs.length}`)
+  if (compare !== undefined) return fail('compare: a scenario has no comparisons of its own; use vary')
+  const metrics = runMetrics(lab).map(({ name }) => name)
+  if (metric === undefined) return fail(`metric: a scenario needs one of ${metrics.join(', ')}`)
+  const changes = changesOf(choices, [{}])
+  if (!changes.ok) return changes
+  return await planSurvey(lab, { run, measure: { metric, script, until }, ...changes.value, seeds })
+}
+
+function changesOf(
+  { vary, set = {} }: SurveyChoices,
+  usualRows: readonly SurveySettings[],
+): Result<{ rows: readonly SurveySettings[]; settings: SurveySettings }> {
+  const count = Object.values(vary ?? {}).reduce((product, values) => product * values.length, 1)
+  if (count < 1 || count > MAX_ROWS) return fail(`vary: expected 1 to ${MAX_ROWS} rows, found ${count}`)
+  let rows = vary ? [{}] : usualRows
+  for (const [key, values] of Object.entries(vary ?? {}))
+    rows = rows.flatMap((row) => values.map((value) => ({ ...row, [key]: `${value}` })))
+  const varied = Object.keys(set).find((key) => rows.some((row) => Object.hasOwn(row, key)))
+  if (varied !== undefined) return fail(`set: the rows differ in ${varied}; vary another setting, or do not set it`)
+  return ok({ rows, settings: Object.fromEntries(Object.entries(set).map(([key, value]) => [key, `${value}`])) })
+}

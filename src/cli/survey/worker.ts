@@ -1,0 +1,4 @@
+import { answerTasks } from '../pool.ts'
+import { playBatch } from './batches.ts'
+
+answerTasks(playBatch)
