@@ -195,6 +195,9 @@ export abstract class Execution<T extends LabTypes> implements World<T> {
     const { index } = this.#machine(to)
     return { latency: links?.get(index)?.own?.latency ?? this.core.network.latency, sent: sends.count(index) }
   }
+  lossOf(from: ProcessId, to: ProcessId): number {
+    return this.#machine(from).links?.get(this.#machine(to).index)?.own?.loss ?? this.core.network.loss
+  }
   flights(): readonly FlightView<T['message']>[] {
     const flights = this.core.agenda.items().flatMap((due) => (isFlight(due) ? [due] : deferredFlight(due)))
     const held = new Map(this.core.tray.map(({ flight }, turn) => [flight, turn]))

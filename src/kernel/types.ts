@@ -271,6 +271,8 @@ export interface World<T extends LabTypes> {
   cuts(): readonly Link[]
   /** A link's latency, and the number of messages that were sent on it. */
   link(from: ProcessId, to: ProcessId): { latency: Distribution; sent: number }
+  /** The share of a link's datagrams that are lost. */
+  lossOf(from: ProcessId, to: ProcessId): number
   flights(): readonly FlightView<T['message']>[]
 }
 

@@ -103,12 +103,9 @@ function reachable(world: World<Paxos>): readonly ProcessId[] | null {
   const servers = world.ids('server')
   const up = servers.filter((id) => world.status(id) === 'up')
   const needed = Math.max(acceptQuorum(world, servers.length), prepareQuorum(world, servers.length))
-  const isCut = up.some((from) => up.some((to) => world.isCut(from, to)))
+  const isApart = up.some((from) => up.some((to) => world.isCut(from, to) || world.lossOf(from, to) >= 0.3))
   const isHeld = world.network.hold === true || world.flights().some(({ held }) => held)
-  return acceptorsAmong(servers, world.config).filter((id) => up.includes(id)).length < needed ||
-    isCut ||
-    isHeld ||
-    world.network.loss >= 0.3
+  return acceptorsAmong(servers, world.config).filter((id) => up.includes(id)).length < needed || isApart || isHeld
     ? null
     : up
 }
