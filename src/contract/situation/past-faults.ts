@@ -20,7 +20,7 @@ const ENDED: Record<Exclude<FaultKind, 'wipe'>, string> = {
   paused: 'a server was paused',
   stalled: 'a server was stalled',
   cut: 'the network was cut',
-  'partial-cut': 'a link was cut',
+  'partial-cut': 'the network was partly cut',
   loss: 'the network was losing messages',
   duplication: 'messages were duplicated',
   delay: 'messages were slow',

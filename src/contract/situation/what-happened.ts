@@ -59,7 +59,6 @@ const asSentence = (clause: string): string =>
   `${clause.replace(/^[a-z](?=[a-z]*[ ,])/, (letter) => letter.toUpperCase())}${/[.!?]”?$/.test(clause) ? '' : '.'}`
 
 const isOver = ({ kind, undo }: Fault): boolean => undo.length === 0 && kind !== 'wipe' && kind !== 'message'
-const isStop = ({ kind }: Fault): boolean => kind === 'down' || kind === 'paused' || kind === 'stalled'
 const clauseOf = (fault: Fault): string => (isOver(fault) ? `earlier, ${fault.clause}` : fault.clause)
 const joined = (clauses: readonly string[]): string =>
   asSentence([clauses.slice(0, -1).join(', '), clauses.at(-1)].filter(Boolean).join(', and '))
@@ -69,14 +68,10 @@ function faultWords(all: readonly Fault[]): string[] {
   const present = all.filter((one) => !isOver(one))
   if (all.length === 0) return [NO_FAULT]
   if (present.length === 0) return [joined(all.map(clauseOf)), 'The faults have just ended.']
-  const stops = present.filter(isStop).map(({ clause }) => clause)
-  const rest = present.length - stops.length
-  const count = `there ${rest === 1 ? 'is' : 'are'} ${rest}${stops[0] ? ' more' : ''} fault${rest === 1 ? '' : 's'}`
   return [
     joined(all.map(clauseOf)),
     joined(present.map(clauseOf)),
     `${present.length === 1 ? 'Fault' : 'Faults'}: ${present.map(({ label }) => label).join('; ')}.`,
-    joined(rest === 0 ? stops : [...stops, count]),
     `There ${present.length === 1 ? 'is a fault' : `are ${present.length} faults`}.`,
   ]
 }

@@ -60,6 +60,7 @@ export const situate: Situate<CrdtView> = (view, context) => {
   // After a pause, a timer may be overdue.
   return {
     ...told,
+    served: standingOf(view),
     waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
     phases: stepsOf(view, context),
     suggestions,
@@ -91,6 +92,17 @@ function stepsOf(view: CrdtView, context: SuggestionContext): Phase[] | undefine
 /** The pairs in which one laptop lacks an update of the other. */
 const gapsIn = ({ devices }: CrdtView) =>
   devices.flatMap((from) => devices.flatMap((to) => (covers(to.seen, from.seen) ? [] : { from, to })))
+
+/** `Ben lacks an update`. */
+function lackText(gaps: readonly { to: DeviceView }[]): string {
+  const behind = [...new Set(gaps.map(({ to }) => castName(to.id)))].toSorted()
+  return `${listOf(behind, { max: 3 })} ${behind.length === 1 ? 'lacks an update' : 'lack updates'}`
+}
+
+function standingOf(view: CrdtView): string {
+  const gaps = gapsIn(view)
+  return gaps.length > 0 ? `${lackText(gaps)}.` : 'All laptops have the same updates.'
+}
 
 /** Why these two cannot merge now, or null. */
 function apart(a: DeviceView, b: DeviceView, world: WorldView): string | null {
@@ -138,8 +150,6 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
 
 function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Headline {
   const open = gaps.filter(({ from, to }) => apart(from, to, world) === null)
-  const behind = [...new Set(gaps.map(({ to }) => castName(to.id)))].toSorted()
-  const lacks = `${listOf(behind, { max: 3 })} ${behind.length === 1 ? 'lacks an update' : 'lack updates'}`
   if (open.length === 0) {
     const { from, to } = must(gaps[0], 'a laptop that is behind')
     const cause = apart(from, to, world)
@@ -153,7 +163,7 @@ function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceVie
       state: isOneSided ? 'calm' : 'stuck',
       tone: 'plain',
       about: [to.id, from.id],
-      text: clash ? `${clash} They cannot merge while ${cause}.` : `${lacks}: ${cause}${rest}`,
+      text: clash ? `${clash} They cannot merge while ${cause}.` : `${lackText(gaps)}: ${cause}${rest}`,
       why: `${ALONE} Nothing is lost: they catch up once they can talk.\n${mergeRule(view)}`,
     }
   }

@@ -10,6 +10,7 @@ import type { LabTypes } from '../../../kernel/types.ts'
 import { lab as clocks } from '../../../labs/clocks/lab.ts'
 import { lab as discovery } from '../../../labs/discovery/lab.ts'
 import type { DiscoveryView } from '../../../labs/discovery/view-model/view-types.ts'
+import { lab as election } from '../../../labs/election/lab.ts'
 import { lab as paxos } from '../../../labs/paxos/lab.ts'
 import { Player } from './player.testing.ts'
 
@@ -109,6 +110,24 @@ describe('under a fault that a lab does not account for', () => {
     expect(situation.text).toBe(
       `So far, ${failed} of Ada’s ${failed + succeeded} requests failed. Packet loss is 30 %.`,
     )
+  })
+
+  it('a link that loses everything breaks no promise of progress', async () => {
+    const { play } = await open(paxos, 'value')
+    play({ type: 'crash', process: 'n3' })
+    play({ type: 'link', link: LINK, settings: { loss: 1 } })
+    const { situation, context } = play(
+      { type: 'invoke', client: 'c1', operation: { type: 'propose', value: 'red' } },
+      seconds(9),
+    )
+    expect(context.violations).toEqual([])
+    expect(situation.text).toMatch(/^No value is chosen yet\./)
+  })
+
+  it('two leaders are still told', async () => {
+    const { play } = await open(election, 'bully')
+    play({ type: 'crash', process: 'n5' })
+    expect(play(cut('n3>n4', 'n4>n3'), seconds(8)).situation.text).toMatch(/^n3 and n4 lead at the same time\./)
   })
 
   it('a missing majority is still told', async () => {

@@ -39,8 +39,18 @@ export const situate: Situate<ChainView> = (view, context) => {
     suggestions: suggest(view, context),
     phases: chainPhases(view, context),
     ...told,
+    served: standingOf(view),
     why: told.why && told.why + ofAbsentAttacker(view, context),
   }
+}
+
+function standingOf({ payment, nodes, height }: ChainView): string {
+  if (payment !== null)
+    return `Ben has ${payment.isShipped ? '' : 'not '}shipped, and sees ${plural(payment.atMerchant, 'confirmation')}.`
+  const up = nodes.filter(({ status }) => status === 'up')
+  return new Set(up.map(({ branch }) => branch)).size > 1
+    ? 'The nodes are on different branches.'
+    : `The chain is at block ${height}.`
 }
 
 /** What the risk on the stage means while the attacker is down. */

@@ -40,6 +40,8 @@ export function ofBully(view: ElectionView, context: SuggestionContext): Situati
   const crash = [{ type: 'crash', process: holders[0] ?? '' } as const, ...starts(view, ['n1'])]
   return {
     ...told,
+    served:
+      holders.length > 1 ? `${few(holders)} lead at the same time.` : `${holders[0] ?? 'No running server'} leads.`,
     phases: phasesInOrder(bullyPhases(view, context, orphans?.state === 'waiting'), ['notice']),
     suggestions: [
       ...(told.state === 'stuck' ? mends : []),

@@ -103,5 +103,9 @@ function duplicateSign(partition: PartitionView): SignText | false {
   )
   if (twice === undefined || partition.isInternal) return false
   const word = `⚠\uFE0E “${wordOf(twice.value).slice(0, 16)}”`
-  return { text: [`${word} is stored twice`, `${word} twice`], tone: 'allowed' }
+  const isOften = cells.filter(({ producer, line }) => producer === twice.producer && line === twice.line).length > 2
+  return {
+    text: isOften ? [`${word} is stored repeatedly`, `${word} repeats`] : [`${word} is stored twice`, `${word} twice`],
+    tone: 'allowed',
+  }
 }

@@ -15,7 +15,9 @@ export const situate: Situate<PaxosView> = (view, context) => {
   const isBackground = context.world.workload !== null && request?.verdict !== 'waiting'
   return {
     ...told,
-    ...(view.mode === 'value' && view.chosen !== null && { served: `${capitalize(view.chosen.text)} is chosen.` }),
+    ...(view.mode === 'value' && {
+      served: view.chosen === null ? 'No value is chosen yet.' : `${capitalize(view.chosen.text)} is chosen.`,
+    }),
     ...(isBackground && { isRoutine: true }),
     phases: stepsOf({ ...context, view }, told),
     causes: chainOf({ ...context, events }, request && askedText(request.client, request.operation as Operation)),
