@@ -58,9 +58,10 @@ function disturbs(event: { type: string; note?: unknown }): boolean {
 }
 
 function isCalm(world: World<Ring>): boolean {
+  const servers = world.ids('server')
   return (
     world.cuts().length === 0 &&
-    world.network.loss < 0.5 &&
-    world.ids('server').every((id) => world.status(id) === 'up' && medianSync(world, id) < seconds(1))
+    servers.every((from) => servers.every((to) => world.lossOf(from, to) < 0.5)) &&
+    servers.every((id) => world.status(id) === 'up' && medianSync(world, id) < seconds(1))
   )
 }
