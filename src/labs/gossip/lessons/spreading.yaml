@@ -83,7 +83,7 @@ beats:
     then: [{ at: 2590ms, title: The cut heals., do: { heal: all } }]
 
   - at: 4500ms
-    reveal: Eight copies last 4 rounds. The chart ends with the last copy, in round 8. The cut healed only after round 12, so g15 stays dark.
+    reveal: Eight copies last 4 rounds. The last one went out in round 8. The cut healed only after round 12, so g15 stays dark.
     stage: { point: [g15] }
     check: [not rumour deploy has reached everyone, nobody repeats deploy]
 

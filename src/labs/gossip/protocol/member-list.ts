@@ -68,6 +68,11 @@ export class MemberList {
     return this.#roster.has.has(name) ? FOUNDER : undefined
   }
 
+  /** Whether it has a slot, even if it is forgotten. */
+  hasMet(name: ProcessId): boolean {
+    return this.#differences.has(name) || this.#roster.has.has(name)
+  }
+
   /** Whether every member is still alive in its first incarnation. */
   get untouched(): boolean {
     return this.#untouched
@@ -83,7 +88,7 @@ export class MemberList {
   with(name: ProcessId, member: Member): MemberList {
     if (this.#shared) return new MemberList(this.#roster, this).with(name, member)
     const before = this.get(name)
-    const met = this.#differences.has(name) || this.#roster.has.has(name)
+    const met = this.hasMet(name)
     this.#differences.set(name, member)
     this.#untouched = false
     this.#known += before === undefined ? 1 : 0

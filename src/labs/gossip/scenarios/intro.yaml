@@ -20,12 +20,13 @@ beats:
     before: { tell: deploy, to: g1 }
     tell: "Server g1 has news: it is time to deploy."
     say: The other 14 servers need to hear this **rumour** too.
-    stage: { hide: [rule, pings] }
+    stage: { hide: [rule, pings, record, tabs, curve, waste] }
     next: Let g1 tell it
 
   - at: 350ms
     tell: In round 1, g1 tells just two others, picked at random.
     say: Telling everyone itself would take too long in a large cluster. A server lights up when it knows.
+    stage: { show: [record] }
     why: >-
       If g1 told everyone itself, its work would grow with the cluster, and a crash halfway would leave the rest in
       the dark. Two calls are cheap, however many servers there are.
@@ -38,7 +39,7 @@ beats:
     why: >-
       The news multiplies: 1 server, then 3, then 9. Because it spreads like an infection, gossip is also called an
       epidemic protocol.
-    stage: { show: [rule] }
+    stage: { show: [rule, curve] }
     check: [rumour deploy has reached 9 servers, not rumour deploy has reached 10 servers]
     next: Crash the first three
 
@@ -55,6 +56,7 @@ beats:
   - at: 950ms
     reveal: All 12 survivors know after round 4. No single teller is needed.
     say: The price is waste. A caller cannot see who knows, so only 2 of this round’s 20 calls brought news.
+    stage: { show: [waste] }
     why: >-
       In a fixed chain of command, everyone below a crashed server would stay in the dark. Here no server depends on
       a particular teller: all who know pick their listeners at random, so each has many chances to hear.
@@ -73,6 +75,7 @@ beats:
       expect: [rumour deploy has reached everyone within 3600ms]
     at: 1550ms
     tell: g1 starts the rumour. Each server still calls only two others in a round.
+    say: Each dot is a server, and becomes a star when it knows.
     speed: 0.25
     next: Let it spread
 

@@ -49,7 +49,7 @@ it('a single cut link of g1 is not passed on to it', () => {
   expect(world.cuts()).toHaveLength(2)
 })
 
-it('it stays alone while its seeds are down', () => {
+it('a new server stays alone while its seeds are down', () => {
   const { world, knowers } = begin({ seeds: 1, joinRetry: seconds(2), reconnectInterval: seconds(1) })
   world.apply({ type: 'crash', process: 'g1' })
   world.apply(JOIN)
@@ -60,7 +60,7 @@ it('it stays alone while its seeds are down', () => {
   expect(knowers()).toHaveLength(6)
 })
 
-it.each([false, true])('it learns old news only by anti-entropy: %s', (pushPullRumours) => {
+it.each([false, true])('a new server learns old news only by anti-entropy: %s', (pushPullRumours) => {
   const { world } = begin({ pushPullRumours })
   world.apply({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'old' } })
   world.advanceTo(seconds(5))

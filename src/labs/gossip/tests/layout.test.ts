@@ -1,6 +1,6 @@
 import { cross, range } from 'd3'
 import { expect, it } from 'vitest'
-import { distance, overlaps } from '../../../ui/stage/geometry.ts'
+import { add, distance, overlaps } from '../../../ui/stage/geometry.ts'
 import { outlineOf } from '../view/stage/ground.ts'
 import { layoutOf } from '../view/stage/layout.ts'
 
@@ -8,10 +8,11 @@ const ROOMS = [
   { width: 1230, height: 510, narrow: false },
   { width: 860, height: 340, narrow: false },
   { width: 390, height: 470, narrow: true },
+  { width: 390, height: 365, narrow: true },
 ]
 const idsOf = (count: number) => range(count).map((i) => `g${i + 1}`)
 
-it.each([...cross([2, 6, 15, 20], ROOMS), ...cross([21, 30], ROOMS.slice(0, 1))])(
+it.each([...cross([2, 6, 15, 20], ROOMS), ...cross([21, 30, 60], ROOMS.slice(0, 1))])(
   'no call passes behind one of %d servers, and no cut moves one, in %o',
   (count, room) => {
     const ids = idsOf(count)
@@ -31,5 +32,14 @@ it.each(cross([15, 30, 100, 1000], ROOMS))(
     const { places, record, clients } = layoutOf(room, idsOf(count), [])
     const taken = [record, ...clients.map(({ box }) => box)]
     expect([...places.values()].filter((one) => taken.some((box) => overlaps(outlineOf(one), box)))).toEqual([])
+  },
+)
+
+it.each(cross([12, 15, 20], [...ROOMS, { width: 700, height: 380, narrow: false }]))(
+  'the scissors touch no power button of %d servers, in %o',
+  (count, room) => {
+    const layout = layoutOf(room, idsOf(count), [])
+    const buttons = [...layout.places].map(([id, place]) => add(place, layout.powerAt(id)))
+    expect(buttons.filter((button) => layout.gaps.some(({ at }) => distance(at, button) < 28))).toEqual([])
   },
 )

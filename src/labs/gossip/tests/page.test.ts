@@ -100,3 +100,18 @@ it('a suspicion is as old as it is, however often its timer was set again', asyn
   expect(declared?.text.startsWith(id)).toBe(true)
   expect(Number(span)).toBeGreaterThanOrEqual(4)
 })
+
+it('a join keeps the stage until all have known of it for a while, and a refused one never takes it', () => {
+  const { timeline } = open(12)
+  const newcomer = () => observe(timeline.world as World<Gossip>, {}, timeline.chronicle).newcomer
+  timeline.act({ type: 'join', process: { id: 'g2', role: 'server' } })
+  expect(newcomer()).toBeNull()
+  timeline.act({ type: 'join', process: { id: 'g13', role: 'server' } })
+  timeline.seek(seconds(2))
+  expect(newcomer()?.knownTo).toHaveLength(12)
+  expect(new Set(newcomer()?.calls.map(({ to }) => to))).toEqual(new Set(newcomer()?.knownTo))
+  timeline.seek(seconds(8))
+  expect(newcomer()).toBeNull()
+  timeline.seek(ms(10))
+  expect(newcomer()).toMatchObject({ knownTo: [], listed: null, seeds: ['g1', 'g2', 'g3'] })
+})

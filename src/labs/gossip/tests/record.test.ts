@@ -25,7 +25,12 @@ function open(seed: number, rounds = true) {
         delivered.push(`${event.from} ${event.process} ${event.at} ${streamed.has(event.message)}`)
     },
   })
-  const view = () => observe(world, {}, { shown: () => boundedRetelling.shows?.(memory) })
+  const view = () =>
+    observe(
+      world,
+      {},
+      { shown: (name) => (name === boundedRetelling.name ? boundedRetelling.shows?.(memory) : undefined) },
+    )
   const run = (command: Parameters<typeof world.apply>[0], wait = 0) => {
     world.apply(command)
     world.advanceTo(world.now + wait)

@@ -13,13 +13,14 @@ import {
   restartButton,
   SECOND,
 } from '../../../kit/index.ts'
+import { whyFixed } from '../protocol/admission.ts'
 import { DETECTORS, type GossipConfig } from '../protocol/config.ts'
 import { stampOf, valueProblem } from '../protocol/stamps.ts'
-import { askedBy, CLIENTS, reads, whySilent, writes } from './clients.ts'
+import { askedBy, asksInput, CLIENTS, reads, whySilent, writes } from './clients.ts'
 import { FEW, OPENS_AT } from '../scripting/topics.ts'
 import { nextRumour } from './rumour-names.ts'
 import type { GossipView, ServerView } from './view-types.ts'
-import { countText, secondsText } from './words.ts'
+import { CLASSIC_RULES, countText, secondsText } from './words.ts'
 
 const SIZES = [6, 12, 15, 30, 60, 100, 300, 500, 1000]
 
@@ -38,8 +39,9 @@ export function controls(view: GossipView, context: ControlContext): Controls {
   const config = world.config as GossipConfig
   const faults = [{ ...crashButton(target), disabled }, down !== undefined && restartButton(down)]
   const [pause, loss] = [pauseButton(servers, target, disabled), lossMenu(world.network.loss)]
-  if (view.heartbeats !== null) return [pause, ...faults, ...detectorControls(config, mayBegin), loss]
-  const spread = config.rumourMode === 'memberlist' ? fanOutStepper(config) : modeSelect(config)
+  const add = addButton(view, context)
+  if (view.heartbeats !== null)
+    return [pause, ...faults, ...detectorControls(config, mayBegin), loss, { ...add, ...MORE }]
   const timeout = timeoutMenu(view, config)
   return [
     ...requestSlot(view, context, running),
@@ -54,10 +56,11 @@ export function controls(view: GossipView, context: ControlContext): Controls {
     },
     rumours.length > 1 && { ...MORE, id: 'compare', label: 'Compare rumours', inputs: { drawn: 'rounds' } },
     view.tables.length > 0 && { ...MORE, id: 'table', label: 'Show a member table', inputs: { drawn: 'table' } },
-    isFew ? timeout : spread,
+    ...(isFew ? [timeout] : spreadControls(config)),
     !isFew && inquiry !== null && { ...timeout, place: 'named', setting: false },
     isFew && servers.length > 2 && helpersStepper(view),
     loss,
+    { ...add, setting: true },
     !isFew && roundsSwitch(config),
     !isFew && mayBegin && sizeMenu(servers.length, ownNews(view, context)),
     !isFew && mayBegin && sizeButton(servers.length, ownNews(view, context)),
@@ -93,6 +96,19 @@ function pauseButton(servers: readonly ServerView[], process: string, disabled: 
   return still === undefined
     ? { id: 'pause', label: `Pause ${process}`, disabled, commands: [{ type: 'pause', process }] }
     : { id: 'resume', label: `Resume ${still}`, commands: [{ type: 'resume', process: still }] }
+}
+
+function addButton({ servers, sides }: GossipView, { world, inputs }: ControlContext): Control {
+  const id = `g${servers.reduce((most, one) => Math.max(most, Number(one.id.slice(1)) || 0), 0) + 1}`
+  return {
+    id: 'add-server',
+    label: 'Add a server',
+    title: `${id} starts, and asks its seeds for the member list`,
+    disabled: whyFixed(world.config as GossipConfig),
+    commands: [{ type: 'join', process: { id, role: 'server' } }],
+    // Ben asks the last server, but must not follow it across a cut.
+    inputs: sides.length > 0 ? { [asksInput('c2')]: askedBy('c2', servers, inputs).id } : undefined,
+  }
 }
 
 const MENU = { type: 'menu', setting: true } as const
@@ -182,18 +198,28 @@ function detectorControls(config: GossipConfig, mayBegin: boolean): Controls {
   return config.start ? [] : [...times, mayBegin && detectorSelect(config)]
 }
 
-const modeSelect = ({ rumourMode }: GossipConfig): Control => ({
-  type: 'select',
-  setting: true,
-  id: 'mode',
-  label: 'Spread by',
-  value: rumourMode,
-  options: ['push', 'pull', 'push-pull', 'memberlist'].map((value) => ({
-    value,
-    label: value,
-    ...configures({ rumourMode: value }),
-  })),
-})
+const MODES = [
+  {
+    value: 'memberlist',
+    label: 'Push with fan-out',
+    title: 'Each server that knows tells several others, as in memberlist',
+  },
+  { value: 'push', label: 'Push', title: CLASSIC_RULES.push },
+  { value: 'pull', label: 'Pull', title: CLASSIC_RULES.pull },
+  { value: 'push-pull', label: 'Push and pull', title: CLASSIC_RULES['push-pull'] },
+]
+
+const spreadControls = (config: GossipConfig): Controls => [
+  {
+    ...MENU,
+    id: 'mode',
+    label: 'Spread by',
+    short: 'Spread by',
+    value: config.rumourMode,
+    options: MODES.map((mode) => ({ ...mode, ...configures({ rumourMode: mode.value }) })),
+  },
+  config.rumourMode === 'memberlist' && fanOutStepper(config),
+]
 
 const helpersStepper = ({ settings, servers }: GossipView): Control => ({
   ...STEPPER,

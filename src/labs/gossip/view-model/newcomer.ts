@@ -10,14 +10,18 @@ const REPAIRS = new Set<Command<Gossip>['type']>(['mend', 'restart', 'resume', '
 export function followJoin(trail: JoinTrail | null, event: Event<Gossip>, world: World<Gossip>): JoinTrail | null {
   if (event.type === 'commanded') {
     const { command } = event
-    if (command.type === 'join' && !world.has(command.process.id) && world.config.detector === 'swim')
-      return { id: command.process.id, begunAt: event.at, spreadAt: event.at, calls: [], listed: null }
-    const view = REPAIRS.has(command.type) ? viewNewcomer(trail, world) : null
-    return view !== null && view.knownTo.length < view.of ? trail : null
+    if (command.type === 'join' && world.config.detector === 'swim')
+      return { id: command.process.id, begunAt: event.at, spreadAt: event.at, isDone: false, calls: [], listed: null }
+    return REPAIRS.has(command.type) && !trail?.isDone ? trail : null
   }
-  if (trail === null || event.type === 'invoked') return null
-  if (event.type === 'noted' && event.note.type === 'believes' && event.note.node === trail.id)
-    return event.note.before === 'unknown' ? { ...trail, spreadAt: event.at } : trail
+  if (trail === null || event.type === 'invoked' || event.type === 'refused') return null
+  if (event.type === 'noted' && event.note.type === 'believes' && event.note.node === trail.id) {
+    if (trail.isDone || event.note.before !== 'unknown') return trail
+    const isDone = world
+      .ids('server')
+      .every((id) => !holdsBeliefs(world.state(id)) || beliefOf(world, id, trail.id) !== 'unknown')
+    return { ...trail, spreadAt: event.at, isDone }
+  }
   return event.type === 'delivered' || event.type === 'lost' ? followMessage(trail, event, world) : trail
 }
 
@@ -44,10 +48,9 @@ function followMessage(
 const STAYS = 5 * SECOND
 
 export function viewNewcomer(trail: JoinTrail | null, world: World<Gossip>): NewcomerView | null {
-  if (trail === null || !world.has(trail.id)) return null
+  if (trail === null || (trail.isDone && world.now - trail.spreadAt > STAYS)) return null
   const { id } = trail
   const others = world.ids('server').filter((one) => one !== id && holdsBeliefs(world.state(one)))
   const knownTo = others.filter((one) => beliefOf(world, one, id) !== 'unknown')
-  if (others.length > 0 && knownTo.length === others.length && world.now - trail.spreadAt > STAYS) return null
   return { ...trail, seeds: seedsIn(world, id), knownTo, of: others.length }
 }

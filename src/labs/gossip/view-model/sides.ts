@@ -22,7 +22,10 @@ function viewSide(world: World<Gossip>, side: readonly ProcessId[], ids: readonl
   const live = side.filter((id) => isLive(world, id))
   const others = ids.filter((id) => !own.has(id))
   let [dead, doubted, forgotten] = [0, 0, 0]
-  const living = others.filter((id) => world.status(id) !== 'down')
+  // A side has no opinion of a server that has joined beyond the cut.
+  const isStranger = (id: ProcessId) =>
+    world.state(id)?.startedAt !== 0 && !live.some((one) => world.state(one)?.members.hasMet(id))
+  const living = others.filter((id) => world.status(id) !== 'down' && !isStranger(id))
   for (const other of living) {
     const beliefs = live.map((id) => beliefOf(world, id, other))
     if (2 * beliefs.filter((one) => one !== 'alive' && one !== 'suspect').length > live.length) dead++

@@ -312,8 +312,9 @@ export interface Call {
 export interface JoinTrail {
   readonly id: ProcessId
   readonly begunAt: Micros
-  /** When the latest server learned of it. */
+  /** When the latest server learned of it, and whether that was the last. */
   readonly spreadAt: Micros
+  readonly isDone: boolean
   /** The messages that made it known, and its join requests that were lost. Empty above `MAX_MATRIX` servers. */
   readonly calls: readonly Call[]
   /** The server whose member list reached it first. */

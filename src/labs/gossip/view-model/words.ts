@@ -29,10 +29,18 @@ export const isFalseDeath = ({ step, truth, deadAt }: Inquiry): boolean =>
  * The probe that free play follows: one that the user has picked, or that of the only server at fault. Among a few
  * servers, any probe is followed while the network is whole.
  */
-export function followedIn({ inquiry, isPicked, sides, servers, split, rumours }: GossipView): Inquiry | null {
+export function followedIn({
+  inquiry,
+  isPicked,
+  sides,
+  servers,
+  split,
+  rumours,
+  newcomer,
+}: GossipView): Inquiry | null {
   if (inquiry === null || isPicked) return inquiry
   const stopped = servers.filter(({ status, phase }) => status !== 'up' && phase !== 'left')
-  if (sides.length > 0 || split !== null || stopped.length > 1) return null
+  if (newcomer !== null || sides.length > 0 || split !== null || stopped.length > 1) return null
   // News that has arrived since the ping is the later matter.
   const pingedAt = inquiry.pingedAt ?? (inquiry.step === 'dead' ? 0 : Infinity)
   if (servers.length > FEW && (rumours[0]?.at.at(-1) ?? 0) > pingedAt) return null
@@ -63,6 +71,13 @@ export const isTie = (one: string | null, other: string | null): boolean =>
 /** `fan-out 3`, `pull`. */
 export const paceText = (pace: Pace | null): string =>
   pace === null ? 'mixed settings' : pace.mode === 'memberlist' ? `fan-out ${pace.fanout}` : pace.mode
+
+/** What a server does in one round of a classic protocol. */
+export const CLASSIC_RULES = {
+  push: 'Each server that knows tells one other',
+  pull: 'Each server asks one other for news',
+  'push-pull': 'Each server calls one other to swap news',
+}
 
 /** From the first server that heard to the last one so far. */
 export const durationOf = ({ at }: SpreadView): Micros => (at.at(-1) ?? 0) - (at[0] ?? 0)

@@ -24,11 +24,25 @@ export function colourOf({ rumours }: GossipView, news: string | null): ColourNa
   return rumour ? rumourColour(rumour) : news === null ? '--gossip-named' : '--grey'
 }
 
+/** A star, a diamond, a triangle and a square, with a radius of about 10. */
+const RUMOUR_SHAPES = [
+  'M0 -11l3.5 6.7 7.4 1.3 -5.2 5.4 1 7.4 -6.7 -3.3 -6.7 3.3 1 -7.4 -5.2 -5.4 7.4 -1.3z',
+  'M0 -10l9 10 -9 10 -9 -10z',
+  'M0 -9l9.5 17h-19z',
+  'M-7.5 -7.5h15v15h-15z',
+]
+export const DISC = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0'
+
+/** Among many servers, each rumour has a shape beside its colour. */
+export const shapeOf = (rumour: Pick<RumourView, 'hue'> | undefined): string =>
+  (rumour && RUMOUR_SHAPES[rumour.hue % RUMOUR_SHAPES.length]) ?? DISC
+
 type Shown = Pick<PartProps, 'view' | 'inquiry' | 'guide'>
 
-/** In free play, news that all know gives way to the probe of a server that has stopped. */
+/** In free play, news that all know gives way to the probe of a server that has stopped. Any news gives way to a join. */
 export function isNewsDimmed({ view, inquiry, guide }: Shown): boolean {
-  const { servers, matrix } = view
+  const { servers, matrix, newcomer } = view
+  if (newcomer !== null) return true
   const hasStopped = servers.some(({ id, status }) => id === inquiry?.target && status !== 'up')
   return (
     guide !== 'beats' &&
@@ -38,14 +52,17 @@ export function isNewsDimmed({ view, inquiry, guide }: Shown): boolean {
   )
 }
 
-/** Without a rumour in front, the servers light up with what they believe about the probed server. */
-export const litBelief = ({ view, inquiry, guide }: Shown): NewsView | null =>
-  (view.rumours.length === 0 || isNewsDimmed({ view, inquiry, guide })) &&
-  inquiry !== null &&
-  ['suspected', 'dead', 'cleared'].includes(inquiry.step)
-    ? inquiry.news
-    : null
+type Belief = Pick<NewsView, 'text' | 'standing' | 'holders' | 'of'>
+
+/** Without a rumour in front, the servers light up with what they believe about a newcomer or the probed server. */
+export function litBelief(shown: Shown): Belief | null {
+  const [{ newcomer, rumours }, { inquiry }] = [shown.view, shown]
+  if (newcomer)
+    return { text: `${newcomer.id} has joined`, standing: 'alive', holders: newcomer.knownTo, of: newcomer.of }
+  const hasVerdict = inquiry !== null && ['suspected', 'dead', 'cleared'].includes(inquiry.step)
+  return hasVerdict && (rumours.length === 0 || isNewsDimmed(shown)) ? inquiry.news : null
+}
 
 /** A server that believes another dead is not grey, because it would look crashed. */
-export const beliefColour = ({ standing }: NewsView): ColourName =>
+export const beliefColour = ({ standing }: Belief): ColourName =>
   standing === 'dead' ? '--gossip-ping' : NEWS_COLOURS[standing]

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../kit/index.ts'
 import { sideSign } from '../../../ui/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
-import type { GossipView, ServerView } from '../view-model/view-types.ts'
+import type { GossipView, NewcomerView, ServerView } from '../view-model/view-types.ts'
 import { secondsText } from '../view-model/words.ts'
 
 export const serverOf = (view: GossipView, id: ProcessId | null): ServerView | undefined =>
@@ -49,6 +49,7 @@ export function describeServer(view: GossipView, id: ProcessId): string {
     id,
     news !== null && `knows ${knows ? '' : 'the old '}${valueIn(news)}`,
     news !== null && heard !== null && `heard ${heardText(view, id)}`,
+    view.newcomer !== null && newcomerText(view.newcomer, id),
     conditionOf(server),
     side >= 0 && `on side ${sideSign(side)}`,
     status !== 'down' && incarnation > 1 && `incarnation ${incarnation}`,
@@ -57,6 +58,14 @@ export function describeServer(view: GossipView, id: ProcessId): string {
   ]
     .filter(Boolean)
     .join(', ')
+}
+
+/** What a server has to do with the newcomer: `heard of g16 from g2`. */
+export function newcomerText({ id, listed, knownTo, calls }: NewcomerView, server: ProcessId): string {
+  if (server === id) return listed ? `got the member list from ${listed.from}` : 'has no member list yet'
+  if (!knownTo.includes(server)) return `does not know of ${id}`
+  const teller = calls.find(({ to }) => to === server)?.from
+  return teller === undefined ? `knows of ${id}` : `heard of ${id} from ${teller === id ? `${id} itself` : teller}`
 }
 
 const areWrong = (beliefs: number): string => (beliefs === 1 ? 'is wrong' : 'are wrong')

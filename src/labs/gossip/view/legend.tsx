@@ -1,7 +1,8 @@
 import { Pill, type Sign, straight } from '../../../ui/index.ts'
+import { shapeOf } from './colours.ts'
 import type { CallArrow } from './stage/call-arrows.ts'
 import { CallShape } from './stage/Calls.tsx'
-import { type Face, LETTER, Seat } from './stage/Seat.tsx'
+import { type Face, Glyph, LETTER, Seat } from './stage/Seat.tsx'
 
 const PLAIN: Face = { r: 20, name: '', status: 'up', isDoubted: false, heard: null, colour: '--gossip-named' }
 
@@ -14,6 +15,15 @@ const call = (kind: CallArrow['kind']) => (
 export const legend: readonly Sign[] = [
   { sign: <Seat {...PLAIN} />, says: 'A server. Point at it to see who told it.' },
   { sign: <Seat {...PLAIN} heard="newest" colour="--gossip-amber" />, says: 'It knows the newest news.' },
+  { sign: <Seat {...PLAIN} heard="newcomer" colour="--green" />, says: 'It knows of the server that was just added.' },
+  {
+    sign: <Glyph shape={shapeOf({ hue: 0 })} colour="--gossip-amber" r={12} />,
+    says: 'One of more than 20 servers. Its colour and shape stand for its news; a dot has none.',
+  },
+  {
+    sign: <circle r={5} fill="none" stroke="var(--blue)" strokeWidth={2} />,
+    says: 'A pull: a server asks another for news.',
+  },
   { sign: call('useful'), says: 'A call that has just brought the news.' },
   { sign: call('repeated'), says: 'A wasted call: its server already knew.' },
   {

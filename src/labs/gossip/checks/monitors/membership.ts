@@ -27,7 +27,7 @@ export const joinSharesMembers = monitor<Gossip, { trail: JoinTrail | null }, Jo
   name: 'A join shares the members',
   says: 'After a join or any other push/pull, a server knows every member that its partner lists as alive.',
   source: 'memberlist memberlist.go, Join; state.go, mergeState',
-  on: ['commanded', 'invoked', 'noted', 'delivered', 'lost'],
+  on: ['commanded', 'refused', 'invoked', 'noted', 'delivered', 'lost'],
   begin: () => ({ trail: null }),
   copy: (memory) => ({ ...memory }),
   shows: ({ trail }) => trail,

@@ -1,6 +1,6 @@
 import { capitalize, listOf, phase, plural } from '../../../../kit/index.ts'
 import { FEW } from '../../scripting/topics.ts'
-import { countText, retriesText, secondsText } from '../../view-model/words.ts'
+import { CLASSIC_RULES, countText, retriesText, secondsText } from '../../view-model/words.ts'
 import { afterFault, calm, type Facts, rule, serversThat, withRemark } from './facts.ts'
 import { cutPhases, stopPhases } from './phases.ts'
 
@@ -21,8 +21,13 @@ function cutText(facts: Facts): string {
 
 /** What the others believe about the servers that run. */
 function doubtsText({ running, split }: Facts): string {
-  const [dead, suspects] = [running.filter(({ deadTo }) => deadTo > 0), running.filter((one) => one.suspectedBy > 0)]
-  const [[first, ...more], word] = dead.length > 0 ? [dead, 'believed dead'] : [suspects, 'suspected']
+  // One server that hears nobody believes all others dead, so the majority's verdicts come first.
+  const doubts = [
+    [running.filter(({ deadTo, reputed }) => deadTo > 0 && reputed === 'dead'), 'believed dead'],
+    [running.filter(({ deadTo }) => deadTo > 0), 'believed dead by some'],
+    [running.filter(({ suspectedBy }) => suspectedBy > 0), 'suspected'],
+  ] as const
+  const [[first, ...more], word] = doubts.find(([some]) => some.length > 0) ?? doubts[0]
   if (!first) return split ? 'Some running servers have forgotten each other.' : 'No running server is suspected.'
   return `${more.length > 0 ? `${more.length + 1} running servers are` : `${first.id} is`} wrongly ${word}.`
 }
@@ -32,8 +37,11 @@ const hasFalseDeath = ({ running, split }: Facts): boolean => split !== null || 
 /** The user's change of fan-out, timing or loss, which shows only in the next news. */
 function settingText({ last, settings, loss }: Facts): string | false {
   if (last?.type === 'network' && 'loss' in last.settings) return capitalize(loss ?? 'message loss is off')
-  if (last?.type !== 'configure' || settings.mode !== 'memberlist') return false
-  if ('gossipNodes' in last.config) return `Each server now tells ${plural(settings.gossipNodes, 'other')} at a time`
+  if (last?.type !== 'configure') return false
+  const { mode } = settings.pace
+  if (mode !== 'memberlist') return 'rumourMode' in last.config && `${CLASSIC_RULES[mode]}, at random`
+  if ('gossipNodes' in last.config || 'rumourMode' in last.config)
+    return `Each server now tells ${plural(settings.gossipNodes, 'other')} at a time`
   const timing = settings.pace.inStep
     ? 'All servers now gossip together, in rounds'
     : 'Each server now gossips on its own timer'
@@ -45,7 +53,10 @@ export const CLUSTER_RULES = [
   rule({
     id: 'partition',
     claim: 'certain',
-    when: ({ isPartitioned, sides }) => isPartitioned && sides.filter(({ running }) => running > 0),
+    when({ isPartitioned, sides, hasWritten, news }) {
+      const live = sides.filter(({ running }) => running > 0)
+      return isPartitioned && (live.length > 1 || !(hasWritten && news)) && live
+    },
     say(facts, live) {
       const [cut, lone, phases] = [cutText(facts), loneServer(facts), cutPhases(facts)]
       const stuck = { state: 'stuck', why: CUT, phases } as const
@@ -102,14 +113,14 @@ export const CLUSTER_RULES = [
       const belief = isKnown
         ? `All running servers ${hasCrashed ? 'know that' : `believe ${them} dead`}.`
         : `${isNoticed ? `Not everyone knows ${all}` : `Nobody suspects ${them}`} yet.`
-      const text = `${serversThat(stopped, 'has', 'have')} ${hasCrashed ? 'crashed' : 'stopped'}. ${belief}`
+      const text = `${serversThat(stopped, 'has', 'have')} ${hasCrashed ? 'crashed' : 'stopped'}. ${hasFalseDeath(facts) ? doubtsText(facts) : belief}`
       return { state: isKnown || !facts.matrix ? 'calm' : 'busy', text, why: PROBING, phases }
     },
   }),
   rule({
     id: 'doubts',
     when: (facts) =>
-      !(facts.hasWritten && facts.news) && (hasFalseDeath(facts) || (facts.hasOtherFault && !facts.isNewsRecent)),
+      !(facts.hasWritten && facts.news) && (hasFalseDeath(facts) || (facts.onlyFault && !facts.isNewsRecent)),
     say: (facts) => ({ ...calm(afterFault(facts, doubtsText(facts)), PROBING), isRoutine: true }),
   }),
 ]

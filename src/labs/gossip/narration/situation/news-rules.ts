@@ -2,7 +2,7 @@ import { castName, failedPhase, type Headline, phase, plural } from '../../../..
 import { stampOf } from '../../protocol/stamps.ts'
 import { readText } from '../../view-model/read.ts'
 import type { RumourView } from '../../view-model/view-types.ts'
-import { countText, cutRoundsOf, isTie, nameIn, roundsIn, secondsText } from '../../view-model/words.ts'
+import { CLASSIC_RULES, countText, cutRoundsOf, isTie, nameIn, roundsIn, secondsText } from '../../view-model/words.ts'
 import { calm, type Facts, rule, serversThat, withRemark } from './facts.ts'
 import { cutPhases, newsPhases } from './phases.ts'
 
@@ -61,9 +61,12 @@ function ofNews(facts: Facts, state: Headline['state'], text: string, why?: stri
   return { state, text, why: lossText(facts) + reason, phases: newsPhases(facts) }
 }
 
-function gossipText({ settings: { mode, gossipNodes, gossipInterval } }: Facts): string {
-  const push = `that knows it tells ${plural(gossipNodes, 'other')} at random, every ${secondsText(gossipInterval)}`
-  return `Each server ${mode === 'memberlist' ? push : `calls one other at random, by ${mode}`}. ${MULTIPLY}`
+function gossipText({ settings: { pace } }: Facts): string {
+  const does =
+    pace.mode === 'memberlist'
+      ? `Each server that knows it tells ${plural(pace.fanout, 'other')}`
+      : CLASSIC_RULES[pace.mode]
+  return `${does} at random, every ${secondsText(pace.round)}. ${MULTIPLY}`
 }
 
 const reached = ({ name, at, of }: RumourView) =>
@@ -89,8 +92,9 @@ function spreadingText(facts: Facts, { id, name }: RumourView): string {
   if (rival && rival.id === record?.loser?.id)
     return `“${name}” is spreading on its side of the cut. Its rival “${rival.name}” is beyond the cut.`
   if (old && rival) return `“${name}” replaces “${old.name}”, but only on its side of the cut.`
-  if (old) return `“${name}” is newer, so it replaces “${old.name}” as it spreads.`
-  return `“${name}” is spreading: servers pass it on to others at random.`
+  if (old)
+    return `“${name}” is newer, so it replaces “${old.name}” as ${facts.settings.mode === 'pull' ? 'servers ask for news' : 'it spreads'}.`
+  return `“${name}” is spreading: servers ${facts.settings.mode === 'pull' ? 'ask others for news' : 'pass it on to others'} at random.`
 }
 
 export const SPREADING_RULES = [
@@ -121,6 +125,11 @@ export const SPREADING_RULES = [
     },
   }),
 ]
+
+function obstacleText({ servers, hasCut, isRepeated, outlook }: Facts): string | false {
+  if (servers.every(({ knows, status }) => !knows || status !== 'up')) return 'No running server has it.'
+  return hasCut ? 'Some links are cut.' : !isRepeated && !outlook && 'Nobody is passing it on any more.'
+}
 
 /** The newest news has not reached everyone, and is not on its way. */
 export const STUCK_RULES = [
@@ -162,7 +171,7 @@ export const STUCK_RULES = [
       const still = ['paused', 'stalled'].find((status) => behind.every((one) => one.status === status))
       const who = serversThat(behind, still ? `is ${still}` : 'lacks it', still ? `are ${still}` : 'lack it')
       const isOpen = (facts.isRepeated && !still) || facts.hasOtherFault
-      const end = !still && !facts.isRepeated && !facts.outlook && 'Nobody is passing it on any more.'
+      const end = !still && obstacleText(facts)
       return ofNews(facts, isOpen ? 'calm' : 'stuck', withRemark(`${reached(news)}. ${who}.`, end))
     },
   }),
@@ -179,9 +188,11 @@ export function allKnow(facts: Facts, news: RumourView): Headline {
   const took = cut === 0 && !isTied && news.lastAt === news.at.at(-1) && doneIn
   const who = `${of === 2 ? 'Both' : `All ${countText(of)}`} ${of < servers.length ? 'running ' : ''}servers know`
   const writer = answers.find(({ isWrite, answer }) => isWrite && answer === old?.id)?.client
+  const isSynced = took && record?.learners.at(-1)?.byAntiEntropy
   const remark = [
+    isSynced && !rival && facts.loss && 'Anti-entropy got past the loss, over TCP.',
     took && rival && `With ${rival.settings}, it took ${span(rival.doneIn)}.`,
-    took && record?.late.length && record.learners.at(-1)?.byAntiEntropy && 'The last one heard it by anti-entropy.',
+    isSynced && record?.late.length && 'The last one heard it by anti-entropy.',
     isTied && `It won a tie with “${old.name}” by sorting last.`,
     loser && `It overwrote ${writer ? `${castName(writer)}’s` : 'the'} concurrent write ${loser.name}.`,
     old && `It replaced the older “${old.name}”.`,

@@ -21,7 +21,7 @@ const know = (count: number): string => `${countText(count)} ${count === 1 ? 'kn
 const allKnow = (count: number): string => `${count > 1 ? 'all ' : ''}${know(count)}`
 
 /** In real time. */
-const ROUND_LASTS = 1.5 * SECOND
+export const ROUND_LASTS = 1.5 * SECOND
 const PINGS_LAST = 1.2 * SECOND
 /** Later rounds share one phase, which counts them. */
 const OWN_ROUNDS = 3

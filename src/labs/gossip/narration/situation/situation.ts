@@ -4,6 +4,7 @@ import { CLUSTER_RULES, IDLE } from './cluster-rules.ts'
 import { factsOf } from './facts.ts'
 import { HEARTBEAT_RULES } from './heartbeat-rules.ts'
 import { ALL_KNOW, REQUEST_RULES, SPREADING_RULES, STUCK_RULES } from './news-rules.ts'
+import { NEWCOMER_RULES } from './newcomer-rules.ts'
 import { PROBE_RULES } from './probe-rules.ts'
 import { NO_SERVER, RECOVERY_RULES } from './recovery-rules.ts'
 import { suggest } from './suggestions.ts'
@@ -12,6 +13,7 @@ import { suggest } from './suggestions.ts'
 export const RULES = [
   NO_SERVER,
   ...HEARTBEAT_RULES,
+  ...NEWCOMER_RULES,
   ...REQUEST_RULES,
   ...RECOVERY_RULES,
   ...SPREADING_RULES,

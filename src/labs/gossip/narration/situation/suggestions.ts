@@ -27,6 +27,7 @@ export function suggest(view: GossipView, context: SuggestionContext, isStuck: b
   if (view.heartbeats !== null) return [...repairs(world), { control: 'crash' }, ...FURTHER]
   const inquiry = followedIn(view)
   return [
+    view.newcomer?.listed === null && isStuck && repairs(world, view.newcomer.seeds)[0],
     ...(isNewCut(view, context) ? acrossCut(view, context) : []),
     ...(isStuck ? waysOut(view, context) : []),
     ...(view.sides.length > 0 ? acrossCut(view, context) : []),
@@ -39,8 +40,10 @@ export function suggest(view: GossipView, context: SuggestionContext, isStuck: b
 }
 
 /** A cut is worth one write and one read before it is healed. */
-function isNewCut({ sides, servers }: GossipView, { done }: SuggestionContext): boolean {
-  return sides.length > 0 && servers.length > FEW && done.slice(-2).some(({ type }) => type === 'cut')
+function isNewCut({ sides, servers, newcomer }: GossipView, { done }: SuggestionContext): boolean {
+  return (
+    newcomer === null && sides.length > 0 && servers.length > FEW && done.slice(-2).some(({ type }) => type === 'cut')
+  )
 }
 
 function waysOut(view: GossipView, context: SuggestionContext): Suggestions {
@@ -100,17 +103,20 @@ function amongMany(view: GossipView, context: SuggestionContext): Suggestions {
     !hasDone('crash') && { control: 'crash' },
     lastAction(context)?.type !== 'write' && writer?.write,
     !hasDone('configure') && view.settings.gossipNodes < 4 && { control: 'fan-out=4', label: 'Raise the fan-out to 4' },
+    !hasDone('join') && { control: 'add-server' },
     hasDone('network') && world.network.loss === 0 && { control: 'other-size' },
     world.network.loss === 0
       ? { control: 'loss=50', label: 'Lose half of the messages' }
       : { control: 'loss=0', label: 'Stop the loss' },
     { control: 'other-size' },
+    view.settings.mode === 'pull'
+      ? { more: true, control: 'mode=push', label: 'Spread by push' }
+      : { more: true, control: 'mode=pull', label: 'Spread by pull' },
     servers.length !== 500 && { more: true, control: 'size-500', label: 'Try 500 servers' },
   ]
 }
 
 const FURTHER: Suggestions = [
-  { more: true, label: 'Compare push and pull', scenario: 'gossip/rumours-of-1987' },
   { more: true, label: 'See which news replaces a row', scenario: 'gossip/merging-tables' },
   { more: true, label: 'Detect a crash with heartbeats', scenario: 'gossip/heartbeats' },
   { more: true, label: 'Gossip tables of heartbeats', scenario: 'gossip/gossiped-heartbeats' },

@@ -8,12 +8,14 @@ interface CurveProps {
   all: number
   most: number
   earlier: readonly { known: readonly number[]; color: string; dash: string }[]
+  /** The other curve is a rival write in the same columns, so both go on after a break. */
+  isRace: boolean
   axis: Axis
   box: Box
 }
 
 /** A bar for the servers that know after each round. Earlier news runs behind them as a broken line. */
-export const Curve = memoByValue(function Curve({ known, all, most, earlier, axis, box }: CurveProps) {
+export const Curve = memoByValue(function Curve({ known, all, most, earlier, isRace, axis, box }: CurveProps) {
   const base = box.y + box.height
   const yOf = (count: number) => base - Math.max(count > 0 ? 1.5 : 0, (box.height * count) / most)
   const path = line<number>((_, i) => xOfColumn(axis, i), yOf).curve(curveMonotoneX)
@@ -27,13 +29,13 @@ export const Curve = memoByValue(function Curve({ known, all, most, earlier, axi
       {earlier.map(({ known: counts, color, dash }) => (
         <path
           key={dash}
-          d={path(counts.slice(0, axis.early)) ?? ''}
+          d={path(counts.slice(0, Math.max(axis.early, isRace ? known.length : 0))) ?? ''}
           style={{ color }}
           strokeDasharray={dash}
           opacity={0.85}
         />
       ))}
-      <path d={path(known.slice(0, axis.early)) ?? ''} />
+      <path d={path(isRace ? known : known.slice(0, axis.early)) ?? ''} />
       {axis.pitch > 10 &&
         [...known.entries()].map(([i, count]) => <circle key={i} cx={xOfColumn(axis, i)} cy={yOf(count)} r={3.5} />)}
     </g>

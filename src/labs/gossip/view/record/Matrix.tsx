@@ -24,24 +24,27 @@ const Cells = ({ verdict, moves }: { verdict: Verdict; moves: readonly string[] 
   </g>
 )
 
-/** Who seems alive: a row for each server's member table. */
-export const Matrix = memoByValue(function Matrix(props: {
+interface MatrixProps {
   rows: ReturnType<typeof verdictRows>
   box: Box
   pointed: string | null
-}) {
-  const { rows, box, pointed } = props
+  newcomer?: string | undefined
+}
+
+/** Who seems alive: a row for each server's member table. */
+export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer }: MatrixProps) {
   const movesOf = (verdict: Verdict) =>
     rows.flatMap(({ cells }, i) =>
       cells.flatMap((cell, j) => (cell === verdict && i !== j ? `M${20 * j + 10} ${20 * i + 10}` : [])),
     )
-  const shown = VERDICTS.filter((verdict, i) => (i < 4 && box.width > 380) || movesOf(verdict).length > 0)
+  const shown = VERDICTS.filter((verdict, i) => (i < 4 && !newcomer && box.width > 380) || movesOf(verdict).length > 0)
   const legend = wrap(shown, (verdict) => textWidth(LOOKS[verdict][0], 14, 400) + 22, box.width, 12)
   const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
   const cell = Math.min(46, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
   const side = cell * rows.length
   const [x, y] = [box.x + (box.width + NAMES - side) / 2, box.y + HEAD]
   const [down, across] = [Math.ceil(13 / cell), Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / cell)]
+  const named = Math.max(0, rows.map(({ id }) => id).indexOf(newcomer ?? ''))
   // A border skips the rows that hold a word.
   const upright = rows.map(({ absence }) => (absence ? 'm0 ' : 'v') + cell).join('')
   const label = shown.map((verdict) => `${movesOf(verdict).length} ${LOOKS[verdict][0]}`).join(', ')
@@ -60,8 +63,10 @@ export const Matrix = memoByValue(function Matrix(props: {
           {id === pointed && (
             <rect className="gossip-present" x={-NAMES} y={i * cell} width={side + NAMES + 4} height={cell} rx={6} />
           )}
-          {i % down === 0 && <Label text={id} anchor="end" x={-6} y={(i + 0.5) * cell - 1} size={14} weight={600} />}
-          {i % across === 0 && (
+          {(i - named) % down === 0 && (
+            <Label text={id} anchor="end" x={-6} y={(i + 0.5) * cell - 1} size={14} weight={600} />
+          )}
+          {(i - named) % across === 0 && (
             <Label text={cell > 28 ? id : id.slice(1)} x={(i + 0.5) * cell} y={-11} size={14} weight={500} />
           )}
           {absence && down === 1 && (
@@ -77,6 +82,7 @@ export const Matrix = memoByValue(function Matrix(props: {
           <Cells key={verdict} verdict={verdict} moves={movesOf(verdict)} />
         ))}
       </g>
+      {newcomer && <rect className="gossip-new" x={x + named * cell} y={y} width={cell} height={side} rx={5} />}
       {legend.map(({ entry: verdict, ...at }) => (
         <g key={verdict} transform={`translate(${box.x + at.x} ${y + side + 6 + LINE * (at.line + 0.5)})`}>
           <Cells verdict={verdict} moves={['M9 0']} />

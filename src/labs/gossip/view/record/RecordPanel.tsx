@@ -1,19 +1,8 @@
-import { useState } from 'react'
-import {
-  type Box,
-  inset,
-  Label,
-  Mark,
-  middleOf,
-  onDemand,
-  row,
-  setInputs,
-  StageControls,
-} from '../../../../ui/index.ts'
-import { FEW } from '../../scripting/topics.ts'
+import { type Box, inset, Label, Mark, middleOf, onDemand, row, setInputs, useShows } from '../../../../ui/index.ts'
 import type { PartProps } from '../picture-props.ts'
 import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
 import { Matrix } from './Matrix.tsx'
+import { footHeight } from './Settings.tsx'
 import { contentOf, Tellings } from './Tellings.tsx'
 import { useTab } from './use-tab.ts'
 import { verdictRows } from './verdicts.ts'
@@ -21,61 +10,18 @@ import './record.css'
 
 const RoundBars = onDemand(async () => (await import('./RoundBars.tsx')).RoundBars)
 
-const ROW = 38
-const DETECTING = ['timeout', 'loss', 'helpers']
-const SPREADING = ['fan-out', 'mode', 'loss', 'rounds', 'size']
-
-/** The settings at the foot of the record, and their height. A low stage leaves some of them to *Settings*. */
-function footOf({ layout: { record, room }, guide, view }: PartProps) {
-  const isFew = view.servers.length <= FEW
-  const all = isFew ? DETECTING : SPREADING
-  const fits = record.width >= (isFew ? 370 : view.settings.mode === 'memberlist' ? 455 : 540)
-  const rows = room.narrow || guide === 'beats' ? 0 : fits || record.height <= 400 ? 1 : 2
-  const shown = fits || rows === 2 ? all.length : all.indexOf('loss') + 1
-  return { ids: all.slice(0, shown), spared: all.slice(shown), height: rows * ROW }
-}
-
-/** The strip lowers the stage, which may then be narrow no more. So it stays until the stage's width changes. */
-function useHasStrip(isNarrow: boolean, stageWidth: number | undefined): boolean {
-  const [narrowAt, setNarrowAt] = useState<number | undefined>(undefined)
-  const hasStrip = isNarrow || (narrowAt !== undefined && narrowAt === stageWidth)
-  if (isNarrow && narrowAt !== stageWidth) setNarrowAt(stageWidth)
-  return hasStrip
-}
-
-export function Settings(props: PartProps & { stageWidth: number | undefined }) {
-  const hasStrip = useHasStrip(props.layout.room.narrow && props.guide !== 'beats', props.stageWidth)
-  const { ids, spared, height } = footOf(props)
-  const { x, y, width, height: tall } = props.layout.record
-  // A phone has its settings in a strip below the stage, which holds two.
-  if (hasStrip && props.guide !== 'beats')
-    return <StageControls ids={SPREADING.slice(-2)} style={{ display: 'none' }} />
-  return (
-    height > 0 && (
-      <>
-        <StageControls
-          ids={ids}
-          className="gossip-settings"
-          style={{ left: x, top: y + tall - height - 4, width, height }}
-        />
-        <StageControls ids={spared} style={{ display: 'none' }} />
-      </>
-    )
-  )
-}
-
 /** What stays: who told whom, or who seems alive. */
 export function RecordPanel(props: PartProps) {
   const { view, layout, pointed, picture } = props
   const { record: panel, room, isCanvas, isSheet } = layout
   const isTiny = room.narrow && !isSheet && picture !== 'rounds'
-  const hasTabs = !isTiny && !isCanvas && picture !== 'rounds'
+  const hasTabs = useShows('tabs') && !isTiny && !isCanvas && picture !== 'rounds'
   const [tab, choose] = useTab(props)
   const head = { ...inset(panel, 10, 8), height: 28 }
-  const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footOf(props).height]
-  const box = { ...inner, y: inner.y + top, height: inner.height - top - (foot && foot + 6) }
+  const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footHeight(props)]
+  const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
   const tabs = tabsOf(props, view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup)
-  if (isTiny && view.record === null) return null
+  if (isTiny && (view.record === null || view.newcomer !== null)) return null
   if (picture === 'rounds' && view.rumours.length === 1) return <RoundBars {...props} />
   return (
     <g className="gossip-record" role="group" aria-label="The record" data-drag>
@@ -86,7 +32,7 @@ export function RecordPanel(props: PartProps) {
             tabs[i] && <Tab key={tabs[i].id} {...tabs[i]} box={cell} isOpen={tabs[i].id === tab} choose={choose} />,
         )}
       {!hasTabs && !isTiny && (
-        <Label text="How many know" anchor="start" x={box.x} y={middleOf(head).y} size={17} weight={700} />
+        <Label text={tabs[0]?.text ?? ''} anchor="start" x={box.x} y={middleOf(head).y} size={17} weight={700} />
       )}
       {picture === 'rounds' && (
         <PictureButton
@@ -96,7 +42,7 @@ export function RecordPanel(props: PartProps) {
         />
       )}
       {hasTabs && tab === 'alive' ? (
-        <Matrix rows={verdictRows(view)} {...{ box, pointed }} />
+        <Matrix rows={verdictRows(view)} newcomer={view.newcomer?.id} {...{ box, pointed }} />
       ) : view.record === null ? (
         <Label
           text={
@@ -126,7 +72,9 @@ const tabsOf = ({ view, picture, guide }: PartProps, hasTree: boolean) => [
   { id: 'alive', text: ['Who seems alive', 'Seems alive'] },
   ...(view.tables.length > 0 && (picture === undefined || guide !== 'beats')
     ? [{ id: 'table', text: ['Member table', 'Table'] }]
-    : []),
+    : (view.record?.earlier.length ?? 0) > 1 && guide !== 'beats'
+      ? [{ id: 'rounds', text: ['Compare rumours', 'Compare'] }]
+      : []),
 ]
 
 interface TabProps {
@@ -144,7 +92,7 @@ function Tab({ id, text, box, isOpen, choose }: TabProps) {
       label={text[0] ?? ''}
       className="gossip-tab"
       selected={isOpen}
-      onPress={() => (id === 'table' ? setInputs({ drawn: id }) : choose(id))}
+      onPress={() => (id === 'table' || id === 'rounds' ? setInputs({ drawn: id }) : choose(id))}
     >
       <rect {...box} rx={14} />
       <Label text={text} {...middleOf(box)} width={box.width - 6} weight={640} />

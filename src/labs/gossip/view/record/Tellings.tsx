@@ -1,12 +1,13 @@
 import { range } from 'd3'
-import { type Box, clamp, Label, StagePart, textWidth } from '../../../../ui/index.ts'
-import type { GossipView, Learner, RecordView, RoundCount } from '../../view-model/view-types.ts'
+import { type Box, clamp, Label, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
+import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
 import { colourOf, newestColour } from '../colours.ts'
 import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { inStep } from '../theory.ts'
 import { type Axis, axisOf, xOfColumn, xOfLearner } from './axis.ts'
 import { Curve } from './Curve.tsx'
+import { Heal, untilHeal } from './Heal.tsx'
 import { type NumberRow, Numbers, SpokenNumbers } from './Numbers.tsx'
 import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
 import { wrap } from './wrap.ts'
@@ -16,25 +17,26 @@ const DASHES = ['6 5', '1 5', '10 4 1 4']
 
 type Props = PartProps & { record: RecordView; box: Box }
 
-/** The tree, or a comparison with other settings. A crowd has no tree, and only a tall story has both. */
+/** The tree, or a comparison with other settings or a rival write. A crowd has no tree, and only a tall story has both. */
 export function contentOf({ view, layout, picture, record, box, guide }: Props) {
   const hasOne = box.height < 320 || guide !== 'beats'
-  const hasTree = layout.isGroup && box.height > 190 && picture !== 'rounds' && !(hasOne && record.hasOtherSettings)
   const loser = picture === 'rounds' || record.hasOtherSettings ? null : record.loser
-  const isAlone = hasTree && (loser ? box.height < 320 : hasOne)
+  const isCompared = loser !== null || picture === 'rounds' || (hasOne && record.hasOtherSettings)
+  const hasTree = layout.isGroup && box.height > 190 && !isCompared
+  const hasAll = picture === 'rounds' || (record.hasOtherSettings && guide !== 'beats' && box.height >= 320)
   const earlier = (loser ? [{ ...loser, known: loser.held }] : record.earlier)
     .filter(({ known }) => known.length > 0)
-    .slice(0, picture === 'rounds' ? undefined : isAlone ? 0 : 1)
+    .slice(0, hasAll ? undefined : hasTree && hasOne ? 0 : 1)
     .map((one, i) => ({
       ...one,
       color: `var(${colourOf(view, one.id)})`,
-      dash: loser && hasTree ? '' : (DASHES[i] ?? ''),
+      dash: DASHES[i] ?? '',
     }))
   return { hasTree, loser, earlier }
 }
 
 /** What fits, and where. */
-function planOf(props: Props) {
+function planOf(props: Props, showsCalls: boolean) {
   const { view, layout, record, box, guide } = props
   const { hasTree, loser, earlier } = contentOf(props)
   const [isTiny, isLow, all] = [box.height < 120, box.height < 320, view.servers.length]
@@ -44,14 +46,14 @@ function planOf(props: Props) {
   const axis = axisOf(record, Math.max(expected, ...earlier.map(({ known }) => known.length)), plot)
   const columns = [...record.rounds, ...record.late]
   const [known, ...calls] = countRows(columns, view.settings.mode.includes('pull'))
-  const before = earlier.map(({ known: counts, color }) => ({
+  const before = earlier.slice(0, props.picture === 'rounds' ? undefined : 1).map(({ known: counts, color }) => ({
     title: loser ? 'rival' : 'before',
     cells: counts.slice(0, loser ? undefined : axis.early).map(String),
     color,
   }))
   // A race or a comparison is about who knows, so it leaves out the calls.
   const isBrief = before.length > 0 && (loser !== null || (layout.isGroup && guide !== 'beats'))
-  const rows = isTiny ? [known] : [known, ...before, ...(isBrief ? [] : calls)]
+  const rows = isTiny ? [known] : [known, ...before, ...(isBrief || !showsCalls ? [] : calls)]
   const keys = isTiny
     ? []
     : wrap(
@@ -83,14 +85,19 @@ function curveHeight(room: number, rows: number, leastRow: number): number {
 
 /** The tree, the curve and the counts of the newest news, on one axis. */
 export function Tellings(props: Props) {
-  const { view, layout, pointed, record, box } = props
-  const { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(props)
+  const { view, layout, pointed, box } = props
+  const { record, healedIn } = untilHeal(props)
+  const { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(
+    { ...props, record },
+    useShows('waste'),
+  )
   const all = Math.max(view.rumours[0]?.of ?? 1, ...columns.map(({ known }) => known))
   const most = Math.max(all, ...earlier.flatMap(({ known }) => known))
   const head = { ...headRow(record, range(axis.early)), y: box.y + LINE / 2 }
   return (
     <g style={{ color: `var(${newestColour(view)})` }}>
       <Columns {...{ record, axis }} box={{ ...box, height: bottom - box.y }} />
+      {healedIn !== null && <Heal x={xOfColumn(axis, healedIn + 0.5)} {...{ top, foot, isTiny }} />}
       {hasTree && (
         <Tree
           nodes={nodesOf(view, record, axis)}
@@ -104,6 +111,7 @@ export function Tellings(props: Props) {
           <Curve
             known={columns.map((one) => one.known)}
             {...{ all, most, earlier, axis }}
+            isRace={contentOf(props).loser !== null}
             box={{ ...plot, y: foot - tall, height: tall }}
           />
         )}
@@ -124,20 +132,19 @@ export function Tellings(props: Props) {
         left={box.x}
         last={columns.length - 1}
       />
-      {keys.map(({ entry: { name, color, dash }, x, line }) => (
-        <g
-          key={name}
-          className="gossip-curve"
-          data-key={name}
-          transform={`translate(${box.x + x} ${bottom + LINE * (line + 0.6)})`}
-        >
-          <path d="M1 0h18" style={{ color }} strokeDasharray={dash} />
-          <Label text={name} anchor="start" x={25} width={box.width - 25} size={14} color={color} weight={600} />
-        </g>
+      {keys.map(({ entry, x, line }) => (
+        <Key key={entry.name} {...entry} x={box.x + x} y={bottom + LINE * (line + 0.6)} width={box.width} />
       ))}
     </g>
   )
 }
+
+const Key = ({ name, color, dash, x, y, width }: Record<'name' | 'color' | 'dash', string> & Omit<Box, 'height'>) => (
+  <g className="gossip-curve" data-key={name} transform={`translate(${x} ${y})`}>
+    <path d="M1 0h18" style={{ color }} strokeDasharray={dash} />
+    <Label text={name} anchor="start" x={25} width={width - 25} size={14} color={color} weight={600} />
+  </g>
+)
 
 export function SpokenTellings({ view: { record, settings } }: { view: GossipView }) {
   if (record === null) return null
@@ -155,27 +162,12 @@ const antiEntropyKey = (isRoomy: boolean) => ({
   dash: '3 5',
 })
 
-/** The tree of a rival write, and below it that of the newest news. */
-function nodesOf(view: GossipView, record: RecordView, axis: Axis) {
-  const { loser } = record
-  // The columns are the winner's rounds, so a rival's head start stands to the left of them.
-  const isEarly = (one?: Learner) => one !== undefined && one.at < record.begunAt
-  const hasHeadStart = isEarly(loser?.learners[1])
-  const rivals = (loser?.learners ?? []).map((one, i) => ({
+const nodesOf = (view: GossipView, record: RecordView, axis: Axis) =>
+  record.learners.map((one, i, all) => ({
     ...one,
-    x: hasHeadStart && isEarly(one) ? axis.x - axis.pitch / 2 - INDENT + 18 : xOfLearner(axis, record, one),
-    note: hasHeadStart && i === 0 ? `began before ${record.inRounds ? 'round' : 'time'} 0` : '',
-    hasForgotten: serverOf(view, one.id)?.news !== loser?.id,
-    color: `var(${colourOf(view, loser?.id ?? '')})`,
-  }))
-  const own = record.learners.map((one, i, all) => ({
-    ...one,
-    teller: one.teller < 0 ? -1 : one.teller + rivals.length,
     x: xOfLearner(axis, record, one),
     hasForgotten: !serverOf(view, one.id)?.knows || all.findLastIndex(({ id }) => id === one.id) > i,
   }))
-  return [...rivals, ...own]
-}
 
 const headRow = ({ inRounds, interval }: RecordView, rounds: readonly number[]): NumberRow => ({
   title: inRounds ? 'round' : 'time',

@@ -3,7 +3,7 @@ import { type Box, Label, memoByValue } from '../../../../ui/index.ts'
 import type { Learner } from '../../view-model/view-types.ts'
 import { lineTo } from '../stage/pointed.ts'
 
-type Node = Learner & { x: number; hasForgotten: boolean; color?: string; note?: string }
+type Node = Learner & { x: number; hasForgotten: boolean }
 
 /** A server's first listener shares its row if there is room. Each other one begins a row below. */
 function arranged(nodes: readonly Node[], width: number) {
@@ -55,35 +55,23 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
     <g className="gossip-tree" role="img" aria-label={told.join(', ') || 'Nobody has been told yet'}>
       {edges
         .toSorted(([a], [b]) => Number(line.includes(a)) - Number(line.includes(b)))
-        .map(([i, { id, teller, byAntiEntropy, color }]) => {
+        .map(([i, { id, teller, byAntiEntropy }]) => {
           const [a, b] = [at(teller), at(i)]
           const d = a.y === b.y ? `M${a.x} ${a.y}H${b.x}` : `M${a.x - width * 0.3} ${a.y}V${b.y - 5}q0 5 5 5H${b.x}`
           return (
             <path
               key={i}
               d={d}
-              style={{ color }}
               data-branch={`${nodes[teller]?.id} ${id}`}
               data-sync={byAntiEntropy || undefined}
               data-traced={line.includes(i) || undefined}
             />
           )
         })}
-      {isNamed && nodes[0]?.note && (
-        <Label
-          text={nodes[0].note}
-          anchor="start"
-          x={at(0).x + width}
-          y={at(0).y - 1}
-          size={14}
-          color={nodes[0].color}
-        />
-      )}
-      {[...nodes.entries()].map(([i, { id, hasForgotten, color }]) => (
+      {[...nodes.entries()].map(([i, { id, hasForgotten }]) => (
         <g
           key={i}
           transform={`translate(${at(i).x} ${at(i).y})`}
-          style={{ color }}
           data-learner={id}
           data-forgot={hasForgotten || undefined}
           data-traced={line.includes(i) || undefined}

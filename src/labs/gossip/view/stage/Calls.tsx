@@ -2,7 +2,7 @@ import { range } from 'd3'
 import { memo } from 'react'
 import { add, Arrow, distance, pathOf, pathThrough, type Route, unit } from '../../../../ui/index.ts'
 import type { PartProps } from '../picture-props.ts'
-import { colourOf, newestColour } from '../colours.ts'
+import { colourOf, NEWS_COLOURS, newestColour } from '../colours.ts'
 import { arrowsOf, type CallArrow, wayOf } from './call-arrows.ts'
 import type { GossipLayout } from './layout.ts'
 
@@ -10,7 +10,11 @@ import type { GossipLayout } from './layout.ts'
 export function Calls(props: PartProps) {
   const { view, layout } = props
   return (
-    <g className="gossip-calls" style={{ color: `var(${newestColour(view)})` }} aria-hidden="true">
+    <g
+      className="gossip-calls"
+      style={{ color: `var(${view.newcomer ? NEWS_COLOURS.alive : newestColour(view)})` }}
+      aria-hidden="true"
+    >
       {arrowsOf(props).map(({ id, from, to, kind, rival }) => (
         <g key={id} style={{ color: rival && `var(${colourOf(view, rival)})` }}>
           <OneCall {...{ from, to, kind, layout }} />

@@ -1,27 +1,29 @@
-import { useCallback, useMemo } from 'react'
-import { type Dot, DotField, useStage } from '../../../../ui/index.ts'
-import { beliefColour, litBelief, newestColour, rumourColour } from '../colours.ts'
+import { least } from 'd3'
+import { type PointerEvent, useCallback, useMemo, useState } from 'react'
+import { distance, type Dot, DotField, useStage } from '../../../../ui/index.ts'
+import { beliefColour, litBelief, newestColour } from '../colours.ts'
 import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import type { Place } from './ground.ts'
+import { marksOf } from './marks.ts'
 import { Multitude } from './Multitude.tsx'
 import { Signs } from './Signs.tsx'
 
 /** More servers than SVG can draw. The canvases take screen pixels, so they undo the scene's scale. */
 export function Crowd(props: PartProps) {
   const { view, world, layout, selected, inquiry } = props
-  const { field, places, clients, room } = layout
+  const { field, places, clients, ids } = layout
   const { scale, geometry } = useStage()
   const spots = useMemo(
     () =>
-      Array.from({ length: places.size }, (_, i) => {
-        const id = `g${i + 1}`
+      ids.map((id) => {
         const { x, y, r } = places.get(id) as Place
         return { id, x: x * scale, y: (y - field.y) * scale, r: r * scale }
       }),
-    [places, field, scale],
+    [ids, places, field, scale],
   )
-  const target = inquiry?.target
+  const [hovered, hovering] = useHovered(spots)
+  const target = view.newcomer?.id ?? inquiry?.target
   const dots = useCallback(
     () =>
       spots.map(
@@ -33,35 +35,41 @@ export function Crowd(props: PartProps) {
       ),
     [spots, selected, target],
   )
-  const [belief, older] = [litBelief({ view, inquiry, guide: props.guide }), view.rumours[1]]
-  const isOver = view.outlook === null && (belief === null || belief.at.length >= belief.of)
+  const belief = litBelief(props)
+  const isOver = view.outlook === null && (belief === null || belief.holders.length >= belief.of)
   const flights = useMemo(
     () => world.flights.filter(({ payload, held }) => payload && !held && !isOver),
     [world.flights, isOver],
   )
-  const [holders, colour] = [new Set(belief?.holders), belief ? beliefColour(belief) : newestColour(view)]
-  const states = view.servers.map(({ id, status, knows, news }) =>
-    status === 'down' ? 'd' : knows || holders.has(id) ? 'L' : news === null ? 'u' : 'o',
-  )
+  const colour = belief ? beliefColour(belief) : newestColour(view)
   const size = { width: field.width * scale, height: field.height * scale }
   // The canvases lie above the picture, and must not take the clicks on the clients.
-  const outlines = [field, ...(room.narrow ? [] : clients.map(({ box }) => box))].map(
+  const outlines = [field, ...(layout.room.narrow ? [] : clients.map(({ box }) => box))].map(
     ({ x, y, width, height }) =>
       `M${x * scale} ${(y - field.y) * scale}h${width * scale}v${height * scale}h${-width * scale}Z`,
   )
   const clipPath = `path(evenodd, '${outlines.join('')}')`
   return (
     <>
-      <div className="gossip-crowd" style={{ top: field.y, ...size, scale: 1 / scale, clipPath }}>
-        <Multitude {...{ spots, colour }} {...size} older={older && rumourColour(older)} states={states.join('')} />
+      <div className="gossip-crowd" style={{ top: field.y, ...size, scale: 1 / scale, clipPath }} {...hovering}>
+        <Multitude spots={spots} marks={marksOf(props)} {...size} />
         <DotField {...props} label={`${spots.length} servers`} dots={dots} flights={flights} flightColour={colour} />
         <span className="visually-hidden" aria-live="polite">
           {selected !== null && describeServer(view, selected)}
         </span>
       </div>
       <svg className="gossip-crowd-signs drawing" width={field.width} height={geometry.height}>
-        <Signs {...props} />
+        <Signs {...props} pointed={hovered ?? selected} />
       </svg>
     </>
   )
+}
+
+function useHovered(spots: readonly (Place & { id: string })[]) {
+  const [hovered, setHovered] = useState<string | null>(null)
+  const onPointerMove = ({ nativeEvent: { offsetX: x, offsetY: y } }: PointerEvent) => {
+    const nearest = least(spots, (spot) => distance(spot, { x, y }))
+    setHovered(nearest && distance(nearest, { x, y }) < 2 * nearest.r ? nearest.id : null)
+  }
+  return [hovered, { onPointerMove, onPointerLeave: () => setHovered(null) }] as const
 }

@@ -6,6 +6,7 @@ import {
   type Room,
   Scene,
   setInputs,
+  StagePart,
   type Standing,
   useInputs,
   useShows,
@@ -16,7 +17,8 @@ import { FEW } from '../../scripting/topics.ts'
 import { followedIn } from '../../view-model/words.ts'
 import { Probes } from '../inquiry/Probes.tsx'
 import type { PartProps, PictureProps } from '../picture-props.ts'
-import { RecordPanel, Settings } from '../record/RecordPanel.tsx'
+import { RecordPanel } from '../record/RecordPanel.tsx'
+import { Settings } from '../record/Settings.tsx'
 import { SpokenTellings } from '../record/Tellings.tsx'
 import { Calls } from './Calls.tsx'
 import { Clients, Onlookers } from './Clients.tsx'
@@ -27,7 +29,7 @@ import { Servers } from './Servers.tsx'
 import { Signs } from './Signs.tsx'
 import { Sky } from './Sky.tsx'
 
-const least = (narrow: boolean) => (narrow ? { width: 330, height: 400 } : { width: 680, height: 320 })
+const least = (narrow: boolean) => (narrow ? { width: 330, height: 350 } : { width: 680, height: 320 })
 
 const Crowd = onDemand(async () => (await import('./Crowd.tsx')).Crowd)
 
@@ -44,7 +46,7 @@ export function Gathering(props: PictureProps) {
   const showsPings = useShows('pings')
   const isCanvas = view.matrix === null
   const isSheet = picture === 'record' && !isCanvas && !isTold
-  const inquiry = isTold ? view.inquiry : followedIn(view)
+  const inquiry = isTold && view.newcomer === null ? view.inquiry : followedIn(view)
   const isFleeting = playing && (props.speed ?? 0) >= 2
   const partsOf = (layout: GossipLayout): PartProps => ({
     ...props,
@@ -81,7 +83,9 @@ export function Gathering(props: PictureProps) {
             {!isCanvas && !isSheet && <Figures {...partsOf(layout)} isFleeting={isFleeting} />}
             <Sky {...partsOf(layout)} />
             {isTold ? isCanvas && <Onlookers layout={layout} /> : !isSheet && <Clients {...partsOf(layout)} />}
-            <RecordPanel {...partsOf(layout)} />
+            <StagePart name="record">
+              <RecordPanel {...partsOf(layout)} />
+            </StagePart>
           </>
         )}
       </Scene>
@@ -127,18 +131,18 @@ const Figures = (props: LayerProps) => (
 
 function useLayout({ view, picture }: PictureProps, isSheet: boolean) {
   const sides = view.sides.map(({ ids }) => ids.join()).join(' ')
-  const isChart = picture === 'rounds'
+  const size = useShows('record') ? (picture === 'rounds' ? 'wide' : 'usual') : 'none'
   return useCallback(
     (room: Room, processes: readonly Standing[]) => {
       const layout = layoutOf(
         room,
         processes.map(({ id }) => id),
         sides === '' ? [] : sides.split(' ').map((side) => side.split(',')),
-        isChart,
+        size,
       )
       return isSheet ? asSheet(layout) : layout
     },
-    [sides, isChart, isSheet],
+    [sides, size, isSheet],
   )
 }
 

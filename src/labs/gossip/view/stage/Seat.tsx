@@ -6,8 +6,8 @@ export interface Face {
   name: string
   status: Status
   isDoubted: boolean
-  /** The newest rumour, or other news. */
-  heard: 'newest' | 'other' | null
+  /** The newest rumour, word of a newcomer, or other news. */
+  heard: 'newest' | 'newcomer' | 'other' | null
   colour: ColourName
   /** Where it holds its letter: 1 on the right, −1 on the left. */
   hand?: number
@@ -25,7 +25,7 @@ export function Seat({ r, name, status, isDoubted, heard, colour, hand = 1 }: Fa
         color={`var(${colour})`}
         text={name}
         fontSize={Math.max(14, Math.round(r * 0.48))}
-        face={isDoubted ? 'worried' : heard === 'newest' ? 'happy' : 'calm'}
+        face={isDoubted ? 'worried' : heard === 'newest' || heard === 'newcomer' ? 'happy' : 'calm'}
         status={status}
         filled
       />
@@ -36,6 +36,17 @@ export function Seat({ r, name, status, isDoubted, heard, colour, hand = 1 }: Fa
           transform={`translate(${hand * r * 1.02} ${-r * 0.3}) rotate(${hand * 14}) scale(${r / 34})`}
         />
       )}
+      {heard === 'newcomer' && (
+        <g className="gossip-tick" transform={`translate(${hand * r * 0.95} ${-r * 0.6}) scale(${r / 24})`}>
+          <circle r={9} />
+          <path d="M-4 0l3 3 5 -6" />
+        </g>
+      )}
     </g>
   )
 }
+
+/** A server among too many for robots. */
+export const Glyph = ({ shape, colour, r }: Pick<Face, 'r' | 'colour'> & { shape: string }) => (
+  <path className="gossip-glyph" d={shape} transform={`scale(${r / 10})`} style={{ color: `var(${colour})` }} />
+)

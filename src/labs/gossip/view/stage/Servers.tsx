@@ -2,33 +2,42 @@ import { memo } from 'react'
 import type { Micros, ProcessId } from '../../../../kit/index.ts'
 import { Arc, Server, SideSign, useShows } from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
-import { beliefColour, colourOf, isNewsDimmed, litBelief, newestColour } from '../colours.ts'
+import type { GossipView, ServerView } from '../../view-model/view-types.ts'
+import { beliefColour, litBelief, newestColour } from '../colours.ts'
 import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { LIGHT, Light } from './Dusk.tsx'
 import { letterX } from './layout.ts'
-import { type Face, Seat } from './Seat.tsx'
+import { marksOf, type ServerMark } from './marks.ts'
+import { type Face, Glyph, Seat } from './Seat.tsx'
 
 /** A smaller server's plate has no room for a name. */
 const LEAST_NAMED = 14
 /** A smaller one has room for two digits, but not for the letter before them. */
 const LEAST_LETTERED = 17
+/** Between smaller ones, the letter of a side has no room. */
+const LEAST_SIGNED = 11
 
 const nameOf = (id: ProcessId, r: number): string =>
   r < LEAST_NAMED ? '' : r < LEAST_LETTERED && id.length > 2 ? id.slice(1) : id
 
+function heardBy({ id, knows, news }: ServerView, { newcomer }: GossipView, isLit: boolean): Face['heard'] {
+  if (newcomer !== null && id !== newcomer.id) return isLit ? 'newcomer' : null
+  return knows ? 'newest' : news !== null || isLit ? 'other' : null
+}
+
 /** Each server in the colour of its news. */
 export function Servers(props: PartProps) {
   const { view, layout, inquiry } = props
-  const [belief, isDimmed] = [litBelief(props), isNewsDimmed(props)]
+  const [belief, marks] = [litBelief(props), marksOf(props)]
   const showsCopies = useShows('copies', false)
   return (
     <>
       <Light colour={belief ? beliefColour(belief) : newestColour(view)} />
-      {view.servers.map((server) => {
+      {view.servers.map((server, i) => {
         const { id, status, phase, news, knows, reputed } = server
         const r = layout.places.get(id)?.r ?? 0
-        const believes = belief?.holders.includes(id) === true
+        const mark = marks[i] as ServerMark
         const patience = inquiry?.target === id ? server.patience : null
         return (
           <Robot
@@ -37,9 +46,9 @@ export function Servers(props: PartProps) {
             label={describeServer(view, id)}
             name={showsCopies && knows ? `${server.copiesLeft}` : nameOf(id, r)}
             news={news === null ? undefined : valueIn(news)}
-            colour={belief && believes ? beliefColour(belief) : colourOf(view, isDimmed ? null : news)}
-            heard={knows ? 'newest' : news !== null || believes ? 'other' : null}
-            glows={(knows && !isDimmed) || believes}
+            {...mark}
+            isRobot={layout.isGroup}
+            heard={heardBy(server, view, mark.glows)}
             isDoubted={patience !== null}
             side={layout.hasLetters ? view.sides.findIndex(({ ids }) => ids.includes(id)) : -1}
             signX={letterX(layout, id)}
@@ -54,13 +63,13 @@ export function Servers(props: PartProps) {
 }
 
 /** Plain values only, so that a mark is redrawn only when it changes. */
-interface RobotProps extends Face {
+interface RobotProps extends Face, ServerMark {
   id: ProcessId
   label: string
   phase: string
   reputed: string
   news: string | undefined
-  glows: boolean
+  isRobot: boolean
   /** The index of its side, if that needs a letter; otherwise −1. */
   side: number
   signX: number
@@ -76,6 +85,7 @@ const Robot = memo(function Robot({
   reputed,
   news,
   glows,
+  isRobot,
   side,
   signX,
   dueAt,
@@ -87,8 +97,8 @@ const Robot = memo(function Robot({
     <Server {...{ id, label, status }} data={{ 'data-believed': reputed, 'data-phase': phase, 'data-news': news }}>
       {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${LIGHT})`} />}
       {dueAt !== null && <Arc radius={r * 1.3 + 4} {...{ dueAt, full }} color="var(--orange)" />}
-      <Seat {...face} />
-      {side >= 0 && r >= LEAST_NAMED && <SideSign side={side} x={signX} y={7} />}
+      {isRobot ? <Seat {...face} /> : <Glyph {...face} />}
+      {side >= 0 && r >= LEAST_SIGNED && <SideSign side={side} x={signX} y={7} />}
     </Server>
   )
 })

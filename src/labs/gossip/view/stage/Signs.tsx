@@ -1,5 +1,5 @@
 import { range, sort } from 'd3'
-import { memo } from 'react'
+import { type CSSProperties, memo } from 'react'
 import {
   add,
   type Box,
@@ -9,6 +9,7 @@ import {
   Label,
   middleOf,
   overlaps,
+  pathThrough,
   type Point,
   type Size,
   textWidth,
@@ -16,6 +17,7 @@ import {
   useInputs,
   useShows,
 } from '../../../../ui/index.ts'
+import { FEW } from '../../scripting/topics.ts'
 import type { PartProps } from '../picture-props.ts'
 import { answerSigns } from './Clients.tsx'
 import { outlineOf, type Place } from './ground.ts'
@@ -31,6 +33,14 @@ export function Signs(props: PartProps) {
 /** Round a wide clearing, values stand beside their servers. Elsewhere they hang below them, or inside if a neighbour is below. */
 const hasRoomOutside = ({ clearing, field, places }: GossipLayout): boolean =>
   Boolean(clearing) && field.width > 600 && places.size <= 20
+
+/** A wedge from the nearest part of a sign to its server. */
+function tailPath({ x, y, width, height }: Box, server: Place): string {
+  const root = { x: clamp(server.x, x + 11, x + width - 11), y: clamp(server.y, y + 10, y + height - 10) }
+  const way = unit(server, root)
+  const across = { x: -way.y, y: way.x }
+  return `${pathThrough([add(root, across, 7), add(server, way, server.r * 1.05 + 1), add(root, across, -7)])}Z`
+}
 
 const weightOf = (line: number): number => (line === 0 ? 700 : 500)
 
@@ -66,8 +76,15 @@ const Placed = memo(
           const { kind, id, tone, colour } = sign
           const { x, y } = middleOf(found.box)
           return (
-            <g key={kind + id} className="gossip-tag" {...{ [`data-${kind}`]: id }} data-tone={tone}>
-              <rect {...found.box} rx={size * 0.72} style={colour && { fill: `var(${colour})` }} />
+            <g
+              key={kind + id}
+              className="gossip-tag"
+              {...{ [`data-${kind}`]: id }}
+              data-tone={tone}
+              style={colour && ({ '--plate': `var(${colour})` } as CSSProperties)}
+            >
+              {own && <path d={tailPath(found.box, own)} />}
+              <rect {...found.box} rx={size * 0.72} />
               {found.lines.map((text, i, { length }) => (
                 <Label
                   key={text}
@@ -91,7 +108,7 @@ const bodiesOf = (layout: GossipLayout, owner?: string): Box[] =>
   (layout.clearing ? [...layout.places] : []).flatMap(([id, place]) =>
     id === owner
       ? []
-      : owner
+      : owner || !layout.isGroup
         ? [outlineOf(place)]
         : [outlineOf(place), boxAround(add(place, layout.powerAt(id)), 8, 9)],
   )
@@ -102,7 +119,7 @@ const linesOf = ({ cutLines }: GossipLayout): Box[] =>
 function textsOf(layout: GossipLayout, hasClients: boolean): Box[] {
   const { places, clients, gaps, isCanvas, hasLetters } = layout
   const servers = (isCanvas ? [] : [...places]).flatMap(([id, { x, y, r }]) => [
-    boxAround({ x, y: y + r * 0.4 }, 13, 6),
+    ...(layout.isGroup ? [boxAround({ x, y: y + r * 0.4 }, 13, 6)] : []),
     ...(hasLetters ? [boxAround({ x: x + letterX(layout, id), y: y + 7 }, 7, 6)] : []),
   ])
   return [
@@ -114,6 +131,7 @@ function textsOf(layout: GossipLayout, hasClients: boolean): Box[] {
 
 function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, taken: readonly Box[]) {
   const { field, places, clearing } = layout
+  const isTight = clearing !== null && (places.size > FEW || layout.room.narrow)
   const place = typeof at === 'string' ? places.get(at) : undefined
   for (const lines of words.map((text) => text.split('\n'))) {
     // All digits count alike, so that a countdown keeps its place.
@@ -129,7 +147,10 @@ function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, 
               y: place.y - Math.sign(outwards.y) * rise * place.r,
             })),
           ]
-        : around(place, outwards, { width, height })
+        : [
+            ...(kind === 'tag' && isTight ? inLine(place, outwards, { width, height }) : []),
+            ...around(kind === 'tag' ? { ...place, r: place.r + 6 } : place, outwards, { width, height }),
+          ]
       : (at as readonly Point[])
     const box = points
       .map(({ x, y }) => ({
@@ -142,6 +163,12 @@ function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, 
     if (box) return { box, lines }
   }
   return undefined
+}
+
+/** Straight outside or inside a clearing, where a sign's tail crosses no neighbour. */
+function inLine(place: Place, outwards: Point, { width, height }: Size): Point[] {
+  const reach = Math.min((width / 2 + place.r) / Math.abs(outwards.x), (height / 2 + place.r) / Math.abs(outwards.y))
+  return [1, -1].flatMap((side) => [12, 22, 34, 48].map((gap) => add(place, outwards, side * (reach + gap))))
 }
 
 /** The places beside a server: those straight beside it first, and among them the outer ones. */

@@ -1,10 +1,11 @@
 import { type Box, fitLine, Label, middleOf, onDemand, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { countText } from '../../view-model/words.ts'
-import { beliefColour, isNewsDimmed, litBelief, newestColour, rumourColour } from '../colours.ts'
+import { beliefColour, isNewsDimmed, litBelief, rumourColour, shapeOf } from '../colours.ts'
 import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { pointedText } from './pointed.ts'
+import { Glyph } from './Seat.tsx'
 import { rivalsOf, ruleOf } from './sky-words.ts'
 import { buttonBox, PictureButton, StageButton } from './StageButton.tsx'
 
@@ -29,7 +30,7 @@ export function Sky(props: PartProps) {
       {hasSwitch && (
         <PictureButton
           picture={isSheet ? 'membership' : 'record'}
-          text={isSheet ? 'Servers' : 'Record'}
+          text={isSheet ? 'Servers' : 'Charts'}
           box={{ ...button, y: button.y + 2, height: 28 }}
         />
       )}
@@ -48,23 +49,27 @@ export function Sky(props: PartProps) {
   )
 }
 
-function Count(props: PartProps & { box: Box }) {
-  const { view, box } = props
-  const { rumours, servers } = view
-  const belief = litBelief(props)
-  const spread = belief ?? (isNewsDimmed(props) ? undefined : rumours[0])
-  const count = spread?.at.length ?? servers.filter(({ status }) => status === 'up').length
-  const all = countText(spread?.of ?? servers.length)
+/** The servers that are lit, and why. `what` has wordings from the longest. */
+function tallyOf(props: PartProps) {
+  const { rumours, servers, newcomer } = props.view
+  const [belief, news] = [litBelief(props), isNewsDimmed(props) ? undefined : rumours[0]]
+  const count = (belief?.holders ?? news?.at ?? servers.filter(({ status }) => status === 'up')).length
+  const tally = { count, all: countText((belief ?? news)?.of ?? servers.length), verb: '' }
   const s = count === 1 ? 's' : ''
-  const says = spread
-    ? `${belief ? 'believe' : 'know'}${s} “${belief?.text ?? rumours[0]?.name}”`
-    : 'servers are running'
-  const secondLine = belief ? `“${belief.text}”` : spread ? says : [says, 'are running']
+  if (belief && newcomer) return { ...tally, what: [`know${s} of ${newcomer.id}`], colour: beliefColour(belief) }
+  if (belief) return { ...tally, verb: ` believe${s}`, what: [`“${belief.text}”`], colour: beliefColour(belief) }
+  if (news) return { ...tally, what: [`know${s} “${news.name}”`], colour: rumourColour(news) }
+  return { ...tally, what: ['servers are running', 'are running'], colour: '--ink' }
+}
+
+function Count(props: PartProps & { box: Box }) {
+  const { box } = props
+  const { count, all, verb, what, colour } = tallyOf(props)
   const size = Math.min(box.height * 0.95, box.width / (all.length + 4))
   const x = box.x + textWidth(countText(count).replaceAll(/\d/g, '0'), size, 700) + 6
   const [width, { y }] = [box.x + box.width - x, middleOf(box)]
   const line = { x, width, anchor: 'start' } as const
-  const color = `var(${belief ? beliefColour(belief) : spread ? newestColour(view) : '--ink'})`
+  const color = `var(${colour})`
   return (
     <g className="gossip-tally">
       <Label
@@ -76,11 +81,11 @@ function Count(props: PartProps & { box: Box }) {
         weight={700}
       />
       {box.height < 40 ? (
-        <Label {...line} text={fitLine(`of ${all} ${says}`, width, 15, 600)} y={y + 2} weight={600} />
+        <Label {...line} text={fitLine(`of ${all}${verb} ${what[0]}`, width, 15, 600)} y={y + 2} weight={600} />
       ) : (
         <>
-          <Label {...line} text={belief ? `of ${all} believe${s}` : `of ${all}`} y={y - 10} size={17} weight={700} />
-          <Label {...line} text={secondLine} y={y + 10} size={17} weight={500} />
+          <Label {...line} text={`of ${all}${verb}`} y={y - 10} size={17} weight={700} />
+          <Label {...line} text={what} y={y + 10} size={17} weight={500} />
         </>
       )}
     </g>
@@ -94,9 +99,10 @@ function Remark(props: PartProps & { box: Box }) {
   const rivals = rivalsOf(view)
   const showsPings = useShows('pings') && !layout.isSheet
   const inner = { x: box.x + 10, width: box.width - 20, anchor: 'start', size: layout.room.narrow ? 13 : 15 } as const
+  const key = layout.isGroup ? 0 : 18
   const plate = <rect className="gossip-card" {...box} rx={12} />
   const mayFollow = guide !== 'beats' && inquiry === null && chosen && chosen.suspectedBy + chosen.deadTo > 0
-  if (pointed !== null && serverOf(view, pointed)?.news && !(mayFollow && pointed === selected))
+  if (pointed !== null && (view.newcomer || serverOf(view, pointed)?.news) && !(mayFollow && pointed === selected))
     return (
       <g className="gossip-pointed">
         {plate}
@@ -108,14 +114,17 @@ function Remark(props: PartProps & { box: Box }) {
       <g className="gossip-rivals">
         {plate}
         {rivals.map(({ rumour, words }, i) => (
-          <Label
-            key={rumour.id}
-            {...inner}
-            text={words}
-            y={y + (i - 0.5) * box.height * 0.44}
-            color={`var(${rumourColour(rumour)})`}
-            weight={640}
-          />
+          <g key={rumour.id} transform={`translate(${inner.x + key / 3} ${y + (i - 0.5) * box.height * 0.44})`}>
+            {key > 0 && <Glyph shape={shapeOf(rumour)} colour={rumourColour(rumour)} r={6} />}
+            <Label
+              {...inner}
+              text={words}
+              x={key * 0.7}
+              width={inner.width - key}
+              color={`var(${rumourColour(rumour)})`}
+              weight={640}
+            />
+          </g>
         ))}
       </g>
     )

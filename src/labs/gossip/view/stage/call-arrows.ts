@@ -1,6 +1,6 @@
 import { pairs, range } from 'd3'
 import type { Point, Route } from '../../../../ui/index.ts'
-import type { Call } from '../../view-model/view-types.ts'
+import type { Call, NewcomerView } from '../../view-model/view-types.ts'
 import type { PartProps } from '../picture-props.ts'
 import { callsOf } from '../record/spread-counts.ts'
 import type { GossipLayout } from './layout.ts'
@@ -20,11 +20,16 @@ export const heldCalls = ({ view, world }: PartProps) =>
     view.servers.flatMap(({ id, knows }) => (knows ? id : [])),
   )
 
+const arrow = ({ seq, from, to, outcome }: Call): CallArrow => ({ id: `${seq}`, from, to, kind: outcome })
+
+/** The messages that have just made a newcomer known. Its lost requests stay until it has an answer. */
+const joinCalls = ({ calls, listed }: NewcomerView, { view, at: now }: PartProps): CallArrow[] =>
+  calls.filter(({ at }) => listed === null || now - at < 0.8 * view.settings.gossipInterval).map(arrow)
+
 /** A message that carries both rival writes is drawn once, as the winner's. */
 function recordedCalls({ view: { record } }: PartProps): CallArrow[] {
   if (record === null) return []
   const { calls, loser } = record
-  const arrow = ({ seq, from, to, outcome }: Call): CallArrow => ({ id: `${seq}`, from, to, kind: outcome })
   const rivals = (loser?.calls ?? []).filter(({ seq }) => !calls.some((one) => one.seq === seq))
   return [...rivals.map((call) => ({ ...arrow(call), rival: loser?.id })), ...calls.map(arrow)]
 }
@@ -40,6 +45,7 @@ const unansweredPings = ({ view, guide }: PartProps): CallArrow[] =>
 /** The calls of the present round, the useful ones on top, and the path of the news to the pointed server. */
 export function arrowsOf(props: PartProps): CallArrow[] {
   const { view, layout, pointed, picture, inquiry } = props
+  if (view.newcomer !== null) return joinCalls(view.newcomer, props)
   const calls =
     picture === 'calls'
       ? heldCalls(props).map((call): CallArrow => ({ ...call, kind: call.isUseful ? 'useful' : 'wasted' }))

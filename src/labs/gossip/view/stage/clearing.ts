@@ -1,4 +1,4 @@
-import { bisectLeft, cumsum, greatest, mean, range } from 'd3'
+import { bisectLeft, cumsum, greatest, least, mean, range } from 'd3'
 import {
   add,
   bent,
@@ -14,13 +14,13 @@ import {
   polar,
   unit,
 } from '../../../../ui/index.ts'
-import { gapBefore, type Ground, type Ids, outlineOf, type Place } from './ground.ts'
+import { gapBefore, type Ground, type Ids, MOST_IN_GROUP, outlineOf, type Place } from './ground.ts'
 
 /** Among so few servers, the straight way passes behind none. */
 const MOST_IN_SIGHT = 6
 const PIECES = 720
-/** The opening in front, for the scissors, as a share of the distance between neighbours. */
-const OPENING = 0.4
+/** The opening in front, for the scissors, beyond the usual distance between neighbours. */
+const OPENING = 30
 /** Lines keep this much further from a server's feet, where its value stands. */
 const VALUE = 13
 
@@ -30,23 +30,25 @@ function walk(middle: Point, rx: number, ry: number, count: number) {
   const pointAt = (piece: number) => polar(middle, angleOf(piece), rx, ry)
   const lengths = cumsum(range(PIECES), (i) => distance(pointAt(i), pointAt(i + 1)))
   const opening = count > 8 ? OPENING : 0
-  const pitch = (lengths.at(-1) ?? 0) / (count + opening)
+  const pitch = ((lengths.at(-1) ?? 0) - opening) / count
+  const value = count > MOST_IN_GROUP ? 0 : VALUE
   const at = (step: number, inwards = 0) => {
-    const piece = step < 0 || step > count - 1 ? 0 : bisectLeft(lengths, (step + 0.5 + opening / 2) * pitch)
+    const piece = step < 0 || step > count - 1 ? 0 : bisectLeft(lengths, (step + 0.5) * pitch + opening / 2)
     const way = unit(polar(middle, angleOf(piece), ry, rx), middle)
-    return add(pointAt(piece), way, inwards + (inwards > 0 ? VALUE * Math.sqrt(Math.max(0, way.y)) : 0))
+    return add(pointAt(piece), way, inwards + (inwards > 0 ? value * Math.sqrt(Math.max(0, way.y)) : 0))
   }
   return { at, pitch, box: boxAround(middle, rx, ry) }
 }
 
 /** The widest ellipse on which no server touches a `taken` box. */
 function widest(field: Box, ids: Ids, taken: readonly Box[]) {
-  const most = clamp(Math.min(field.width, field.height) / (ids.length > 8 ? 15 : 10.5), 20, 44)
+  const most =
+    ids.length > MOST_IN_GROUP ? 13 : clamp(Math.min(field.width, field.height) / (ids.length > 8 ? 15 : 10.5), 20, 44)
   const middle = add(middleOf(field), { x: 0, y: most * 0.12 - 7 })
   const ry = Math.min(field.height / 2 - most * 1.15 - 9, field.width * 0.5)
   for (let rx = Math.min(field.width / 2 - most - 15, ry * 1.75); ; rx -= 6) {
     const path = walk(middle, rx, ry, ids.length)
-    const r = Math.min(most, path.pitch * (ids.length > 20 ? 0.37 : 0.34))
+    const r = Math.min(most, path.pitch * (field.width < 420 ? 0.36 : 0.34))
     const places = ids.map((_, i): Place => ({ ...path.at(i), r }))
     const isClear = !places.some((one) => taken.some((box) => overlaps(outlineOf({ ...one, r: r + 4 }), box)))
     if (isClear || rx < ry * 0.7) return { ...path, r, middle, places, isClear }
@@ -56,7 +58,7 @@ function widest(field: Box, ids: Ids, taken: readonly Box[]) {
 /** Where the clients squeeze a large group from both sides, it stands further back if that gives it more room. */
 function fitted(field: Box, ids: Ids, taken: readonly Box[]) {
   const usual = widest(field, ids, taken)
-  if (ids.length <= 8 || usual.box.width >= usual.box.height) return usual
+  if (usual.isClear && (ids.length <= 8 || usual.box.width >= usual.box.height)) return usual
   const raised = range(0, field.height / 3, 8).map((by) => widest({ ...field, height: field.height - by }, ids, taken))
   const clear = raised.filter(({ isClear }) => isClear)
   return greatest(clear, ({ pitch }) => pitch) ?? usual
@@ -68,7 +70,7 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
   const largest = greatest(sides, ({ length }) => length)
   const sideAt = (i: number) => sides.find((side) => side.includes(ids.at(i % ids.length) ?? ''))
   const starts = range(ids.length).filter((i) => sideAt(i) !== sideAt(i - 1))
-  const depth = Math.min(r * 2.2, box.height * 0.3)
+  const depth = Math.min(Math.max(r, 18) * 2.2, box.height * 0.3)
   const cutLines = starts.flatMap((start, i): [Point, Point][] => {
     if (sideAt(start) === largest) return []
     const [a, b] = [start - 0.5, (starts[(i + 1) % starts.length] ?? 0) - 0.5]
@@ -81,7 +83,9 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
     return sideAt(b + 0.5) === largest ? lines : lines.slice(0, 2)
   })
   const healOf = (side: Ids) => {
-    const start = sides.length === 2 && starts[0] === 0 ? 0 : (starts.find((i) => sideAt(i) === side) ?? 0)
+    // Between two sides, it stands at the border that is nearer to the scissors' place.
+    const front = least(starts, (i) => Math.min(i, ids.length - i))
+    const start = (sides.length === 2 ? front : starts.find((i) => sideAt(i) === side)) ?? 0
     return gapBefore(side, ids, at(start - 0.5, depth))
   }
   const centreOf = (side: Ids) => {
@@ -95,7 +99,7 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
       if (i < 0 || j < 0 || i === j) return null
       const [one, other] = [places[i] as Place, places[j] as Place]
       if (ids.length <= MOST_IN_SIGHT) return bent(edgeOf(one, other, r * 0.4), edgeOf(other, one, r * 0.4), 0.03)
-      const [a, b] = [at(i, r * 1.42), at(j, r * 1.42)]
+      const [a, b] = [at(i, Math.max(14, r * 1.42)), at(j, Math.max(14, r * 1.42))]
       const inwards = Math.sign((b.y - a.y) * (middle.x - a.x) - (b.x - a.x) * (middle.y - a.y)) || 1
       // The two directions bend differently, so that they do not hide each other.
       return bent(a, b, (inwards * (i < j ? 9 : 18)) / Math.max(40, distance(a, b)))

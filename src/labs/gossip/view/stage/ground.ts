@@ -1,6 +1,9 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import type { Box, Gap, Point, Route } from '../../../../ui/index.ts'
 
+/** Up to this many servers are robots. More are marks. */
+export const MOST_IN_GROUP = 20
+
 export type Ids = readonly ProcessId[]
 export type Place = Point & { r: number }
 

@@ -65,7 +65,7 @@ function inColumns(count: number, { x, y, width, height }: Box): Place[] {
     return {
       x: x + (width * (column + 0.5)) / across,
       y: y + (height * down) / (rows + 0.4),
-      r: Math.min(23, radius(rows)),
+      r: Math.min(12, 0.7 * radius(rows)),
     }
   })
 }

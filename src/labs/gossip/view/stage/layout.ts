@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
+  add,
   type Box,
   CLIENT_WORDS,
   clamp,
@@ -8,19 +9,25 @@ import {
   type Point,
   type Room,
   type Size,
+  unit,
 } from '../../../../ui/index.ts'
 import { MAX_MATRIX } from '../../view-model/beliefs.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { roundClearing } from './clearing.ts'
 import { onHillside } from './hillside.ts'
-import type { Ground, Ids } from './ground.ts'
+import { type Ground, type Ids, MOST_IN_GROUP } from './ground.ts'
 
-/** Up to this many servers always stand round a clearing. More do while their radius is at least `LEAST_ROUND`. */
-const MOST_IN_GROUP = 20
-const LEAST_ROUND = 15
+/** Marks stand round a clearing while their radius is at least this. */
+const LEAST_ROUND = 6
+/** A lower phone has the record's counts, without its curve. */
+const TALL_PHONE = 450
+
+/** How much of the stage the record takes. */
+export type RecordSize = 'none' | 'usual' | 'wide'
 
 export interface GossipLayout extends Layout, Ground {
   room: Room
+  ids: Ids
   /** The strip at the top, for the count and the rule. */
   sky: Box
   /** Where the servers, the clients and their signs are. */
@@ -42,14 +49,18 @@ export interface GossipLayout extends Layout, Ground {
 const CLIENT = 94
 const BUBBLE = { width: 142, height: 72 }
 
-function regionsOf({ width, height, narrow }: Room, count: number, isChart: boolean) {
+function regionsOf({ width, height, narrow }: Room, count: number, size: RecordSize) {
+  const isChart = size === 'wide'
   if (narrow) {
     const sky = { x: 10, y: 6, width: width - 20, height: count <= FEW ? 70 : 62 }
-    const [edge, tall] = isChart ? [6, height * 0.56] : [CLIENT, 90]
+    const [edge, tall] = isChart
+      ? [6, height * 0.56]
+      : [CLIENT - 8, height < TALL_PHONE && count <= MAX_MATRIX ? 52 : 90]
     const record = { x: edge, y: height - tall - 6, width: width - 2 * edge, height: tall }
-    return { sky, record, field: { x: 0, y: sky.height + 8, width, height: record.y - sky.height - 12 } }
+    return { sky, record, field: { x: 0, y: sky.height + 8, width, height: record.y - sky.height - 10 } }
   }
-  const across = isChart ? width * 0.64 : clamp(width * (count > MAX_MATRIX ? 0.42 : 0.38), 300, 560)
+  const across =
+    size === 'none' ? 0 : isChart ? width * 0.64 : clamp(width * (count > MAX_MATRIX ? 0.42 : 0.38), 300, 560)
   const record = { x: width - across - 10, y: 10, width: across, height: height - 20 }
   // Over a slim field, the steps of a probe take two lines.
   const sky = { x: 16, y: 8, width: record.x - 28, height: count <= FEW && !isChart && record.x < 480 ? 64 : 46 }
@@ -58,31 +69,33 @@ function regionsOf({ width, height, narrow }: Room, count: number, isChart: bool
 
 function clientsOf({ height, narrow }: Room, field: Box, isGroup: boolean): GossipLayout['clients'] {
   const isRoomy = isGroup && field.width > 700 && field.height > 330
-  const tall = isRoomy ? 84 : narrow ? 46 : field.width < 420 ? 40 : 54
+  const tall = isRoomy ? 84 : narrow ? (height < TALL_PHONE ? 36 : 46) : field.width < 420 ? 40 : 54
   const top = height - CLIENT_WORDS - 6 - tall
-  const edge = isRoomy ? BUBBLE.width / 2 + 4 : CLIENT / 2 + (narrow ? 0 : 6)
+  const across = narrow ? CLIENT - 10 : CLIENT
+  const edge = isRoomy ? BUBBLE.width / 2 + 4 : across / 2 + (narrow ? 0 : 6)
   return [edge, field.width - edge].map((x) => ({
     spot: { x, y: top + tall / 2, width: tall * 0.6, height: tall },
-    box: { x: x - CLIENT / 2, y: top, width: CLIENT, height: height - top },
+    box: { x: x - across / 2, y: top, width: across, height: height - top },
     bubble: isRoomy ? { x: x - BUBBLE.width / 2, y: top - BUBBLE.height, ...BUBBLE } : null,
   }))
 }
 
-/** `sides` are those of a partition, or none. With `isChart`, the record takes most of the stage. */
-export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], isChart = false): GossipLayout {
-  const regions = regionsOf(room, ids.length, isChart)
+/** `sides` are those of a partition, or none. */
+export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], size: RecordSize = 'usual'): GossipLayout {
+  const regions = regionsOf(room, ids.length, size)
   const [isGroup, isCanvas] = [ids.length <= MOST_IN_GROUP, ids.length > MAX_MATRIX]
-  const clients = isChart ? [] : clientsOf(room, regions.field, isGroup)
-  const taken = room.narrow ? [] : clients.flatMap(({ box, bubble }) => (bubble ? [box, bubble] : [box]))
+  const clients = size === 'wide' ? [] : clientsOf(room, regions.field, isGroup)
+  const taken = clients.flatMap(({ box, bubble }) => (bubble ? [box, bubble] : [box]))
   const round = isCanvas ? null : roundClearing(regions.field, ids, sides, taken)
   const fits = round !== null && (isGroup || [...round.places.values()].every(({ r }) => r >= LEAST_ROUND))
-  const ground = fits ? round : onHillside(regions.field, ids, sides, taken)
+  const ground = fits ? round : onHillside(regions.field, ids, sides, room.narrow ? [] : taken)
   const { places } = ground
   const reach = Math.max(18, places.values().next().value?.r ?? 0)
   return {
     ...regions,
     ...ground,
     room,
+    ids,
     clients,
     isGroup,
     isCanvas,
@@ -91,8 +104,12 @@ export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], isChart = 
     spots: isCanvas ? new Map([...places].filter((_, i) => i < 10 || i >= ids.length - 10)) : places,
     powerAt(id) {
       if (ids.length <= 6) return { x: -reach, y: -reach }
-      // It keeps clear of the value at the feet of the neighbour above.
       const [{ x = 0, y = 0 } = {}, middle] = [places.get(id), middleOf(regions.field)]
+      if (!isGroup && ground.clearing) return add({ x: 0, y: 0 }, unit({ x, y }, middle), reach + 8)
+      // The scissors stand between the first server and the last.
+      if (isGroup && (id === ids[0] || id === ids.at(-1)))
+        return { x: Math.sign(middle.x - x) * reach * 0.7, y: -reach - 10 }
+      // It keeps clear of the value at the feet of the neighbour above.
       const side = isGroup && x < middle.x !== y < middle.y ? 1 : -1
       return { x: side * (reach + 8), y: -reach / 2 }
     },

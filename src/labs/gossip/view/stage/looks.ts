@@ -2,7 +2,7 @@ import type { Flying } from '../../../../kit/index.ts'
 import type { Look } from '../../../../ui/index.ts'
 import { standingIn, type Updates } from '../../protocol/messages.ts'
 import { FEW } from '../../scripting/topics.ts'
-import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
+import type { GossipView, Inquiry, NewcomerView } from '../../view-model/view-types.ts'
 import { NEWS_COLOURS, rumourColour } from '../colours.ts'
 import { LETTER } from './Seat.tsx'
 import { updatesIn } from '../../narration/payload.ts'
@@ -23,6 +23,8 @@ export function lookOf(flight: Flying, view: GossipView, inquiry: Inquiry | null
   const { servers, rumours, isRepeated, isSpreading } = view
   const { type, to } = flight
   const updates = updatesIn(flight)
+  if (view.newcomer !== null) return joinLook(flight, updates, view.newcomer)
+  if (type === 'Rumours' && updates.length === 0) return pullLook(flight, view)
   const showsRoutine = servers.length <= MOST_WITH_ROUTINE
   const followed = inquiry && inquiryLook(flight, updates, inquiry, showsRoutine)
   const rank = rumours.findIndex(({ id }) => updates.some((one) => one.type === 'rumour' && one.rumour === id))
@@ -38,6 +40,18 @@ export function lookOf(flight: Flying, view: GossipView, inquiry: Inquiry | null
   if (followed || !showsPings || inquiry !== null || isRepeated || (type !== 'Ping' && type !== 'Ack')) return followed
   if (servers.length <= FEW) return { text: PROBES[type], color: PING, hollow: type === 'Ack' }
   return hasPingDots(view) ? FAINT : null
+}
+
+/** Every server pulls for ever, so only those are drawn that lack the newest news. */
+const pullLook = ({ from }: Flying, { servers, outlook }: GossipView): Look | null =>
+  outlook === 'gossip' && servers.some(({ id, knows }) => id === from && !knows) ? { color: PING, hollow: true } : null
+
+/** A newcomer's exchange with its seeds, and gossip about it to those that do not know it. */
+function joinLook({ type, from, to }: Flying, updates: Updates, { id, listed, knownTo }: NewcomerView): Look | null {
+  if (type === 'PushPull' && listed === null && (from === id || to === id))
+    return { text: from === id ? 'join' : 'members', color: PING, hollow: from === id }
+  const isNews = to !== id && !knownTo.includes(to) && updates.some((one) => one.type === 'alive' && one.node === id)
+  return isNews ? { text: id, color: `var(${NEWS_COLOURS.alive})` } : null
 }
 
 /** The messages of the probe that the stage follows, and gossip that changes its receiver's mind. */

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
 import type { GossipView, Learner } from '../../view-model/view-types.ts'
-import { heardText, serverOf } from '../describe.ts'
+import { heardText, newcomerText, serverOf } from '../describe.ts'
 
 /** The indices of the learners through which the news last reached this server, from the first. */
 export function lineTo(learners: readonly Learner[], id: ProcessId | null): number[] {
@@ -27,6 +27,7 @@ export function pathTo(view: GossipView, id: ProcessId | null): ProcessId[] {
 
 /** How a server came by its news. Wordings, from the longest. */
 export function pointedText(view: GossipView, id: ProcessId): string[] {
+  if (view.newcomer !== null) return [`${id} ${newcomerText(view.newcomer, id)}`]
   const { heard, news, knows } = serverOf(view, id) ?? {}
   const value = `“${valueIn(news ?? '')}”`
   if (!heard) return [`${id} ${knows ? 'has' : 'still has'} ${value}`]

@@ -3,9 +3,10 @@ import { type Micros, plural, type ProcessId } from '../../../../kit/index.ts'
 import { type ColourName, fitLine, type Point } from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
 import { FEW } from '../../scripting/topics.ts'
-import type { AnswerView, Inquiry, ServerView, SideView } from '../../view-model/view-types.ts'
+import type { AnswerView, GossipView, Inquiry, ServerView, SideView } from '../../view-model/view-types.ts'
 import { countdownText, excuseOf, isFalseDeath, nameIn } from '../../view-model/words.ts'
 import { colourOf } from '../colours.ts'
+import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { arrowsOf, type CallArrow, wayOf } from './call-arrows.ts'
 
@@ -32,27 +33,30 @@ export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
   const { view, inquiry, layout, at, guide, pointed } = props
   const { servers, read, rumours, sides } = view
   // After a heal, a tag on every accused server would hide the calls that bring the news.
-  const revivals = guide !== 'beats' && sides.length === 0 ? revivalTags(servers) : []
+  const revivals = guide !== 'beats' && view.newcomer === null && sides.length === 0 ? revivalTags(servers) : []
   const isCut = sides.length > 0 || (view.pastCuts.length > 0 && (view.outlook !== null || revivals.length > 1))
-  const troubled = servers.flatMap((server) => troubleTag(server, isCut, !layout.isGroup || servers.length > FEW) ?? [])
+  const troubled = servers.flatMap((server) => troubleTag(server, isCut) ?? [])
   const [rumour] = rumours
   const isFresh = guide === 'beats' && rumour?.at.length === 1 && props.picture !== 'calls'
   // In a clearing, the banners would hide the calls.
-  const banners = layout.clearing && guide !== 'beats' && view.isSpreading && view.isRepeated ? [] : layout.banners
+  const isCalling = view.newcomer !== null || (view.isSpreading && view.isRepeated)
+  const banners = layout.clearing && guide !== 'beats' && isCalling ? [] : layout.banners
   const tags = [
+    ...newcomerTags(view),
     ...(inquiry ? [targetTag(inquiry, at)] : []),
     ...(read && (guide === 'beats' || read.client === null) ? [answerTag(read)] : []),
     ...revivals,
     ...(layout.isGroup || troubled.length <= MOST_TROUBLED ? troubled : []),
-    ...(inquiry && showsBeliefs && servers.length <= FEW ? beliefTags(inquiry) : []),
-    ...(inquiry && (servers.length <= FEW || ['ping', 'helpers'].includes(inquiry.step)) ? proberTags(inquiry) : []),
-    ...(inquiry && guide !== 'beats'
-      ? [...accuserTags(inquiry), ...(inquiry.step === 'suspected' ? proberTags(inquiry) : [])]
-      : []),
+    ...(inquiry ? witnessTags(inquiry, props, showsBeliefs) : []),
     ...(isFresh && rumour.origin
-      ? [{ ...tag(rumour.origin, 'value', `“${rumour.text}”\nPass it on!`), colour: colourOf(view, rumour.id) }]
+      ? [
+          {
+            ...tag(rumour.origin, 'value', `${rumour.origin}: “${rumour.text}”\nPass it on!`),
+            colour: colourOf(view, rumour.id),
+          },
+        ]
       : []),
-    ...(layout.isCanvas && pointed ? [tag(pointed, 'plain', pointed)] : []),
+    ...(!layout.isGroup && pointed ? [nameTag(view, pointed)] : []),
   ]
   const firsts = tags.filter(({ id }, i) => tags.findIndex((one) => one.id === id) === i)
   // A settled death matters less than what the sides of a cut believe.
@@ -61,14 +65,43 @@ export function signsOf(props: PartProps, showsBeliefs: boolean): Sign[] {
     ...firsts.filter((one) => !isSettled(one)),
     ...banners.flatMap((point, i) => (sides[i] ? bannerOf(sides[i], point) : [])),
     ...firsts.filter(isSettled),
-    ...outcomeSigns(props),
+    ...(view.newcomer ? [] : outcomeSigns(props)),
   ]
 }
 
-/** While several values are about, each server names its own. A large side of a cut that agrees names its value once. */
+function witnessTags(inquiry: Inquiry, { view, guide, layout }: PartProps, showsBeliefs: boolean): Sign[] {
+  // Between a phone's clients, a tag on every server would hide the probe.
+  const isFew = view.servers.length <= FEW && (guide === 'beats' || !layout.room.narrow)
+  return [
+    ...(showsBeliefs && isFew ? beliefTags(inquiry) : []),
+    ...(isFew || ['ping', 'helpers'].includes(inquiry.step) ? proberTags(inquiry) : []),
+    ...(guide !== 'beats' && inquiry.step === 'suspected' ? accuserTags(inquiry) : []),
+  ]
+}
+
+/** The newcomer, and its seeds until gossip takes over. */
+function newcomerTags(view: GossipView): Sign[] {
+  if (view.newcomer === null) return []
+  const { id, seeds, knownTo } = view.newcomer
+  const asked = knownTo.every((one) => seeds.includes(one)) ? seeds.slice(0, MOST_TROUBLED) : []
+  return [
+    { ...tag(id, 'value', `${id} is new`), colour: '--gossip-new' },
+    ...asked.map((seed) => {
+      const status = serverOf(view, seed)?.status
+      return tag(seed, 'plain', `seed ${seed}${status === 'up' ? '' : `: ${status}`}`, `seed ${seed}`)
+    }),
+  ]
+}
+
+function nameTag(view: GossipView, id: ProcessId): Sign {
+  const news = serverOf(view, id)?.news
+  return tag(id, 'plain', `${id}: ${news ? `“${nameIn(view.rumours, news)}”` : 'no news'}`, id)
+}
+
+/** While several values are about, each robot names its own. A large side of a cut that agrees names its value once. */
 export function valueSigns({ view, layout }: PartProps): Sign[] {
   const values = [...new Set(view.servers.flatMap(({ news }) => news ?? []))].map((id) => nameIn(view.rumours, id))
-  if (layout.isCanvas || values.length < 2) return []
+  if (layout.isCanvas || view.newcomer !== null || values.length < 2) return []
   const wordsOf = (news: string, widths: number[]) =>
     widths.map((width) => shortValue(nameIn(view.rumours, news), values, width))
   const agreed = view.sides.flatMap(({ ids }, i) => {
@@ -89,11 +122,8 @@ export function valueSigns({ view, layout }: PartProps): Sign[] {
     }),
   )
   const own = view.servers.flatMap(({ id, news }): Sign[] => {
-    if (news === null || agreed.some(({ ids }) => ids.includes(id))) return []
-    const words = [
-      ...wordsOf(news, layout.field.width > 600 ? [layout.clearing ? 90 : 60, 60, 42] : [42]),
-      Array.from(news)[0] ?? '',
-    ]
+    if (news === null || !layout.isGroup || agreed.some(({ ids }) => ids.includes(id))) return []
+    const words = [...wordsOf(news, layout.field.width > 600 ? [90, 60, 42] : [42]), Array.from(news)[0] ?? '']
     return [{ kind: 'value', id, at: id, words, tone: 'value', colour: colourOf(view, news) }]
   })
   return [...own, ...shared]
@@ -171,8 +201,8 @@ function beliefOf({ running, dead, doubted, forgotten }: SideView): string[] {
 function answerTag({ server: id, answer, missing }: AnswerView): Sign {
   const said = answer === null ? 'no news' : `“${valueIn(answer)}”`
   return missing === null
-    ? tag(id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${said}`)
-    : tag(id, 'wrong', `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`, '! Stale read')
+    ? tag(id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${id}: ${said}`)
+    : tag(id, 'wrong', `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`, `! ${id} is stale`)
 }
 
 function targetTag(inquiry: Inquiry, now: Micros): Sign {
@@ -181,19 +211,19 @@ function targetTag(inquiry: Inquiry, now: Micros): Sign {
   const fact = `${id} ${truth === 'crashed' || truth === 'restarted' ? '' : 'is '}${state}`
   if (step === 'cleared' || (refutedWith !== null && step !== 'dead')) {
     const raised = refutedWith ?? Math.max(incarnation + 1, ...Object.values(beliefs).map((one) => one.incarnation))
-    return tag(id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `alive #${raised}`)
+    return tag(id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `${id} alive #${raised}`)
   }
   if (step === 'suspected')
     return tag(
       id,
       'suspect',
       `${dueAt === null ? 'Suspected' : `Suspect, ${countdownText(dueAt - now)} left`}\n${fact}`,
-      'suspected',
+      `${id} suspected`,
     )
-  if (step !== 'dead') return tag(id, 'plain', fact, state)
+  if (step !== 'dead') return tag(id, 'plain', fact, `${id} ${state}`)
   return isFalseDeath(inquiry)
-    ? tag(id, 'wrong', `! Declared dead\nbut ${excuseOf(inquiry)}`, '! dead')
-    : tag(id, 'dead', `Declared dead\n${fact}`, 'dead')
+    ? tag(id, 'wrong', `! ${id} declared dead\nbut ${excuseOf(inquiry)}`, `! ${id} dead`)
+    : tag(id, 'dead', `Declared dead\n${fact}`, `${id} dead`)
 }
 
 function beliefTags({ step, target, beliefs }: Inquiry): Sign[] {
@@ -202,7 +232,7 @@ function beliefTags({ step, target, beliefs }: Inquiry): Sign[] {
     const held = `${standing}${standing === 'dead' ? '' : ` #${incarnation}`}`
     const tone =
       standing === 'alive' ? (step === 'cleared' ? 'right' : 'plain') : standing === 'suspect' ? standing : 'dead'
-    return tag(id, tone, `${target}: ${held}`, held)
+    return tag(id, tone, `${target}: ${held}`, `${target}: ${standing}`)
   })
 }
 
@@ -215,27 +245,26 @@ const revivalTags = (servers: readonly ServerView[]): Sign[] =>
 
 function accuserTags({ witness, step, target }: Inquiry): Sign[] {
   if (witness === null || step !== 'suspected') return []
-  return [tag(witness, 'suspect', `${witness} suspects ${target}`, `suspects ${target}`)]
+  return [tag(witness, 'suspect', `${witness} suspects ${target}`)]
 }
 
 function proberTags({ witness, helpers, step, target }: Inquiry): Sign[] {
   if (witness === null || step === 'cleared') return []
   return [
-    tag(witness, 'plain', `${step === 'ping' ? 'pings' : 'pinged'} ${target}`),
-    ...helpers.map((id) => tag(id, 'plain', 'helper')),
+    tag(witness, 'plain', `${witness} ${step === 'ping' ? 'pings' : 'pinged'} ${target}`),
+    ...helpers.map((id) => tag(id, 'plain', `helper ${id}`)),
   ]
 }
 
 /** Across a cut everybody is doubted by somebody, which the banners say. */
-function troubleTag({ id, status, phase, reputed }: ServerView, isCut: boolean, isNamed: boolean): Sign | null {
-  const who = isNamed ? `${id} ` : ''
-  if (phase === 'left') return tag(id, 'plain', `${who}has left`, 'left')
-  if (status === 'up' && phase !== 'member') return tag(id, 'plain', who + phase)
+function troubleTag({ id, status, phase, reputed }: ServerView, isCut: boolean): Sign | null {
+  if (phase === 'left') return tag(id, 'plain', `${id} has left`, `${id} left`)
+  if (status === 'up' && phase !== 'member') return tag(id, 'plain', `${id} ${phase}`)
   if (status === 'up' && (isCut || (reputed !== 'suspect' && reputed !== 'dead'))) return null
   const fact = status === 'down' ? 'crashed' : status === 'up' ? 'running' : status
-  if (reputed === 'alive' || reputed === 'left') return tag(id, 'plain', who + fact, fact)
-  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${who}${fact}`, `${who}suspected`)
+  if (reputed === 'alive' || reputed === 'left') return tag(id, 'plain', `${id} ${fact}`)
+  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${id} ${fact}`, `${id} suspected`)
   return status === 'down'
-    ? tag(id, 'dead', `${who}${fact},\ndeclared dead`, `${who}dead`, 'dead')
-    : tag(id, 'wrong', `! Declared dead\nbut ${who}${isNamed ? 'is ' : ''}${fact}`, `! ${who}dead`)
+    ? tag(id, 'dead', `${id} ${fact},\ndeclared dead`, `${id} dead`)
+    : tag(id, 'wrong', `! ${id} declared dead\nbut ${fact}`, `! ${id} dead`)
 }

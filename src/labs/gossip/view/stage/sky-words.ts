@@ -2,19 +2,19 @@ import { capitalize, plural } from '../../../../kit/index.ts'
 import { fitLine } from '../../../../ui/index.ts'
 import { stampOf } from '../../protocol/stamps.ts'
 import type { GossipView, RumourView } from '../../view-model/view-types.ts'
-import { countText, isTie, secondsText } from '../../view-model/words.ts'
+import { CLASSIC_RULES, isTie, secondsText } from '../../view-model/words.ts'
 import type { PartProps } from '../picture-props.ts'
 import { heldCalls } from './call-arrows.ts'
 import { hasPingDots } from './looks.ts'
 
 /** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone. A tie stays until a server stops. */
-export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView; words: string[] }[] {
+export function rivalsOf({ rumours, servers, newcomer }: GossipView): { rumour: RumourView; words: string[] }[] {
   const [newest, ...older] = rumours
   const allRun = servers.every(({ status }) => status === 'up')
   const rival = older.find(
     ({ id }) => (allRun && isTie(id, newest?.id ?? null)) || servers.some(({ news }) => news === id),
   )
-  if (newest === undefined || rival === undefined) return []
+  if (newest === undefined || rival === undefined || newcomer !== null) return []
   const timeOf = ({ id, begunAt }: RumourView, digits: number) => ((stampOf(id) ?? begunAt) / 1e6).toFixed(digits)
   const digits = [1, 3, 6].find((n) => timeOf(newest, n) !== timeOf(rival, n))
   const verdicts = digits
@@ -43,7 +43,8 @@ export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView
 /** How news spreads here, or what the held calls of this round will do. Wordings, from the longest. */
 export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   const { view, picture, inquiry } = props
-  const { mode, fanout, round, inStep } = view.settings.pace
+  const { mode } = view.settings.pace
+  if (view.newcomer !== null) return ['']
   if (picture === 'calls') {
     const calls = heldCalls(props)
     const useful = calls.filter(({ isUseful }) => isUseful).length
@@ -61,28 +62,22 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   if (retries?.byHelper) return ['A ping with no ack is retried through helpers', 'Helpers retry lost pings']
   if (showsPings && inquiry === null && hasPingDots(view))
     return ['The small dots are pings and their acks: servers check who is alive', 'The dots are pings']
-  if (inquiry !== null || view.rumours.length === 0) return ['']
-  if (!view.isRepeated) return costOf(view)
-  if (mode !== 'memberlist') return [`Rumours spread by ${mode}`]
+  return inquiry !== null || view.rumours.length === 0 ? [''] : spreadingRule(props)
+}
+
+function spreadingRule({ view, guide }: PartProps): string[] {
+  const { mode, fanout, round, inStep } = view.settings.pace
+  if (!view.isRepeated)
+    return [
+      mode.includes('pull')
+        ? 'Servers keep asking, even without news'
+        : `Gossip has stopped after ${plural(view.cost.sent, 'call')}`,
+    ]
   if (view.rumours[0]?.at.length === view.rumours[0]?.of)
     return ['No server can see that all know, so the calls go on for a while', 'The calls go on for a while']
   const when = inStep ? 'per round' : `every ${secondsText(round)}`
+  if (mode !== 'memberlist') return [`${CLASSIC_RULES[mode]}, once ${when}`, `By ${mode}`]
   const rule = `Each server that knows calls ${plural(fanout, 'other')} at random ${when}`
-  const limited = props.guide === 'beats' ? [] : [`${rule}, and stops after ${plural(view.settings.mostCalls, 'call')}`]
+  const limited = guide === 'beats' ? [] : [`${rule}, and stops after ${plural(view.settings.mostCalls, 'call')}`]
   return [...limited, rule, `Each calls ${fanout} at random`, `Fan-out ${fanout}`]
-}
-
-/** The calls go on after the record's last round, so the total names those too, unless the record has later columns. */
-function costOf({ cost, record, settings }: GossipView): string[] {
-  const total = `Gossip has stopped after ${countText(cost.sent)} ${cost.sent === 1 ? 'call' : 'calls'}`
-  if (!record?.laterCalls || record.late.length > 0) return [total]
-  const last = record.rounds.length - 1
-  const split = `${total}, ${countText(record.laterCalls)} of them after ${record.inRounds ? `round ${last}` : secondsText(last * record.interval)}`
-  return [
-    ...(settings.mode === 'memberlist'
-      ? [`${split}. Each server’s limit is ${plural(settings.mostCalls, 'call')}.`]
-      : []),
-    split,
-    total,
-  ]
 }

@@ -68,6 +68,7 @@ const fault = (type: 'crash' | 'restart' | 'pause' | 'resume', process: string) 
 const loss = (share: number) => ({ type: 'network', settings: { loss: share } }) as const
 const detector = (config: Partial<GossipConfig>): Effect => ({ begin: { config, servers: 5 } })
 const write = (server: string, value: string) => acts(server, { type: 'write', value })
+const SEEDS = ['g1', 'g2', 'g3']
 const CUT_LINK = {
   type: 'cut',
   links: [
@@ -111,11 +112,36 @@ testRules<GossipView>(lab, check, RULES, {
     },
     play: play('write', fault('crash', 'g1'), 'read'),
   },
+  'seeds-down': {
+    holds: (copy, now) => staysFor(copy, 10, (world) => believers(world, targetOf(now), 'alive').length === 0),
+    play: play(...SEEDS.map((id) => fault('crash', id)), 'add-server', seconds(3), fault('restart', 'g1'), seconds(9)),
+  },
+  'asks-seeds': {
+    holds: (copy, now) => worldOf(copy).state(targetOf(now))?.phase === 'joining',
+    play: play(...SEEDS.map((id) => fault('pause', id)), 'add-server', seconds(3)),
+  },
+  'newcomer-known': {
+    holds: (copy, now) => believers(worldOf(copy), targetOf(now), 'unknown').length === 0,
+    play: play('write', seconds(2), 'add-server', seconds(2)),
+  },
+  'newcomer-behind-cut': {
+    holds(copy, now) {
+      const beyond = now.view.sides.flatMap(({ ids }) => (ids.includes(targetOf(now)) ? [] : ids))
+      return staysFor(copy, 10, (world) => beyond.every((id) => beliefOf(world, id, targetOf(now)) === 'unknown'))
+    },
+    play: play(cut, seconds(2), 'add-server', seconds(3), heal, seconds(5)),
+  },
+  'newcomer-spreads': {
+    holds: (copy, now) => believers(worldOf(copy), targetOf(now), 'unknown').length > 0,
+    play: play(fault('pause', 'g9'), 'add-server', seconds(5)),
+  },
   'join-unanswered': {
     holds: (copy, now) => worldOf(copy).state(targetOf(now))?.members.known === 1,
     play: play(
-      ...['g1', 'g2', 'g3'].map((id) => fault('crash', id)),
-      { type: 'join', process: { id: 'g16', role: 'server' } },
+      ...[...SEEDS, 'g8'].map((id) => fault('crash', id)),
+      configures({ reconnectInterval: 0 }),
+      seconds(15),
+      fault('restart', 'g8'),
       seconds(3),
     ),
   },
@@ -124,7 +150,7 @@ testRules<GossipView>(lab, check, RULES, {
     holds: (copy, now) =>
       now.situation.state === 'busy' ||
       upIn(worldOf(copy)).every((id) => beliefOf(worldOf(copy), id, targetOf(now)) === 'alive'),
-    play: play('write', seconds(2), { type: 'join', process: { id: 'g16', role: 'server' } }, seconds(2)),
+    play: play('write', seconds(2), 'add-server', seconds(8)),
   },
   leave: {
     holds: (copy, now) => within(copy, 30, (world) => world.status(namedIn(now)[0] ?? '') !== 'up'),
@@ -196,9 +222,9 @@ testRules<GossipView>(lab, check, RULES, {
   },
   'pings-retried': { play: play(loss(0.3), seconds(5)) },
   doubts: {
-    play: play({ type: 'cut', links: ['g2', 'g3'].map((to) => ({ from: 'g1', to })) }, loss(0.3), 'read', seconds(4)),
+    play: play({ type: 'cut', links: ['g2', 'g3'].map((to) => ({ from: 'g1', to })) }, 'read', seconds(4)),
   },
-  'new-setting': { play: play('fan-out=3', 'rounds', 'loss=20', 'loss=0') },
+  'new-setting': { play: play('fan-out=3', 'rounds', 'loss=20', 'loss=0', 'mode=pull', 'mode=memberlist') },
   'servers-stopped': {
     holds: (copy, { situation, view }) =>
       !situation.text.includes('All running') ||

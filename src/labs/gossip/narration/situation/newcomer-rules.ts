@@ -1,0 +1,126 @@
+import {
+  failedPhase,
+  type Headline,
+  listOf,
+  type Phase,
+  phase,
+  phasesInOrder,
+  plural,
+  SECOND,
+} from '../../../../kit/index.ts'
+import type { NewcomerView } from '../../view-model/view-types.ts'
+import { countText } from '../../view-model/words.ts'
+import { type Facts, rule, withRemark } from './facts.ts'
+import { ROUND_LASTS } from './phases.ts'
+
+/** After this long without progress, the headline only counts. */
+const PATIENCE = 2 * SECOND
+
+const seedsText = ({ seeds }: NewcomerView): string =>
+  seeds.length > 3 ? `its ${seeds.length} seeds` : `its ${seeds.length === 1 ? 'seed' : 'seeds'} ${listOf(seeds)}`
+
+const isMoving = ({ at, actedAt }: Facts, { spreadAt }: NewcomerView): boolean =>
+  at - Math.max(spreadAt, actedAt) < PATIENCE
+
+function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase[] {
+  const { id, begunAt, spreadAt, listed, knownTo, of, seeds } = newcomer
+  const start = phase('start', `${id} starts`, { at: begunAt })
+  if (isStuck && listed === null) return [start, failedPhase('ask', 'no seed answers')]
+  const count = `known to ${countText(knownTo.length)} of ${countText(of)}`
+  const { gossipInterval } = facts.settings
+  const pace = facts.at - spreadAt < 2 * gossipInterval && { speed: gossipInterval / ROUND_LASTS }
+  return phasesInOrder([
+    start,
+    phase('ask', `asks ${plural(seeds.length, 'seed')}`, knownTo.length > 0),
+    phase(
+      'list',
+      listed ? `member list from ${listed.from}` : 'gets the member list',
+      listed !== null && { at: listed.at },
+    ),
+    isStuck
+      ? failedPhase('known', count)
+      : { ...phase('known', count, listed !== null && knownTo.length === of && { at: spreadAt }), ...pace },
+  ])
+}
+
+function ofNewcomer(facts: Facts, newcomer: NewcomerView, state: Headline['state'], text: string): Headline {
+  const old = facts.config.pushPullRumours
+    ? 'Old news comes by anti-entropy.'
+    : 'Without anti-entropy, it hears only news that is still being gossiped.'
+  const why = `A seed is an ordinary server whose address a new one is given. The two exchange member lists, and both gossip “${newcomer.id} is alive”. ${old}`
+  return { state, text, why, about: [newcomer.id], phases: phasesOf(facts, newcomer, state === 'stuck') }
+}
+
+/** The server that was added last, until all know of it. */
+export const NEWCOMER_RULES = [
+  rule({
+    id: 'seeds-down',
+    claim: 'certain',
+    when: ({ newcomer, servers }) =>
+      newcomer?.knownTo.length === 0 &&
+      servers.every(({ id, status }) => status === 'down' || !newcomer.seeds.includes(id)) &&
+      newcomer,
+    say: (facts, one) =>
+      ofNewcomer(
+        facts,
+        one,
+        'stuck',
+        `${one.id} cannot join: it knows only ${seedsText(one)}, which ${one.seeds[1] ? 'are' : 'is'} down.`,
+      ),
+  }),
+  rule({
+    id: 'asks-seeds',
+    when: ({ newcomer }) => newcomer?.listed === null && newcomer,
+    say: (facts, one) =>
+      facts.at - one.begunAt < PATIENCE
+        ? ofNewcomer(facts, one, 'busy', `${one.id} is new. It asks ${seedsText(one)} for the member list.`)
+        : ofNewcomer(facts, one, 'calm', `${one.id} has no member list: no seed has answered it.`),
+  }),
+  rule({
+    id: 'newcomer-known',
+    when: ({ newcomer }) => newcomer && newcomer.knownTo.length === newcomer.of && newcomer,
+    say(facts, one) {
+      const [{ news, servers }, { id, of }] = [facts, one]
+      const { knows, heard } = servers.find((server) => server.id === id) ?? {}
+      const fact = `${id} has joined: every ${of < servers.length - 1 ? 'running ' : ''}server knows of it.`
+      const old =
+        news &&
+        (knows ? `It got “${news.name}” from ${heard?.from ?? 'another server'}.` : `It has not heard “${news.name}”.`)
+      return { ...ofNewcomer(facts, one, 'calm', withRemark(fact, old)), tone: 'good' }
+    },
+  }),
+  rule({
+    id: 'newcomer-behind-cut',
+    claim: 'certain',
+    when({ newcomer, isPartitioned, sides, running }) {
+      if (newcomer === null || !isPartitioned) return null
+      const side = new Set(sides.find(({ ids }) => ids.includes(newcomer.id))?.ids)
+      const knowers = new Set([newcomer.id, ...newcomer.knownTo])
+      return (
+        running.some(({ id }) => !side.has(id)) &&
+        running.every(({ id }) => side.has(id) === knowers.has(id)) &&
+        newcomer
+      )
+    },
+    say: (facts, one) =>
+      ofNewcomer(
+        facts,
+        one,
+        'stuck',
+        `${one.id} has joined its side of the cut. No server beyond the cut can hear of it.`,
+      ),
+  }),
+  rule({
+    id: 'newcomer-spreads',
+    when: ({ newcomer }) => newcomer,
+    say: (facts, one) =>
+      isMoving(facts, one)
+        ? ofNewcomer(facts, one, 'busy', `${one.id} has a member list. Servers that know of ${one.id} pass that on.`)
+        : ofNewcomer(
+            facts,
+            one,
+            'calm',
+            `${one.id} has joined, but is unknown to ${plural(one.of - one.knownTo.length, 'server')}.`,
+          ),
+  }),
+]

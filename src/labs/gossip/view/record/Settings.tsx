@@ -1,0 +1,71 @@
+import { useState } from 'react'
+import { StageControls } from '../../../../ui/index.ts'
+import { FEW } from '../../scripting/topics.ts'
+import type { PartProps } from '../picture-props.ts'
+
+const [ROW, PADDING] = [32, 6]
+/** The width that each setting needs, with its gap. */
+const WIDTHS: Readonly<Record<string, number>> = {
+  mode: 225,
+  'fan-out': 135,
+  loss: 100,
+  'add-server': 108,
+  size: 125,
+  rounds: 100,
+  timeout: 125,
+  helpers: 135,
+}
+/** A slimmer record leaves out the words “Spread by”. */
+const [SLIM, SLIM_MODE] = [365, 160]
+const DETECTING = [
+  ['timeout', 'helpers'],
+  ['loss', 'add-server'],
+]
+const SPREADING = [
+  ['mode', 'fan-out'],
+  ['add-server', 'loss', 'size', 'rounds'],
+]
+
+/** The rows of settings at the foot of the record. A small stage leaves some of them to *Settings*. */
+function rowsOf({ layout: { record, room }, guide, view }: PartProps): string[][] {
+  if (room.narrow || guide === 'beats') return []
+  const rows = view.servers.length <= FEW ? DETECTING : SPREADING
+  const widths: typeof WIDTHS = record.width < SLIM ? { ...WIDTHS, mode: SLIM_MODE } : WIDTHS
+  const fitting = (ids: string[]) =>
+    ids.filter((_, i) => ids.slice(0, i + 1).reduce((sum, id) => sum + (widths[id] ?? 0), 0) <= record.width)
+  const single = fitting(rows.flat())
+  return record.height <= 400 || single.length === rows.flat().length ? [single] : rows.map(fitting)
+}
+
+export function footHeight(props: PartProps): number {
+  const { length } = rowsOf(props)
+  return length && length * ROW + 2 * PADDING
+}
+
+/** The strip lowers the stage, which may then be narrow no more. So it stays until the stage's width changes. */
+function useHasStrip(isNarrow: boolean, stageWidth: number | undefined): boolean {
+  const [narrowAt, setNarrowAt] = useState<number | undefined>(undefined)
+  const hasStrip = isNarrow || (narrowAt !== undefined && narrowAt === stageWidth)
+  if (isNarrow && narrowAt !== stageWidth) setNarrowAt(stageWidth)
+  return hasStrip
+}
+
+export function Settings(props: PartProps & { stageWidth: number | undefined }) {
+  const hasStrip = useHasStrip(props.layout.room.narrow && props.guide !== 'beats', props.stageWidth)
+  if (props.guide === 'beats') return null
+  // A tall phone has its settings in a strip below the stage.
+  if (hasStrip) return <StageControls ids={['rounds', 'size']} style={{ display: 'none' }} />
+  const [rows, { x, y, width, height }] = [rowsOf(props), props.layout.record]
+  return (
+    <div
+      className="gossip-settings"
+      data-slim={width < SLIM || undefined}
+      style={{ left: x, top: y + height - footHeight(props) + 2, width }}
+    >
+      {rows.map((ids) => (
+        <StageControls key={ids[0]} ids={ids} />
+      ))}
+      <StageControls ids={Object.keys(WIDTHS).filter((id) => !rows.flat().includes(id))} style={{ display: 'none' }} />
+    </div>
+  )
+}

@@ -1,0 +1,35 @@
+import type { ColourName } from '../../../../ui/index.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
+import { beliefColour, colourOf, DISC, isNewsDimmed, litBelief, shapeOf } from '../colours.ts'
+import type { PartProps } from '../picture-props.ts'
+
+/** What a server shows. A robot takes only the colour and the glow. */
+export interface ServerMark {
+  shape: string
+  colour: ColourName
+  glows: boolean
+}
+
+const DOT = 'M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0 -9 0'
+const CROSS = 'M-7 -6l1 -1 13 13 -1 1zM6 -7l1 1 -13 13 -1 -1z'
+const PAUSE = 'M-6 -7h3v14h-3zM3 -7h3v14h-3z'
+
+/** The mark of each server. */
+export function marksOf(props: PartProps): ServerMark[] {
+  const { view, layout } = props
+  const [belief, isDimmed] = [litBelief(props), isNewsDimmed(props)]
+  const holders = new Set(belief?.holders)
+  const markOf = ({ id, status, news, knows }: ServerView): ServerMark => {
+    if (status === 'down')
+      return { shape: CROSS, colour: layout.isGroup ? '--gossip-named' : '--gossip-lost', glows: false }
+    if (id === view.newcomer?.id) return { shape: DISC, colour: '--gossip-new', glows: true }
+    if (belief && holders.has(id)) return { shape: DISC, colour: beliefColour(belief), glows: true }
+    if (isDimmed || news === null)
+      return { shape: DOT, colour: layout.isCanvas ? '--gossip-unlit' : '--gossip-named', glows: false }
+    return { shape: shapeOf(view.rumours.find((one) => one.id === news)), colour: colourOf(view, news), glows: knows }
+  }
+  return view.servers.map((server) => {
+    const mark = markOf(server)
+    return server.status === 'paused' || server.status === 'stalled' ? { ...mark, shape: PAUSE } : mark
+  })
+}
