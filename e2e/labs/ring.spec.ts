@@ -304,7 +304,7 @@ test('with one copy, a wall leaves each key on its owner’s side', async ({ lab
 test('virtual nodes even out the shares, and siblings are merged as the user chooses', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
-  const size = async () => Math.round((await page.locator('.ring-band').boundingBox())?.width ?? 0)
+  const size = () => page.locator('.ring-band').evaluate((band) => Math.round(band.getBoundingClientRect().width))
   const plain = await size()
   await page.getByRole('slider', { name: 'Virtual nodes' }).fill('3')
   await expect(page.getByRole('list', { name: 'With 64 virtual nodes each' })).toContainText(/n4: \d+ keys, 20\s%/)
