@@ -79,10 +79,8 @@ test('the focus survives a closed server and a change of picture', async ({ lab,
   await button(page, 'Next decision').press('Escape')
   await expect(lab.server('n2')).toBeFocused()
   await lab.open('?lab=raft&sandbox')
-  for (let i = 0; i < 7; i++) await lab.write()
-  await lab.until('n1 holds 8 entries')
   await page.locator('.raft-switch').press('Enter')
-  await expect(page.locator('.raft-switch')).toHaveAccessibleName(/^Back/)
+  await expect(page.locator('.raft-switch')).toHaveAccessibleName('Bridge')
   await expect(page.locator('.raft-switch')).toBeFocused()
 })
 

@@ -17,9 +17,9 @@ test('the opening story shows two leaders and their logs, and healing overwrites
   await page.getByRole('button', { name: /^Heal the cut between n1, n2 and/ }).press('Enter')
   await lab.until('key x is 7 everywhere')
   await expect(entry).toHaveAccessibleName(/no-op, term 2, committed/)
-  expect((await lab.state()).stories.map(({ text }) => text).join()).toContain('drops entry 3 (x = 5)')
+  expect((await lab.state()).stories.map(({ text }) => text).join()).toContain('erases entry 3 (x = 5)')
   await expect(page.locator('.raft-dropped')).toHaveText(Array(2).fill(/^x = 5 ?erased from index 3$/))
-  await expect(page.locator('[data-data]')).toContainText(Array(5).fill('x = 7'))
+  await expect(page.locator('[data-entry$=":4"]')).toContainText(Array(5).fill('x = 7'))
 })
 
 test('a first visit on a phone has the timers below the servers, and no bubble on the heartbeats’ paths', async ({
@@ -135,7 +135,7 @@ test('the repair experiment shows the refusal, the step back and the deleted tai
 for (const servers of [1, 3, 9])
   for (const size of [
     { width: 1280, height: 720 },
-    { width: 390, height: 844 },
+    { width: 390, height: 664 },
   ])
     test(`${servers} servers stay legible through a cut and a crash, ${size.width} wide`, async ({ lab, page }) => {
       await page.setViewportSize(size)
@@ -198,7 +198,7 @@ test('an old leader stays old when its successor crashes', async ({ lab }) => {
   await expect(lab.server('n1')).toContainText('old leader')
 })
 
-test('the read mode and the large logs appear when they matter, and the size control stays put', async ({
+test('a removed server leaves, the read mode appears when it matters, and the size control stays put', async ({
   lab,
   page,
 }) => {
@@ -207,16 +207,18 @@ test('the read mode and the large logs appear when they matter, and the size con
   const button = (name: string) => page.getByRole('button', { name })
   const place = await button('Servers: one less').boundingBox()
   await button('Servers: one less').click()
-  await expect(lab.server('n5')).toContainText('removed')
+  await expect(lab.server('n5')).toBeHidden()
   await expect(page.locator('[data-client="c4"]')).toHaveAttribute('data-asks', 'n4')
   await expect(button('Read mode')).toBeHidden()
   await lab.read()
   await expect(button('Read mode')).toBeVisible()
-  await expect(button('Large logs')).toBeHidden()
-  for (let i = 0; i < 5; i++) await lab.write()
-  await lab.until('n1 holds 8 entries')
-  await expect(button('Large logs')).toBeVisible()
   expect(await button('Servers: one less').boundingBox()).toEqual(place)
+  await lab.advance(400)
+  await button('Cut between n1, n2 and n3, n4').click()
+  await lab.advance(100)
+  await expect(lab.caption).toContainText('No side has a majority')
+  await button('Heal the cut between n1, n2 and n3, n4').click()
+  await expect.poll(async () => (await lab.state()).world).toMatchObject({ cuts: [] })
 })
 
 test('a joining server’s entries keep clear of their terms', async ({ lab, page }) => {

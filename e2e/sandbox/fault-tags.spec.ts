@@ -14,10 +14,10 @@ async function strike(lab: LabPage, faults: readonly object[]): Promise<void> {
 test('a fault that the picture does not draw has a tag, which ends it by keyboard', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox&theme=night')
   const tags = groupOf(page).getByRole('button')
-  await strike(lab, [{ crash: 'n5' }, { cut: 'n1 > n2' }])
+  await strike(lab, [{ crash: 'n5' }, { cut: 'n1 > n2' }, { loss: 'all 30%' }])
   await expect(tags).toHaveCount(0)
-  await strike(lab, MANY.slice(0, 2))
-  await expect(tags).toHaveText(['30 % loss', 'n2 20× slower'])
+  await strike(lab, [{ type: 'network', settings: { duplication: 0.3 } }, { slow: 'n2 x 20' }])
+  await expect(tags).toHaveText(['30 % duplicates', 'n2 20× slower'])
   expect((await axeOf(page).include('.caption-place').analyze()).violations).toEqual([])
 
   await tags.last().focus()
@@ -25,7 +25,7 @@ test('a fault that the picture does not draw has a tag, which ends it by keyboar
   await page.keyboard.press('Enter')
   await expect(tags).toHaveText(['n2 20× slower'])
   await expect(tags).toBeFocused()
-  expect((await lab.state()).world).toMatchObject({ network: { loss: 0 } })
+  expect((await lab.state()).world).toMatchObject({ network: { duplication: 0 } })
   // The picture has no line for a client's own link.
   await strike(lab, [{ type: 'cut', links: [{ from: 'c1', to: 'n3' }] }])
   await expect(tags.first()).toContainText(/cut/i)

@@ -213,7 +213,16 @@ export type { Traced } from '../kernel/types.ts'
 export { keptIn, type Procedure, type Rulebook, type Variable } from '../contract/rules/rulebook.ts'
 export { joinVerb } from '../contract/script/join-verb.ts'
 export { pickKey } from '../contract/script/pick-key.ts'
-export { bySides, cutOffServers, serversOf, sidesOf } from '../base/sides.ts'
+export {
+  bySides,
+  cutOffServers,
+  divide,
+  linksToCut,
+  linksToMend,
+  pairsAcross,
+  serversOf,
+  sidesOf,
+} from '../base/sides.ts'
 export { linksBetween } from '../contract/script/script-command.ts'
 export type { ScriptCommand } from '../contract/script/script.ts'
 

@@ -1,9 +1,11 @@
 /** The colours of terms, owners and groups: as many as the theme has, then from the first again. */
 const HUES = 8
 
-/** The colour that a number stands for; grey if it stands for none. */
+/** The colour that a number stands for; grey if it stands for none. Half a number more is a deeper tone. */
 export function hueColor(hue: number | null): string {
-  return hue === null ? 'var(--dim)' : `var(--term-${index(hue)})`
+  if (hue === null) return 'var(--dim)'
+  const color = `var(--term-${index(hue)})`
+  return hue % 1 === 0.5 ? `color-mix(in srgb, ${color} 55%, var(--ink))` : color
 }
 
 /** A pale tone of that colour, for areas under ordinary text. */
@@ -14,4 +16,4 @@ export function hueInk(hue: number | null): string {
   return hue === null ? 'var(--panel)' : `var(--term-${index(hue)}-ink)`
 }
 
-const index = (hue: number): number => ((hue % HUES) + HUES) % HUES
+const index = (hue: number): number => ((Math.floor(hue) % HUES) + HUES) % HUES

@@ -22,6 +22,7 @@ export const undrawnFaults = (
   )
 
 function isDrawn({ kind }: Fault, drawing: Drawing, world: Network): boolean {
+  if (drawing.layout.namedFaults?.includes(kind)) return true
   if (kind === 'cut' && drawing.hasOwnCuts) return true
   if (kind === 'cut' || kind === 'partial-cut') return drawsCuts(drawing, world)
   // A picture of servers shows their state, and leaves out on purpose one that has left.

@@ -93,7 +93,10 @@ const control: Move = (random, world) => {
   const context = { world: shown, at: world.now, playing: true, selected: null, inputs, mayBegin: false }
   const all = [...pressablesOf(controls(view, context)), ...atOnce(view, shown, world.now)]
   const prefix = random.pick(['', 'servers='])
-  const open = all.filter(({ id, disabled, commands }) => id.startsWith(prefix) && !disabled && commands !== undefined)
+  // The run draws its loss and delay by itself, within what allows progress.
+  const open = all
+    .filter(({ commands }) => commands?.[0]?.type !== 'network')
+    .filter(({ id, disabled, commands }) => id.startsWith(prefix) && !disabled && commands !== undefined)
   return open.length === 0 ? [] : (random.pick(open).commands as Command<Raft>[])
 }
 

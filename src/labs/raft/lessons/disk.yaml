@@ -76,8 +76,8 @@ beats:
     choices:
       - { text: n1 copies it to all, when: key x is 5 somewhere }
       - { text: Only n1 keeps it, when: n1 has the log "1 1" }
-      - { text: n1 deletes it, when: n1 has the log "1 2" }
-    answer: n1 deletes it
+      - { text: n1 erases it, when: n1 has the log "1 2" }
+    answer: n1 erases it
     stage: { hide: [clients] }
     notes: Ask which voter would have refused a candidate without the entry.
     next: Restart n2

@@ -71,8 +71,8 @@ beats:
     stage: { show: [notes] }
 
   - at: 153ms
-    tell: The check passes. n2 deletes its entries 3 and 4, and stores the leader’s.
-    say: Two entries conflict if they have the same index but different terms. A **follower** deletes its first conflicting entry, and all after it. The leader never changes its own entries.
+    tell: The check passes. n2 erases its entries 3 and 4, and stores the leader’s.
+    say: Two entries conflict if they have the same index but different terms. A **follower** erases its first conflicting entry, and all after it. The leader never changes its own entries.
     check: [all logs agree]
     next: Why is that enough?
 
@@ -116,15 +116,15 @@ beats:
     ask: This is Figure 7 of the Raft paper. n1 has just won term 8, and sends its no-op with prevLogIndex 10 and prevLogTerm 6. What does n5 do?
     choices:
       - { text: It refuses, when: n5 refuses prevLogIndex 10 }
-      - { text: It deletes 11 and 12, when: not n5 holds 12 entries }
+      - { text: It erases 11 and 12, when: not n5 holds 12 entries }
       - { text: It replaces only 11, when: n5 has the log "1 1 1 4 4 5 5 6 6 6 8 7" }
-    answer: It deletes 11 and 12
+    answer: It erases 11 and 12
     stage: { picture: rows, hide: [commit-index, match-index, commits, counts, confirmed, messages, checks, decisions], point: [n5] }
     check: [the nextIndex of n5 is 11]
     notes: Do the check first, and only then look for a conflict.
 
   - at: 30ms
-    reveal: n5 has term 6 at index 10, so the check passes. Its entry 11 conflicts, so it deletes 11 and everything after it.
+    reveal: n5 has term 6 at index 10, so the check passes. Its entry 11 conflicts, so it erases 11 and everything after it.
     say: Only a conflict makes a **follower** delete. If all entries in a message match, it keeps its later entries, because that message may just be an old one.
     check: [n5 has the log "1 1 1 4 4 5 5 6 6 6 8"]
     speed: 0.06
@@ -177,7 +177,7 @@ beats:
 recap:
   - "The **consistency check**: a follower refuses unless it has prevLogTerm at prevLogIndex."
   - After a refusal, the leader lowers **nextIndex** and tries again.
-  - A follower deletes the first conflicting entry and all after it.
+  - A follower erases the first conflicting entry and all after it.
   - "**Log Matching**: two logs with the same term at one index are equal up to that index."
   - "**Read** the [Raft paper](https://raft.github.io/raft.pdf), §5.3 and Figure 7."
 

@@ -191,7 +191,7 @@ function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): stri
   const why = wrong
     ? `${one ? 'it is' : 'they are'} not in the log of ${note.leader}, which leads term ${note.term}`
     : `${one ? 'it was' : 'they were'} never committed, so the log of ${note.leader}, the leader, wins`
-  return `${id} drops ${where} (${lost}): ${why}`
+  return `${id} erases ${where} (${lost}): ${why}`
 }
 
 function proposedText(id: ProcessId, { index, op, changes }: Extract<Note, { type: 'configProposed' }>): string {

@@ -46,7 +46,7 @@ function whyDropped(event: Event<Raft> & { type: 'noted' }, world: World<Raft>, 
         because: lossOf(first, event, past, leader),
       },
       {
-        text: `Its own entry ${from} is of term ${theirs}, and a follower deletes an entry that conflicts with the leader’s, and all after it (§5.3).`,
+        text: `Its own entry ${from} is of term ${theirs}, and a follower erases an entry that conflicts with the leader’s, and all after it (§5.3).`,
         about: [process, leader],
       },
     ],

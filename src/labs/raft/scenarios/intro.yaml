@@ -31,6 +31,7 @@ beats:
     when: first succeeded
     tell: Raft makes five servers act as one, by copying the leader’s log of writes.
     say: Three of five have Ada’s write, so it is **committed**. Only the leader knows that so far.
+    stage: { picture: logs, show: [term-lines], hide: [countdowns, complaint] }
     check: [3 servers hold 2 entries]
     next: Now cut the network
     why: >-
@@ -50,6 +51,7 @@ beats:
     delay: 79ms
     tell: Ada writes x = 5, but it reaches only two of five. So she waits.
     say: The other three no longer hear the leader’s regular “I am still here”, its heartbeat.
+    stage: { show: [countdowns] }
     check: [2 servers hold 3 entries]
     next: Let a timer run out
     why: >-
@@ -63,6 +65,7 @@ beats:
     delay: 20ms
     tell: n4’s timer runs out first, so it asks the others for their votes.
     say: Each election starts a new **term**. Term 2 is green. n4 needs three votes, including its own.
+    stage: { show: [votes] }
     check: [n4 is candidate, n4 is in term 2]
     next: Count the votes
     why: >-
@@ -75,6 +78,7 @@ beats:
     delay: 38ms
     tell: The other three are a majority. They have elected n4 as leader.
     say: Their logs note that term 2 has begun. n1 has not heard of it, and still thinks that it leads.
+    stage: { show: [banners] }
     check: [n4 is leader, n1 thinks it leads]
     next: Let Ben write x = 7
     why: >-

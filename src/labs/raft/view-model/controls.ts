@@ -11,11 +11,12 @@ import { READS } from '../narration/labels.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Command } from '../protocol/store.ts'
 import { clusterOf, sizeControl } from './cluster-size.ts'
+import { networkControls } from './network-controls.ts'
 import { valueAt } from './reach.ts'
 import { chosenOf, draftOf, invoke, moveTo, type Regular, regularsOf } from './requests.ts'
 import type { RaftView } from './view-types.ts'
 
-/** The request, the obvious victims, the cluster's size, and the two settings that decide what a client is told. */
+/** The request, the obvious victims, the cluster's size, the network, and the two settings that decide what a client is told. */
 export function controls(view: RaftView, { world, inputs, mayBegin }: ControlContext): Controls {
   const { servers, leader } = view
   const config = world.config as RaftConfig
@@ -53,6 +54,7 @@ export function controls(view: RaftView, { world, inputs, mayBegin }: ControlCon
     // In a challenge, finding this mistake may be the task.
     mayBegin && { ...writeRule(config), place },
     sizeControl(view, world),
+    ...networkControls(world.network),
     { ...readRule(config), ...(isUpgrading ? { place } : { setting: true }) },
     isUpgrading && { ...formatRule(config), setting: true },
     { ...serverChoice(view, client), place: 'named' },

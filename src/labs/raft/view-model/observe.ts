@@ -37,9 +37,10 @@ import { monotonicState } from '../checks/monitors/monotonic-state.ts'
 /** Maximum entries per window, and maximum keys or sessions per store. */
 const MAX_ENTRIES = 400
 const MAX_KEYS = 40
-/** The bridge shows at most this many indexes. The rows can show more, unless a workload keeps changing them. */
+/** The stage gets this many indexes under a workload, and otherwise more. Of those, a row shows about `IN_A_ROW`. */
 const RECENT = 7
 const RECENT_AT_REST = 48
+const IN_A_ROW = 16
 
 /** `window.firstIndex` and `window.entries` select the visible part of the logs. Defaults to the end. */
 export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>): RaftView {
@@ -53,7 +54,13 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   const isGiven = startOf(world.config) !== null
   const latest = ids.flatMap((id) => logOf(world, id).slice(Math.max(0, longest - (isGiven ? RECENT_AT_REST : RECENT))))
   const fork = forkOf(ids.map((id) => logOf(world, id)))
-  const shown = { first: firstIndex, count, longest, fork, hueOf: huesOf(world, latest) }
+  const shown = {
+    first: firstIndex,
+    count,
+    longest,
+    fork,
+    hueOf: huesOf(world, isGiven || world.workload ? latest : entriesInView(world, longest)),
+  }
   const switches: Readonly<Record<string, boolean>> = world.config.mistakes
   const made = mistakes.flatMap(({ name, label }) => (switches[name] === true ? label : []))
   const reigns = shownBy(past, electionSafety) ?? []
@@ -102,6 +109,13 @@ interface Shown {
   fork: number | null
   hueOf(term: number): number
 }
+
+/** The bridge folds no-ops, so it reaches further back for commands. */
+const entriesInView = (world: World<Raft>, longest: number): Entry[] =>
+  world
+    .ids('server')
+    .flatMap((id) => logOf(world, id).slice(Math.max(0, longest - RECENT_AT_REST)))
+    .filter(({ index, command }) => index > longest - IN_A_ROW || command.type !== 'noop')
 
 function huesOf(world: World<Raft>, entries: readonly Entry[]): Shown['hueOf'] {
   const ids = world.ids('server')

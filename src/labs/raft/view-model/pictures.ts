@@ -27,6 +27,8 @@ export const pictures: readonly Picture[] = [
       notes: 'the words below the logs',
       complaint: 'the bubble of a follower that hears no leader',
       countdowns: 'the election timers of such followers',
+      votes: 'each candidate’s voters, and each follower’s vote (usually hidden)',
+      'term-lines': 'no-ops as thin lines (usually hidden)',
       copies: 'the copies of the entry that the leader counts (usually hidden)',
       'entry-terms': 'the term on each entry (hidden during term 1)',
       data: 'each server’s applied data, on its chest (usually hidden)',
@@ -34,6 +36,7 @@ export const pictures: readonly Picture[] = [
       'last-terms': 'the term of each server’s last entry, on a sign (usually hidden)',
     },
   },
+  { id: 'circle', says: 'The servers in a circle with all their links, beside their logs' },
   {
     id: 'rows',
     says: 'The logs as large rows, with the term of each entry',

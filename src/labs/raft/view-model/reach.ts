@@ -3,7 +3,7 @@ import { isVoter } from '../protocol/membership/config-entry.ts'
 import type { Timer } from '../types.ts'
 import type { EntryView, RaftView, ServerView } from './view-types.ts'
 
-export const isCut = ({ cuts }: WorldView, from: ProcessId, to: ProcessId): boolean =>
+export const isCut = ({ cuts }: Pick<WorldView, 'cuts'>, from: ProcessId, to: ProcessId): boolean =>
   cuts.some((link) => link.from === from && link.to === to)
 
 /** The server that a client stands beside. */

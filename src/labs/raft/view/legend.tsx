@@ -1,5 +1,6 @@
-import { hueColor, Machine, Person, Pill, type Sign, Tally } from '../../../ui/index.ts'
+import { hueColor, Machine, Person, Pill, type Sign } from '../../../ui/index.ts'
 import { HEART } from './stage/icons.ts'
+import { NamedTally } from './stage/NamedTally.tsx'
 import { Case } from './stage/Stopwatch.tsx'
 import { VersionBadge } from './upgrade/VersionMarks.tsx'
 
@@ -31,8 +32,8 @@ export const legend: readonly Sign[] = [
     says: 'An election timer, which every heartbeat resets. When it runs out, its server calls an election.',
   },
   {
-    sign: <Tally yes={2} no={1} of={4} r={4.5} color={color} />,
-    says: 'A candidate’s votes: granted, open or refused. The frame holds a majority.',
+    sign: <NamedTally votes={{ granted: ['n2'], coming: ['n3'], needed: 2 }} y={0} width={60} color={color} />,
+    says: 'A slot for each vote that a candidate needs: filled once it has arrived, outlined on its way.',
   },
   {
     sign: <Machine size={42} text="n3" color={color} face="calm" status="down" />,
@@ -40,7 +41,7 @@ export const legend: readonly Sign[] = [
   },
   {
     sign: <Pill text="x = 5" color={color} />,
-    says: 'AppendEntries with an entry. “t2 begins” in a log is the no-op with which the leader of term 2 begins.',
+    says: 'AppendEntries with an entry. The line “term 2” in a log is the no-op with which the leader of term 2 begins.',
   },
   { sign: <Pill text="yes" color={color} hollow />, says: 'A reply: a vote, or “stored” for an entry.' },
   { sign: <path d={HEART} fill={color} />, says: 'A heartbeat. Its reply is a tick.' },

@@ -119,7 +119,8 @@ export function CutButtons({
     <>
       {gaps.length > 0 && <Gaps {...{ gaps, sides, world, dispatch }} />}
       {partition.within.slice(0, MOST_LINKS).map(({ a, b }) => {
-        const [name, at] = [`Heal the link between ${who(a)} and ${who(b)}`, routeIn(layout, a, b)?.(0.5)]
+        const name = `Heal the link between ${who(a)} and ${who(b)}`
+        const at = layout.healAt ? layout.healAt(a, b) : routeIn(layout, a, b)?.(0.5)
         return (
           at && (
             <Mark

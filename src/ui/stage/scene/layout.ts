@@ -45,6 +45,10 @@ export interface Layout {
   hasSideLetters?: boolean
   /** The scene draws scissors in each gap, and *Heal* where it is cut. */
   gaps?: readonly Gap[]
+  /** The button that heals a single link. Null draws none. By default it is half way. */
+  healAt?(a: ProcessId, b: ProcessId): Point | null
+  /** The kinds of fault that the lab's controls on the stage name. The frame gives them no tag. */
+  namedFaults?: readonly string[]
   /** A server's power button, measured from the centre of its spot. Null draws none. By default it finds a free corner. */
   powerAt?(id: ProcessId): Point | null | undefined
   /** Set if there is room for standing power buttons on more than nine servers. */

@@ -1,16 +1,15 @@
 import { type ComponentProps, useState } from 'react'
-import { createPortal } from 'react-dom'
 import { who } from '../../../base/names.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
-import { Menu, MenuItem } from '../../controls/Menu.tsx'
 import { setInputs, useInputs } from '../../controls/row/inputs.ts'
 import { Person } from '../figures/Person.tsx'
-import { add, clamp, type Point } from '../geometry.ts'
+import { add, type Point } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { boxOf, edgeOf, pathOf, type Spot, straight } from '../scene/layout.ts'
 import { useScene } from '../scene/scene-context.ts'
 import { useStage } from '../stage-context.ts'
 import { Label } from '../text/Label.tsx'
+import { MarkMenu } from './MarkMenu.tsx'
 import { SideSign, sideTint } from './Sides.tsx'
 
 interface ClientProps extends Pick<ComponentProps<typeof Person>, 'mood' | 'facing'> {
@@ -98,17 +97,10 @@ function Tether({ from, to, side }: { from: Spot; to: Spot | undefined; side: nu
   )
 }
 
-const MENU = { width: 190, height: 300 }
-
 function Asks(props: { name: string; asks: ProcessId; says: string; at: Point; onAsk(server: ProcessId): void }) {
   const { name, asks, says, at, onAsk } = props
   const { servers } = useStage().geometry
   const [mark, setMark] = useState<SVGGElement | null>(null)
-  const close = (refocus: boolean) => {
-    if (refocus) mark?.focus()
-    setMark(null)
-  }
-  const box = mark?.getBoundingClientRect()
   return (
     <>
       <Mark
@@ -121,35 +113,14 @@ function Asks(props: { name: string; asks: ProcessId; says: string; at: Point; o
         <rect x={-44} y={-11} width={88} height={24} rx={12} />
         <Label text={`${says} ▾`} size={14} weight={600} color="var(--accent)" />
       </Mark>
-      {box &&
-        createPortal(
-          <section
-            className="client-menu"
-            aria-label={name}
-            style={{
-              left: clamp(box.x, 8, innerWidth - MENU.width - 8),
-              ...(box.bottom + MENU.height < innerHeight
-                ? { top: box.bottom }
-                : { bottom: innerHeight - Math.max(box.top, MENU.height) }),
-            }}
-          >
-            <Menu label={`The server that ${name} asks`} onClose={(how) => close(how === 'escaped')}>
-              {servers.map((id) => (
-                <MenuItem
-                  key={id}
-                  checked={id === asks}
-                  onChoose={(byKey) => {
-                    onAsk(id)
-                    close(byKey)
-                  }}
-                >
-                  {who(id)}
-                </MenuItem>
-              ))}
-            </Menu>
-          </section>,
-          document.body,
-        )}
+      {mark && (
+        <MarkMenu
+          mark={mark}
+          label={`The server that ${name} asks`}
+          onClose={() => setMark(null)}
+          items={servers.map((id) => ({ label: who(id), checked: id === asks, choose: () => onAsk(id) }))}
+        />
+      )}
     </>
   )
 }

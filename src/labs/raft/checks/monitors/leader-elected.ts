@@ -7,6 +7,7 @@ import {
   medianSync,
   type Micros,
   monitor,
+  sample,
   SECOND,
   type World,
 } from '../../../../kit/index.ts'
@@ -24,7 +25,7 @@ interface Memory {
 
 export const leaderElected = monitor<Raft, Memory>({
   name: 'A Leader Is Elected',
-  says: 'While a majority is up and connected, and its disks sync within half an election timeout, somebody leads within twenty election timeouts and a second.',
+  says: 'While a majority is up and connected, and its disks sync and its messages arrive within half an election timeout, somebody leads within twenty election timeouts and a second.',
   source:
     'Raft paper §5.2, §5.6 (broadcast time ≪ election timeout); a liveness property, so the limit is this laboratory’s',
   on: [...HANDLED, 'crashed', 'cut', 'mended', 'paused', 'resumed', 'stalled', 'changed', 'adjusted'],
@@ -79,7 +80,8 @@ export function canElect(world: World<Raft>, up: readonly string[]): boolean {
   })
 }
 
-/** Liveness is expected only without cuts and with less than 30 % message loss. */
+/** Liveness is expected only without cuts, with less than 30 % message loss, and if a vote can return in time. */
 function inTouch(world: World<Raft>, servers: readonly string[]): boolean {
-  return world.network.loss < 0.3 && servers.every((from) => servers.every((to) => !world.isCut(from, to)))
+  const isInTime = 2 * sample(world.network.latency, 0.5) < world.config.electionTimeoutMax
+  return isInTime && world.network.loss < 0.3 && servers.every((from) => servers.every((to) => !world.isCut(from, to)))
 }

@@ -1,4 +1,4 @@
-import { keptIn, type ProcessId, type Rulebook, type Variable, type World } from '../../../../kit/index.ts'
+import { keptIn, listOf, type ProcessId, type Rulebook, type Variable, type World } from '../../../../kit/index.ts'
 import type { EntryLog } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
@@ -24,10 +24,17 @@ function variables(world: World<Raft>, id: ProcessId): Variable[] {
   return [...keptIn('disk', onDisk), ...keptIn('memory', state === null ? {} : inMemory(state))]
 }
 
-function inMemory({ role, commitIndex, lastApplied, progress }: ServerState): object {
+function inMemory({ role, commitIndex, lastApplied, progress, store }: ServerState): object {
   const each = (field: 'next' | 'match') => [...progress].map(([id, one]) => `${id}:${one[field]}`).join(' ')
   const asLeader = role === 'leader' && progress.size > 0 && { nextIndex: each('next'), matchIndex: each('match') }
-  return { role: ROLE_NAMES[role], commitIndex, lastApplied, ...asLeader }
+  const pairs = [...store.values].map((pair) => pair.join(' = '))
+  return {
+    role: ROLE_NAMES[role],
+    commitIndex,
+    lastApplied,
+    ...asLeader,
+    ...(pairs[0] && { data: listOf(pairs, { max: 4 }) }),
+  }
 }
 
 const MOST_TERMS = 12

@@ -1,7 +1,8 @@
-import { type Micros, sample, type SuggestionContext, type ToldEvent } from '../../../../kit/index.ts'
+import { listOf, type Micros, sample, type SuggestionContext, type ToldEvent } from '../../../../kit/index.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
+import { goBetweenOf } from '../../view-model/go-between.ts'
 import { canLead, reachedBy, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { sentence } from './words.ts'
@@ -23,6 +24,7 @@ export function clusterFacts(view: RaftView, context: SuggestionContext) {
   const lasting = unaccounted.filter(({ undo, kind }) => undo.length > 0 || kind === 'wipe')
   const only = new Set([...faults, ...lasting]).size === 1 ? lasting[0] : undefined
   const isSlowTrip = only?.kind === 'delay' || only?.kind === 'slow-disk'
+  const detour = detourText(world)
   return {
     view,
     context,
@@ -49,10 +51,20 @@ export function clusterFacts(view: RaftView, context: SuggestionContext) {
     /** Whether there is a fault that the predictions do not allow for. */
     hasOtherFault: lasting.length > 0,
     /** Names it, if no other fault and no setting may be the cause. In a headline, it reads as the cause. */
-    fault: only && hasSoundSettings(config, isSlowTrip ? 0 : trip) && sentence(only.clause),
+    fault:
+      only &&
+      hasSoundSettings(config, isSlowTrip ? 0 : trip) &&
+      ((only.kind === 'partial-cut' && detour) || sentence(only.clause)),
+    detour,
     /** The cut links, if they make no clean sides and are the only thing that predictions do not allow for. */
     linkCut: isSound && unaccounted.length === 1 ? faults.find(({ kind }) => kind === 'partial-cut') : undefined,
   }
+}
+
+/** Names the servers that reach both sides of a cut. */
+function detourText(world: SuggestionContext['world']): string | undefined {
+  const ids = goBetweenOf(world)?.between
+  return ids && `${listOf(ids, { max: 3 })} ${ids.length === 1 ? 'reaches' : 'reach'} both sides of the cut.`
 }
 
 /** Whether the settings are those under which Raft makes progress (§5.6). Otherwise nothing is predicted. */

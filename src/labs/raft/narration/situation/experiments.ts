@@ -1,6 +1,7 @@
 import type { Suggestion, SuggestionContext } from '../../../../kit/index.ts'
 import { completed } from '../../scripting/start/reigns.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
+import { votersIn } from '../../view-model/reach.ts'
 import { askAt, draftOf } from '../../view-model/requests.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
@@ -26,7 +27,25 @@ const REPAIR: Suggestion = {
 
 /** The menu of further experiments. */
 export function experiments(view: RaftView, context: SuggestionContext): Suggestion[] {
-  return [context.mayBegin && REPAIR, snapshot(view, context)].flatMap((one) => (one ? { ...one, more: true } : []))
+  return [race(view), context.mayBegin && REPAIR, snapshot(view, context)].flatMap((one) =>
+    one ? { ...one, more: true } : [],
+  )
+}
+
+function race(view: RaftView): Suggestion | false {
+  const voters = votersIn(view)
+  const able = view.servers.filter(
+    ({ id, role, status }) => status === 'up' && role !== 'leader' && voters.includes(id),
+  )
+  // Rivals ask for the same votes only if they begin the same term.
+  const [first, ...rest] = able.filter(({ term }) => term === Math.max(...able.map((one) => one.term)))
+  const last = rest.at(-1)
+  if (first === undefined || last === undefined) return false
+  return {
+    label: 'Let two candidates race',
+    title: `${first.id} and ${last.id} time out at the same instant.`,
+    commands: [first, last].map(({ id }) => ({ type: 'fire', process: id, timer: 'election' })),
+  }
 }
 
 function snapshot(view: RaftView, { world, inputs }: SuggestionContext): Suggestion | false {

@@ -59,7 +59,7 @@ export const LEADER_RULES = [
     say(facts) {
       const { join, leaver, outsiders } = facts
       const joins = join && `${join.id} has joined${join.willVote ? '' : ' as a learner'}`
-      const text = `${joins ?? (leaver ? `${leaver} has left` : 'The change is committed')}. ${quorumText(facts)}`
+      const text = `${joins ?? (leaver ? `${leaver} has left` : 'The change is committed')}. ${(join && facts.detour) ?? quorumText(facts)}`
       const suggestions = outsiders.filter(({ id }) => id === leaver).map(shutDown)
       return calm(text, leaver ? WHY.removed : WHY.change, { tone: join && 'good', suggestions })
     },
@@ -160,9 +160,10 @@ export const LEADER_RULES = [
   rule({
     id: 'leads',
     when: () => true,
-    say({ leader: { id, term }, stopped, join, fault }) {
+    say({ leader: { id, term }, stopped, join, fault, hasOtherFault }) {
       const ids = stopped.map((one) => one.id)
-      const without = ids[0] ? ` without ${listOf(ids, { max: 3 })}` : ''
+      // Under a further fault, “without” would suggest that the rest can commit.
+      const without = ids[0] && !hasOtherFault ? ` without ${listOf(ids, { max: 3 })}` : ''
       const text = joined(`${id} leads term ${term}${without}.`, join && `${join.id} has not finished joining.`, fault)
       return calm(text, WHY.timers, { about: [id] })
     },

@@ -4,7 +4,7 @@ import { linesOf } from '../facts.ts'
 import { READS } from '../labels.ts'
 import type { Facts } from './facts.ts'
 import type { RequestFacts } from './request-facts.ts'
-import { busy, calm, joined, until, WHY } from './words.ts'
+import { busy, calm, joined, sentence, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -135,11 +135,12 @@ export const REQUEST_RULES = [
   rule({
     id: 'request-unconfirmed',
     when: ({ request }) => request,
-    say({ fault, leader }, { name, what, fate, isOpen, mode, logged, entry, answer }) {
+    say({ fault, leader, world }, { client, name, what, fate, isOpen, mode, logged, entry, answer }) {
       if (isOpen) return busy(joined(`${name}’s ${what} has no answer yet.`, fault), WHY.retry)
       const isLeftBehind = mode === null && !answer && logged[0] && leader && !entry
+      const blocked = !answer && leader && obstacle(world, client, leader.id)
       return calm(
-        joined(fate, fault, isLeftBehind && `The leader ${leader.id} does not have it.`),
+        joined(fate, blocked ? sentence(blocked) : fault, isLeftBehind && `The leader ${leader.id} does not have it.`),
         mode === null ? WHY.unknown : WHY.retry,
         { tone: 'allowed' },
       )

@@ -15,6 +15,17 @@ const QUIET_TIMEOUTS = 4
 const hasNoMajority = ({ leader, electable, config }: Facts) =>
   leader === undefined && electable.length === 0 && !config.mistakes.halfQuorum
 
+/** Only a removed server reaches a majority, of the old voters, and each of them has a better log. */
+const hasOnlyOutsider = ({ leader, electable: [only, other], outsiders, view, isSound }: Facts) =>
+  isSound &&
+  !leader &&
+  !other &&
+  only !== undefined &&
+  outsiders.includes(only) &&
+  view.servers.every(
+    (one) => one === only || one.status !== 'up' || (one.lastTerm >= only.lastTerm && one.lastIndex > only.lastIndex),
+  )
+
 const isNews = ({ context, config, request }: Facts, line: { at: number } | undefined) =>
   line !== undefined && !request?.isOpen && context.at - line.at <= QUIET_TIMEOUTS * config.electionTimeoutMax
 
@@ -23,7 +34,8 @@ export const STUCK_RULES = [
   rule({
     id: 'too-few-up',
     claim: 'certain',
-    when: (facts) => hasNoMajority(facts) && facts.voters.length - facts.stopped.length < facts.majority,
+    when: (facts) =>
+      (hasNoMajority(facts) || hasOnlyOutsider(facts)) && facts.voters.length - facts.stopped.length < facts.majority,
     say({ voters, stopped, majority, request, world, view }) {
       const [up, about] = [voters.length - stopped.length, stopped.map(({ id }) => id)]
       const verb = stopped.every(({ status }) => status === 'down') ? ['is up', 'are up'] : ['runs', 'run']

@@ -56,6 +56,7 @@ it('eight terms keep apart, and the first five keep their hues', () => {
   const terms = [1, 2, 3, 4, 5, 6, 7, 8]
   const hues = terms.map(distinctHues(terms, []))
   expect(new Set(hues).size).toBe(8)
+  expect(hues).not.toContain(0)
   expect(hues.slice(0, 5)).toEqual(terms.slice(0, 5).map(termHue))
 })
 
@@ -90,12 +91,13 @@ it('Ada or Ben makes a request to a server, and goes there first', () => {
 
 it('long logs show their last rows, and the first at which they differ', () => {
   const { view, write, timeline } = cluster()
+  const indexes = () => rowsOf(view(), { most: 4, rowStep: 26 }, false).map(({ index }) => index)
   write('1')
-  expect([view().fork, rowsOf(view(), 4)]).toEqual([null, [1, 2, 3, 4]])
+  expect([view().fork, indexes()]).toEqual([null, [1, 2]])
   const absent = view().servers.find(({ role }) => role === 'follower')?.id as string
   timeline.act({ type: 'crash', process: absent })
   for (const value of '234567') write(value)
-  expect(rowsOf(view(), 4)).toEqual([3, 6, 7, 8])
+  expect(indexes()).toEqual([3, 6, 7, 8])
   expect(
     view()
       .servers.map(({ id, atFork }) => atFork?.text ?? id)
@@ -145,4 +147,17 @@ it('the size control shrinks the cluster to one server and grows it to nine, wit
   )
   timeline.act({ type: 'crash', process: view().leader as string })
   expect(control().options.filter(({ disabled }) => !disabled)).toEqual([])
+})
+
+it('a write stays in view through nine elections, and no two of their terms share a hue or are grey', () => {
+  const { view, write, timeline, wait } = cluster()
+  write('1')
+  for (let i = 0; i < 9; i++) {
+    timeline.act({ type: 'fire', process: view().leader === 'n1' ? 'n2' : 'n1', timer: 'election' })
+    wait()
+  }
+  const rows = rowsOf(view(), { most: 3, rowStep: 26 }, true)
+  expect(rows.map(({ from, index }) => `${from}-${index}`)).toEqual(['1-1', '2-2', '3-10', '11-11'])
+  const hues = new Set(view().servers[0]?.recent.map(({ hue }) => hue))
+  expect([hues.size, hues.has(0)]).toEqual([10, false])
 })

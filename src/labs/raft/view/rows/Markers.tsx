@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { type Box, Label, Move, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
 import type { FollowerView, ServerView } from '../../view-model/view-types.ts'
 import { type Columns, xOf } from './columns.ts'
@@ -27,7 +28,7 @@ const Bar = ({ from, to }: { from: number; to: number }) => <path className="raf
 export function Markers(props: {
   server: ServerView
   progress: FollowerView | undefined
-  boxes: RowBoxes
+  boxes: Pick<RowBoxes, 'cells' | 'markers'>
   columns: Columns
 }) {
   const { server, progress, columns } = props
@@ -109,21 +110,38 @@ function Progress({
   )
 }
 
-/** Names the marks that are on stage, as many as fit. */
-export function Key({ box, font, hasLeader, isBare }: { box: Box; font: number; hasLeader: boolean; isBare: boolean }) {
+/** Names the marks that are on stage, as many as fit. `box` is the first line. */
+export function Key(props: { box: Box; font: number; hasLeader: boolean; isBare: boolean; lines?: number }) {
+  const { box, font, hasLeader, isBare, lines = 1 } = props
   const isShaded = useShows('commits')
   const items = [
     useShows('commit-index') && { text: 'commitIndex', sign: <Flag height={10} /> },
     useShows('match-index') && hasLeader && { text: 'matchIndex', sign: <Bar from={-7} to={5} /> },
     useShows('next-index') && hasLeader && { text: 'nextIndex', sign: <Pointer size={10} /> },
-    isShaded && { text: 'known committed', sign: <Swatch look="solid" /> },
-    isBare && { text: 'an entry of term 2', sign: <Swatch term="2" /> },
+    isShaded && { text: lines > 2 ? 'committed' : 'known committed', sign: <Swatch look="solid" /> },
+    isBare && { text: lines > 1 ? 'term' : 'an entry of term 2', sign: <Swatch term="2" /> },
     isShaded && { text: 'not sure yet', sign: <Swatch look="dashed" /> },
   ].filter((item) => item !== false)
+  return <KeyLines {...{ items, box, font, lines }} />
+}
+
+function KeyLines({
+  items,
+  box,
+  font,
+  lines,
+}: {
+  items: { text: string; sign: ReactNode }[]
+  box: Box
+  font: number
+  lines: number
+}) {
   const edge = (count: number) =>
-    items.slice(0, count).reduce((sum, { text }) => sum + textWidth(text, font, 400) + (font > 13 ? 38 : 30), 0)
-  const shown = items.filter((_, i) => edge(i + 1) <= box.width + 10)
-  return shown.map(({ text, sign }, i) => (
+    items
+      .slice(0, count)
+      .reduce((sum, { text }) => sum + textWidth(text, font, 400) + (font > 13 && box.height > 20 ? 38 : 30), 0)
+  const shown = items.filter((_, i) => edge(i + 1) <= box.width + 10 && (lines === 1 || i < 3))
+  const line = shown.map(({ text, sign }, i) => (
     <g
       key={text}
       aria-hidden="true"
@@ -133,4 +151,17 @@ export function Key({ box, font, hasLeader, isBare }: { box: Box; font: number; 
       <Label text={text} x={11} y={5} size={font} anchor="start" color="var(--dim)" />
     </g>
   ))
+  return (
+    <>
+      {line}
+      {lines > 1 && (
+        <KeyLines
+          items={items.slice(shown.length)}
+          box={{ ...box, y: box.y + box.height }}
+          font={font}
+          lines={lines - 1}
+        />
+      )}
+    </>
+  )
 }

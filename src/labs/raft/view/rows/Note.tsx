@@ -41,7 +41,7 @@ export const Note = memoByValue(function Note({ remark, box, font, isBeside }: P
 const INDENT = 76
 const pitchOf = ({ width }: Box, tiles: number): number => Math.min(112, (width - INDENT) / tiles)
 
-/** Deleted entries, as red tiles. A stroke through them would turn “=” into “≠”. */
+/** Erased entries, as red tiles. A stroke through them would turn “=” into “≠”. */
 function Lost({ remark, box, font }: Props) {
   const { lost = [], short } = remark
   const pitch = pitchOf(box, lost.length)
@@ -50,7 +50,7 @@ function Lost({ remark, box, font }: Props) {
   return (
     <g className="raft-deleted" transform={`translate(${box.x} ${box.y + box.height / 2})`}>
       <title>{short}</title>
-      <Label {...look} text="Deleted" anchor="start" size={font + 2} />
+      <Label {...look} text="Erased" anchor="start" size={font + 2} />
       {lost.map(({ index, words }, i) => (
         <g key={index} data-deleted={index} transform={`translate(${INDENT + (i + 0.5) * pitch} 0)`}>
           <rect {...frameOf(width, height)} />

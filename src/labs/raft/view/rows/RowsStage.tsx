@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { type ReactNode, useCallback, useState } from 'react'
+import { useCallback, useState } from 'react'
 import { who, type WorldView } from '../../../../kit/index.ts'
 import {
   type Box,
@@ -7,7 +7,6 @@ import {
   hueSoft,
   Label,
   type LabProps,
-  Mark,
   Marks,
   Portrait,
   type Room,
@@ -21,6 +20,7 @@ import {
 } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { answerWords, requestWords } from '../stage/client-words.ts'
+import { PictureSwitch } from '../stage/PictureSwitch.tsx'
 import { rulesOf } from '../stage/rules.ts'
 import { partsOf } from '../stage/Shelf.tsx'
 import { type Columns, columnsOf, isInView, xOf } from './columns.ts'
@@ -30,6 +30,7 @@ import { Matching } from './Matching.tsx'
 import { lookOf } from './messages.ts'
 import { layOutRows, type RowsLayout } from './layout.ts'
 import { Robot, Row } from './Row.tsx'
+import { Ruler } from './Ruler.tsx'
 import './rows.css'
 
 interface Parts {
@@ -39,15 +40,15 @@ interface Parts {
 }
 
 /** The logs as aligned rows, as in Figure 7 of the paper. */
-export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; over(): ReactNode }) {
-  const { view, world, playing, isFast } = props
+export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
+  const { view, world, playing, isFast, isFree } = props
   const [chosen, choose] = useState<number | null>(null)
   const showsMessages = useShows('messages') || playing
   const hasMarkers = [useShows('commit-index'), useShows('match-index'), useShows('next-index')].includes(true)
   const hasNotes = useShows('notes')
   const layOut = useCallback(
-    (room: Room, processes: readonly Standing[]) => layOutRows(room, processes, hasMarkers, hasNotes),
-    [hasMarkers, hasNotes],
+    (room: Room, processes: readonly Standing[]) => layOutRows(room, processes, hasMarkers, hasNotes, isFree),
+    [hasMarkers, hasNotes, isFree],
   )
   const columnsIn = ({ ruler }: RowsLayout) => columnsOf(view, ruler, chosen)
   return (
@@ -57,6 +58,7 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; over():
       className={`raft-stage raft-rows${showsMessages ? '' : ' raft-still'}`}
       layout={layOut}
       cuts="own"
+      over={() => isFree && <Switches />}
       least={() => ({ width: 320, height: 66 + 28 * view.servers.length, isRigid: true })}
       message={(flight, layout) => lookOf(flight, view, world, layout as RowsLayout, columnsIn(layout as RowsLayout))}
       under={(layout, { width, height }) => (
@@ -94,6 +96,13 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; over():
   )
 }
 
+const Switches = () => (
+  <div className="raft-tools">
+    <PictureSwitch to="circle" />
+    <PictureSwitch to="logs" />
+  </div>
+)
+
 /** A card for each server, with the slots of its log. */
 function Bands({ view, layout, columns }: Parts & { columns: Columns }) {
   return view.servers.map(({ id, role, hue, lastIndex }) => {
@@ -110,49 +119,6 @@ function Bands({ view, layout, columns }: Parts & { columns: Columns }) {
       </g>
     )
   })
-}
-
-/** The indexes. If the logs go on beyond an end, the index there turns the page. */
-function Ruler(props: { box: Box; font: number; columns: Columns; choose(first: number | null): void }) {
-  const { box, font, columns, choose } = props
-  const { first, last, step } = columns
-  const [lowest, highest] = columns.range
-  const y = box.y + box.height / 2 + 1
-  const turn = (way: number) => {
-    const next = first + way * Math.ceil((last - first) / 2)
-    choose(next >= highest ? null : next)
-  }
-  return (
-    <>
-      <Label text="index" x={box.x - 10} y={y} size={font} anchor="end" color="var(--dim)" />
-      {range(first, last + 1).map((index) => {
-        const way = index === first && first > lowest ? -1 : Number(index === last && first < highest)
-        const at = { x: xOf(columns, index), y }
-        return way === 0 ? (
-          <Label
-            key={index}
-            {...at}
-            text={[String(index), `’${String(index).slice(-2)}`]}
-            width={step}
-            size={font + 2}
-            weight={640}
-            color="var(--dim)"
-          />
-        ) : (
-          <Mark
-            key={`turn ${way}`}
-            id={`turn ${way}`}
-            at={at}
-            label={way < 0 ? 'Earlier entries' : 'Later entries'}
-            onPress={() => turn(way)}
-          >
-            <circle r={22} fill="transparent" />
-            <Tag text={way < 0 ? [`‹ ${index}`, '‹'] : [`${index} ›`, '›']} width={step} color="var(--accent)" hollow />
-          </Mark>
-        )
-      })}
-    </>
-  )
 }
 
 function Cuts({ view, world, layout }: Parts) {

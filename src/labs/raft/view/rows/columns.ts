@@ -19,14 +19,15 @@ export function columnsOf(
   { servers, lastIndex, isGiven }: RaftView,
   { x, width }: Box,
   chosen: number | null,
+  [narrowest, widest] = [2 * NARROWEST, WIDEST],
 ): Columns {
   const starts = servers.map(
     ({ recent, snapshot }) => (recent[0]?.index ?? lastIndex + 1) - (snapshot?.compactedTo ? 5 : 0),
   )
   const lowest = Math.max(1, Math.min(...starts))
   const end = lastIndex + 1
-  const most = Math.floor(width / (isGiven ? NARROWEST : 2 * NARROWEST))
-  const count = Math.min(most, Math.max(4, Math.ceil(width / WIDEST), end - lowest + 1))
+  const most = Math.floor(width / (isGiven ? NARROWEST : narrowest))
+  const count = Math.min(most, Math.max(4, Math.ceil(width / widest), end - lowest + 1))
   const highest = Math.max(lowest, end - count + 1)
   const refused = servers.flatMap(({ decided }) => (decided?.type === 'mismatch' ? decided.prevLogIndex - 2 : []))
   const first = clamp(chosen ?? Math.min(highest, ...refused), lowest, highest)

@@ -38,7 +38,7 @@ interface Parts {
 const RULER = 28
 const FOOT = 38
 export const LINE = 17
-/** The corner of the button that changes the picture. */
+/** The width of a button that changes the picture. */
 const SWITCH = 46
 
 /** One row for each server. Its note stands beside its log, or on a narrow stage above it. */
@@ -47,6 +47,7 @@ export function layOutRows(
   processes: readonly Standing[],
   hasMarkers: boolean,
   hasNotes: boolean,
+  hasSwitches = false,
 ): RowsLayout {
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const isWide = width >= 760
@@ -63,7 +64,7 @@ export function layOutRows(
   }
   const spots = new Map(ids.map((id, place) => [id, spotAt(place)]))
   const { cells, note } = rowAt(0)
-  const last = { x: 12, y: height - FOOT, width: width - 12 - SWITCH, height: FOOT }
+  const last = { x: 12, y: height - FOOT, width: width - 12 - SWITCH * (hasSwitches ? 2 : 1), height: FOOT }
   const share = Math.min(400, last.width * 0.42)
   const client = isWide ? { ...last, width: share } : last
   const endOf = (id: ProcessId): Point => ({ x: lane - 2, y: spots.get(id)?.y ?? client.y + 6 })

@@ -216,7 +216,7 @@ export function ofDeleted(
   const [first, last] = [lost[0], lost.at(-1)]
   if (!first || !last) return null
   return {
-    ...bad([`Deleted ${writes.length === 1 ? writes[0]?.words[0] : `my ${entriesText(first.index, last.index)}`}`]),
+    ...bad([`Erased ${writes.length === 1 ? writes[0]?.words[0] : `my ${entriesText(first.index, last.index)}`}`]),
     lost,
   }
 }

@@ -1,5 +1,6 @@
-import { sidesOf, type WorldView } from '../../../../kit/index.ts'
+import { divide, listOf, sidesOf, type WorldView } from '../../../../kit/index.ts'
 import { SideBanner } from '../../../../ui/index.ts'
+import { goBetweenOf } from '../../view-model/go-between.ts'
 import { canLead, oneWay, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { SandboxLayout } from './layout.ts'
@@ -18,6 +19,19 @@ export function Banners({ view, world, layout }: { view: RaftView; world: WorldV
   const { step, font, stands } = layout.sizes
   // A wide banner ends before Ben's bubble.
   const end = layout.sizes.width - (stands[1].isOnBridge ? stands[1].room + 2 * font + 8 : 0)
+  const links = sides.length === 1 && linkWords(sides.flat(), world)
+  if (links) {
+    const width = Math.min(440, 2 * end - layout.sizes.width - 12)
+    return (
+      <g role="img" aria-label={`${links.title}: ${links.says[0]}`}>
+        <SideBanner
+          box={{ x: (layout.sizes.width - width) / 2, width, ...layout.bands.banner }}
+          tone="bad"
+          {...links}
+        />
+      </g>
+    )
+  }
   return sides.map((ids) => {
     const members = view.servers.filter(({ id }) => ids.includes(id) && voters.includes(id))
     const up = members.filter(({ status }) => status === 'up').length
@@ -48,4 +62,18 @@ export function Banners({ view, world, layout }: { view: RaftView; world: WorldV
       </g>
     )
   })
+}
+
+/** Names the cut links that leave no sides. */
+function linkWords(servers: readonly string[], world: WorldView) {
+  const { sides, between = [] } = goBetweenOf(world) ?? {}
+  const reach = `${listOf(between, { max: 3 })} ${between.length === 1 ? 'reaches' : 'reach'} both`
+  if (sides)
+    return { title: sides.map((ids) => ids.join(' ')).join(' ✕ '), says: [`are cut apart, but ${reach}`, reach] }
+  const { pairs } = divide(servers, world.cuts)
+  const names = pairs.map(({ a, b, ab, ba }) => (ab && ba ? `${a} ✕ ${b}` : ab ? `${a} → ${b}` : `${b} → ${a}`))
+  if (pairs[0] === undefined) return null
+  if (names.length > 3) return { title: `${names.length} links`, says: ['are cut'] }
+  const what = names.length > 1 ? 'these links are' : pairs[0].ab === pairs[0].ba ? 'this link is' : 'this direction is'
+  return { title: names.join(', '), says: [`only ${what} cut`, 'cut'] }
 }

@@ -3,12 +3,14 @@ import type { WorldView } from '../../../../kit/index.ts'
 import { type Box, Label, LogCell, Marks, memoByValue, onDemand, useInputs, useShows } from '../../../../ui/index.ts'
 import { entryText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
-import { hasCommand, looksCommitted, valuesText } from '../describe.ts'
+import { hasCommand, looksCommitted } from '../describe.ts'
 import { type Note, noteOf } from '../stage/notes.ts'
+import { Data } from './Data.tsx'
 import { Footnote } from './Footnote.tsx'
 import { type Grid, gridOf } from './grid.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
-import { cellWords, type DataWords, dataWords, rowsOf } from './rows.ts'
+import { cellWords, type LogRow, rowsOf } from './rows.ts'
+import { TermLine } from './TermLine.tsx'
 
 interface Props {
   view: RaftView
@@ -19,8 +21,10 @@ interface Props {
 
 const Copies = onDemand(async () => (await import('./Copies.tsx')).Copies)
 
-const entriesAt = (rows: readonly number[], { recent, atFork }: ServerView) =>
-  rows.map((index) => (atFork?.index === index ? atFork : recent.find((one) => one.index === index)))
+const entriesIn = ({ from, index }: LogRow, { recent, atFork }: ServerView): EntryView[] => {
+  const own = recent.filter((one) => one.index >= from && one.index <= index)
+  return own.length === 0 && atFork?.index === index ? [atFork] : own
+}
 
 /** Below each server, the end of its log and the data that it has applied. Entries of one index are level. */
 export const Columns = memo(function Columns(props: Props) {
@@ -28,42 +32,32 @@ export const Columns = memo(function Columns(props: Props) {
   const { sizes, bands, spots, parts } = layout
   const [showsNotes, showsCopies] = [useShows('notes'), useShows('copies', false)]
   const grid = gridOf(layout, view.lastIndex, showsNotes || showsCopies)
-  const rows = rowsOf(isFast ? { ...view, fork: null } : view, grid.most)
-  const key = useInputs((inputs) => inputs['key'] ?? 'x')
-  const dataOf = dataWords(view.servers, key, !isFast)
+  const hasLines = useShows('term-lines', !parts.isStaged)
+  const isOpen = useInputs((inputs) => inputs['record'] === 'data') && parts.applied
+  const rows = isOpen ? [] : rowsOf(isFast ? { ...view, fork: null } : view, grid, hasLines)
+  const hidden = rows.reduce((rest, { from, index }) => rest - (index - from + 1), view.lastIndex)
   const ids = view.servers.flatMap((one) =>
-    entriesAt(rows, one).flatMap((entry) => (entry ? `${one.id}:${entry.index}` : [])),
+    rows.flatMap((row) => entriesIn(row, one).slice(-1)).map(({ index }) => `${one.id}:${index}`),
   )
   const hasTerms = useShows('entry-terms', !parts.isStaged || view.servers.some(({ term }) => term > 1))
   const left = sizes.first - grid.paper / 2
   const [pier] = sizes.piers
   return (
     <g className="raft-logs">
-      {pier && <Key hidden={Math.max(0, view.lastIndex - grid.most)} {...{ pier, bands, hasTerms }} />}
-      {left > 16 && (
-        <Indexes
-          x={left - (left > 30 ? 9 : 3)}
-          y={bands.logs.y}
-          rowStep={grid.rowStep}
-          rows={rows.filter((index) => index <= view.lastIndex)}
-        />
-      )}
+      {pier && <Key {...{ pier, bands, hasTerms, hidden, isOpen }} />}
+      {left > 16 && <Indexes x={left - (left > 30 ? 9 : 3)} y={bands.logs.y} rows={rows} />}
       <Marks label="Log entries" ids={ids}>
         {view.servers.map((server) => (
           <g key={server.id} className="raft-column" style={{ translate: `${spots.get(server.id)?.x}px` }}>
-            <Log {...props} {...{ server, rows, grid, hasTerms }} hasNote={showsNotes && !showsCopies && !isFast} />
-            {parts.applied && (
-              <Data
-                id={server.id}
-                said={server.status === 'down' ? null : valuesText(server.store) || 'none'}
-                {...dataOf(server)}
-                band={bands.data}
-                width={grid.paper}
-              />
-            )}
+            <Log
+              {...props}
+              {...{ server, rows, grid, hasTerms }}
+              hasNote={showsNotes && !showsCopies && !isFast && !isOpen}
+            />
           </g>
         ))}
       </Marks>
+      {parts.applied && <Data {...{ view, layout, isOpen, isFast }} width={grid.paper} />}
       {showsCopies && <Copies {...{ view, world, layout, rows, grid }} />}
     </g>
   )
@@ -76,22 +70,24 @@ interface LogProps {
   hasTerms: boolean
 }
 
-function Log(props: Props & LogProps & { rows: readonly number[]; hasNote: boolean }) {
+function Log(props: Props & LogProps & { rows: readonly LogRow[]; hasNote: boolean }) {
   const { view, world, server, rows, grid, hasTerms } = props
   const { sizes, bands, parts } = props.layout
-  const isBroken = (rows[1] ?? 0) - (rows[0] ?? 0) > 1
-  const note = props.hasNote ? noteOf(server, view, world, (isBroken ? rows[1] : rows[0]) ?? 1) : null
+  const namesVotes = useShows('votes', !parts.isStaged)
+  const [first, second] = rows
+  const torn = first && second && second.from - first.index > 1 ? second : undefined
+  const note = props.hasNote ? noteOf(server, view, world, (torn ?? first)?.from ?? 1) : null
   return (
     <>
-      <Sheet top={sizes.floor + sizes.shelf} {...{ bands, grid, isBroken }} hasEarlier={rows[0] !== 1} />
+      <Sheet top={sizes.floor + sizes.shelf} {...{ bands, grid }} tear={torn?.y} hasEarlier={(first?.from ?? 1) > 1} />
       <g transform={`translate(0 ${bands.logs.y})`}>
-        {entriesAt(rows, server).map((entry, row) => (
-          <g key={rows[row]} transform={`translate(0 ${(row + 0.5) * grid.rowStep})`}>
-            <Cell index={rows[row] ?? 0} isStaged={parts.isStaged} {...{ entry, server, view, grid, hasTerms }} />
+        {rows.map((row) => (
+          <g key={row.index} transform={`translate(0 ${row.y + row.height / 2})`}>
+            <Cell isStaged={parts.isStaged} {...{ row, server, view, grid, hasTerms }} />
           </g>
         ))}
-        {note !== null && (parts.isStaged || !note.isPast) && (
-          <Footnote note={withEntry(note)} y={rowsAbove(note, server, rows) * grid.rowStep} grid={grid} />
+        {note !== null && (parts.isStaged || !note.isPast) && !(namesVotes && note.isBallot) && (
+          <Footnote note={withEntry(note)} y={topOf(note, server, rows, grid)} grid={grid} />
         )}
       </g>
     </>
@@ -104,19 +100,21 @@ const withEntry = (note: Note): Note =>
     : { ...note, head: [...note.head.slice(0, -1).map((count) => `${note.entry}: ${count}`), ...note.head] }
 
 /** A leader's tally hangs on its entry. Other notes stand below all rows. */
-const rowsAbove = (note: Note, { role, lastIndex }: ServerView, rows: readonly number[]): number =>
-  role === 'leader' && note.votes !== undefined ? rows.filter((index) => index <= lastIndex).length : rows.length
+function topOf(note: Note, { role, lastIndex }: ServerView, rows: readonly LogRow[], grid: Grid): number {
+  const { y = 0, height = 0 } = rows.findLast(({ from }) => from <= lastIndex) ?? {}
+  return role === 'leader' && note.votes !== undefined ? y + height : grid.most * grid.rowStep
+}
 
 /** The paper of one log. Dots stand where rows are left out. */
 const Sheet = memoByValue(function Sheet(props: {
   top: number
   bands: Bands
   grid: Grid
-  isBroken: boolean
+  tear: number | undefined
   hasEarlier: boolean
 }) {
-  const { top, bands, grid, isBroken, hasEarlier } = props
-  const { paper, rowStep } = grid
+  const { top, bands, grid, tear, hasEarlier } = props
+  const { paper } = grid
   const teeth = Math.round(paper / 13)
   const torn = `l${paper / teeth / 2} 4l${paper / teeth / 2} -4`.repeat(teeth)
   const d = `M${-paper / 2} ${top}V${bands.data.y - 8}${torn}V${top}`
@@ -125,27 +123,33 @@ const Sheet = memoByValue(function Sheet(props: {
       <path className="raft-shade" d={d} transform="translate(3 2)" />
       <path className="raft-paper" d={d} />
       {hasEarlier && <path className="raft-earlier" d={`M-8 ${bands.logs.y - 4}h17`} />}
-      {isBroken && <path className="raft-tear" d={`M${-grid.step / 2} ${bands.logs.y + rowStep}h${grid.step}`} />}
+      {tear !== undefined && (
+        <path className="raft-tear" d={`M${-grid.step / 2} ${bands.logs.y + tear}h${grid.step}`} />
+      )}
     </>
   )
 })
 
-function Cell(props: LogProps & { index: number; entry: EntryView | undefined; isStaged: boolean }) {
-  const { index, entry, server, view, grid } = props
+function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
+  const { row, server, view, grid, hasTerms } = props
+  const entries = entriesIn(row, server)
+  const entry = entries.at(-1)
+  const { index } = entry ?? row
   const { id, snapshot } = server
-  if (entry === undefined) {
-    const label = `${id}, entry ${index}: in its snapshot`
-    const isCompacted = index <= (snapshot?.compactedTo ?? 0)
-    return (
-      isCompacted && <LogCell id={label} text={['snapshot', 'snap']} label={label} hue={0} committed {...grid.cell} />
-    )
-  }
-  const { term, kind, hue } = entry
+  const [width, height] = [grid.cell.width, Math.min(row.height, grid.cell.height)]
+  if (entry === undefined)
+    return index <= (snapshot?.compactedTo ?? 0) && <Compacted {...{ id, index, width, height }} />
+  const { term, kind } = entry
+  // A lesson may be about the terms on a crashed server's disk.
+  const hue = server.status === 'down' && !props.isStaged ? 0 : entry.hue
   const committed = looksCommitted(entry, server, view)
   const text = entryText(entry.text)
-  const isTagged = props.hasTerms && grid.cell.width >= 76 && hasCommand(kind)
+  const isTagged = hasTerms && grid.cell.width >= 76 && hasCommand(kind)
   const isClash = committed && view.servers.some(({ recent }) => recent.some((one) => isOther(one, entry)))
-  const { width, height } = grid.cell
+  if (row.isThin && !isClash)
+    return (
+      <TermLine server={id} since={entries[0]?.term ?? term} {...{ index, term, hue, committed, width, hasTerms }} />
+    )
   const terms = [`term ${term}`, `t${term}`]
   return (
     <>
@@ -175,61 +179,19 @@ function Cell(props: LogProps & { index: number; entry: EntryView | undefined; i
   )
 }
 
+function Compacted({ id, index, ...size }: Grid['cell'] & { id: string; index: number }) {
+  const label = `${id}, entry ${index}: in its snapshot`
+  return <LogCell id={label} text={['snapshot', 'snap']} label={label} hue={0} committed {...size} />
+}
+
 const isOther = (one: EntryView, { index, term, text }: EntryView): boolean =>
   one.committed && one.index === index && (one.term !== term || one.text !== text)
 
-interface DataProps extends DataWords {
-  id: string
-  /** All its keys and values. Null while the server is down. */
-  said: string | null
-  band: Bands['data']
-  width: number
-}
-
-const Data = memoByValue(function Data({ id, said, lines, lag, band, width }: DataProps) {
-  const label = `${said ?? 'lost with its memory'}${lag === null ? '' : `, ${lag}`}`
-  const middle = band.y + band.height / 2
-  return (
-    <g
-      className="raft-data"
-      role="img"
-      aria-label={`${id}’s data: ${label}`}
-      data-stage-part="applied"
-      data-data={id}
-      data-lag={lag ?? undefined}
-    >
-      <title>{label}</title>
-      <rect x={-width / 2} {...band} width={width} rx={11} />
-      {lines.length === 0 && (
-        <Label
-          className="note"
-          text={said === null ? ['memory lost', 'lost'] : ['no data yet', 'empty', '–']}
-          y={middle}
-          width={width - 6}
-          size={14}
-        />
-      )}
-      {lines.map((text, i) => (
-        <Label
-          key={text[0]}
-          text={text}
-          size={i > 0 ? 14 : lines.length > 1 ? 16 : 18}
-          className={i > 0 && lag === null ? 'note' : undefined}
-          color={i > 0 && lag !== null ? 'var(--warn)' : undefined}
-          y={middle + (i - (lines.length - 1) / 2) * 19}
-          width={width - 6}
-          weight={i > 0 && lag === null ? 400 : 680}
-        />
-      ))}
-    </g>
-  )
-})
-
-const Indexes = memoByValue(function Indexes(props: { rows: number[]; x: number; y: number; rowStep: number }) {
-  const { rows, x, y, rowStep } = props
+const Indexes = memoByValue(function Indexes(props: { rows: LogRow[]; x: number; y: number }) {
+  const { rows, x, y } = props
   return (
     <g aria-hidden="true">
-      {rows.map((index, row) => (
+      {rows.map(({ index, ...row }) => (
         <Label
           key={index}
           text={`${index}`}
@@ -237,7 +199,7 @@ const Indexes = memoByValue(function Indexes(props: { rows: number[]; x: number;
           anchor="end"
           width={x}
           x={x}
-          y={y + (row + 0.5) * rowStep}
+          y={y + row.y + row.height / 2}
           size={14}
         />
       ))}
@@ -246,24 +208,40 @@ const Indexes = memoByValue(function Indexes(props: { rows: number[]; x: number;
 })
 
 /** Names the logs and the data on the left pier, with the two looks of an entry. */
-const Key = memoByValue(function Key(props: { pier: Box; bands: Bands; hidden: number; hasTerms: boolean }) {
+const Key = memoByValue(function Key(props: {
+  pier: Box
+  bands: Bands
+  hidden: number
+  hasTerms: boolean
+  isOpen: boolean
+}) {
   const { pier, bands, hidden, hasTerms } = props
   const { logs, data } = bands
   const hasRoom = pier.width >= 124
+  if (props.isOpen) return <Label text="All data" x={pier.width / 2} y={logs.y + 14} size={17} weight={700} />
+  const top = logs.height >= 104 ? logs.y : pier.y + 2
+  const pitch = Math.min(33, (data.y - top - 26) / 2)
   return (
     <g transform={`translate(${pier.width / 2} 0)`} aria-hidden="true">
       <Label
         text={hidden > 0 ? [`Log (${hidden} earlier)`, 'Log'] : 'Log'}
         width={pier.width - 16}
-        y={logs.y + 14}
+        y={top + 14}
         size={17}
         weight={700}
       />
-      {hasRoom &&
-        logs.height >= 104 &&
+      {pitch >= 20 &&
         ['committed', 'not sure yet'].map((text, i) => (
-          <g key={text} transform={`translate(0 ${logs.y + 48 + 33 * i})`}>
-            <LogCell id={text} text={text} label={text} hue={0} committed={i === 0} width={112} height={28} />
+          <g key={text} transform={`translate(0 ${top + 28 + pitch * (i + 0.5)})`}>
+            <LogCell
+              id={text}
+              text={text}
+              label={text}
+              hue={0}
+              committed={i === 0}
+              width={Math.min(112, pier.width - 6)}
+              height={pitch - 4}
+            />
           </g>
         ))}
       {hasRoom && hasTerms && logs.height >= 140 && (

@@ -7,13 +7,13 @@ import type { RaftView } from '../../view-model/view-types.ts'
 import { hasCommand } from '../describe.ts'
 import type { Grid } from './grid.ts'
 import type { SandboxLayout } from './layout.ts'
+import type { LogRow } from './rows.ts'
 
 interface CopiesProps {
   view: RaftView
   world: WorldView
   layout: SandboxLayout
-  /** The indexes that the logs show. */
-  rows: readonly number[]
+  rows: readonly LogRow[]
   grid: Grid
 }
 
@@ -28,12 +28,13 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
   const countsOld = (world.config as RaftConfig).mistakes.commitEarlierTerms
   const old = countsOld ? recent.findLast((one) => one.term < term && hasCommand(one.kind)) : undefined
   const entry = lost ?? old ?? recent.at(-1)
-  if (entry === undefined || !rows.includes(entry.index)) return null
+  const row = rows.find(({ index }) => index === entry?.index)
+  if (entry === undefined || row === undefined) return null
   const columns = servers.flatMap((one) => (holds(one, entry) ? (layout.spots.get(one.id)?.x ?? []) : []))
   const name = entry.kind === 'noop' ? `“term ${entry.term} begins”` : plainText(entry.text)
   const count = `${columns.length} of ${servers.length}`
   const [verdict, color] = lost
-    ? ['✕ committed, then overwritten', 'var(--bad)']
+    ? ['✕ committed, then erased', 'var(--bad)']
     : entry.committed
       ? ['✓ committed', 'var(--ok)']
       : ['not committed', 'var(--ink)']
@@ -45,9 +46,9 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
         <rect
           key={column}
           x={column - paper / 2}
-          y={rows.indexOf(entry.index) * rowStep}
+          y={row.y}
           width={paper}
-          height={rowStep}
+          height={row.height}
           rx={10}
           style={{ fill: 'none', stroke: color, strokeWidth: 3.5 }}
         />
@@ -56,7 +57,7 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
         className="raft-outlined"
         text={[`${name} is in ${count} logs: ${verdict}`, `${count} logs: ${verdict}`]}
         x={layout.sizes.first + (step * (servers.length - 1)) / 2}
-        y={rows.length * rowStep + foot / 2}
+        y={grid.most * rowStep + foot / 2}
         width={step * servers.length - 8}
         weight={700}
         {...{ size, color }}

@@ -1,36 +1,34 @@
-import { type LabProps, StageControls, useInputs } from '../../../../ui/index.ts'
+import { type LabProps, StageControls } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
+import { Options, settingsOf } from '../stage/Options.tsx'
 import { PictureSwitch } from '../stage/PictureSwitch.tsx'
 import { rulesOf } from '../stage/rules.ts'
-import { gridOf } from './grid.ts'
 import type { SandboxLayout } from './layout.ts'
 
-const SETTINGS = ['servers', 'reads']
-const UPGRADE_SETTINGS = ['servers', 'format']
-
-/** The settings, on the right pier or in the last lines. The read mode and *Large logs* appear once they matter. */
+/** The settings and the way to the circle: on the right pier, or between the clients. The read mode appears once it matters. */
 export function Corner(props: Pick<LabProps<RaftView>, 'view' | 'world' | 'guide'> & { layout: SandboxLayout }) {
   const { view, world, guide, layout } = props
   const { parts, bands, sizes } = layout
   const [, pier] = sizes.piers
-  const isUpgrading = view.versions.length > 0
-  const hasSwitched = useInputs((inputs) => inputs['picture'] !== undefined)
-  const isOverflowing = view.lastIndex > gridOf(layout, view.lastIndex).most
-  // A story shows a control only if it has named it.
-  const showsReads = view.hasRead || view.settings.readMode !== 'log' || guide === 'beats'
+  // A story shows a control only if it has named it, and never folds it away.
+  const isLed = guide === 'beats'
+  const showsReads = view.hasRead || view.settings.readMode !== 'log' || isLed
   const isRoomy = bands.rules === 'controls'
+  const ids = settingsOf(view)
+  const open = isRoomy ? ids.length : pier ? 1 : 0
   return (
     <div
-      className="raft-corner"
-      data-pier={pier && (pier.width < 140 ? 'slim' : isRoomy ? 'roomy' : 'low')}
-      data-unread={!showsReads || undefined}
-      data-upgrading={isUpgrading || undefined}
+      className="raft-tools raft-corner"
+      data-pier={pier && (pier.width < 140 ? 'slim' : 'wide')}
+      data-unread={(isRoomy && !showsReads) || undefined}
+      data-upgrading={view.versions.length > 0 || undefined}
       style={pier && { top: pier.y, width: pier.width, height: sizes.below }}
     >
-      <StageControls ids={isUpgrading ? UPGRADE_SETTINGS : SETTINGS} direction={pier ? 'column' : 'row'} />
+      <StageControls ids={ids.slice(0, open)} direction="column" />
+      {!isLed && <Options ids={ids.slice(open)} />}
       {isRoomy && parts.rules && <Rules {...{ view, world }} />}
-      {!pier && !parts.rules && <span className="raft-rules">Logs, then applied data. Dashed: not sure yet.</span>}
-      {(isOverflowing || hasSwitched) && <PictureSwitch isRows={false} />}
+      {!pier && <span className="raft-hint">Dashed: not sure yet</span>}
+      <PictureSwitch to="circle" />
     </div>
   )
 }

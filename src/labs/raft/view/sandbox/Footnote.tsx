@@ -11,7 +11,7 @@ export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note:
   const color = note.isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
   const [first, second] = [note.head, note.line].map((wordings) => wordings[1] ?? wordings[0])
   const oneLine = note.isErased
-    ? [`${note.head[0]} erased`, `${note.head.at(-1)} lost`, `✗${note.head.at(-1)}`, '']
+    ? [`${note.head[0]} erased`, `${note.head.at(-1)} erased`, 'erased', `✗${note.head.at(-1)}`, '']
     : [`${first}${note.votes ? ',' : ''} ${second}`, ...note.head.slice(1)]
   return (
     <g className={note.isErased && 'raft-dropped'} style={{ color }}>

@@ -1,23 +1,23 @@
 import { type JudgedAnswer, type ProcessId, sidesOf, who, type WorldView } from '../../../../kit/index.ts'
-import { Bubble, Client, fitLine, Label, memoByValue, Person, useAnswers } from '../../../../ui/index.ts'
+import { Bubble, Client, fitLine, Label, memoByValue, Person, Portrait, useAnswers } from '../../../../ui/index.ts'
 import { homeOf } from '../../view-model/reach.ts'
 import { regularsOf } from '../../view-model/requests.ts'
 import type { ClientView, RaftView } from '../../view-model/view-types.ts'
 import { endOf } from '../describe.ts'
 import { answerWords, type Words } from '../stage/client-words.ts'
-import type { Sizes } from '../stage/layout.ts'
+import type { RaftLayout, Sizes } from '../stage/layout.ts'
 import { bubbleOf } from './bubble.ts'
-import type { SandboxLayout } from './layout.ts'
 
 /** Ada and Ben, each with the bubble of their own request. Another client steps up beside one of them while it asks. */
 export function People(props: {
   view: RaftView
   world: WorldView
-  layout: SandboxLayout
+  layout: RaftLayout
+  isStaged: boolean
   isFast: boolean
   isScripted: boolean
 }) {
-  const { view, world, layout, isFast, isScripted } = props
+  const { view, world, layout, isStaged, isFast, isScripted } = props
   const answers = useAnswers()
   const answerOf = (id: ProcessId): JudgedAnswer | undefined => answers.findLast(({ client }) => client === id)
   const rank = ({ id, text }: ClientView) => (text === null ? (answerOf(id)?.seq ?? -1) : Number.MAX_SAFE_INTEGER)
@@ -28,17 +28,19 @@ export function People(props: {
     const here = view.clients.filter((one) => endOf(one.id, world) === end)
     const [speaker] = here.toSorted((a, b) => rank(b) - rank(a) || Number(b.id === regular) - Number(a.id === regular))
     // A lesson tells itself what became of a request, so its clients say only what they heard.
-    const say: typeof bubbleOf = layout.parts.isStaged && speaker?.asking === null ? answerWords : bubbleOf
+    const say: typeof bubbleOf = isStaged && speaker?.asking === null ? answerWords : bubbleOf
     const words = speaker && !isFast ? say(speaker, answerOf(speaker.id), view, world) : null
     // Where a guest has no room, a lesson or script gives it the regular's place.
-    const standsIn = (layout.parts.isStaged || isScripted) && words !== null && layout.sizes.stands[end].behind === null
+    const standsIn = (isStaged || isScripted) && words !== null && layout.sizes.stands[end].behind === null
     const id = standsIn && speaker ? speaker.id : regular
     const asks = homeOf(world, id)
     const side = sides.findIndex((ids) => ids.includes(asks))
     // From a corner, the line would cross the client's name and the banners.
-    const isAway = layout.sizes.stands[end].isOnBridge && !sides[side]?.includes(row.at(-end) ?? '')
-    if (layout.parts.isStaged && isAway && words === null) return null
+    const isAway = layout.isRow && layout.sizes.stands[end].isOnBridge && !sides[side]?.includes(row.at(-end) ?? '')
+    if (isStaged && isAway && words === null) return null
     const guest = words === null || speaker?.id === id ? null : (speaker?.id ?? null)
+    if (layout.sizes.person === 0)
+      return <Brief key={id} id={guest ?? id} {...{ end, words, asks }} sizes={layout.sizes} />
     const asking = isFast ? null : here.find((one) => one.id === id)?.asking
     const tries = asking && asking !== asks ? asking : undefined
     return (
@@ -101,6 +103,33 @@ const Regular = memoByValue(function Regular({ id, end, words, guest, tries, sid
           />
         </g>
       )}
+    </g>
+  )
+})
+
+/** Where a person has no room: a portrait and one line. */
+const Brief = memoByValue(function Brief({
+  id,
+  end,
+  words,
+  asks,
+  sizes,
+}: Pick<RegularProps, 'id' | 'end' | 'words' | 'sizes'> & { asks: ProcessId }) {
+  const { x, y, room } = sizes.stands[end]
+  const name = who(id)
+  return (
+    <g className="raft-client" data-speaker={id} data-verdict={words?.verdict}>
+      <Portrait who={name} {...{ x, y }} r={13} />
+      <Label
+        text={words ? [`${name}: ${words.title}`, words.title, words.short] : `${name} asks ${asks}`}
+        x={x + (end === 0 ? 19 : -19)}
+        y={y}
+        anchor={end === 0 ? 'start' : 'end'}
+        width={room}
+        size={sizes.font}
+        weight={words ? 680 : 500}
+        color={words?.color}
+      />
     </g>
   )
 })

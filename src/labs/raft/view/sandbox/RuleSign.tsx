@@ -1,15 +1,13 @@
 import type { WorldView } from '../../../../kit/index.ts'
 import { Label } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { rulesOf } from '../stage/rules.ts'
+import { unusualRules } from '../stage/rules.ts'
 import type { SandboxLayout } from './layout.ts'
 
 /** The unusual settings where they do not stand among the controls: on a lesson's pier, or in the last line. */
 export function RuleSign({ view, world, layout }: { view: RaftView; world: WorldView; layout: SandboxLayout }) {
   const { width, floor, shelf, below, font, piers } = layout.sizes
-  const rules = rulesOf(view, world).filter(({ isUsual }) => !isUsual)
-  const texts = rules.map(({ name, value, isRisky }) => `${isRisky ? '⚠\uFE0E ' : ''}${name}: ${value}`)
-  const color = rules.some(({ isRisky }) => isRisky) ? 'var(--warn)' : undefined
+  const { texts, color } = unusualRules(view, world)
   const pier = layout.bands.rules === 'pier' ? piers[1] : undefined
   const place = pier
     ? { x: pier.x + pier.width / 2, y: pier.y + 24, width: pier.width - 16, lines: Math.floor((below - 24) / 19) }

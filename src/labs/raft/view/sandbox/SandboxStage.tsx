@@ -1,6 +1,7 @@
 import { useCallback } from 'react'
 import { bySides } from '../../../../kit/index.ts'
 import { type LabProps, NextPaint, onDemand, type Room, Scene, StagePart } from '../../../../ui/index.ts'
+import { outsidersOf } from '../../view-model/retired.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 import { Followings, lookOf } from '../stage/links.tsx'
@@ -8,7 +9,7 @@ import { partsOf, Shelf } from '../stage/Shelf.tsx'
 import { layOutBare, leastBare } from './bare-layout.ts'
 import { layOutSandbox, leastRoom, type SandboxLayout } from './layout.ts'
 import { type Parts, useParts } from './parts.ts'
-import { outsidersOf, Servers } from './Servers.tsx'
+import { Servers } from './Servers.tsx'
 import './sandbox.css'
 
 const Columns = onDemand(async () => (await import('./Columns.tsx')).Columns)
@@ -58,7 +59,11 @@ export function SandboxStage(props: Props) {
         <>
           <g data-stage-part="banners">{parts.banners && <Banners view={row} {...{ world, layout }} />}</g>
           {!parts.banners && !signs && world.cuts.length > 0 && <DeadEnds view={row} {...{ world, layout }} />}
-          <Servers {...{ view, world, layout, picture, outside, bare }} at={playing ? null : at} />
+          <Servers
+            {...{ view, world, layout, picture, outside, bare }}
+            isFree={!parts.isStaged}
+            at={playing ? null : at}
+          />
           {signs && <Signs kind={signs} view={row} sizes={layout.sizes} />}
           {picture === 'logs' && !isFast && !parts.banners && !signs && (
             <StagePart name="complaint">
@@ -66,7 +71,13 @@ export function SandboxStage(props: Props) {
             </StagePart>
           )}
           <g data-stage-part="clients">
-            {parts.clients && <People {...{ view, world, layout, isFast }} isScripted={props.guide === 'script'} />}
+            {parts.clients && (
+              <People
+                {...{ view, world, layout, isFast }}
+                isStaged={parts.isStaged}
+                isScripted={props.guide === 'script'}
+              />
+            )}
           </g>
           <Below {...props} {...{ row, layout, picture }} />
           {parts.rules && layout.bands.rules !== 'controls' && <RuleSign {...{ view, world, layout }} />}
@@ -101,9 +112,9 @@ function Below(props: Props & { row: RaftView; layout: SandboxLayout; picture: s
 const useLayout = (
   layOut: typeof layOutSandbox,
   order: string,
-  { isStaged, banners, clients, applied, rules }: Parts,
+  { isStaged, banners, clients, applied, rules, network }: Parts,
 ) =>
   useCallback(
-    (room: Room) => layOut(room, order.split(','), { isStaged, banners, clients, applied, rules }),
-    [layOut, order, isStaged, banners, clients, applied, rules],
+    (room: Room) => layOut(room, order.split(','), { isStaged, banners, clients, applied, rules, network }),
+    [layOut, order, isStaged, banners, clients, applied, rules, network],
   )

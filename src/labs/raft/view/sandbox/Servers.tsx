@@ -1,16 +1,19 @@
 import { formatDuration, type Micros, MS, type ProcessId, type WorldView } from '../../../../kit/index.ts'
-import { useShows } from '../../../../ui/index.ts'
-import { clusterOf } from '../../view-model/cluster-size.ts'
+import { hueColor, type Point, useShows } from '../../../../ui/index.ts'
+import { voteOf, votersOf } from '../../view-model/ballots.ts'
 import { dueAt, isLonely } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { describeServer } from '../describe.ts'
 import { markOf, RaftMark } from '../stage/RaftMark.tsx'
-import type { SandboxLayout } from './layout.ts'
+import type { RaftLayout } from '../stage/layout.ts'
 
 interface Props {
   view: RaftView
   world: WorldView
-  layout: SandboxLayout
+  layout: RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }
+  isFree: boolean
+  /** A remark that comes before a vote. */
+  remarkOf?(server: ServerView): { text: readonly string[]; color: string } | null
   picture: string
   outside: readonly ProcessId[]
   bare: boolean
@@ -21,8 +24,9 @@ interface Props {
 const OUTSIDE = ['not a member', 'outside', 'out']
 const REMOVED = ['removed', 'out']
 
-export function Servers({ view, world, layout: { sizes, parts }, picture, outside, bare, at }: Props) {
-  const isFree = !parts.isStaged
+export function Servers({ view, world, layout, isFree, remarkOf, picture, outside, bare, at }: Props) {
+  const { sizes } = layout
+  const namesVotes = useShows('votes', isFree)
   const isAboutTerms = picture === 'timers' || picture === 'roles' || view.servers.some(({ term }) => term > 1)
   const showsTerm = useShows('terms', isFree || (!bare && isAboutTerms))
   const [showsData, showsNotes, showsBallots] = [useShows('data', false), useShows('notes'), useShows('ballots', false)]
@@ -43,18 +47,19 @@ export function Servers({ view, world, layout: { sizes, parts }, picture, outsid
         held={showsData ? (server.store.at(-1) ?? ['–']) : null}
         showsVotes={sizes.below > 0 && !showsBallots && !(picture === 'logs' && showsNotes)}
         rings={!isFree}
+        voters={namesVotes ? votersOf(server, view, world) : null}
+        remark={remarkOf?.(server) ?? (namesVotes ? voteRemark(server, picture === 'circle') : null)}
+        wordsAt={layout.wordsAt?.(server.id)}
       />
     )
   })
 }
 
-/** The servers that the leader does not count as members. They are pale. */
-export function outsidersOf(view: RaftView): ProcessId[] {
-  const { servers, leader } = view
-  const followers = servers.find(({ id }) => id === leader)?.followers
-  const cluster = followers ? [leader, ...followers.map(({ id }) => id)] : clusterOf(view)
-  // Without a leader, a running server shows what it takes itself for.
-  return servers.flatMap(({ id, status }) => (cluster.includes(id) || (!followers && status !== 'down') ? [] : id))
+function voteRemark(server: ServerView, lasts: boolean) {
+  const vote = voteOf(server, lasts)
+  if (vote === null) return null
+  const name = vote === server.id ? 'itself' : vote
+  return { text: [`voted for ${name}`, `voted ${vote}`, `for ${vote}`, vote], color: hueColor(server.hue) }
 }
 
 /** The time that is left is given only while the run stands still. */

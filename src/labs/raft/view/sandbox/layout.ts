@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import { type Box, clamp, type LabProps, type Room } from '../../../../ui/index.ts'
 import { bridgeLayout, type RaftLayout, type Sizes } from '../stage/layout.ts'
-import type { Parts } from './parts.ts'
+import { NETWORK, type Parts } from './parts.ts'
 
 /** The places of the parts above and below the bridge. */
 export interface Bands {
@@ -19,10 +19,9 @@ export interface SandboxLayout extends RaftLayout {
   parts: Parts
 }
 
-/** The heights of the clients' corners, of the settings' line, of a narrow stage's legend, and of the scissors' line where they need their own. */
+/** The heights of the clients' corners, of the line of unusual settings, and of the scissors' line where they need their own. */
 const CORNERS = 92
-const SETTINGS = 44
-const LEGEND = 18
+const RULES = 22
 const SCISSORS = 24
 /** Messages begin this far above the aerials, clear of the timers and power buttons. */
 const LIFT = 10
@@ -51,21 +50,30 @@ export const leastRoom =
           : 760
         : 620
     if (!banners && !applied) return { width: narrow ? width : clamp(100 * servers, 500, 680), height: 320 }
-    return narrow ? { width, height: 440, isRigid: true } : { width, height: presenting ? 480 : isEnlarged ? 340 : 380 }
+    return narrow ? { width, height: 345, isRigid: true } : { width, height: presenting ? 480 : isEnlarged ? 340 : 380 }
   }
 
 /** The bridge with everything in a fixed place. `ids` are the servers from left to right. */
 export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Parts): SandboxLayout {
   const { sizes, bands, sky } = measure(room, ids.length, parts)
   const { first, step, size, floor, shelf } = sizes
-  const y = floor + (hasTightGaps(step) ? shelf + SCISSORS / 2 + 1 : step < 130 ? shelf - 5 : shelf / 2 + 1)
+  const y =
+    floor +
+    (hasScissorsOnFloor(room, step)
+      ? -6
+      : hasTightGaps(step)
+        ? shelf + SCISSORS / 2 + 1
+        : step < 130
+          ? shelf - 5
+          : shelf / 2 + 1)
   const top = sizes.piers.length === 0 ? bands.banner.y : 0
   // A lesson's board needs the scissors' own line, so there they are in the sky.
-  const isInSky = parts.isStaged && hasTightGaps(step)
+  const isInSky = parts.isStaged && !parts.banners && hasTightGaps(step)
   return {
     ...bridgeLayout(room, ids, sizes, sky - LIFT + (parts.banners ? 0 : bands.banner.height * 0.6), LIFT),
     bands,
     parts,
+    namedFaults: bands.rules === 'controls' && parts.network ? NETWORK : [],
     area: { x: 0, y: top, width: room.width, height: floor - top },
     gaps: ids.slice(1).map((_, i) => ({
       at: { x: first + (i + 0.5) * step, y: isInSky ? bands.banner.y + 14 : y },
@@ -79,6 +87,9 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Part
 /** Whether *Heal* would touch the terms on the bridge. */
 const hasTightGaps = (step: number): boolean => step < 102
 
+/** A low phone gives the scissors' line to the logs. */
+const hasScissorsOnFloor = ({ narrow, height }: Room, step: number): boolean => narrow && height < 480 && step >= 66
+
 /** Hidden parts move the bridge only where room is short: on a narrow or a low stage. */
 function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   const hasEnds = !narrow && width >= (parts.clients ? 620 : 800)
@@ -88,8 +99,9 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   const first = (left + width - right - step * (count - 1)) / 2
   const isShort = !parts.banners && (narrow || height < LOW)
   const corners = !hasEnds && parts.clients ? CORNERS : 0
-  const room = height - (hasEnds || parts.isStaged ? 0 : SETTINGS) - corners
-  const tall = step < 140 && room > (narrow ? 350 : 400) ? 44 : 30
+  const room = height - corners
+  const isLow = narrow && height < 440
+  const tall = isLow ? 24 : step < 140 && room > 400 ? 44 : 30
   const banner = { y: corners || 10, height: isShort ? clamp(room - LOW + 30, 20, 30) : tall }
   const size = Math.round(
     Math.min(
@@ -98,17 +110,19 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
       150,
     ),
   )
-  const sky = Math.round(clamp((room - 260) * (narrow ? 0.28 : 0.24), 26, 130))
+  const sky = Math.round(clamp((room - 260) * (narrow && parts.isStaged ? 0.28 : 0.24), 26, 130))
   const floor = banner.y + banner.height + 4 + sky + Math.round(size * 1.15)
   const font =
     narrow && !(parts.isStaged && width >= 480) ? 13 : step >= 180 && height >= (parts.applied ? 600 : 420) ? 17 : 14
   const shelf = Math.round(font * (font < 14 ? 3.1 : 3.45))
   const hasPier = side >= 150 && (parts.isStaged || height - floor - shelf >= 235)
-  const rules = !parts.isStaged && (hasPier || !hasEnds) ? 'controls' : hasPier ? 'pier' : 'line'
-  const line = !hasEnds && !parts.isStaged ? SETTINGS + LEGEND : parts.rules && !hasPier ? LEGEND + 4 : 0
-  const card = parts.applied ? (room >= 470 ? 52 : 40) : 0
+  const rules = !parts.isStaged && hasPier ? 'controls' : hasPier ? 'pier' : 'line'
+  const line = parts.rules && !hasPier ? RULES : 0
+  const card = parts.applied ? (room >= 470 ? 52 : isLow ? 24 : 40) : 0
   const data = { y: height - line - (side >= 150 && line === 0 && parts.applied ? 12 : 4) - card, height: card }
-  const top = floor + shelf + (hasTightGaps(step) && !parts.isStaged ? SCISSORS + 6 : 10)
+  const hasScissors =
+    hasTightGaps(step) && (!parts.isStaged || parts.banners) && !hasScissorsOnFloor({ width, height, narrow }, step)
+  const top = floor + shelf + (hasScissors ? SCISSORS + 6 : isLow ? 6 : 10)
   const person = !hasEnds ? SMALL_PERSON : Math.min(Math.max(size * 1.1, 70), floor - font * 5.6)
   // A bubble ends before the banner or sign of the first server.
   const words = parts.banners ? Math.min(side - 14, 150) : first - step / 2 - 2 * font

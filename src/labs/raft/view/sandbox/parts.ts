@@ -1,4 +1,4 @@
-import { type LabProps, useIsStaged, usePicture, useShows } from '../../../../ui/index.ts'
+import { type LabProps, useIsOnStage, useIsStaged, usePicture, useShows } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { rulesOf } from '../stage/rules.ts'
 
@@ -12,12 +12,17 @@ export interface Parts {
   applied: boolean
   /** The unusual settings, in words. */
   rules: boolean
+  /** Whether the reader may set loss and delay. */
+  network: boolean
 }
 
-/** Free play keeps the picture of its story. If that is the logs, it is the whole stage again. */
+/** The ids of the network's controls, which are also kinds of fault. */
+export const NETWORK = ['loss', 'delay']
+
+/** Free play keeps the picture of its story. If that is the logs or the circle, it is the whole stage again. */
 export function useIsFree({ guide, bare }: LabProps<RaftView>): boolean {
   const [isStaged, picture] = [useIsStaged(), usePicture()]
-  return !bare && (!isStaged || (picture === 'logs' && guide !== 'beats'))
+  return !bare && (!isStaged || ((picture === 'logs' || picture === 'circle') && guide !== 'beats'))
 }
 
 const WITHOUT_CLIENTS = new Set(['timers', 'roles', 'properties', 'race'])
@@ -31,6 +36,7 @@ export function useParts(props: LabProps<RaftView>) {
   const shown = [useShows('ballots', false), useShows('last-terms', false), useShows('stores', false)]
   const parts: Parts = {
     isStaged: !isFree,
+    network: useIsOnStage(NETWORK),
     banners: useShows('banners', isFree) && !bare && !shown.includes(true),
     clients: useShows('clients', !WITHOUT_CLIENTS.has(picture)) && !bare,
     applied: useShows('applied', isFree) && !bare,

@@ -1,12 +1,46 @@
 import { valueAt } from '../../view-model/reach.ts'
 import { valuesText } from '../describe.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import type { Grid } from './grid.ts'
 
-/** The indexes that the logs show: the last ones, and before them the first at which the logs differ. */
-export function rowsOf({ lastIndex, fork }: Pick<RaftView, 'lastIndex' | 'fork'>, most: number): number[] {
-  const first = Math.max(1, lastIndex - most + 1)
-  const rows = Array.from({ length: most }, (_, i) => first + i)
-  return fork !== null && fork < first && most > 1 ? rows.with(0, fork) : rows
+/** One row of the logs. It has the entries at `index`, or as a thin line the no-ops from `from` to there. */
+export interface LogRow {
+  from: number
+  index: number
+  isThin: boolean
+  y: number
+  height: number
+}
+
+const THIN = 17
+
+/** The last rows that fit, and before them the first at which the logs differ. */
+export function rowsOf(
+  { servers, lastIndex, fork }: Pick<RaftView, 'servers' | 'lastIndex' | 'fork'>,
+  { most, rowStep }: Pick<Grid, 'most' | 'rowStep'>,
+  hasLines: boolean,
+): LogRow[] {
+  const entries = hasLines ? servers.flatMap(({ recent, atFork }) => (atFork ? [atFork, ...recent] : recent)) : []
+  const thin = new Set(entries.map(({ index }) => index))
+  for (const { index, kind } of entries) if (kind !== 'noop') thin.delete(index)
+  const rowAt = (index: number): LogRow => {
+    const isThin = thin.has(index)
+    let from = index
+    // Of several no-ops in a row, all but the log's last share a line.
+    if (isThin && index < lastIndex) while (thin.has(from - 1)) from--
+    return { from, index, isThin, y: 0, height: isThin ? Math.min(THIN, rowStep) : rowStep }
+  }
+  const known = Math.min(lastIndex - most + 1, ...servers.map(({ recent }) => recent[0]?.index ?? Infinity))
+  const lastRows = (room: number, index = lastIndex): LogRow[] => {
+    const row = rowAt(index)
+    return index < Math.max(1, known) || row.height > room + 0.5
+      ? []
+      : [...lastRows(room - row.height, row.from - 1), row]
+  }
+  let rows = lastRows(most * rowStep)
+  if (fork !== null && fork < (rows[0]?.from ?? 0) && most > 1)
+    rows = [rowAt(fork), ...lastRows(most * rowStep - rowAt(fork).height)]
+  return rows.map((row, i) => ({ ...row, y: rows.slice(0, i).reduce((sum, { height }) => sum + height, 0) }))
 }
 
 /** What a server's data box says. Its lines are in ever shorter wordings. */
@@ -37,7 +71,7 @@ export function dataWords(servers: readonly ServerView[], docked: string, compar
       return { lines: [first, [lag, lag === 'behind' ? 'old' : '≠']], lag }
     }
     const rest = server.store.filter(([name]) => name !== key)
-    const others = [valuesText(rest), `+${rest.length} more`, `+${rest.length}`]
+    const others = [valuesText(rest), `+${rest.length} more ▴`, `+${rest.length}`]
     return { lines: rest.length > 0 ? [first, others] : [first], lag: null }
   }
 }

@@ -1,4 +1,5 @@
 import { setInputs } from '../../../../ui/index.ts'
+import './tools.css'
 
 /** Each picture has a button of its own, so the new one takes the focus over from the old. */
 let hadFocus = false
@@ -9,25 +10,31 @@ function takeFocus(button: HTMLElement | null): void {
   button.focus({ preventScroll: true })
 }
 
-/** Changes between the bridge and the logs as large rows. */
-export function PictureSwitch({ isRows }: { isRows: boolean }) {
-  const label = isRows ? 'Back to the bridge' : 'Large logs'
+const PICTURES = {
+  logs: ['Bridge', 'The servers in a row, over their logs', 'M1 5h14M2 5v8M14 5v8M2 13a6 5 0 0 1 12 0'],
+  circle: ['Circle', 'The servers in a circle, with every link', 'M8 1a7 7 0 1 0 .1 0L14 11.5H2L8 1'],
+  rows: ['Logs', 'The logs as large rows', 'M1 3h14M1 8h9M1 13h12'],
+} as const
+
+/** Changes to another picture of the same run. */
+export function PictureSwitch({ to }: { to: keyof typeof PICTURES }) {
+  const [label, title, icon] = PICTURES[to]
   return (
     <button
       ref={takeFocus}
       type="button"
       className="button raft-switch"
       aria-label={label}
-      title={label}
+      title={title}
       onClick={({ detail }) => {
         hadFocus = detail === 0
-        setInputs({ picture: isRows ? 'logs' : 'rows' })
+        setInputs({ picture: to })
       }}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">
-        <path d={isRows ? 'M14 7H9V2M9 7l6-6M2 9h5v5M7 9l-6 6' : 'M10 1h5v5M15 1l-5 5M6 15H1v-5M1 15l5-5'} />
+        <path d={icon} />
       </svg>
-      {!isRows && <span>{label}</span>}
+      <span>{label}</span>
     </button>
   )
 }

@@ -1,11 +1,25 @@
 import type { Micros } from '../../../../kit/index.ts'
-import { fitLine, hueColor, Machine, memoByValue, Server, Tally, type Votes } from '../../../../ui/index.ts'
+import {
+  fitLine,
+  hueColor,
+  Label,
+  Machine,
+  memoByValue,
+  onDemand,
+  type Point,
+  Server,
+  Tally,
+  type Votes,
+} from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
+import type { NamedVotes } from '../../view-model/ballots.ts'
 import { campaigns } from '../../view-model/reach.ts'
 import { type Condition, conditionOf, standingOf, votesOf } from '../describe.ts'
 import type { Sizes } from './layout.ts'
 import { Plate } from './Shelf.tsx'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
+
+const NamedTally = onDemand(async () => (await import('./NamedTally.tsx')).NamedTally)
 
 /** Plain data, so that an unchanged mark skips rendering. */
 interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'stale' | 'term' | 'hue'> {
@@ -34,6 +48,11 @@ interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'sta
   showsVotes: boolean
   /** Whether a candidate shows that its timer has run out, in place of its new one. */
   rings: boolean
+  /** A candidate's voters, or else a remark such as a follower's vote. Either takes the second line of its words. */
+  voters?: NamedVotes | null
+  remark?: { text: readonly string[]; color: string } | null
+  /** The middle of its words, measured from its own, if they are not on the bridge. */
+  wordsAt?: Point | undefined
 }
 
 export function markOf(server: ServerView, sizes: Sizes) {
@@ -74,16 +93,12 @@ const RETIRED = { color: 'var(--dim)', face: 'asleep', status: 'up' } as const
 
 /** A server. A leader is filled and crowned. */
 export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
-  const { id, sizes, label, held, showsTerm, leads, lonely, role, status, term, votes, timeout, rings } = props
-  const { size, step } = sizes
+  const { id, sizes, label, held, leads, lonely, role, status, votes, timeout, rings } = props
+  const { size } = sizes
   const color = hueColor(props.hue)
-  const words = held === null ? props.words : [`${id}, ${props.words[0]}`, id]
   const chest = held === null ? id : fitLine([held.join(' = '), held.join('='), held.at(-1) ?? ''], size * 0.74, 14)
   const isLeader = role === 'leader'
   const face = isLeader ? 'happy' : votes !== null ? 'calling' : lonely ? 'worried' : 'calm'
-  const hasDots = votes !== null && props.showsVotes
-  const terms = showsTerm ? [`term ${term}`, `t${term}`] : null
-  const sub = props.tally !== '' && sizes.below === 0 ? [`${props.tally} votes`, props.tally] : terms
   return (
     <Server id={id} label={label} status={status} data={dataOf(props, leads)}>
       <g className="raft-mark" data-voteless={props.voteless || undefined} data-retired={props.isRetired || undefined}>
@@ -103,17 +118,40 @@ export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
             )}
           </g>
         )}
-        {hasDots && (
-          <Tally {...votes} y={size / 2 + sizes.shelf * 0.76} r={Math.min(5.5, step / votes.of / 3.3)} color={color} />
-        )}
-        <Plate
-          top={size / 2}
-          sizes={sizes}
-          text={hasDots && terms ? [`${words[0]}, ${terms[0]}`, ...words] : words}
-          sub={hasDots ? '' : sub}
-          strong={isLeader || votes !== null || status === 'down'}
-        />
+        <Words {...props} />
       </g>
     </Server>
   )
 })
+
+function Words(props: RaftMarkProps) {
+  const { id, sizes, held, role, status, term, votes, voters, remark, wordsAt } = props
+  const { size, step, shelf, font } = sizes
+  const color = hueColor(props.hue)
+  const words = held === null ? props.words : [`${id}, ${props.words[0]}`, id]
+  const hasDots = votes !== null && props.showsVotes && !voters
+  const terms = props.showsTerm ? [`term ${term}`, `t${term}`] : null
+  const sub = props.tally !== '' && sizes.below === 0 ? [`${props.tally} votes`, props.tally] : terms
+  const isTaken = hasDots || Boolean(voters ?? remark)
+  const both = terms ? [...terms.map((one) => `${words[0]}, ${one}`), ...(votes ? words : terms)] : words
+  // The scissors stand between the words of two servers.
+  const width = wordsAt || step < 130 ? step - 2 : step - 36
+  const y = shelf * 0.54 + font * 0.74
+  return (
+    <g transform={`translate(${wordsAt?.x ?? 0} ${wordsAt ? wordsAt.y - shelf * 0.56 : size / 2})`}>
+      {hasDots && <Tally {...votes} y={shelf * 0.76} r={Math.min(5.5, step / votes.of / 3.3)} color={color} />}
+      <Plate
+        top={0}
+        sizes={sizes}
+        text={isTaken ? fitLine(both, width - (votes ? 0 : 8), font, 660) : words}
+        sub={isTaken ? '' : sub}
+        strong={role === 'leader' || votes !== null || status === 'down'}
+      />
+      {voters ? (
+        <NamedTally votes={voters} {...{ y, width, color }} />
+      ) : (
+        remark && <Label {...remark} {...{ y, width }} size={font} weight={680} />
+      )}
+    </g>
+  )
+}

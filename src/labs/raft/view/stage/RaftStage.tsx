@@ -1,23 +1,37 @@
 import { type LabProps, onDemand, useInputs, usePicture } from '../../../../ui/index.ts'
+import { retiredOf, withRetired, worldWithout } from '../../view-model/retired.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { useIsFree } from '../sandbox/parts.ts'
 import { SandboxStage } from '../sandbox/SandboxStage.tsx'
-import { PictureSwitch } from './PictureSwitch.tsx'
 import './raft-stage.css'
 
 const RowsStage = onDemand(async () => (await import('../rows/RowsStage.tsx')).RowsStage)
+const CircleStage = onDemand(async () => (await import('../circle/CircleStage.tsx')).CircleStage)
 const NetworkStage = onDemand(async () => (await import('../network/NetworkStage.tsx')).NetworkStage)
 
 /** Under a workload from this speed on, bubbles and notes would change too quickly to be read, so they are left out. */
 const READABLE_SPEED = 0.3
 
-export function RaftStage(props: LabProps<RaftView>) {
-  const { view, world, playing, speed = 0 } = props
+export function RaftStage(all: LabProps<RaftView>) {
+  const { view, world, playing, speed = 0, bare } = all
   const [named, chosen] = [usePicture(), useInputs((inputs) => inputs['picture'])]
-  const isFree = useIsFree(props)
-  const isRows = ((isFree ? chosen : undefined) ?? named ?? chosen ?? (view.isGiven ? 'rows' : 'logs')) === 'rows'
+  const isFree = useIsFree(all)
+  const picture = (isFree ? chosen : undefined) ?? named ?? chosen ?? (view.isGiven ? 'rows' : 'logs')
   const isFast = playing && speed >= READABLE_SPEED && world.workload !== null
-  if (named === 'network' && view.servers.length <= 3) return <NetworkStage {...props} />
-  if (isRows) return <RowsStage {...props} isFast={isFast} over={() => isFree && <PictureSwitch isRows />} />
-  return <SandboxStage {...props} isFast={isFast} />
+  const props = { ...(isFree || picture === 'circle' ? withoutRetired(all) : all), isFast }
+  if (named === 'network' && view.servers.length <= 3) return <NetworkStage {...all} />
+  if (picture === 'rows') return <RowsStage {...props} isFree={isFree} />
+  return picture === 'circle' && !bare ? <CircleStage {...props} isFree={isFree} /> : <SandboxStage {...props} />
+}
+
+function withoutRetired(props: LabProps<RaftView>): LabProps<RaftView> {
+  const { view, world } = props
+  const retired = retiredOf(view, world)
+  if (retired.length === 0) return props
+  return {
+    ...props,
+    view: { ...view, servers: view.servers.filter(({ id }) => !retired.includes(id)) },
+    world: worldWithout(world, retired),
+    dispatch: (command, also) => props.dispatch(withRetired(command, world, retired), also),
+  }
 }

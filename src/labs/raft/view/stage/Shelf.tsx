@@ -1,4 +1,4 @@
-import type { WorldView } from '../../../../kit/index.ts'
+import { sidesOf, type WorldView } from '../../../../kit/index.ts'
 import { hueColor, Label, memoByValue, Outdoors, Tree, Wall, type Wordings } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { isCut } from '../../view-model/reach.ts'
@@ -13,9 +13,13 @@ interface Part {
 }
 
 export function partsOf({ servers }: RaftView, world: WorldView): Part[] {
+  const sides = sidesOf(world)
+  // A single cut link leaves a way round, so the bridge holds.
+  const isParted = (a: string, b: string) =>
+    isCut(world, a, b) && isCut(world, b, a) && !sides.some((side) => side.includes(a) && side.includes(b))
   const starts = servers.flatMap(({ id }, i) => {
     const neighbour = servers[i - 1]?.id
-    return neighbour === undefined || (isCut(world, neighbour, id) && isCut(world, id, neighbour)) ? [i] : []
+    return neighbour === undefined || isParted(neighbour, id) ? [i] : []
   })
   return starts.map((from, i) => {
     const group = servers.slice(from, starts[i + 1])

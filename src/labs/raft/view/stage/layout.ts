@@ -38,6 +38,8 @@ interface Stand extends Point {
 export interface RaftLayout extends Layout {
   sizes: Sizes
   area: Box
+  /** Whether the servers stand in a row, where their messages share the sky. */
+  isRow: boolean
   /** The path between a server and the client on the left (0) or right (1). */
   clientRoute(side: 0 | 1, server: ProcessId, isRequest: boolean): Route | undefined
 }
@@ -70,6 +72,12 @@ export function bridgeLayout(
     sizes,
     spots,
     cutsAcross: true,
+    isRow: true,
+    // Over a gap, because over a server it would seem to be about that one.
+    healAt(a, b) {
+      const apart = Math.abs(ids.indexOf(a) - ids.indexOf(b))
+      return arc(aerialOf(a), aerialOf(b))?.(apart % 2 === 1 ? 0.5 : 0.5 + 0.5 / apart) ?? null
+    },
     cardAt: ({ x }) => ({ x: x < room.width / 2 ? room.width : -room.width, y: 0 }),
     labels: [{ x: room.width / 2, y: room.height, width: room.width, height: 2 * (room.height - floor + size) }],
     route: (from, to) => arc(aerialOf(from), aerialOf(to)),

@@ -33,11 +33,11 @@ export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout:
 const REFUSALS = { notUpToDate: 'log behind', oldTerm: 'old term', leaderCurrent: 'has a leader' }
 
 /** A refused vote with its reason, which the message itself does not carry. */
-function refusalOf({ from, to }: Flying, { servers }: RaftView): string {
+function refusalOf({ from, to }: Flying, { servers }: RaftView, namesVote: boolean): string {
   const { decided, votedFor = null } = servers.find(({ id }) => id === from) ?? {}
   const why = decided?.type === 'vote' && decided.message.candidateId === to ? decided.why : null
   if (why !== null && why !== 'alreadyVoted') return `no: ${REFUSALS[why]}`
-  return votedFor === null || votedFor === to ? 'no' : `no: voted ${votedFor}`
+  return !namesVote || votedFor === null || votedFor === to ? 'no' : `no: voted ${votedFor}`
 }
 
 const LONGEST_PILL = 14
@@ -50,9 +50,9 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
   const text = payload !== null && payload.length > LONGEST_PILL ? `${payload.slice(0, LONGEST_PILL - 1)}…` : payload
   if (facts?.type === 'append') {
     // Every heartbeat to an unreachable server repeats its backlog.
-    if (isCut(world, from, to) && !isNearest(from, to, view, world)) return null
+    if (layout.isRow && isCut(world, from, to) && !isNearest(from, to, view, world)) return null
     const isAway = isCut(world, from, to) || view.servers.some(({ id, status }) => id === to && status === 'down')
-    if (text === null || (isAway && (facts.isNoop || facts.entries > 1))) return { icon: HEART }
+    if (text === null || (isAway && (!layout.isRow || facts.isNoop || facts.entries > 1))) return { icon: HEART }
     return { text: facts.isNoop ? 'I lead' : text }
   }
   const hollow = isReply(flight)
@@ -63,8 +63,15 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
     return { text: text ?? undefined, color: 'var(--ink)', ink: hollow ? undefined : 'var(--stage)', hollow, route }
   }
   // On a phone, a pill at the cut would cover the cut's name.
-  if (!hollow && isCut(world, from, to) && (layout.sizes.font < 14 || !isNearest(from, to, view, world))) return null
-  if (flight.type.endsWith('VoteReply') && text === 'no') return { text: refusalOf(flight, view), hollow }
+  if (
+    layout.isRow &&
+    !hollow &&
+    isCut(world, from, to) &&
+    (layout.sizes.font < 14 || !isNearest(from, to, view, world))
+  )
+    return null
+  if (flight.type.endsWith('VoteReply') && text === 'no') return { text: refusalOf(flight, view, layout.isRow), hollow }
+  if (flight.type.endsWith('VoteReply') && !layout.isRow) return { text: `✓ ${text}` }
   if (facts?.type === 'refused' && facts.index === null) return { text: `no: term ${facts.term}`, hollow }
   if (facts?.type !== 'stored')
     return { text: flight.type === 'RequestVote' ? `vote ${from}?` : (text ?? undefined), hollow }

@@ -20,6 +20,8 @@ export interface Note {
   isErased?: true
   /** It counts an election or an entry that is settled. */
   isPast?: boolean
+  /** It says no more than the votes at the servers do. */
+  isBallot?: boolean
 }
 
 /** A candidate counts its votes, and a leader the copies of its newest write. Others explain their log or their vote. */
@@ -37,6 +39,7 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
       line: [...oldVotersLine(server, view), ...outlook],
       votes,
       hue,
+      isBallot: !isLost && oldVotersLine(server, view).length === 0,
     }
   }
   if (server.decided?.type === 'mismatch') {
@@ -53,9 +56,15 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
       line: [`ends at entry ${lastIndex}`, `at ${lastIndex}`],
     }
   if (status === 'down') return lastIndex > 0 ? { head: ['kept on disk', 'on disk', 'disk'], line: [''] } : null
-  if (role !== 'leader') return refusalNote(server, view)
+  if (role !== 'leader') return refusalNote(server, view) ?? restartNote(server, view)
   const note = leaderNote(server, view, world)
   return note && { ...note, isPast: isSettled(server, view, world) }
+}
+
+/** The commit index is not on disk, so after a restart even committed entries are dashed. */
+function restartNote({ commitIndex, leaderId, recent }: ServerView, { isGiven }: RaftView): Note | null {
+  if (commitIndex > 0 || leaderId !== null || isGiven || !recent.some(({ kind }) => hasCommand(kind))) return null
+  return { head: ['knows no commits', 'not sure', ''], line: ['until a leader tells it', 'yet', ''] }
 }
 
 /** A candidate that has missed a change of the members counts to another total than the rest of the stage. */
@@ -94,7 +103,7 @@ function erasedNote(erased: ServerView['erased']): Note {
   const fewer = names.length > 1 ? [`${name} and ${names.length - 1} more`, `${names.length} writes`] : []
   return {
     head: [names.join(', '), ...fewer, name.replace(' = ', '=')],
-    line: [`erased from ${rows}`, `erased, ${rows}`, 'erased', 'lost'],
+    line: [`erased from ${rows}`, `erased, ${rows}`, 'erased', '✗'],
     isErased: true,
   }
 }
@@ -111,7 +120,7 @@ function refusalNote({ decided, votedFor }: ServerView, { servers }: RaftView): 
     oldTerm: ['its term is old', 'old term', ''],
     leaderCurrent: ['hears a leader', ''],
   }
-  return { head: [`refuses ${candidateId}`, 'no'], line: lines[decided.why] }
+  return { head: [`refuses ${candidateId}`, 'no'], line: lines[decided.why], isBallot: decided.why === 'alreadyVoted' }
 }
 
 function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView): Note | null {

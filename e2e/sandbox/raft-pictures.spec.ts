@@ -1,0 +1,98 @@
+import { axeOf } from '../support/axe.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
+import { legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
+
+const button = ({ page }: LabPage, name: string) => page.getByRole('button', { name, exact: true })
+
+async function open(lab: LabPage, query = ''): Promise<void> {
+  await lab.open(`?lab=raft&sandbox${query}`)
+  await lab.advance(200)
+}
+
+test('in the circle, a click or a key cuts one link, its menu heals one direction, and a stroke cuts a side off', async ({
+  lab,
+  page,
+}) => {
+  await open(lab)
+  await button(lab, 'Circle').click()
+  const cut = page.locator('.cut-link')
+  await button(lab, 'Cut the link between n1 and n3').click()
+  await lab.pause()
+  await expect(cut).toHaveAttribute('data-cut', 'both')
+  await expect(lab.server('n3')).toContainText('cannot hear n1')
+  expect((await axeOf(page).include('.raft-circle').analyze()).violations).toEqual([])
+  await button(lab, 'Directions of n1–n3').press('Enter')
+  await page.getByRole('menuitem', { name: 'Heal from n1 to n3' }).press('Enter')
+  await expect(cut).toHaveAttribute('data-cut', /^n3.+n1$/)
+  await button(lab, 'Cut the link between n1 and n2').press('ArrowRight')
+  await page.keyboard.press('Enter')
+  await expect(cut).toHaveCount(0)
+  await expect(button(lab, 'Cut the link between n1 and n3')).toBeFocused()
+  const { x, y } = await lab.place('n3')
+  await page.mouse.move(x - 260, y + 70)
+  await page.mouse.down()
+  await page.mouse.move(x + 260, y + 70, { steps: 6 })
+  await page.mouse.up()
+  await expect(button(lab, 'Heal the cut between n1, n2, n4, n5 and n3')).toBeVisible()
+})
+
+test('both pictures say who voted for whom in a race, and which votes are on their way', async ({ lab, page }) => {
+  await open(lab)
+  await lab.suggested('Let two candidates race')
+  const { commands } = await lab.pause()
+  const { view } = await lab.seek((commands.at(-1)?.at ?? 0) / 1000 + 42)
+  expect(view.servers.filter(({ role }) => role === 'candidate')).toHaveLength(2)
+  for (const next of ['Circle', 'Bridge']) {
+    await expect(button(lab, next)).toBeVisible()
+    await expect(page.locator('[data-vote="granted"]')).toHaveText(['n2', 'n5'])
+    for (const { id, votedFor } of view.servers.filter(({ role }) => role === 'follower')) {
+      await expect(lab.server(id)).toContainText(`voted for ${votedFor}`)
+      await expect(lab.server(votedFor ?? '').locator('[data-vote="coming"]', { hasText: id })).toBeVisible()
+    }
+    await button(lab, next).click()
+  }
+})
+
+test('the whole store opens in both pictures, and loss is set and said on the stage', async ({ lab, page }) => {
+  await open(lab)
+  for (const key of 'abc') await lab.write('7', key)
+  await lab.until('key c is 7 everywhere')
+  const pairs = page.locator('[data-store="n5"] text')
+  await page.locator('[data-data="n2"]').click()
+  await expect(pairs).toHaveText(['a = 7', 'b = 7', 'c = 7'])
+  await button(lab, 'Circle').click()
+  await expect(button(lab, 'Data')).toHaveAttribute('aria-pressed', 'true')
+  await expect(pairs).toHaveText(['a = 7', 'b = 7', 'c = 7'])
+  await button(lab, 'Loss of messages: 0 %').click()
+  await page.getByRole('menuitemradio', { name: '30 %' }).click()
+  await expect(button(lab, 'Loss of messages: 30 %')).toBeVisible()
+  expect((await lab.state()).world).toMatchObject({ network: { loss: 0.3 } })
+  await expect(page.getByRole('region', { name: 'Active faults' })).toBeHidden()
+})
+
+test('a server that is added during a cut is shown to reach both sides', async ({ lab, page }) => {
+  await open(lab)
+  await lab.dispatch({ cut: 'n4 n5 | others' })
+  await button(lab, 'Servers: one more').click()
+  await lab.advance(20)
+  await expect(page.locator('.side-banner')).toContainText('n6 reaches both')
+  await expect(page.locator('.cut-wall')).toHaveCount(0)
+})
+
+for (const servers of [1, 6, 9])
+  test(`the circle of ${servers} is legible during an election`, async ({ lab, page }) => {
+    await open(lab, `&servers=${servers}`)
+    await button(lab, 'Circle').click()
+    await lab.write()
+    await lab.advance(300)
+    for (const timeout of servers > 1 ? ['n2', 'n4'] : []) await lab.dispatch({ timeout })
+    await lab.advance(42)
+    for (const size of [
+      { width: 1280, height: 720 },
+      { width: 1024, height: 768 },
+      { width: 390, height: 664 },
+    ]) {
+      await page.setViewportSize(size)
+      expect(await legibilityFindings(page, 13, MOST_CONTROLS_IN_FREE_PLAY), `${size.width} wide`).toEqual([])
+    }
+  })

@@ -1,0 +1,182 @@
+import { useCallback } from 'react'
+import { type Flying, sidesOf, type WorldView } from '../../../../kit/index.ts'
+import {
+  Card,
+  Label,
+  type LabProps,
+  Links,
+  type Look,
+  NextPaint,
+  onDemand,
+  Outdoors,
+  type Room,
+  Scene,
+  Segments,
+  setInputs,
+  StageControls,
+  useInputs,
+  useIsOnStage,
+} from '../../../../ui/index.ts'
+import { isCut } from '../../view-model/reach.ts'
+import { outsidersOf } from '../../view-model/retired.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import { NETWORK } from '../sandbox/parts.ts'
+import { People } from '../sandbox/People.tsx'
+import { Servers } from '../sandbox/Servers.tsx'
+import { Followings, lookOf } from '../stage/links.tsx'
+import { noteOf } from '../stage/notes.ts'
+import { Options, settingsOf } from '../stage/Options.tsx'
+import { PictureSwitch } from '../stage/PictureSwitch.tsx'
+import { unusualRules } from '../stage/rules.ts'
+import { type CircleLayout, layOutCircle } from './layout.ts'
+import { Record } from './Record.tsx'
+import './circle.css'
+
+const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks.tsx')).VersionMarks)
+
+const least = (narrow: boolean) => ({ width: narrow ? 350 : 680, height: 340, isRigid: true })
+
+/** The servers in a circle, where each link has its own line, beside their logs. */
+export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
+  const { view, world, at, playing, isFast, isFree, guide } = props
+  const { texts, color } = unusualRules(view, world)
+  const [ids, top] = [view.servers.map(({ id }) => id).join(), texts.length > 0 ? 20 : 0]
+  const hasNetwork = useIsOnStage(NETWORK) && isFree
+  const layOut = useCallback(
+    (room: Room) => {
+      const layout = layOutCircle(room, ids.split(','), top)
+      return { ...layout, namedFaults: hasNetwork && layout.unfolded > 1 ? NETWORK : [] }
+    },
+    [ids, top, hasNetwork],
+  )
+  return (
+    <Scene
+      {...props}
+      label="The cluster as a circle"
+      className="raft-stage raft-circle"
+      layout={layOut}
+      least={least}
+      island="none"
+      message={(flight, layout) => messageOf(flight, view, world, layout as CircleLayout)}
+      under={(layout, room) => <Ground {...{ view, world, layout, room }} />}
+      over={(layout, { narrow }) => isFree && <Tools {...{ view, layout, narrow }} isLed={guide === 'beats'} />}
+    >
+      {(layout, { narrow }) => (
+        <>
+          <Links world={world} />
+          <Servers
+            {...{ view, world, layout }}
+            picture="circle"
+            outside={outsidersOf(view)}
+            isFree
+            bare={false}
+            at={playing ? null : at}
+            remarkOf={(server) => (isFast ? null : remarkOf(server, view, world))}
+          />
+          <People {...{ view, world, layout, isFast }} isStaged={false} isScripted={guide === 'script'} />
+          <Label
+            text={[texts.join(' · '), texts[0] ?? '']}
+            x={14}
+            y={15}
+            anchor="start"
+            width={layout.area.width - 20}
+            size={14}
+            weight={620}
+            color={color}
+          />
+          {layout.record && (
+            <NextPaint defers={isFast}>
+              <Card {...layout.record} rx={14} />
+              <Record {...{ view, isFast }} box={layout.record} font={narrow ? 13 : 14} hasTabs={isFree && !narrow} />
+            </NextPaint>
+          )}
+          {view.versions.length > 0 && <VersionMarks {...props} layout={layout} />}
+        </>
+      )}
+    </Scene>
+  )
+}
+
+function Ground({
+  view,
+  world,
+  layout: { ring, sizes },
+  room: { width, height },
+}: {
+  view: RaftView
+  world: WorldView
+  layout: CircleLayout
+  room: Room
+}) {
+  return (
+    <g className="raft-links" aria-hidden="true">
+      <Outdoors {...{ width, height }} horizon={sizes.floor} hills={sizes.size} />
+      <rect className="raft-plank" y={sizes.floor} width={width} height={height - sizes.floor} />
+      <ellipse className="raft-ring" {...ring} />
+      <Followings {...{ view, world }} />
+    </g>
+  )
+}
+
+/** On a single cut link, a message is lost before it reaches the label in the middle. */
+function messageOf(flight: Flying, view: RaftView, world: WorldView, layout: CircleLayout): Look | null {
+  const { from, to } = flight
+  const look = lookOf(flight, view, world, layout)
+  const isDoomed = isCut(world, from, to) && sidesOf(world).some((side) => side.includes(from) && side.includes(to))
+  const route = isDoomed && layout.route?.(from, to)
+  return look && route ? { ...look, route: (share) => route(share * 0.5) } : look
+}
+
+/** A follower's erased writes, or the leader that it cannot hear. */
+function remarkOf(server: ServerView, view: RaftView, world: WorldView) {
+  const { id, role, erased, leaderId } = server
+  const names = erased.length > 0 && noteOf(server, view, world, 1)?.head
+  if (names) return { text: [...names.map((name) => `${name} erased`), 'erased'], color: 'var(--bad)' }
+  const isDeaf = role === 'follower' && leaderId !== null && isCut(world, leaderId, id)
+  return isDeaf ? { text: [`cannot hear ${leaderId}`, `misses ${leaderId}`, ''], color: 'var(--warn)' } : null
+}
+
+const TABS = [
+  { value: 'logs', label: 'Logs' },
+  { value: 'data', label: 'Data' },
+]
+
+function Tools({
+  view,
+  layout,
+  narrow,
+  isLed,
+}: {
+  view: RaftView
+  layout: CircleLayout
+  narrow: boolean
+  isLed: boolean
+}) {
+  const { record, tools, unfolded } = layout
+  const tab = useInputs((inputs) => inputs['record'] ?? 'logs')
+  const ids = settingsOf(view)
+  const head = (
+    <>
+      {record ? (
+        <Segments label="Record" options={TABS} value={tab} onChange={(to) => setInputs({ record: to })} />
+      ) : (
+        <PictureSwitch to="rows" />
+      )}
+      {unfolded > 1 ? <StageControls ids={ids.slice(unfolded)} /> : !isLed && <Options ids={ids.slice(unfolded)} />}
+    </>
+  )
+  const line = { left: tools.x, width: tools.width, height: tools.height }
+  return (
+    <>
+      {!narrow && (
+        <div className="raft-tools raft-head" style={{ ...line, top: record?.y }}>
+          {head}
+        </div>
+      )}
+      <div className="raft-tools" style={{ ...line, top: tools.y }}>
+        {narrow ? head : <StageControls ids={ids.slice(0, unfolded)} />}
+        <PictureSwitch to="logs" />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,104 @@
+import { range } from 'd3'
+import { memo, useState } from 'react'
+import { type Box, Crown, Label, Marks, useInputs } from '../../../../ui/index.ts'
+import type { RaftView } from '../../view-model/view-types.ts'
+import { columnsOf, isInView, xOf } from '../rows/columns.ts'
+import { cellWidth, Entries, frameOf } from '../rows/Entries.tsx'
+import { Key, Markers } from '../rows/Markers.tsx'
+import { Ruler } from '../rows/Ruler.tsx'
+import { Stores } from '../stage/Stores.tsx'
+import { TOOLS } from './layout.ts'
+import '../rows/rows.css'
+
+interface Props {
+  view: RaftView
+  box: Box
+  font: number
+  /** Whether the card's first line is taken by its tabs. */
+  hasTabs: boolean
+  isFast: boolean
+}
+
+const RULER = 26
+const NAMES = 54
+const KEY_LINE = 19
+
+/** The key gives way before the rows get too low to read. */
+function measure({ view: { servers }, box, hasTabs }: Props) {
+  const top = box.y + (hasTabs ? TOOLS - 2 : 2) + RULER
+  const room = box.y + box.height - top - 6
+  const wanted = box.width < 350 ? 3 : 2
+  const keyLines = room - wanted * KEY_LINE >= 27 * servers.length ? wanted : 0
+  const pitch = Math.min(box.width / 7, (room - keyLines * KEY_LINE) / servers.length)
+  const below = pitch >= 46 ? 12 : 8
+  const ruler = { x: box.x + NAMES, y: top - RULER, width: box.width - NAMES - 8, height: RULER }
+  const height = Math.min(pitch - below, Math.max(36, pitch * 0.7))
+  const cellsOf = (id: string): Box => ({
+    ...ruler,
+    y: top + servers.findIndex((one) => one.id === id) * pitch,
+    height,
+  })
+  const key = { x: box.x + 8, y: top + room - keyLines * KEY_LINE, width: box.width - 16, height: KEY_LINE }
+  return { ruler, cellsOf, height, below, key, keyLines }
+}
+
+/** A row for each server, with its log or its data. */
+export const Record = memo(function Record(props: Props) {
+  const { servers } = props.view
+  const { ruler, cellsOf, height } = measure(props)
+  const showsData = useInputs((inputs) => inputs['record'] === 'data')
+  const slots = Math.max(2, Math.floor(ruler.width / (height >= 28 ? 76 : 112)))
+  const width = ruler.width / slots
+  return (
+    <>
+      {servers.map(({ id, role, status }) => (
+        <g key={id} aria-hidden="true" transform={`translate(${ruler.x} ${cellsOf(id).y + height / 2})`}>
+          {role === 'leader' && <Crown x={-41} y={5} size={0.4} color="#eeb027" />}
+          <Label text={id} x={-18} size={17} weight={700} color={status === 'down' ? 'var(--dim)' : undefined} />
+        </g>
+      ))}
+      {showsData ? (
+        <Stores {...{ servers, slots }} boxAt={(id, slot) => ({ ...cellsOf(id), x: ruler.x + slot * width, width })} />
+      ) : (
+        <Logs {...props} />
+      )}
+    </>
+  )
+})
+
+function Logs(props: Props) {
+  const { view, font, isFast } = props
+  const { ruler, cellsOf, height, below, key, keyLines } = measure(props)
+  const [chosen, choose] = useState<number | null>(null)
+  const columns = columnsOf(view, ruler, chosen, [height >= 34 ? 46 : 64, Math.max(74, height * 1.5)])
+  const followers = view.servers.find(({ id }) => id === view.leader)?.followers
+  const ids = view.servers.flatMap(({ id, recent }) =>
+    recent.flatMap(({ index }) => (isInView(columns, index) ? `${id}:${index}` : [])),
+  )
+  const slot = frameOf(cellWidth(columns), height)
+  return (
+    <>
+      <Ruler box={ruler} {...{ font, columns, choose }} />
+      <Marks label="Log entries" ids={ids}>
+        {view.servers.map((server) => {
+          const cells = cellsOf(server.id)
+          const markers = { ...cells, y: cells.y + height, height: below }
+          return (
+            <g key={server.id} data-row={server.id}>
+              {range(Math.max(columns.first, server.lastIndex + 1), columns.last + 1).map((index) => (
+                <rect key={index} className="raft-slot" {...slot} x={xOf(columns, index) + slot.x} y={cells.y} />
+              ))}
+              <Entries {...{ server, view, columns, isFast }} box={cells} isGrey={server.status === 'down'} />
+              <Markers
+                {...{ server, columns }}
+                boxes={{ cells, markers }}
+                progress={followers?.find(({ id }) => id === server.id)}
+              />
+            </g>
+          )
+        })}
+      </Marks>
+      {keyLines > 0 && <Key box={key} lines={keyLines} font={font} hasLeader isBare={height < 34 || slot.width < 56} />}
+    </>
+  )
+}

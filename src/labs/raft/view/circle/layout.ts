@@ -1,0 +1,138 @@
+import type { ProcessId } from '../../../../kit/index.ts'
+import { bent, type Box, clamp, edgeOf, type Point, type Room, type Spot, straight } from '../../../../ui/index.ts'
+import type { RaftLayout, Sizes } from '../stage/layout.ts'
+
+export interface CircleLayout extends RaftLayout {
+  /** The ellipse through the servers. */
+  ring: { cx: number; cy: number; rx: number; ry: number }
+  /** The card with the logs. A low phone has none. */
+  record: Box | null
+  /** The line of controls, and how many settings it holds unfolded. */
+  tools: Box
+  unfolded: number
+  wordsAt(id: ProcessId): Point | undefined
+}
+
+/** The heights of a server's two lines of words, of a line of controls, and of the clients' line where they are portraits. */
+const WORDS = 38
+export const TOOLS = 42
+const PORTRAITS = 32
+/** A client's corner, with its bubble. */
+const CORNER = { width: 158, height: 200 }
+/** With more servers, their words stand beside them. */
+const FEW = 6
+
+/**
+ * The servers run clockwise from Ada's corner to Ben's, so that each client is near the server that it asks. The logs are
+ * beside or below them. `top` is kept free for the unusual settings.
+ */
+export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number): CircleLayout {
+  const { arena, record, tools } = divide(room, ids.length)
+  const hasPeople = arena.height >= 420 && arena.width >= (ids.length > FEW ? 960 : 640)
+  const area = { ...arena, y: top, height: arena.height - top - (hasPeople ? 6 : PORTRAITS) }
+  const { ring, size, step, font, places } = arrange(area, ids.length, hasPeople, room.narrow)
+  const placeOf = (id: ProcessId) => places[(ids.indexOf(id) + (ids.length >> 1) + 1) % ids.length]
+  const spots = new Map<ProcessId, Spot>(
+    ids.map((id) => [id, { x: placeOf(id)?.x ?? 0, y: placeOf(id)?.y ?? 0, width: size, height: size }]),
+  )
+  const floor = arena.height - (hasPeople ? 48 : PORTRAITS)
+  const person = hasPeople ? 78 : 0
+  const stands = [standAt(1, arena, floor, person), standAt(-1, arena, floor, person)] as const
+  return {
+    spots,
+    ring,
+    record,
+    tools,
+    area,
+    sizes: {
+      width: arena.width,
+      size,
+      step,
+      first: 0,
+      floor,
+      shelf: 44,
+      below: arena.height - floor,
+      person,
+      font,
+      piers: [],
+      stands,
+    },
+    unfolded: room.narrow ? 0 : tools.width >= 520 ? 3 : 1,
+    isRow: false,
+    labels: places.map(({ x, y, words }) => ({ x: x + words.x, y: y + words.y, width: step, height: WORDS })),
+    wordsAt: (id) => placeOf(id)?.words,
+    healAt: () => null,
+    powerAt: () => ({ x: -size * 0.5 - 4, y: -size * 0.52 - 2 }),
+    cardAt: () => ({ x: room.width, y: 0 }),
+    route(from, to) {
+      const [a, b] = [spots.get(from), spots.get(to)]
+      return a && b && a !== b
+        ? straight(edgeOf({ ...a, r: size * 0.62 }, b), edgeOf({ ...b, r: size * 0.62 }, a))
+        : null
+    },
+    clientRoute(side, server, isRequest) {
+      const [{ hand }, spot] = [stands[side], spots.get(server)]
+      const route = spot && bent(hand, edgeOf(spot, hand, 4), side === 0 ? 0.04 : -0.04)
+      return route && ((share) => route(isRequest ? share : 1 - share))
+    },
+  }
+}
+
+function divide({ width, height, narrow }: Room, count: number) {
+  if (narrow) {
+    const needed = 36 + 28 * count
+    const logs = height - TOOLS - needed >= 310 ? Math.max(needed, height - TOOLS - width) : 0
+    const arena = { x: 0, y: 0, width, height: height - TOOLS - logs }
+    const record = logs > 0 ? { x: 4, y: arena.height, width: width - 8, height: logs } : null
+    return { arena, record, tools: { x: 0, y: height - TOOLS, width, height: TOOLS } }
+  }
+  const x = Math.round(width * 0.57)
+  const record = { x, y: 8, width: width - x - 8, height: height - TOOLS - 12 }
+  return { arena: { x: 0, y: 0, width: x, height }, record, tools: { ...record, y: height - TOOLS - 2, height: TOOLS } }
+}
+
+/** The largest ellipse that leaves room for the words outside it, and for the clients' corners. */
+function arrange({ y, width, height }: Box, count: number, hasPeople: boolean, narrow: boolean) {
+  const isCrowd = count > FEW
+  const size = Math.round(clamp(Math.min(width, height) * (isCrowd ? 0.118 : count > 3 ? 0.155 : 0.19), 36, 120))
+  const font = narrow ? 13 : size >= 90 ? 17 : 14
+  const step = isCrowd ? clamp(width * 0.165, 66, font * 9.5) : Math.min(width * 0.29, font * 9)
+  const turn = count === 2 || count === 4 ? -0.5 : 0
+  const beside = size * 0.6 + step / 2
+  const ways = Array.from({ length: count }, (_, i) => {
+    const angle = (2 * Math.PI * (i + turn)) / count
+    const [dx, dy] = count === 1 ? [0, 0] : [Math.sin(angle), -Math.cos(angle)]
+    const words =
+      isCrowd && Math.abs(dx) > 0.5
+        ? { x: Math.sign(dx) * beside, y: 9 }
+        : !isCrowd && dy < -0.99
+          ? { x: beside + size * 0.1, y: -size * 0.4 }
+          : { x: 0, y: dy < -0.01 ? -size * 0.78 - WORDS / 2 : size / 2 + WORDS / 2 + 3 }
+    return { dx, dy, words }
+  })
+  const above = Math.max(size * 0.8, WORDS / 2 - (ways[0]?.words.y ?? 0)) + 6
+  const free = height - above - size / 2 - WORDS - 4
+  const [high, low] = [Math.min(...ways.map(({ dy }) => dy)), Math.max(...ways.map(({ dy }) => dy))]
+  const tallest = free / Math.max(1.4, low - high)
+  const widths = ways.map(({ dx, dy, words }) => {
+    const isInCorner = hasPeople && (low - dy) * tallest + WORDS < CORNER.height
+    const margin = isInCorner
+      ? CORNER.width + (words.x === 0 ? size * 0.7 : beside + step / 2)
+      : Math.abs(words.x) + step / 2 + 2
+    return Math.abs(dx) < 0.01 ? Infinity : (width / 2 - margin) / Math.abs(dx)
+  })
+  const rx = Math.min(tallest * (height < 400 ? 1.7 : 1.3), width * 0.42, ...widths)
+  const ry = Math.min(tallest, rx * 1.15, height * 0.45)
+  const ring = { cx: width / 2, cy: y + above + free / 2 - (ry * (low + high)) / 2, rx, ry }
+  const places = ways.map(({ dx, dy, words }) => ({ x: ring.cx + dx * rx, y: ring.cy + dy * ry, words }))
+  return { ring, size, step, font, places }
+}
+
+/** A client in a lower corner: a person on the ground, or without a height a portrait. */
+function standAt(way: 1 | -1, { width }: Box, floor: number, person: number): Sizes['stands'][0] {
+  const x = width / 2 - way * (width / 2 - (person > 0 ? 62 : 22))
+  const y = person > 0 ? floor + 2 : floor + PORTRAITS / 2
+  const hand = { x: x + way * 0.26 * person, y: y - Math.max(14, person * 0.55) }
+  const room = person > 0 ? CORNER.width - 30 : width / 2 - 46
+  return { x, y, isOnBridge: true, hand, bubble: { to: { x, y: y - person - 6 } }, room, behind: null }
+}

@@ -1,0 +1,34 @@
+import { range } from 'd3'
+import { Label } from '../../../../ui/index.ts'
+import type { NamedVotes } from '../../view-model/ballots.ts'
+
+/** A slot for each vote that a candidate needs. A vote is named and filled, or outlined while it is on its way. */
+export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: number; width: number; color: string }) {
+  const { granted, coming, needed } = votes
+  const names = [...granted, ...coming]
+  const count = Math.max(needed, Math.min(names.length, Math.floor(width / 26)))
+  const pitch = Math.min(32, width / count)
+  const label = `Votes: ${granted.join(', ') || 'none'}${coming[0] ? `. On the way: ${coming.join(', ')}` : ''}`
+  return (
+    <g className="raft-voters" role="img" aria-label={label} style={{ color }}>
+      {range(count).map((i) => {
+        const [name = '', isGranted] = [names[i], i < granted.length]
+        return (
+          <g
+            key={i}
+            data-vote={isGranted ? 'granted' : name ? 'coming' : 'open'}
+            transform={`translate(${(i - (count - 1) / 2) * pitch} ${y})`}
+          >
+            <rect x={1.25 - pitch / 2} y={-8} width={pitch - 2.5} height={17} rx={6} />
+            <Label
+              text={pitch >= 22 ? name : pitch >= 12 ? name.slice(1) : ''}
+              size={13}
+              weight={660}
+              color={isGranted ? 'var(--on-strong)' : color}
+            />
+          </g>
+        )
+      })}
+    </g>
+  )
+}

@@ -1,0 +1,89 @@
+import { useState } from 'react'
+import { type Box, inset, Label, Mark, memoByValue, middleOf, textWidth } from '../../../../ui/index.ts'
+import { valueAt } from '../../view-model/reach.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
+
+interface Props {
+  servers: readonly ServerView[]
+  /** The number of keys that fit. With more, the last slot turns the page. */
+  slots: number
+  boxAt(server: string, slot: number): Box
+}
+
+/** All that each server has applied, with each key in the same slot. A value that is not the newest is dashed and amber. */
+export function Stores({ servers, slots, boxAt }: Props) {
+  const [turns, setTurns] = useState(0)
+  const [ahead] = servers.toSorted((a, b) => b.lastApplied - a.lastApplied)
+  const keys = [...new Set(servers.flatMap(({ store }) => store.map(([key]) => key)))].toSorted()
+  const size = keys.length > slots ? slots - 1 : slots
+  const pages = Math.ceil(keys.length / size)
+  const page = turns % Math.max(1, pages)
+  return servers.map((server) => {
+    const { id, status } = server
+    const [first, last] = [boxAt(id, 0), boxAt(id, size)]
+    const empty = status === 'down' ? ['memory lost', 'lost'] : pages === 0 && ['no data yet', '–']
+    return (
+      <g key={id} data-store={id} role="group" aria-label={`${id}’s store`}>
+        {empty ? (
+          <Label className="note" text={empty} {...middleOf(first)} width={first.width} size={14} />
+        ) : (
+          keys
+            .slice(page * size, (page + 1) * size)
+            .map((name, slot) => (
+              <Pair
+                key={name}
+                name={name}
+                value={valueAt(server, name)}
+                newest={valueAt(ahead, name)}
+                box={boxAt(id, slot)}
+              />
+            ))
+        )}
+        {pages > 1 && !empty && (
+          <Mark id={id} label={`Keys, page ${page + 1} of ${pages}. Next page`} onPress={() => setTurns(page + 1)}>
+            <rect {...last} fill="transparent" />
+            <Label
+              text={[`page ${page + 1} of ${pages} ›`, `${page + 1}/${pages} ›`]}
+              {...middleOf(last)}
+              width={last.width}
+              size={14}
+              weight={600}
+              color="var(--accent)"
+            />
+          </Mark>
+        )}
+      </g>
+    )
+  })
+}
+
+const Pair = memoByValue(function Pair({
+  name,
+  value,
+  newest,
+  box,
+}: {
+  name: string
+  value: string | undefined
+  newest: string | undefined
+  box: Box
+}) {
+  const [key, held] = value === undefined ? [`${name}:`, 'none'] : [`${name} =`, value]
+  const text = `${key} ${held}`
+  const { x, y } = middleOf(box)
+  const look = { x, width: box.width - 4, weight: 620, color: value === newest ? undefined : 'var(--warn)' }
+  return (
+    <g className="raft-pair" role="img" data-old={value !== newest || undefined}>
+      <title>{value === newest ? text : `${text}, not the newest`}</title>
+      <rect {...inset(box, 2, 1)} rx={7} />
+      {box.height < 28 || textWidth(text, 14) < look.width - 6 ? (
+        <Label {...look} text={text} y={y} />
+      ) : (
+        <>
+          <Label {...look} text={[key, name]} y={y - 7} size={13} weight={400} />
+          <Label {...look} text={held} y={y + 7} size={13} />
+        </>
+      )}
+    </g>
+  )
+})
