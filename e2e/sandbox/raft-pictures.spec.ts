@@ -40,7 +40,7 @@ test('both pictures say who voted for whom in a race, and which votes are on the
   await open(lab)
   await lab.suggested('Let two candidates race')
   const { commands } = await lab.pause()
-  const { view } = await lab.seek((commands.at(-1)?.at ?? 0) / 1000 + 42)
+  const { view } = await lab.seek((commands.at(-1) as { at: number }).at / 1000 + 42)
   expect(view.servers.filter(({ role }) => role === 'candidate')).toHaveLength(2)
   for (const next of ['Circle', 'Bridge']) {
     await expect(button(lab, next)).toBeVisible()

@@ -25,7 +25,7 @@ interface Memory {
 
 export const leaderElected = monitor<Raft, Memory>({
   name: 'A Leader Is Elected',
-  says: 'While a majority is up and connected, and its disks sync and its messages arrive within half an election timeout, somebody leads within twenty election timeouts and a second.',
+  says: 'While a majority is up and connected, and its disks sync within half an election timeout, somebody leads within twenty election timeouts and a second.',
   source:
     'Raft paper §5.2, §5.6 (broadcast time ≪ election timeout); a liveness property, so the limit is this laboratory’s',
   on: [...HANDLED, 'crashed', 'cut', 'mended', 'paused', 'resumed', 'stalled', 'changed', 'adjusted'],
@@ -41,8 +41,12 @@ export const leaderElected = monitor<Raft, Memory>({
     memory.since = event.at
     const up = upServers(world).filter((id) => syncsInTime(world, id))
     if (!canElect(world, up) || !inTouch(world, up)) return null
+    const isSlow = 2 * sample(world.network.latency, 0.5) > world.config.electionTimeoutMax
+    const why = isSlow
+      ? 'because Raft needs an election timeout above the round trip'
+      : `though ${up.join(', ')} are up and connected`
     return {
-      text: `nobody has led for ${formatDuration(waited)}, though ${up.join(', ')} are up and connected`,
+      text: `nobody has led for ${formatDuration(waited)}, ${why}`,
       nodes: up,
     }
   },
@@ -80,8 +84,7 @@ export function canElect(world: World<Raft>, up: readonly string[]): boolean {
   })
 }
 
-/** Liveness is expected only without cuts, with less than 30 % message loss, and if a vote can return in time. */
+/** Liveness is expected only without cuts and with less than 30 % message loss. */
 function inTouch(world: World<Raft>, servers: readonly string[]): boolean {
-  const isInTime = 2 * sample(world.network.latency, 0.5) < world.config.electionTimeoutMax
-  return isInTime && world.network.loss < 0.3 && servers.every((from) => servers.every((to) => !world.isCut(from, to)))
+  return world.network.loss < 0.3 && servers.every((from) => servers.every((to) => !world.isCut(from, to)))
 }

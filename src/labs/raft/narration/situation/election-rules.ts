@@ -53,6 +53,26 @@ export const ELECTION_RULES = [
       ),
   }),
   rule({
+    id: 'race',
+    when: ({
+      leader,
+      context,
+      election: {
+        tries: [first, second, third],
+        refusals,
+      },
+    }) =>
+      !leader &&
+      context.last?.type === 'fire' &&
+      !third &&
+      !refusals[0] &&
+      first &&
+      second?.details.term === first.details.term &&
+      second.at === first.at && [first.about[0], second.about[0]],
+    say: ({ election }, [one, other]) =>
+      busy(`${one} and ${other} race for votes. Each server votes only once per term.`, ELECTION, election.waits),
+  }),
+  rule({
     id: 'link-cut',
     claim: 'certain',
     when: deafVoter,

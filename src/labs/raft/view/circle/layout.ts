@@ -16,11 +16,11 @@ export interface CircleLayout extends RaftLayout {
 /** The heights of a server's two lines of words, of a line of controls, and of the clients' line where they are portraits. */
 const WORDS = 38
 export const TOOLS = 42
-const PORTRAITS = 32
-/** A client's corner, with its bubble. */
-const CORNER = { width: 158, height: 200 }
+const PORTRAITS = 34
+/** The width of a client's corner, with its bubble. */
+const CORNER = 158
 /** With more servers, their words stand beside them. */
-const FEW = 6
+const FEW = 5
 
 /**
  * The servers run clockwise from Ada's corner to Ben's, so that each client is near the server that it asks. The logs are
@@ -28,7 +28,7 @@ const FEW = 6
  */
 export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number): CircleLayout {
   const { arena, record, tools } = divide(room, ids.length)
-  const hasPeople = arena.height >= 420 && arena.width >= (ids.length > FEW ? 960 : 640)
+  const hasPeople = arena.height >= 420 && arena.width >= (ids.length > 6 ? 960 : 640)
   const area = { ...arena, y: top, height: arena.height - top - (hasPeople ? 6 : PORTRAITS) }
   const { ring, size, step, font, places } = arrange(area, ids.length, hasPeople, room.narrow)
   const placeOf = (id: ProcessId) => places[(ids.indexOf(id) + (ids.length >> 1) + 1) % ids.length]
@@ -80,30 +80,32 @@ export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number)
 
 function divide({ width, height, narrow }: Room, count: number) {
   if (narrow) {
-    const needed = 36 + 28 * count
-    const logs = height - TOOLS - needed >= 310 ? Math.max(needed, height - TOOLS - width) : 0
+    const needed = 34 + 26 * count
+    const logs = height - TOOLS - needed >= 320 ? Math.max(needed, height - TOOLS - width) : 0
     const arena = { x: 0, y: 0, width, height: height - TOOLS - logs }
     const record = logs > 0 ? { x: 4, y: arena.height, width: width - 8, height: logs } : null
     return { arena, record, tools: { x: 0, y: height - TOOLS, width, height: TOOLS } }
   }
   const x = Math.round(width * 0.57)
   const record = { x, y: 8, width: width - x - 8, height: height - TOOLS - 12 }
-  return { arena: { x: 0, y: 0, width: x, height }, record, tools: { ...record, y: height - TOOLS - 2, height: TOOLS } }
+  return { arena: { x: 0, y: 0, width: x, height }, record, tools: { ...record, y: height - 38, height: 38 } }
 }
 
 /** The largest ellipse that leaves room for the words outside it, and for the clients' corners. */
 function arrange({ y, width, height }: Box, count: number, hasPeople: boolean, narrow: boolean) {
   const isCrowd = count > FEW
-  const size = Math.round(clamp(Math.min(width, height) * (isCrowd ? 0.118 : count > 3 ? 0.155 : 0.19), 36, 120))
+  const size = Math.round(
+    clamp(Math.min(width, height) * (isCrowd ? 0.18 - 0.007 * count : count > 3 ? 0.155 : 0.19), 36, 120),
+  )
   const font = narrow ? 13 : size >= 90 ? 17 : 14
-  const step = isCrowd ? clamp(width * 0.165, 66, font * 9.5) : Math.min(width * 0.29, font * 9)
-  const turn = count === 2 || count === 4 ? -0.5 : 0
+  const step = isCrowd ? clamp(width * 0.175, 66, font * 9.5) : Math.min(width * 0.29, font * 9)
+  const turn = count % 2 === 0 && count < 8 ? -0.5 : 0
   const beside = size * 0.6 + step / 2
   const ways = Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * (i + turn)) / count
     const [dx, dy] = count === 1 ? [0, 0] : [Math.sin(angle), -Math.cos(angle)]
     const words =
-      isCrowd && Math.abs(dx) > 0.5
+      isCrowd && Math.abs(dx) > 0.55
         ? { x: Math.sign(dx) * beside, y: 9 }
         : !isCrowd && dy < -0.99
           ? { x: beside + size * 0.1, y: -size * 0.4 }
@@ -115,9 +117,9 @@ function arrange({ y, width, height }: Box, count: number, hasPeople: boolean, n
   const [high, low] = [Math.min(...ways.map(({ dy }) => dy)), Math.max(...ways.map(({ dy }) => dy))]
   const tallest = free / Math.max(1.4, low - high)
   const widths = ways.map(({ dx, dy, words }) => {
-    const isInCorner = hasPeople && (low - dy) * tallest + WORDS < CORNER.height
+    const isInCorner = hasPeople && (dy > 0.1 || count === 2)
     const margin = isInCorner
-      ? CORNER.width + (words.x === 0 ? size * 0.7 : beside + step / 2)
+      ? CORNER + (words.x === 0 ? size * 0.7 : beside + step / 2)
       : Math.abs(words.x) + step / 2 + 2
     return Math.abs(dx) < 0.01 ? Infinity : (width / 2 - margin) / Math.abs(dx)
   })
@@ -130,9 +132,9 @@ function arrange({ y, width, height }: Box, count: number, hasPeople: boolean, n
 
 /** A client in a lower corner: a person on the ground, or without a height a portrait. */
 function standAt(way: 1 | -1, { width }: Box, floor: number, person: number): Sizes['stands'][0] {
-  const x = width / 2 - way * (width / 2 - (person > 0 ? 62 : 22))
+  const x = width / 2 - way * (width / 2 - (person > 0 ? 62 : 26))
   const y = person > 0 ? floor + 2 : floor + PORTRAITS / 2
   const hand = { x: x + way * 0.26 * person, y: y - Math.max(14, person * 0.55) }
-  const room = person > 0 ? CORNER.width - 30 : width / 2 - 46
+  const room = person > 0 ? CORNER - 30 : width / 2 - 50
   return { x, y, isOnBridge: true, hand, bubble: { to: { x, y: y - person - 6 } }, room, behind: null }
 }

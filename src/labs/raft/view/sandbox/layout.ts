@@ -110,7 +110,7 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
       150,
     ),
   )
-  const sky = Math.round(clamp((room - 260) * (narrow && parts.isStaged ? 0.28 : 0.24), 26, 130))
+  const sky = Math.round(clamp((room - 260) * (narrow && (parts.isStaged || !isLow) ? 0.28 : 0.24), 26, 130))
   const floor = banner.y + banner.height + 4 + sky + Math.round(size * 1.15)
   const font =
     narrow && !(parts.isStaged && width >= 480) ? 13 : step >= 180 && height >= (parts.applied ? 600 : 420) ? 17 : 14

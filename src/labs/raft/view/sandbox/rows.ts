@@ -26,8 +26,8 @@ export function rowsOf(
   const rowAt = (index: number): LogRow => {
     const isThin = thin.has(index)
     let from = index
-    // Of several no-ops in a row, all but the log's last share a line.
-    if (isThin && index < lastIndex) while (thin.has(from - 1)) from--
+    // Three or more no-ops in a row share a line, but the log's last has its own.
+    if (isThin && index < lastIndex && thin.has(index - 2)) while (thin.has(from - 1)) from--
     return { from, index, isThin, y: 0, height: isThin ? Math.min(THIN, rowStep) : rowStep }
   }
   const known = Math.min(lastIndex - most + 1, ...servers.map(({ recent }) => recent[0]?.index ?? Infinity))

@@ -7,7 +7,7 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
   const { granted, coming, needed } = votes
   const names = [...granted, ...coming]
   const count = Math.max(needed, Math.min(names.length, Math.floor(width / 26)))
-  const pitch = Math.min(32, width / count)
+  const pitch = Math.min(28, (width - 5) / count)
   const label = `Votes: ${granted.join(', ') || 'none'}${coming[0] ? `. On the way: ${coming.join(', ')}` : ''}`
   return (
     <g className="raft-voters" role="img" aria-label={label} style={{ color }}>
@@ -21,7 +21,7 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
           >
             <rect x={1.25 - pitch / 2} y={-8} width={pitch - 2.5} height={17} rx={6} />
             <Label
-              text={pitch >= 22 ? name : pitch >= 12 ? name.slice(1) : ''}
+              text={pitch >= 21.5 ? name : pitch >= 11 ? name.slice(1) : ''}
               size={13}
               weight={660}
               color={isGranted ? 'var(--on-strong)' : color}

@@ -143,7 +143,7 @@ function Words(props: RaftMarkProps) {
       <Plate
         top={0}
         sizes={sizes}
-        text={isTaken ? fitLine(both, width - (votes ? 0 : 8), font, 660) : words}
+        text={isTaken ? fitLine(both, width - (wordsAt ? 0 : 6), font, 660) : words}
         sub={isTaken ? '' : sub}
         strong={role === 'leader' || votes !== null || status === 'down'}
       />
