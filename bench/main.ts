@@ -9,6 +9,7 @@ import { labFigures } from './labs.ts'
 import { laneFigures } from './lanes.ts'
 import { pageFigures } from './page/page.ts'
 import { practiceFigures } from './page/practice.ts'
+import { surveyFigures } from './page/surveys.ts'
 import { programFigures } from './programs.ts'
 import { ringFigures } from './ring.ts'
 import { sessionFigures } from './session.ts'
@@ -40,6 +41,7 @@ await measure(
     labs: () => labFigures(valueOf('--labs')?.split(',')),
     embed: embedFigures,
     practice: practiceFigures,
+    surveys: surveyFigures,
     session,
   },
   process.argv,

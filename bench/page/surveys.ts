@@ -1,0 +1,42 @@
+// How soon each survey's opening chart appears and is whole, and the frame rate meanwhile.
+import type { Figure } from '../figures.ts'
+import { inBrowser, labPage } from './browser.ts'
+
+const SANDBOXES = {
+  'raft/failover': '?lab=raft&sandbox',
+  'gossip/rounds': '?lab=gossip&sandbox=rounds',
+  'gossip/detection': '?lab=gossip&sandbox=rounds',
+  'ring/balance': '?lab=ring&sandbox=market',
+  'ring/old-reads': '?lab=ring&sandbox=market',
+}
+
+/** Needs a build in `dist`. Each survey gets a fresh page, so its times include loading the chart and the workers. */
+export const surveyFigures = (): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const figures: Figure[] = []
+    for (const [survey, sandbox] of Object.entries(SANDBOXES)) {
+      const page = await labPage(browser, `${sandbox}&paused`)
+      await page.waitForLoadState('networkidle')
+      const { first, whole, frames } = await page.evaluate(timeChart, survey)
+      const name = `survey.${survey.replace('/', '.')}`
+      figures.push(
+        { name: `${name}.first`, value: Math.round(first), unit: 'ms until the first dots; the goal is 500' },
+        { name: `${name}.whole`, value: Math.round(whole), unit: 'ms until the last; the goal is 3,000' },
+        { name: `${name}.fps`, value: Math.round((1000 * frames) / (whole - first)), unit: 'frames/s between the two' },
+      )
+      await page.close()
+    }
+    return figures
+  })
+
+async function timeChart(survey: string) {
+  const start = performance.now()
+  history.pushState(null, '', `${location.search}&survey=${survey}`)
+  dispatchEvent(new PopStateEvent('popstate'))
+  while (document.querySelector('.survey-dots path') === null) await new Promise(requestAnimationFrame)
+  const first = performance.now() - start
+  let frames = 0
+  for (; document.querySelector('.survey[aria-busy="true"]') !== null; frames++)
+    await new Promise(requestAnimationFrame)
+  return { first, whole: performance.now() - start, frames }
+}
