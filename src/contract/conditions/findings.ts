@@ -25,6 +25,8 @@ export interface TestSupport<T extends LabTypes> {
   clusterFindings?(world: World<T>, pattern: string, args: readonly string[]): readonly string[]
   findings: LabFindings<T>
   outcomes?: LabOutcomes<T>
+  /** Verbs that may stand for an action whose fields they word differently. An exported test tries them. */
+  verbsFor?(action: T['action'], server: ProcessId, world: World<T>): readonly Record<string, string>[]
   /** For a lab whose reads and writes are actions on a server: what that server has just answered to a read. */
   lastValueRead?(world: World<T>, server: ProcessId): string | null
 }

@@ -126,13 +126,20 @@ function* comeToRest(
   for (const { at } of timeline.chronicle.stories.filter((line) => line.isRoutine !== true))
     if (at > rest && at <= Math.min(latest, rest + lull)) rest = at
   yield* seek(timeline, rest > captionAt ? Math.min(end, rest + span('effect')) : rest)
-  yield* seek(timeline, yield* calmest(timeline, narrator, Math.min(end, timeline.moment.at + span('calm'))))
+  yield* seek(
+    timeline,
+    yield* calmest(timeline, narrator, Math.min(end, timeline.moment.at + span('calm')), span('effect')),
+  )
 }
 
 /** The first instant up to `end` with the fewest messages in flight, as long as the headline stays. */
-function* calmest(timeline: Timeline, narrator: Narrator, end: Micros): Work<Micros> {
+function* calmest(timeline: Timeline, narrator: Narrator, end: Micros, pause: Micros): Work<Micros> {
   const headline = headlineNow(timeline, narrator)
-  const now = () => ({ at: timeline.moment.at, flights: [...timeline.world.flights()].length })
+  const now = () => {
+    const { at } = timeline.moment
+    // An event within `pause` counts as a message, because a reply may only be waiting for a disk.
+    return { at, flights: [...timeline.world.flights()].length + Number(timeline.nextAt() < at + pause) }
+  }
   let best = now()
   for (let i = 0; i < MOST_INSTANTS && best.flights > 0 && timeline.stepForward(end); i++) {
     yield* seek(timeline, timeline.moment.at)

@@ -29,13 +29,16 @@ export function factsNow(
     ...new Set(texts.flatMap(([field, text]) => (fields.includes(field) ? text : []))),
   ]
   const servers = named('process', 'id', 'server').filter((id) => world.ids('server').includes(id))
+  const stopped = done.flatMap(({ command }) =>
+    command.type === 'crash' || command.type === 'pause' ? command.process : [],
+  )
   const keys = [...new Set([...named('key'), ...(followed === undefined ? [] : [followed])])]
   const requests = chronicle.history.records.filter(
     ({ byCommand, call }) => byCommand && call >= (done[0]?.at ?? Infinity),
   )
   const choices = [
     ...(support?.outcomes?.(world, { servers, keys, values: named('value', 'rumour'), word }) ?? []),
-    ...servers.map((id) => ['down', 'paused', 'up'].map((status) => `${id} is ${status}`)),
+    ...stopped.map((id) => ['down', 'paused', 'up'].map((status) => `${id} is ${status}`)),
     ...requests.map((record) => answersTo(timeline, record).map((answer) => answer.replace('{}', record.id))),
     ...chronicle.violations.map(({ monitor }) => [`violation of "${monitor}"`]),
   ]

@@ -59,7 +59,7 @@ export class Rehearsal {
   /** Gives a command, as a verb if it has one. With `awaits`, a write or a read plays on to its answer. */
   *give(given: Command<LabTypes>, awaits: boolean): Work<void> {
     const { lab, world, chronicle, seq } = this.timeline
-    const { said, command = given } = verbOf(lab, given, world) ?? {}
+    const { said, command = given } = verbOf(lab, given, world, this.#support) ?? {}
     this.isSound &&= givenCommandProblem(lab, command, viewWorld(lab, world, [])) === null
     if (!this.isSound) return
     this.timeline.act(command)

@@ -42,7 +42,15 @@ export function* seenActions(shown: Timeline, replay: Replay, { support, situate
     yield* seek(timeline, outcome.at)
     const after = facts()
     const fresh = after.filter((fact) => !before.includes(fact))
-    const look = (other: Timeline) => JSON.stringify([narrator && headlineNow(other, narrator), ...verdictsOf(other)])
+    const asked = action.commands.flatMap(({ command }) =>
+      command.type === 'act' && timeline.world.has(command.process) ? command.process : [],
+    )
+    const look = (other: Timeline) =>
+      JSON.stringify([
+        narrator && headlineNow(other, narrator),
+        ...verdictsOf(other),
+        asked.map((id) => support?.lastValueRead?.(other.world, id)),
+      ])
     const looked = look(timeline)
     const request = timeline.chronicle.history.records.findLast(({ byCommand, call }) => byCommand && call >= action.at)
     seen.push({

@@ -1,5 +1,6 @@
 import { among, keyOf, serversOf, without } from '../../base/sides.ts'
 import { same } from '../../check/plain.ts'
+import type { TestSupport } from '../../contract/conditions/findings.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import { readScriptCommand } from '../../contract/script/script-command.ts'
@@ -13,9 +14,10 @@ type AnyCommand = Command<LabTypes>
  * The verb that does what a command does in this world, and the command that it gives. Null if there is none. Verbs can
  * only be read, so this tries likely ones, and works for each lab's own.
  */
-export function verbOf(lab: AnyLab, given: AnyCommand, world: World<LabTypes>) {
+export function verbOf(lab: AnyLab, given: AnyCommand, world: World<LabTypes>, support?: TestSupport<LabTypes>) {
+  const offered = (given.type === 'act' && support?.verbsFor?.(given.action, given.process, world)) || []
   const wanted = effectOf(given, world)
-  for (const said of [...commonGuesses(lab, given, world), ...labGuesses(lab, given)]) {
+  for (const said of [...offered, ...commonGuesses(lab, given, world), ...labGuesses(lab, given)]) {
     const read = readScriptCommand(lab, said, world)
     if (read.ok && same(effectOf(read.value, world), wanted)) return { said, command: read.value }
   }
@@ -24,7 +26,10 @@ export function verbOf(lab: AnyLab, given: AnyCommand, world: World<LabTypes>) {
 
 function effectOf(command: AnyCommand, world: World<LabTypes>): object {
   if (command.type !== 'cut' && command.type !== 'mend') return command
-  const changed = (command.type === 'cut' ? without : among)(command.links, world.cuts())
+  // Clients do not talk to each other, and only a verb cuts them apart.
+  const servers = new Set(serversOf(world.processes))
+  const used = command.links.filter(({ from, to }) => servers.has(from) || servers.has(to))
+  const changed = (command.type === 'cut' ? without : among)(used, world.cuts())
   return { [command.type]: [...new Set(changed.map(keyOf))].toSorted() }
 }
 
@@ -41,7 +46,10 @@ function commonGuesses(lab: AnyLab, command: AnyCommand, world: World<LabTypes>)
     case 'network':
       return [{ loss: `all ${Math.round((command.settings.loss ?? 0) * 100)}%` }, { hold: 'all' }, { release: 'all' }]
     case 'configure':
-      return [{ configure: configFile(lab, command.config) }]
+      return [
+        { configure: configFile(lab, command.config) },
+        ...lab.mistakes.flatMap(({ name }) => [{ mistake: name }, { mistake: `${name} off` }]),
+      ]
     case 'message':
       return typeof command.do === 'string' ? [{ [command.do]: command.id }] : []
     default:
@@ -57,12 +65,13 @@ function groupings(all: readonly Link[], { processes }: World<LabTypes>): string
   const group = (ids: readonly string[]) => servers.filter((id) => ids.includes(id)).join(' ')
   const left = group(links.filter(({ to }) => to === links[0]?.to).map(({ from }) => from))
   const right = group(links.filter(({ from }) => from === links[0]?.from).map(({ to }) => to))
-  const pairs = [`${left} | others`, `others | ${right}`, `${left} | ${right}`].toSorted((a, b) => a.length - b.length)
-  return [...pairs, ...pairs.map((pair) => pair.replace('|', '>'))]
+  const pairs = [`${left} | others`, `${right} | others`, `${left} | ${right}`].toSorted((a, b) => a.length - b.length)
+  return [...pairs, `others > ${right}`, ...pairs.map((pair) => pair.replace('|', '>'))]
 }
 
-/** Limits the guesses, which grow with a power of it. */
+/** These limit the guesses, because each option is tried with each word. */
 const MOST_WORDS = 6
+const MOST_OPTIONS = 3
 
 /** Each of the lab's verbs with the command's own words, those with the fewest options first. */
 function labGuesses({ verbs }: AnyLab, command: AnyCommand): ScriptCommand[] {
@@ -70,12 +79,12 @@ function labGuesses({ verbs }: AnyLab, command: AnyCommand): ScriptCommand[] {
   const texts = textsIn(command)
   const words = [...new Set(texts.map(([, text]) => text))].slice(0, MOST_WORDS)
   const { key, value } = Object.fromEntries(texts)
-  const guesses = verbs.flatMap(({ name, options }) =>
-    options.slice(0, 3).reduce(
-      (sofar, option) => [...sofar, ...sofar.flatMap((said) => words.map((word) => ({ ...said, [option]: word })))],
-      [`${key} = ${value}`, ...words].map((word) => ({ [name]: word })),
-    ),
-  )
+  const guesses = verbs.flatMap(({ name, options }) => {
+    const all = [`${key} = ${value}`, ...words].map((word) => ({ [name]: word }))
+    for (const option of options.slice(0, MOST_OPTIONS))
+      all.push(...all.flatMap((said) => words.map((word) => ({ ...said, [option]: word }))))
+    return all
+  })
   return guesses.toSorted((a, b) => Object.keys(a).length - Object.keys(b).length)
 }
 

@@ -62,7 +62,7 @@ function* firstFaithful(job: Job, run: AnyRun, file: ScenarioFile): Work<Result<
   const seconds = Math.ceil(Math.max(last.outcomeAt, run.commands.at(-1)?.at ?? 0) / SECOND)
   const head = { lab, rules, seed, servers, ...(setup && { setup }), ...(seconds > 60 && { until: `${seconds}s` }) }
   const given = run.commands.filter((one) => !isOwnCommand(job.lab, one))
-  const script = yield* scriptOf(job.lab, run, given)
+  const script = yield* scriptOf(job, run, given)
   const exact = { commands: commands.filter((_, i) => given.some((one) => one === run.commands[i])) }
   // An action discards the exact commands after it, but not a script.
   const starts = given.length === 0 ? [{}] : [...(script ? [{ script }] : []), exact]
@@ -75,13 +75,13 @@ function* firstFaithful(job: Job, run: AnyRun, file: ScenarioFile): Work<Result<
 }
 
 /** The commands that came with the run, as a script. Null if one of them has no verb. */
-function* scriptOf(lab: AnyLab, run: AnyRun, given: AnyRun['commands']): Work<object[] | null> {
+function* scriptOf({ lab, support }: Job, run: AnyRun, given: AnyRun['commands']): Work<object[] | null> {
   const timeline = new Timeline(lab, run, { spacing: 0 })
   const parts = new Map<Micros, ScriptCommand[]>()
   for (const { at, command } of given) {
     // A verb's defaults may depend on the earlier commands of its instant.
     yield* seek(timeline, parts.has(at) ? at : Math.max(0, at - 1))
-    const verb = verbOf(lab, command, timeline.world)
+    const verb = verbOf(lab, command, timeline.world, support)
     if (verb === null) return null
     parts.set(at, [...(parts.get(at) ?? []), verb.said])
   }

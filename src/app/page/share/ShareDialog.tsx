@@ -43,12 +43,12 @@ function ShareRun() {
       {ready === 'failed' && <p role="alert">The run changed while it was packed. Close this and try again.</p>}
       {ready !== null && ready !== 'failed' && (
         <div className="share-columns">
-          <div>
+          <LinkPart {...ready} />
+          <div className="share-talk">
             <TalkPart address={ready.address} />
             <MakePart />
           </div>
           <div>
-            <LinkPart {...ready} />
             <Files {...ready} />
           </div>
         </div>

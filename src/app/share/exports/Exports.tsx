@@ -3,6 +3,7 @@ import { noSlidesReason, type SlideOptions } from '../../../contract/run/slides.
 import { hasNotes } from '../../../files/saved-runs/lesson-link.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { recall } from '../../core/preferences.ts'
 import { publicAddress, type SlideSubject } from '../slides/subject.ts'
 import { DeckLines } from './DeckLines.tsx'
 import { htmlMaker, type HtmlSubject, slidesMaker, testMaker, videoMaker } from './makers.ts'
@@ -33,7 +34,10 @@ const FILMING = 'Filming frame by frame, which can take a few minutes. Keep this
 /** Saves a story, a lesson or the user's actions in one click, in each format that can hold them. */
 export function Exports({ heading = 'For a talk', html, slides, played, disabled = null, children }: ExportsProps) {
   const id = useId()
-  const [options, setOptions] = useState(() => ({ url: publicAddress(location), notes: true }))
+  const [options, setOptions] = useState(() => ({
+    url: publicAddress(location) || (recall('hosted') ?? ''),
+    notes: true,
+  }))
   const { progress, said, saved, start, cancel } = useExport()
   const deck = slides && noSlidesReason(slides) === null && (slides.id !== '' || slides.source) ? slides : null
   const button = (label: string, title: string, make: MakeFile, meanwhile: string) => (
@@ -65,7 +69,7 @@ export function Exports({ heading = 'For a talk', html, slides, played, disabled
           )}
       </div>
       <p className="share-says" aria-live="polite">
-        {said || <span className="dim">{html.says} The HTML file opens without a network, alone or in your deck.</span>}
+        {said || <span className="dim">{html.says} The HTML file works offline, alone or in a deck.</span>}
       </p>
       <div className="share-filming" hidden={progress === null}>
         <progress aria-label="Making the file" {...progress} />

@@ -23,8 +23,7 @@ export function MakePart() {
     else await (making === 'edit' ? maker.finish() : maker.makeLesson())
   }
   return (
-    <section aria-labelledby="share-lesson">
-      <h3 id="share-lesson">Lesson</h3>
+    <section aria-label="Lesson">
       <ul className="share-files">
         <li>
           <button type="button" className="button" onClick={() => willOpen(start())}>

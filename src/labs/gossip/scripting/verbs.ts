@@ -1,5 +1,6 @@
-import { act, joinVerb, type Verb, withServer } from '../../../kit/index.ts'
+import { act, joinVerb, type Verb, type VerbResult, withServer } from '../../../kit/index.ts'
 import { isLive, phaseOf, seedsIn } from '../view-model/beliefs.ts'
+import { CLIENTS } from '../view-model/clients.ts'
 import type { Gossip } from '../types.ts'
 import { valueProblem } from '../protocol/stamps.ts'
 import { whyFixed } from '../protocol/admission.ts'
@@ -28,20 +29,21 @@ export const verbs: readonly Verb<Gossip>[] = [
     name: 'write',
     says: 'A user writes news at the server `via`, or at the first that is up. The highest timestamp wins.',
     example: { write: 'pizza', via: 'g3' },
-    options: ['via'],
-    read(value, { via }, world) {
+    options: ['via', 'client'],
+    read(value, { via, client }, world) {
       if (valueProblem(value) !== null) return { error: `expected news of 1 to 16 characters, found “${value}”` }
       const server = via ?? world.ids('server').find((id) => isLive(world, id)) ?? ''
       if (!world.ids('server').includes(server)) return { error: `via: expected a server, found “${server}”` }
-      return act(server, { type: 'write', value })
+      return request(server, { type: 'write', value }, client)
     },
   },
   {
     name: 'read',
     says: 'A user asks a server for the latest rumour that it knows.',
     example: { read: 'g3' },
-    options: [],
-    read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'read' })),
+    options: ['client'],
+    namesProcesses: true,
+    read: (value, { client }, world) => withServer(value, world, (id) => request(id, { type: 'read' }, client)),
   },
   {
     ...join,
@@ -92,3 +94,16 @@ export const verbs: readonly Verb<Gossip>[] = [
     read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'probeNow' })),
   },
 ]
+
+/** `client` only tells the page who asks. */
+function request(
+  server: string,
+  action: Extract<Gossip['action'], { type: 'write' | 'read' }>,
+  client?: string,
+): VerbResult<Gossip> {
+  if (client === undefined) return act(server, action)
+  const ids = CLIENTS.map(({ id }) => id)
+  return ids.includes(client)
+    ? act(server, { ...action, client })
+    : { error: `client: expected ${ids.join(' or ')}, found “${client}”` }
+}

@@ -1,4 +1,5 @@
-import type { LabOutcomes } from '../../../kit/index.ts'
+import type { LabOutcomes, ProcessId, World } from '../../../kit/index.ts'
+import { positionOf, ringSize } from '../protocol/store/positions.ts'
 import { valuesOf } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
 import { commonView } from '../view-model/cluster.ts'
@@ -6,7 +7,10 @@ import { viewKey } from '../view-model/key-view.ts'
 
 export const outcomes: LabOutcomes<Ring> = (world, { servers, keys, word }) => {
   if (world.config.protocol === 'chord')
-    return ['all nodes know their neighbours', 'all fingers are right'].map((sentence) => [sentence, `not ${sentence}`])
+    return [
+      ...['all nodes know their neighbours', 'all fingers are right'].map((sentence) => [sentence, `not ${sentence}`]),
+      world.ids('server').map((_, hops) => `the lookup took ${hops} hops`),
+    ]
   const copiesOf = (key: string) =>
     viewKey(world, commonView(world), key).copies.map(({ server, versions }) => {
       const values = valuesOf(versions)
@@ -18,4 +22,9 @@ export const outcomes: LabOutcomes<Ring> = (world, { servers, keys, word }) => {
     ...servers.map((id) => [`${id} is in the ring`, `${id} has left the ring`]),
     ...keys.flatMap(copiesOf),
   ]
+}
+
+export function verbsFor(action: Ring['action'], server: ProcessId, { config }: World<Ring>): Record<string, string>[] {
+  if (action.type === 'lookup') return [{ lookup: `${action.id}`, via: server }]
+  return action.type === 'moveToken' ? [{ moveToken: server, to: `${positionOf(action.to, ringSize(config))}` }] : []
 }

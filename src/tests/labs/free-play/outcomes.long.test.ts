@@ -7,6 +7,7 @@ import { lookForOutcomes } from '../../../engine/pace/outcomes.ts'
 import { lab as gossip } from '../../../labs/gossip/lab.ts'
 import { lab as raft } from '../../../labs/raft/lab.ts'
 import { lab as ring } from '../../../labs/ring/lab.ts'
+import { exportedTest, replayOf } from './hand-played.testing.ts'
 import { Player } from './player.testing.ts'
 
 const open = (lab: AnyLab) => Player.open(lab, must(lab.topics?.[0], 'a topic'))
@@ -18,8 +19,8 @@ const write = (player: Player) =>
     ),
   )
 
-async function outcomesOf({ timeline, speed }: Player) {
-  const search = await lookForOutcomes(timeline, { inputs: {}, removed: [], speed, seen: timeline.moment.at })
+async function outcomesOf(player: Player, removed: number[] = []) {
+  const search = await lookForOutcomes(player.timeline, replayOf(player, removed))
   return search(Infinity)?.outcomes ?? []
 }
 
@@ -80,4 +81,53 @@ test('a join that is saved at once plays on until the old owner has given up its
   player.press({ commands: [{ type: 'join', process: { id: 'n5', role: 'server' } }] })
   player.timeline.seek((await outcomesOf(player))[1]?.at ?? 0)
   expect(player.look().context.events.at(-1)?.text).toContain('n2 drops apples and mango')
+})
+
+test('without a crash, its restart is refused, and the run on screen stays', async () => {
+  const player = await open(raft)
+  for (const type of ['crash', 'restart'] as const) {
+    player.wait(SECOND)
+    player.press({ commands: [{ type, process: 'n2' }] })
+  }
+  const fingerprint = player.timeline.fingerprint()
+  const [, crash, restart] = (await outcomesOf(player)).map(({ action }) => action)
+  expect(restart).toEqual({ at: player.timeline.moment.at, text: 'restarted n2' })
+  const left = (await outcomesOf(player, [crash?.at ?? 0])).map(({ action }) => action)
+  expect(left).toEqual([undefined, { ...restart, refusal: expect.stringContaining('n2') }])
+  expect(player.timeline.fingerprint()).toBe(fingerprint)
+})
+
+test('quick changes of one setting are one action, and a later one is another', async () => {
+  const player = await open(ring as AnyLab)
+  for (const [seconds, n] of [
+    [9, 4],
+    [1, 5],
+    [9, 4],
+  ] as const) {
+    player.wait(seconds * SECOND * player.speed)
+    player.press({ commands: [{ type: 'configure', config: { n } }] })
+  }
+  const texts = (await outcomesOf(player)).flatMap(({ action }) => action?.text ?? [])
+  expect(texts).toEqual([expect.stringContaining('to 5'), expect.stringContaining('to 4')])
+})
+
+test('an election ends on a picture without messages', async () => {
+  const player = await open(raft)
+  player.wait(SECOND)
+  player.press({ commands: [{ type: 'crash', process: 'n1' }] })
+  player.timeline.seek((await outcomesOf(player))[1]?.at ?? 0)
+  expect([...player.timeline.world.flights()]).toEqual([])
+})
+
+test('a test waits for an answer only if the user did, and leaves out their pauses', async () => {
+  const player = await open(raft)
+  player.wait(SECOND)
+  write(player)
+  player.wait(9 * SECOND)
+  write(player)
+  player.wait(1_000)
+  player.press({ commands: [{ type: 'crash', process: 'n2' }] })
+  const source = await exportedTest(player, 'Two writes')
+  expect(source).toMatch(/lab\.write\('x = 1'.*'ok'.*dispatch\(\{ write: 'x = 2'.*lab\.crash\('n2'\).*c1#2 succeeded/s)
+  expect(source).not.toContain('seek')
 })

@@ -15,7 +15,7 @@ export function ActionList({ draft }: { draft: Draft }) {
   const changed = draft.steps.filter((step) => changeOf(step) !== null).length
   const summary = `Replayed without ${removed.length === 1 ? '1 action' : `${removed.length} actions`}: ${
     changed === 0 ? 'no other outcome changed' : `check the ${changed === 1 ? 'marked one' : `${changed} marked ones`}`
-  }. The run on the page stays as it was.`
+  }. The page and the link keep all actions.`
   return (
     <>
       <input

@@ -24,7 +24,7 @@ export async function listActions(): Promise<Result<Draft>> {
 async function withEdits(fresh: Draft, edited: Draft | null): Promise<Result<Draft>> {
   if (edited?.run.lab !== fresh.run.lab || edited.run.seed !== fresh.run.seed) return ok(fresh)
   const removed = edited.played?.removed ?? []
-  const earlier = fresh.steps.map((step) => [...edited.steps, ...removed].find((one) => actedAt(one) === actedAt(step)))
+  const earlier = fresh.steps.map((step) => [...edited.steps, ...removed].find((one) => isSameAction(one, step)))
   if (!earlier.slice(1).some(Boolean)) return ok(fresh)
   const steps = fresh.steps.map((step, i) => {
     const { title, outcome } = earlier[i] ?? step
@@ -34,6 +34,10 @@ async function withEdits(fresh: Draft, edited: Draft | null): Promise<Result<Dra
   const gone = steps.filter((_, i) => removed.some((one) => one === earlier[i]))
   return gone.length === 0 || gone.length === steps.length - 1 ? ok(draft) : await withoutActions(draft, gone)
 }
+
+/** After an undo, another action may have the same instant. */
+const isSameAction = (a: DraftStep, b: DraftStep): boolean =>
+  actedAt(a) === actedAt(b) && a.outcome?.action?.text === b.outcome?.action?.text
 
 /** The browser keeps an edited list as a draft of the lesson editor. */
 export function editList(draft: Draft): void {

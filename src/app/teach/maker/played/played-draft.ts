@@ -73,7 +73,7 @@ function withOutcome(step: DraftStep, { at, headline: told, action }: Outcome): 
   const outcome = {
     headline,
     first: step.outcome?.first ?? headline,
-    action: action && { ...action, text: spelled(action.text) },
+    action: action && { ...action, text: step.outcome?.action?.text ?? spelled(action.text) },
   }
   return { ...step, at, outcome, title: step.title === (step.outcome?.headline ?? '') ? headline : step.title }
 }
