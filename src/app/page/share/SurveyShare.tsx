@@ -5,7 +5,7 @@ import { LinkField } from '../../frame/controls/LinkField.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { fitsAddress, queryOf } from '../../play/survey/address.ts'
 import type { Chart } from '../../play/survey/session.ts'
-import { HtmlPart } from '../../share/html-file/HtmlPart.tsx'
+import { Exports } from '../../share/exports/Exports.tsx'
 import { drawImage } from '../../share/image-export/draw.ts'
 import { escaped } from '../../share/image-export/markup.ts'
 import { fileOf } from '../../share/image-export/png.ts'
@@ -59,7 +59,10 @@ export function SurveyShare({ chart: { lab, plan, parameters } }: { chart: Chart
         </footer>
         {problem !== '' && <p role="alert">{problem}</p>}
       </section>
-      <HtmlPart of={{ name: [lab.id, id], says: 'This chart, with every run to watch.', labs: [lab.id], content }} />
+      <Exports
+        slides={null}
+        html={{ name: [lab.id, id], says: 'This chart, with every run to watch.', labs: [lab.id], content }}
+      />
     </>
   )
 }
