@@ -17,6 +17,7 @@ export interface LabAddress {
   /** A lesson shows its card. */
   card?: string | null
   /** The server to open. */
+  survey?: string | null
   inside?: string | null
   /** It waits for the speaker at each step. */
   stepwise?: string | null

@@ -7,6 +7,7 @@ export interface LabAttributes {
   /** The address of a scenario or run file. */
   'scenario-src'?: string | undefined
   /** The server to open. */
+  survey?: string | undefined
   inside?: string | undefined
   lab?: string | undefined
   topic?: string | undefined

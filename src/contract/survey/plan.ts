@@ -82,9 +82,13 @@ export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<R
   const start = 'survey' in measure ? healthy(lab, run.setup) : run.setup
   if (startText(start.config) !== '') await loadStart(lab)
   const needed = { ...question.fixed, ...question.needs?.(start), ...common }
+  const base = withSettings(lab, start, needed)
   const rows: PlannedRow[] = []
   for (const settings of request.rows) {
-    const read = withSettings(lab, start, { ...needed, ...settings })
+    // An error should name the row's own setting. But common settings may be valid only together with it.
+    const read = base.ok
+      ? withSettings(lab, base.value, settings)
+      : withSettings(lab, start, { ...needed, ...settings })
     if (!read.ok) return read
     const setup = read.value
     const problem = rowProblem(lab, question, setup, Object.keys({ ...common, ...settings }))
@@ -106,7 +110,9 @@ export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<R
   const changes = changed.length === 0 ? '' : `Changed for these runs: ${[...new Set(changed)].join('; ')}.`
   const [count, ...others] = new Set(rows.map(({ job }) => serverCount(job.run.setup.processes)))
   const size = others.length === 0 && count !== 1 ? ` of ${count} servers` : ''
-  return ok({ question, does: `In each run${size}, ${question.does}.`, changes, rows, seeds })
+  const keepsLoss = start.network.loss > 0 && rows.every(({ job }) => job.run.setup.network.loss === start.network.loss)
+  const loss = keepsLoss ? ` Packet loss is ${spaced(settingText(lab, start, 'loss'))}.` : ''
+  return ok({ question, does: `In each run${size}, ${question.does}.${loss}`, changes, rows, seeds })
 }
 
 export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Promise<Result<Question>> {
@@ -133,7 +139,7 @@ export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Pr
     missing: 'no value',
     costs: [],
     comparisons: [],
-    color: 'blue',
+    look: { dot: 'var(--blue)' },
     why: [
       'The seed decides every random choice: delays, losses, timeouts and partners. All rows use the same seeds.',
       'A command names a server, not its role. If you crashed the leader, the same server may be a follower under another seed. A setting that you changed during the run changes again at that time, in every row.',

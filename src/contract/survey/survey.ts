@@ -22,7 +22,7 @@ export interface Question<T extends LabTypes = LabTypes> {
   readonly unitOfOne?: string
   /** Set if each value is 0 or 1. These are the words for the two. */
   readonly answers?: readonly [no: string, yes: string]
-  /** Describes a run without a value: `no leader`. */
+  /** Describes a run without a value. With a `limit`, it follows “had”: `no leader`. */
   readonly missing: string
   /** The value at which a run gives up. */
   limit?(setup: Setup<T>): number
@@ -34,8 +34,8 @@ export interface Question<T extends LabTypes = LabTypes> {
   readonly comparisons: readonly SurveyComparison<T>[]
   /** The theory and its conditions, in paragraphs. */
   readonly why: readonly string[]
-  /** The name of one of the theme's colours. */
-  readonly color: string
+  /** CSS colours of the dots and of the frame, from top to bottom. With `night`, the chart has that dark ground in both themes. */
+  readonly look: { dot: string; frame?: string; night?: string }
   /** Settings without which the question has no meaning. No row may change them. */
   readonly fixed?: SurveySettings
   /** Further changes to the user's settings. */

@@ -55,9 +55,15 @@ export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (r
     answers ? `${amountText(summary.yes)} of ${amountText(summary.runs)}` : figureText(question, row, summary)
   if (!answers && low.summary.median.value === null && !question.limit)
     return 'Most runs have nothing to measure for this metric.'
+  const isClear = differ(high.runs, low.runs, answers ? ({ value }) => value ?? 0 : rankOf)
+  const doubt = isClear ? '' : ' That may be chance.'
+  if (question.limit && high.summary.median.value === null && low.summary.median.value !== null) {
+    const [missing, runs] = [amountText(high.summary.missing), amountText(high.summary.runs)]
+    const limit = amountText(question.limit(high.row.job.run.setup), unit)
+    return `With ${high.row.name}, ${missing} of ${runs} runs had ${question.missing} after ${limit}. With ${low.row.name}, the median is ${figure(low)}.${doubt}`
+  }
   const lead = answers ? `${figure(high)} ${unit} were ${answers[1]}` : `The median is ${figure(high)}`
   if (high === low) return `${lead} with ${high.row.name}.`
   if (figure(high) === figure(low)) return `${lead} in every row.`
-  const isClear = differ(high.runs, low.runs, answers ? ({ value }) => value ?? 0 : rankOf)
-  return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${isClear ? '' : ' That may be chance.'}`
+  return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${doubt}`
 }

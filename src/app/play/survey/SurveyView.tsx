@@ -26,6 +26,7 @@ type Shown = SurveyProgress & { chart: Chart }
 export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
   const { chart, dots, isBusy } = shown
   const { plan } = chart
+  const { dot, frame, night } = plan.question.look
   const own = useOwn(chart)
   const root = useRef<HTMLElement>(null)
   const embedded = useStore((s) => s.embedded)
@@ -35,16 +36,12 @@ export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
     if (!embedded) root.current?.focus()
   }, [embedded])
   return (
-    <main
-      ref={root}
-      className="survey"
-      tabIndex={-1}
-      lang="en"
-      aria-label="Many runs"
-      aria-busy={isBusy}
-      style={{ '--dot': `var(--${plan.question.color})` } as CSSProperties}
-    >
-      <div className="survey-scene">
+    <main ref={root} className="survey" tabIndex={-1} lang="en" aria-label="Many runs" aria-busy={isBusy}>
+      <div
+        className="survey-scene"
+        data-theme={night && 'night'}
+        style={{ '--dot': dot, '--frame': frame, '--panel': night } as CSSProperties}
+      >
         <div className="survey-card">
           <Heading chart={chart} />
           <DotChart {...{ chart, dots, own }} />

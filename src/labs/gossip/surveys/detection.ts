@@ -1,6 +1,7 @@
 import { byLoss, plural, type ProcessId, rowsOf, SECOND, type Setup, type Survey } from '../../../kit/index.ts'
 import { FACT } from '../narration/facts.ts'
 import type { Gossip } from '../types.ts'
+import { PING_LOOK } from './look.ts'
 
 const VICTIM = 'g2'
 
@@ -15,10 +16,10 @@ export const detection: Survey<Gossip> = {
   does: 'one server crashes, and the others find out by pinging it',
   axis: 'seconds from the crash until a server declares it dead',
   unit: 's',
-  missing: 'not declared',
+  missing: 'no verdict',
   limit: (setup) => patienceOf(setup) / SECOND,
-  costs: [{ id: 'liveSuspected', label: 'live servers suspected', unit: '' }],
-  color: 'teal',
+  costs: [{ id: 'liveSuspected', label: 'wrongly suspected', unit: '' }],
+  look: PING_LOOK,
   topic: 'detection',
   lessons: ['swim'],
   fixed: { detector: 'swim' },

@@ -3,6 +3,7 @@ import { type Pace, paceOf } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Gossip } from '../types.ts'
 import { endOfRound, roundAt } from '../view-model/words.ts'
+import { NEWS_LOOK } from './look.ts'
 
 const MOST_ROUNDS = 40
 
@@ -19,10 +20,10 @@ export const rounds: Survey<Gossip> = {
   axis: 'rounds until all servers know',
   unit: 'rounds',
   unitOfOne: 'round',
-  missing: 'not all know',
+  missing: 'a server left out',
   limit: () => MOST_ROUNDS,
   costs: [{ id: 'calls', label: 'calls', unit: '' }],
-  color: 'violet',
+  look: NEWS_LOOK,
   topic: 'membership',
   lessons: ['spreading'],
   needs: () => ({ rounds: 'on', bootstrap: 'formed' }),

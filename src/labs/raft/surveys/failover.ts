@@ -43,7 +43,7 @@ export const failover: Survey<Raft> = {
   limit: (setup) => toMs(patienceOf(setup)),
   costs: [{ id: 'elections', label: 'elections', unit: '' }],
   cause: 'split vote',
-  color: 'blue',
+  look: { dot: 'var(--blue)' },
   topic: 'consensus',
   lessons: ['elections'],
   needs: ({ processes }) => ({ ...(serversOf(processes).length < 3 && { servers: '3' }) }),

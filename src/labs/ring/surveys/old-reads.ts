@@ -33,7 +33,7 @@ export const oldReads: Survey<Ring> = {
     { id: 'writeMs', label: 'write', unit: 'ms' },
     { id: 'readMs', label: 'read', unit: 'ms' },
   ],
-  color: 'blue',
+  look: { dot: 'var(--blue)' },
   topic: 'copies',
   lessons: ['quorums'],
   fixed: { protocol: 'dynamo', layout: 'ring' },

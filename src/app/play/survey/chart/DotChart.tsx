@@ -45,8 +45,8 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
           )}
         </span>
         {question.costs.map(({ id, label }) => (
-          <span key={id} className="survey-cost">
-            {label}, mean
+          <span key={id} className="survey-cost" title="The mean of the row’s runs">
+            {label}
           </span>
         ))}
       </div>
@@ -143,7 +143,7 @@ function Costs({
 }) {
   const most = max(all.flatMap((summary) => summary?.costs.map(Number) ?? [])) || 1
   return question.costs.map(({ id, label, unit }, i) => (
-    <p key={id} className="survey-cost">
+    <p key={id} className="survey-cost" style={{ gridColumn: 4 + i }}>
       <span className="visually-hidden">{label}: </span>
       {amountText(own?.costs[i] ?? null, unit)}
       <i style={{ width: `${(100 * (own?.costs[i] ?? 0)) / most}%` }} />

@@ -31,7 +31,7 @@ const PITCHES = [...range(26, 8, -1), ...range(8, 0.4, -0.25)]
 const PAD = 12
 const PILE_WIDTH = 30
 /** A few far values would squeeze all others, so the axis may end after this share of each row. */
-const BULK = 0.97
+const BULK = 0.94
 
 function axisOf(rows: Rows, width: number, marks: readonly number[], scale: number): Axis {
   const known = rows.map((dots) => dots.flatMap(({ value }) => value ?? []))
@@ -40,20 +40,20 @@ function axisOf(rows: Rows, width: number, marks: readonly number[], scale: numb
   const bulk = max([...known.map((row) => quantile(row, BULK) ?? 0), ...marks]) ?? most
   const top = most > 1.25 * bulk && bulk > least ? bulk : most
   const isCounted = values.every(Number.isInteger) && top - least <= 30
-  const bottom = isCounted || least > top / 4 ? least : 0
-  const step = isCounted ? 1 : tickStep(bottom, top > bottom ? top : bottom + 1, Math.max(14, width / PILE_WIDTH))
-  const low = isCounted ? bottom - 0.5 : Math.floor(bottom / step) * step
+  const step = isCounted ? 1 : tickStep(least, top > least ? top : least + 1, Math.max(14, width / PILE_WIDTH))
+  // No dot may stand left of a mark that no run is below.
+  const low = isCounted ? least - 0.5 : marks.includes(least) ? least : Math.floor(least / step) * step
   const binOf = (value: number) => Math.floor((value - low) / step)
   const high = low + (binOf(top) + 1) * step
   const isBeyond = (value: number | null) => value === null || binOf(value) > binOf(top)
   const beyond = max(rows, (dots) => dots.filter(({ value }) => isBeyond(value)).length / dots.length) ?? 0
-  const tail = beyond === 0 ? 0 : Math.max(64 * scale, beyond > 0.2 ? width * 0.2 : 0)
+  const tail = beyond === 0 ? 0 : Math.max(64 * scale, beyond > 0.2 ? width * 0.15 : 0)
   const along = scaleLinear([low, high], [PAD, width - tail - PAD])
   const pile = { middle: width - tail / 2, width: tail - PAD }
   return {
     x: (value) => (isBeyond(value) ? pile.middle : along(value ?? 0)),
     ticks: along
-      .ticks((width - tail) / ((isCounted ? 44 : 100) * scale))
+      .ticks((width - tail) / ((isCounted ? 44 : 80) * scale))
       .filter((tick) => tick < high && (!isCounted || Number.isInteger(tick))),
     breakAt: tail === 0 ? null : width - tail,
     pileOf: (value) =>
@@ -103,7 +103,7 @@ export function piledLayout(
 
 /** For a question of yes or no: a band of all runs, with the yeses first and then those without an answer. */
 export function bandLayout(rows: Rows, { width, height }: Size, runs: number): Layout {
-  const pitchOf = (lines: number) => Math.min(32, width / (runs / lines), (height - 8) / lines)
+  const pitchOf = (lines: number) => Math.min(32, width / (runs / lines), (height * 0.7) / lines)
   const [lines = 1] = range(1, 21)
     .filter((count) => runs % count === 0)
     .toSorted((a, b) => pitchOf(b) - pitchOf(a))

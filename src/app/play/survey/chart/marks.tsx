@@ -87,6 +87,15 @@ export function Legend({ question, dots }: { question: Question; dots: readonly 
             {words[kind]}
           </span>
         ))}
+      {question.quorums &&
+        ['write', 'read'].map((set) => (
+          <span key={set}>
+            <svg viewBox="0 0 14 14" aria-hidden="true">
+              <rect data-set={set} x={1} y={1} width={12} height={12} rx={4} />
+            </svg>
+            {set} set
+          </span>
+        ))}
     </p>
   )
 }

@@ -1,0 +1,155 @@
+import { readFile } from 'node:fs/promises'
+import type { Page } from '@playwright/test'
+import { axeOf } from '../support/axe.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
+
+const chartOf = (page: Page) => page.getByRole('main', { name: 'Many runs' })
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+
+/** Waits for all runs, and returns the table that a screen reader gets. */
+async function results(lab: LabPage): Promise<string> {
+  await lab.settled()
+  return (await chartOf(lab.page).getByRole('table').textContent()) ?? ''
+}
+
+/** Opens a run of the first row by keyboard, and returns the number in its result. */
+async function watch(lab: LabPage, which: string): Promise<number> {
+  await results(lab)
+  await lab.page.getByTitle('Watch a run of this row').first().press('Enter')
+  const item = lab.page.getByRole('menuitem', { name: `Watch the ${which} run` })
+  const result = await item.locator('.hint').innerText()
+  await item.press('Enter')
+  await expect(lab.page.locator('.way-back')).toContainText(result)
+  await lab.pause()
+  return Number.parseFloat(result.replace(',', ''))
+}
+
+/** The milliseconds from the crash to the next event with these words. */
+async function sinceCrash(lab: LabPage, words: RegExp, playMs: number): Promise<number> {
+  const { stories } = await lab.advance(playMs)
+  const crashedAt = Number(stories.find(({ text }) => /crash/.test(text))?.atMs)
+  return Number(stories.find(({ atMs, text }) => atMs > crashedAt && words.test(text))?.atMs) - crashedAt
+}
+
+const SHOWS: Record<string, (lab: LabPage, value: number) => Promise<void>> = {
+  'raft/failover&survey.rows=electionTimeoutMax:200ms': async (lab, value) =>
+    expect(await sinceCrash(lab, /wins term/, 3000)).toBeCloseTo(value, 0),
+  'gossip/detection': async (lab, value) =>
+    expect((await sinceCrash(lab, /declares g2 dead/, 8000)) / 1000).toBeCloseTo(value, 1),
+  'gossip/rounds': async (lab, value) => {
+    await lab.seek(200 * value + 200)
+    await expect(lab.caption).toContainText(`after ${value} rounds`)
+  },
+  'ring/balance': (lab, value) => expect(lab.page.getByRole('main', { name: 'Stage' })).toContainText(`${value} %`),
+}
+
+for (const [name, shows] of Object.entries(SHOWS)) {
+  test(`a dot of ${name} opens as a run that shows its value`, async ({ lab }) => {
+    await lab.open(`?survey=${name}&survey.runs=20`)
+    for (const which of ['least', 'greatest']) {
+      await shows(lab, await watch(lab, which))
+      await press(lab.page, 'Back to the chart')
+    }
+  })
+}
+
+test('a dot of ring/old-reads opens as a run with that read', async ({ lab }) => {
+  await lab.open('?survey=ring/old-reads&survey.runs=20')
+  for (const [which, value] of Object.entries({ old: '1kg', fresh: '2kg' })) {
+    await watch(lab, `first ${which}`)
+    expect((await lab.advance(600)).operations.at(-1)).toMatchObject({ outcome: { type: 'read', values: [value] } })
+    await lab.page.goBack()
+  }
+})
+
+test('“Was that luck?” marks the user’s run, which waits while they watch a dot', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  await lab.dispatch({ type: 'crash', process: await lab.leader() })
+  await lab.advance(900)
+  const fingerprint = await lab.fingerprint()
+  await press(page, 'Was that luck?')
+  const table = await results(lab)
+  const own = page.getByRole('group', { name: '150–450 ms' })
+  await expect(own).toContainText('your run')
+  expect((await axeOf(page).analyze()).violations).toEqual([])
+  for (const back of [() => page.goBack(), () => press(page, 'Back to the chart')]) {
+    await own.locator('.survey-plot').click()
+    await expect(page.locator('.way-back')).toContainText('with 150–450 ms')
+    await back()
+    expect(await results(lab)).toBe(table)
+    await expect(own).toContainText('your run')
+  }
+  await press(page, 'Back to my run')
+  expect(await lab.fingerprint()).toBe(fingerprint)
+  expect(page.url()).not.toContain('survey')
+})
+
+test('the link keeps the user’s settings and rows, also in an embed with more workers', async ({ lab, page }) => {
+  await lab.open('?lab=gossip&sandbox=rounds')
+  await lab.dispatch({ type: 'network', settings: { loss: 0.2 } })
+  await press(page, 'Many runs')
+  await page.getByLabel('Runs in each row').selectOption('20')
+  await press(page, 'Add a row')
+  await page.getByRole('textbox').fill('99')
+  await press(page, 'Run it')
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('expected a whole number from 1 to 20')
+  await page.getByRole('textbox').fill('3')
+  await press(page, 'Run it')
+  await press(page, 'Fan-out 8')
+  await press(page, 'Remove the row')
+  await expect(page).toHaveURL(/gossipNodes:3;gossipNodes:4&/)
+  const table = await results(lab)
+  const saved = async (opener: string, button: string) => {
+    await press(page, opener)
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)])
+    return await readFile(await download.path(), 'utf8')
+  }
+  expect((await saved('Table, CSV', 'Save as CSV')).trim().split('\n')).toHaveLength(81)
+  expect(await saved('Share', 'SVG')).toContain('Fan-out 3')
+  const { search } = new URL(await page.getByRole('textbox', { name: 'Link' }).inputValue())
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }))
+  await lab.open(`${search}&embed`)
+  expect(await results(lab)).toBe(table)
+  await expect(chartOf(page)).toContainText('Packet loss is 20 %')
+  await watch(lab, 'median')
+  await press(page, 'Back to the chart')
+  expect(await results(lab)).toBe(table)
+})
+
+test('My run repeats the user’s commands, and its link holds them', async ({ lab, page }) => {
+  await lab.open('?lab=ping')
+  const command = { type: 'crash', process: 'a1' }
+  await lab.dispatch(command)
+  await press(page, 'Many runs')
+  await page.getByLabel('Compare').selectOption('loss')
+  await expect(page).toHaveURL(/survey.rows=loss/)
+  const table = await results(lab)
+  await lab.open(new URL(page.url()).search)
+  expect(await results(lab)).toBe(table)
+  await watch(lab, 'median')
+  expect((await lab.advance(1000)).commands).toMatchObject([{ command }])
+})
+
+test('Stop and leaving end the workers', async ({ lab, page }) => {
+  await page.goto('/?survey=gossip/rounds&survey.rows=servers:1000&survey.runs=1000')
+  for (const button of ['Stop', 'Back to my run']) {
+    await page.locator('.survey-dots path').first().waitFor()
+    expect(page.workers().length).toBeGreaterThan(1)
+    await press(page, button)
+    await expect.poll(() => page.workers().length).toBe(1)
+    if (button === 'Stop') await press(page, 'Run again')
+  }
+  await lab.switchTo('?lab=gossip&survey=gossip/rounds&survey.rows=gossipNode:2')
+  await expect(page.getByText('did you mean gossipNodes?')).toBeVisible()
+})
+
+test('a lesson’s recap leads to its survey, and back after a dot', async ({ lab, page }) => {
+  await lab.open('?scenario=ring/consistent-hashing')
+  const steps = await page.evaluate(async () => (await window.netsplit.beat())?.steps)
+  await lab.open(`?scenario=ring/consistent-hashing&step=${steps}`)
+  await press(page, 'Many runs')
+  await watch(lab, 'median')
+  await press(page, 'Back to the chart')
+  await press(page, 'Back to the lesson')
+  await expect(page.getByRole('button', { name: 'Experiment on your own' })).toBeVisible()
+})
