@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
+import { lessonOf } from '../teaching/lesson-card.ts'
 
 const chartOf = (page: Page) => page.getByRole('main', { name: 'Many runs' })
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -145,11 +146,14 @@ test('Stop and leaving end the workers', async ({ lab, page }) => {
 
 test('a lesson’s recap leads to its survey, and back after a dot', async ({ lab, page }) => {
   await lab.open('?scenario=ring/consistent-hashing')
-  const steps = await page.evaluate(async () => (await window.netsplit.beat())?.steps)
-  await lab.open(`?scenario=ring/consistent-hashing&step=${steps}`)
+  await page.getByRole('slider', { name: 'Step' }).press('End')
+  const link = page.getByRole('button', { name: 'Many runs' })
+  await lessonOf(page).turnTo(link)
+  const address = page.url()
   await press(page, 'Many runs')
   await watch(lab, 'median')
   await press(page, 'Back to the chart')
   await press(page, 'Back to the lesson')
-  await expect(page.getByRole('button', { name: 'Experiment on your own' })).toBeVisible()
+  await expect(page).toHaveURL(address)
+  await expect(page.getByRole('slider', { name: 'Step' })).toBeVisible()
 })
