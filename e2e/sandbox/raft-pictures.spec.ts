@@ -70,6 +70,16 @@ test('the whole store opens in both pictures, and loss is set and said on the st
   await expect(page.getByRole('region', { name: 'Active faults' })).toBeHidden()
 })
 
+test('a link keeps the circle, also in a presentation', async ({ lab, page }) => {
+  await open(lab)
+  await button(lab, 'Circle').click()
+  await lab.write()
+  await lab.advance(300)
+  const { hash } = new URL(await page.evaluate(() => window.netsplit.link()))
+  await page.goto(`/?present&paused${hash}`)
+  await expect(page.locator('[data-presenting] .raft-circle')).toContainText('not sure yet')
+})
+
 test('a server that is added during a cut is shown to reach both sides', async ({ lab, page }) => {
   await open(lab)
   await lab.dispatch({ cut: 'n4 n5 | others' })
@@ -81,6 +91,7 @@ test('a server that is added during a cut is shown to reach both sides', async (
 
 for (const servers of [1, 6, 9])
   test(`the circle of ${servers} is legible during an election`, async ({ lab, page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
     await open(lab, `&servers=${servers}`)
     await button(lab, 'Circle').click()
     await lab.write()

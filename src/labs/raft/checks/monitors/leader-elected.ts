@@ -86,5 +86,5 @@ export function canElect(world: World<Raft>, up: readonly string[]): boolean {
 
 /** Liveness is expected only without cuts and with less than 30 % message loss. */
 function inTouch(world: World<Raft>, servers: readonly string[]): boolean {
-  return world.network.loss < 0.3 && servers.every((from) => servers.every((to) => !world.isCut(from, to)))
+  return servers.every((from) => servers.every((to) => !world.isCut(from, to) && world.lossOf(from, to) < 0.3))
 }

@@ -201,3 +201,16 @@ it('tells a write that the user did not ask for, and not the heartbeats', async 
     'n1 copies x = 5 to its followers, and commits it once a majority confirms.',
   ])
 })
+
+it('says that too few voters are up, while a removed server campaigns in vain', async () => {
+  const { play } = await sandbox()
+  for (const id of ['n4', 'n5']) play(fault('crash', id), 0)
+  const told = play(act('n1', { type: 'changeConfig', op: 'simple', changes: [{ type: 'remove', id: 'n3' }] }), 900)
+  expect(told.at(-1)).toMatch(/^Only 2 of 4 voters are up, and Raft needs 3/)
+})
+
+it('says that a server added during a cut reaches both sides', async () => {
+  const { play, cut } = await sandbox()
+  play(cut('n4', 'n5'), 20)
+  expect(play('servers=6', 600).join(' ')).toContain('n6 reaches both sides of the cut.')
+})

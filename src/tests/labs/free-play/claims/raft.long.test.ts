@@ -141,6 +141,7 @@ const TESTS: RuleTests<RaftView> = {
   'request-unconfirmed': { play: play('confirm=early', 'write', ms(200)) },
   handover: { play: play(act('n1', { type: 'transfer', to: 'n2' }), ms(200)) },
   'split-vote': { play: play(crashes('n1'), ms(40), { commands: ['n2', 'n3', 'n4', 'n5'].map(timeout) }, ms(600)) },
+  race: { play: play({ commands: ['n2', 'n5'].map(timeout) }, ms(200)) },
   'link-cut': {
     holds(copy, now) {
       const [deaf, leader] = namedIn(now)
