@@ -1,5 +1,5 @@
 import { rulesOver } from '../../../../kit/index.ts'
-import { dueAt, isCut } from '../../view-model/reach.ts'
+import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { logsText } from '../repair.ts'
 import type { Facts } from './facts.ts'
@@ -19,7 +19,7 @@ function deafVoter({ linkCut, leader, election, view, voters, world, lines, conf
   const matters = (id: string) => !leader || !calls[1] || (!config.preVote && !config.checkQuorum && isHeard(id))
   const call = leader ? calls[0] : election.tries[0]
   return view.servers
-    .filter(({ id, role }) => (call ? id === call.about[0] : role === 'follower'))
+    .filter((one) => (call ? one.id === call.about[0] : one.role === 'follower' && isLonely(one, view, world)))
     .filter(({ id, status }) => status === 'up' && voters.includes(id) && isCut(world, source.id, id) && matters(id))
     .map(({ id }) => ({ id, source: source.id, due: (!call && dueAt(world, id, 'election')) || Infinity }))
     .toSorted((a, b) => a.due - b.due)[0]
@@ -76,9 +76,9 @@ export const ELECTION_RULES = [
     id: 'link-cut',
     claim: 'certain',
     when: deafVoter,
-    say: ({ leader, election, context }, { id, source, due }) =>
+    say: ({ leader, election, context, detour }, { id, source, due }) =>
       busy(
-        `${id} cannot hear ${source}, so it calls an election.`,
+        joined(`${id} cannot hear ${source}, so it calls an election.`, detour),
         WHY.timers,
         leader ? until(context, due) : election.waits,
       ),

@@ -214,3 +214,11 @@ it('says that a server added during a cut reaches both sides', async () => {
   play(cut('n4', 'n5'), 20)
   expect(play('servers=6', 600).join(' ')).toContain('n6 reaches both sides of the cut.')
 })
+
+it('expects no election from a follower that still hears its old leader', async () => {
+  const { play, cut } = await sandbox()
+  play(cut('n1', 'n2'), 900)
+  const told = play('servers=6', 600)
+  expect(told.join(' ')).not.toContain('calls an election')
+  expect(told.at(-1)).toBe('n6 has joined. n6 reaches both sides of the cut.')
+})

@@ -169,11 +169,11 @@ function Tools({
   return (
     <>
       {!narrow && (
-        <div className="raft-tools raft-head" style={{ ...line, top: record?.y }}>
+        <div className="raft-tools raft-head" data-picture="none" style={{ ...line, top: record?.y }}>
           {head}
         </div>
       )}
-      <div className="raft-tools" style={{ ...line, top: tools.y }}>
+      <div className="raft-tools" data-unfolded={unfolded} data-picture="none" style={{ ...line, top: tools.y }}>
         {narrow ? head : <StageControls ids={ids.slice(0, unfolded)} />}
         <PictureSwitch to="logs" />
       </div>

@@ -28,7 +28,7 @@ const FEW = 5
  */
 export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number): CircleLayout {
   const { arena, record, tools } = divide(room, ids.length)
-  const hasPeople = arena.height >= 420 && arena.width >= (ids.length > 6 ? 960 : 640)
+  const hasPeople = arena.height >= 420 && arena.width >= (ids.length > 6 ? 1280 : 640)
   const area = { ...arena, y: top, height: arena.height - top - (hasPeople ? 6 : PORTRAITS) }
   const { ring, size, step, font, places } = arrange(area, ids.length, hasPeople, room.narrow)
   const placeOf = (id: ProcessId) => places[(ids.indexOf(id) + (ids.length >> 1) + 1) % ids.length]

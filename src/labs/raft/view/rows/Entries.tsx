@@ -80,6 +80,7 @@ const Fixed: typeof Appear = ({ x, y, children }) => <g transform={`translate(${
 function wordingsOf(text: string, { kind, op }: EntryView): string[] {
   if (op === 'enterJoint') return ['old + new list', 'old + new', 'both']
   if (op === 'leaveJoint') return ['new list', 'new']
+  if (kind === 'config') return [text, text.replaceAll(' ', ''), text.replace(/ \(.*/, '')]
   return [text, text.replaceAll(' ', ''), ...(kind === 'noop' ? [''] : [])]
 }
 

@@ -84,7 +84,7 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree:
                 <Row key={server.id} {...{ server, view, world, layout, columns, isFast }} />
               ))}
             </Marks>
-            <Cuts {...{ view, world, layout }} />
+            <Cuts {...{ view, world, layout, isFree }} />
             <StagePart name="matching" usually={false}>
               <Matching {...{ view, layout, columns }} />
             </StagePart>
@@ -121,8 +121,8 @@ function Bands({ view, layout, columns }: Parts & { columns: Columns }) {
   })
 }
 
-function Cuts({ view, world, layout }: Parts) {
-  return partsOf(view, world)
+function Cuts({ view, world, layout, isFree }: Parts & { isFree: boolean }) {
+  return partsOf(view, world, isFree)
     .slice(1)
     .map(({ from }) => {
       const { x, y, width } = layout.rows.get(view.servers[from]?.id ?? '')?.band ?? layout.ruler

@@ -132,6 +132,7 @@ const Sheet = memoByValue(function Sheet(props: {
 
 function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   const { row, server, view, grid, hasTerms } = props
+  const hasLines = useShows('term-lines', !props.isStaged)
   const entries = entriesIn(row, server)
   const entry = entries.at(-1)
   const { index } = entry ?? row
@@ -146,7 +147,7 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   const text = entryText(entry.text)
   const isTagged = hasTerms && grid.cell.width >= 76 && hasCommand(kind)
   const isClash = committed && view.servers.some(({ recent }) => recent.some((one) => isOther(one, entry)))
-  if (row.isThin && !isClash)
+  if (hasLines && kind === 'noop' && !isClash)
     return (
       <TermLine server={id} since={entries[0]?.term ?? term} {...{ index, term, hue, committed, width, hasTerms }} />
     )

@@ -24,7 +24,9 @@ export function Corner(props: Pick<LabProps<RaftView>, 'view' | 'world' | 'guide
       data-upgrading={view.versions.length > 0 || undefined}
       style={pier && { top: pier.y, width: pier.width, height: sizes.below }}
     >
-      <StageControls ids={ids.slice(0, open)} direction="column" />
+      <div className="raft-tools raft-settings" data-picture="none">
+        <StageControls ids={ids.slice(0, open)} direction="column" />
+      </div>
       {!isLed && <Options ids={ids.slice(open)} />}
       {isRoomy && parts.rules && <Rules {...{ view, world }} />}
       {!pier && <span className="raft-hint">Dashed: not sure yet</span>}

@@ -49,7 +49,7 @@ export function SandboxStage(props: Props) {
       island="none"
       under={({ sizes }, { height }) => (
         <g className="raft-links" aria-hidden="true">
-          <Shelf parts={partsOf(row, world)} sizes={sizes} height={height} hasTrees={!parts.clients} />
+          <Shelf parts={partsOf(row, world, !parts.isStaged)} sizes={sizes} height={height} hasTrees={!parts.clients} />
           <StagePart name="links">{!signs && <Followings view={view} world={world} />}</StagePart>
         </g>
       )}

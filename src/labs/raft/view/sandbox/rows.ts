@@ -7,7 +7,6 @@ import type { Grid } from './grid.ts'
 export interface LogRow {
   from: number
   index: number
-  isThin: boolean
   y: number
   height: number
 }
@@ -28,7 +27,7 @@ export function rowsOf(
     let from = index
     // Three or more no-ops in a row share a line, but the log's last has its own.
     if (isThin && index < lastIndex && thin.has(index - 2)) while (thin.has(from - 1)) from--
-    return { from, index, isThin, y: 0, height: isThin ? Math.min(THIN, rowStep) : rowStep }
+    return { from, index, y: 0, height: isThin ? Math.min(THIN, rowStep) : rowStep }
   }
   const known = Math.min(lastIndex - most + 1, ...servers.map(({ recent }) => recent[0]?.index ?? Infinity))
   const lastRows = (room: number, index = lastIndex): LogRow[] => {

@@ -12,9 +12,9 @@ interface Part {
   hue: number
 }
 
-export function partsOf({ servers }: RaftView, world: WorldView): Part[] {
-  const sides = sidesOf(world)
-  // A single cut link leaves a way round, so the bridge holds.
+/** In free play, a cut link that leaves a way round parts nothing. A lesson may be about that very link. */
+export function partsOf({ servers }: RaftView, world: WorldView, isFree = false): Part[] {
+  const sides = isFree ? sidesOf(world) : []
   const isParted = (a: string, b: string) =>
     isCut(world, a, b) && isCut(world, b, a) && !sides.some((side) => side.includes(a) && side.includes(b))
   const starts = servers.flatMap(({ id }, i) => {
