@@ -89,22 +89,27 @@ function DockTools() {
   const presenting = useStore((s) => s.presenting !== null)
   const open = useStore((s) => s.timeline)
   const isShortPhone = useIsShortPhone()
+  const manyRuns = isFree && (
+    <Tool
+      className="button quiet dock-runs"
+      label="Many runs"
+      title="Was that luck? Compare settings over hundreds of runs"
+      onClick={() => openSurvey()}
+    >
+      <Icon name="dots" size={20} />
+      <span>Many runs</span>
+    </Tool>
+  )
   return (
     <>
       <LiveButton />
       <SpeedControl />
-      {isFree && (
-        <Tool
-          className="button quiet dock-runs"
-          label="Many runs"
-          title="Was that luck? Compare settings over hundreds of runs"
-          onClick={() => openSurvey()}
-        >
-          <Icon name="dots" size={20} />
-          <span>Many runs</span>
-        </Tool>
+      {!presenting && manyRuns}
+      {presenting || (isShortPhone && !embedded) ? (
+        <HiddenControls>{presenting && manyRuns}</HiddenControls>
+      ) : (
+        <SettingsButton />
       )}
-      {presenting || (isShortPhone && !embedded) ? <HiddenControls /> : <SettingsButton />}
       <button
         type="button"
         className="button quiet opens-part dock-timeline"
