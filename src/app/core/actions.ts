@@ -132,7 +132,7 @@ function send(commands: readonly Command<LabTypes>[], skipped?: 'challenge'): vo
   if (taker === 'challenge') return
   if (taker === undefined) client.command(first, moment, also)
   // A presentation starts paused, and a request gets its answer only while time passes.
-  const isAsked = first.type === 'invoke' && get().presenting !== null
+  const isAsked = ['invoke', 'act'].includes(first.type) && get().presenting !== null
   if (waitsAt === moment.steps || isAsked || leavesLink || autoplay.isHeldBack) actions.play()
   waitsAt = null
 }

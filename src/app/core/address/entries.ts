@@ -91,6 +91,8 @@ export function writeAddress(change: AddressChange, how: 'push' | 'replace' = 'r
   // Even a write that changes nothing can cancel a Back that is under way.
   const isSame = search + hash === location.search + location.hash && part === now.part && beat === now.beat
   if (how === 'replace' && isSame) return
+  // A preview in a `blob:` or `srcdoc` frame may not change its address.
+  if (['blob:', 'about:'].includes(location.protocol)) return
   history[`${how}State`]({ part, beat }, '', location.pathname + search + hash)
 }
 
