@@ -216,3 +216,34 @@ test('the clicker runs the next statement of a plan', async ({ lab, page }) => {
   await page.keyboard.press('PageDown')
   await expect.poll(async () => (await lab.state()).commands.length).toBe(commands.length + 1)
 })
+
+test('a clicker may send ↓, ↑ and a full stop, and a dark screen covers all and holds the run', async ({
+  lab,
+  page,
+}) => {
+  const isPlaying = async () => (await lab.state()).playing
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await lab.open('?scenario=raft/intro&present')
+  for (const [key, step] of [
+    ['ArrowDown', 2],
+    ['ArrowUp', 1],
+  ] as const) {
+    await page.keyboard.press(key)
+    await expect.poll(lessonOf(page).beat).toMatchObject({ step })
+  }
+  await lab.open('?lab=gossip&sandbox&present')
+  await lab.write()
+  await expect.poll(isPlaying).toBe(true)
+  await page.keyboard.press('.')
+  await expect.poll(isPlaying).toBe(false)
+  const onTop = await page
+    .locator('button:visible, input:visible')
+    .evaluateAll((all) =>
+      all
+        .map((one) => one.getBoundingClientRect())
+        .flatMap(({ x, y }) => document.elementFromPoint(x + 9, y + 9)?.className ?? []),
+    )
+  expect(new Set(onTop)).toEqual(new Set(['present-blank']))
+  await page.keyboard.press('.')
+  await expect.poll(isPlaying).toBe(true)
+})
