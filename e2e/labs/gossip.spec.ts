@@ -280,12 +280,12 @@ test('a crowd is a canvas that keys walk over; who is doubted is named, and noth
   expect(await problems(page, '.gossip-crowd')).toEqual([])
 })
 
-test('the stage of a short phone keeps its height when the settings appear', async ({ lab, page }) => {
+test('the stage of a short phone keeps its height when free play begins', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await lab.open('?scenario=gossip/intro')
   await page.evaluate(() => window.netsplit.dispatch({ crash: 'g2' }))
   await lab.settled()
-  await expect(page.locator('.stage-strip')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Charts' })).toBeVisible()
   const heights = await page.locator('.gossip-stage').evaluate(async (stage) => {
     const seen = new Set<number>()
     for (let frame = 0; frame < 10; frame++) {

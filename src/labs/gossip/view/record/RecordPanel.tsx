@@ -32,7 +32,14 @@ export function RecordPanel(props: PartProps) {
             tabs[i] && <Tab key={tabs[i].id} {...tabs[i]} box={cell} isOpen={tabs[i].id === tab} choose={choose} />,
         )}
       {!hasTabs && !isTiny && (
-        <Label text={tabs[0]?.text ?? ''} anchor="start" x={box.x} y={middleOf(head).y} size={17} weight={700} />
+        <Label
+          text={picture === 'rounds' ? 'How many know' : (tabs[0]?.text ?? '')}
+          anchor="start"
+          x={box.x}
+          y={middleOf(head).y}
+          size={17}
+          weight={700}
+        />
       )}
       {picture === 'rounds' && (
         <PictureButton
@@ -67,15 +74,16 @@ export function RecordPanel(props: PartProps) {
   )
 }
 
-const tabsOf = ({ view, picture, guide }: PartProps, hasTree: boolean) => [
-  { id: 'told', text: hasTree ? ['Who told whom', 'Who told'] : ['How many know', 'How many'] },
-  { id: 'alive', text: ['Who seems alive', 'Seems alive'] },
-  ...(view.tables.length > 0 && (picture === undefined || guide !== 'beats')
-    ? [{ id: 'table', text: ['Member table', 'Table'] }]
-    : (view.record?.earlier.length ?? 0) > 1 && guide !== 'beats'
-      ? [{ id: 'rounds', text: ['Compare rumours', 'Compare'] }]
-      : []),
-]
+function tabsOf({ view, picture, guide }: PartProps, hasTree: boolean) {
+  const hasTable = view.tables.length > 0 && (picture === undefined || guide !== 'beats')
+  const compares = !hasTable && guide !== 'beats' && view.settings.mode !== 'memberlist'
+  return [
+    { id: 'told', text: hasTree ? ['Who told whom', 'Who told'] : ['How many know', 'How many'] },
+    { id: 'alive', text: ['Who seems alive', 'Seems alive'] },
+    ...(hasTable ? [{ id: 'table', text: ['Member table', 'Table'] }] : []),
+    ...(compares ? [{ id: 'rounds', text: ['Compare rumours', 'Compare'] }] : []),
+  ]
+}
 
 interface TabProps {
   id: string

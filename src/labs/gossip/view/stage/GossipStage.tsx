@@ -17,7 +17,8 @@ export function GossipStage(props: LabProps<GossipView>) {
   // The engine's view data depends on the focused server.
   useEffect(() => setWindow({ focus, follows }), [focus, follows, setWindow])
   const Picture = PICTURES[pictureOf(props, wanted)]
-  const isDrawable = wanted === 'rounds' ? view.rumours.length > 0 : wanted !== 'calls' || view.matrix !== null
+  const isDrawable =
+    wanted === 'rounds' ? view.rumours.length > 0 || wanted === picked : wanted !== 'calls' || view.matrix !== null
   return (
     <div className="gossip-stage" data-theme="night">
       <Picture {...props} picture={isDrawable ? wanted : undefined} onFollow={() => setFollowed(selected)} />
