@@ -99,7 +99,7 @@ it('says that anti-entropy stops at a cut', async () => {
   expect(look().situation.text).toMatch(/Anti-entropy will carry it on, but not across the cut\.$/)
 })
 
-it('says when nobody passes the news on any more', async () => {
+it('names the cut links that keep the news back', async () => {
   const { look, press } = await open()
   const links = look()
     .view.servers.slice(1)
@@ -111,9 +111,7 @@ it('says when nobody passes the news on any more', async () => {
     ],
   })
   press(writes('c1', 'g1', 'pizza'), seconds(5))
-  expect(look().situation.text).toBe(
-    '“pizza” has reached 1 of 15 servers. 14 servers lack it. Nobody is passing it on any more.',
-  )
+  expect(look().situation.text).toBe('“pizza” has reached 1 of 15 servers. 14 servers lack it. Some links are cut.')
 })
 
 it('gives a crash its own phases after news', async () => {
@@ -190,7 +188,7 @@ it('credits anti-entropy with a server that gossip missed', async () => {
   press(writes('c1', 'g1', 'pizza'))
   for (let i = 0; i < 100 && look().view.record?.doneIn == null; i++) press({}, ms(200))
   expect(look().view.record?.learners.at(-1)?.byAntiEntropy).toBe(true)
-  expect(look().situation.text).toMatch(/^All 15 servers know “pizza”.*\. The last one heard it by anti-entropy\.$/)
+  expect(look().situation.text).toMatch(/^All 15 servers know “pizza”.*\. Anti-entropy got past the loss, over TCP\.$/)
 })
 
 it('tells the write of a new size as the page’s, and a write that follows it as an update', async () => {

@@ -27,7 +27,6 @@ export function suggest(view: GossipView, context: SuggestionContext, isStuck: b
   if (view.heartbeats !== null) return [...repairs(world), { control: 'crash' }, ...FURTHER]
   const inquiry = followedIn(view)
   return [
-    view.newcomer?.listed === null && isStuck && repairs(world, view.newcomer.seeds)[0],
     ...(isNewCut(view, context) ? acrossCut(view, context) : []),
     ...(isStuck ? waysOut(view, context) : []),
     ...(view.sides.length > 0 ? acrossCut(view, context) : []),
@@ -48,6 +47,8 @@ function isNewCut({ sides, servers, newcomer }: GossipView, { done }: Suggestion
 
 function waysOut(view: GossipView, context: SuggestionContext): Suggestions {
   const [{ servers, split }, { world }] = [view, context]
+  const seed = servers.find(({ id, status }) => status === 'down' && view.newcomer?.seeds.includes(id))
+  if (seed && view.newcomer?.listed === null) return repairs(world, [seed.id]).slice(0, 2)
   const paused = servers.filter(({ status }) => status === 'paused' || status === 'stalled').map(({ id }) => id)
   if (world.cuts.length > 0 || paused.length > 0) return repairs(world, paused).slice(0, 2)
   if (servers.every(({ status }) => status === 'down')) return repairs(world).slice(0, 2)

@@ -222,7 +222,7 @@ testRules<GossipView>(lab, check, RULES, {
   },
   'pings-retried': { play: play(loss(0.3), seconds(5)) },
   doubts: {
-    play: play({ type: 'cut', links: ['g2', 'g3'].map((to) => ({ from: 'g1', to })) }, 'read', seconds(4)),
+    play: play(loss(0.3), 'read', seconds(4)),
   },
   'new-setting': { play: play('fan-out=3', 'rounds', 'loss=20', 'loss=0', 'mode=pull', 'mode=memberlist') },
   'servers-stopped': {
