@@ -84,7 +84,7 @@ const useApart = (keys: string, gap: number) =>
     [keys, gap],
   )
 
-/** Whether the walk has room inside the ring, where it numbers the owners. Otherwise their labels do. */
+/** Whether the walk has room inside the ring, where it numbers the owners. Otherwise a list in the middle does. */
 export const isWalkInside = ({ layout, subject }: Drawn): boolean =>
   layout.clearing >= 108 &&
   !subject.isOneKey &&

@@ -19,7 +19,7 @@ interface Statement {
   end?: Wordings | undefined
   /** Whether the title is a count, and the last line a warning. */
   isCount?: boolean
-  /** A numbered list that replaces the last line, if it fits. */
+  /** A numbered list that replaces the last line, if it fits and the walk has no numbers. */
   owners?: readonly ProcessId[] | undefined
   color?: string
 }
@@ -37,7 +37,7 @@ export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessI
     color: ownerColor(subject.view.servers.findIndex((one) => one.id === id)),
   }))
   const pitch = Math.max(0, ...tags.map((tag) => tagWidth(tag.text))) + 3
-  const hasList = tags.length > 0 && tags.length * pitch <= 2 * clearing
+  const hasList = !hasArrow && tags.length > 0 && tags.length * pitch <= 2 * clearing
   const big = isCount ? (isLarge ? 36 : 22) : isLarge ? 19 : 16
   const lines = [
     ...linesOf(title, width * 0.95, big, 700, 1, color),
@@ -159,7 +159,7 @@ function aboutKey(chosen: KeyView, subject: Subject): Statement {
   return {
     title: [`${key} hashes to ${position}`, `${key} at ${position}`, `hash ${position}`],
     text: [`${next} clockwise:`, `${next}:`, 'belongs to'],
-    owners: subject.isPlain ? undefined : owners,
+    owners,
     end: [listOf(ids, { max: 5 }), ids.join(' ')],
   }
 }

@@ -14,7 +14,7 @@ import {
 import { standingOf } from '../../view-model/standing.ts'
 import type { Leg, RequestRoute } from '../../view-model/view-types.ts'
 import { READ, WRITE } from '../stage/messages.ts'
-import type { Stack } from './cards.ts'
+import { type Stack, takenInside } from './cards.ts'
 import { sideAt } from './gaps.ts'
 import type { RingLayout } from './layout.ts'
 import type { Drawn, Subject } from './subject.ts'
@@ -32,6 +32,8 @@ export function Route({ layout, subject, route, stacks }: Drawn & { route: Reque
   )
   const taken = [
     ...stacks.map(({ box }) => box),
+    ...takenInside({ layout, subject }),
+    ...Array.from(layout.spots.values(), (spot) => boxAround(spot, layout.robot * 0.6, layout.robot * 0.6)),
     ...layout.heals.map((at) => boxAround(at, 30, 16)),
     ...lines.map(({ way, leg }) => boxAround(way(leg.blocker ? 1 : 0), 9, 9)),
   ]
@@ -113,15 +115,15 @@ function shareAtWall(layout: RingLayout, way: Way): number {
 function placeTag(text: string, way: Way, layout: RingLayout, taken: Box[]) {
   const half = tagWidth(text) / 2
   const places = [-24, 24, 0, -44, -64].flatMap((dy) =>
-    [0, -half / 2, half / 2, -half, half].flatMap((dx) =>
-      [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx, y: y + dy })),
+    [0, -0.25, 0.25, -0.5, 0.5, -0.75, 0.75, -1, 1].flatMap((dx) =>
+      [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx * half, y: y + dy })),
     ),
   )
   const at = places.find(
     ({ x, y }) =>
-      [x - half - 8, x + half + 8].every(
+      [x - half - 6, x + half + 6].every(
         (end) =>
-          distance({ x: end, y }, layout.centre) < layout.clearing + 14 &&
+          distance({ x: end, y }, layout.centre) < layout.radius &&
           (layout.cracks.length === 0 || sideAt(layout, { x: end, y }) === sideAt(layout, way(0))),
       ) && !taken.some((box) => overlaps(box, boxAround({ x, y }, half, 13))),
   )

@@ -13,7 +13,7 @@ import { changeText } from '../table/balance-words.ts'
 import { cellWordings, valueText } from '../table/cell-words.ts'
 import { columnsOf } from '../table/grid.ts'
 import { cellText } from '../table/Rows.tsx'
-import { isWalkInside, platePlace } from './Keys.tsx'
+import { platePlace } from './Keys.tsx'
 import type { RingLayout } from './layout.ts'
 import { mergeBoxes } from './People.tsx'
 import { Placer } from './placer.ts'
@@ -37,7 +37,6 @@ export interface Stack {
 }
 
 const WIDTHS = { roomy: 140, tight: 90, narrow: 76 }
-const ORDINALS = ['1st', '2nd', '3rd']
 export const FRUIT = 24
 
 /** Each server's cards, unless they would cover something. Placing is slow, so it is repeated only for other content. */
@@ -57,7 +56,7 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
 }
 
 /** One key leaves the ring's inside free, but for its plate and the words about a lost write. */
-function takenInside(drawn: Drawn): Box[] {
+export function takenInside(drawn: Drawn): Box[] {
   const [{ centre, keyOrbit, plate, clearing }, { isOneKey, chosen, loss }] = [drawn.layout, drawn.subject]
   if (!isOneKey || chosen === null) return []
   const at = polar(centre, angleOf(platePlace(drawn, chosen.place)), keyOrbit)
@@ -94,21 +93,18 @@ function stackOf(
 /** Its place, its copy of the chosen key, its hints, and what the latest change gave or took. */
 function cardsOf(drawn: Drawn, server: ServerView, hasNumbers: boolean): Card[] {
   const { layout, subject } = drawn
-  const { view, chosen, tokens, balances, isOneKey, isPlain } = subject
+  const { view, chosen, tokens, balances } = subject
   const { id, member, moving, rack } = server
-  const copy = balances ? [] : copyCard(drawn, id)
   const data = [
-    ...copy,
+    ...(balances ? [] : copyCard(drawn, id)),
     ...(subject.route !== null && chosen?.owners.includes(id) ? [] : hintCard(server, subject)),
     ...(balances ? loadCard(drawn, id) : changeCard(id, subject)),
   ]
   if (layout.robot < NAMED)
     return data.length > 0 || view.servers.length <= 16 ? [{ kind: 'empty', text: [id] }, ...data] : []
-  const isRanked = view.n > 1 && isPlain && !isOneKey && copy.length === 0 && !isWalkInside(drawn)
-  const [token, rank] = [tokens.get(id), chosen?.owners.indexOf(id) ?? -1]
+  const token = tokens.get(id)
   const isMember = member === 'normal' || (member === 'joining' && moving === null && server.status === 'up')
   const words = [
-    isRanked && rank >= 0 && (ORDINALS[rank] ?? `${rank + 1}th`),
     hasNumbers && token !== undefined && `at ${positionIn(subject, token)}`,
     moving?.type === 'move' ? 'moving' : isMember ? rack : conditionOf(view, { ...server, status: 'up' }),
   ].filter((word) => typeof word === 'string')

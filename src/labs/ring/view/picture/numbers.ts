@@ -34,7 +34,7 @@ export function numbersOf({ layout, subject }: Drawn) {
     ...numbered
       .filter(({ key, place }) => key !== positionIn(subject, place))
       .map(({ place }) => ({ ...owned(place), hollow: true, ink: 'var(--ink)' })),
-    { place: 0, text: '0', color: 'var(--dim)' },
+    ...(subject.balances && !isPlain && keys.length === 0 ? [] : [{ place: 0, text: '0', color: 'var(--dim)' }]),
     ...named.map(nameAt),
   ]
   const taken = [
