@@ -206,7 +206,7 @@ test('slides and videos show the texts', async ({ lab, page }) => {
   await page.evaluate((file) => window.netsplit.open(file), lesson)
   await lab.seek(300)
   await page.keyboard.press('s')
-  await page.getByRole('region', { name: 'Video', exact: true }).getByLabel('Speed').fill('1')
+  await page.getByRole('region', { name: 'Video of a stretch', exact: true }).getByLabel('Speed').fill('1')
   for (const name of ['PDF', 'GIF']) {
     painted.length = 0
     const coming = page.waitForEvent('download')

@@ -125,11 +125,11 @@ function* comeToRest(
   const lull = state === 'calm' && isRoutine !== true ? Infinity : span('lull')
   for (const { at } of timeline.chronicle.stories.filter((line) => line.isRoutine !== true))
     if (at > rest && at <= Math.min(latest, rest + lull)) rest = at
+  // A run that is stuck tries again for ever, and its next attempt is no part of the outcome.
+  const next = timeline.chronicle.stories.find((line) => state === 'stuck' && line.isRoutine !== true && line.at > rest)
   yield* seek(timeline, rest > captionAt ? Math.min(end, rest + span('effect')) : rest)
-  yield* seek(
-    timeline,
-    yield* calmest(timeline, narrator, Math.min(end, timeline.moment.at + span('calm')), span('effect')),
-  )
+  const calmBy = Math.min(end, (next?.at ?? Infinity) - 1, timeline.moment.at + span('calm'))
+  yield* seek(timeline, yield* calmest(timeline, narrator, calmBy, span('effect')))
 }
 
 /** The first instant up to `end` with the fewest messages in flight, as long as the headline stays. */
