@@ -1,10 +1,12 @@
 import { expect, test } from '@playwright/test'
 import { must } from '../../src/base/assert.ts'
 import { Random, stream } from '../../src/base/random.ts'
+import { linksAround } from '../../src/base/sides.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 import type { SituationCheck } from '../../src/kit/testing/situation-check.ts'
 import { exportedTest, playAtRandom } from '../../src/tests/labs/free-play/hand-played.testing.ts'
+import { Player } from '../../src/tests/labs/free-play/player.testing.ts'
 import { runExported, wrongVersions } from '../support/exported-tests.ts'
 
 /** Each batch is a project of its own. */
@@ -29,3 +31,24 @@ for (const id of ['raft', 'gossip', 'ring'])
         Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file[field]]))
       expect(await runExported(column('source'))).toEqual(column('verdict'))
     })
+
+test('a refusal is expected, and a cut between two events of one instant is given exactly', async () => {
+  const lab = await must(labsOnDisk()['ring'], 'a lab')()
+  const player = await Player.open(lab, must(lab.topics?.[1], 'the topic with three copies'))
+  const { timeline } = player
+  player.press({ commands: [{ type: 'restart', process: 'n1' }] })
+  const refused = await exportedTest(player, 'refused')
+  expect(refused).toContain("expect(lab.restart('n1')).rejects")
+
+  player.wait(1_000)
+  player.press({
+    commands: [{ type: 'invoke', client: 'c1', operation: { type: 'put', key: 'x', value: '1', via: 'n1' } }],
+  })
+  // Each hop takes 15 ms, so both other copies arrive at one instant.
+  player.wait(29_999)
+  timeline.stepForward()
+  player.press({ commands: [{ type: 'cut', links: linksAround(timeline.world.processes, 'n1') }] })
+  const exact = await exportedTest(player, 'exact')
+  expect(exact).toContain('within: 1')
+  expect(await runExported({ refused, exact })).toEqual({ refused: 'passed', exact: 'passed' })
+})

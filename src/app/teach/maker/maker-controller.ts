@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { fail, ok, type Result } from '../../../base/result.ts'
 import type { Micros } from '../../../base/units.ts'
+import { same } from '../../../check/plain.ts'
 import { readScenario } from '../../../files/scenario/scenario.ts'
 import { scenarioOfRun } from '../../../files/scenario/scenario-export.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
@@ -149,7 +150,9 @@ async function keepRun(): Promise<void> {
 useStore.subscribe((state, before) => {
   const [making, { run }] = [makingOf(state), state]
   if (making === null && makingOf(before) !== null) closeDraft()
-  if (making === 'edit' && run !== null && before.run !== null && run !== before.run) void keepRun()
+  if (making !== 'edit' || run === null || before.run === null || run === before.run) return
+  // The engine sends a run back after opening it. That is no change, and must not end an offer to undo.
+  if (!same(run, before.run)) void keepRun()
 })
 
 /** Counts the calls of `openStep`, so that only the last one moves the run. */
