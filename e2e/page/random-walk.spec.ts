@@ -37,7 +37,9 @@ function damageOf(page: Page): Promise<string> {
   return page.evaluate(() => {
     const broken = document.querySelector('.broken')
     if (broken !== null) return broken.textContent
-    const stage = document.querySelector('[aria-label="Stage"]:not([aria-busy="true"]) .stage-slot, .sides-clusters')
+    const stage = document.querySelector(
+      '[aria-label="Stage"]:not([aria-busy="true"]) .stage-slot, .sides-clusters, .survey-chart',
+    )
     return stage !== null && stage.textContent.trim() !== '' ? 'none' : 'blank stage'
   })
 }

@@ -47,7 +47,12 @@ export const rowIn = (lab: AnyLab, setup: Setup<LabTypes>, row: SurveySettings =
 export function completed(lab: AnyLab, question: Question, wish: Wish): Choice {
   const { run, measure } = wish
   const keys = wish.rows && Object.keys(wish.rows[0] ?? {})
-  const fitting = question.comparisons.find(({ rows }) => !keys || same(Object.keys(rows[0] ?? {}), keys))
+  const fitting = question.comparisons.find(({ rows, needs }) => {
+    if (keys) return same(Object.keys(rows[0] ?? {}), keys)
+    // A chart opens on a comparison that has a row for the user's own run.
+    const needed = needs?.(run.setup) ?? {}
+    return same(rowIn(lab, run.setup, needed), needed)
+  })
   const compare = wish.compare ?? fitting?.id ?? keys?.[0] ?? NOTHING
   const rows = wish.rows ?? firstRows(lab, question, run.setup, compare)
   return { run, measure, compare, rows, runs: wish.runs ?? (isLarge(run, rows) ? 20 : 100) }
