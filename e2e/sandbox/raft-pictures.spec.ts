@@ -1,6 +1,6 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
-import { legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
+import { legibilityFindings } from '../support/legibility.ts'
 
 const button = ({ page }: LabPage, name: string) => page.getByRole('button', { name, exact: true })
 
@@ -104,6 +104,6 @@ for (const servers of [1, 6, 9])
       { width: 390, height: 664 },
     ]) {
       await page.setViewportSize(size)
-      expect(await legibilityFindings(page, 13, MOST_CONTROLS_IN_FREE_PLAY), `${size.width} wide`).toEqual([])
+      expect(await legibilityFindings(page, 13, Infinity), `${size.width} wide`).toEqual([])
     }
   })

@@ -50,7 +50,9 @@ export const leastRoom =
           : 760
         : 620
     if (!banners && !applied) return { width: narrow ? width : clamp(100 * servers, 500, 680), height: 320 }
-    return narrow ? { width, height: 345, isRigid: true } : { width, height: presenting ? 480 : isEnlarged ? 340 : 380 }
+    return narrow
+      ? { width, height: 345, isRigid: true }
+      : { width, height: presenting && applied ? 480 : isEnlarged ? 340 : 380 }
   }
 
 /** The bridge with everything in a fixed place. `ids` are the servers from left to right. */
