@@ -7,6 +7,7 @@ import { expect, type LabPage, test } from '../support/lab-page.ts'
 const INSTRUCTION = /\b([Pp]ress|[Cc]lick|[Cc]hoose|[Oo]pen) (?!Tab\b|Enter\b)(?:[“*]+([^”*]+)|([A-Z][a-z]+))/g
 
 type Part = Partial<Record<'title' | 'tell' | 'say' | 'do' | 'ask' | 'reveal' | 'label', unknown>> & {
+  at?: string | number
   control?: string
   suggest?: string
 }
@@ -16,6 +17,12 @@ const wordsOf = (part: Part): string =>
 
 /** A task with a label has buttons of its own. */
 const controlOf = ({ label, control, suggest }: Part) => (label === undefined ? (control ?? suggest) : undefined)
+
+/** The last instant that these parts of a script name. */
+function latestMs(parts: readonly Part[]): number {
+  const at = String(parts.findLast((part) => part.at !== undefined)?.at ?? 0)
+  return Number.parseFloat(at) * (/\d ?s$/.test(at) ? 1_000 : 1)
+}
 
 /** Looks for each button that the words name, and opens what they say it is in. */
 async function follow({ page }: LabPage, words: string): Promise<void> {
@@ -39,8 +46,8 @@ for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios
   if (naming.length === 0) continue
   test(`each button that ${id} names is on the page`, async ({ lab, page }) => {
     for (const part of naming) {
-      // A script's buttons must be there from its start.
       await lab.switchTo(`?scenario=${id}${beats ? `&step=${beats.indexOf(part) + 1}` : ''}`)
+      if (!beats) await lab.seek(latestMs(script.slice(0, script.indexOf(part) + 1)))
       await follow(lab, wordsOf(part))
       const control = controlOf(part)
       if (control !== undefined)
