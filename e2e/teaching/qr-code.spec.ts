@@ -124,9 +124,10 @@ test('the code of a teacher’s lesson holds its moment, without its words', asy
 })
 
 test('the code of a comparison opens both sides', async ({ lab, page }) => {
-  await lab.open('?scenario=cap/intro&step=3&present')
-  await page.getByRole('button', { name: 'QR code' }).click()
+  await lab.open('?scenario=cap/what-a-cut-costs&step=6&present')
+  await page.keyboard.press('q')
   await enterAddress(page)
   const phone = await openOnPhone(page, await scan(page))
   for (const one of [page, phone.page]) await expect(one.locator('.shell')).toHaveAttribute('data-sides')
+  await expect(phone.page.getByText('the fingerprints of both are the same')).toBeAttached()
 })

@@ -171,7 +171,6 @@ export interface PageState extends ModeViews {
     | 'compare'
     | 'practice'
     | 'role'
-    | 'qr'
     | 'runs'
     | 'why'
     | 'hunt'
@@ -193,8 +192,8 @@ export interface PageState extends ModeViews {
   theme: Theme
   size: PageSize
   embedded: boolean
-  /** Presentation mode. `blank` blacks out the screen. */
-  presenting: 'on' | 'blank' | null
+  /** Presentation mode. `blank` blacks out the screen, and `qr` fills it with a QR code. */
+  presenting: 'on' | 'blank' | 'qr' | null
   /** Playing stops where a property breaks for the first time. */
   stopAtViolation: boolean
   /** The workload that the switch starts. Null uses the lab's default. */

@@ -27,7 +27,6 @@ const ShareDialog = onDemand(async () => (await import('./share/ShareDialog.tsx'
 const HistoryEditor = onDemand(async () => (await import('../learn/histories/HistoryEditor.tsx')).HistoryEditor)
 const HuntDialog = onDemand(async () => (await import('../inspect/hunt/HuntDialog.tsx')).HuntDialog)
 const PracticePage = onDemand(async () => (await import('../learn/practice/PracticePage.tsx')).PracticePage)
-const QrDialog = onDemand(async () => (await import('../teach/present/qr/QrDialog.tsx')).QrDialog)
 const RunsDialog = onDemand(async () => (await import('../share/sharing/RunsDialog.tsx')).RunsDialog)
 const SearchPage = onDemand(async () => (await import('../inspect/search/SearchPage.tsx')).SearchPage)
 const SettingsDialog = onDemand(async () => (await import('../play/settings/SettingsDialog.tsx')).SettingsDialog)
@@ -50,7 +49,6 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   hunt: HuntDialog,
   manual: ManualPage,
   practice: PracticePage,
-  qr: QrDialog,
   role: BeTheServer,
   runs: RunsDialog,
   search: SearchPage,

@@ -6,7 +6,7 @@ export const QrButton = () => (
     className="button quiet dock-qr"
     label="QR code"
     title="A QR code of this moment, for the audience’s phones (Q)"
-    onClick={() => actions.openDialog('qr')}
+    onClick={() => actions.setPresenting('qr')}
   >
     QR
   </Tool>

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { onDemand, WhenMissing } from '../../../ui/later.ts'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
@@ -12,6 +13,8 @@ import { drawTrail } from './trail.ts'
 import { panels } from '../../core/panels.ts'
 import { isTakenBy, isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import './present.css'
+
+const QrDialog = onDemand(async () => (await import('./qr/QrDialog.tsx')).QrDialog)
 
 /** The presenter's buttons hide this long after the pointer last moved. */
 const REST_MS = 3_000
@@ -28,6 +31,7 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   const place = useRef<HTMLElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const blank = useStore((s) => s.presenting === 'blank')
+  const showsCode = useStore((s) => s.presenting === 'qr')
   const isAwake = useAwake()
   useMark(place, 'data-presenting')
   useMark(place, 'data-awake', isAwake)
@@ -49,6 +53,7 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
     <aside ref={place} className="present" aria-label="Presentation">
       <canvas ref={canvas} className="present-trail" />
       {blank && <DarkScreen talk={talk} />}
+      <WhenMissing value={showStage}>{showsCode && <QrDialog />}</WhenMissing>
       <div className="present-tools">
         <Key name="N" title="Speaker notes, in a window of their own" onClick={openNotes} label="Notes" />
         <Key name="B" title="Black out the screen" onClick={() => actions.setPresenting('blank')} label="Dark" />
@@ -68,7 +73,8 @@ export function Present({ talk: own, hasDock }: { talk: Talk; hasDock: boolean }
   )
 }
 
-const showCode = (): void => actions.openDialog('qr')
+const showStage = (): void => actions.setPresenting('on')
+const showCode = (): void => actions.setPresenting('qr')
 
 /** Covers everything, and holds the run meanwhile. */
 function DarkScreen({ talk }: { talk: Talk }) {
@@ -79,7 +85,7 @@ function DarkScreen({ talk }: { talk: Talk }) {
     return () => talk.play()
   }, [talk])
   return (
-    <button type="button" className="present-blank" onClick={() => actions.setPresenting('on')}>
+    <button type="button" className="present-blank" onClick={showStage}>
       <span className="visually-hidden">The screen is dark: show it again (B)</span>
     </button>
   )
@@ -130,13 +136,13 @@ function useClicker(talk: Talk): void {
 
 function clicked(event: KeyboardEvent, talk: Talk): boolean {
   const { key, timeStamp, target } = event
-  const { presenting, dialog } = useStore.getState()
+  const { presenting } = useStore.getState()
   // No key acts on a run that nobody sees.
   if (presenting === 'blank' && key !== 'Shift' && key !== 'Escape') {
-    if (!event.repeat) actions.setPresenting('on')
+    if (!event.repeat) showStage()
     return true
   }
-  if (dialog === 'qr' || (key.startsWith('Arrow') && isTakenBy(event))) return false
+  if (presenting === 'qr' || (key.startsWith('Arrow') && isTakenBy(event))) return false
   if (key.length === 1 && target instanceof HTMLInputElement && ['text', 'number'].includes(target.type)) return false
   switch (CLICKER_KEYS[key] ?? key) {
     case 'goOn':

@@ -56,8 +56,7 @@ export function followWithNotes(talk: Talk): () => void {
     if (data.type === 'hello') {
       told = ''
       if (asked !== null) clearTimeout(asked)
-    } else if (useStore.getState().dialog === 'qr') actions.openDialog(null)
-    else if (useStore.getState().presenting === 'blank') actions.setPresenting('on')
+    } else if (useStore.getState().presenting !== 'on') actions.setPresenting('on')
     else if (data.type === 'goOn') talk.goOn()
     else if (data.type === 'goBack') talk.goBack()
     else if (data.type === 'blank') actions.setPresenting('blank')

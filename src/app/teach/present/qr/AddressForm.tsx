@@ -1,9 +1,14 @@
 import { useId, useState } from 'react'
-import { openManual } from '../../../core/pages/open-manual.ts'
 import { EXAMPLE_ADDRESS, readHostedAddress } from './hosted-address.ts'
 
+interface AddressFormProps {
+  address: string
+  onDone(address: string): void
+  onHelp(): void
+}
+
 /** Asks where phones can open Netsplit. */
-export function AddressForm({ address, onDone }: { address: string; onDone(address: string): void }) {
+export function AddressForm({ address, onDone, onHelp }: AddressFormProps) {
   const [typed, setTyped] = useState(address)
   const [problem, setProblem] = useState('')
   const alert = useId()
@@ -39,7 +44,7 @@ export function AddressForm({ address, onDone }: { address: string; onDone(addre
         <button type="submit" className="button primary">
           Show the code
         </button>
-        <button type="button" className="button" onClick={() => openManual('TEACHING', 'host-the-page')}>
+        <button type="button" className="button" onClick={onHelp}>
           How to host the page
         </button>
       </div>

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { encode } from 'uqr'
 import { Icon } from '../../../../ui/icons.tsx'
 import { actions } from '../../../core/actions.ts'
+import { openManual } from '../../../core/pages/open-manual.ts'
 import { recall, remember } from '../../../core/preferences.ts'
 import { useModal } from '../../../frame/controls/use-modal.ts'
 import { usePacked } from '../../../frame/controls/use-packed.ts'
@@ -39,7 +40,7 @@ export function QrDialog() {
         <Icon name="close" size={24} />
       </button>
       {isAsking ? (
-        <AddressForm address={address} onDone={keep} />
+        <AddressForm address={address} onDone={keep} onHelp={explainHosting} />
       ) : link === null ? null : link === 'failed' ? (
         <NoCode why="The run changed while it was packed. Close this and try again." />
       ) : link.ok ? (
@@ -60,7 +61,7 @@ function Invitation({
   link: string
   onChange: (() => void) | undefined
 }) {
-  const text = `${address}#${link}`
+  const text = address + link
   if (text.length > MOST_CHARACTERS) return <NoCode why={tooLong(text.length)} />
   return (
     <>
@@ -88,7 +89,7 @@ function NoCode({ why }: { why: string }) {
     <div className="qr-words">
       <h2>No QR code for this run</h2>
       <p role="alert">{why}</p>
-      <button type="button" className="button" onClick={() => actions.openDialog('share')}>
+      <button type="button" className="button" onClick={share}>
         Share
       </button>
     </div>
@@ -107,7 +108,17 @@ function Code({ text }: { text: string }) {
   )
 }
 
-const close = (): void => actions.openDialog(null)
+const close = (): void => actions.setPresenting('on')
+
+function share(): void {
+  close()
+  actions.openDialog('share')
+}
+
+function explainHosting(): void {
+  close()
+  openManual('TEACHING', 'host-the-page')
+}
 
 /** The key that showed the code hides it, and so does the clicker. */
 function closeOnKey(event: KeyboardEvent): void {

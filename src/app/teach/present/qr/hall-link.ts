@@ -6,17 +6,21 @@ import { sidesOnShow } from '../../../compare/sides/share-sides.ts'
 import { sharedNow } from '../../../core/keep/shared-now.ts'
 import { useStore } from '../../../core/store.ts'
 import { runOwner } from '../../../core/worker/filters.ts'
+import { queryOf } from '../../../play/survey/address.ts'
+import { useSurvey } from '../../../play/survey/session.ts'
 
-/** Pauses, and makes a short link to the moment on screen, as a fragment without `#`. Null if the run keeps changing. */
+/** Pauses, and makes a short link to the moment on screen, from its `?` or `#` on. Null if the run keeps changing. */
 export async function hallLink(): Promise<Result<string> | null> {
-  const { mode, lab } = useStore.getState()
+  const { mode, lab, dialog } = useStore.getState()
+  const { chart } = useSurvey.getState()
+  if (dialog === 'survey' && chart) return ok(`?${queryOf(chart.parameters)}`)
   if (mode.type === 'comparison') {
-    const both = await sidesOnShow(mode.id)
-    return both && ok(await writeLink(both.lab, withoutNotes(both.shared), both.other))
+    const both = await sidesOnShow('')
+    return both && ok(`#${await writeLink(both.lab, withoutNotes(both.shared), both.other)}`)
   }
   if (runOwner()?.recording !== undefined) return fail('A recording has no link. Hand out its file from Share.')
   const shared = await sharedNow()
-  return shared && lab && ok(await writeLink(lab.engine, onlyThisMoment(shared)))
+  return shared && lab && ok(`#${await writeLink(lab.engine, onlyThisMoment(shared))}`)
 }
 
 /** A built-in scenario costs only its name. Any other is left out, with its words and all that is still to come. */
@@ -31,14 +35,19 @@ function onlyThisMoment(shared: SharedRun): SharedRun {
   }
 }
 
-/** Two sides need their script, whose reasons are the speaker's notes. */
+/** Two sides need their script, but not its words or expectations. */
 function withoutNotes(shared: SharedRun): SharedRun {
   const { plan, beside } = shared
-  if (plan?.id !== '') return shared
-  const bare = (script: Script): Script => script.map(({ why: _, ...part }) => part)
   return {
     ...shared,
-    plan: { ...plan, script: bare(plan.script) },
-    ...(beside?.script && { beside: { ...beside, script: bare(beside.script) } }),
+    plan: plan && { ...plan, about: '', script: plan.script.map(withoutWords), expectations: [] },
+    ...(beside && {
+      beside: { ...beside, expectations: [], ...(beside.script && { script: beside.script.map(withoutWords) }) },
+    }),
   }
+}
+
+function withoutWords(part: Script[number]): Script[number] {
+  const { why: _, ...rest } = part
+  return { ...rest, title: null, say: null }
 }
