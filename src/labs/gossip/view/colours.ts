@@ -63,6 +63,6 @@ export function litBelief(shown: Shown): Belief | null {
   return hasVerdict && (rumours.length === 0 || isNewsDimmed(shown)) ? inquiry.news : null
 }
 
-/** A server that believes another dead is not grey, because it would look crashed. */
+/** The same in both themes, like the stage. A server that believes another dead is not grey, because it would look crashed. */
 export const beliefColour = ({ standing }: Belief): ColourName =>
-  standing === 'dead' ? '--gossip-ping' : NEWS_COLOURS[standing]
+  standing === 'alive' ? '--gossip-green' : standing === 'suspect' ? '--gossip-orange' : '--gossip-ping'

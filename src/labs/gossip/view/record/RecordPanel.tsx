@@ -20,7 +20,8 @@ export function RecordPanel(props: PartProps) {
   const head = { ...inset(panel, 10, 8), height: 28 }
   const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footHeight(props)]
   const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
-  const tabs = tabsOf(props, view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup)
+  const hasTree = view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup
+  const tabs = tabsOf(props, hasTree)
   if (isTiny && (view.record === null || view.newcomer !== null)) return null
   if (picture === 'rounds' && view.rumours.length === 1) return <RoundBars {...props} />
   return (
@@ -33,7 +34,8 @@ export function RecordPanel(props: PartProps) {
         )}
       {!hasTabs && !isTiny && (
         <Label
-          text={picture === 'rounds' ? 'How many know' : (tabs[0]?.text ?? '')}
+          text={titleOf(props, hasTree)}
+          width={box.width}
           anchor="start"
           x={box.x}
           y={middleOf(head).y}
@@ -51,17 +53,7 @@ export function RecordPanel(props: PartProps) {
       {hasTabs && tab === 'alive' ? (
         <Matrix rows={verdictRows(view)} newcomer={view.newcomer?.id} {...{ box, pointed }} />
       ) : view.record === null ? (
-        <Label
-          text={
-            props.guide === 'beats' ? 'No news yet' : 'No news yet. Its way from server to server is recorded here.'
-          }
-          className="note"
-          {...middleOf(box)}
-          width={250}
-          lines={3}
-          size={16}
-          least={16}
-        />
+        <NoNews box={box} isTold={props.guide === 'beats'} />
       ) : (
         // Held messages make rounds too.
         <Tellings
@@ -72,6 +64,24 @@ export function RecordPanel(props: PartProps) {
       )}
     </g>
   )
+}
+
+const NoNews = ({ box, isTold }: { box: Box; isTold: boolean }) => (
+  <Label
+    text={isTold ? 'No news yet' : 'No news yet. Its way from server to server is recorded here.'}
+    className="note"
+    {...middleOf(box)}
+    width={250}
+    lines={3}
+    size={16}
+    least={16}
+  />
+)
+
+/** Beside the count of those who know a newcomer, the chart must name its news. */
+function titleOf({ view: { newcomer, rumours }, picture }: PartProps, hasTree: boolean): string {
+  if (hasTree && picture !== 'rounds') return 'Who told whom'
+  return newcomer && rumours[0] ? `How many know “${rumours[0].name}”` : 'How many know'
 }
 
 function tabsOf({ view, picture, guide }: PartProps, hasTree: boolean) {

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { StageControls } from '../../../../ui/index.ts'
+import { type Size, StageControls } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import type { PartProps } from '../picture-props.ts'
 
@@ -15,8 +15,9 @@ const WIDTHS: Readonly<Record<string, number>> = {
   timeout: 125,
   helpers: 135,
 }
-/** A slimmer record leaves out the words “Spread by”. */
-const [SLIM, SLIM_MODE] = [365, 160]
+/** A small record leaves out the words “Spread by”, and a low one has only one row. */
+const [SLIM_MODE, LOW] = [160, 400]
+const isSlim = ({ width, height }: Size): boolean => width < 380 || height <= LOW
 const DETECTING = [
   ['timeout', 'helpers'],
   ['loss', 'add-server'],
@@ -30,11 +31,11 @@ const SPREADING = [
 function rowsOf({ layout: { record, room }, guide, view }: PartProps): string[][] {
   if (room.narrow || guide === 'beats') return []
   const rows = view.servers.length <= FEW ? DETECTING : SPREADING
-  const widths: typeof WIDTHS = record.width < SLIM ? { ...WIDTHS, mode: SLIM_MODE } : WIDTHS
+  const widths: typeof WIDTHS = isSlim(record) ? { ...WIDTHS, mode: SLIM_MODE } : WIDTHS
   const fitting = (ids: string[]) =>
     ids.filter((_, i) => ids.slice(0, i + 1).reduce((sum, id) => sum + (widths[id] ?? 0), 0) <= record.width)
   const single = fitting(rows.flat())
-  return record.height <= 400 || single.length === rows.flat().length ? [single] : rows.map(fitting)
+  return record.height <= LOW || single.length === rows.flat().length ? [single] : rows.map(fitting)
 }
 
 export function footHeight(props: PartProps): number {
@@ -59,7 +60,7 @@ export function Settings(props: PartProps & { stageWidth: number | undefined }) 
   return (
     <div
       className="gossip-settings"
-      data-slim={width < SLIM || undefined}
+      data-slim={isSlim({ width, height }) || undefined}
       style={{ left: x, top: y + height - footHeight(props) + 2, width }}
     >
       {rows.map((ids) => (
