@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
@@ -96,6 +97,7 @@ test('the link keeps the user’s settings and rows, also in an embed with more 
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('expected a whole number from 1 to 20')
   await page.getByRole('textbox').fill('3')
   await press(page, 'Run it')
+  expect(await results(lab)).toContain('fan-out 3')
   await press(page, 'Fan-out 8')
   await press(page, 'Remove the row')
   await expect(page).toHaveURL(/gossipNodes:3;gossipNodes:4&/)
@@ -156,4 +158,18 @@ test('a lesson’s recap leads to its survey, and back after a dot', async ({ la
   await press(page, 'Back to the lesson')
   await expect(page).toHaveURL(address)
   await expect(page.getByRole('slider', { name: 'Step' })).toBeVisible()
+})
+
+test('the HTML file presents the same chart, and plays its dots', async ({ lab, page }) => {
+  await lab.open('?survey=raft/failover&survey.compare=loss&survey.runs=20')
+  const table = await results(lab)
+  await press(page, 'Share')
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'HTML file')])
+  const file = test.info().outputPath('chart.html')
+  await download.saveAs(file)
+  await page.goto(pathToFileURL(file).href)
+  await chartOf(page).waitFor()
+  expect(await results(lab)).toBe(table)
+  await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
+  await watch(lab, 'median')
 })

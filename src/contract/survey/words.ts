@@ -5,11 +5,12 @@ import type { Dot, Question } from './survey.ts'
 /** `1,396 ms`, `4.2 s`, `49 %`. */
 export function amountText(value: number | null, unit = ''): string {
   if (value === null) return '–'
+  if (unit === 'ms' && value > 0 && value % 1000 === 0) return `${value / 1000} s`
   const rounded = Number(value.toFixed(value >= 10 ? 0 : value >= 1 ? 1 : 2))
   return `${rounded < 1000 ? rounded : rounded.toLocaleString('en')} ${unit}`.trim()
 }
 
-/** The result of one run of a row: `4 rounds`, `over 5,000 ms`, `old`. */
+/** The result of one run of a row: `4 rounds`, `over 3 s`, `old`. */
 export function resultText(question: Question, { job }: PlannedRow, value: number | null): string {
   const { answers, unit, unitOfOne = unit, missing } = question
   if (value !== null) return answers?.[value] ?? amountText(value, value === 1 ? unitOfOne : unit)

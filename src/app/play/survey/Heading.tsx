@@ -61,10 +61,23 @@ export function Heading({ chart }: { chart: Chart }) {
   )
 }
 
+const ask = ({ run, measure }: Chart['choice'], survey: string): void =>
+  change('metric' in measure ? jobOnPage(survey) : { run, measure: { survey } })
+
+/** Shows that the lab has another question. */
+export function NextQuestion({ chart: { surveys, choice, plan } }: { chart: Chart }) {
+  const other = surveys.find(({ id }) => id !== plan.question.id)
+  if (other === undefined) return null
+  return (
+    <button type="button" className="link-button survey-next" onClick={() => ask(choice, other.id)}>
+      Next: {other.title}
+    </button>
+  )
+}
+
 function QuestionMenu({ chart: { lab, surveys, choice, plan } }: { chart: Chart }) {
   const { open, close, button } = useMenuButton()
   const isMine = 'metric' in choice.measure
-  const ask = (survey: string) => change(isMine ? jobOnPage(survey) : { run: choice.run, measure: { survey } })
   const measure = (metric: string) => {
     const wish = isMine ? choice : jobOnPage(MY_RUN)
     change({ ...wish, measure: { ...wish.measure, metric } })
@@ -85,7 +98,7 @@ function QuestionMenu({ chart: { lab, surveys, choice, plan } }: { chart: Chart 
           <Menu label="Questions" onClose={close}>
             <BeforeChoice value={() => close('chosen')}>
               {surveys.map(({ id, title }) => (
-                <MenuItem key={id} checked={id === plan.question.id} onChoose={() => ask(id)}>
+                <MenuItem key={id} checked={id === plan.question.id} onChoose={() => ask(choice, id)}>
                   {title}
                 </MenuItem>
               ))}

@@ -11,7 +11,7 @@ import { useAddress } from '../../frame/tools/use-address.ts'
 import { queryOf } from './address.ts'
 import { DotChart } from './chart/DotChart.tsx'
 import { RUN_COUNTS } from './choice.ts'
-import { Heading } from './Heading.tsx'
+import { Heading, NextQuestion } from './Heading.tsx'
 import { backToRun, change } from './open.ts'
 import { PopoverButton } from './PopoverButton.tsx'
 import { AddRow } from './RowEditor.tsx'
@@ -98,7 +98,9 @@ function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
         <span>{isGuided ? 'Back to the lesson' : 'Back to my run'}</span>
       </button>
       <div className="survey-progress">
-        {!isWhole(chart, dots) && (
+        {isWhole(chart, dots) ? (
+          <NextQuestion chart={chart} />
+        ) : (
           <>
             <progress aria-label="Finished runs" max={choice.runs * choice.rows.length} value={dots.flat().length} />
             <button type="button" className="button quiet" onClick={() => (isBusy ? stopRuns() : startRuns())}>

@@ -36,7 +36,7 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
       style={{ '--costs': question.costs.length } as CSSProperties}
     >
       <div className="survey-heads" aria-hidden="true">
-        <Legend question={question} dots={dots.flat()} />
+        <Legend question={question} dots={dots.flat()} compare={chart.choice.compare} />
         <span>
           {!question.answers && (
             <>
@@ -73,7 +73,9 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
           <Costs question={question} own={summaries[i]} all={summaries} />
         </div>
       ))}
-      {!question.answers && <AxisLabels question={question} axis={layout?.axis} />}
+      {!question.answers && (
+        <AxisLabels question={question} axis={layout?.axis} hasMissing={summaries.some((one) => one?.missing)} />
+      )}
     </div>
   )
 }
@@ -151,7 +153,15 @@ function Costs({
   ))
 }
 
-function AxisLabels({ question, axis }: { question: Question; axis: Axis | undefined }) {
+function AxisLabels({
+  question,
+  axis,
+  hasMissing,
+}: {
+  question: Question
+  hasMissing: boolean
+  axis: Axis | undefined
+}) {
   return (
     <div className="survey-axis" aria-hidden="true">
       {axis?.ticks.map((tick) => (
@@ -160,7 +170,7 @@ function AxisLabels({ question, axis }: { question: Question; axis: Axis | undef
         </span>
       ))}
       {axis?.breakAt != null && (
-        <span style={{ left: axis.x(null) }}>{question.limit || question.fair ? 'more' : 'other'}</span>
+        <span style={{ left: axis.x(null) }}>{hasMissing && !question.limit ? 'other' : 'more'}</span>
       )}
       <p>{question.axis}</p>
     </div>

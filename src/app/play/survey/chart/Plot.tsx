@@ -33,7 +33,9 @@ export function Plot({ ref, chart, row, spots, layout, median, own, namesFair }:
     return least(spots, ({ x, y }) => Math.hypot(left + x - clientX, top + y - clientY))?.dot
   }
   const play = (dot: Dot | undefined) => dot && watch(chart, row, dot)
-  const line = (x: number, kind: string) => <line key={`${kind} ${x}`} data-line={kind} x1={x} x2={x} y2="100%" />
+  const line = (x: number, kind: string) => (
+    <line key={`${kind} ${x}`} data-line={kind} x1={x} x2={x} y2={layout?.height} />
+  )
   return (
     <div
       ref={ref}

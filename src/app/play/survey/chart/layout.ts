@@ -1,4 +1,5 @@
 import { groups, max, min, quantile, range, scaleLinear, tickStep } from 'd3'
+import { rankOf } from '../../../../contract/survey/summary.ts'
 import type { Dot } from '../../../../contract/survey/survey.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 
@@ -13,6 +14,7 @@ export interface Layout {
   rows: readonly (readonly Spot[])[]
   /** The distance between the centres of two dots. */
   pitch: number
+  height: number
   axis?: Axis
 }
 
@@ -53,7 +55,7 @@ function axisOf(rows: Rows, width: number, marks: readonly number[], scale: numb
   return {
     x: (value) => (isBeyond(value) ? pile.middle : along(value ?? 0)),
     ticks: along
-      .ticks((width - tail) / ((isCounted ? 44 : 80) * scale))
+      .ticks((width - tail) / ((isCounted ? 44 : 90) * scale))
       .filter((tick) => tick < high && (!isCounted || Number.isInteger(tick))),
     breakAt: tail === 0 ? null : width - tail,
     pileOf: (value) =>
@@ -92,18 +94,21 @@ export function piledLayout(
     const offsets = range(used)
       .map((column) => column - (used - 1) / 2)
       .toSorted((a, b) => Math.abs(a) - Math.abs(b))
-    return dots.map((dot, i) => ({
-      dot,
-      x: middle + ((offsets[i % used] ?? 0) * room) / columns,
-      y: height - 1 - (Math.floor(i / used) + 0.5) * pitch,
-    }))
+    const ranked = dots.toSorted((a, b) => rankOf(a) - rankOf(b))
+    return range(dots.length)
+      .map((i) => ({
+        x: middle + ((offsets[i % used] ?? 0) * room) / columns,
+        y: height - 1 - (Math.floor(i / used) + 0.5) * pitch,
+      }))
+      .toSorted((a, b) => a.x - b.x)
+      .map((place, i) => ({ ...place, dot: ranked[i] as Dot }))
   }
-  return { rows: piles.map((row) => row.flatMap(spotsOf)), pitch, axis }
+  return { rows: piles.map((row) => row.flatMap(spotsOf)), pitch, height, axis }
 }
 
 /** For a question of yes or no: a band of all runs, with the yeses first and then those without an answer. */
 export function bandLayout(rows: Rows, { width, height }: Size, runs: number): Layout {
-  const pitchOf = (lines: number) => Math.min(32, width / (runs / lines), (height * 0.7) / lines)
+  const pitchOf = (lines: number) => Math.min(32, width / (runs / lines), (height * 0.55) / lines)
   const [lines = 1] = range(1, 21)
     .filter((count) => runs % count === 0)
     .toSorted((a, b) => pitchOf(b) - pitchOf(a))
@@ -116,5 +121,5 @@ export function bandLayout(rows: Rows, { width, height }: Size, runs: number): L
         x: (Math.floor(i / lines) + 0.5) * pitch,
         y: height / 2 + ((i % lines) - (lines - 1) / 2) * pitch,
       }))
-  return { rows: rows.map(spotsOf), pitch }
+  return { rows: rows.map(spotsOf), pitch, height }
 }

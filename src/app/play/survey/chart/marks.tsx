@@ -63,8 +63,8 @@ export const Dots = memo(function Dots(props: {
   )
 })
 
-/** Explains the shapes that occur. */
-export function Legend({ question, dots }: { question: Question; dots: readonly Dot[] }) {
+/** Names the rows, and explains the shapes that occur. */
+export function Legend({ question, dots, compare }: { question: Question; compare: string; dots: readonly Dot[] }) {
   const { cause, missing, answers } = question
   const words = {
     plain: 'one run',
@@ -77,6 +77,7 @@ export function Legend({ question, dots }: { question: Question; dots: readonly 
   const present = new Set(dots.map((dot) => kindOf(dot, question)))
   return (
     <p className="survey-legend">
+      <b>{question.comparisons.find(({ id }) => id === compare)?.label}</b>
       {(Object.keys(words) as Kind[])
         .filter((kind) => present.has(kind))
         .map((kind) => (
