@@ -43,7 +43,7 @@ export function summarize(dots: readonly Dot[]): RowSummary | null {
 /** Three rather than the usual two, because a headline picks the two extremes of up to eight rows. */
 const DEVIATIONS = 3
 
-/** Whether two rows differ by more than chance: a sign test over the runs with the same seed. */
+/** Whether two rows differ by more than chance: a sign test over the runs with the same seed. A score of NaN skips that seed. */
 export function differ(one: readonly Dot[], other: readonly Dot[], score: (dot: Dot) => number): boolean {
   const scores = new Map(other.map((dot) => [dot.seed, score(dot)]))
   const signs = one.map((dot) => Math.sign(score(dot) - (scores.get(dot.seed) ?? score(dot)))).filter(Boolean)

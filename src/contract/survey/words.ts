@@ -17,10 +17,13 @@ export function resultText(question: Question, { job }: PlannedRow, value: numbe
   return question.limit ? `over ${amountText(question.limit(job.run.setup), unit)}` : missing
 }
 
+/** A run without an answer is neither a yes nor a no. */
+const shareText = ({ yes, runs, missing }: RowSummary): string => `${amountText(yes)} of ${amountText(runs - missing)}`
+
 /** A row's main figure: its median, or `20 of 100 old`. */
-export function figureText(question: Question, row: PlannedRow, { median, yes, runs }: RowSummary): string {
-  if (question.answers === undefined) return resultText(question, row, median.value)
-  return `${amountText(yes)} of ${amountText(runs)} ${question.answers[1]}`
+export function figureText(question: Question, row: PlannedRow, summary: RowSummary): string {
+  if (question.answers === undefined) return resultText(question, row, summary.median.value)
+  return `${shareText(summary)} ${question.answers[1]}`
 }
 
 /** The results as cells of text, with the headings first. */
@@ -47,16 +50,15 @@ export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (r
     .flatMap((row, i) => {
       const runs = dots[i] ?? []
       const summary = summarize(runs)
-      return summary ? { row, runs, summary, rank: answers ? summary.yes / summary.runs : rankOf(summary.median) } : []
+      return summary ? { row, runs, summary, rank: answers ? (summary.mean ?? 0) : rankOf(summary.median) } : []
     })
     .toSorted((a, b) => b.rank - a.rank)
   const [high, low] = [ranked[0], ranked.at(-1)]
   if (!high || !low) return 'No run has finished.'
-  const figure = ({ row, summary }: typeof high) =>
-    answers ? `${amountText(summary.yes)} of ${amountText(summary.runs)}` : figureText(question, row, summary)
+  const figure = ({ row, summary }: typeof high) => (answers ? shareText(summary) : figureText(question, row, summary))
   if (!answers && low.summary.median.value === null && !question.limit)
     return 'Most runs have nothing to measure for this metric.'
-  const isClear = differ(high.runs, low.runs, answers ? ({ value }) => value ?? 0 : rankOf)
+  const isClear = differ(high.runs, low.runs, answers ? ({ value }) => value ?? Number.NaN : rankOf)
   const doubt = isClear ? '' : ' That may be chance.'
   if (question.limit && high.summary.median.value === null && low.summary.median.value !== null) {
     const [missing, runs] = [amountText(high.summary.missing), amountText(high.summary.runs)]

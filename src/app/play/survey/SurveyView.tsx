@@ -78,7 +78,8 @@ function remarkOf({ chart, dots, isBusy, problem }: Shown, { row, value }: Own):
   if (problem !== null) return `The runs stopped: ${problem}.`
   if (isBusy) return hint
   if (!isWhole(chart, dots)) return `You stopped after ${amountText(dots.flat().length)} runs.`
-  if (question.answers) return `A sample cannot show that something never happens. ${hint}`
+  if (question.answers && dots.some((runs) => runs.every((dot) => dot.value !== 1)))
+    return `A sample cannot show that something never happens. ${hint}`
   const [planned, runs = []] = [rows[row], dots[row]]
   if (value === null || planned === undefined) return hint
   const [lower, higher] = [-1, 1].map((sign) => runs.filter((dot) => Math.sign(rankOf(dot) - value) === sign).length)

@@ -16,7 +16,7 @@ const percentages = (circle: CircleView, servers: number, size: number): number[
 export const balance: Survey<Ring> = {
   id: 'balance',
   title: 'How much does the busiest server get?',
-  does: 'their names hash to other positions on the ring',
+  does: 'the servers’ names hash to other positions on the ring',
   axis: '% of the ring that the busiest server owns',
   unit: '%',
   missing: 'no value',

@@ -26,7 +26,7 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
   const summaries = useMemo(() => dots.map(summarize), [dots])
   const layout = useMemo(() => {
     if (room === null || dots.length === 0) return null
-    const marks = [own.value, ...rows.map(({ job }) => question.fair?.(job.run.setup))].flatMap((mark) => mark ?? [])
+    const marks = [...rows.map(({ job }) => question.fair?.(job.run.setup)), own.value].flatMap((mark) => mark ?? [])
     return question.answers ? bandLayout(dots, room, runs) : piledLayout(dots, room, runs, marks, scale)
   }, [dots, room, runs, scale, own.value, question, rows])
   return (

@@ -43,9 +43,10 @@ function axisOf(rows: Rows, width: number, marks: readonly number[], scale: numb
   const top = most > 1.25 * bulk && bulk > least ? bulk : most
   const isCounted = values.every(Number.isInteger) && top - least <= 30
   const step = isCounted ? 1 : tickStep(least, top > least ? top : least + 1, Math.max(14, width / PILE_WIDTH))
-  // No dot may stand left of a mark that no run is below.
-  const low = isCounted ? least - 0.5 : marks.includes(least) ? least : Math.floor(least / step) * step
-  const binOf = (value: number) => Math.floor((value - low) / step)
+  // A pile ends at the first mark, so that no dot stands on its wrong side.
+  const [origin = 0] = marks
+  const low = isCounted ? least - 0.5 : origin + Math.floor((least - origin) / step) * step
+  const binOf = (value: number) => Math.max(0, Math.floor((value - low) / step))
   const high = low + (binOf(top) + 1) * step
   const isBeyond = (value: number | null) => value === null || binOf(value) > binOf(top)
   const beyond = max(rows, (dots) => dots.filter(({ value }) => isBeyond(value)).length / dots.length) ?? 0
