@@ -1,5 +1,4 @@
 import { SECOND } from '../../../base/units.ts'
-import { experimentRun } from '../../../contract/definition/experiment.ts'
 import { type PlannedRow, seeded } from '../../../contract/survey/plan.ts'
 import type { Dot } from '../../../contract/survey/survey.ts'
 import { resultText } from '../../../contract/survey/words.ts'
@@ -53,8 +52,7 @@ export function watch({ lab: engine, plan: { question } }: Chart, row: PlannedRo
           topic: place.topic,
         }
       : {
-          // A survey without commands measures the cluster as it starts, so the sandbox's data is there to look at.
-          commands: dot.commands.length > 0 ? dot.commands : experimentRun(engine, topic, setup).commands,
+          commands: dot.commands,
           script: [],
           speed,
           inputs,
