@@ -55,7 +55,7 @@ it('tells a handover, the refusal and the step back, and blames the cut for the 
   const refusal = 'n1 rejects n3’s entries: prevLogIndex 2, prevLogTerm 2, but its entry 2 is of term 1'
   expect(after({ type: 'mend', links })).toMatch(/▶ n3 resends older entries[^]*▶ n1’s nextIndex is 2/)
   expect(told()).toEqual(expect.arrayContaining([refusal, 'n3 lowers n1’s nextIndex from 3 to 2, and tries again']))
-  const seq = timeline.chronicle.stories.find(({ text }) => text.includes('n1 drops'))?.seq ?? 0
+  const seq = timeline.chronicle.stories.find(({ text }) => text.includes('n1 erases'))?.seq ?? 0
   const { reason, sections } = await explain(timeline, { type: 'event', seq })
   expect(reason.sentences[0]).toBe('You cut n1 off.')
   expect(sections.flatMap(({ lines }) => lines.map(({ text }) => text))).toContain(refusal)

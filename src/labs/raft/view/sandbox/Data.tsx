@@ -86,27 +86,29 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
     >
       <title>{isOpen ? 'Show the logs' : 'Show all data'}</title>
       <rect x={-width / 2} {...band} width={width} rx={11} />
-      {lines.length === 0 && (
-        <Label
-          className="note"
-          text={isOpen ? ['back to the log ▾', 'log ▾'] : empty}
-          y={middle}
-          width={width - 6}
-          size={14}
-        />
-      )}
-      {lines.map((text, i) => (
-        <Label
-          key={text[0]}
-          text={text}
-          size={i > 0 || isLow ? 14 : lines.length > 1 ? 16 : 18}
-          className={i > 0 && lag === null ? 'note' : undefined}
-          color={i > 0 && lag !== null ? 'var(--warn)' : undefined}
-          y={middle + (i - (lines.length - 1) / 2) * 19}
-          width={width - 6}
-          weight={i > 0 && lag === null ? 400 : 680}
-        />
-      ))}
+      <g aria-hidden="true">
+        {lines.length === 0 && (
+          <Label
+            className="note"
+            text={isOpen ? ['back to the log ▾', 'log ▾'] : empty}
+            y={middle}
+            width={width - 6}
+            size={14}
+          />
+        )}
+        {lines.map((text, i) => (
+          <Label
+            key={text[0]}
+            text={text}
+            size={i > 0 || isLow ? 14 : lines.length > 1 ? 16 : 18}
+            className={i > 0 && lag === null ? 'note' : undefined}
+            color={i > 0 && lag !== null ? 'var(--warn)' : undefined}
+            y={middle + (i - (lines.length - 1) / 2) * 19}
+            width={width - 6}
+            weight={i > 0 && lag === null ? 400 : 680}
+          />
+        ))}
+      </g>
     </Mark>
   )
 })
