@@ -77,10 +77,9 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   await openSaved(lab, 2)
   await expect(lab.caption.getByRole('heading')).toHaveText(WORDS)
   expect(JSON.stringify((await lab.state()).commands)).not.toContain('slip')
-  const key = lab.dock.getByRole('textbox', { name: 'Key' })
-  await expect(key).toHaveValue('mango')
+  await expect(page.getByRole('main')).toContainText('mango: 1kg')
   for (const _ of [3, 4]) await page.evaluate(() => window.netsplit.nextBeat())
-  await expect(key).toHaveValue('corn')
+  await expect(page.getByRole('main')).toContainText("corn: it's")
 })
 
 test('the lesson editor removes an action, and exports the words on screen', async ({ lab, page }) => {

@@ -1,7 +1,6 @@
 import { expect, test } from '@playwright/test'
 import { must } from '../../src/base/assert.ts'
 import { Random, stream } from '../../src/base/random.ts'
-import { linksAround } from '../../src/base/sides.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 import type { SituationCheck } from '../../src/kit/testing/situation-check.ts'
@@ -32,7 +31,7 @@ for (const id of ['raft', 'gossip', 'ring'])
       expect(await runExported(column('source'))).toEqual(column('verdict'))
     })
 
-test('a refusal is expected, and a cut between two events of one instant is given exactly', async () => {
+test('a refusal is expected, and a loss between two events of one instant is given exactly', async () => {
   const lab = await must(labsOnDisk()['ring'], 'a lab')()
   const player = await Player.open(lab, must(lab.topics?.[1], 'the topic with three copies'))
   const { timeline } = player
@@ -47,7 +46,8 @@ test('a refusal is expected, and a cut between two events of one instant is give
   // Each hop takes 15 ms, so both other copies arrive at one instant.
   player.wait(29_999)
   timeline.stepForward()
-  player.press({ commands: [{ type: 'cut', links: linksAround(timeline.world.processes, 'n1') }] })
+  const flights = [...timeline.world.flights()]
+  player.press({ commands: flights.map(({ id }) => ({ type: 'message', id, do: 'drop' })) })
   const exact = await exportedTest(player, 'exact')
   expect(exact).toContain('within: 1')
   expect(await runExported({ refused, exact })).toEqual({ refused: 'passed', exact: 'passed' })
