@@ -86,7 +86,7 @@ test('the lesson editor removes an action, and exports the words on screen', asy
   const commands = async () => JSON.stringify((await lab.state()).commands)
   await playWithSlip(lab)
   for (const name of ['Share', 'Make a lesson', 'Step 3']) await press(page, name)
-  await page.getByRole('region', { name: 'Lesson editor' }).getByRole('button', { name: 'Delete' }).click()
+  await press(page, 'Delete step')
   await press(page, 'Remove its action too')
   expect(await commands()).not.toContain('slip')
   await press(page, 'Undo')

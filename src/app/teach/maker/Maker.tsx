@@ -196,7 +196,7 @@ function Status({ draft, step }: { draft: Draft; step: DraftStep }) {
     <p className="maker-status">
       Step {draft.open + 1} is at {at}
       {now !== null && now !== at && <Link label={`Move to ${now}`} onClick={maker.moveStep} />}
-      {draft.steps.length > 1 && <Link label="Delete" onClick={maker.deleteStep} />}
+      {draft.steps.length > 1 && <Link label="Delete step" onClick={maker.deleteStep} />}
       {draft.steps.length === 1 && now === at && <span>Play to the next moment, then add a step.</span>}
     </p>
   )
