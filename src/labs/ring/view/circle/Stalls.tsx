@@ -95,7 +95,7 @@ function layoutOf(room: Room, processes: readonly Placed[], hasClients: boolean,
   const { area, stand, street, aside } = market
   const ids = processes.filter(({ beside }) => beside === null).map(({ id }) => id)
   const x = hasClients ? street.x : Math.min(street.x, 16)
-  const height = area.height * (isTall ? 0.88 : room.narrow ? 0.66 : 0.6)
+  const height = area.height * (isTall ? 0.88 : 0.6)
   const boxes = row({ x, y: 14, width: street.x + street.width - x, height }, ids.length, 240)
   const stalls = new Map(ids.map((id, i) => [id, boxes[i] as Box]))
   const robot = Math.min((boxes[0]?.width ?? 0) * 0.6, height * 0.28)
