@@ -3,6 +3,7 @@ import type { Command } from '../../kernel/command.ts'
 import type { Event, EventType } from '../../kernel/event.ts'
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, Setup, World } from '../../kernel/types.ts'
+import type { Inputs } from '../controls/control.ts'
 import type { ToldEvent } from '../situation/suggestion.ts'
 
 /** Settings as a user types them: `{ gossipNodes: '2', servers: '100', loss: '10%', latency: '20ms..30ms' }`. */
@@ -46,6 +47,8 @@ export interface Question<T extends LabTypes = LabTypes> {
   refusal?(setup: Setup<T>): string | null
   /** A setting that takes each run's seed too. */
   readonly seedSetting?: string
+  /** The stage's inputs while one of its runs is watched. Defaults to those of the sandbox. */
+  readonly inputs?: Inputs
   /** The value of a perfectly even result. */
   fair?(setup: Setup<T>): number
   /** The sizes of the write set and the read set among `n` copies, for the picture of a row. */

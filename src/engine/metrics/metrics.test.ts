@@ -150,8 +150,8 @@ describe('a survey of a metric', () => {
 
   it('does in every run what the user did, and differs between seeds', async () => {
     const seeds = [1, 2, 3, 4, 5, 6]
-    const crashed = await values('without-leader', seeds, [{ at: SECOND, command: { type: 'crash', process: 'n1' } }])
+    const crashed = await values('messages', seeds, [{ at: SECOND, command: { type: 'crash', process: 'n1' } }])
     expect(new Set(crashed).size).toBeGreaterThan(3)
-    expect(crashed).not.toEqual(await values('without-leader', seeds))
+    expect(crashed).not.toEqual(await values('messages', seeds))
   })
 })

@@ -55,7 +55,7 @@ export function watch({ lab: engine, plan: { question } }: Chart, row: PlannedRo
           commands: dot.commands,
           script: [],
           speed,
-          inputs,
+          inputs: question.inputs ?? inputs,
           topic: topic.id,
         }
   const action = shown.commands.find(isByUser)?.at

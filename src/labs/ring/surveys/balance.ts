@@ -25,6 +25,7 @@ export const balance: Survey<Ring> = {
   topic: 'hashing',
   lessons: ['consistent-hashing'],
   fixed: { protocol: 'dynamo', layout: 'ring' },
+  inputs: { picture: 'ring', record: 'load' },
   seedSetting: 'placementSeed',
   comparisons: [
     {
