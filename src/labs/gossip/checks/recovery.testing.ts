@@ -28,8 +28,9 @@ export function repair({ simulation, random, count }: FaultRun<Gossip>, { config
     config: {
       pushPullInterval: pushPullInterval || config.pushPullInterval,
       joinRetry: joinRetry || config.joinRetry,
-      // With a shorter cleanup, old gossip can add a crashed server again for ever (van Renesse et al.).
-      cleanupTime: Math.max(cleanupTime, failTime),
+      // Each server that lacks a crashed one's row takes it as fresh, and gossips it for a whole failure time.
+      // Unless the cleanup outlasts a chain through all servers, that row can go round for ever.
+      cleanupTime: Math.max(cleanupTime, ids.length * failTime),
     },
   })
   for (const process of ids) {
