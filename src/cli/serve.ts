@@ -1,8 +1,7 @@
 import { BadInput } from './bad-input.ts'
 import { type HttpOptions, serveHttp } from './live/command.ts'
 import { currentIo } from './io.ts'
-import { openInBrowser } from './open-browser.ts'
-import { type PageServer, servePage } from './page-server.ts'
+import { openInBrowser, type PageServer, servePage } from './page-server.ts'
 import { printText } from './print.ts'
 import { momentLink, type MomentOptions } from './scenario/moment-link.ts'
 
