@@ -35,19 +35,19 @@ function onlyThisMoment(shared: SharedRun): SharedRun {
   }
 }
 
-/** Two sides need their script, but not its words or expectations. */
+/** Two sides need their script and its headlines, but no other words or expectations. */
 function withoutNotes(shared: SharedRun): SharedRun {
   const { plan, beside } = shared
   return {
     ...shared,
-    plan: plan && { ...plan, about: '', script: plan.script.map(withoutWords), expectations: [] },
+    plan: plan && { ...plan, about: '', script: plan.script.map(withHeadlineOnly), expectations: [] },
     ...(beside && {
-      beside: { ...beside, expectations: [], ...(beside.script && { script: beside.script.map(withoutWords) }) },
+      beside: { ...beside, expectations: [], ...(beside.script && { script: beside.script.map(withHeadlineOnly) }) },
     }),
   }
 }
 
-function withoutWords(part: Script[number]): Script[number] {
+function withHeadlineOnly(part: Script[number]): Script[number] {
   const { why: _, ...rest } = part
-  return { ...rest, title: null, say: null }
+  return { ...rest, say: null }
 }
