@@ -100,6 +100,12 @@ test('the lesson editor removes an action, and exports the words on screen', asy
   await expect(lab.caption.getByRole('heading')).toHaveText('My own words')
 })
 
+test('a run file in place of a scenario is refused with the way to a test', async ({ lab, page }) => {
+  await lab.open('?lab=ping')
+  const opening = page.evaluate(async () => await window.netsplit.open(await window.netsplit.runFile()))
+  await expect(opening).rejects.toThrow(/found a run file.*Playwright test/)
+})
+
 test('a video leaves out the pauses before and between the actions', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   for (const crash of ['n2', 'n3']) {

@@ -41,7 +41,7 @@ export function expectation(condition: string): string {
   return `await expect(lab).${sentence === condition ? '' : 'not.'}${matcher}`
 }
 
-export interface TestBody {
+interface TestBody {
   before: readonly string[]
   steps: readonly { title: string; lines: readonly string[] }[]
   after: readonly string[]

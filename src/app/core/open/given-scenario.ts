@@ -8,7 +8,7 @@ import { scenarioFile } from './catalogue.ts'
  * `id` is empty unless it is built in. `format`, `title`, `seed` and `until` may be left out.
  */
 export async function givenScenario(given: unknown): Promise<Result<{ id: string; file: unknown }>> {
-  if (typeof given !== 'string') return ok({ id: '', file: withDefaults(given) })
+  if (typeof given !== 'string') return ownScenario(given)
   if (!/[:{\n]/.test(given)) {
     const file = await scenarioFile(given)
     if (file !== null) return ok({ id: given, file })
@@ -20,8 +20,15 @@ export async function givenScenario(given: unknown): Promise<Result<{ id: string
   if (!read.ok) return read
   const { value, warnings = [] } = read.value
   if (warnings.length > 0) actions.say({ text: `${warnings.join('. ')}.`, tone: 'plain' })
-  return ok({ id: '', file: withDefaults(value) })
+  return ownScenario(value)
 }
+
+const ownScenario = (file: unknown): Result<{ id: string; file: unknown }> =>
+  typeof file === 'object' && file !== null && 'netsplit' in file && file.netsplit === 'run'
+    ? fail(
+        'expected a scenario, found a run file; visit the run’s link, or choose Share, then Scenario or Playwright test',
+      )
+    : ok({ id: '', file: withDefaults(file) })
 
 const withDefaults = (file: unknown): unknown =>
   typeof file === 'object' && file !== null && !Array.isArray(file) && !hasStart(file)

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { save } from '../../frame/controls/save.ts'
 
-export interface Watcher {
+interface Watcher {
   signal: AbortSignal
   onProgress(done: number, all: number): void
 }
