@@ -58,7 +58,7 @@ test('the whole store opens in both pictures, and loss is set and said on the st
   for (const key of 'abc') await lab.write('7', key)
   await lab.until('key c is 7 everywhere')
   const pairs = page.locator('[data-store="n5"] text')
-  await page.locator('[data-data="n2"]').click()
+  await button(lab, 'Show all data of n2').click()
   await expect(pairs).toHaveText(['a = 7', 'b = 7', 'c = 7'])
   await button(lab, 'Circle').click()
   await expect(button(lab, 'Data')).toHaveAttribute('aria-pressed', 'true')

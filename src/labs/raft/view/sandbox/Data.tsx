@@ -66,6 +66,8 @@ interface CardProps extends DataWords {
 
 const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width, isOpen }: CardProps) {
   const label = `${said ?? 'lost with its memory'}${lag === null ? '' : `, ${lag}`}`
+  const action = isOpen ? `Back to the log of ${id}` : `Show all data of ${id}`
+  const box = { ...band, x: -width / 2, width, rx: 11 }
   const middle = band.y + band.height / 2
   const [first = [], second] = all
   const isLow = band.height < 36
@@ -76,17 +78,16 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
       : all
   const empty = said === null ? ['memory lost', 'lost'] : ['no data yet', 'empty', '–']
   return (
-    <Mark
-      id={id}
-      className="raft-data"
-      label={`${id}’s data: ${label}`}
-      selected={isOpen}
-      data={{ 'data-stage-part': 'applied', 'data-data': id, 'data-lag': lag ?? undefined }}
-      onPress={() => setInputs({ record: isOpen ? 'logs' : 'data' })}
-    >
-      <title>{isOpen ? 'Show the logs' : 'Show all data'}</title>
-      <rect x={-width / 2} {...band} width={width} rx={11} />
-      <g aria-hidden="true">
+    <>
+      <g
+        className="raft-data"
+        role="img"
+        aria-label={`${id}’s data: ${label}`}
+        data-stage-part="applied"
+        data-data={id}
+        data-lag={lag ?? undefined}
+      >
+        <rect {...box} />
         {lines.length === 0 && (
           <Label
             className="note"
@@ -109,6 +110,15 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
           />
         ))}
       </g>
-    </Mark>
+      <Mark
+        id={id}
+        className="raft-opener"
+        label={action}
+        onPress={() => setInputs({ record: isOpen ? 'logs' : 'data' })}
+      >
+        <title>{action}</title>
+        <rect {...box} fill="transparent" />
+      </Mark>
+    </>
   )
 })
