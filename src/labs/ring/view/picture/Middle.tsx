@@ -113,7 +113,7 @@ function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: 
   if (type === 'move') return { title: `${server} moves`, text: '', color }
   const arcs = (type === 'leave' ? before : circle).owner.filter((owner) => owner === index).length
   const others = plural(partnersOf(index, before, circle).length, 'server')
-  const [verb, way] = type === 'leave' ? ['had', `${arcs > 1 ? 'they go' : 'it goes'} to`] : ['takes', 'from']
+  const [verb, way] = type === 'leave' ? ['gives up', 'to'] : ['takes', 'from']
   return {
     title: [`${server} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
     text: [`${way} ${others}`, ''],

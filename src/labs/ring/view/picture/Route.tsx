@@ -21,15 +21,17 @@ import type { Drawn, Subject } from './subject.ts'
 
 /** The messages of the latest request, and of a write that a read's owners have missed. A blocked one ends in a cross. */
 export function Route({ layout, subject, route, stacks }: Drawn & { route: RequestRoute; stacks: readonly Stack[] }) {
-  const lines = [...missedWrite(route, subject), route].flatMap((one) =>
-    one.legs.flatMap((leg) => {
-      const way = wayOf(leg, layout, stacks)
-      const id = `${one.operation} ${leg.from} ${leg.to}`
-      return way
-        ? { id, leg, way, isRead: one.isRead, color: one.isRead ? READ : WRITE, ...fateOf(leg, one, subject) }
-        : []
-    }),
-  )
+  const lines = [...missedWrite(route, subject), route]
+    .flatMap((one) =>
+      one.legs.flatMap((leg) => {
+        const way = wayOf(leg, layout, stacks)
+        const id = `${one.operation} ${leg.from} ${leg.to}`
+        return way
+          ? { id, leg, way, isRead: one.isRead, color: one.isRead ? READ : WRITE, ...fateOf(leg, one, subject) }
+          : []
+      }),
+    )
+    .filter(({ leg, isRead, text }) => !(isRead && leg.isLate && text === null))
   const taken = [
     ...stacks.map(({ box }) => box),
     ...takenInside({ layout, subject }),
@@ -39,9 +41,14 @@ export function Route({ layout, subject, route, stacks }: Drawn & { route: Reque
   ]
   const said = new Set<string>()
   const tags = lines.flatMap(({ id, way, text, color }) => {
-    const at = text && !said.has(text) && placeTag(text, way, layout, taken)
+    // A tag on another arrow would seem to be about that one.
+    const others = lines.flatMap((one) =>
+      one.text === text ? [] : steps(0, 1, 0.1).map((share) => boxAround(one.way(share), 3, 3)),
+    )
+    const at = text && !said.has(text) && placeTag(text, way, layout, [...taken, ...others])
     if (!at) return []
     said.add(text)
+    taken.push(boxAround(at, tagWidth(text) / 2, 13))
     return <Tag key={id} {...at} {...{ text, color }} hollow />
   })
   return (
@@ -111,15 +118,15 @@ function shareAtWall(layout: RingLayout, way: Way): number {
   return SHARES.findLast((share) => share < across && distance(way(share), way(across)) > 17) ?? 0
 }
 
-/** A free place on or beside a way, inside the ring and clear of the walls. It is taken from then on. */
-function placeTag(text: string, way: Way, layout: RingLayout, taken: Box[]) {
+/** A free place on or beside a way, inside the ring and clear of the walls. */
+function placeTag(text: string, way: Way, layout: RingLayout, taken: readonly Box[]) {
   const half = tagWidth(text) / 2
   const places = [-24, 24, 0, -44, -64].flatMap((dy) =>
     [0, -0.25, 0.25, -0.5, 0.5, -0.75, 0.75, -1, 1].flatMap((dx) =>
       [0.5, 0.7, 0.3, 1].map(way).map(({ x, y }) => ({ x: x + dx * half, y: y + dy })),
     ),
   )
-  const at = places.find(
+  return places.find(
     ({ x, y }) =>
       [x - half - 6, x + half + 6].every(
         (end) =>
@@ -127,8 +134,6 @@ function placeTag(text: string, way: Way, layout: RingLayout, taken: Box[]) {
           (layout.cracks.length === 0 || sideAt(layout, { x: end, y }) === sideAt(layout, way(0))),
       ) && !taken.some((box) => overlaps(box, boxAround({ x, y }, half, 13))),
   )
-  if (at) taken.push(boxAround(at, half, 13))
-  return at
 }
 
 function Blocked({ way, color }: { way: Way; color: string }) {

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { percent, plural, type ProcessId } from '../../../../kit/index.ts'
 import { type Box, boxAround, fitText, polar, textWidth } from '../../../../ui/index.ts'
+import { shownShares } from '../../view-model/shares.ts'
 import { type Cell, type CellKind, cellOf } from '../../view-model/table/cells.ts'
 import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
@@ -98,7 +99,7 @@ function cardsOf(drawn: Drawn, server: ServerView, hasNumbers: boolean): Card[] 
   const data = [
     ...(balances ? [] : copyCard(drawn, id)),
     ...(subject.route !== null && chosen?.owners.includes(id) ? [] : hintCard(server, subject)),
-    ...(balances ? loadCard(drawn, id) : changeCard(id, subject)),
+    ...(balances ? loadCard(drawn, id) : [...shareCard(id, subject), ...changeCard(id, subject)]),
   ]
   if (layout.robot < NAMED)
     return data.length > 0 || view.servers.length <= 16 ? [{ kind: 'empty', text: [id] }, ...data] : []
@@ -155,6 +156,17 @@ function hintCard(server: ServerView, { chosen, view, flights }: Subject): Card[
           ],
         },
       ]
+}
+
+/** A member's share of the ring before and after the latest change, if the two differ. */
+function shareCard(id: ProcessId, { view: { change, servers, size }, circle, isPlain }: Subject): Card[] {
+  if (!isPlain || !change?.circle) return []
+  const index = servers.findIndex((server) => server.id === id)
+  const [before = 0, after = 0] = [change.circle, circle].map((one) => shownShares(one, servers.length, size)[index])
+  const [from, to] = [Math.round(before * 100), percent(after)]
+  return after === 0 || percent(before) === to
+    ? []
+    : [{ kind: 'empty', text: [`share ${from} → ${to}`, `${from}→${to}`, to] }]
 }
 
 function changeCard(id: ProcessId, { view }: Subject): Card[] {

@@ -31,7 +31,7 @@ export const Balances = memoByValue(function Balances({ box, balances, hasCopies
           data-compared={i > 0 || undefined}
           transform={`translate(${box.x} ${box.y + i * height})`}
         >
-          <Bars {...{ balance, unit, height }} width={box.width} titles={balanceTitles(balance, i)} />
+          <Bars {...{ balance, unit, height }} width={box.width} index={i} />
         </g>
       ))}
       {hasNote && (
@@ -48,17 +48,25 @@ export const Balances = memoByValue(function Balances({ box, balances, hasCopies
   )
 })
 
-function Bars(props: { balance: Balance; titles: readonly string[]; unit: number; width: number; height: number }) {
-  const { balance, titles, unit, width, height } = props
+function Bars(props: { balance: Balance; index: number; unit: number; width: number; height: number }) {
+  const { balance, index, unit, width, height } = props
   const members = balance.loads.filter(({ isMember }) => isMember)
   const leaver = balance.loads.find(({ isMember, gave }) => !isMember && gave > 0)
   const pitch = Math.min(44, (height - TITLE - (height > 140 ? 10 : 0)) / members.length)
-  const [moves, hasText] = [movesText(balance), pitch >= LEAST_PITCH]
+  const [moves, hasText] = [movesText(balance, index), pitch >= LEAST_PITCH]
   const note = moves ?? (hasText ? 'share of the ring' : `${extent(members, ({ keys }) => keys).join(' to ')} keys`)
   const noteStart = width - textWidth(note, 14, 640)
   return (
     <>
-      <Label text={titles} x={0} y={14} width={noteStart - 26} size={16} weight={700} anchor="start" />
+      <Label
+        text={balanceTitles(balance, index)}
+        x={0}
+        y={14}
+        width={noteStart - 26}
+        size={16}
+        weight={700}
+        anchor="start"
+      />
       {leaver && (
         <rect x={noteStart - 18} y={8} width={12} height={12} rx={3} style={{ fill: ownerColor(leaver.index) }} />
       )}

@@ -6,7 +6,7 @@ import { balanceTitles, changeText, movesText } from './balance-words.ts'
 /** The bars for screen readers. */
 export const SpokenBalance = memo(function SpokenBalance({ balances }: { balances: readonly Balance[] }) {
   return balances.map((balance, i) => {
-    const title = [balanceTitles(balance, i)[0], movesText(balance) ?? []].flat().join(': ')
+    const title = [balanceTitles(balance, i)[0], movesText(balance, i) ?? []].flat().join(': ')
     return (
       <ul key={title} className="visually-hidden" aria-label={title}>
         {balance.loads.map(

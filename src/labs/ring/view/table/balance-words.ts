@@ -16,9 +16,10 @@ export function changeText(load: Load): string {
 }
 
 /** The keys of the server that left, or all that move; null if none does. */
-export function movesText({ loads }: Balance): string | null {
+export function movesText({ loads }: Balance, index: number): string | null {
   const leaver = loads.find(({ isMember, gave }) => !isMember && gave > 0)
-  if (leaver) return `${leaver.id} had ${plural(leaver.gave, 'key')}`
+  if (leaver)
+    return index > 0 ? `${leaver.id} would give ${leaver.gave}` : `${leaver.id} had ${plural(leaver.gave, 'key')}`
   const moved = loads.reduce((sum, { gave }) => sum + gave, 0)
   return moved === 0 ? null : plural(moved, 'key moves', 'keys move')
 }
