@@ -1,10 +1,9 @@
-import { range } from 'd3'
 import { memo, useState } from 'react'
 import { type Box, Crown, Label, Marks, useInputs } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { columnsOf, isInView, xOf } from '../rows/columns.ts'
-import { cellWidth, Entries, frameOf } from '../rows/Entries.tsx'
-import { Key, Markers } from '../rows/Markers.tsx'
+import { columnsOf, isInView } from '../rows/columns.ts'
+import { cellWidth, Entries } from '../rows/Entries.tsx'
+import { Key, Progress } from '../rows/Markers.tsx'
 import { Ruler } from '../rows/Ruler.tsx'
 import { Stores } from '../stage/Stores.tsx'
 import { TOOLS } from './layout.ts'
@@ -30,9 +29,9 @@ function measure({ view: { servers }, box, hasTabs }: Props) {
   const wanted = box.width < 350 ? 3 : 2
   const keyLines = room - wanted * KEY_LINE >= 27 * servers.length ? wanted : 0
   const pitch = Math.min(box.width / 7, (room - keyLines * KEY_LINE) / servers.length)
-  const below = pitch >= 46 ? 12 : 8
-  const ruler = { x: box.x + NAMES, y: top - RULER, width: box.width - NAMES - 8, height: RULER }
-  const height = Math.min(pitch - below, Math.max(36, pitch * 0.7))
+  const below = pitch >= 52 ? 12 : 8
+  const ruler = { x: box.x + NAMES, y: top - RULER - 3, width: box.width - NAMES - 8, height: RULER }
+  const height = Math.min(pitch - below - (below > 8 ? 6 : 0), Math.max(36, pitch * 0.68))
   const cellsOf = (id: string): Box => ({
     ...ruler,
     y: top + servers.findIndex((one) => one.id === id) * pitch,
@@ -53,8 +52,8 @@ export const Record = memo(function Record(props: Props) {
     <>
       {servers.map(({ id, role, status }) => (
         <g key={id} aria-hidden="true" transform={`translate(${ruler.x} ${cellsOf(id).y + height / 2})`}>
-          {role === 'leader' && <Crown x={-41} y={5} size={0.4} color="#eeb027" />}
-          <Label text={id} x={-18} size={17} weight={700} color={status === 'down' ? 'var(--dim)' : undefined} />
+          {role === 'leader' && <Crown x={-39} y={5} size={0.4} color="#eeb027" />}
+          <Label text={id} x={-16} size={17} weight={700} color={status === 'down' ? 'var(--dim)' : undefined} />
         </g>
       ))}
       {showsData ? (
@@ -75,30 +74,34 @@ function Logs(props: Props) {
   const ids = view.servers.flatMap(({ id, recent }) =>
     recent.flatMap(({ index }) => (isInView(columns, index) ? `${id}:${index}` : [])),
   )
-  const slot = frameOf(cellWidth(columns), height)
+  const pad = below > 8 ? 4 : 0
   return (
     <>
       <Ruler box={ruler} {...{ font, columns, choose }} />
       <Marks label="Log entries" ids={ids}>
         {view.servers.map((server) => {
           const cells = cellsOf(server.id)
-          const markers = { ...cells, y: cells.y + height, height: below }
+          const markers = { ...cells, y: cells.y + height - 1, height: below - 2 }
+          const progress = followers?.find(({ id }) => id === server.id)
           return (
             <g key={server.id} data-row={server.id}>
-              {range(Math.max(columns.first, server.lastIndex + 1), columns.last + 1).map((index) => (
-                <rect key={index} className="raft-slot" {...slot} x={xOf(columns, index) + slot.x} y={cells.y} />
-              ))}
-              <Entries {...{ server, view, columns, isFast }} box={cells} isGrey={server.status === 'down'} />
-              <Markers
-                {...{ server, columns }}
-                boxes={{ cells, markers }}
-                progress={followers?.find(({ id }) => id === server.id)}
+              <rect
+                className="raft-band"
+                x={cells.x - NAMES + 4}
+                y={cells.y - pad}
+                width={cells.width + NAMES}
+                height={height + below + pad - 1}
+                rx={10}
               />
+              <Entries {...{ server, view, columns, isFast }} box={cells} isGrey={server.status === 'down'} />
+              {progress && <Progress {...{ progress, columns }} box={markers} hasWords={false} />}
             </g>
           )
         })}
       </Marks>
-      {keyLines > 0 && <Key box={key} lines={keyLines} font={font} hasLeader isBare={height < 34 || slot.width < 56} />}
+      {keyLines > 0 && (
+        <Key box={key} lines={keyLines} font={font} hasLeader isPlain isBare={height < 34 || cellWidth(columns) < 56} />
+      )}
     </>
   )
 }

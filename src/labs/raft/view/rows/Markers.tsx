@@ -59,7 +59,7 @@ export function Markers(props: {
   )
 }
 
-function Progress({
+export function Progress({
   progress,
   box,
   columns,
@@ -110,14 +110,24 @@ function Progress({
   )
 }
 
-/** Names the marks that are on stage, as many as fit. `box` is the first line. */
-export function Key(props: { box: Box; font: number; hasLeader: boolean; isBare: boolean; lines?: number }) {
-  const { box, font, hasLeader, isBare, lines = 1 } = props
+/** Names the marks that are on stage, as many as fit. `box` is the first line. A plain log has no flag. */
+export function Key(props: {
+  box: Box
+  font: number
+  hasLeader: boolean
+  isBare: boolean
+  lines?: number
+  isPlain?: boolean
+}) {
+  const { box, font, hasLeader, isBare, lines = 1, isPlain = false } = props
+  const explains = isPlain && box.width > 400
   const isShaded = useShows('commits')
   const items = [
-    useShows('commit-index') && { text: 'commitIndex', sign: <Flag height={10} /> },
-    useShows('match-index') && hasLeader && { text: 'matchIndex', sign: <Bar from={-7} to={5} /> },
-    useShows('next-index') && hasLeader && { text: 'nextIndex', sign: <Pointer size={10} /> },
+    useShows('commit-index') && !isPlain && { text: 'commitIndex', sign: <Flag height={10} /> },
+    useShows('match-index') &&
+      hasLeader && { text: explains ? 'confirmed (matchIndex)' : 'matchIndex', sign: <Bar from={-7} to={5} /> },
+    useShows('next-index') &&
+      hasLeader && { text: explains ? 'to send next (nextIndex)' : 'nextIndex', sign: <Pointer size={10} /> },
     isShaded && { text: lines > 2 ? 'committed' : 'known committed', sign: <Swatch look="solid" /> },
     isBare && { text: lines > 1 ? 'term' : 'an entry of term 2', sign: <Swatch term="2" /> },
     isShaded && { text: 'not sure yet', sign: <Swatch look="dashed" /> },
@@ -140,7 +150,7 @@ function KeyLines({
     items
       .slice(0, count)
       .reduce((sum, { text }) => sum + textWidth(text, font, 400) + (font > 13 && box.height > 20 ? 38 : 30), 0)
-  const shown = items.filter((_, i) => edge(i + 1) <= box.width + 10 && (lines === 1 || i < 3))
+  const shown = items.filter((_, i) => edge(i + 1) <= box.width + 10 && (lines === 1 || i < 2))
   const line = shown.map(({ text, sign }, i) => (
     <g
       key={text}

@@ -24,9 +24,9 @@ export const TermLine = memoByValue(function TermLine({
   const ask = use(AskWhy)
   const words =
     since < term ? [`terms ${since}–${term}`, `t${since}–${term}`, `t${term}`] : [`term ${term}`, `t${term}`]
-  const text = hasTerms ? fitLine(words, width - 16, 14, 600) : ''
-  const [inner, outer] = [text ? textWidth(text, 14) / 2 + 5 : 0, width / 2 - 2]
-  const label = `${server}, entry ${index}: no-op, term ${term}, ${committed ? '' : 'not '}committed`
+  const text = hasTerms ? fitLine(words, width - 16, 14, 600) : 'start'
+  const [inner, outer] = [textWidth(text, 14) / 2 + 5, width / 2 - 2]
+  const label = `${server}, entry ${index}: ${hasTerms ? '' : 'start, '}no-op, term ${term}, ${committed ? '' : 'not '}committed`
   return (
     <Mark
       id={`${server}:${index}`}

@@ -70,7 +70,8 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
     (layout.sizes.font < 14 || !isNearest(from, to, view, world))
   )
     return null
-  if (flight.type.endsWith('VoteReply') && text === 'no') return { text: refusalOf(flight, view, layout.isRow), hollow }
+  if (flight.type.endsWith('VoteReply') && text === 'no')
+    return { text: refusalOf(flight, view, layout.isRow), hollow, color: 'var(--dim)' }
   if (flight.type.endsWith('VoteReply') && !layout.isRow) return { text: `✓ ${text}` }
   if (facts?.type === 'refused' && facts.index === null) return { text: `no: term ${facts.term}`, hollow }
   if (facts?.type !== 'stored')
