@@ -82,6 +82,20 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   await expect(page.getByRole('main')).toContainText("corn: it's")
 })
 
+test('a moved step stays when another step’s action is removed', async ({ lab, page }) => {
+  await playWithSlip(lab)
+  for (const name of ['Share', 'Make a lesson', 'Step 2']) await press(page, name)
+  await lab.settled()
+  await lab.advance(20)
+  await page.getByRole('button', { name: 'Move to' }).click()
+  const status = page.getByText('Step 2 is at')
+  const moved = String(await status.textContent())
+  for (const name of ['Step 3', 'Delete step', 'Remove its action too']) await press(page, name)
+  await page.getByText('Action removed').waitFor()
+  await press(page, 'Step 2')
+  await expect(status).toHaveText(moved)
+})
+
 test('the lesson editor removes an action, and exports the words on screen', async ({ lab, page }) => {
   const commands = async () => JSON.stringify((await lab.state()).commands)
   await playWithSlip(lab)

@@ -39,6 +39,8 @@ const step = v.object({
   stage: v.optional(stage),
   inputs: v.optional(inputs),
   outcome: v.optional(outcome),
+  /** The writer chose `at`, so it does not follow the outcome. */
+  isMoved: v.optional(v.boolean()),
   speed: v.nullable(v.number()),
   questions: v.array(question),
 })
@@ -55,6 +57,8 @@ export const draftSchema = v.object({
   pace: v.optional(v.literal('auto')),
   /** For a run that was played by hand: its `Replay`, with the steps of the actions that `run` leaves out. */
   played: v.optional(v.object({ speed: v.number(), seen: v.number(), removed: v.array(step) })),
+  /** It was edited in *Share*, and never opened in the editor. */
+  isFromShare: v.optional(v.boolean()),
   /** In order of time. */
   steps: v.pipe(v.array(step), v.nonEmpty()),
   /** The index of the step in the editor. */

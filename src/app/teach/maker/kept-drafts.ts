@@ -18,8 +18,11 @@ export function keptDrafts(): Draft[] {
 /** Stores a draft. With `isOpen`, a reload of this tab opens it. Returns false if storage is blocked or full. */
 export function keepDraft(draft: Draft, isOpen = true): boolean {
   const others = keptDrafts().filter(({ id, steps }) => id !== draft.id && steps.some(hasWords))
+  const all = [{ ...draft, isFromShare: !isOpen }, ...others]
+  // A run from *Share* never takes the place of a written lesson.
+  const spare = all.length > MOST_DRAFTS ? all.findLast(({ isFromShare }) => isFromShare) : undefined
   try {
-    localStorage.setItem(KEY, JSON.stringify([draft, ...others].slice(0, MOST_DRAFTS)))
+    localStorage.setItem(KEY, JSON.stringify(all.filter((one) => one !== spare).slice(0, MOST_DRAFTS)))
     if (isOpen) sessionStorage.setItem(DRAFT_KEY, draft.id)
     return true
   } catch {

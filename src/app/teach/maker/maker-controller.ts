@@ -183,7 +183,9 @@ function timeOnScreen(): Micros {
 export const addStep = (): void => change((draft) => withStep(draft, newStep(timeOnScreen(), get().speed)))
 
 export const moveStep = (): void =>
-  change((draft) => withStep(withoutOpenStep(draft), { ...(draft.steps[draft.open] as DraftStep), at: timeOnScreen() }))
+  change((draft) =>
+    withStep(withoutOpenStep(draft), { ...(draft.steps[draft.open] as DraftStep), at: timeOnScreen(), isMoved: true }),
+  )
 
 export function deleteStep(): void {
   const { draft } = useMaker.getState()

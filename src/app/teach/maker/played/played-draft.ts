@@ -75,7 +75,12 @@ function withOutcome(step: DraftStep, { at, headline: told, action }: Outcome): 
     first: step.outcome?.first ?? headline,
     action: action && { ...action, text: step.outcome?.action?.text ?? spelled(action.text) },
   }
-  return { ...step, at, outcome, title: step.title === (step.outcome?.headline ?? '') ? headline : step.title }
+  return {
+    ...step,
+    at: step.isMoved ? step.at : at,
+    outcome,
+    title: step.title === (step.outcome?.headline ?? '') ? headline : step.title,
+  }
 }
 
 /** The instant of the step's action, which identifies it. */

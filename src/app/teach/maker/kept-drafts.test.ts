@@ -1,0 +1,27 @@
+import { range } from 'd3'
+import * as v from 'valibot'
+import { afterEach, expect, it, vi } from 'vitest'
+import { draftSchema, newStep } from './draft.ts'
+import { keepDraft, keptDrafts } from './kept-drafts.ts'
+
+const draftOf = (id: string) =>
+  v.parse(draftSchema, {
+    id,
+    run: { format: 1, lab: 'ping', title: 'Ping', seed: 1, until: '1s' },
+    title: '',
+    recap: '',
+    steps: [{ ...newStep(0, 1), title: id }],
+    open: 0,
+  })
+
+afterEach(() => vi.unstubAllGlobals())
+
+it.each([1, 10])('drops runs from Share before any of %i written drafts', (count) => {
+  const items = new Map<string, string>()
+  for (const name of ['localStorage', 'sessionStorage'])
+    vi.stubGlobal(name, { getItem: items.get.bind(items), setItem: items.set.bind(items) })
+  const [written, runs] = [range(count).map((i) => `lesson ${i}`), range(12).map((i) => `run ${i}`)]
+  for (const id of written) keepDraft(draftOf(id))
+  for (const id of runs) keepDraft(draftOf(id), false)
+  expect(keptDrafts().map(({ id }) => id)).toEqual([...written, ...runs.slice(2 + count)].toReversed())
+})
