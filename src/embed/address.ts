@@ -16,8 +16,9 @@ export interface LabAddress {
   controls?: string | null
   /** A lesson shows its card. */
   card?: string | null
-  /** The server to open. */
+  /** A chart of many runs, such as `gossip/rounds`. */
   survey?: string | null
+  /** The server to open. */
   inside?: string | null
   /** It waits for the speaker at each step. */
   stepwise?: string | null

@@ -6,8 +6,9 @@ export interface LabAttributes {
   scenario?: string | undefined
   /** The address of a scenario or run file. */
   'scenario-src'?: string | undefined
-  /** The server to open. */
+  /** A chart of many runs, such as `gossip/rounds`. */
   survey?: string | undefined
+  /** The server to open. */
   inside?: string | undefined
   lab?: string | undefined
   topic?: string | undefined

@@ -5,7 +5,7 @@ import { recall } from '../preferences.ts'
 import { draftBefore } from '../keep/tab.ts'
 import type { PageSize, Theme } from '../state.ts'
 import { update, useStore } from '../store.ts'
-import { DEFAULT_LAB, entryNow, placeText, writeAddress } from './entries.ts'
+import { DEFAULT_LAB, entryNow, writeAddress } from './entries.ts'
 import { clusterIn } from './place.ts'
 import { features } from '../features.ts'
 import { autoplay } from '../time/autoplay.ts'
@@ -48,6 +48,8 @@ export async function openAddress(search: string, fragment = '', before: string 
   applySize(isSlide ? 'projector' : query.get('size'), complaints)
   if (query.has('embed'))
     applyControls(query.has('still') ? 'none' : (query.get('controls') ?? (isSlide ? 'none' : 'all')), complaints)
+  const stray = query.has('survey') ? undefined : [...query.keys()].find((key) => key.startsWith('survey.'))
+  if (stray) complaints.push(`${stray.slice(0, 40)}: it needs a survey; add one, as in survey=gossip/rounds.`)
   const draft = query.has('embed') ? null : draftBefore()
   if (draft && (await features.continueDraft(draft))) return false
   // A kept run has no words, so a lesson link is opened again instead.
@@ -148,14 +150,8 @@ async function openNamedLab(query: URLSearchParams, seed: number | null, complai
   const limits = query.has('servers') ? ((await loadLab(id))?.engine.defaults ?? null) : null
   const servers = limits === null ? null : readWhole(query, 'servers', limits.minServers, limits.maxServers, complaints)
   const change = { ...(seed !== null && { seed }), ...(servers !== null && { servers }) }
-  if (surveyed !== undefined) {
-    const { openExperiment } = await import('../open/open-experiment.ts')
-    await openExperiment(id, query.get('topic') ?? undefined, clusterIn(query), change)
-    // The address must still name this run when the chart has closed.
-    if (!query.has('embed'))
-      writeAddress({ place: placeText(useStore.getState().place) + (query.has('present') ? '&present' : '') })
-    return
-  }
+  if (surveyed !== undefined)
+    return await (await import('../open/open-topic.ts')).openSurveyed(id, query, change, complaints)
   if (!query.has('topic') && !clusterIn(query)) return void (await openLab(id, change))
   await (await import('../open/open-topic.ts')).openTopic(id, query, change, complaints)
 }

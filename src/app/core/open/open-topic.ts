@@ -1,5 +1,7 @@
 import { openExperiment } from './open-experiment.ts'
+import { placeText, writeAddress } from '../address/entries.ts'
 import { clusterIn } from '../address/place.ts'
+import { useStore } from '../store.ts'
 import { loadLab } from './catalogue.ts'
 import { openNamed } from './open-scenario.ts'
 
@@ -10,6 +12,22 @@ export async function openTopic(
   change: { servers?: number; seed?: number },
   complaints: string[],
 ): Promise<void> {
+  const topic = await topicIn(lab, query, complaints)
+  const cluster = clusterIn(query)
+  if (!cluster && Object.keys(change).length === 0) await openNamed(`${lab}/${topic?.opening}`)
+  else await openExperiment(lab, topic?.id, cluster ?? { experiment: '' }, change)
+}
+
+/** Opens the sandbox from which the `survey` of an address starts. */
+export const openSurveyed: typeof openTopic = async (lab, query, change, complaints) => {
+  await openExperiment(lab, (await topicIn(lab, query, complaints))?.id, clusterIn(query), change)
+  // The address must still name this run when the chart has closed.
+  if (!query.has('embed'))
+    writeAddress({ place: placeText(useStore.getState().place) + (query.has('present') ? '&present' : '') })
+}
+
+/** The topic that an address names, or else the lab's first. */
+async function topicIn(lab: string, query: URLSearchParams, complaints: string[]) {
   const topics = (await loadLab(lab))?.engine.topics ?? []
   const asked = query.get('topic')
   const topic = topics.find(({ id }) => id === asked)
@@ -17,7 +35,5 @@ export async function openTopic(
     complaints.push(
       `topic: ${lab} has no topic called “${asked.slice(0, 40)}”; expected one of ${topics.map(({ id }) => id).join(', ')}.`,
     )
-  const cluster = clusterIn(query)
-  if (!cluster && Object.keys(change).length === 0) await openNamed(`${lab}/${(topic ?? topics[0])?.opening}`)
-  else await openExperiment(lab, topic?.id, cluster ?? { experiment: '' }, change)
+  return topic ?? topics[0]
 }
