@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
@@ -160,16 +161,80 @@ test('a lesson’s recap leads to its survey, and back after a dot', async ({ la
   await expect(page.getByRole('slider', { name: 'Step' })).toBeVisible()
 })
 
-test('the HTML file presents the same chart, and plays its dots', async ({ lab, page }) => {
-  await lab.open('?survey=raft/failover&survey.compare=loss&survey.runs=20')
-  const table = await results(lab)
+async function openAsFile(page: Page): Promise<void> {
   await press(page, 'Share')
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'HTML file')])
   const file = test.info().outputPath('chart.html')
   await download.saveAs(file)
   await page.goto(pathToFileURL(file).href)
   await chartOf(page).waitFor()
+}
+
+test('the HTML file presents the same chart, and plays its dots', async ({ lab, page }) => {
+  await lab.open('?survey=raft/failover&survey.compare=loss&survey.runs=20')
+  const table = await results(lab)
+  await openAsFile(page)
   expect(await results(lab)).toBe(table)
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
   await watch(lab, 'median')
+})
+
+async function showCode(page: Page): Promise<void> {
+  await page.keyboard.press('q')
+  await page.getByRole('textbox', { name: 'Address of a hosted copy' }).fill('https://example.edu/')
+  await page.keyboard.press('Enter')
+}
+
+test('Q over a chart gives the chart’s link', async ({ lab, page }) => {
+  await lab.open('?survey=ring/balance&servers=7&survey.runs=20&present')
+  const table = await results(lab)
+  await showCode(page)
+  await lab.open(new URL(String(await page.getByRole('link', { name: 'example.edu' }).getAttribute('href'))).search)
+  expect(await results(lab)).toBe(table)
+})
+
+test('a run that is too long for a link outlasts a reload of its HTML file, and has no QR code', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?lab=raft&sandbox')
+  for (let i = 0; i < 40; i++) {
+    const noise = createHash('shake256', { outputLength: 150 }).update(`${i}`).digest('base64url')
+    await lab.dispatch({
+      type: 'invoke',
+      client: 'c1',
+      operation: { command: { type: 'put', key: 'x', value: noise } },
+    })
+  }
+  await lab.switchTo(`${new URL(page.url()).search}&survey=raft/my-run&survey.metric=messages&survey.runs=20`)
+  const table = await results(lab)
+  await openAsFile(page)
+  await expect(page).not.toHaveURL(/survey.from/)
+  await page.reload()
+  await chartOf(page).waitFor()
+  expect(await results(lab)).toBe(table)
+  await showCode(page)
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('too long for a link')
+})
+
+test('a wrong topic and a parameter without its survey are reported', async ({ page }) => {
+  await page.goto('/?survey=gossip/rounds&survey.runs=20&topic=typo')
+  await chartOf(page).waitFor()
+  await expect(page.getByText('gossip has no topic called “typo”')).toBeVisible()
+  await page.goto('/?lab=ping&survey.runs=20')
+  await expect(page.getByText('survey.runs: it needs a survey')).toBeVisible()
+})
+
+test('a read after a write of several copies leads to the overlap and its price', async ({ lab, page }) => {
+  await lab.open('?lab=ring&topic=copies&sandbox')
+  for (const act of [() => lab.read(), () => lab.write('5kg'), () => lab.read()]) {
+    await expect(page.getByText('Was that luck?')).toBeHidden()
+    await act()
+    await lab.advance(500)
+  }
+  await press(page, 'Was that luck?')
+  await results(lab)
+  await expect(page.getByRole('group', { name: 'W = 2, R = 1' })).toContainText('can miss')
+  await expect(page.getByRole('group', { name: 'W = 2, R = 2' })).toContainText('must overlap')
+  await expect(chartOf(page).getByRole('status')).toContainText(/a write takes \d+ ms instead of/)
 })

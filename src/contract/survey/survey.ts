@@ -51,8 +51,8 @@ export interface Question<T extends LabTypes = LabTypes> {
   readonly inputs?: Inputs
   /** The value of a perfectly even result. */
   fair?(setup: Setup<T>): number
-  /** The sizes of the write set and the read set among `n` copies, for the picture of a row. */
-  quorums?(setup: Setup<T>): { n: number; w: number; r: number }
+  /** The sizes of the write set and the read set among `n` copies, for the picture of a row, and whether they must overlap. */
+  quorums?(setup: Setup<T>): { n: number; w: number; r: number; says: string; mustOverlap: boolean }
   /** The arcs of a run's ring, for its small picture. Each ends at a share of the full turn. */
   arcs?(setup: Setup<T>): readonly { end: number; hue: number }[]
   /** The value of the run on the stage, or null if its last action is not of this kind or has no outcome yet. */
@@ -65,6 +65,8 @@ export interface Survey<T extends LabTypes = LabTypes> extends Question<T> {
   readonly topic: string
   /** The lessons that link to it. */
   readonly lessons: readonly string[]
+  /** In place of `shown`: whether these commands of the user raise the question, once the last request has its answer. */
+  follows?(commands: readonly Command<T>[], config: T['config']): boolean
   play(run: SurveyRun<T>): Measurement
 }
 

@@ -5,16 +5,18 @@ import type { Dot, Question } from './survey.ts'
 /** `1,396 ms`, `4.2 s`, `49 %`. */
 export function amountText(value: number | null, unit = ''): string {
   if (value === null) return '–'
-  if (unit === 'ms' && value > 0 && value % 1000 === 0) return `${value / 1000} s`
   const rounded = Number(value.toFixed(value >= 10 ? 0 : value >= 1 ? 1 : 2))
   return `${rounded < 1000 ? rounded : rounded.toLocaleString('en')} ${unit}`.trim()
 }
+
+const limitText = (limit: number, unit: string): string =>
+  unit === 'ms' ? amountText(limit / 1000, 's') : amountText(limit, unit)
 
 /** The result of one run of a row: `4 rounds`, `over 3 s`, `old`. */
 export function resultText(question: Question, { job }: PlannedRow, value: number | null): string {
   const { answers, unit, unitOfOne = unit, missing } = question
   if (value !== null) return answers?.[value] ?? amountText(value, value === 1 ? unitOfOne : unit)
-  return question.limit ? `over ${amountText(question.limit(job.run.setup), unit)}` : missing
+  return question.limit ? `over ${limitText(question.limit(job.run.setup), unit)}` : missing
 }
 
 /** A run without an answer is neither a yes nor a no. */
@@ -62,11 +64,23 @@ export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (r
   const doubt = isClear ? '' : ' That may be chance.'
   if (question.limit && high.summary.median.value === null && low.summary.median.value !== null) {
     const [missing, runs] = [amountText(high.summary.missing), amountText(high.summary.runs)]
-    const limit = amountText(question.limit(high.row.job.run.setup), unit)
+    const limit = limitText(question.limit(high.row.job.run.setup), unit)
     return `With ${high.row.name}, ${missing} of ${runs} runs had ${question.missing} after ${limit}. With ${low.row.name}, the median is ${figure(low)}.${doubt}`
   }
   const lead = answers ? `${figure(high)} ${unit} were ${answers[1]}` : `The median is ${figure(high)}`
   if (high === low) return `${lead} with ${high.row.name}.`
   if (figure(high) === figure(low)) return `${lead} in every row.`
-  return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${doubt}`
+  return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${doubt || priceText(question, high.summary, low.summary)}`
+}
+
+/** A smaller rise of a mean may be chance. */
+const DEARER = 1.25
+
+/** What the better row of a question of yes or no pays. */
+function priceText({ answers, costs }: Question, worse: RowSummary, better: RowSummary): string {
+  const risen = costs.flatMap(({ label, unit }, i) => {
+    const [from, to] = [worse.costs[i] ?? Infinity, better.costs[i] ?? 0]
+    return to > DEARER * from ? `a ${label} takes ${amountText(to, unit)} instead of ${amountText(from, unit)}` : []
+  })
+  return answers && risen.length > 0 ? ` But then ${risen.join(', and ')}.` : ''
 }

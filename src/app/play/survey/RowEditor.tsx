@@ -43,11 +43,18 @@ export function AddRow({ chart }: { chart: Chart }) {
   )
 }
 
-function RowForm({ chart: { lab, choice }, index, close }: { chart: Chart; index: number; close(): void }) {
+/** A setting's name under *Compare*. */
+const labelIn = ({ lab, plan }: Chart, key: string) =>
+  plan.question.comparisons.find(({ rows }) => same(Object.keys(rows[0] ?? {}), [key]))?.label ??
+  variableSettings(lab).find((one) => one.key === key)?.label ??
+  key
+
+function RowForm({ chart, index, close }: { chart: Chart; index: number; close(): void }) {
+  const { lab, choice } = chart
   const [row, setRow] = useState(choice.rows[index] ?? choice.rows.at(-1) ?? {})
   const [problem, setProblem] = useState<string | null>(null)
   const others = choice.rows.toSpliced(index, 1)
-  const labelOf = (key: string) => variableSettings(lab).find((one) => one.key === key)?.label ?? key
+  const labelOf = (key: string) => labelIn(chart, key)
   const apply = (rows: typeof others) => {
     const runs = isLarge(choice.run, rows) && !isLarge(choice.run, choice.rows) ? undefined : choice.runs
     willOpen(

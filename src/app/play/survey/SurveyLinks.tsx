@@ -4,7 +4,7 @@ import { useLate } from '../../../ui/later.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
 import { openSurvey } from '../../core/pages/open-survey.ts'
 import type { PageState } from '../../core/state.ts'
-import { lastActionOf, ownResult } from './own-result.ts'
+import { fitsLastAction } from './own-result.ts'
 import './survey-links.css'
 
 function useSurveysOf(lab = ''): readonly Survey[] {
@@ -16,7 +16,7 @@ function useSurveysOf(lab = ''): readonly Survey[] {
 /** Follows the headline after an outcome that a survey measures. */
 export function WasThatLuck({ state }: { state: PageState }) {
   const lab = state.run?.lab
-  const survey = useSurveysOf(lab).find((one) => lastActionOf(state) && ownResult(one, state) !== null)
+  const survey = useSurveysOf(lab).find((one) => fitsLastAction(one, state))
   if (survey === undefined) return null
   return (
     <button

@@ -8,7 +8,7 @@ import type { SurveyProgress } from '../../core/worker/survey-pool.ts'
 import { forPointer } from '../../frame/caption/CaptionView.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { useAddress } from '../../frame/tools/use-address.ts'
-import { queryOf } from './address.ts'
+import { partOf, queryOf } from './address.ts'
 import { DotChart } from './chart/DotChart.tsx'
 import { RUN_COUNTS } from './choice.ts'
 import { Heading, NextQuestion } from './Heading.tsx'
@@ -30,7 +30,7 @@ export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
   const own = useOwn(chart)
   const root = useRef<HTMLElement>(null)
   const embedded = useStore((s) => s.embedded)
-  useAddress(queryOf(chart.parameters), 'chart')
+  useAddress(queryOf(chart.parameters), partOf(chart.parameters))
   // The button that opened the chart is gone. An embed must not take the keys from its deck.
   useEffect(() => {
     if (!embedded) root.current?.focus()
@@ -79,7 +79,7 @@ function remarkOf({ chart, dots, isBusy, problem }: Shown, { row, value }: Own):
   if (isBusy) return hint
   if (!isWhole(chart, dots)) return `You stopped after ${amountText(dots.flat().length)} runs.`
   if (question.answers && dots.some((runs) => runs.every((dot) => dot.value !== 1)))
-    return `A sample cannot show that something never happens. ${hint}`
+    return `A count of 0 is no guarantee: a rare case needs more runs. ${hint}`
   const [planned, runs = []] = [rows[row], dots[row]]
   if (value === null || planned === undefined) return hint
   const [lower, higher] = [-1, 1].map((sign) => runs.filter((dot) => Math.sign(rankOf(dot) - value) === sign).length)

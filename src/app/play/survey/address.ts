@@ -5,6 +5,7 @@ import type { SurveyJob } from '../../../contract/survey/plan.ts'
 import type { SurveySettings } from '../../../contract/survey/survey.ts'
 import { writeLink } from '../../../files/saved-runs/link.ts'
 import { ONE_FUTURE } from '../../../files/saved-runs/shared-run.ts'
+import { entryNow, queryNow } from '../../core/address/entries.ts'
 import { say } from '../../core/notices.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
 import { type Choice, MY_RUN, RUN_COUNTS, type Wish } from './choice.ts'
@@ -46,11 +47,22 @@ export async function parametersOf(
 export const fitsAddress = (parameters: Record<string, string>): boolean =>
   Object.values(parameters).join().length <= MAX_QUERY
 
-/** Leaves out a run that is too long. The chart then starts from the page's run. */
+/** Leaves out a run that is too long. */
 export function queryOf(parameters: Record<string, string>): string {
   const query = new URLSearchParams(parameters)
   if (!fitsAddress(parameters)) query.delete('survey.from')
   return query.toString().replaceAll(/%(2F|3A|3B|2C)/g, decodeURIComponent)
+}
+
+/** Names a chart's entry in the browser's history. It holds a run that the address leaves out, and outlasts a reload. */
+export const partOf = (parameters: Record<string, string>): string =>
+  fitsAddress(parameters) ? 'chart' : `${LINK}${parameters['survey.from']}`
+
+/** The page's query, with the run that only its entry holds. */
+export function wholeQuery(): URLSearchParams {
+  const [query, { part }] = [queryNow(), entryNow()]
+  if (part?.startsWith(LINK)) query.set('survey.from', part.slice(LINK.length))
+  return query
 }
 
 /** Applies the parameters of an address to the job that its `survey` names. */

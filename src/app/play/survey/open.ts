@@ -4,16 +4,16 @@ import { setupNow } from '../../../contract/controls/new-run.ts'
 import { type SurveyJob, withoutScripted } from '../../../contract/survey/plan.ts'
 import { actions } from '../../core/actions.ts'
 import { firstAddress } from '../../core/address/address.ts'
-import { queryNow, queryOfPage } from '../../core/address/entries.ts'
+import { entryNow, queryOfPage } from '../../core/address/entries.ts'
 import { labIds } from '../../core/open/catalogue.ts'
 import { openExperiment } from '../../core/open/open-experiment.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
 import { halt } from '../../core/time/playback.ts'
 import { runOwner } from '../../core/worker/filters.ts'
-import { queryOf, readWish } from './address.ts'
+import { partOf, queryOf, readWish, wholeQuery } from './address.ts'
 import { LENGTHS, MY_RUN, type Wish } from './choice.ts'
-import { ownResult } from './own-result.ts'
+import { fitsLastAction } from './own-result.ts'
 import { choose, stopRuns, useSurvey } from './session.ts'
 import { backToChart, isWatching } from './watch.ts'
 
@@ -64,7 +64,7 @@ async function show(name: string, query = new URLSearchParams()): Promise<string
   if (get().run?.lab !== lab) await openExperiment(lab, undefined, undefined)
   if (runOwner() !== undefined) return 'This run comes from programs outside the page, so it cannot be repeated'
   const wish = await readWish(query, jobOnPage(id))
-  const problem = wish.ok ? await choose(wish.value) : wish.error
+  const problem = wish.ok ? await choose(wish.value, { opens: true }) : wish.error
   if (problem !== null) return problem
   wasPlaying = get().playing
   halt()
@@ -79,15 +79,16 @@ export async function openFromPage(name?: string): Promise<void> {
   if (lab === null || run === null) return
   const topic = place.topic ?? lab.engine.topics?.find((one) => one.includes(run.setup))?.id
   const surveys = (await lab.engine.surveys?.()) ?? []
-  const measured = surveys.find((one) => !one.seedSetting && ownResult(one, get()) !== null)
+  const measured = surveys.find((one) => !one.seedSetting && fitsLastAction(one, get()))
   const fitting = measured ?? surveys.find((one) => one.topic === topic)
   refuse(await show(name ?? `${run.lab}/${fitting?.id ?? MY_RUN}`))
 }
 
 export async function openFromAddress(name: string): Promise<void> {
   const { chart } = useSurvey.getState()
-  if (chart !== null && queryOf(chart.parameters) === queryOfPage()) return await backToChart()
-  const problem = await show(name, queryNow())
+  if (chart !== null && queryOf(chart.parameters) === queryOfPage() && partOf(chart.parameters) === entryNow().part)
+    return await backToChart()
+  const problem = await show(name, wholeQuery())
   if (problem !== null) firstAddress.complaints.push(problem)
   refuse(problem)
 }

@@ -1,22 +1,45 @@
 import { activeFaults } from '../../../contract/situation/active-faults.ts'
-import type { Question } from '../../../contract/survey/survey.ts'
+import type { Question, Survey } from '../../../contract/survey/survey.ts'
 import type { PageState } from '../../core/state.ts'
 import { isByUser } from '../../core/time/next-stop.ts'
 
-export const lastActionOf = ({ run, frame }: PageState) =>
-  run?.commands.findLast((one) => isByUser(one) && one.at <= (frame?.moment.at ?? 0))
+const actionsSoFar = ({ run, frame }: PageState) =>
+  run?.commands.filter((one) => isByUser(one) && one.at <= (frame?.moment.at ?? 0)) ?? []
+
+/** Packet loss is a setting, and a crash may be the action itself. */
+function isHealthy(state: PageState): boolean {
+  const { lab, run, frame } = state
+  if (lab === null || run === null || frame === null) return false
+  const down = frame.world.processes.filter(({ status }) => status !== 'up').length
+  return (
+    down === Number(actionsSoFar(state).at(-1)?.command.type === 'crash') &&
+    activeFaults(lab.engine, frame.world, run, frame.moment.at).every(({ kind }) => kind === 'down' || kind === 'loss')
+  )
+}
 
 /** The value of the run on the stage, if the user did what the survey does, on a healthy cluster. */
 export function ownResult(question: Question, state: PageState): number | null {
-  const { lab, run, frame, stories } = state
-  if (lab === null || run === null || frame === null) return null
-  const { view, world, moment } = frame
-  const last = lastActionOf(state)
-  const value = question.shown?.({ view, last, lines: stories.filter(({ steps }) => steps <= moment.steps) }) ?? null
-  if (value === null) return null
-  const down = world.processes.filter(({ status }) => status !== 'up').length
-  const faults = activeFaults(lab.engine, world, run, moment.at).filter(
-    ({ kind }) => kind !== 'down' && kind !== 'loss',
+  if (state.frame === null) return null
+  const { view, moment } = state.frame
+  const last = actionsSoFar(state).at(-1)
+  const value =
+    question.shown?.({ view, last, lines: state.stories.filter(({ steps }) => steps <= moment.steps) }) ?? null
+  return value !== null && isHealthy(state) ? value : null
+}
+
+/** Whether the outcome of the user's last action raises the survey's question. */
+export function fitsLastAction(survey: Survey, state: PageState): boolean {
+  const { frame, operations } = state
+  const actions = actionsSoFar(state)
+  if (frame === null || actions.length === 0) return false
+  if (survey.follows === undefined) return ownResult(survey, state) !== null
+  if (
+    !survey.follows(
+      actions.map(({ command }) => command),
+      frame.world.config,
+    )
   )
-  return faults.length === 0 && down === Number(last?.command.type === 'crash') ? value : null
+    return false
+  const request = operations.findLast(({ byCommand, call }) => byCommand && call <= frame.moment.at)
+  return (request?.return ?? Infinity) <= frame.moment.at && isHealthy(state)
 }

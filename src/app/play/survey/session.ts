@@ -6,6 +6,7 @@ import { planSurvey, questionOf, type SurveyPlan } from '../../../contract/surve
 import { variableSettings } from '../../../contract/survey/settings.ts'
 import type { Survey } from '../../../contract/survey/survey.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
+import { useStore } from '../../core/store.ts'
 import { NOT_STARTED, runSurvey, type SurveyProgress } from '../../core/worker/survey-pool.ts'
 import { parametersOf } from './address.ts'
 import { type Choice, completed, NOTHING, type Wish } from './choice.ts'
@@ -37,8 +38,8 @@ export function startRuns(chart = useSurvey.getState().chart): void {
 export const isWhole = ({ choice }: Chart, dots: SurveyProgress['dots']): boolean =>
   dots.length > 0 && dots.every(({ length }) => length === choice.runs)
 
-/** Replaces the chart and starts its runs. Returns why that is refused, or null. */
-export async function choose(wish: Wish): Promise<string | null> {
+/** Replaces the open chart, or one that the caller `opens` next, and starts its runs. Returns why that is refused, or null. */
+export async function choose(wish: Wish, { opens = false } = {}): Promise<string | null> {
   const newest = await must(engineLoaders[wish.run.lab], 'the lab of a survey')()
   const lab = labAt(newest, wish.run.labVersion)
   const question = await questionOf(lab, wish.measure)
@@ -52,6 +53,8 @@ export async function choose(wish: Wish): Promise<string | null> {
   const plan = await planSurvey(lab, { ...choice, settings, seeds: { first: 1, last: choice.runs } })
   if (!plan.ok) return plan.error
   const [surveys = [], parameters] = await Promise.all([lab.surveys?.(), parametersOf(newest, choice)])
-  startRuns({ lab, surveys, choice, plan: plan.value, parameters })
+  // The user may have left meanwhile, and then nothing would stop the workers.
+  if (opens || useStore.getState().dialog === 'survey')
+    startRuns({ lab, surveys, choice, plan: plan.value, parameters })
   return null
 }

@@ -1,4 +1,5 @@
 import { byLoss, ms, type ProcessId, serversOf, type Survey, type SurveyRun, toMs } from '../../../kit/index.ts'
+import { isSloppy } from '../protocol/config.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { keyPlace } from '../protocol/placement.ts'
 import { clockwise, presentCircle, ringOf } from '../protocol/store/view.ts'
@@ -78,7 +79,20 @@ export const oldReads: Survey<Ring> = {
     'If W + R > N, the two sets share a server, so a read that starts after a confirmed write never misses it. This holds while the same N servers keep the key, no stand-in counts, and no disk loses data. Under last write wins, the clocks must agree too.',
     'The price is time: a request waits for the slowest of its W or R answers, and fails if too few arrive. A failed request is neither fresh nor old.',
   ],
-  quorums: ({ config }) => config,
+  quorums({ config, network: { loss, latency }, processes }) {
+    const { n, w, r } = config
+    const slowest = latency.type === 'uniform' ? latency.max : latency.type === 'constant' ? latency.value : Infinity
+    const mayTimeOut = loss > 0 || 2 * slowest >= config.replicaTimeout
+    const hasStandIns = mayTimeOut && isSloppy(config) && serversOf(processes).length > n
+    const mustOverlap = w + r > n && !hasStandIns
+    return { n, w, r, mustOverlap, says: mustOverlap ? 'must overlap' : w + r > n ? 'sloppy: can miss' : 'can miss' }
+  },
+  follows(commands, { protocol, layout, n }) {
+    const requests = commands.map((command) => (command.type === 'invoke' ? command.operation : null))
+    const last = requests.at(-1)
+    if (protocol !== 'dynamo' || layout !== 'ring' || n < 2 || last?.type !== 'get') return false
+    return requests.some((one) => one?.type === 'put' && one.key === last.key)
+  },
   play(run) {
     const { world } = run
     // Each asks a server that holds a copy. A forwarded request would give the write time to spread.

@@ -100,7 +100,8 @@ function Figure({
         dot: dots.find((dot) => dot.value === value),
       }))
     : (['least', 'median', 'greatest'] as const).map((name) => ({ name, dot: summary[name] }))
-  const isAmiss = question.answers ? summary.yes > 0 : summary.median.value === null
+  const canMiss = question.quorums?.(row.job.run.setup).mustOverlap === false
+  const isAmiss = question.answers ? summary.yes > 0 || canMiss : summary.median.value === null
   return (
     <div className="survey-figure" data-amiss={isAmiss || undefined}>
       <button type="button" title="Watch a run of this row" {...button}>

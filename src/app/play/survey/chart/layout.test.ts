@@ -21,3 +21,12 @@ it('puts the runs without an outcome behind the break', () => {
   const { rows, axis } = piledLayout([rowOf(20, (i) => i % 4 || null)], ROOM, 20, [])
   for (const { dot, x } of rows.flat()) expect(x > Number(axis?.breakAt)).toBe(dot.value === null)
 })
+
+it.each([[[]], [[333]]])('draws each dot near its value, and none below the least, with the marks %j', (marks) => {
+  const { rows, axis } = piledLayout([rowOf(100, (i) => 143 + (i * i) / 7)], ROOM, 100, marks)
+  for (const { dot, x } of rows.flat()) {
+    expect(x).toBeGreaterThan(Number(axis?.x(143)))
+    expect(Math.abs(x - Number(axis?.x(dot.value)))).toBeLessThan(20)
+    for (const mark of marks) expect(x < Number(axis?.x(mark))).toBe(Number(dot.value) < mark)
+  }
+})

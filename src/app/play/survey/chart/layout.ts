@@ -1,4 +1,4 @@
-import { groups, max, min, quantile, range, scaleLinear, tickStep } from 'd3'
+import { groups, max, min, quantile, range, scaleLinear } from 'd3'
 import { rankOf } from '../../../../contract/survey/summary.ts'
 import type { Dot } from '../../../../contract/survey/survey.ts'
 import type { Size } from '../../../../ui/use-size.ts'
@@ -31,9 +31,17 @@ type Rows = readonly (readonly Dot[])[]
 
 const PITCHES = [...range(26, 8, -1), ...range(8, 0.4, -0.25)]
 const PAD = 12
-const PILE_WIDTH = 30
+const PILE_WIDTH = 20
 /** A few far values would squeeze all others, so the axis may end after this share of each row. */
 const BULK = 0.94
+
+/** About `count` piles. The first begins at the least value, and one at the mark, so that no dot stands on its wrong side. */
+function binsOf(least: number, top: number, count: number, mark = least): { low: number; step: number } {
+  const step = (top - least || 1) / count
+  const below = Math.round((mark - least) / step)
+  if (below > 0) return { low: least, step: (mark - least) / below }
+  return { low: mark > least ? mark - step : least, step }
+}
 
 function axisOf(rows: Rows, width: number, marks: readonly number[], scale: number): Axis {
   const known = rows.map((dots) => dots.flatMap(({ value }) => value ?? []))
@@ -42,10 +50,9 @@ function axisOf(rows: Rows, width: number, marks: readonly number[], scale: numb
   const bulk = max([...known.map((row) => quantile(row, BULK) ?? 0), ...marks]) ?? most
   const top = most > 1.25 * bulk && bulk > least ? bulk : most
   const isCounted = values.every(Number.isInteger) && top - least <= 30
-  const step = isCounted ? 1 : tickStep(least, top > least ? top : least + 1, Math.max(14, width / PILE_WIDTH))
-  // A pile ends at the first mark, so that no dot stands on its wrong side.
-  const [origin = 0] = marks
-  const low = isCounted ? least - 0.5 : origin + Math.floor((least - origin) / step) * step
+  const { low, step } = isCounted
+    ? { low: least - 0.5, step: 1 }
+    : binsOf(least, top, Math.max(14, width / (PILE_WIDTH * scale)), marks.at(-1))
   const binOf = (value: number) => Math.max(0, Math.floor((value - low) / step))
   const high = low + (binOf(top) + 1) * step
   const isBeyond = (value: number | null) => value === null || binOf(value) > binOf(top)

@@ -102,17 +102,19 @@ export function Legend({ question, dots, compare }: { question: Question; compar
 }
 
 /** The write set from the left and the read set from the right, which is as far apart as they can be. */
-export function Quorums({ n, w, r }: { n: number; w: number; r: number }) {
-  const label = w + r > n ? 'The write set and the read set must overlap' : 'The read set can miss the write set'
+export function Quorums({ n, w, r, says, mustOverlap }: ReturnType<NonNullable<Question['quorums']>>) {
+  const label = mustOverlap ? 'The write set and the read set must overlap' : 'The read set can miss the write set'
   return (
-    <svg className="survey-quorums" viewBox={`-1 0 ${n * 22 + 2} 32`} role="img" aria-label={label}>
-      <title>{label}</title>
-      <rect data-set="write" x={1} y={1} width={w * 22 - 2} height={25} rx={7} />
-      <rect data-set="read" x={(n - r) * 22 + 1} y={6} width={r * 22 - 2} height={25} rx={7} />
-      {range(n).map((i) => (
-        <rect key={i} data-shared={i < w && i >= n - r} x={i * 22 + 6} y={11} width={10} height={10} rx={3} />
-      ))}
-    </svg>
+    <div className="survey-quorums" data-sure={mustOverlap} role="img" aria-label={label} title={label}>
+      <svg viewBox={`-1 0 ${n * 22 + 2} 32`} aria-hidden="true">
+        <rect data-set="write" x={1} y={1} width={w * 22 - 2} height={25} rx={7} />
+        <rect data-set="read" x={(n - r) * 22 + 1} y={6} width={r * 22 - 2} height={25} rx={7} />
+        {range(n).map((i) => (
+          <rect key={i} data-shared={i < w && i >= n - r} x={i * 22 + 6} y={11} width={10} height={10} rx={3} />
+        ))}
+      </svg>
+      {says}
+    </div>
   )
 }
 

@@ -4,6 +4,7 @@ import { Icon } from '../../../../ui/icons.tsx'
 import { actions } from '../../../core/actions.ts'
 import { openManual } from '../../../core/pages/open-manual.ts'
 import { recall, remember } from '../../../core/preferences.ts'
+import { useStore } from '../../../core/store.ts'
 import { useModal } from '../../../frame/controls/use-modal.ts'
 import { usePacked } from '../../../frame/controls/use-packed.ts'
 import { publicAddress } from '../../../share/slides/subject.ts'
@@ -85,12 +86,14 @@ const tooLong = (length: number): string =>
   `This run is too long for a code that a hall can scan: its link has ${length} characters, and ${MOST_CHARACTERS} fit. Choose an earlier moment or a shorter run, or send the link from Share.`
 
 function NoCode({ why }: { why: string }) {
+  // A chart has its own Share. The page's would share the run behind it.
+  const isChart = useStore((s) => s.dialog === 'survey')
   return (
     <div className="qr-words">
       <h2>No QR code for this run</h2>
       <p role="alert">{why}</p>
-      <button type="button" className="button" onClick={share}>
-        Share
+      <button type="button" className="button" onClick={isChart ? close : share}>
+        {isChart ? 'Back to the chart' : 'Share'}
       </button>
     </div>
   )

@@ -6,14 +6,17 @@ import { sidesOnShow } from '../../../compare/sides/share-sides.ts'
 import { sharedNow } from '../../../core/keep/shared-now.ts'
 import { useStore } from '../../../core/store.ts'
 import { runOwner } from '../../../core/worker/filters.ts'
-import { queryOf } from '../../../play/survey/address.ts'
+import { fitsAddress, queryOf } from '../../../play/survey/address.ts'
 import { useSurvey } from '../../../play/survey/session.ts'
 
 /** Pauses, and makes a short link to the moment on screen, from its `?` or `#` on. Null if the run keeps changing. */
 export async function hallLink(): Promise<Result<string> | null> {
   const { mode, lab, dialog } = useStore.getState()
   const { chart } = useSurvey.getState()
-  if (dialog === 'survey' && chart) return ok(`?${queryOf(chart.parameters)}`)
+  if (dialog === 'survey' && chart)
+    return fitsAddress(chart.parameters)
+      ? ok(`?${queryOf(chart.parameters)}`)
+      : fail('This chart’s run is too long for a link. Hand out the HTML file from the chart’s Share.')
   if (mode.type === 'comparison') {
     const both = await sidesOnShow('')
     return both && ok(`#${await writeLink(both.lab, withoutNotes(both.shared), both.other)}`)
