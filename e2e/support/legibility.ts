@@ -11,8 +11,8 @@ export const LEAST_PX = 13
 const MOST_CONTROLS = 26
 /** A story folds the dock. */
 const MOST_CONTROLS_IN_STORY = 20
-/** Free play adds three deciding settings and three things to try. */
-export const MOST_CONTROLS_IN_FREE_PLAY = 32
+/** Free play adds three deciding settings, three things to try, *Delete* and *Many runs*. */
+export const MOST_CONTROLS_IN_FREE_PLAY = 34
 
 interface Box {
   left: number
