@@ -157,7 +157,9 @@ function withKey(
   if (words.mood !== 'happy') return words
   if (outcome?.type === 'read' && outcome.values.length === 1)
     return { ...words, title: `✓ ${what.key} = ${outcome.values[0]}`, short }
-  return what.type === 'put' ? { ...words, title: `✓ Saved ${what.key} = ${what.value}`, short: words.title } : words
+  return what.type === 'put'
+    ? { ...words, title: `✓ Saved ${what.key} = ${what.value}`, short: [words.title, short].flat() }
+    : words
 }
 
 const mergeBox = ({ centre }: RingLayout, { x, y, width }: Box, buttons: number): Box => ({

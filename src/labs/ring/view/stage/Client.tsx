@@ -19,7 +19,7 @@ import type { ClientView, RingLabView } from '../../view-model/view-types.ts'
 export interface Words {
   title: string
   /** The title where room is short. */
-  short?: string
+  short?: Wordings
   text: Wordings | undefined
   color: string
   mood: Mood
@@ -178,7 +178,7 @@ export function Speech(props: { box: Box; from: Point; words: Words }) {
       <path d={tail} />
       <Label
         {...line}
-        text={[title, short]}
+        text={[title, short].flat()}
         lines={!text && height >= 44 ? 2 : 1}
         y={y + (text ? (isTall ? 19 : height * 0.33) : height / 2)}
         size={height < 50 ? 15 : isTall ? 20 : 18}
