@@ -174,7 +174,7 @@ for (const story of ['ring/intro', 'gossip/intro'])
     await lab.open(`?embed&scenario=${story}&step=2`)
     await expect.poll(async () => (await page.evaluate(() => window.netsplit.beat()))?.step).toBe(2)
     expect((await page.locator('.stage-slot').boundingBox())?.height).toBeGreaterThan(150)
-    for (const part of await page.locator('.caption h2, .caption button:visible').all())
+    for (const part of await page.locator('.caption h2, .caption button:visible:not(.visually-hidden *)').all())
       await expect(part).toBeInViewport({ ratio: 1 })
   })
 
@@ -190,7 +190,7 @@ for (const [width, height] of [
     await lab.until('there is a leader')
     await expect(lab.caption).toContainText('still a majority')
     expect((await page.locator('.stage-slot').boundingBox())?.height).toBeGreaterThan(height / 2)
-    for (const part of await page.locator('.caption h2, .caption button:visible').all())
+    for (const part of await page.locator('.caption h2, .caption button:visible:not(.visually-hidden *)').all())
       await expect(part).toBeInViewport({ ratio: 1 })
   })
 

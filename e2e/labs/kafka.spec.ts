@@ -127,6 +127,7 @@ test('a transaction is hidden until it commits, and an aborted one for ever', as
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?scenario=kafka/intro-transactions')
   await lab.readOnTo('Both pink boots are stored')
+  await lab.allControls()
   const press = presser(lab)
   const consumer = page.locator('[data-server="c1"]')
   await expect(page.locator('.kafka-cage')).toHaveCount(2)
