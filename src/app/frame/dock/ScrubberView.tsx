@@ -44,7 +44,8 @@ export function ScrubberView(props: ScrubberViewProps) {
   const seek = ({ currentTarget, clientX }: PointerEvent<HTMLElement>, snap: number) => {
     const { left, width } = currentTarget.getBoundingClientRect()
     const share = Math.min(1, Math.max(0, (clientX - left) / width))
-    const near = marks.find(({ at }) => Math.abs(scale.shareOf(at) - share) < snap / width)
+    // A mark must be nearer than the start.
+    const near = marks.find(({ at }) => Math.abs(scale.shareOf(at) - share) < Math.min(share, snap / width))
     onSeek(near?.at ?? scale.instantOf(share < snap / width ? 0 : share))
   }
   const onKeyDown = (event: KeyboardEvent) => {
