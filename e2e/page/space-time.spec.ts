@@ -161,7 +161,7 @@ test('the wheel and the keys lead from the whole run to single messages, which a
   await expect.poll(async () => Number((await note.textContent())?.split(' ')[0]?.replace(',', ''))).toBeLessThan(all)
   await page.getByRole('checkbox', { name: 'n5' }).uncheck()
   await expect(page.locator('.lane-name', { hasText: 'n5' })).toHaveCount(0)
-  await page.getByRole('button', { name: 'Show all' }).click()
+  await page.getByRole('button', { name: 'Show all', exact: true }).click()
   await page.keyboard.press('Escape')
   await expect(page.locator('.lane-name', { hasText: 'n5' })).toHaveCount(1)
 

@@ -70,7 +70,7 @@ describe('a task', () => {
   test('fails the check if its control is unknown, disabled, or starts no run', async () => {
     const failure = async (...beats: object[]) => (await resultOf(lesson(...beats))).failed.join()
     expect(await failure(LED, { ...CRASH, control: 'smash' }, LED)).toMatch(
-      /“smash”: expected one of client=c1, client=c4, write, read, crash/,
+      /“smash”: expected one of client=c1, client=c4, write, read, delete, crash/,
     )
     expect(await failure({ ...CRASH, control: 'crash' }, LED)).toMatch(/“crash”: there is no leader/)
     expect(await failure(LED, { do: 'Go.', control: 'crash' }, { ...LED, run: {} })).toMatch(/it starts no run/)
@@ -245,7 +245,7 @@ test.each<[RegExp, ...object[]]>([
   [/^beats\[0\].also\[0\]: .*n9/, { ...CRASH, also: [{ crash: 'n9' }] }, LED],
   [/^beats\[0\].check\[0\]: “n1 is boss”/, { tell: 'A.', check: ['n1 is boss'] }],
   [
-    /^beats\[0\].stage.picture: expected one of timers, logs, rows, roles, properties, race, disks, voters, network, reads, found “ring”/,
+    /^beats\[0\].stage.picture: expected one of timers, logs, circle, rows, roles, properties, race, disks, voters, network, reads, found “ring”/,
     { tell: 'A.', stage: { picture: 'ring' } },
   ],
   [
