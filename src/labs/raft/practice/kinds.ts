@@ -7,7 +7,7 @@ export const kinds: readonly PracticeKind[] = [
     scenery: 'desk',
     lessons: ['raft/log-repair'],
     step: 'Each AppendEntries asks about the entry just before',
-    partSteps: { deleted: ['raft/log-repair', 'deletes its first conflicting entry'] },
+    partSteps: { deleted: ['raft/log-repair', 'erases its first conflicting entry'] },
     versions: [() => import('./repair.ts')],
   },
   {
