@@ -8,7 +8,7 @@ for (const name of ['raft/failover', 'gossip/rounds', 'gossip/detection', 'ring/
     const args = ['survey', name, '--vary', 'servers=4,5', '--seeds', '1..20', '--jobs', '2', '--csv', file]
     await x(process.execPath, ['dist-node/netsplit.js', ...args], { throwOnError: true })
     await lab.open(`?survey=${name}&survey.rows=servers:4;servers:5&survey.runs=20`)
-    await lab.settled()
+    await page.getByRole('main', { name: 'Many runs' }).getByRole('table').waitFor()
     await page.getByRole('button', { name: 'Table, CSV' }).click()
     const saving = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Save as CSV' }).click()
