@@ -3,7 +3,8 @@ import { expect, test } from '../support/lab-page.ts'
 import { slideNumber, waitingAt, writeDeck } from './reveal-deck.ts'
 
 const README = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-const [, RECIPE = '', SNIPPET = ''] = /## On a slide\n([^]*?)```html\n([^]*?)```/.exec(README) ?? []
+const [, RECIPE = '', SNIPPET = ''] =
+  /## From a run to a slide and a test\n([^]*?)```html\n([^]*?)```/.exec(README) ?? []
 /** The buttons that the recipe names, in its order. */
 const [EXPERIMENT = '', CRASH = '', WRITE = '', SHARE = '', ...DOWNLOADS] = [...RECIPE.matchAll(/\*(.+?)\*/g)].map(
   ([, name = '']) => name,

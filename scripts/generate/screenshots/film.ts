@@ -16,8 +16,8 @@ export interface Film {
   address: string
   /** Simulated milliseconds between two frames. */
   stepMs: number
-  /** In order: a selector of what to click, or the words of the caption to play to. */
-  script: readonly (string | RegExp)[]
+  /** In order: a selector of what to click, the words of the caption to play to, or a click that starts work in real time. */
+  script: readonly (string | RegExp | { click: string; until: string })[]
 }
 
 /** Films real clicks on the page, as a GIF in `docs/images`. */
@@ -30,7 +30,6 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
     await pointAt(page, x + width / 2, y + height / 2)
     await hold(FPS / 2)
     await target.click()
-    await page.evaluate(async () => void (await window.netsplit.pause()))
   }
   const playTo = async (words: RegExp) => {
     for (let left = 80; !words.test(await page.locator('.caption').innerText()); left--) {
@@ -40,7 +39,17 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
     }
     await hold(READING_SECONDS * FPS)
   }
-  for (const step of script) await (typeof step === 'string' ? press(page.locator(step).first()) : playTo(step))
+  for (const step of script) {
+    if (step instanceof RegExp) await playTo(step)
+    else if (typeof step === 'string') {
+      await press(page.locator(step).first())
+      await page.evaluate(async () => void (await window.netsplit.pause()))
+    } else {
+      await press(page.locator(step.click))
+      while ((await page.locator(step.until).count()) === 0) await hold(1)
+      await hold(READING_SECONDS * FPS)
+    }
+  }
   await saveAs(join(ROOT, `docs/images/${name}.gif`))
   await page.close()
 }

@@ -2,6 +2,7 @@
 // and with `--manual` only those.
 import { DESK, inBrowser } from '../../../bench/page/browser.ts'
 import { takeFilm } from './film.ts'
+import { LABELLED, takeLabelled } from './labelled.ts'
 import { FILMS, MANUAL_PICTURES, takeForManual } from './manual.ts'
 import { takeThumbnail, THUMBNAIL_VIEWPORT, thumbnailsOf } from './thumbnails.ts'
 
@@ -28,6 +29,7 @@ await inBrowser(async (browser) => {
     await takeForManual(page, picture)
     await page.close()
   }
+  for (const picture of owners.length === 0 ? LABELLED : []) await takeLabelled(browser, picture)
   for (const film of owners.length === 0 ? FILMS : []) await takeFilm(browser, film)
   return []
 })

@@ -13,9 +13,8 @@ interface Picture {
   pauses?: false
 }
 
-/** The pictures of the README and the guide. */
+/** The pictures of the guide. */
 export const MANUAL_PICTURES: readonly Picture[] = [
-  { name: 'course', scenario: 'raft/log-repair', query: '&step=5', pauses: false },
   { name: 'guide-stage', scenario: 'raft/intro' },
   { name: 'guide-inspect', scenario: 'raft/intro', query: '&tools=all' },
   { name: 'guide-lesson', scenario: 'raft/elections', query: '&step=2', pauses: false },
@@ -37,6 +36,16 @@ export const FILMS: readonly Film[] = [
       /leads term/,
       '[data-tool="heal"]',
       /erased|agree/,
+    ],
+  },
+  {
+    name: 'many-runs',
+    address: '?lab=raft&sandbox',
+    stepMs: 30,
+    script: [
+      { click: button('Many runs'), until: '.survey[aria-busy="false"] .survey-dots path' },
+      'role=group[name="150–300 ms"] >> .survey-plot',
+      /(wins|leads) term [3-9]/,
     ],
   },
   {
