@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
@@ -40,9 +40,11 @@ export async function runExported(sources: Readonly<Record<string, string>>): Pr
   writeFileSync(join(folder, 'playwright.config.js'), `export default ${JSON.stringify(config)}`)
   for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, `${name}.spec.ts`), source)
   expect(await x('tsc', ['-p', folder])).toMatchObject({ stdout: '', exitCode: 0 })
-  const { suites, errors } = JSON.parse(
-    (await x('playwright', ['test', '-c', folder, '--reporter=json'])).stdout,
-  ) as JSONReport
+  const report = join(folder, 'report.json')
+  // The variable overrides the name of the outer run's report, which this run inherits.
+  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: report }
+  await x('playwright', ['test', '-c', folder, '--reporter=json'], { nodeOptions: { env } })
+  const { suites, errors } = JSON.parse(readFileSync(report, 'utf8')) as JSONReport
   expect(errors).toEqual([])
   const verdicts = suites.map(({ file, specs }) => {
     const { status, error } = specs[0]?.tests[0]?.results[0] ?? {}
