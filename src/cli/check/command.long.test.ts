@@ -110,7 +110,7 @@ it('rejects a control that the dock does not have at its stop, and leaves an old
   expect(await check('control: crush')).toEqual({
     status: 2,
     said: expect.stringMatching(
-      /story\.yaml:7: control: expected a control .*\(client=VALUE, write, read, crash, .*found “crush”/,
+      /story\.yaml:7: control: expected a control .*\(client=VALUE, write, read, delete, crash, .*found “crush”/,
     ),
   })
   const answer = 'answers:\n  - { after: { control: read }, when: there is a leader, title: Done }\n'
