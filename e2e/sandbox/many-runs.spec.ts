@@ -106,6 +106,7 @@ test('the link keeps the user’s settings and rows, also in an embed with more 
   const saved = async (opener: string, button: string) => {
     await press(page, opener)
     const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)])
+    expect(download.suggestedFilename()).toMatch(/^gossip-rounds\.\w+$/)
     return await readFile(await download.path(), 'utf8')
   }
   expect((await saved('Table, CSV', 'Save as CSV')).trim().split('\n')).toHaveLength(81)
@@ -145,6 +146,18 @@ test('Stop and leaving end the workers', async ({ lab, page }) => {
   }
   await lab.switchTo('?lab=gossip&survey=gossip/rounds&survey.rows=gossipNode:2')
   await expect(page.getByText('did you mean gossipNodes?')).toBeVisible()
+})
+
+test('a partial chart says so beside its save buttons and in its files’ names', async ({ page }) => {
+  await page.goto('/?survey=gossip/rounds&survey.rows=servers:1000&survey.runs=1000')
+  await page.locator('.survey-dots path').first().waitFor()
+  await press(page, 'Stop')
+  for (const [opener, button] of Object.entries({ 'Table, CSV': 'Save as CSV', Share: 'SVG' })) {
+    await press(page, opener)
+    await expect(page.getByRole('dialog')).toContainText(/Only \d+ of 1,000 runs have finished/)
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)])
+    expect(download.suggestedFilename()).toMatch(/^gossip-rounds-partial\.\w+$/)
+  }
 })
 
 test('a lesson’s recap leads to its survey, and back after a dot', async ({ lab, page }) => {

@@ -2,8 +2,9 @@ import { useState } from 'react'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { useStore } from '../../core/store.ts'
 import { LinkField } from '../../frame/controls/LinkField.tsx'
-import { fileName, save } from '../../frame/controls/save.ts'
+import { save } from '../../frame/controls/save.ts'
 import { fitsAddress, queryOf } from '../../play/survey/address.ts'
+import { chartFileName, PartialNote } from '../../play/survey/saving.tsx'
 import type { Chart } from '../../play/survey/session.ts'
 import { Exports } from '../../share/exports/Exports.tsx'
 import { drawImage } from '../../share/image-export/draw.ts'
@@ -18,7 +19,8 @@ const KINDS = [
 ] as const
 
 /** A chart as a link, a picture or an HTML file. */
-export function SurveyShare({ chart: { lab, plan, parameters } }: { chart: Chart }) {
+export function SurveyShare({ chart }: { chart: Chart }) {
+  const { lab, plan, parameters } = chart
   const [kind, setKind] = useState<(typeof KINDS)[number]['value']>('page')
   const [problem, setProblem] = useState('')
   const { id, title } = plan.question
@@ -27,9 +29,10 @@ export function SurveyShare({ chart: { lab, plan, parameters } }: { chart: Chart
   const draw = async (format: 'svg' | 'png') => {
     const card = document.querySelector('.survey-card') as Element
     for (const falling of card.getAnimations({ subtree: true })) falling.finish()
+    const name = chartFileName(chart, format)
     const file = await fileOf(drawImage(card, title), format)
     if (typeof file === 'string') setProblem(file)
-    else save(fileName([lab.id, id], format), file)
+    else save(name, file)
   }
   const content = async () => ({ query: { theme: useStore.getState().theme, ...parameters }, link: '' })
   return (
@@ -56,6 +59,7 @@ export function SurveyShare({ chart: { lab, plan, parameters } }: { chart: Chart
               {format.toUpperCase()}
             </button>
           ))}
+          <PartialNote chart={chart} />
         </footer>
         {problem !== '' && <p role="alert">{problem}</p>}
       </section>

@@ -6,7 +6,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { useStore } from '../../core/store.ts'
 import type { SurveyProgress } from '../../core/worker/survey-pool.ts'
 import { forPointer } from '../../frame/caption/CaptionView.tsx'
-import { fileName, save } from '../../frame/controls/save.ts'
+import { save } from '../../frame/controls/save.ts'
 import { useAddress } from '../../frame/tools/use-address.ts'
 import { partOf, queryOf } from './address.ts'
 import { DotChart } from './chart/DotChart.tsx'
@@ -15,6 +15,7 @@ import { Heading, NextQuestion } from './Heading.tsx'
 import { backToRun, change } from './open.ts'
 import { PopoverButton } from './PopoverButton.tsx'
 import { AddRow } from './RowEditor.tsx'
+import { chartFileName, PartialNote } from './saving.tsx'
 import { type Chart, isWhole, startRuns, stopRuns } from './session.ts'
 import { type Own, useOwn } from './use-own.ts'
 import '../../../ui/stage/figures/scenery.css'
@@ -88,10 +89,9 @@ function remarkOf({ chart, dots, isBusy, problem }: Shown, { row, value }: Own):
 
 function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
   const { chart, dots, isBusy } = shown
-  const { choice, plan, lab } = chart
+  const { choice, plan } = chart
   const isGuided = useStore((s) => s.mode.type === 'lesson')
-  const saveCsv = () =>
-    save(fileName([lab.id, plan.question.id], 'csv'), new Blob([surveyCsv(plan, dots)], { type: 'text/csv' }))
+  const saveCsv = () => save(chartFileName(chart, 'csv'), new Blob([surveyCsv(plan, dots)], { type: 'text/csv' }))
   return (
     <div className="survey-tools">
       <button type="button" className="button" onClick={backToRun}>
@@ -131,6 +131,7 @@ function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
               <button type="button" className="button" onClick={saveCsv}>
                 Save as CSV
               </button>
+              <PartialNote chart={chart} />
             </footer>
           </>
         )}
