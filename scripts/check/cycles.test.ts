@@ -10,7 +10,7 @@ const importsOf = (file: string): string[] =>
     .map(([, path = '']) => join(dirname(file), path))
     .filter((path) => path.startsWith(core))
 
-it('lets nothing that the page’s actions load import them in turn', () => {
+it('finds no import cycle through core/actions.ts', () => {
   const actions = join(core, 'actions.ts')
   const loaded = new Set([actions])
   for (const file of loaded) for (const next of importsOf(file)) loaded.add(next)

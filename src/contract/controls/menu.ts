@@ -16,7 +16,7 @@ export interface MenuAction {
   label: string
   /** The menu begins with it. The lab's other items are under *More*. */
   primary?: boolean
-  /** Makes it a switch in this state. `command` flips it. */
+  /** If set, the item is a switch and this is its state. `command` flips it. */
   on?: boolean
   /** Why it cannot be done now, or null. */
   disabled: string | null

@@ -73,14 +73,16 @@ export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (r
   return `${lead} with ${high.row.name}, and ${figure(low)} with ${low.row.name}.${doubt || priceText(question, high.summary, low.summary)}`
 }
 
-/** A smaller rise of a mean may be chance. */
-const DEARER = 1.25
+/** A cost must grow by more than this factor to be mentioned. Less may be chance. */
+const MIN_COST_RATIO = 1.25
 
-/** What the better row of a question of yes or no pays. */
+/** For a yes-or-no question, names the costs that are higher in the better row. */
 function priceText({ answers, costs }: Question, worse: RowSummary, better: RowSummary): string {
   const risen = costs.flatMap(({ label, unit }, i) => {
     const [from, to] = [worse.costs[i] ?? Infinity, better.costs[i] ?? 0]
-    return to > DEARER * from ? `a ${label} takes ${amountText(to, unit)} instead of ${amountText(from, unit)}` : []
+    return to > MIN_COST_RATIO * from
+      ? `a ${label} takes ${amountText(to, unit)} instead of ${amountText(from, unit)}`
+      : []
   })
   return answers && risen.length > 0 ? ` But then ${risen.join(', and ')}.` : ''
 }

@@ -21,7 +21,7 @@ const get = useStore.getState
 
 let wasPlaying = false
 
-/** Leaving stops the work. Opening another run leaves, and the run behind the chart stays paused. */
+/** Closing the chart stops its workers. Opening another run closes it. The run behind it stays paused. */
 useStore.subscribe((state, before) => {
   if (before.dialog !== 'survey') return
   if (state.dialog !== 'survey') stopRuns()

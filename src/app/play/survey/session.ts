@@ -38,7 +38,7 @@ export function startRuns(chart = useSurvey.getState().chart): void {
 export const isWhole = ({ choice }: Chart, dots: SurveyProgress['dots']): boolean =>
   dots.length > 0 && dots.every(({ length }) => length === choice.runs)
 
-/** Replaces the open chart, or one that the caller `opens` next, and starts its runs. Returns why that is refused, or null. */
+/** Replaces the chart and starts its runs. Set `opens` if the chart is not on screen yet. Returns a refusal, or null. */
 export async function choose(wish: Wish, { opens = false } = {}): Promise<string | null> {
   const newest = await must(engineLoaders[wish.run.lab], 'the lab of a survey')()
   const lab = labAt(newest, wish.run.labVersion)
