@@ -40,7 +40,7 @@ function open(seed: number, rounds = true) {
   const write = (value: string, wait: number, process = 'g1') =>
     run({ type: 'act', process, action: { type: 'write', value } }, wait)
   world.advanceTo(ms(1500))
-  return { world, view, run, write, links, delivered, record: () => view().record as RecordView }
+  return { world, memory, view, run, write, links, delivered, record: () => view().record as RecordView }
 }
 
 it.each([1, 2, 3, 4, 5, 6])(
@@ -141,10 +141,11 @@ it('compares only with undisturbed news, and numbers a repeated text', () => {
 })
 
 it('accounts for every call', () => {
-  const { view, write, record } = open(1)
+  const { memory, view, write, record } = open(1)
   write('pizza', seconds(4))
-  const { rounds, laterCalls } = record()
-  expect(rounds.reduce((sum, one) => sum + one.useful + one.repeated, laterCalls)).toBe(view().cost.sent)
+  const { rounds } = record()
+  const later = boundedRetelling.shows?.(memory).trails[0]?.counts.filter(({ round }) => round >= rounds.length) ?? []
+  expect([...rounds, ...later].reduce((sum, one) => sum + one.useful + one.repeated, 0)).toBe(view().cost.sent)
 })
 
 it('explains a settled tie until a server stops', () => {

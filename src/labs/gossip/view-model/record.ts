@@ -2,7 +2,7 @@ import { type Micros, percent, type World } from '../../../kit/index.ts'
 import { stampOf } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
 import { NO_COUNT, type Trail } from './trails.ts'
-import type { Call, Learner, RecordView, RoundCount, RumourView } from './view-types.ts'
+import type { Call, RecordView, RoundCount, RumourView } from './view-types.ts'
 import { endOfRound, nameIn, paceText, roundAt } from './words.ts'
 
 /** After this many rounds in which nobody learned the news, the axis breaks. */
@@ -19,13 +19,12 @@ export function viewRecord(
   const place = trails.findIndex((one) => one.id === newest?.id)
   const trail = trails[place]
   if (trail === undefined) return null
-  const { begunAt, pace, inRounds, learners, counts } = trail
+  const { begunAt, pace, inRounds, learners } = trail
   const { now } = world
   const flights = trails.some(({ syncs }) => syncs.size > 0) && learners.length > 0 ? world.flights() : []
   const round = roundAt(now, begunAt, pace)
   const loser = trails.find((one) => one.id === second?.id && isRacing(one, trail))
-  const reached = loser ? reachedFirst(loser, trail) : []
-  const { shown, late } = columnsOf(trail, reached)
+  const { shown, late } = columnsOf(trail, loser ? gainsOf(loser, trail) : [])
   const earlier = trails
     .slice(0, place)
     .filter((one) => one.pace.round === pace.round && !one.isDisturbed && !trail.isDisturbed)
@@ -40,16 +39,8 @@ export function viewRecord(
     inRounds,
     round,
     rounds: shown,
-    laterCalls: counts.reduce(
-      (sum, one) => sum + (one.round < shown.length ? 0 : one.useful + one.repeated + one.lost),
-      0,
-    ),
     loser: loser
-      ? {
-          ...loserOf(trail, loser, [...shown, ...late], now),
-          name: `“${nameIn(rumours, loser.id)}”`,
-          learners: reached,
-        }
+      ? { ...loserOf(trail, loser, [...shown, ...late], now), name: `“${nameIn(rumours, loser.id)}”` }
       : null,
     late,
     learners,
@@ -76,17 +67,11 @@ const isRacing = ({ id, doneIn, begunAt, pace }: Trail, winner: Trail): boolean 
   !winner.follows.includes(id) &&
   (doneIn === null || endOfRound(doneIn, begunAt, pace) > winner.begunAt)
 
-/** The servers that heard the loser before the winner, and their tellers, in the winner's rounds. */
-function reachedFirst({ learners }: Trail, winner: Trail): Learner[] {
+/** The winner's rounds in which a server heard the loser first, or in which that server's tellers heard it. */
+function gainsOf({ learners }: Trail, winner: Trail): number[] {
   const kept = new Set(learners.filter(({ id, at }) => !holdersAt(winner, at).has(id)))
   for (const one of kept) kept.add(learners[one.teller] ?? one)
-  return learners
-    .filter((one) => kept.has(one))
-    .map((one, _, all) => ({
-      ...one,
-      teller: all.findIndex((teller) => teller === learners[one.teller]),
-      round: roundAt(one.at, winner.begunAt, winner.pace),
-    }))
+  return Array.from(kept, ({ at }) => roundAt(at, winner.begunAt, winner.pace))
 }
 
 const holdersAt = ({ learners }: Trail, time: Micros) =>
@@ -123,10 +108,9 @@ const roundsUpTo = (trail: Trail, last: number): RoundCount[] =>
   Array.from({ length: last + 1 }, (_, round) => countIn(trail, round))
 
 /** The rounds before and after the break. Every round in which a rival write gained a server is among them. */
-function columnsOf(trail: Trail, rivals: readonly Learner[]) {
+function columnsOf(trail: Trail, gains: readonly number[]) {
   const { length } = firstRounds(trail)
   const own = trail.counts.flatMap(({ round, learned }) => (round >= length && learned > 0 ? round : []))
-  const gains = rivals.map(({ round }) => round)
   // While the last servers are still missing, the rounds that fail to find them count too.
   const end = own.length === 0 && trail.doneIn === null ? lastCallOf(trail, length) : length - 1
   const last = Math.max(end, ...gains.filter((round) => round < length + LONGEST_LULL))

@@ -79,7 +79,7 @@ export function newestRumour(world: World<Gossip>, among: readonly ProcessId[] =
   return newest
 }
 
-export function whenHeard(world: World<Gossip>, server: ProcessId, rumour: string): Micros {
+function whenHeard(world: World<Gossip>, server: ProcessId, rumour: string): Micros {
   const state = world.state(server)
   const heardAt = holdsBeliefs(state) ? state.rumours.get(rumour)?.heardAt : undefined
   return heardAt === undefined ? Infinity : trueTime(world, server, heardAt)

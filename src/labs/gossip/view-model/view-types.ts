@@ -279,11 +279,8 @@ export interface RecordView {
     id: string
     name: string
     held: readonly number[]
-    learners: readonly Learner[]
     calls: readonly Call[]
   } | null
-  /** The calls after the last of `rounds`. */
-  laterCalls: number
   /** The undisturbed rumours before it, the latest first, with the servers that knew after each round. */
   earlier: readonly { id: string; name: string; known: readonly number[] }[]
 }

@@ -21,7 +21,6 @@ export function viewRequests(world: World<Ring>, view: RingView, keys: readonly 
         key: request.key,
         client: request.client,
         coordinator,
-        asked: distinct(request.asked.map(({ server }) => server)),
         answered: isRead ? [...request.answers.keys()] : distinct(request.acks.map(({ server }) => server)),
         replied: request.replied,
       })
@@ -36,7 +35,6 @@ export function viewRequests(world: World<Ring>, view: RingView, keys: readonly 
           key: what.key,
           client: id,
           coordinator: null,
-          asked: [],
           answered: [],
           replied: false,
         })

@@ -119,8 +119,7 @@ export interface RequestView {
   client: ProcessId
   /** Null while the request or its answer travels between client and coordinator. */
   coordinator: ProcessId | null
-  /** The replicas that the coordinator has asked, and those whose answers have reached it. */
-  asked: readonly ProcessId[]
+  /** The replicas whose answers have reached the coordinator. */
   answered: readonly ProcessId[]
   /** Whether the client's answer has been sent. */
   replied: boolean
