@@ -65,7 +65,7 @@ const isRequest = ({ id, place, setting }: Control): boolean => !place && !setti
 interface RequestSlotProps {
   /** Draws the controls that have these ids or options instead, whatever their place. */
   only?: readonly string[]
-  /** Leaves out the requests that have none of these names. */
+  /** Leaves out the requests that have none of these names, unless they are essential. */
   needed?: readonly string[] | undefined
 }
 
@@ -73,11 +73,12 @@ interface RequestSlotProps {
 export const RequestSlot = memo(function RequestSlot({ only, needed }: RequestSlotProps) {
   const { all, onStage, row } = useLabControls()
   const claimed = useClaimed()
-  const controls = all
-    .filter((one) => only !== undefined || (isRequest(one) && !(claimed.includes(one.id) && onStage.includes(one))))
-    .filter(
-      (one) => (needed && one.isEssential) || ((only ?? needed)?.some((name) => findControl([one], name)) ?? true),
-    )
+  const controls = all.filter((one) => {
+    const hasName = (name: string) => findControl([one], name)
+    if (only) return only.some(hasName)
+    if (!isRequest(one) || (claimed.includes(one.id) && onStage.includes(one))) return false
+    return !needed || one.isEssential || needed.some(hasName)
+  })
   return (
     <div className="dock-bar" data-bar="">
       <Part name="The lab’s controls">
@@ -101,7 +102,7 @@ export const SettingsStrip = memo(function SettingsStrip() {
   const onStage = useLabControls((s) => s.onStage)
   const claimed = useClaimed()
   const hasNoMenu = useStore((s) => guideOf(s.scenario) !== null || isLessonNarrating(s))
-  // There the dock's *More controls* has them.
+  // On a short phone, the dock's *More controls* has the settings.
   const [isShortPhone, embedded] = [useIsShortPhone(), useStore((s) => s.embedded)]
   if (isShortPhone && !hasNoMenu && !embedded) return null
   const controls = onStage.filter(

@@ -8,5 +8,5 @@ function subscribe(changed: () => void): () => void {
   return () => SHORT_PHONE.removeEventListener('change', changed)
 }
 
-/** Whether the window is as low as a phone's is between the browser's bars. */
+/** Whether the window has the size that a phone's browser leaves for the page, about 390 × 664. */
 export const useIsShortPhone = (): boolean => useSyncExternalStore(subscribe, () => SHORT_PHONE.matches)
