@@ -131,3 +131,24 @@ test('the code of a comparison opens both sides', async ({ lab, page }) => {
   for (const one of [page, phone.page]) await expect(one.locator('.shell')).toHaveAttribute('data-sides')
   await expect(phone.page.getByText('the fingerprints of both are the same')).toBeAttached()
 })
+
+test('two runs of one lab stay at the code’s moment when comparing them is slow', async ({ lab, page, context }) => {
+  await lab.open('?scenario=acks/intro&step=4&present')
+  await page.keyboard.press('q')
+  await enterAddress(page)
+  await context.addInitScript(() => {
+    const post = Worker.prototype.postMessage
+    Worker.prototype.postMessage = function (message: { type: string }) {
+      const send = () => post.call(this, message)
+      if (message.type === 'compare') addEventListener('compare-now', send)
+      else send()
+    }
+  })
+  const phone = await openOnPhone(page, await scan(page))
+  const view = phone.page.getByRole('dialog', { name: 'Compare' })
+  await expect(view).toContainText('Both are being compared')
+  await expect(view).toContainText('the fingerprints of both are the same')
+  await view.dispatchEvent('compare-now')
+  await expect(view).not.toContainText('Both are being compared')
+  await expect(view.getByRole('slider')).toHaveAttribute('aria-valuetext', /^0\.800 s/)
+})

@@ -142,9 +142,10 @@ function hear(message: FromEngine): void {
   else if (message.type === 'strode') strode(message.stride, message.by)
   else if (message.type === 'compared') {
     const { comparison } = message
-    const { until } = useCompare.getState()
+    const { until, arrival } = useCompare.getState()
     useCompare.setState({ comparison, compared: until })
-    if (promised !== null) return
+    // A shared comparison stays at its moment, whether or not its fingerprints have been checked yet.
+    if (promised !== null || arrival !== null) return
     lookAt(windowAround(comparison.first?.at ?? null, until))
     seekBoth(comparison.first?.at ?? player.now)
   }
