@@ -119,3 +119,12 @@ it('rejects a control that the dock does not have at its stop, and leaves an old
     said: expect.stringContaining('begins no new run'),
   })
 })
+
+it('warns of a misspelt name in a step’s inputs, and accepts a lab’s own', async () => {
+  const path = join(scratch().folder, 'lesson.yaml')
+  const step = '{ title: Now, words: Look., inputs: { folowed: mango, picture: ring, newcomer: "7" } }'
+  writeFileSync(path, `format: 1\nlab: ring\ntitle: A lesson\nseed: 1\nuntil: 1s\nsteps:\n  - ${step}\n`)
+  const { status, stderr } = await netsplit('check', path)
+  expect(stderr.match(/steps\[.*/g)).toEqual(['steps[0].inputs: found “folowed”; did you mean followed?'])
+  expect(status).toBe(0)
+})

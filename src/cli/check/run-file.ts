@@ -10,6 +10,7 @@ import { commandFor, pageId } from '../replay.ts'
 import { failedSides, tellSides } from '../scenario/sides-table.ts'
 import { verifiedLines, verify } from '../verify.ts'
 import type { Failure, Run } from './checked.ts'
+import { misspeltInputs } from './misspelt-inputs.ts'
 import { checkControls } from './named-controls.ts'
 
 /** One run of a file. A saved run has its own seed. */
@@ -51,8 +52,8 @@ async function runSeed(file: string, text: string, seed: number, host: RunOption
   checkControls(file, text, lab, scenario)
   try {
     const done = await runToEnd(lab, scenario, host)
-    const { outcome, warnings } = done.result
-    if (outcome === 'passed') return { failure: null, warnings }
+    const warnings = [...(done.result.warnings ?? []), ...misspeltInputs(scenario)]
+    if (done.result.outcome === 'passed') return { failure: null, warnings }
     const words = await wordsOfFailed(file, lab, scenario, done, host)
     return { failure: failure(file, text, done.result, words, host.strict), warnings }
   } catch (error) {
