@@ -15,6 +15,7 @@ const headline = (page: Page, number: number) => page.getByRole('textbox', { nam
 
 async function download(page: Page, name: string): Promise<Buffer> {
   const [file] = await Promise.all([page.waitForEvent('download'), press(page, name)])
+  expect(file.suggestedFilename()).toMatch(/^(raft|ring)-run\./)
   return readFileSync(await file.path())
 }
 

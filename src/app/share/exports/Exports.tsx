@@ -16,7 +16,7 @@ interface ExportsProps {
   heading?: string
   html: HtmlSubject
   slides: SlideSubject | null
-  /** A run that was played by hand, in steps, and the source of its test. */
+  /** A run that was played by hand, in steps, and the source of its test. All its files are named like the HTML file. */
   played?: { file: ScenarioFile; test(): Promise<string> } | undefined
   /** Why nothing can be exported just now. */
   disabled?: string | null
@@ -30,6 +30,8 @@ const MAKING_HTML =
     : 'Making the file…'
 const MAKING_SLIDES = 'Making the slides. Keep this tab visible.'
 const FILMING = 'Filming frame by frame, which can take a few minutes. Keep this tab visible.'
+const REHEARSING = 'Replaying the test…'
+const ABOUT_TEST = 'Does what you did, and expects what you saw'
 
 /** Saves a story, a lesson or the user's actions in one click, in each format that can hold them. */
 export function Exports({ heading = 'For a talk', html, slides, played, disabled = null, children }: ExportsProps) {
@@ -50,7 +52,13 @@ export function Exports({ heading = 'For a talk', html, slides, played, disabled
     </Tool>
   )
   const deckButton = (label: string, title: string, format: SlideOptions['format']) =>
-    deck && button(label, title, slidesMaker(deck, { ...options, url: options.url.trim(), format }), MAKING_SLIDES)
+    deck &&
+    button(
+      label,
+      title,
+      slidesMaker(deck, { ...options, url: options.url.trim(), format }, played && html.name),
+      MAKING_SLIDES,
+    )
   return (
     <section className="exports" aria-labelledby={id}>
       <h3 id={id}>{heading}</h3>
@@ -59,14 +67,9 @@ export function Exports({ heading = 'For a talk', html, slides, played, disabled
         {button('HTML file', 'The live lab, which follows your clicker', htmlMaker(html), MAKING_HTML)}
         {deckButton('PowerPoint', 'A slide for each step. Keynote and Google Slides import it', 'pptx')}
         {deckButton('PDF', 'A page for each step', 'pdf')}
-        {played && button('Video', 'At the speed Auto, without your pauses', videoMaker(played.file), FILMING)}
         {played &&
-          button(
-            'Playwright test',
-            'Does what you did, and expects what you saw',
-            testMaker(played.file.title, played.test),
-            'Replaying the test…',
-          )}
+          button('Video', 'At the speed Auto, without your pauses', videoMaker(played.file, html.name), FILMING)}
+        {played && button('Playwright test', ABOUT_TEST, testMaker(played.test, html.name), REHEARSING)}
       </div>
       <p className="share-says" aria-live="polite">
         {said || <span className="dim">{html.says} The HTML file works offline, alone or in a deck.</span>}

@@ -7,9 +7,11 @@ import { videoFormat } from '../video/codecs.ts'
 import { makeHtml } from './make-html.ts'
 import type { MakeFile } from './use-export.ts'
 
+/** The words of a file's name. */
+type Name = readonly string[]
+
 export interface HtmlSubject {
-  /** The words of the file's name. */
-  name: readonly string[]
+  name: Name
   /** Says what the file holds. */
   says: string
   labs: readonly string[]
@@ -17,8 +19,7 @@ export interface HtmlSubject {
 }
 
 const sizeOf = ({ size }: Blob): string => `${(size / 1e6).toFixed(1)} MB`
-const nameOf = (title: string, extension: string): string =>
-  fileName([/[\p{L}\p{N}]/u.test(title) ? title : 'netsplit'], extension)
+const nameOf = ({ title }: SlideSubject): Name => [/[\p{L}\p{N}]/u.test(title) ? title : 'slides']
 
 export const htmlMaker =
   (of: HtmlSubject): MakeFile =>
@@ -28,27 +29,27 @@ export const htmlMaker =
   }
 
 export const slidesMaker =
-  (of: SlideSubject, options: SlideOptions): MakeFile =>
+  (of: SlideSubject, options: SlideOptions, name = nameOf(of)): MakeFile =>
   async ({ signal, onProgress }) => {
     const { makeSlides } = await import('../slides/make-slides.ts')
     const { file, slides, warning } = await makeSlides(of, { ...options, onProgress }, signal)
-    return { name: nameOf(of.title, options.format), file, says: `: ${slides} slides. ${warning}` }
+    return { name: fileName(name, options.format), file, says: `: ${slides} slides. ${warning}` }
   }
 
 export const videoMaker =
-  (played: ScenarioFile): MakeFile =>
+  (played: ScenarioFile, name: Name): MakeFile =>
   async (watcher) => {
     const format = (await videoFormat()) ?? 'gif'
     const { inHiddenPage } = await import('../slides/hidden-page.ts')
     const { file } = await inHiddenPage({ format, played }, watcher)
     const caution = format === 'mp4' ? '' : ' This browser cannot encode H.264, which PowerPoint and Keynote need.'
-    return { name: nameOf(played.title, format), file, says: `, ${sizeOf(file)}.${caution}` }
+    return { name: fileName(name, format), file, says: `, ${sizeOf(file)}.${caution}` }
   }
 
 export const testMaker =
-  (title: string, source: () => Promise<string>): MakeFile =>
+  (source: () => Promise<string>, name: Name): MakeFile =>
   async () => ({
-    name: nameOf(title, 'spec.ts'),
+    name: fileName(name, 'spec.ts'),
     file: new Blob([await source()], { type: 'text/plain' }),
     says: '. Run “npx playwright test” in a project that has netsplit and @playwright/test.',
   })
