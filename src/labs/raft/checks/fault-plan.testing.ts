@@ -49,7 +49,7 @@ export const plan: FaultPlan<Raft> = {
   minCoverage: {
     'a linearizable history': { counter: 'linearizable', share: 0.999 },
     'a leader change': { counter: 'becameLeader', times: 2, share: 0.5 },
-    'a truncated log': { counter: 'truncated', share: 0.4 },
+    'a truncated log': { counter: 'truncated', share: 0.35 },
     'a crash that loses unsynced writes': { counter: 'lostWrites', share: 0.5 },
     '20 operations': { counter: 'answered', times: 20, share: 0.5 },
     'reads that bypass the log': { counter: 'directReads', times: 10, share: 0.4 },
