@@ -55,6 +55,8 @@ export function surveyHeadline({ question, rows }: SurveyPlan, dots: readonly (r
       return summary ? { row, runs, summary, rank: answers ? (summary.mean ?? 0) : rankOf(summary.median) } : []
     })
     .toSorted((a, b) => b.rank - a.rank)
+  const unanswered = answers && ranked.find(({ summary }) => summary.missing === summary.runs)
+  if (unanswered) return `With ${unanswered.row.name}, none of the ${unit} gave a result.`
   const [high, low] = [ranked[0], ranked.at(-1)]
   if (!high || !low) return 'No run has finished.'
   const figure = ({ row, summary }: typeof high) => (answers ? shareText(summary) : figureText(question, row, summary))

@@ -102,3 +102,8 @@ it('warns of chance unless one row is higher under most seeds', async () => {
   expect(surveyHeadline(plan, [dotsOf(higher), dotsOf(values)])).toBe(headline)
   expect(surveyHeadline(plan, [dotsOf(higher.toReversed()), dotsOf(values)])).toBe(`${headline} That may be chance.`)
 })
+
+it('does not rank a row whose reads all failed', async () => {
+  const { plan } = await planned('ring/old-reads', { rows: [{ loss: '0' }, { loss: '1' }] })
+  expect(surveyHeadline(plan, [dotsOf([0, 1]), dotsOf([null, null])])).toMatch(/^With 100\s% loss, none of the reads/)
+})
