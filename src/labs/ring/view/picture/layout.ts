@@ -83,6 +83,7 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
     ...ring,
     ...cutsOf(ring, sides, clients, taken),
     route,
+    healAt: (a, b) => clearOfMiddle(route(a, b), ring),
     hasClients,
     area: frame.plaza,
     powerAt: (id) => cornerOf(spots.get(id) ?? centre, 1),
@@ -124,11 +125,17 @@ function cutsOf(ring: Ring, sides: Cast['sides'], clients: readonly Placed[], ta
   }
 }
 
+/** A point of a link, as near to half way as the words in the middle allow. */
+function clearOfMiddle(route: Route | null, { centre, clearing }: Ring): Point | null {
+  const points = route ? [0.5, 0.4, 0.3, 0.2, 0.1].map(route) : []
+  return points.find((one) => distance(one, centre) > clearing * 0.75) ?? points.at(-1) ?? null
+}
+
+const NO_RING = { spots: new Map<ProcessId, Spot>(), route: () => null, healAt: () => null, gaps: [], cutLines: [] }
+
 /** A narrow stage has room for the whole table only without the ring, its cuts and its messages. */
 export const withWholeTable = (layout: RingLayout): RingLayout =>
-  layout.kind === 'narrow'
-    ? { ...layout, ...unfolded(layout), isUnfolded: true, spots: new Map(), route: () => null, gaps: [], cutLines: [] }
-    : layout
+  layout.kind === 'narrow' ? { ...layout, ...unfolded(layout), isUnfolded: true, ...NO_RING } : layout
 
 /** The robot's corner that points away from the middle, or with −1 the other on that flank. A bubble turns it inwards. */
 function outerCorner(
