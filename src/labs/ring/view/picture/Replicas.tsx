@@ -16,7 +16,8 @@ export function Replicas(drawn: Drawn) {
   const { layout, subject } = drawn
   const { robot, sectors, lettered } = layout
   const { view, chosen, tokens, sides, flights, isOneKey, route } = subject
-  const hasNumbers = useShows('numbers', sides.length < 2) && !isOneKey
+  // With one copy, a request is about where its key belongs, which the numbers explain.
+  const hasNumbers = useShows('numbers', sides.length < 2) && (!isOneKey || view.n === 1)
   const numbers = hasNumbers ? numbersOf(drawn) : []
   const stacks = useStacks(
     drawn,
