@@ -75,7 +75,7 @@ function failed(facts: StoreFacts, request: Request, text: string, why: string, 
   const reason = what.type === 'put' ? `${why} A write that timed out is not undone.` : why
   if (lasting.length > 0) return stuck(text, reason, ...ways, ...repairs(facts.context.world, lasting))
   const { via: _, ...again } = what
-  return warning(text, reason, again.type !== 'find' && letAsk(facts.context, client, again, 'Try again'), ...ways)
+  return warning(text, reason, again.type !== 'find' && letAsk(facts.context, client, again, 'Ask again'), ...ways)
 }
 
 export const FAILURE_RULES = [
