@@ -257,7 +257,7 @@ function ownNews({ rumours }: GossipView, { inputs }: ControlContext): string {
 
 const roundsSwitch = ({ rounds }: GossipConfig): Control => ({
   type: 'switch',
-  setting: true,
+  place: 'named',
   id: 'rounds',
   label: 'Rounds',
   title:

@@ -11,7 +11,6 @@ const WIDTHS: Readonly<Record<string, number>> = {
   loss: 100,
   'add-server': 108,
   size: 125,
-  rounds: 100,
   timeout: 125,
   helpers: 135,
 }
@@ -24,7 +23,7 @@ const DETECTING = [
 ]
 const SPREADING = [
   ['mode', 'fan-out'],
-  ['add-server', 'loss', 'size', 'rounds'],
+  ['add-server', 'loss', 'size'],
 ]
 
 /** The rows of settings at the foot of the record. A small stage leaves some of them to *Settings*. */
@@ -55,7 +54,7 @@ export function Settings(props: PartProps & { stageWidth: number | undefined }) 
   const hasStrip = useHasStrip(props.layout.room.narrow && props.guide !== 'beats', props.stageWidth)
   if (props.guide === 'beats') return null
   // A tall phone has its settings in a strip below the stage.
-  if (hasStrip) return <StageControls ids={['rounds', 'size']} style={{ display: 'none' }} />
+  if (hasStrip) return <StageControls ids={['size']} style={{ display: 'none' }} />
   const [rows, { x, y, width, height }] = [rowsOf(props), props.layout.record]
   return (
     <div

@@ -70,16 +70,16 @@ function planOf(props: Props, showsCalls: boolean) {
   const [top, bottom] = [box.y + LINE + 4, box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)]
   const foot = bottom - LINE * rows.length - 4
   const branches = hasTree ? Math.max(all * 0.54, rowsOf(nodesOf(view, record, axis), axis.pitch)) : 0
-  const belowTree = isBrief ? 0 : curveHeight(foot - top - 6, branches, isLow ? 15 : 19)
+  const belowTree = isBrief ? 0 : curveHeight(foot - top - 6, branches, isLow ? 15 : 18)
   const tall = hasTree ? belowTree : foot - top - (isTiny ? 0 : 10)
-  return { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall }
+  return { isTiny, hasTree, loser, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall }
 }
 
 /** The curve takes the room that the tree's rows leave. They close up before it gets flat, and a flat one is left out. */
 function curveHeight(room: number, rows: number, leastRow: number): number {
   // The names would not fit anyway, and dots need little room.
   if (room < rows * LEAST_ROW) return room * 0.4
-  const height = Math.max(Math.min(180, room - rows * 21), Math.min(100, room - rows * leastRow))
+  const height = Math.max(Math.min(180, room - rows * 18), Math.min(100, room - rows * leastRow))
   return height < 2 * leastRow ? 0 : height
 }
 
@@ -87,7 +87,7 @@ function curveHeight(room: number, rows: number, leastRow: number): number {
 export function Tellings(props: Props) {
   const { view, layout, pointed, box } = props
   const { record, healedIn } = untilHeal(props)
-  const { isTiny, hasTree, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(
+  const { isTiny, hasTree, loser, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(
     { ...props, record },
     useShows('waste'),
   )
@@ -111,7 +111,7 @@ export function Tellings(props: Props) {
           <Curve
             known={columns.map((one) => one.known)}
             {...{ all, most, earlier, axis }}
-            isRace={contentOf(props).loser !== null}
+            isRace={loser !== null}
             box={{ ...plot, y: foot - tall, height: tall }}
           />
         )}
