@@ -6,7 +6,7 @@ import type { Link, ProcessId } from '../../../kernel/types.ts'
 import type { LabProps } from '../../lab-view.ts'
 import type { StageGeometry } from '../stage-geometry.ts'
 import { Mark } from '../Mark.tsx'
-import { Gaps, Heal, isGapCut, sideNames } from '../verbs/Gaps.tsx'
+import { Gaps, Heal, HealCross, isGapCut, sideNames } from '../verbs/Gaps.tsx'
 import { SideSign, sideTint } from '../verbs/Sides.tsx'
 import { MOST_LINKS, MOST_WITH_LINKS, type Partition, partitionOf } from './borders.ts'
 import { useDrawing } from './drawn-faults.ts'
@@ -132,9 +132,7 @@ export function CutButtons({
               onPress={() => mend([[a], [b]])}
             >
               <title>{name}</title>
-              <circle className="verb-hit" r={12} />
-              <circle r={12} />
-              <path d="M-4 -4 4 4M4 -4 -4 4" />
+              <HealCross />
             </Mark>
           )
         )

@@ -21,6 +21,8 @@ export interface Gap {
   /** Keeps the focus on this gap while others come and go. */
   id?: string
   at: Point
+  /** Whether the word *Heal* would cover the servers' names. The button is then a cross. */
+  isNarrow?: boolean
   left: readonly ProcessId[]
   right: readonly ProcessId[]
 }

@@ -46,6 +46,7 @@ export function Gaps({ gaps, sides, world, dispatch }: GapsProps) {
       {offered.map(({ gap, id }) => {
         const [between, isCut] = [`${sideNames(gap.left)} and ${sideNames(gap.right)}`, cut.includes(gap)]
         const isShown = verbs?.cut === true || armed === 'cut'
+        const healSign = gap.isNarrow ? <HealCross /> : <Plate text={verbs?.cut ? 'Heal' : 'cut'} />
         // One element for both, so that it keeps the focus.
         return (
           <Mark
@@ -63,7 +64,7 @@ export function Gaps({ gaps, sides, world, dispatch }: GapsProps) {
             onPoint={(isPointed) => preview(isPointed && !isCut ? pairsOf(gap) : null)}
           >
             <title>{isCut ? 'Heal this cut' : 'Cut here'}</title>
-            {isCut ? <Plate text={verbs?.cut ? 'Heal' : 'cut'} /> : <Disc icon="scissors" />}
+            {isCut ? healSign : <Disc icon="scissors" />}
           </Mark>
         )
       })}
@@ -85,6 +86,14 @@ export function Heal(props: { at: Point; name: string; isOneWay?: boolean; onHea
     </Mark>
   )
 }
+
+export const HealCross = () => (
+  <>
+    <circle className="verb-hit" r={12} />
+    <circle r={12} />
+    <path d="M-4 -4 4 4M4 -4 -4 4" />
+  </>
+)
 
 function Plate({ text }: { text: string }) {
   const width = text.length > 4 ? 108 : 54

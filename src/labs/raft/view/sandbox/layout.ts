@@ -79,6 +79,7 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Part
     area: { x: 0, y: top, width: room.width, height: floor - top },
     gaps: ids.slice(1).map((_, i) => ({
       at: { x: first + (i + 0.5) * step, y: isInSky ? bands.banner.y + 14 : y },
+      isNarrow: !isInSky && hasScissorsOnFloor(room, step),
       left: ids.slice(0, i + 1),
       right: ids.slice(i + 1),
     })),
