@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { runExported } from '../support/exported-tests.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { delayWorkers } from '../support/lag.ts'
 
@@ -24,10 +25,12 @@ function startWith(release: string): Kept {
   return kept
 }
 
-async function handIn(page: Page): Promise<unknown> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save hand-in').click()])
-  return JSON.parse(readFileSync(await file.path(), 'utf8'))
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+  return readFileSync(await file.path(), 'utf8')
 }
+
+const handIn = async (page: Page): Promise<unknown> => JSON.parse(await download(page, 'Save hand-in'))
 
 for (const release of ['e246d58b', 'bcac9334', '61363f1c'])
   test.describe(release, () => {
@@ -146,5 +149,51 @@ test.describe('bcac9334', () => {
     await expect(page.getByLabel('Title of week 1', { exact: true })).toHaveValue('Leaders')
     await lab.open('?course')
     await expect(page.getByText('Systems 101').first()).toBeVisible()
+  })
+})
+
+test.describe('254b4121', () => {
+  const kept = startWith('254b4121')
+  const saved = (path: string) => readFileSync(join(SAVED, '254b4121', path), 'utf8').trim()
+
+  test('a survey’s address gives the same runs', async ({ lab, page }) => {
+    await lab.open(saved('survey/address.txt'))
+    // The table for screen readers appears with the last run.
+    await page.getByRole('main', { name: 'Many runs' }).getByRole('table').waitFor({ state: 'attached' })
+    await button(page, 'Table, CSV').click()
+    expect((await download(page, 'Save as CSV')).trim().split(/\r?\n/)).toEqual(saved('survey/runs.csv').split(/\r?\n/))
+  })
+
+  test('the last run is kept, and so is its draft with a reworded headline and without a slip', async ({
+    lab,
+    page,
+  }) => {
+    await lab.open('?lab=ping')
+    await lab.more(/Last runs/)
+    await button(page, /^Open raft/).click()
+    await expect(page.getByText(/The run is back where it was/)).toBeVisible()
+    expect(await lab.fingerprint()).toBe(kept.fingerprints['raft'])
+    await button(page, 'Share').click()
+    await page.getByRole('combobox', { name: 'Continue a draft' }).selectOption({ index: 1 })
+    await button(page, 'Step 2').click()
+    await expect(page.getByRole('textbox', { name: 'Title', exact: true })).toHaveValue('Zoë’s first write')
+    expect(JSON.stringify((await lab.state()).commands)).not.toContain('slip')
+  })
+
+  test('played steps keep their words and their picture', async ({ lab, page }) => {
+    await lab.open(`?step=2${saved('played/lesson-link.txt')}`)
+    await expect(lab.caption.getByRole('heading')).toHaveText('Zoë’s first write')
+    await expect(button(page, 'Bridge')).toBeVisible()
+  })
+
+  test('the QR code uses the kept address of a hosted copy', async ({ lab, page }) => {
+    await lab.open('?lab=raft&sandbox&present')
+    await lab.settled()
+    await page.keyboard.press('q')
+    await expect(page.getByRole('link', { name: 'example.edu' })).toBeVisible()
+  })
+
+  test('an exported test passes unedited', async () => {
+    expect(await runExported({ source: saved('played/playwright-test.txt') })).toEqual({ source: 'passed' })
   })
 })
