@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { EXAMPLE_ADDRESS, readHostedAddress } from './hosted-address.ts'
+import { EXAMPLE_ADDRESS, readHostedAddress } from '../../../share/slides/hosted-address.ts'
 
 interface AddressFormProps {
   address: string

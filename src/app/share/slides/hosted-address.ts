@@ -1,5 +1,5 @@
-import { fail, ok, type Result } from '../../../../base/result.ts'
-import { publicAddress } from '../../../share/slides/subject.ts'
+import { fail, ok, type Result } from '../../../base/result.ts'
+import { publicAddress } from './subject.ts'
 
 export const EXAMPLE_ADDRESS = 'https://example.edu/netsplit/'
 const MOST_CHARACTERS = 200
