@@ -152,3 +152,13 @@ test('two runs of one lab stay at the code’s moment when comparing them is slo
   await expect(view).not.toContainText('Both are being compared')
   await expect(view.getByRole('slider')).toHaveAttribute('aria-valuetext', /^0\.800 s/)
 })
+
+test('the code uses the address that was given for slides', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/elections')
+  await page.keyboard.press('s')
+  await page.getByLabel('Slides open live at').fill(HOSTED)
+  await page.keyboard.press('Tab')
+  await lab.open('?lab=raft&sandbox&present')
+  await page.getByRole('button', { name: 'QR code' }).click()
+  expect(await scan(page)).toContain('#run=1.raft.')
+})

@@ -3,7 +3,8 @@ import { noSlidesReason, type SlideOptions } from '../../../contract/run/slides.
 import { hasNotes } from '../../../files/saved-runs/lesson-link.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { Tool } from '../../../ui/Tool.tsx'
-import { recall } from '../../core/preferences.ts'
+import { recall, remember } from '../../core/preferences.ts'
+import { readHostedAddress } from '../slides/hosted-address.ts'
 import { publicAddress, type SlideSubject } from '../slides/subject.ts'
 import { DeckLines } from './DeckLines.tsx'
 import { htmlMaker, type HtmlSubject, slidesMaker, testMaker, videoMaker } from './makers.ts'
@@ -90,6 +91,12 @@ export function Exports({ heading = 'For a talk', html, slides, played, disabled
   )
 }
 
+/** Keeps a valid address for later slides and the QR code. */
+function rememberAddress(typed: string): void {
+  const read = readHostedAddress(typed)
+  if (read.ok) remember('hosted', read.value)
+}
+
 interface SlideChoicesProps {
   url: string
   notes: boolean
@@ -107,6 +114,7 @@ function SlideChoices({ url, notes, offersNotes, onChange }: SlideChoicesProps) 
           placeholder="https://… (empty for no links)"
           value={url}
           onChange={({ target }) => onChange({ url: target.value })}
+          onBlur={() => rememberAddress(url)}
         />
       </label>
       {offersNotes && (
