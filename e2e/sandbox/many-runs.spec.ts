@@ -65,6 +65,16 @@ test('a dot of ring/old-reads opens as a run with that read', async ({ lab }) =>
   }
 })
 
+test('a count of 0 old reads is doubted only where the quorums can miss', async ({ lab, page }) => {
+  await lab.open('?survey=ring/old-reads&survey.runs=20&survey.rows=w:3,r:1;w:2,r:1')
+  await expect(page.locator('.survey-caption')).toContainText('The 0 for W = 2, R = 1 is no guarantee')
+})
+
+test('the suggested rows have no more copies than servers', async ({ lab, page }) => {
+  await lab.open('?survey=ring/old-reads&survey.runs=20&survey.compare=n')
+  await expect(page.getByRole('rowheader')).toHaveText([/2/, /3/])
+})
+
 test('“Was that luck?” marks the user’s run, which waits while they watch a dot', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   await lab.dispatch({ type: 'crash', process: await lab.leader() })

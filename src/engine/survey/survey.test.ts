@@ -78,6 +78,7 @@ it.each<[string, Partial<SurveyRequest>, string]>([
   ['gossip/rounds', { rows: [] }, 'rows: expected 1 to 8'],
   ['ring/balance', { rows: [{ layout: 'ranges' }] }, 'layout: expected ring'],
   ['ring/old-reads', { rows: [{ w: '4' }] }, 'w: '],
+  ['ring/old-reads', { rows: [{ servers: '2' }] }, 'servers: expected at least 3, one for each of the N copies'],
 ])('refuses %s with %j', async (name, change, error) => {
   expect((await request(name, change)).read).toEqual({ ok: false, error: expect.stringContaining(error) })
 })

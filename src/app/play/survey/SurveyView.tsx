@@ -79,8 +79,10 @@ function remarkOf({ chart, dots, isBusy, problem }: Shown, { row, value }: Own):
   if (problem !== null) return `The runs stopped: ${problem}.`
   if (isBusy) return hint
   if (!isWhole(chart, dots)) return `You stopped after ${amountText(dots.flat().length)} runs.`
-  if (question.answers && dots.some((runs) => runs.every((dot) => dot.value !== 1)))
-    return `A count of 0 is no guarantee: a rare case needs more runs. ${hint}`
+  const lucky = rows.find(
+    ({ job }, i) => question.quorums?.(job.run.setup).mustOverlap === false && dots[i]?.every((dot) => dot.value !== 1),
+  )
+  if (lucky) return `The 0 for ${lucky.name} is no guarantee: a rare case needs more runs. ${hint}`
   const [planned, runs = []] = [rows[row], dots[row]]
   if (value === null || planned === undefined) return hint
   const [lower, higher] = [-1, 1].map((sign) => runs.filter((dot) => Math.sign(rankOf(dot) - value) === sign).length)

@@ -67,7 +67,7 @@ function firstRows(lab: AnyLab, question: Question, own: Setup<LabTypes>, compar
     question.comparisons.find(({ id }) => id === compare)?.rows ?? rowsOf(compare, valuesAround(lab, setup, compare))
   const valid = [rowIn(lab, setup, suggested[0]), ...suggested].flatMap((row) => {
     const read = withSettings(lab, setup, row)
-    return read.ok ? [rowIn(lab, read.value, row)] : []
+    return read.ok && !question.refusal?.(read.value) ? [rowIn(lab, read.value, row)] : []
   })
   return inOrder(valid).slice(0, MAX_ROWS)
 }

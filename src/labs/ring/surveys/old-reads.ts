@@ -57,8 +57,11 @@ export const oldReads: Survey<Ring> = {
     requestTimeout: TIMEOUTS,
     clientTimeout: TIMEOUTS,
   },
-  refusal: ({ processes }) =>
-    serversOf(processes).length < 2 ? 'servers: expected at least 2, one for Ada and one for Ben, found 1' : null,
+  refusal({ config: { n }, processes }) {
+    const servers = serversOf(processes).length
+    if (servers < 2) return 'servers: expected at least 2, one for Ada and one for Ben, found 1'
+    return servers < n ? `servers: expected at least ${n}, one for each of the N copies, found ${servers}` : null
+  },
   comparisons: [
     {
       id: 'quorums',
