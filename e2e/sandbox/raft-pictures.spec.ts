@@ -107,3 +107,16 @@ for (const servers of [1, 6, 9])
       expect(await legibilityFindings(page, 13, Infinity), `${size.width} wide`).toEqual([])
     }
   })
+
+test('the stage keeps its height when an action ends the story', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/intro')
+  await lab.settled()
+  const heights = await page.locator('.stage-slot').evaluateHandle((slot) => {
+    const seen = new Set([slot.clientHeight])
+    new MutationObserver(() => seen.add(slot.clientHeight)).observe(document.body, { childList: true, subtree: true })
+    return seen
+  })
+  await lab.server('n2').press('c')
+  await expect(button(lab, 'Circle')).toBeVisible()
+  expect(await heights.evaluate((seen) => [...seen])).toHaveLength(1)
+})

@@ -1,10 +1,11 @@
 import { useCallback } from 'react'
 import { bySides } from '../../../../kit/index.ts'
-import { type LabProps, NextPaint, onDemand, type Room, Scene, StagePart } from '../../../../ui/index.ts'
+import { type LabProps, NextPaint, onDemand, type Room, Scene, StageControls, StagePart } from '../../../../ui/index.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 import { Followings, lookOf } from '../stage/links.tsx'
+import { settingsOf } from '../stage/Options.tsx'
 import { partsOf, Shelf } from '../stage/Shelf.tsx'
 import { layOutBare, leastBare } from './bare-layout.ts'
 import { layOutSandbox, leastRoom, type SandboxLayout } from './layout.ts'
@@ -15,7 +16,11 @@ import './sandbox.css'
 const Columns = onDemand(async () => (await import('./Columns.tsx')).Columns)
 const People = onDemand(async () => (await import('./People.tsx')).People)
 const Banners = onDemand(async () => (await import('./Banners.tsx')).Banners)
-const Corner = onDemand(async () => (await import('./Corner.tsx')).Corner)
+const Corner = onDemand(
+  async () => (await import('./Corner.tsx')).Corner,
+  // Otherwise the frame would draw these settings while it loads, and the stage would jump.
+  ({ view }) => <StageControls ids={settingsOf(view)} style={{ display: 'none' }} />,
+)
 const DeadEnds = onDemand(async () => (await import('./DeadEnds.tsx')).DeadEnds)
 const RuleSign = onDemand(async () => (await import('./RuleSign.tsx')).RuleSign)
 const Board = onDemand(async () => (await import('../boards/Board.tsx')).Board)
