@@ -57,7 +57,7 @@ export const Caption = memo(function Caption({ step }: ComponentProps<typeof fea
     (hasTools || step) && hint === '' ? (free?.phases.filter((phase) => `${phase.text}.` !== text) ?? []) : []
   const left = (until ?? 0) - (frame?.moment.at ?? 0)
   return (
-    <div className="caption-place" {...marksOf(state, hasTools && !step)}>
+    <div ref={forceLayout} className="caption-place" {...marksOf(state, hasTools && !step)}>
       {free && frame && !step && tagsFaults(state) && (
         <FaultTags faults={free.faults} world={frame.world} drawsPartialCuts={lab?.engine.drawsPartialCuts === true} />
       )}
@@ -92,6 +92,11 @@ export const Caption = memo(function Caption({ step }: ComponentProps<typeof fea
     </div>
   )
 })
+
+/** Otherwise WebKit first reports the stage's size without a new caption, and raises a ResizeObserver error. */
+function forceLayout(place: HTMLElement | null): void {
+  place?.getBoundingClientRect()
+}
 
 /** What the styles need to know of the caption. */
 const marksOf = ({ detour, scenario }: PageState, isFree: boolean) => ({
