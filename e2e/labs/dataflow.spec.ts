@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import type { WorldView } from '../../src/contract/narration/world-view.ts'
 import { expect, test } from '../support/lab-page.ts'
 
 test('a crash loses a finished map, which runs again on another copy of its block', async ({ lab, page }) => {
@@ -62,9 +63,20 @@ test('a replay counts words twice, and with exactly once their repeats are skipp
   await expect(page.locator('.df-token[data-is="extra"]')).toHaveCount(0)
 })
 
-test('the caption names a dropped word', async ({ lab, page }) => {
-  await lab.openPlaying('?lab=dataflow&topic=storm&experiment')
-  await page.locator('[data-control="drop"]').first().click()
+test('Drop a word, pressed just as the words arrive, drops a later one, which the caption names', async ({ lab }) => {
+  await lab.open('?lab=dataflow&topic=storm&experiment')
+  // The click comes from the page, before the dock has caught up with the stage.
+  await lab.dock.locator('[data-control="drop"]').evaluate(async (drop: HTMLElement) => {
+    const hasWords = async () =>
+      ((await window.netsplit.state()).world as WorldView).flights.some(({ type }) => type === 'Word')
+    await window.netsplit.play(1)
+    while (!(await hasWords())) await new Promise(requestAnimationFrame)
+    while (await hasWords()) await new Promise(requestAnimationFrame)
+    drop.click()
+  })
+  await expect.poll(async () => (await lab.state()).commands).toHaveLength(1)
+  const [dropped] = (await lab.pause()).commands as { at: number }[]
+  await lab.seek((dropped?.at ?? 0) / 1000 + 200)
   await expect(lab.caption).toContainText(/“\p{L}+” is lost, so line \d+/u)
 })
 

@@ -59,7 +59,7 @@ export function useShownSlowly(): Shown | null {
 let last: Shown | null = null
 
 /** Returns a stable object for the same lab and frame. */
-function shownOf({ lab, run, frame }: PageState): Shown | null {
+export function shownOf({ lab, run, frame }: PageState): Shown | null {
   if (lab === null || frame === null || run?.lab !== lab.engine.id) return null
   if (last?.lab !== lab || last.frame !== frame) last = { lab, frame }
   return last

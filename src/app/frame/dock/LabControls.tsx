@@ -9,7 +9,7 @@ import { SettingsGroup } from '../../../ui/controls/row/StageControls.tsx'
 import { useStore } from '../../core/store.ts'
 import { guideOf, hasDock, isLessonNarrating } from '../../core/time/next-stop.ts'
 import { Part } from '../controls/Part.tsx'
-import { type Shown, useKept, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
+import { type Shown, shownOf, useKept, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
 import { usePresses } from './DockControls.tsx'
 import { pageControls, perform } from './press.ts'
 import { useSuggestion } from './suggestion.ts'
@@ -85,11 +85,17 @@ export const RequestSlot = memo(function RequestSlot({ only, needed }: RequestSl
         <RowContext value={row}>
           <ControlRow controls={controls} />
         </RowContext>
-        <WithFrame>{(shown) => <Companion shown={shown} />}</WithFrame>
+        <CompanionSlot />
       </Part>
     </div>
   )
 })
+
+/** A companion gives commands, so it needs the frame at which they apply, and not a throttled one. */
+function CompanionSlot() {
+  const shown = useKept(useStore((s) => (s.lab?.view.Companion ? shownOf(s) : null)))
+  return shown && <Companion shown={shown} />
+}
 
 function Companion({ shown }: { shown: Shown }) {
   const props = useLabProps(shown)

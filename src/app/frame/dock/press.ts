@@ -1,9 +1,9 @@
 import type { Control, ControlContext, Effect, NewRun } from '../../../contract/controls/control.ts'
-import { controlsOf } from '../../../contract/controls/find-control.ts'
+import { controlsOf, findControl } from '../../../contract/controls/find-control.ts'
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
 import { arm, useArmed } from '../../../ui/stage/verbs/armed.ts'
 import { actions } from '../../core/actions.ts'
-import { mayBegin, type Shown } from '../controls/use-shown.ts'
+import { mayBegin, type Shown, shownOf } from '../controls/use-shown.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { captureRun, offerUndo } from '../../core/address/left-runs.ts'
@@ -32,7 +32,18 @@ export function controlContext({ frame: { world, moment } }: Shown): ControlCont
   return { world, at: moment.at, playing, selected, inputs: useInputs.getState(), mayBegin: mayBegin(state) }
 }
 
-export function perform({ id, inputs, commands, begin, scenario }: Effect & { id: string }): void {
+type Press = Effect & { id: string }
+
+/** Controls lag behind playback, so a message that one names may have arrived. The newest frame chooses it again. */
+function aimedAgain(pressed: Press): Press {
+  const shown = shownOf(useStore.getState())
+  if (shown === null || !pressed.commands?.some(({ type }) => type === 'message')) return pressed
+  const control = findControl(pageControls(shown), pressed.id)
+  return control === undefined || control.disabled ? pressed : control
+}
+
+export function perform(pressed: Press): void {
+  const { id, inputs, commands, begin, scenario } = aimedAgain(pressed)
   const { scenario: lesson, step } = useStore.getState()
   const task = lesson?.steps[step]?.task
   const wanted = task?.standIn === undefined ? task?.control : undefined
