@@ -54,6 +54,18 @@ test('Space plays and pauses after a button was clicked, and presses one that Ta
   expect((await lab.state()).playing).toBe(false)
 })
 
+test('neither the caption nor a screen reader tells a refused action as done', async ({ lab, page }) => {
+  const spoken = (hasText: string) => page.locator('.visually-hidden > [aria-live]', { hasText })
+  await lab.open('?lab=raft&sandbox')
+  await lab.dispatch({ type: 'crash', process: 'n2' })
+  await expect(spoken('You crashed n2')).toHaveCount(1)
+  await expect(lab.dispatch({ type: 'message', id: 'n1>n3#999', do: 'drop' })).rejects.toThrow('not in flight')
+  await expect(lab.caption).toContainText('Not done')
+  await expect(lab.caption).not.toContainText('You dropped')
+  await expect(spoken('Not done')).toHaveCount(1)
+  await expect(spoken('You dropped')).toHaveCount(0)
+})
+
 test('a dialog gives the focus back', async ({ lab, page }) => {
   await lab.open()
   await lab.server('n2').focus()

@@ -55,12 +55,16 @@ export function happened(lab: AnyLab, now: ControlContext, seq: number, known: C
     firstActedAt: own[0]?.at,
     request,
     requests,
-    events: known.stories.slice(Math.max(0, end - MOST_EVENTS), end),
+    events: withoutRefused(known.stories.slice(Math.max(0, end - MOST_EVENTS), end)),
     answers: known.answers,
     violations,
     broken: [...new Set(violations.map(({ monitor }) => monitor))],
   }
 }
+
+/** A command's line tells it as done, even if the next event is its refusal. */
+const withoutRefused = (events: readonly ToldEvent[]): ToldEvent[] =>
+  events.filter(({ seq }, i) => events[i + 1]?.kind !== 'refusal' || events[i + 1]?.seq !== seq + 1)
 
 function unaccountedOf({ accountsFor }: AnyLab, config: object, faults: Fault[], past: Fault[]): Fault[] {
   const known = typeof accountsFor === 'function' ? accountsFor(config) : (accountsFor ?? USUAL_FAULTS)

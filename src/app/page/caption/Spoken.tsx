@@ -10,9 +10,12 @@ import { useThrottled } from '../../frame/controls/use-throttled.ts'
 const SPOKEN_MS = 2_500
 const REMEMBERED = 12
 
-/** What only sets a run up is nobody's action. */
+/** What only sets a run up is nobody's action, and a refused one has not happened. */
 function lastAction({ stories, frame, run, lab }: PageState) {
-  const line = stories.findLast(({ tone, seq }) => tone === 'user' && seq <= (frame?.seq ?? 0))
+  const line = stories.findLast(
+    ({ tone, kind, seq }) => (tone === 'user' || kind === 'refusal') && seq <= (frame?.seq ?? 0),
+  )
+  if (line?.kind === 'refusal') return undefined
   return line?.at === lab?.engine.defaults.opensAt && !run?.commands.some(isByUser) ? undefined : line
 }
 
