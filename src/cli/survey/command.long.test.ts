@@ -57,6 +57,7 @@ it.each([
   ['gossip/rounds --vary gossipNodes=1,many', /gossipNodes: expected/],
   ['gossip/rounds --vary gossipNodes=1,,2', /--vary: expected a setting as in/],
   ['gossip/rounds --vary loss=0 --vary loss=1', /--vary: found loss twice/],
+  ['gossip/rounds --vary servers=3,3', /--vary: found servers=3 twice/],
   ['ring/old-reads --vary w=1,2,3 --vary r=1,2,3', /--vary: expected 1 to 8 rows, found 9/],
   ['gossip/rounds --set gossipNodes=2', /--set: the rows differ in gossipNodes/],
   ['gossip/rounds --set servers=5,6', /--set: expected one value/],

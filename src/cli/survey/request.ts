@@ -80,8 +80,11 @@ function changesOf(
   const count = Object.values(vary ?? {}).reduce((product, values) => product * values.length, 1)
   if (count < 1 || count > MAX_ROWS) return fail(`vary: expected 1 to ${MAX_ROWS} rows, found ${count}`)
   let rows = vary ? [{}] : usualRows
-  for (const [key, values] of Object.entries(vary ?? {}))
+  for (const [key, values] of Object.entries(vary ?? {})) {
+    const repeated = values.find((value, i) => values.indexOf(value) < i)
+    if (repeated !== undefined) return fail(`vary: found ${key}=${repeated} twice; give each value once`)
     rows = rows.flatMap((row) => values.map((value) => ({ ...row, [key]: `${value}` })))
+  }
   const varied = Object.keys(set).find((key) => rows.some((row) => Object.hasOwn(row, key)))
   if (varied !== undefined) return fail(`set: the rows differ in ${varied}; vary another setting, or do not set it`)
   return ok({ rows, settings: Object.fromEntries(Object.entries(set).map(([key, value]) => [key, `${value}`])) })
