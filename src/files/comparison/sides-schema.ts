@@ -3,29 +3,13 @@ import type { Micros } from '../../base/units.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import { TOOLS, type Tool } from '../scenario/challenge.ts'
 import { MOST_EXPECTATIONS, MOST_PARTS } from '../scenario/limits.ts'
-import {
-  button,
-  commands,
-  conclusion,
-  evidence,
-  course,
-  difficulty,
-  duration,
-  heading,
-  list,
-  keywords,
-  listed,
-  next,
-  reason,
-  recap,
-  seed,
-  sentence,
-  setup,
-  speed,
-  stage,
-  text,
-  uses,
-} from '../scenario/scenario-schema.ts'
+import { conclusion, evidence } from '../scenario/scenario-schema.ts'
+import { course, difficulty, keywords, listed } from '../scenario/schema/catalogue.ts'
+import { uses } from '../scenario/schema/challenge.ts'
+import { button, commands, heading, next, reason, speed } from '../scenario/schema/script.ts'
+import { setup } from '../scenario/schema/setup.ts'
+import { recap, stage } from '../scenario/schema/steps.ts'
+import { duration, list, seed, sentence, text } from '../scenario/schema/values.ts'
 import type { Step } from '../scenario/steps.ts'
 import { SIDES_CONTROLS } from './sides-controls.ts'
 import { fields } from '../shape/shape.ts'

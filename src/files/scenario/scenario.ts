@@ -25,7 +25,8 @@ import {
   type Refused,
 } from './scenario-read.ts'
 import { type Path, pathText } from '../shape/path.ts'
-import { checkShape, type PartFile, type ScenarioFile } from './scenario-schema.ts'
+import { checkShape, type ScenarioFile } from './scenario-schema.ts'
+import type { PartFile } from './schema/script.ts'
 import { type ParsedScript, readCommands, readScript } from './scenario-script.ts'
 import { readSetup } from './scenario-setup.ts'
 import type { Expectation, Script } from '../../contract/script/script.ts'

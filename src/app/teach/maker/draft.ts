@@ -1,14 +1,8 @@
 import * as v from 'valibot'
 import type { Micros } from '../../../base/units.ts'
 import { timeText } from '../../../files/scenario/scenario-export.ts'
-import {
-  inputs,
-  type QuestionFile,
-  type ScenarioFile,
-  scenarioSchema,
-  stage,
-  type StepFile,
-} from '../../../files/scenario/scenario-schema.ts'
+import { type ScenarioFile, scenarioSchema } from '../../../files/scenario/scenario-schema.ts'
+import { inputs, type QuestionFile, stage, type StepFile } from '../../../files/scenario/schema/steps.ts'
 import { languageFields } from '../../../files/scenario/language/schema.ts'
 
 const question = v.object({

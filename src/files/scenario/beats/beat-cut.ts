@@ -2,7 +2,7 @@ import type { ProcessSetup } from '../../../kernel/types.ts'
 import type { CutBeat } from '../../../contract/cuts/cut-beat.ts'
 import type { Path } from '../../shape/path.ts'
 import { defined, done, type Read, refuse } from '../scenario-read.ts'
-import type { BeatFile } from '../scenario-schema.ts'
+import type { BeatFile } from '../schema/beats.ts'
 
 /** Reads a beat's `cut`. Without `at`, it goes on from the cut of the beat `before`. */
 export function readCut(

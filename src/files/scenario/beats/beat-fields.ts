@@ -1,6 +1,6 @@
 import type { Path } from '../../shape/path.ts'
 import { refuse, type Refused } from '../scenario-read.ts'
-import type { BeatFile } from '../scenario-schema.ts'
+import type { BeatFile } from '../schema/beats.ts'
 
 const COMMON = [
   'say',

@@ -1,7 +1,7 @@
 import type { ServerChoice } from '../../../contract/rules/opened-server.ts'
 import type { Path } from '../../shape/path.ts'
 import { done, type Read, refuse } from '../scenario-read.ts'
-import type { BeatFile } from '../scenario-schema.ts'
+import type { BeatFile } from '../schema/beats.ts'
 import type { StageContext } from './stage-choice.ts'
 import { idOf } from '../../../contract/sites/own-names.ts'
 

@@ -1,7 +1,7 @@
 import { type Known, readCondition } from '../../../contract/conditions/condition-names.ts'
 import type { Path } from '../../shape/path.ts'
 import { defined, done, type Read, refuse, type Refused } from '../scenario-read.ts'
-import type { BeatFile } from '../scenario-schema.ts'
+import type { BeatFile } from '../schema/beats.ts'
 import { type Question, readQuestion, type Said, type Step, type Task, type WrongMove } from '../steps.ts'
 import { readCut } from './beat-cut.ts'
 import { readOpen } from './beat-open.ts'

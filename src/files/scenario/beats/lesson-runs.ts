@@ -1,7 +1,8 @@
 import type { AnyLab, LabLoaders } from '../../../contract/definition/definition.ts'
 import type { Path } from '../../shape/path.ts'
 import { defined, done, micros, type Read, refuse, type Refused, without } from '../scenario-read.ts'
-import { type BeatFile, checkShape, type FreshRunFile, type ScenarioFile } from '../scenario-schema.ts'
+import { checkShape, type ScenarioFile } from '../scenario-schema.ts'
+import type { BeatFile, FreshRunFile } from '../schema/beats.ts'
 import type { Said } from '../steps.ts'
 import { startingControls, storyBeats } from './story-beats.ts'
 

@@ -1,4 +1,6 @@
-import type { BeatFile, FreshRunFile, PartFile, ScenarioFile } from '../scenario-schema.ts'
+import type { ScenarioFile } from '../scenario-schema.ts'
+import type { BeatFile, FreshRunFile } from '../schema/beats.ts'
+import type { PartFile } from '../schema/script.ts'
 import { defined } from '../scenario-read.ts'
 
 type AnswerFile = NonNullable<ScenarioFile['answers']>[number]

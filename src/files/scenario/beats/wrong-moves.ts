@@ -1,7 +1,7 @@
 import type { Known } from '../../../contract/conditions/condition-names.ts'
 import type { Path } from '../../shape/path.ts'
 import { defined, done, micros, type Read, refuse, type Refused } from '../scenario-read.ts'
-import type { BeatFile } from '../scenario-schema.ts'
+import type { BeatFile } from '../schema/beats.ts'
 import type { Said, WrongMove } from '../steps.ts'
 import { conditionsProblem } from './beat-steps.ts'
 import type { RunFile } from './lesson-runs.ts'
