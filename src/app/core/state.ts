@@ -19,7 +19,6 @@ import type { StoryAnswer } from '../../files/scenario/answers.ts'
 import type { Challenge } from '../../files/scenario/challenge.ts'
 import type { ConfigFile } from '../../contract/definition/config-file.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import type { StageChoice } from '../../contract/definition/pictures.ts'
 import type { LessonRun } from '../../files/scenario/scenario.ts'
 import type { ScenarioFile } from '../../files/scenario/scenario-schema.ts'
 import type { Step, WrongMove } from '../../files/scenario/steps.ts'
@@ -28,6 +27,7 @@ import type { NewRun } from '../../contract/controls/control.ts'
 import type { LabView, OpenedProgram } from '../../ui/lab-view.ts'
 import type { Place } from './address/place.ts'
 import type { Outline } from '../../contract/pace/outline.ts'
+import type { LooseAnswerFields } from '../../files/scenario/answer-fields.ts'
 
 export type Theme = 'paper' | 'night'
 /** A notice's severity, which determines how long it stays. */
@@ -36,7 +36,7 @@ export type Tone = 'plain' | 'bad'
 export type PageSize = 'desk' | 'projector'
 
 /** The scenario of the current run. */
-export interface PlannedScenario {
+export interface PlannedScenario extends LooseAnswerFields {
   /** The id of a built-in scenario, such as `raft/leader-crash`. Empty for a custom one. */
   id: string
   title: string
@@ -61,11 +61,6 @@ export interface PlannedScenario {
   /** The file's exact commands. */
   recorded?: AnyRun['commands']
   answers?: readonly StoryAnswer[]
-  /** The problem, shown above the stage. */
-  question?: string | undefined
-  conclusion?: string | undefined
-  evidence?: Micros | undefined
-  stage?: StageChoice | undefined
   /** It plays from caption to caption, and stops on its answer. */
   playsItself?: true
   challenge: Challenge | null

@@ -1,9 +1,8 @@
 import type { Micros } from '../../base/units.ts'
 import { type Answering, compareAnswers } from './compared-answers.ts'
 import type { Pair } from './comparison.ts'
-import type { SharedPlan } from '../saved-runs/shared-run.ts'
+import { sceneOf, type SharedPlan } from '../saved-runs/shared-run.ts'
 import type { Sided, Together } from './sides.ts'
-import { defined } from '../scenario/scenario-read.ts'
 
 /** One side of a finished comparison. */
 export interface EndedSide extends Answering {
@@ -20,7 +19,6 @@ export function isSidesGoalMet(together: readonly Together[], sides: Pair<EndedS
 
 /** A ready-made comparison as the plan of a shared run, which has the expectations of its first side. */
 export function planOfSides(id: string, { title, about, until, challenge, together, sides }: Sided): SharedPlan {
-  const { run, script, expectations, question, conclusion, evidence, answers } = sides[0].scenario
-  const scene = { answers, ...defined({ question, conclusion, evidence }), ...(conclusion && { seed: run.setup.seed }) }
-  return { id, title, about, until, script, expectations, challenge, together, scene }
+  const { script, expectations } = sides[0].scenario
+  return { id, title, about, until, script, expectations, challenge, together, scene: sceneOf(sides[0].scenario) }
 }

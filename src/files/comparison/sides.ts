@@ -28,6 +28,7 @@ import {
 } from './sides-schema.ts'
 import { endingProblem } from '../scenario/beats/beat-fields.ts'
 import { asStory } from '../scenario/beats/pause-beats.ts'
+import { answerFieldsOf } from '../scenario/answer-fields.ts'
 
 /** One script that two clusters follow, each in its own lab or with its own settings. */
 export interface Sided {
@@ -199,8 +200,8 @@ async function readSide(
     const isMeant = typeof said === 'string' || said.in === undefined || said.in === name
     return isMeant && togetherOf(said).length === 0 ? [{ said: withoutSide(said), place }] : []
   })
-  const { title, question, conclusion, evidence, about, seed, speed, until } = file
-  const common = defined({ title, question, conclusion, evidence, about, seed, speed, setup, until })
+  const { title, about, seed, speed, until } = file
+  const common = defined({ title, ...answerFieldsOf(file), about, seed, speed, setup, until })
   const read = await readScenario(withClients(labs), {
     format: 1,
     lab: id,

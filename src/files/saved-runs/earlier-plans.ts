@@ -5,8 +5,7 @@ import { planOfSides } from '../comparison/sides-goal.ts'
 import { hasSides, readSides } from '../comparison/sides.ts'
 import type { LabLoaders } from '../../contract/definition/definition.ts'
 import { readScenario } from '../scenario/scenario.ts'
-import { digestOf, type SharedPlan } from './shared-run.ts'
-import { defined } from '../scenario/scenario-read.ts'
+import { digestOf, sceneOf, type SharedPlan } from './shared-run.ts'
 
 /**
  * Released versions of the built-in scenarios of a lab or comparison, by name and digest. A link stores both, so it
@@ -66,13 +65,8 @@ export async function planOfFile(labs: LabLoaders, id: string, file: unknown): P
   }
   const read = await readScenario(labs, file)
   if (!read.ok) return null
-  const { title, about, until, script, steps, recap, challenge, expectations, question, answers } = read.value.scenario
-  const { run, runs, conclusion, evidence, stage } = read.value.scenario
-  const scene = {
-    answers,
-    ...defined({ question, conclusion, evidence, stage }),
-    ...(conclusion && { seed: run.setup.seed }),
-  }
+  const { title, about, until, script, steps, recap, challenge, expectations, runs } = read.value.scenario
+  const scene = sceneOf(read.value.scenario)
   return {
     id,
     title,

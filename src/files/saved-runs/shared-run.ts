@@ -15,6 +15,7 @@ import type { LessonRun, Scenario } from '../scenario/scenario.ts'
 import type { Step } from '../scenario/steps.ts'
 import { isSwitches } from '../../contract/definition/switches.ts'
 import type { SharedData } from './shape.ts'
+import { type AnswerFields, answerFieldsOf, type LooseAnswerFields } from '../scenario/answer-fields.ts'
 
 /** A run to share, with the displayed moment and the fingerprint at that moment. */
 export interface SharedRun {
@@ -75,7 +76,7 @@ export interface SharedPlan {
   /** All runs of a built-in lesson in beats, and the first step of the one that this plan is for. Not serialised. */
   beats?: { runs: readonly LessonRun[]; step: number }
   /** The question and answers of a built-in story, under the name that the earlier plans have. Only a conclusion, its question and its picture are serialised. */
-  scene?: Pick<Scenario, 'question' | 'conclusion' | 'evidence' | 'stage' | 'answers'> & {
+  scene?: Pick<Scenario, keyof AnswerFields | 'answers'> & {
     /** The seed that a built-in conclusion is about. */
     seed?: number
   }
@@ -212,17 +213,15 @@ function planData(plan: SharedPlan, whole: boolean): SharedData['scenario'] {
 }
 
 /** The part of a plan that holds a conclusion, its question and its picture. Empty without a conclusion. */
-export function answerOfPlan(of: {
-  question?: string | undefined
-  conclusion?: string | undefined
-  evidence?: Micros | undefined
-  stage?: Scenario['stage'] | undefined
-}): Pick<SharedPlan, 'scene'> {
-  const { question, conclusion, evidence, stage } = of
-  if (conclusion === undefined) return {}
-  const given = Object.entries({ question, evidence, stage }).filter(([, value]) => value !== undefined)
-  return { scene: { answers: [], conclusion, ...Object.fromEntries(given) } }
-}
+export const answerOfPlan = (of: LooseAnswerFields): Pick<SharedPlan, 'scene'> =>
+  of.conclusion === undefined ? {} : { scene: { answers: [], conclusion: of.conclusion, ...answerFieldsOf(of) } }
+
+/** The `scene` of a built-in scenario's plan. */
+export const sceneOf = (scenario: Scenario): NonNullable<SharedPlan['scene']> => ({
+  answers: scenario.answers,
+  ...answerFieldsOf(scenario),
+  ...(scenario.conclusion && { seed: scenario.run.setup.seed }),
+})
 
 function viewData({ panel, selected, speed, auto, picture }: SharedView): SharedData['view'] {
   return {

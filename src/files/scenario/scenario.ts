@@ -8,7 +8,6 @@ import { type RunFile, runFilesOf } from './beats/lesson-runs.ts'
 import { pictureProblem, readFileStage, withStages } from './beats/stage-choice.ts'
 import type { Challenge } from './challenge.ts'
 import type { AnyLab, LabLoaders } from '../../contract/definition/definition.ts'
-import type { StageChoice } from '../../contract/definition/pictures.ts'
 import type { Known } from '../../contract/conditions/condition-names.ts'
 import type { ConfigFile } from '../../contract/definition/config-file.ts'
 import { knowsRules, labAt, rulesOf } from '../../contract/definition/rules.ts'
@@ -37,9 +36,10 @@ import { partsOf, readSteps, type Said, type Step, type WrongMove } from './step
 import { readWrongMoves } from './beats/wrong-moves.ts'
 import { asStory } from './beats/pause-beats.ts'
 import { didYouMean } from '../../base/did-you-mean.ts'
+import type { AnswerFields } from './answer-fields.ts'
 
 /** A parsed scenario: run, script, text and expectations. */
-export interface Scenario {
+export interface Scenario extends AnswerFields {
   title: string
   about: string
   run: Run<LabTypes>
@@ -49,14 +49,6 @@ export interface Scenario {
   speed?: number
   /** The picture that the page opens with. */
   picture?: string
-  /** The problem, shown above the stage. */
-  question?: string
-  /** The answer, on which playback stops. */
-  conclusion?: string
-  /** The instant whose picture the answer shows. */
-  evidence?: Micros
-  /** The picture and its parts until then. */
-  stage?: StageChoice
   script: Script
   orders: Orders
   /** What the page says when the user does what the script suggests at its pause. */

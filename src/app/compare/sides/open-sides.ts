@@ -24,6 +24,7 @@ import { isWatchingSides, standOf, withBeats } from './story.ts'
 import { modes } from '../../core/mode-actions.ts'
 import { halt, playAt } from '../../core/time/playback.ts'
 import { stateWhen } from '../../core/worker/wait-for-frame.ts'
+import { answerFieldsOf } from '../../../files/scenario/answer-fields.ts'
 
 useStore.subscribe(({ dialog, mode }, before) => {
   if (mode.type !== 'comparison') return before.mode.type === 'comparison' && stopSides()
@@ -69,8 +70,8 @@ export async function openSides(sided: Sided, id: string): Promise<string | null
   }
   const [a, b] = (runs[0] as (typeof runs)[number]).sides
   const { title, about, steps, recap, challenge, together, until } = sided
-  const { script, speed, question, conclusion, evidence } = sided.sides[0].scenario
-  const words = { title, about, question, conclusion, evidence }
+  const { script, speed } = sided.sides[0].scenario
+  const words = { title, about, ...answerFieldsOf(sided.sides[0].scenario) }
   const pacedSpeed = id === '' && speed !== undefined ? undefined : (speed ?? WATCHING)
   const playing = steps.length === 0 && challenge === null && !isMotionReduced() && !autoplay.isOff
   const [first] = steps

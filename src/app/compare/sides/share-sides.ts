@@ -15,6 +15,7 @@ import { fingerprints, playSides, standing, startSides } from './sides-controlle
 import { type SideShown, useSides } from './sides-state.ts'
 import { withBeats } from './story.ts'
 import { playAt } from '../../core/time/playback.ts'
+import { answerFieldsOf } from '../../../files/scenario/answer-fields.ts'
 
 /** Packs both clusters at the current moment for sharing; null if their engines do not answer. */
 export async function sharedSides(): Promise<Packed | null> {
@@ -82,23 +83,10 @@ export async function openSharedSides({ lab, besideLab, shared }: ReadRun): Prom
   const a = await shownOf(beside.names[0], lab, { run, fired, script, expectations: plan?.expectations })
   const b = await shownOf(beside.names[1], besideLab, { script, ...beside })
   if (a === null || b === null) return false
-  const { question, conclusion, evidence } = plan?.scene ?? {}
+  const words = { title, about, ...answerFieldsOf(plan?.scene ?? {}) }
   const pacedSpeed = view.auto ? view.speed : undefined
   startSides(
-    withBeats({
-      id,
-      title,
-      about,
-      question,
-      conclusion,
-      evidence,
-      pacedSpeed,
-      script,
-      steps: [],
-      recap: [],
-      challenge,
-      together,
-    }),
+    withBeats({ id, ...words, pacedSpeed, script, steps: [], recap: [], challenge, together }),
     [a, b],
     beside.until,
     {

@@ -10,17 +10,14 @@ import type { SidedStep, Together } from '../../../files/comparison/sides.ts'
 import type { SidedWrongMove, SidesFile } from '../../../files/comparison/sides-schema.ts'
 import type { PageState } from '../../core/state.ts'
 import type { Arrival } from '../arrival.ts'
+import type { LooseAnswerFields } from '../../../files/scenario/answer-fields.ts'
 
 /** The plan that both clusters follow. */
-export interface SidesPlan {
+export interface SidesPlan extends LooseAnswerFields {
   /** A built-in id such as `cap/one-cut`; empty for a user's file. */
   id: string
   title: string
   about: string
-  /** The problem, shown above the stage. */
-  question?: string | undefined
-  conclusion?: string | undefined
-  evidence?: Micros | undefined
   /** It plays from caption to caption, and stops on its answer. */
   playsItself?: true
   /** At this speed, captions get their time. Any other is the user's choice, and stays. */

@@ -17,6 +17,7 @@ import { hush } from '../notices.ts'
 import { panels } from '../panels.ts'
 import { features } from '../features.ts'
 import { leaveLink } from '../address/entries.ts'
+import { answerFieldsOf } from '../../../files/scenario/answer-fields.ts'
 
 const get = useStore.getState
 
@@ -78,36 +79,15 @@ export async function showScenario(
 ): Promise<string | null> {
   const lab = await loadLab(engine.id, { version: engine.version })
   if (lab === null) return `no view for ${engine.id}`
-  const { title, about, question, run, script, steps, recap, answers, challenge, expectations, until } = scenario
-  const { runs, source, conclusion, evidence, stage } = scenario
+  const { title, about, run, runs, source, script, steps, recap, answers, challenge, expectations, until } = scenario
+  const words = { title, about, ...answerFieldsOf(scenario) }
   const recorded = run.commands
   leaveLink()
   hush('bad', said)
   enterLab(lab, {
-    mode: guided(
-      withBeats(
-        {
-          id,
-          title,
-          about,
-          question,
-          conclusion,
-          evidence,
-          stage,
-          until,
-          steps,
-          recap,
-          answers,
-          challenge,
-          runs,
-          source,
-          recorded,
-        },
-        script,
-      ),
-    ),
+    mode: guided(withBeats({ id, ...words, until, steps, recap, answers, challenge, runs, source, recorded }, script)),
     speed: scenario.speed ?? engine.defaults.speed,
-    isAuto: id !== '' || conclusion === undefined || scenario.speed === undefined,
+    isAuto: id !== '' || scenario.conclusion === undefined || scenario.speed === undefined,
     playing: steps.length === 0 && challenge === null,
   })
   setInputs({ picture: scenario.picture })
