@@ -17,9 +17,15 @@ export function keepsIds({ scenario, detour }: Pick<PageState, 'scenario' | 'det
   return open?.id === '' && open.runs === undefined && !isPaced(open) && (hasOwnSteps(open) || open.challenge !== null)
 }
 
+let comparedNames: Namer | undefined
+
+/** A comparison may cover any lab, so it brings its own names. */
+export const nameCompared = (namer: Namer): void => void (comparedNames = namer)
+
 /** The names of the page's run. */
 const pageNames: Namer = (id) => {
   const state = useStore.getState()
+  if (state.mode.type === 'comparison') return comparedNames?.(id) ?? id
   const run = state.frame?.world ?? state.run?.setup
   return state.lab === null || run === undefined || keepsIds(state) ? id : namerOf(state.lab.engine, run)(id)
 }

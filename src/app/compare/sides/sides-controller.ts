@@ -7,6 +7,8 @@ import { withOwnCommand } from '../../../files/comparison/sided-beats.ts'
 import type { SidedStep } from '../../../files/comparison/sides.ts'
 import { SIDES_SPEED } from '../../../contract/run/clip.ts'
 import type { Moment, Place } from '../../../contract/run/moment.ts'
+import { namerOf } from '../../../contract/narration/namer.ts'
+import { nameCompared } from '../../core/names.ts'
 import { useStore } from '../../core/store.ts'
 import { Player } from '../../core/time/player.ts'
 import { changed, SIDES } from '../compare-state.ts'
@@ -49,6 +51,7 @@ export function startSides(
   { moments = [{ at: 0 }, { at: 0 }], playing = true }: { moments?: Pair<Place>; playing?: boolean } = {},
 ): void {
   stopSides()
+  nameCompared(namerOf(sides[0].lab.engine, sides[0].run.setup))
   useSides.setState({ ...NOTHING_OPEN, plan, sides, until })
   const end = isLesson(plan) ? null : until
   const open = (i: 0 | 1): SideEngine =>
