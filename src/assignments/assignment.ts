@@ -19,7 +19,7 @@ import {
   wholeNumber,
 } from './practice-task.ts'
 
-/** An assignment as its file and its link hold it. `docs/SHARING.md` explains every field. */
+/** An assignment as its file and its link hold it. `docs/FORMATS.md` explains every field. */
 export interface AssignmentFile {
   netsplit: 'assignment'
   /** In format 2, no practice address reaches a student's questions. Its hand-ins have the same format. */

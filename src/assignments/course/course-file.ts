@@ -4,7 +4,7 @@ import { list } from '../../files/scenario/schema/values.ts'
 import { fields } from '../../files/shape/shape.ts'
 import { type AssignmentFile, MAX_TITLE } from '../assignment.ts'
 
-/** A teacher's course with everything written out, as its link holds it. `docs/SHARING.md` explains every field. */
+/** A teacher's course with everything written out, as its link holds it. `docs/FORMATS.md` explains every field. */
 export interface CourseFile {
   netsplit: 'course'
   format: 1

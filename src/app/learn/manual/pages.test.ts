@@ -52,6 +52,20 @@ it('lists every page in the index and in the contents', () => {
   expect(CONTENTS.flatMap((part) => part.pages)).toEqual(expect.arrayContaining(pages))
 })
 
+it('keeps every anchor of a release, here and on GitHub', () => {
+  const released = read('src/app/learn/manual/released-anchors.txt').trim().split(/\r?\n/)
+  const lost = released.flatMap((line) => {
+    const [name = '', ...anchors] = line.split(' ')
+    const path = locate(name, '').page?.path ?? '/'
+    const isHere = (anchor: string) => !isDead(`#${anchor}`, locate(name, anchor).page?.path ?? '/')
+    const isOnGitHub = (anchor: string) => !isDead(`#${anchor}`, path) || read(path).includes(`<a id="${anchor}">`)
+    return anchors.filter((anchor) => !isHere(anchor) || !isOnGitHub(anchor)).map((anchor) => `${name}#${anchor}`)
+  })
+  expect(released.length).toBeGreaterThan(20)
+  expect(lost).toEqual([])
+  expect(PAGES.filter(({ text }) => text.includes('<a id=')).map(({ id }) => id)).toEqual([])
+})
+
 it('shows every picture of its pages', () => {
   const missing = PAGES.filter((page) => page.text.split('![').length !== htmlOf(page).split('<img ').length)
   expect(missing.map(({ id }) => id)).toEqual([])
@@ -63,6 +77,8 @@ it.each([
   ['SLIDES', 'marp', 'EMBED#marp'],
   ['TRACE', '', 'SHARING#traces'],
   ['trace', 'shiviz', 'SHARING#shiviz'],
+  ['trace', 'ndjson', 'FORMATS#ndjson'],
+  ['SHARING', 'upgrading-from-110', 'UPGRADING#upgrading-from-110'],
   ['PERFORMANCE', 'bugs-that-the-stages-find', 'SEARCH#bugs-that-the-stages-find'],
 ])('opens ?manual=%s#%s at %s', (name, asked, place) => {
   const { page, anchor } = locate(name, asked)

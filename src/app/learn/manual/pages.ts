@@ -19,8 +19,11 @@ function idOf(path: string): string {
   return name === 'README' ? folder : `${folder}/reference`
 }
 
+/** The anchor of a section that has moved, before a link to its new page. GitHub cannot redirect, so it stops there. */
+const OLD_ANCHOR = /<a id="([\w-]+)"><\/a>(?=\[[^\]]+\]\(([\w-]+)\.md#\1\))/g
+
 export const PAGES: readonly Page[] = Object.entries(FILES).map(([path, source]) => {
-  const text = source.replaceAll('\r\n', '\n')
+  const text = source.replaceAll('\r\n', '\n').replaceAll(OLD_ANCHOR, '')
   return { id: idOf(path), path, title: /^# (.+)/m.exec(text)?.[1]?.replaceAll('`', '') ?? idOf(path), text }
 })
 
@@ -29,7 +32,13 @@ const MOVED = new Map([
   ['shards', { page: 'HUNT', anchor: 'checking-on-many-machines' }],
   ['slides', { page: 'EMBED', anchor: '' }],
   ['trace', { page: 'SHARING', anchor: 'traces' }],
+  ['trace#ndjson', { page: 'FORMATS', anchor: '' }],
   ['performance#bugs-that-the-stages-find', { page: 'SEARCH', anchor: '' }],
+  ...Object.entries(FILES).flatMap(([path, source]) =>
+    [...source.matchAll(OLD_ANCHOR)].map(
+      ([, anchor = '', page = '']) => [`${idOf(path).toLowerCase()}#${anchor}`, { page, anchor }] as const,
+    ),
+  ),
 ])
 
 /** The page and heading that an address names. */
