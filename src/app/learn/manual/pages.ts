@@ -44,8 +44,11 @@ const MOVED = new Map([
 /** The page and heading that an address names. */
 export function locate(name: string, anchor: string): { page: Page | undefined; anchor: string } {
   const moved = MOVED.get(`${name.toLowerCase()}#${anchor}`) ?? MOVED.get(name.toLowerCase())
-  const wanted = (moved?.page ?? name).toLowerCase()
-  return { page: PAGES.find(({ id }) => id.toLowerCase() === wanted), anchor: anchor || (moved?.anchor ?? '') }
+  const wanted = moved?.page ?? name
+  // Only the case tells the lab `maelstrom` from the page `MAELSTROM`.
+  const page =
+    PAGES.find(({ id }) => id === wanted) ?? PAGES.find(({ id }) => id.toLowerCase() === wanted.toLowerCase())
+  return { page, anchor: anchor || (moved?.anchor ?? '') }
 }
 
 const FIRST = ['GUIDE', 'PRACTICE', 'TEACHING', 'SHARING', 'EMBED', 'SCENARIO', 'EXERCISE']
