@@ -56,6 +56,7 @@ test('C arms the pointer for one crash, and Escape puts it down', async ({ lab, 
   await lab.server('n4').click()
   await expect(lab.server('n4')).toHaveAttribute('data-status', 'down')
   await expect(bar(page)).toBeHidden()
+  await expect(await lab.offer('crash', 'Restart n4')).toHaveCount(1)
 })
 
 test('ready-made cuts add up, and each cut heals by itself', async ({ lab, page }) => {

@@ -117,10 +117,12 @@ function Offer({ pairs, onUse, ...rest }: OfferProps) {
   )
 }
 
-/** The lab's own offers for this tool. */
-function LabOffers({ shown, place }: { shown: Shown; place: 'crash' | 'cut' }) {
+/** The lab's own offers for this tool, without those whose label is `taken`. */
+function LabOffers({ shown, place, taken }: { shown: Shown; place: 'crash' | 'cut'; taken?: readonly string[] }) {
   const begins = useStore(mayBegin)
-  return pressablesOf(pageControls(shown).filter((one) => one.place === place)).map((one) => (
+  const all = pressablesOf(pageControls(shown).filter((one) => one.place === place))
+  const offers = all.filter(({ label }) => !taken?.includes(label))
+  return offers.map((one) => (
     <Offer
       key={one.id}
       disabled={whyDisabled(one, begins)}
@@ -136,6 +138,9 @@ const PRESS = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'
 
 function Crashes({ shown }: { shown: Shown }) {
   const { world } = shown.frame
+  const ids = useOffered(world.processes.flatMap(({ id, role }) => (role === 'client' ? [] : id)))
+  const buttons = ids.length <= MOST_BUTTONS ? ids.map((id) => processCommands(world, id).power) : []
+  const restarts = buttons.flatMap(({ id, label }) => (id === 'restart' ? label : []))
   const offer = (id: ProcessId, isNamed: boolean) => {
     const { power } = processCommands(world, id)
     return (
@@ -154,8 +159,8 @@ function Crashes({ shown }: { shown: Shown }) {
       <p>
         {PRESS} a {shown.lab.view.page?.noun?.one ?? 'server'} to crash it, or:
       </p>
-      <LabOffers shown={shown} place="crash" />
-      <Servers ids={world.processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))} offer={offer} />
+      <LabOffers shown={shown} place="crash" taken={restarts} />
+      <Servers ids={ids} offer={offer} />
     </>
   )
 }
@@ -163,14 +168,10 @@ function Crashes({ shown }: { shown: Shown }) {
 /** With more servers than this, they are in a list. */
 const MOST_BUTTONS = 15
 
-function Servers({
-  ids: all,
-  offer,
-}: {
-  ids: readonly ProcessId[]
-  offer(id: ProcessId, isNamed: boolean): ReactNode
-}) {
-  const ids = useStore((s) => s.lab?.view.page?.offersOnlyDrawn) ? all.filter((id) => markOf(id) !== null) : all
+const useOffered = (ids: readonly ProcessId[]): readonly ProcessId[] =>
+  useStore((s) => s.lab?.view.page?.offersOnlyDrawn) ? ids.filter((id) => markOf(id) !== null) : ids
+
+function Servers({ ids, offer }: { ids: readonly ProcessId[]; offer(id: ProcessId, isNamed: boolean): ReactNode }) {
   const [chosen, choose] = useState(() => ids.find((id) => id === useStore.getState().selected) ?? ids[0] ?? '')
   if (ids.length <= MOST_BUTTONS) return ids.map((id) => offer(id, true))
   return (
@@ -274,6 +275,7 @@ function Cuts({ shown, onStep }: { shown: Shown; onStep(step: Step): void }) {
 
 function CutOneOff({ world }: { world: WorldView }) {
   const ids = [...looseOf(world), ...serversOf(world.processes)]
+  const offered = useOffered(ids)
   const offer = (id: ProcessId, isNamed: boolean) => (
     <CutOffer
       key={id}
@@ -287,7 +289,7 @@ function CutOneOff({ world }: { world: WorldView }) {
   return (
     <>
       <p>{PRESS} the one to cut off, or:</p>
-      <Servers ids={ids} offer={offer} />
+      <Servers ids={offered} offer={offer} />
     </>
   )
 }
