@@ -151,6 +151,15 @@ test('on a phone every server shows its key and value, and Share saves both stor
     expect(svg.includes(part), part).toBe(true)
 })
 
+test('a comparison does not take the names of the lab that it covers', async ({ lab, page }) => {
+  await lab.open('?lab=kafka')
+  await lab.switchTo('?scenario=paxos-and-raft/leader-cut-off')
+  await lab.seek(1500)
+  const stage = page.getByRole('main', { name: 'Both clusters' })
+  await expect(stage.getByRole('region', { name: 'Paxos' })).toContainText('Ada')
+  expect(await stage.innerHTML()).not.toContain('Consumer')
+})
+
 test('a lesson about two labs asks, and the runs answer; a challenge is judged at its end', async ({ lab, page }) => {
   await lab.open(await linkTo(IN_STEPS))
   const { lesson, next, turnTo } = lessonOf(page)
