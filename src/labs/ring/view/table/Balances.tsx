@@ -83,7 +83,7 @@ function Bars(props: { balance: Balance; index: number; unit: number; width: num
         {...(moves ? { weight: 640 } : { color: 'var(--dim)' })}
       />
       {members.map((load, i) => (
-        <g key={load.id} data-load-of={load.id} transform={`translate(${nameWidth()} ${TITLE + pitch * (i + 0.5)})`}>
+        <g key={load.id} transform={`translate(${nameWidth()} ${TITLE + pitch * (i + 0.5)})`}>
           <Bar {...{ load, unit, hasText }} height={pitch * 0.8} />
           {hasText && !moves && (
             <Label text={percent(load.share)} x={width - nameWidth()} size={14} anchor="end" color="var(--dim)" />
