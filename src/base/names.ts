@@ -103,8 +103,11 @@ export const setLabels = (labels: Labels): void => void (shown = labels)
 
 export const pageLabels = (): Labels => shown
 
-/** A text with the own names of the page's run. */
-export const labelled = (text: string): string => shown.apply(text)
+/** A text with the own names of the page's run. Anything else, such as a missing text, stays as it is. */
+export const labelled = <T>(text: T): T | string => (typeof text === 'string' ? shown.apply(text) : text)
 
 export const ownName = (id: string): string | undefined =>
   Object.hasOwn(shown.names, id) ? shown.names[id] : undefined
+
+/** What the page calls a process. Unlike `labelled`, it names a server whose id is also a key or value. */
+export const shownName = (id: string): string => ownName(id) ?? who(id)

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { labelled } from '../../base/names.ts'
 import { formatInstant } from '../../base/units.ts'
 import {
   type ComparedFigure,
@@ -87,9 +88,11 @@ function Results({ from }: { from: number }) {
         <div key={SIDES[i]}>
           <dt>In {name}</dt>
           <dd>
-            {happened === null
-              ? '…'
-              : summaryOf(outcomesOf(happened, from)).map(sentenceOf).join(' ') || 'Nothing more happens.'}
+            {labelled(
+              happened === null
+                ? '…'
+                : summaryOf(outcomesOf(happened, from)).map(sentenceOf).join(' ') || 'Nothing more happens.',
+            )}
           </dd>
         </div>
       ))}
@@ -117,7 +120,7 @@ function DifferenceSection({
       >
         {title}
       </button>
-      <span>{differenceText(difference, names)}</span>
+      <span>{labelled(differenceText(difference, names))}</span>
     </p>
   )
 }
@@ -131,7 +134,7 @@ function Figures({ figures, names, at }: { figures: readonly ComparedFigure[]; n
       dense
       caption={`By ${formatInstant(at)}`}
       columns={[
-        { cell: ({ label }) => label },
+        { cell: ({ label }) => labelled(label) },
         ...SIDES.map(
           (i): Column<ComparedFigure> => ({
             title: names[i],

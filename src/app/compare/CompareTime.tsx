@@ -1,4 +1,6 @@
 import { type PointerEvent, useMemo, useRef } from 'react'
+import { roomForNames } from '../../ui/stage/text/fit-name.ts'
+import { labelled } from '../../base/names.ts'
 import { formatInstant, MS } from '../../base/units.ts'
 import { type Pair, type Stride, strideText } from '../../files/comparison/comparison.ts'
 import { LaneSheet } from '../../ui/lanes/LaneSheet.tsx'
@@ -112,7 +114,7 @@ function InWords({ names }: { names: Pair<string> }) {
     <p className="compare-words" role="status" data-differs={stride !== null && differs(stride) ? true : undefined}>
       {end === 1 && `Nothing more happens in either up to ${formatInstant(until)}, where the comparison ends. `}
       {end === -1 && 'This is the start of both. '}
-      {end === null && stride !== null && strideText(stride, names)}
+      {labelled(end === null && stride !== null && strideText(stride, names))}
       {end === null && stride === null && (
         <span className="dim">
           {compared ? 'Step with ← and →, from event to event of either.' : 'Both are being compared…'}
@@ -138,7 +140,7 @@ function Diagrams({ sides }: { sides: Pair<CompareSide> }) {
   const scale = useScale()
   const window = useCompare((s) => s.window)
   const first = useCompare((s) => s.comparison?.first ?? null)
-  const left = NAMES * scale
+  const left = Math.max(NAMES, 24 + roomForNames(13, 180)) * scale
   const time = useMemo(
     () => ({ ...window, k: Math.max(1, width - left) / (window.to - window.from) }),
     [window, width, left],

@@ -21,7 +21,7 @@ export function CompareView() {
     return stopComparing
   }, [])
   return (
-    <Modal title="Compare" className={chosen ? 'compare-view labelled' : 'compare-choice'}>
+    <Modal title="Compare" className={chosen ? 'compare-view' : 'compare-choice'}>
       {!chosen && <ComparePicker />}
       {chosen && (
         <div className="compare-body">

@@ -1,8 +1,7 @@
 import { ownNames } from '../../contract/sites/own-names.ts'
 import { useInputs } from '../../ui/controls/row/inputs.ts'
-import { labelPage } from './label-page.ts'
 import { labelsOf } from '../../contract/sites/labels-of.ts'
-import { type Namer, setNames, type Worded, labelled, NO_LABELS } from '../../base/names.ts'
+import { type Namer, setLabels, setNames, type Worded, labelled, NO_LABELS } from '../../base/names.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import type { PageState } from './state.ts'
 import { useStore } from './store.ts'
@@ -37,7 +36,7 @@ export function startNames(): void {
   setNames(pageNames)
   const follow = () => {
     const { run, mode } = useStore.getState()
-    labelPage(run === null || mode.type === 'comparison' ? NO_LABELS : labelsOf(run, useInputs.getState()))
+    setLabels(run === null || mode.type === 'comparison' ? NO_LABELS : labelsOf(run, useInputs.getState()))
   }
   useInputs.subscribe(follow)
   useStore.subscribe((now, before) => {

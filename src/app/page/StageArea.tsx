@@ -1,4 +1,5 @@
 import { MotionConfig } from 'framer-motion'
+import { labelled } from '../../base/names.ts'
 import { AnswersContext } from '../../ui/stage/answers.ts'
 import { MarkedFaultsContext } from '../../ui/stage/figures/FaultBadges.tsx'
 import { memo, useMemo } from 'react'
@@ -42,7 +43,7 @@ export const StageArea = memo(function StageArea() {
       {embedded && <Name />}
       {heading && (
         <h2 className="stage-question" data-stays={watching || undefined}>
-          {heading}
+          {labelled(heading)}
         </h2>
       )}
       <div className="stage-slot" data-racing={racing || undefined}>

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { labelled } from '../../base/names.ts'
 import { Icon, type IconName } from '../icons.tsx'
 import { BeforeChoice, type CloseReason, Menu } from './Menu.tsx'
 
@@ -26,7 +27,13 @@ export function MenuButton({ label, title = label, icon = 'more', text, side = '
   }, [open, side])
   return (
     <div ref={root} className="menu-button" data-side={side}>
-      <button type="button" className={text ? 'button' : 'icon-button'} aria-label={label} title={title} {...button}>
+      <button
+        type="button"
+        className={text ? 'button' : 'icon-button'}
+        aria-label={labelled(label)}
+        title={labelled(title)}
+        {...button}
+      >
         {text ?? <Icon name={icon} />}
       </button>
       {open && (

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { labelled } from '../../base/names.ts'
 import './segments.css'
 
 export interface SegmentsProps<V> {
@@ -19,10 +20,10 @@ export function Segments<V extends string | number>({ label, options, value, onC
           type="button"
           aria-pressed={option.value === value}
           aria-disabled={option.disabled ? true : undefined}
-          title={option.disabled ?? undefined}
+          title={labelled(option.disabled ?? undefined)}
           onClick={() => !option.disabled && onChange(option.value)}
         >
-          {option.label}
+          {labelled(option.label)}
         </button>
       ))}
     </div>

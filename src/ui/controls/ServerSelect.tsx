@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { ownName } from '../../base/names.ts'
 
 interface ServerSelectProps<Server> {
   /** The accessible name. Defaults to “Server”. */
@@ -17,7 +18,7 @@ interface ServerSelectProps<Server> {
 
 /** Picks one server, or any other process. */
 export function ServerSelect<Server extends string | { id: string }>(props: ServerSelectProps<Server>) {
-  const { label = 'Server', servers, value, onChange, first, describe = idOf, className = '' } = props
+  const { label = 'Server', servers, value, onChange, first, describe = nameOf, className = '' } = props
   const options = useMemo(
     () =>
       servers.map((server) => (
@@ -39,5 +40,7 @@ export function ServerSelect<Server extends string | { id: string }>(props: Serv
     </select>
   )
 }
+
+const nameOf = (server: string | { id: string }): string => ownName(idOf(server)) ?? idOf(server)
 
 const idOf = (server: string | { id: string }): string => (typeof server === 'string' ? server : server.id)

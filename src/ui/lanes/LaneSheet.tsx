@@ -1,4 +1,4 @@
-import { who } from '../../base/names.ts'
+import { ownName, who } from '../../base/names.ts'
 import { memo, useId, useMemo } from 'react'
 import type { LaneCounts, Lanes } from '../../contract/narration/lanes.ts'
 import { NOTHING_HIDDEN } from './geometry/columns.ts'
@@ -63,7 +63,7 @@ export const LaneSheet = memo(function LaneSheet({ lanes, counts, rows, window, 
       )}
       {rows.list.map(({ id, y, client }) => (
         <text key={id} className="lane-sheet-name" data-client={client || undefined} x={0} y={axis + y}>
-          {who(id).length * LETTER < left ? who(id) : id}
+          {ownName(id) ?? (who(id).length * LETTER < left ? who(id) : id)}
         </text>
       ))}
       {rows.rest !== null && (

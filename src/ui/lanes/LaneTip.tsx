@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
+import { labelled } from '../../base/names.ts'
 import { formatInstant, type Micros } from '../../base/units.ts'
 import type { Found, Point } from './geometry/hit.ts'
 import { tell } from './words.ts'
@@ -28,12 +29,12 @@ export function LaneTip({ point, at, found }: LaneTipProps) {
         <span className="mono">{formatInstant(at)}</span>
       ) : (
         <>
-          <strong>{told.title}</strong>
+          <strong>{labelled(told.title)}</strong>
           {told.effects?.map((effect) => (
-            <span key={effect}>{effect}</span>
+            <span key={effect}>{labelled(effect)}</span>
           ))}
           <small>
-            {told.detail}
+            {labelled(told.detail)}
             {(found?.type === 'mark' || found?.type === 'message') && ' · double-click: why?'}
             {found?.type !== 'mark' && <span className="mono"> · {formatInstant(at)}</span>}
           </small>

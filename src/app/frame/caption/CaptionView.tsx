@@ -1,4 +1,5 @@
 import { memo, type ReactNode } from 'react'
+import { labelled } from '../../../base/names.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { useLabels } from './language.ts'
 import { type Hint, hintText } from '../../../contract/narration/hint.ts'
@@ -32,8 +33,8 @@ interface CaptionViewProps {
 
 /** The one narrator: what just happened, then one thing to try. */
 export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
-  const { text, tone, longest, isPast, onWhy, guide, offer, above, mark, children, isLive, tools, after } = props
-  const hint = hintText(props.hint)
+  const { tone, longest, isPast, onWhy, guide, offer, above, mark, children, isLive, tools, after } = props
+  const [text, hint] = [labelled(props.text), labelled(hintText(props.hint))]
   const say = useLabels()
   const why = (
     <button
@@ -50,7 +51,7 @@ export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
   return (
     <section className="caption" aria-label="Caption" data-tone={tone} {...layout}>
       <div data-words-top="" tabIndex={-1} data-past={isPast || undefined} aria-live={isLive ? 'polite' : undefined}>
-        {above && <p className="caption-above">{above}</p>}
+        {above && <p className="caption-above">{labelled(above)}</p>}
         <div className="caption-text" data-long={text.length > LONG || undefined}>
           {mark}
           {text !== '' && <h2 key={text}>{inLines(forPointer(text))}</h2>}

@@ -1,6 +1,5 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { labelled } from '../../../base/names.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { CaptionView } from './CaptionView.tsx'
 
@@ -9,12 +8,7 @@ export function filmCaption(place: Element): { show(words: Caption): void; remov
   const box = Object.assign(document.createElement('div'), { className: 'film-caption', ariaHidden: 'true' })
   const root = createRoot(place.appendChild(box))
   return {
-    show: ({ text = '', hint, tone }) =>
-      flushSync(() =>
-        root.render(
-          <CaptionView text={labelled(text)} hint={typeof hint === 'string' ? labelled(hint) : hint} tone={tone} />,
-        ),
-      ),
+    show: ({ text = '', hint, tone }) => flushSync(() => root.render(<CaptionView {...{ text, hint, tone }} />)),
     remove() {
       root.unmount()
       box.remove()

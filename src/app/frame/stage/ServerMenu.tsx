@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import { who } from '../../../base/names.ts'
+import { labelled, ownName, shownName } from '../../../base/names.ts'
 import { processCommands } from '../../../contract/controls/process-commands.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
@@ -41,6 +41,7 @@ const loadFurther = async () => (await import('./further-items.ts')).furtherItem
 
 function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
   const id = menu.process
+  const name = ownName(id) ?? id
   const { view, world } = frame
   const offers = useOffers(lab.view)
   const own = offers(view, id, world, useInputs())
@@ -68,10 +69,13 @@ function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
     </MenuItem>
   )
   return (
-    <section ref={place} className="server-menu" aria-label={id}>
-      <Menu label={`What to do with ${id}`} onClose={(how) => (how === 'left' ? actions.closeMenu() : close(id, true))}>
+    <section ref={place} className="server-menu" aria-label={name}>
+      <Menu
+        label={`What to do with ${name}`}
+        onClose={(how) => (how === 'left' ? actions.closeMenu() : close(id, true))}
+      >
         <div className="menu-title" role="presentation">
-          <strong title={id}>{who(id)}</strong> {afterName(lab.view.describe(view, world, id), id)}
+          <strong title={name}>{shownName(id)}</strong> {labelled(afterName(lab.view.describe(view, world, id), name))}
         </div>
         <Items key={groups} process={id} groups={[own.flat().filter(({ primary }) => primary)]} />
         <Items process={id} groups={[faults]} />
@@ -156,5 +160,5 @@ function anchorOf({ process, x, y }: MenuProps['menu']): Box {
 }
 
 /** Strips the leading name from `n3, leader of term 4`, because it is shown separately. */
-const afterName = (description: string, id: ProcessId): string =>
-  `${description}, `.startsWith(`${id}, `) ? description.slice(id.length + 2) : description
+const afterName = (description: string, name: string): string =>
+  `${description}, `.startsWith(`${name}, `) ? description.slice(name.length + 2) : description

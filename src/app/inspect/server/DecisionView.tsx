@@ -1,3 +1,4 @@
+import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { type Decision, decidingTest } from '../../../contract/rules/decision.ts'
 import type { OpenedServer } from '../../../contract/rules/opened-server.ts'
@@ -19,7 +20,7 @@ export function DecisionView({ opened: { procedures, choice }, decision, onChoos
     <>
       {decision !== null && (
         <p className="decision-occasion">
-          <b>{decision.occasion}</b> <span>at {formatInstant(decision.at)}</span>
+          <b>{labelled(decision.occasion)}</b> <span>at {formatInstant(decision.at)}</span>
         </p>
       )}
       {[...shown].map((procedure) => (

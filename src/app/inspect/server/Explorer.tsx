@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { who } from '../../../base/names.ts'
+import { labelled, shownName } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { type Decision, decidingTest } from '../../../contract/rules/decision.ts'
 import type { OpenedServer } from '../../../contract/rules/opened-server.ts'
@@ -46,7 +46,7 @@ export function Explorer({ opened }: { opened: OpenedServer }) {
         {tab === 'earlier' && <Earlier decisions={notable} onChoose={(one) => show(goToDecision(one))} />}
       </Tabs>
       <p className="visually-hidden" aria-live="polite">
-        {isFresh && decision !== null && `${decision.occasion}: ${decidingTest(decision)?.text}`}
+        {labelled(isFresh && decision !== null && `${decision.occasion}: ${decidingTest(decision)?.text}`)}
       </p>
     </div>
   )
@@ -89,7 +89,7 @@ function Header({ server, onStep }: { server: string; onStep?(by: 1 | -1): void 
   return (
     <div className="open-server-head">
       <h2>
-        Inside {who(server)} {status !== 'up' && <span className="dim">({status})</span>}
+        Inside {shownName(server)} {status !== 'up' && <span className="dim">({status})</span>}
       </h2>
       {onStep && (
         <>
@@ -110,7 +110,13 @@ function Header({ server, onStep }: { server: string; onStep?(by: 1 | -1): void 
           </button>
         </>
       )}
-      <button type="button" className="icon-button" aria-label={`Close ${who(server)}`} title="Close" onClick={close}>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label={`Close ${shownName(server)}`}
+        title="Close"
+        onClick={close}
+      >
         <Icon name="close" />
       </button>
     </div>
@@ -129,10 +135,10 @@ function Earlier({ decisions, onChoose }: { decisions: readonly Decision[]; onCh
             onClick={() => onChoose(decision)}
           >
             <span className="dim">
-              {formatInstant(decision.at)} · {decision.occasion}
+              {formatInstant(decision.at)} · {labelled(decision.occasion)}
               {decidingTest(decision)?.refused && <b> · refused</b>}
             </span>
-            {decidingTest(decision)?.text}
+            {labelled(decidingTest(decision)?.text)}
           </button>
         </li>
       ))}

@@ -1,3 +1,4 @@
+import { labelled } from '../../../base/names.ts'
 import { hasMistake, withMistake } from '../../../contract/definition/config.ts'
 import type { RuleTest } from '../../../contract/rules/decision.ts'
 import type { ListedProcedure, ListedRule } from '../../../contract/rules/opened-server.ts'
@@ -60,7 +61,7 @@ function Line({ id, code, mistake: name, tests, lit, onChoose }: ListedRule & Ma
       )}
       {reasons.slice(0, MOST_REASONS).map((text) => (
         <p key={text} className="rule-reason">
-          {text}
+          {labelled(text)}
         </p>
       ))}
       {reasons.length > MOST_REASONS && <p className="rule-reason">… and {reasons.length - MOST_REASONS} more</p>}

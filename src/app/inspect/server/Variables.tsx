@@ -1,3 +1,4 @@
+import { labelled } from '../../../base/names.ts'
 import type { Change } from '../../../contract/rules/decision.ts'
 import type { Variable } from '../../../contract/rules/rulebook.ts'
 
@@ -28,8 +29,8 @@ export function Variables({ variables, changes }: { variables: readonly Variable
 function Value({ name, value, change }: Variable & { change: Change | undefined }) {
   return (
     <span className="variable" data-variable={name} data-changed={change && true}>
-      {name} <b>{value}</b>
-      {change !== undefined && <span className="variable-former"> ({formerText(change.before, value)})</span>}
+      {labelled(name)} <b>{labelled(value)}</b>
+      {change !== undefined && <span className="variable-former"> ({labelled(formerText(change.before, value))})</span>}
     </span>
   )
 }

@@ -1,3 +1,4 @@
+import { labelled } from '../../../base/names.ts'
 import { useStore } from '../../core/store.ts'
 
 /**
@@ -26,7 +27,7 @@ function Unbroken() {
   if (!reason) return held > 0 && <Count count={held} held />
   return (
     label && (
-      <span className="badge warn" title={reason}>
+      <span className="badge warn" title={labelled(reason)}>
         {label}
       </span>
     )

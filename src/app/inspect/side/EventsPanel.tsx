@@ -1,4 +1,5 @@
 import { memo, useEffect, useRef, useState } from 'react'
+import { labelled } from '../../../base/names.ts'
 import { MODIFIER } from '../../../ui/controls/modifier-key.ts'
 import { formatInstant } from '../../../base/units.ts'
 import type { EventLine } from '../../../engine/messages.ts'
@@ -73,14 +74,14 @@ const Row = memo(function Row({ story, folded, undo }: { story: EventLine; folde
         <time>{formatInstant(story.at)}</time>
         <i />
         <span>
-          {story.text}
-          {folded !== '' && <small className="dim"> ({folded})</small>}
+          {labelled(story.text)}
+          {folded !== '' && <small className="dim"> ({labelled(folded)})</small>}
         </span>
       </button>
       <button
         type="button"
         className="link-button happened-why"
-        aria-label={`Why “${story.text}”?`}
+        aria-label={labelled(`Why “${story.text}”?`)}
         title="Why?"
         onClick={() => askWhy({ type: 'event', seq: story.seq })}
       >

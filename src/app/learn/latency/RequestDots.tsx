@@ -1,4 +1,5 @@
 import { max, median, range, type ScaleLinear, scaleLinear } from 'd3'
+import { labelled } from '../../../base/names.ts'
 import { type Micros, SECOND } from '../../../base/units.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { Machine } from '../../../ui/stage/figures/Machine.tsx'
@@ -148,7 +149,7 @@ function Booth(props: Size & { world: WorldView; leader: string | null; isOpen: 
             <g
               key={id}
               role="img"
-              aria-label={`${id} is ${status}`}
+              aria-label={labelled(`${id} is ${status}`)}
               data-server={id}
               data-status={status}
               transform={`translate(${at})`}
@@ -156,7 +157,7 @@ function Booth(props: Size & { world: WorldView; leader: string | null; isOpen: 
               <Machine
                 size={cell * 0.7}
                 color="var(--blue)"
-                text={id}
+                text={labelled(id)}
                 face="calm"
                 status={status}
                 crowned={id === leader}

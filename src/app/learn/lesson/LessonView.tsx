@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
+import { labelled } from '../../../base/names.ts'
 import type { Glossary } from '../../../contract/definition/glossary.ts'
 import { BackButton, NextButton } from '../../frame/caption/BeatButtons.tsx'
 import { CaptionView } from '../../frame/caption/CaptionView.tsx'
@@ -136,7 +137,7 @@ function PageCaption({
           : isRevealed && (
               <b>
                 {mark}
-                {verdict}
+                {labelled(verdict)}
               </b>
             )
       }
@@ -220,7 +221,7 @@ function NextLabel({
   return (
     <span>
       <span className="visually-hidden">{say('next')}: </span>
-      {step.offer}
+      {labelled(step.offer)}
     </span>
   )
 }

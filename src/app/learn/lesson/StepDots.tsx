@@ -1,4 +1,5 @@
 import type { KeyboardEvent } from 'react'
+import { labelled } from '../../../base/names.ts'
 import { useLabels } from '../../frame/caption/language.ts'
 import './step-dots.css'
 
@@ -41,7 +42,7 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
         aria-valuemin={1}
         aria-valuemax={titles.length}
         aria-valuenow={step + 1}
-        aria-valuetext={`${step + 1}: ${titles[step]}`}
+        aria-valuetext={labelled(`${step + 1}: ${titles[step]}`)}
         data-bar={titles.length > MOST_DOTS || undefined}
         onKeyDown={onKeyDown}
         // After a click, the keys still play the lesson.
@@ -52,8 +53,13 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
         }}
       >
         {titles.map((title, i) => (
-          // oxlint-disable-next-line react/no-array-index-key
-          <i key={i} title={title} data-step={i + 1} data-state={i < step ? 'done' : i === step ? 'now' : undefined} />
+          <i
+            // oxlint-disable-next-line react/no-array-index-key
+            key={i}
+            title={labelled(title)}
+            data-step={i + 1}
+            data-state={i < step ? 'done' : i === step ? 'now' : undefined}
+          />
         ))}
       </div>
       <span className="lesson-count">

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { labelled } from '../../../base/names.ts'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { Task, WrongMove } from '../../../files/scenario/steps.ts'
 import { actions } from '../../core/actions.ts'
@@ -39,7 +40,7 @@ function Moves({ label, wrong }: { label: string; wrong: readonly WrongMove[] })
     <div ref={group} className="beat-moves" role="group" aria-label="Moves">
       {moves.map(({ name, make }) => (
         <button key={name} type="button" className="button" onClick={make}>
-          {name}
+          {labelled(name)}
         </button>
       ))}
     </div>

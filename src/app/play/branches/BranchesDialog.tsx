@@ -1,3 +1,4 @@
+import { labelled } from '../../../base/names.ts'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Branch } from '../../../engine/messages.ts'
 import { settingsBefore } from '../../../contract/definition/run-settings.ts'
@@ -23,7 +24,7 @@ export function BranchesDialog() {
   const forks = branches.map((branch) => forkOf(branch.commands, commands).at)
   const from = Math.min(...forks)
   return (
-    <Modal title="Branches" className="branches-dialog labelled">
+    <Modal title="Branches" className="branches-dialog">
       <p className="dim">
         When you act in the past, the old future is kept as a branch. You can return to it at any time.
       </p>
@@ -60,7 +61,7 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
       <Name id={id} name={name} />
       <p>
         <Results outcomes={outcomes ?? []} />
-        {words}
+        {labelled(words)}
       </p>
       <span className="branches-tools">
         <button
@@ -99,7 +100,7 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
 /** What happened in a branch. */
 function Results({ outcomes }: { outcomes: readonly Outcome[] }) {
   const text = summaryOf(outcomes).map(sentenceOf).join(' ')
-  return text !== '' && <strong className="branches-results">{text} </strong>
+  return text !== '' && <strong className="branches-results">{labelled(text)} </strong>
 }
 
 /** Describes when and how a branch diverges from the current run. */

@@ -1,4 +1,4 @@
-import { who } from '../../../base/names.ts'
+import { shownName } from '../../../base/names.ts'
 import { useRef } from 'react'
 import { ms } from '../../../base/units.ts'
 import type { ProcessView, WorldView } from '../../../contract/narration/world-view.ts'
@@ -96,7 +96,7 @@ function Timers({ processes, at }: { processes: readonly ProcessView[]; at: numb
           timers.map(({ timer, dueAt }) => (
             <li key={`${id} ${timer}`}>
               <span>
-                <strong>{who(id)}</strong> {timer}
+                <strong>{shownName(id)}</strong> {timer}
               </span>
               <span className="dim">{dueText(dueAt - at)}</span>
               <Tool

@@ -1,4 +1,4 @@
-import { who } from '../../../base/names.ts'
+import { labelled, shownName } from '../../../base/names.ts'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { formatDuration, ms } from '../../../base/units.ts'
 import type { Command } from '../../../kernel/command.ts'
@@ -23,10 +23,11 @@ export function TrayView({ tray, dragged }: TrayViewProps) {
   const mine = dragged?.receiver === receiver ? dragged.target : null
   const all = waiting.map(({ id }) => onMessage(id, 'deliver'))
   return (
-    <section className="held-tray" aria-label={`Waiting at ${receiver}`}>
+    <section className="held-tray" aria-label={labelled(`Waiting at ${receiver}`)}>
       <header data-held-door={receiver} data-target={mine?.type === 'deliver' || undefined}>
         <h3>
-          {receiver} <span className="dim">{waiting.length === 1 ? '1 waits' : `${waiting.length} wait`}</span>
+          {labelled(receiver)}{' '}
+          <span className="dim">{waiting.length === 1 ? '1 waits' : `${waiting.length} wait`}</span>
         </h3>
         <Tool
           className="button small"
@@ -80,9 +81,9 @@ function Chip({ flight, tray, dragged }: TrayViewProps & { flight: Flying }) {
         >
           <i />
           <span>
-            <strong>{type}</strong> {label !== type && <span className="dim">{label}</span>}
+            <strong>{type}</strong> {label !== type && <span className="dim">{labelled(label)}</span>}
           </span>
-          <small>from {who(from)}</small>
+          <small>from {shownName(from)}</small>
         </button>
         <Tool
           className="button small"

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { labelled } from '../../../base/names.ts'
 import type { Link } from '../../../kernel/types.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { actions } from '../../core/actions.ts'
@@ -16,7 +17,7 @@ export function CutDialog() {
   const servers = shown === null ? 0 : serversOf(shown.frame.world.processes).length
   const wide = servers > MANY && servers <= MOST_ROWS
   return (
-    <Modal title="Cut the network" className={wide ? 'labelled cut-dialog cut-dialog-wide' : 'labelled cut-dialog'}>
+    <Modal title="Cut the network" className={wide ? 'cut-dialog cut-dialog-wide' : 'cut-dialog'}>
       {shown !== null && <Form world={shown.frame.world} />}
     </Modal>
   )
@@ -61,7 +62,7 @@ function Choice({ world }: { world: WorldView }) {
       </p>
       <footer>
         <span className="dim" aria-live="polite">
-          {inWords(wanted, pairs.length)}
+          {labelled(inWords(wanted, pairs.length))}
         </span>
         <button type="button" className="button" onClick={() => actions.openDialog(null)}>
           Cancel

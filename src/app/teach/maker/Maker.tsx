@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Icon } from '../../../ui/icons.tsx'
@@ -143,7 +144,7 @@ function Steps({ draft: { steps, open } }: { draft: Draft }) {
             <button
               type="button"
               aria-label={`Step ${i + 1}`}
-              title={`${title} (${formatInstant(at)})`}
+              title={labelled(`${title} (${formatInstant(at)})`)}
               aria-current={i === open ? 'step' : undefined}
               onClick={() => willOpen(maker.openStep(i))}
             >

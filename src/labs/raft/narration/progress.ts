@@ -34,7 +34,7 @@ export function tellCommit(
     (one) => (one === id ? state.syncedIndex : (state.progress.get(one)?.match ?? 0)) >= index,
   ).length
   const told = say(
-    `${id} knows of ${copies} of ${plural(voters.length, 'copy', 'copies')} of entry ${index}, so it is committed`,
+    `${who(id)} knows of ${copies} of ${plural(voters.length, 'copy', 'copies')} of entry ${index}, so it is committed`,
     [id],
   )
   return withFact(told, { type: 'committed', index, term, operations })
@@ -55,31 +55,31 @@ function tellRequestTaken(id: ProcessId, message: Message, world: World<Raft>): 
   if (state?.role !== 'leader') return null
   const [operation, name] = [operationOf(message), who(message.client)]
   if (state.reads.some((read) => operationOf(read) === operation))
-    return withFact(say(`${id} holds ${name}’s read, and checks that it still leads`, [id]), {
+    return withFact(say(`${who(id)} holds ${name}’s read, and checks that it still leads`, [id]), {
       type: 'heldRead',
       operation,
     })
   const advance = world.decision(id)?.advance
   if (advance?.type !== 'logged' || operationOf(advance.entry) !== operation) return null
   const { index, term, command } = advance.entry
-  const text = `${id} logs ${name}’s request as entry ${index}: ${entryText(commandText(command))}`
+  const text = `${who(id)} logs ${name}’s request as entry ${index}: ${entryText(commandText(command))}`
   return withFact(say(text, [id]), { type: 'logged', operation, index, term })
 }
 
 function tellReadSent(id: ProcessId, to: ProcessId, message: Message): Sentence | null {
   if (message.type === 'ReadIndex')
-    return withFact(say(`${id} asks ${to} for a read index`, [id, to]), {
+    return withFact(say(`${who(id)} asks ${who(to)} for a read index`, [id, to]), {
       type: 'askedIndex',
       operation: operationOf(message),
     })
   if (message.type === 'ReadIndexReply')
-    return withFact(say(`${id} gives ${to} the read index ${message.index}`, [id, to]), {
+    return withFact(say(`${who(id)} gives ${who(to)} the read index ${message.index}`, [id, to]), {
       type: 'gaveIndex',
       operation: operationOf(message),
     })
   if (message.type !== 'ClientReply' || message.served.mode === 'log') return null
   const { serial, served } = message
-  const told = say(`${id} reads its own data for ${who(to)}, as of entry ${served.index}`, [id])
+  const told = say(`${who(id)} reads its own data for ${who(to)}, as of entry ${served.index}`, [id])
   return withFact(told, { type: 'servedRead', operation: operationOf({ client: to, serial }), mode: served.mode })
 }
 
@@ -89,10 +89,10 @@ function tellFollower(id: ProcessId, leader: ProcessId, world: World<Raft>): Sen
   if (advance?.type !== 'accepted' || (world.workload !== null && !advance.hasCaughtUp)) return null
   const index = appliedByFollowers(leader, world)
   if (advance.hasCaughtUp)
-    return withFact(say(`${id} is up to date with ${leader}`, [id, leader]), { type: 'caughtUp', index })
+    return withFact(say(`${who(id)} is up to date with ${who(leader)}`, [id, leader]), { type: 'caughtUp', index })
   const state = index > advance.commitBefore ? serverState(world, id) : null
   if (state === null || operationsBetween(state, advance.commitBefore, index).length === 0) return null
-  const text = `Every follower that ${leader} reaches has applied entry ${index}`
+  const text = `Every follower that ${who(leader)} reaches has applied entry ${index}`
   return withFact(say(text, [id, leader]), { type: 'applied', index })
 }
 

@@ -1,4 +1,4 @@
-import { type Event, type ProcessId, say, type Sentence, type World } from '../../../kit/index.ts'
+import { type Event, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 import type { DecidedView } from '../view-model/view-types.ts'
@@ -24,17 +24,17 @@ export function tellRepair(event: Event<Raft>, world: World<Raft>): Sentence | n
 function repairText(id: ProcessId, term: number, decided: DecidedView): string | null {
   switch (decided.type) {
     case 'oldTerm':
-      return `${id} refuses ${decided.leader}: the message is of term ${decided.term}, but ${id} is in term ${term}`
+      return `${who(id)} refuses ${who(decided.leader)}: the message is of term ${decided.term}, but ${who(id)} is in term ${term}`
     case 'mismatch': {
       const { leader, prevLogIndex: index, prevLogTerm, found } = decided
       const own = found === null ? `it has no entry ${index}` : `its entry ${index} is of term ${found}`
-      return `${id} rejects ${leader}’s entries: prevLogIndex ${index}, prevLogTerm ${prevLogTerm}, but ${own}`
+      return `${who(id)} rejects ${who(leader)}’s entries: prevLogIndex ${index}, prevLogTerm ${prevLogTerm}, but ${own}`
     }
     case 'steppedBack':
-      return `${id} lowers ${decided.follower}’s nextIndex from ${decided.from} to ${decided.to}, and tries again`
+      return `${who(id)} lowers ${who(decided.follower)}’s nextIndex from ${decided.from} to ${decided.to}, and tries again`
     case 'snapshot':
       return decided.isOld
-        ? `${id} ignores a snapshot up to entry ${decided.index}: it has committed that already`
+        ? `${who(id)} ignores a snapshot up to entry ${decided.index}: it has committed that already`
         : null
     default:
       return null
@@ -46,5 +46,5 @@ export function logsText(
   voter: ProcessId,
   { message, lastIndex, lastTerm }: Extract<DecidedView, { type: 'vote' }>,
 ): string {
-  return `${message.candidateId}’s log ends with entry ${message.lastLogIndex} of term ${message.lastLogTerm}, and ${voter}’s with entry ${lastIndex} of term ${lastTerm}`
+  return `${who(message.candidateId)}’s log ends with entry ${message.lastLogIndex} of term ${message.lastLogTerm}, and ${who(voter)}’s with entry ${lastIndex} of term ${lastTerm}`
 }

@@ -45,14 +45,15 @@ export const isTold = (event: Event<Raft>, world: World<Raft>): boolean => tellM
 
 /** Describes an action, as a phrase that follows “You”. */
 export function actionText(action: Action, on: ProcessId): string {
-  if (action.type === 'propose') return `proposed ${shownText(action.command)} to ${on}`
-  if (action.type === 'campaign') return `let ${on} campaign`
-  if (action.type === 'transfer') return `asked ${on} to hand over to ${action.to}`
-  if (action.type === 'askToJoin') return `let ${on} ask to join as a ${action.as}`
-  if (action.type === 'changeConfig') return `asked ${on} for a change of the configuration: ${requestText(action)}`
+  if (action.type === 'propose') return `proposed ${shownText(action.command)} to ${who(on)}`
+  if (action.type === 'campaign') return `let ${who(on)} campaign`
+  if (action.type === 'transfer') return `asked ${who(on)} to hand over to ${who(action.to)}`
+  if (action.type === 'askToJoin') return `let ${who(on)} ask to join as a ${action.as}`
+  if (action.type === 'changeConfig')
+    return `asked ${who(on)} for a change of the configuration: ${requestText(action)}`
   if (action.type === 'damageDisk')
-    return `erased ${action.keeps === null ? 'the vote' : `the log from index ${action.keeps + 1} on`} from the disk of ${on}`
-  if (action.so === 'given') return `set the election timer of ${on}`
+    return `erased ${action.keeps === null ? 'the vote' : `the log from index ${action.keeps + 1} on`} from the disk of ${who(on)}`
+  if (action.so === 'given') return `set the election timer of ${who(on)}`
   return action.so === 'aligned' ? 'aligned the election timers' : 'spread the election timers'
 }
 
@@ -65,14 +66,14 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
       return turn(say(truncatedText(id, note, world), [id, note.leader], 'bad'))
     case 'becameLeader':
       return turn(
-        say(`${id} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
+        say(`${who(id)} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
       )
     case 'becameCandidate': {
-      const text = `${id} ${CAMPAIGNS[note.after]} for term ${note.term}`
+      const text = `${who(id)} ${CAMPAIGNS[note.after]} for term ${note.term}`
       return withOutcome(tooFewText(world, 'a leader needs') ?? splitVoteText(world, id, note.term), text, [id])
     }
     case 'voted': {
-      const text = `${id} votes for ${note.candidate} in term ${note.term}`
+      const text = `${who(id)} votes for ${who(note.candidate)} in term ${note.term}`
       return withOutcome(splitVoteText(world, id, note.term), text, [id, note.candidate])
     }
     default:
@@ -85,17 +86,17 @@ const turn = (sentence: Sentence): Sentence => ({ ...sentence, isTurn: true })
 
 function tellStepDown(id: ProcessId, { because, was, term }: Extract<Note, { type: 'steppedDown' }>): Sentence {
   if (because === id)
-    return turn(say(`${id} steps down: no majority has answered it for an election timeout`, [id], 'bad'))
-  if (because === null) return turn(say(`${id} is no longer in the configuration and steps down`, [id]))
+    return turn(say(`${who(id)} steps down: no majority has answered it for an election timeout`, [id], 'bad'))
+  if (because === null) return turn(say(`${who(id)} is no longer in the configuration and steps down`, [id]))
   if (was !== 'leader')
-    return say(`${id} gives up its candidacy: it heard from ${because} in term ${term}`, [id, because])
-  const told = say(`${id} steps down: ${because} is in term ${term}`, [id, because])
+    return say(`${who(id)} gives up its candidacy: it heard from ${who(because)} in term ${term}`, [id, because])
+  const told = say(`${who(id)} steps down: ${who(because)} is in term ${term}`, [id, because])
   return turn(told)
 }
 
 function tellRefusal(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): Sentence {
   const { candidate, pre, why } = note
-  const text = `${id} refuses ${candidate} its ${pre ? 'pre-vote' : 'vote'}: ${refusalText(id, note)}`
+  const text = `${who(id)} refuses ${who(candidate)} its ${pre ? 'pre-vote' : 'vote'}: ${refusalText(id, note)}`
   const told = say(text, [id, candidate])
   return why === 'notUpToDate' ? turn(told) : told
 }
@@ -108,31 +109,42 @@ type PlainNote = Exclude<Note, { type: 'truncated' | 'becameLeader' | 'becameCan
 function tellNote(id: ProcessId, note: PlainNote): Sentence | null {
   switch (note.type) {
     case 'becamePreCandidate':
-      return say(`${id} timed out and asks whether it could win term ${note.term} (pre-vote)`, [id])
+      return say(`${who(id)} timed out and asks whether it could win term ${note.term} (pre-vote)`, [id])
     case 'transferBegun':
-      return say(`${id} hands its leadership over to ${note.to}, and takes no requests meanwhile`, [id, note.to])
+      return say(`${who(id)} hands its leadership over to ${who(note.to)}, and takes no requests meanwhile`, [
+        id,
+        note.to,
+      ])
     case 'transferAborted':
-      return say(`${id} stays leader: ${note.to} has not taken over within an election timeout`, [id, note.to], 'bad')
+      return say(
+        `${who(id)} stays leader: ${who(note.to)} has not taken over within an election timeout`,
+        [id, note.to],
+        'bad',
+      )
     case 'transferGivenUp':
-      return say(`${id} stays leader: ${note.to} is losing its vote`, [id, note.to], 'bad')
+      return say(`${who(id)} stays leader: ${who(note.to)} is losing its vote`, [id, note.to], 'bad')
     case 'forgotEntries':
       return say(forgotText(id, note), [note.server, id], 'bad')
     case 'forwarded':
-      return say(`${id} forwards the request of ${who(note.client)} to ${note.to}`, [id, note.client, note.to])
+      return say(`${who(id)} forwards the request of ${who(note.client)} to ${who(note.to)}`, [
+        id,
+        note.client,
+        note.to,
+      ])
     case 'steppedDown':
       return tellStepDown(id, note)
     case 'refusedVote':
       return tellRefusal(id, note)
     case 'askedAgain':
-      return say(`${who(id)} has no result from ${note.from} and tries ${note.to}: ${plainText(note.text)}`, [
+      return say(`${who(id)} has no result from ${who(note.from)} and tries ${who(note.to)}: ${plainText(note.text)}`, [
         id,
         note.from,
         note.to,
       ])
     case 'redirected':
       return note.to === null
-        ? say(`${note.from} tells ${who(id)} that it knows no leader`, [id, note.from])
-        : say(`${note.from} redirects ${who(id)} to ${note.to}, the leader`, [id, note.from, note.to])
+        ? say(`${who(note.from)} tells ${who(id)} that it knows no leader`, [id, note.from])
+        : say(`${who(note.from)} redirects ${who(id)} to ${who(note.to)}, the leader`, [id, note.from, note.to])
     default:
       return tellLogNote(id, note)
   }
@@ -142,36 +154,44 @@ function tellNote(id: ProcessId, note: PlainNote): Sentence | null {
 function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
   switch (note.type) {
     case 'tookSnapshot':
-      return say(`${id} takes a snapshot of entries 1 to ${note.index}`, [id])
+      return say(`${who(id)} takes a snapshot of entries 1 to ${note.index}`, [id])
     case 'sendsSnapshot':
-      return say(`${id} sends ${note.to} its snapshot up to entry ${note.index}: the entries that it lacks are gone`, [
-        id,
-        note.to,
-      ])
+      return say(
+        `${who(id)} sends ${who(note.to)} its snapshot up to entry ${note.index}: the entries that it lacks are gone`,
+        [id, note.to],
+      )
     case 'installedSnapshot':
-      return say(`${id} installs the snapshot of ${note.from}, up to entry ${note.index}`, [id, note.from], 'good')
+      return say(
+        `${who(id)} installs the snapshot of ${who(note.from)}, up to entry ${note.index}`,
+        [id, note.from],
+        'good',
+      )
     case 'restored':
       if (note.snapshot > 0)
         return say(
-          `${id} is back with a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries} and term ${note.term} from its disk`,
+          `${who(id)} is back with a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries} and term ${note.term} from its disk`,
           [id],
         )
-      return say(`${id} is back with ${plural(note.entries, 'entry', 'entries')} and term ${note.term} from its disk`, [
-        id,
-      ])
+      return say(
+        `${who(id)} is back with ${plural(note.entries, 'entry', 'entries')} and term ${note.term} from its disk`,
+        [id],
+      )
     case 'configProposed':
       return say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)])
     case 'configCommitted':
       return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
     case 'unreadable':
-      return say(`${id} cannot read ${note.message} from ${note.from} and drops it: ${note.why}`, [id, note.from])
-    case 'misread':
-      return say(`${id} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
+      return say(`${who(id)} cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [
         id,
         note.from,
       ])
+    case 'misread':
+      return say(
+        `${who(id)} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`,
+        [id, note.from],
+      )
     case 'asksToJoin':
-      return say(`${id} asks to join as a ${note.as}`, [id])
+      return say(`${who(id)} asks to join as a ${note.as}`, [id])
     default:
       return null
   }
@@ -189,28 +209,28 @@ function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): stri
   const one = note.entries.length === 1
   const wrong = Object.values(world.config.mistakes).includes(true) || world.disk.lying
   const why = wrong
-    ? `${one ? 'it is' : 'they are'} not in the log of ${note.leader}, which leads term ${note.term}`
-    : `${one ? 'it was' : 'they were'} never committed, so the log of ${note.leader}, the leader, wins`
-  return `${id} erases ${where} (${lost}): ${why}`
+    ? `${one ? 'it is' : 'they are'} not in the log of ${who(note.leader)}, which leads term ${note.term}`
+    : `${one ? 'it was' : 'they were'} never committed, so the log of ${who(note.leader)}, the leader, wins`
+  return `${who(id)} erases ${where} (${lost}): ${why}`
 }
 
 function proposedText(id: ProcessId, { index, op, changes }: Extract<Note, { type: 'configProposed' }>): string {
-  if (op === 'leaveJoint') return `${id} leaves the joint configuration with entry ${index}`
+  if (op === 'leaveJoint') return `${who(id)} leaves the joint configuration with entry ${index}`
   const what = listOf(changes.map(changeText), { empty: '' })
-  if (op === 'simple') return `${id} logs a change of the configuration as entry ${index}: ${what}`
-  return `${id} logs a joint configuration as entry ${index}: ${what}; both majorities decide from now on`
+  if (op === 'simple') return `${who(id)} logs a change of the configuration as entry ${index}: ${what}`
+  return `${who(id)} logs a joint configuration as entry ${index}: ${what}; both majorities decide from now on`
 }
 
 /** Reports the lost entries, the leader's response, and the advice for operators. */
 function forgotText(leader: ProcessId, { server, upTo }: Extract<Note, { type: 'forgotEntries' }>): string {
-  const what = `${server} has forgotten entries that it had acknowledged, up to entry ${upTo}: its disk lost them`
-  return `${what}. ${leader} sends them again. In production, remove a server that lost its disk and add it as a new one`
+  const what = `${who(server)} has forgotten entries that it had acknowledged, up to entry ${upTo}: its disk lost them`
+  return `${what}. ${who(leader)} sends them again. In production, remove a server that lost its disk and add it as a new one`
 }
 
 function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): string {
   switch (note.why) {
     case 'alreadyVoted':
-      return `it has voted for ${note.votedFor === id ? 'itself' : (note.votedFor ?? 'nobody')} in term ${note.term}`
+      return `it has voted for ${note.votedFor === id ? 'itself' : who(note.votedFor ?? 'nobody')} in term ${note.term}`
     case 'notUpToDate':
       return 'its own log is more up-to-date'
     case 'oldTerm':
@@ -239,7 +259,7 @@ function answerText(client: ProcessId, outcome: Extract<Outcome, { type: 'ok' }>
   const state = world.state(client)
   const last = state?.kind === 'client' ? state.last : null
   const what = last === null ? 'The request' : plainText(operationText(last.what))
-  const answer = `${outcome.from} answers ${who(client, `client ${client}`)}: ${resultText(outcome.result)}`
+  const answer = `${who(outcome.from)} answers ${who(client, `client ${client}`)}: ${resultText(outcome.result)}`
   return outcome.result.type === 'value' ? `${answer}${servedText(outcome)}` : `${what} is committed, and ${answer}`
 }
 
@@ -262,4 +282,4 @@ const READ_NAMES: Record<ReadMode, string> = {
   dirty: 'a dirty read',
 }
 
-const via = (what: Operation): string => (what.via === undefined ? ' a server' : ` ${what.via}`)
+const via = (what: Operation): string => (what.via === undefined ? ' a server' : ` ${who(what.via)}`)

@@ -1,4 +1,4 @@
-import { plural, type ProcessId, type World } from '../../../kit/index.ts'
+import { plural, type ProcessId, who, type World } from '../../../kit/index.ts'
 import { majorityOf } from '../protocol/quorum.ts'
 import { votersOf } from '../protocol/voters.ts'
 import type { Raft } from '../types.ts'
@@ -11,7 +11,7 @@ export function votesText(world: World<Raft>, winner: ProcessId, votes: readonly
   const voters = state === null ? votes : votersOf(state)
   const counted = votes.filter((id) => voters.includes(id))
   const names = [...(counted.includes(winner) ? ['its own'] : []), ...counted.filter((id) => id !== winner)]
-  return `${counted.length} of ${plural(voters.length, 'vote')} (${names.join(', ')})`
+  return `${counted.length} of ${plural(voters.length, 'vote')} (${names.map((id) => who(id)).join(', ')})`
 }
 
 /** The tally of a term in which every running voter has voted and nobody has a majority; otherwise null. */
@@ -28,7 +28,7 @@ export function splitVoteText(world: World<Raft>, voter: ProcessId, term: number
   }
   const needed = majorityOf(voters.length)
   if (tally.size < 2 || Math.max(...tally.values()) >= needed) return null
-  const counts = [...tally].map(([id, votes]) => `${id} has ${votes}`).join(', ')
+  const counts = [...tally].map(([id, votes]) => `${who(id)} has ${votes}`).join(', ')
   const cause = roundTripText(world, world.config)
   return `Term ${term}: split vote, no leader${cause ? `. ${cause}` : ` (${counts}; a leader needs ${needed})`}`
 }

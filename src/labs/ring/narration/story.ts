@@ -47,12 +47,12 @@ function tellNote({ process: id, note }: EventOf<Ring, 'noted'>, world: World<Ri
 
 /** Describes an action, as a phrase that follows “You”. */
 export function actionText(action: Ring['action'], on: string): string {
-  if (action.type === 'lookup') return `let ${on} look up ${action.id}`
-  if (action.type === 'stabilize') return `let ${on} stabilise`
-  if (action.type === 'fixFingers') return `let ${on} refresh its fingers`
-  if (action.type === 'compareWith') return `let ${on} compare its copies with ${action.server}`
-  if (action.type === 'remove') return `let ${on} take ${action.server} out of the ring`
-  return action.type === 'leave' ? `let ${on} leave the ring` : `moved ${on} along the ring`
+  if (action.type === 'lookup') return `let ${who(on)} look up ${action.id}`
+  if (action.type === 'stabilize') return `let ${who(on)} stabilise`
+  if (action.type === 'fixFingers') return `let ${who(on)} refresh its fingers`
+  if (action.type === 'compareWith') return `let ${who(on)} compare its copies with ${who(action.server)}`
+  if (action.type === 'remove') return `let ${who(on)} take ${who(action.server)} out of the ring`
+  return action.type === 'leave' ? `let ${who(on)} leave the ring` : `moved ${who(on)} along the ring`
 }
 
 /** Only three servers have a client beside them, so a request with `via` may have to cross a cut. */
@@ -60,7 +60,7 @@ function tellRequest({ process: id, what }: EventOf<Ring, 'invoked'>, world: Wor
   const asks = `${who(id)} asks: ${operationText(what)}`
   if (what.via === undefined || !world.isCut(id, what.via)) return say(asks, [id])
   const fix = onPage('', `; first put it on that side with “move: ${id} to ${what.via}”`)
-  return say(`${asks}, but is cut off from ${what.via}${fix}`, [id])
+  return say(`${asks}, but is cut off from ${who(what.via)}${fix}`, [id])
 }
 
 function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'completed'>, world: World<Ring>): Sentence {
@@ -70,7 +70,7 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
       return tellRead(id, outcome, key === null ? null : missedBy(world, key, outcome.versions))
     case 'written': {
       const stood = (server: string): string[] => (key === null ? [] : standsFor(world, key, server))
-      const acks = outcome.acks.map((server) => `${server}${inPlaceOf(stood(server))}`)
+      const acks = outcome.acks.map((server) => `${who(server)}${inPlaceOf(stood(server))}`)
       return say(
         `${who(id)}’s write${key === null ? '' : ` of ${key}`} succeeds: ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} confirmed`,
         [id, ...outcome.acks],
@@ -79,7 +79,7 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
     }
     case 'found':
       return say(
-        `${who(id)} has searched ${list(outcome.from)} and finds ${list(outcome.keys) || 'nothing'}`,
+        `${who(id)} has searched ${serversText(outcome.from)} and finds ${list(outcome.keys) || 'nothing'}`,
         [id],
         'good',
       )
@@ -92,49 +92,55 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
 
 /** Describes a read, and mentions any version it missed because only stand-ins have it. */
 function tellRead(id: string, { values: read, from }: Read, missed: Missed | null): Sentence {
-  const text = `${who(id)} reads ${values(read)} from ${list(from)}`
+  const text = `${who(id)} reads ${values(read)} from ${serversText(from)}`
   if (missed === null) return say(text, [id, ...from], 'good')
   const { version, keepers, owners } = missed
   const what = version.value === null ? 'a deletion' : version.value
   const keep = keepers.length === 1 ? 'keeps' : 'keep'
-  return say(`${text}, and misses ${what}, which ${list(keepers)} ${keep} for ${list(owners)}`, [id, ...keepers], 'bad')
+  return say(
+    `${text}, and misses ${what}, which ${serversText(keepers)} ${keep} for ${serversText(owners)}`,
+    [id, ...keepers],
+    'bad',
+  )
 }
 
 /** ` (for n2)` behind the name of a server that keeps a hint. */
-const inPlaceOf = (owners: readonly string[]): string => (owners.length === 0 ? '' : ` (for ${list(owners)})`)
+const serversText = (ids: readonly string[]): string => list(ids.map((id) => who(id)))
+
+const inPlaceOf = (owners: readonly string[]): string => (owners.length === 0 ? '' : ` (for ${serversText(owners)})`)
 
 function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {
   switch (note.type) {
     case 'wrote':
       return tellWrote(id, note, world)
     case 'replanned':
-      return say(`${who(id)} learns of a newer ring, and sends its write of ${note.key} to ${list(note.servers)}`, [
-        id,
-        ...note.servers,
-      ])
+      return say(
+        `${who(id)} learns of a newer ring, and sends its write of ${note.key} to ${serversText(note.servers)}`,
+        [id, ...note.servers],
+      )
     case 'passedOn':
-      return say(`${who(id)} does not hold ${note.key} and passes the write on to ${note.to}`, [id, note.to])
+      return say(`${who(id)} does not hold ${note.key} and passes the write on to ${who(note.to)}`, [id, note.to])
     case 'suspects':
-      return say(`${who(id)} has no answer from ${note.server} and marks it unreachable`, [id, note.server])
+      return say(`${who(id)} has no answer from ${who(note.server)} and marks it unreachable`, [id, note.server])
     case 'keepsHint':
-      return say(`${who(id)} keeps ${note.key} as a hint for ${note.server}, which cannot be reached`, [
+      return say(`${who(id)} keeps ${note.key} as a hint for ${who(note.server)}, which cannot be reached`, [
         id,
         note.server,
       ])
     case 'handedBack':
-      return say(`${who(id)} hands ${list(note.keys)} back to ${note.to}`, [id, note.to], 'good')
+      return say(`${who(id)} hands ${list(note.keys)} back to ${who(note.to)}`, [id, note.to], 'good')
     case 'streamed':
-      if (note.why === 'copies') return say(`${who(id)} copies ${list(note.keys)} to ${note.to}`, [id, note.to])
-      return say(`${who(id)} hears that ${note.to} has received ${list(note.keys)}`, [id, note.to])
+      if (note.why === 'copies') return say(`${who(id)} copies ${list(note.keys)} to ${who(note.to)}`, [id, note.to])
+      return say(`${who(id)} hears that ${who(note.to)} has received ${list(note.keys)}`, [id, note.to])
     case 'repaired':
       return say(
-        `${who(id)} repairs ${note.key} on ${list(note.servers)}, where a version was missing`,
+        `${who(id)} repairs ${note.key} on ${serversText(note.servers)}, where a version was missing`,
         [id, ...note.servers],
         'good',
       )
     case 'healed':
       return say(
-        `${who(id)} gets missing versions of ${list(note.keys)} from ${note.from} by anti-entropy`,
+        `${who(id)} gets missing versions of ${list(note.keys)} from ${who(note.from)} by anti-entropy`,
         [id, note.from],
         'good',
       )
@@ -165,17 +171,20 @@ function tellMembership(id: string, note: Ring['note'], world: World<Ring>): Sen
     case 'droppedCopies':
       return say(`${who(id)} drops ${list(note.keys)}: it is no longer an owner, and every owner has a copy`, [id])
     case 'waitsFor':
-      return say(`${who(id)} still waits for ${list(note.servers)}`, [id, ...note.servers])
+      return say(`${who(id)} still waits for ${serversText(note.servers)}`, [id, ...note.servers])
     case 'leaving':
       return say(`${who(id)} begins to leave and hands over its ranges`, [id])
     case 'left':
       return say(`${who(id)} has left the ring`, [id])
     case 'removed':
-      return say(`${who(id)} takes ${note.server} out of the ring`, [id, note.server])
+      return say(`${who(id)} takes ${who(note.server)} out of the ring`, [id, note.server])
     case 'shutOut':
       return say(`${who(id)} hears that it was removed, and stays out of the ring`, [id])
     case 'passedHints':
-      return say(`${who(id)} passes its hints for ${note.server} on to ${note.to}: ${list(note.keys)}`, [id, note.to])
+      return say(`${who(id)} passes its hints for ${who(note.server)} on to ${who(note.to)}: ${list(note.keys)}`, [
+        id,
+        note.to,
+      ])
     case 'moved':
       return say(`${who(id)} has moved, and the keys that changed owner have been handed over`, [id], 'good')
     case 'movedToken':
@@ -221,7 +230,7 @@ function tellWrote(
     (one) => one.type === 'put' && one.key === key && sameDot(one.dot, version.dot),
   )
   const others = (request?.asked ?? []).flatMap(({ server, inSteadOf }) =>
-    server === id ? [] : `${server}${inPlaceOf(inSteadOf === null ? [] : [inSteadOf])}`,
+    server === id ? [] : `${who(server)}${inPlaceOf(inSteadOf === null ? [] : [inSteadOf])}`,
   )
   if (others.length > 0) return say(`${what} and sends it to ${list(others)}`, [id])
   return say(owners.length === 0 ? `${what}, and waits to learn the key’s other owners` : what, [id])

@@ -1,4 +1,5 @@
 import { Fragment, useState } from 'react'
+import { labelled } from '../../../base/names.ts'
 import type { ChoiceControl, ChoiceOption } from '../../../contract/controls/control.ts'
 import { BeforeChoice, Menu, MenuItem } from '../Menu.tsx'
 import { useMenuButton } from '../MenuButton.tsx'
@@ -45,7 +46,7 @@ function Select({ label, value, options, suggested, onChange }: Props) {
   return (
     <select
       className="select"
-      aria-label={label}
+      aria-label={labelled(label)}
       data-suggested={suggested === undefined ? undefined : ''}
       value={value}
       disabled={options.every(({ disabled }) => disabled !== null)}
@@ -53,7 +54,7 @@ function Select({ label, value, options, suggested, onChange }: Props) {
     >
       {options.map((option) => (
         <option key={option.value} value={option.value} disabled={option.disabled !== null}>
-          {option.label}
+          {labelled(option.label)}
         </option>
       ))}
     </select>
@@ -69,11 +70,11 @@ function MenuChoice({ label, value, options, suggested, onChange }: Props) {
       <button
         type="button"
         className="button"
-        aria-label={chosen === undefined ? label : `${label}: ${chosen}`}
+        aria-label={labelled(chosen === undefined ? label : `${label}: ${chosen}`)}
         data-suggested={suggested === undefined ? undefined : ''}
         {...button}
       >
-        <span>{chosen ?? label}</span>
+        <span>{labelled(chosen ?? label)}</span>
       </button>
       {open && (
         <Popover>

@@ -1,6 +1,6 @@
 import { use } from 'react'
+import { nameLines } from '../text/fit-name.ts'
 import { SceneContext } from '../scene/scene-context.ts'
-import { fitName } from '../text/fit-name.ts'
 import { Label, useLeastSize } from '../text/Label.tsx'
 import { textWidth } from '../text/measure.ts'
 
@@ -10,14 +10,9 @@ const [WIDEST, WIDEST_ON_A_PHONE] = [132, 100]
 export function NamePlate({ id, name, size, color }: { id: string; name: string; size: number; color: string }) {
   const room = useRoom(id) - 8
   const font = Math.max(useLeastSize(), Math.floor(size * Math.min(0.19, 0.7 / textWidth(name, 1, 700))))
-  const widthOf = (some: string[]) => Math.max(...some.map((line) => textWidth(line, font, 700)))
-  const halves = [...name.matchAll(/[-_. ](?=.)/g)].map(({ index }) => [
-    name.slice(0, index + 1),
-    name.slice(index + 1),
-  ])
-  const choices = [[name], ...(size >= 60 ? halves : [])]
-  const lines = choices.find((some) => widthOf(some) <= room) ?? [fitName(id, room, font)]
-  const [width, height] = [Math.max(size * 0.74, widthOf(lines) + 6), Math.max(size * 0.29, lines.length * font * 1.25)]
+  const lines = nameLines(id, room, font, size >= 40 ? 2 : 1)
+  const widest = Math.max(...lines.map((line) => textWidth(line, font, 700)))
+  const [width, height] = [Math.max(size * 0.74, widest + 6), Math.max(size * 0.29, lines.length * font * 1.25)]
   const y = Math.min(size * 0.205, (size - height) / 2)
   return (
     <>

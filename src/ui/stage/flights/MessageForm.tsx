@@ -1,4 +1,5 @@
 import { type FormEvent, type KeyboardEvent, useId, useState } from 'react'
+import { labelled } from '../../../base/names.ts'
 import { Tool } from '../../Tool.tsx'
 import { type FormField, formFields, readForm } from './message-fields.ts'
 
@@ -81,7 +82,7 @@ function Field(props: {
       )}
       {problem !== undefined && (
         <p id={`${id}-problem`} role="alert">
-          {problem}
+          {labelled(problem)}
         </p>
       )}
     </div>

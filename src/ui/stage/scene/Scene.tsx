@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { pageLabels } from '../../../base/names.ts'
+import { labelled, pageLabels } from '../../../base/names.ts'
 import { serversOf } from '../../../base/sides.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { ProcessView } from '../../../contract/narration/world-view.ts'
@@ -136,7 +136,7 @@ function Layers<P extends Layout>(props: {
   return (
     <StageContext value={stage}>
       <SceneContext value={scene}>
-        <svg key={names} {...sheet} className="stage-picture drawing" role="group" aria-label={of.label}>
+        <svg key={names} {...sheet} className="stage-picture drawing" role="group" aria-label={labelled(of.label)}>
           {of.island !== 'none' && <Islands partition={partition} color={of.island} />}
           {of.under?.(layout, room)}
           <Tints {...{ partition, world }} />

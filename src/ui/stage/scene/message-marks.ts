@@ -1,3 +1,4 @@
+import { labelled, ownName } from '../../../base/names.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Fallen, Flying } from '../../../contract/narration/world-view.ts'
 import { hueColor } from '../../hue.ts'
@@ -225,7 +226,8 @@ const isDoomed = ({ sentAt, arrivesAt, endsAt }: Flying): boolean =>
 function isOutdated(mark: Mark | null, flight: Flying, { speed, look, layout }: Traffic): boolean {
   if (mark === null) return flight.held || speed === 0
   return (
-    !isSame(mark.flight, flight) || (speed === 0 && (look(flight, layout)?.text ?? '') !== mark.parts.text.textContent)
+    !isSame(mark.flight, flight) ||
+    (speed === 0 && labelled(look(flight, layout)?.text ?? '') !== mark.parts.text.textContent)
   )
 }
 
@@ -264,7 +266,10 @@ function setState(mark: Mark, state: NonNullable<Mark['state']>): void {
   body.setAttribute(isGone ? 'data-lost' : 'data-message', mark.flight.id)
   body.removeAttribute(isGone ? 'data-message' : 'data-lost')
   const { type, from, to } = mark.flight
-  body.setAttribute('aria-label', `${type} from ${from} to ${to}${state === 'lost' ? ', lost' : ''}`)
+  body.setAttribute(
+    'aria-label',
+    `${type} from ${ownName(from) ?? from} to ${ownName(to) ?? to}${state === 'lost' ? ', lost' : ''}`,
+  )
 }
 
 function makeParts() {
@@ -299,7 +304,7 @@ function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width:
   body.setAttribute('data-type', type)
   body.setAttribute('data-from', from)
   body.setAttribute('data-to', to)
-  text.textContent = look.text ?? ''
+  text.textContent = labelled(look.text ?? '')
   if (width === 0) return
   pill.toggleAttribute('data-hollow', look.hollow === true)
   text.style.fill = look.ink ?? ''

@@ -1,4 +1,5 @@
 import { useId } from 'react'
+import { labelled, ownName } from '../../../base/names.ts'
 import { Appear, Presence } from '../../motion/Appear.tsx'
 import type { Size } from '../../use-size.ts'
 import type { Point } from '../geometry.ts'
@@ -51,7 +52,9 @@ export function Logs(props: LogsProps) {
       </g>
       {layout.names.map(({ text, width, ...at }) => {
         const color = text === selected ? 'var(--accent)' : undefined
-        const name = <Label key={text} {...{ text, width, color }} {...at} size={14} weight={640} />
+        const name = (
+          <Label key={text} text={ownName(text) ?? text} {...{ width, color }} {...at} size={14} weight={640} />
+        )
         return onSelect ? (
           <Mark key={text} id={text} label={text} selected={text === selected} onPress={() => onSelect(text)}>
             <rect x={at.x - width / 2} y={at.y - 12} width={width} height={24} fill="transparent" />
@@ -102,7 +105,7 @@ function Strip({ of, log, layout, origin }: { of: LogsProps; log: Log; layout: L
   return (
     <g
       role="group"
-      aria-label={`Log of ${log.id}${log.entries.length === 0 && !log.snapshot ? ', empty' : ''}`}
+      aria-label={labelled(`Log of ${log.id}${log.entries.length === 0 && !log.snapshot ? ', empty' : ''}`)}
       data-log={log.id}
       data-faded={log.isFaded || undefined}
       transform={`translate(${origin.x} ${origin.y})`}
@@ -131,7 +134,7 @@ function Across({ x, y, label, width, layout }: Point & { label: string; width: 
   const [dx, dy] = layout.direction === 'down' ? [layout.cell.width + 6, 0] : [0, layout.cell.height + 6]
   return (
     <path role="img" d={`M${x - dx / 2} ${y - dy / 2}l${dx} ${dy}`} stroke="var(--ink)" strokeWidth={width}>
-      <title>{label}</title>
+      <title>{labelled(label)}</title>
     </path>
   )
 }

@@ -1,3 +1,5 @@
+import { roomForNames } from '../text/fit-name.ts'
+import { ownName } from '../../../base/names.ts'
 import type { Size } from '../../use-size.ts'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { LEAST_SIZE } from '../text/fit.ts'
@@ -34,7 +36,15 @@ const widest = (texts: readonly string[]) => Math.max(0, ...texts.map((text) => 
 function layOut(ids: readonly string[], { box, first, length, isHeaded }: LogFrame, direction: Direction): LogLayout {
   const isDown = direction === 'down'
   const numbers = isHeaded ? Array.from({ length }, (_, i) => `${first + i}`) : []
-  const [left, top] = isHeaded ? [Math.min(box.width / 4, widest(isDown ? numbers : ids)), HEAD] : [0, 0]
+  const [left, top] = isHeaded
+    ? [
+        Math.min(
+          box.width / 4 + roomForNames(LEAST_SIZE),
+          widest(isDown ? numbers : ids.map((id) => ownName(id) ?? id)),
+        ),
+        HEAD,
+      ]
+    : [0, 0]
   const width = (box.width - left) / Math.max(1, isDown ? ids.length : length)
   const height = (box.height - top) / Math.max(1, isDown ? length : ids.length)
   const at = (log: number, cells: number) => ({

@@ -20,3 +20,16 @@ export function fitName(id: string, width: number, size: number): string {
   const shorter = letters.map((_, i) => `${letters.slice(0, i + 1).join('')}…${last}`)
   return [...shorter, rest].findLast(fits) ?? `${letters[0] ?? ''}${last}`
 }
+
+/** A server's name in at most so many lines. It breaks between its words if it can, and is shortened only if it must. */
+export function nameLines(id: string, width: number, size: number, most: number): string[] {
+  const name = ownName(id) ?? id
+  const fits = (text: string) => textWidth(text, size, 700) <= width
+  const fill = (parts: string[]) => {
+    const lines: string[] = []
+    for (const part of parts) lines.push(lines[0] && fits(lines.at(-1) + part) ? lines.pop() + part : part)
+    return lines
+  }
+  const choices = name === id ? [] : [name.split(/(?<=[-_. ])/), Array.from(name)].map(fill)
+  return choices.find((lines) => lines.length <= most && lines.every(fits)) ?? [fitName(id, width, size)]
+}

@@ -1,5 +1,5 @@
 import { memo, type RefObject, useCallback, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { clamp, Icon, type LabProps, Logs, NUMBERS, Tool, useSize } from '../../../../ui/index.ts'
+import { clamp, Icon, type LabProps, Logs, NUMBERS, roomForNames, Tool, useSize } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { entryText, logsOf } from './logs-of.ts'
 import { LogScrollbar } from './LogScrollbar.tsx'
@@ -17,7 +17,7 @@ const FOLLOW = -1
 export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: LabProps<RaftView>) {
   const frame = useRef<HTMLDivElement>(null)
   const width = useSize(frame)?.width ?? 0
-  const nameWidth = NAME_WIDTH * scale
+  const nameWidth = (NAME_WIDTH + roomForNames(14)) * scale
   const cellWidth = useCellWidth(view) * scale
   const columns = Math.max(3, Math.floor((width - nameWidth) / cellWidth))
   const newest = Math.max(1, view.lastIndex - columns + 1)

@@ -8,6 +8,7 @@ import {
   hueInk,
   hueSoft,
   Label,
+  labelled,
   Mark,
   memoByValue,
   Presence,
@@ -114,7 +115,7 @@ const Entry = memoByValue(function Entry(
       data={{ 'data-entry': `${server}:${index}`, 'data-term': term, 'data-committed': committed }}
       onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
     >
-      <title>{label}</title>
+      <title>{labelled(label)}</title>
       <rect
         className="raft-cell"
         {...frameOf(width, height)}
@@ -145,7 +146,7 @@ function Snapshot({ server: { id, snapshot }, box, columns }: Props) {
   const [data, end] = [valuesText(snapshot.values), `${snapshot.index}, term ${snapshot.term}`]
   return (
     <g data-snapshot={id} transform={`translate(${right - width / 2} ${box.y + box.height / 2})`}>
-      <title>{`${id}’s snapshot: ${data || 'no data'}, to index ${end}`}</title>
+      <title>{labelled(`${id}’s snapshot: ${data || 'no data'}, to index ${end}`)}</title>
       <rect {...frameOf(span, box.height)} x={width / 2 - span} fill="none" stroke="var(--line-strong)" />
       <rect className="raft-snapshot" {...frameOf(width, box.height)} />
       <Label

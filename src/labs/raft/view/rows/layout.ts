@@ -124,7 +124,7 @@ function wideRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes 
 }
 
 function stackedRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes }: Parts): RowBoxes {
-  const more = roomForNames(13, 72)
+  const more = roomForNames(13)
   const id = robot < 34 || more > 0 ? { ...band, x: lane + robot + 1, width: 22 + more } : null
   const x = lane + robot + (id ? 27 + more : 12)
   const lines = !hasNotes ? 0 : clamp(Math.floor((band.height - 46) / LINE), band.height > 42 ? 1 : 0, 3)

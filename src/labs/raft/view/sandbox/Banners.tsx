@@ -1,5 +1,5 @@
 import { divide, listOf, sidesOf, type WorldView } from '../../../../kit/index.ts'
-import { SideBanner } from '../../../../ui/index.ts'
+import { labelled, shownName, SideBanner } from '../../../../ui/index.ts'
 import { goBetweenOf } from '../../view-model/go-between.ts'
 import { canLead, followedBy, oneWay, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
@@ -24,7 +24,7 @@ export function Banners(props: { view: RaftView; world: WorldView; layout: Sandb
   if (links) {
     const width = Math.min(440, 2 * end - layout.sizes.width - 12)
     return (
-      <g role="img" aria-label={`${links.title}: ${links.says[0]}`}>
+      <g role="img" aria-label={labelled(`${links.title}: ${links.says[0]}`)}>
         <SideBanner
           box={{ x: (layout.sizes.width - width) / 2, width, ...layout.bands.banner }}
           tone="bad"
@@ -48,7 +48,11 @@ export function Banners(props: { view: RaftView; world: WorldView; layout: Sandb
     const width = Math.min(span, 440, Math.max(150, 2 * (end - middle)))
     const count = width < 60 ? `${up}/${voters.length}` : `${up} of ${voters.length}`
     return (
-      <g key={ids[0]} role="img" aria-label={`${ids.join(', ')}: ${up} of ${voters.length}, ${says[0]}`}>
+      <g
+        key={ids[0]}
+        role="img"
+        aria-label={labelled(`${ids.map(shownName).join(', ')}: ${up} of ${voters.length}, ${says[0]}`)}
+      >
         {width >= 48 && (
           <SideBanner
             box={{ x: middle - width / 2, width, ...layout.bands.banner }}

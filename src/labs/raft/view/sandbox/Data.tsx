@@ -1,4 +1,14 @@
-import { Label, Mark, Marks, memoByValue, onDemand, setInputs, useInputs } from '../../../../ui/index.ts'
+import {
+  Label,
+  labelled,
+  Mark,
+  Marks,
+  memoByValue,
+  onDemand,
+  setInputs,
+  shownName,
+  useInputs,
+} from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { valuesText } from '../describe.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
@@ -82,7 +92,7 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
       <g
         className="raft-data"
         role="img"
-        aria-label={`${id}’s data: ${label}`}
+        aria-label={labelled(`${shownName(id)}’s data: ${label}`)}
         data-stage-part="applied"
         data-data={id}
         data-lag={lag ?? undefined}
@@ -117,7 +127,7 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
         label={action}
         onPress={() => setInputs({ record: isOpen ? 'logs' : 'data' })}
       >
-        <title>{action}</title>
+        <title>{labelled(action)}</title>
         <rect {...box} fill="transparent" />
       </Mark>
     </>

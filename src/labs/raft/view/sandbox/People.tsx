@@ -4,6 +4,7 @@ import {
   Client,
   fitLine,
   Label,
+  labelled,
   memoByValue,
   Person,
   Portrait,
@@ -125,7 +126,7 @@ const Regular = memoByValue(function Regular({ id, end, words: own, guest, asks,
         </>
       )}
       {words !== null && (
-        <g role="img" aria-label={`${who(guest ?? id)}: ${title}. ${text ?? ''}`}>
+        <g role="img" aria-label={labelled(`${who(guest ?? id)}: ${title}. ${text ?? ''}`)}>
           <Bubble
             {...bubble}
             {...(isDrawn && { to: { ...bubble.to, x: behind } })}

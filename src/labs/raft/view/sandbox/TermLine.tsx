@@ -1,5 +1,5 @@
 import { use } from 'react'
-import { AskWhy, fitLine, hueColor, Label, Mark, memoByValue, textWidth } from '../../../../ui/index.ts'
+import { AskWhy, fitLine, hueColor, Label, labelled, Mark, memoByValue, textWidth } from '../../../../ui/index.ts'
 import type { EntryView } from '../../view-model/view-types.ts'
 
 interface Props extends Pick<EntryView, 'index' | 'term' | 'hue' | 'committed'> {
@@ -35,7 +35,7 @@ export const TermLine = memoByValue(function TermLine({
       onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
     >
       <g className="raft-term-line" aria-hidden="true" style={{ color: hueColor(hue) }}>
-        <title>{label}</title>
+        <title>{labelled(label)}</title>
         <rect x={-outer} y={-8} width={2 * outer} height={16} />
         <path d={`M${-outer} 0H${-inner}M${outer} 0H${inner}`} />
         <Label text={text} size={13} weight={600} color="currentColor" />

@@ -1,4 +1,4 @@
-import type { LabProps } from '../../../../ui/index.ts'
+import { type LabProps, shownName } from '../../../../ui/index.ts'
 import type { ConfigurationView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 
@@ -46,7 +46,7 @@ function Members(props: { name: string; ids: readonly string[]; me: string; kind
       <span>{name}</span>
       {ids.map((id) => (
         <b key={id} data-kind={kind} data-me={id === me || undefined}>
-          {id}
+          {shownName(id)}
         </b>
       ))}
     </p>

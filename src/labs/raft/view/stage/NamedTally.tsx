@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { Label, fitName } from '../../../../ui/index.ts'
+import { Label, fitName, shownName } from '../../../../ui/index.ts'
 import type { NamedVotes } from '../../view-model/ballots.ts'
 
 /** A slot for each vote that a candidate needs. A vote is named and filled, or outlined while it is on its way. */
@@ -8,7 +8,7 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
   const names = [...granted, ...coming]
   const count = Math.max(needed, Math.min(names.length, Math.floor(width / 26)))
   const pitch = Math.min(28, (width - 5) / count)
-  const label = `Votes: ${granted.join(', ') || 'none'}${coming[0] ? `. On the way: ${coming.join(', ')}` : ''}`
+  const label = `Votes: ${granted.map(shownName).join(', ') || 'none'}${coming[0] ? `. On the way: ${coming.map(shownName).join(', ')}` : ''}`
   return (
     <g className="raft-voters" role="img" aria-label={label} style={{ color }}>
       {range(count).map((i) => {

@@ -1,4 +1,4 @@
-import { Label, type LabProps, textWidth } from '../../../../ui/index.ts'
+import { Label, type LabProps, shownName, textWidth } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 
@@ -12,7 +12,11 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
     const half = textWidth(trouble ?? '', 14) / 2 + 8
     return (
       <g key={id} transform={`translate(${spot.x} ${spot.y})`} pointerEvents="none">
-        <g transform={`translate(${r * 0.8 + 6} ${-r * 0.7})`} role="img" aria-label={`${id} runs version ${number}`}>
+        <g
+          transform={`translate(${r * 0.8 + 6} ${-r * 0.7})`}
+          role="img"
+          aria-label={`${shownName(id)} runs version ${number}`}
+        >
           <VersionBadge number={number} />
         </g>
         {isSlow && trouble !== null && r >= 36 && (

@@ -1,5 +1,5 @@
 import { plural } from '../../../../kit/index.ts'
-import { type LabProps, Tool } from '../../../../ui/index.ts'
+import { labelled, type LabProps, roomForNames, shownName, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
 import { LADDER } from './ladder.ts'
@@ -76,9 +76,11 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
               type="button"
               aria-pressed={server.id === selected}
               onClick={() => onSelect(server.id === selected ? null : server.id)}
-              aria-label={barWords(server)}
+              aria-label={labelled(barWords(server))}
             >
-              <span className="name">{server.id}</span>
+              <span className="name" style={{ width: 36 + roomForNames(14, 200) }}>
+                {shownName(server.id)}
+              </span>
               <span className="bar" aria-hidden="true">
                 <i style={{ width: `${(server.keys / most) * 100}%`, background: ownerColor(i) }} />
                 {total > 0 && <b style={{ left: `${Math.min(100, (even / most) * 100)}%` }} />}

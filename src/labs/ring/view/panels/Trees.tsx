@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { listOf, plural } from '../../../../kit/index.ts'
-import { type LabProps, ServerSelect, Tool } from '../../../../ui/index.ts'
+import { labelled, type LabProps, ServerSelect, shownName, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, TreesView } from '../../view-model/view-types.ts'
 import { act } from '../act.ts'
 
@@ -72,7 +72,7 @@ function TreeDiagram({ trees }: { trees: TreesView }) {
   const asked = new Set(trees.underWay.flatMap(({ depth, nodes }) => nodes.map((node) => `${depth} ${node}`)))
   return (
     <>
-      <svg className="ring-tree" viewBox={`0 0 ${WIDTH} ${LEVEL * 4}`} role="img" aria-label={wordsOf(trees)}>
+      <svg className="ring-tree" viewBox={`0 0 ${WIDTH} ${LEVEL * 4}`} role="img" aria-label={labelled(wordsOf(trees))}>
         {trees.differ.map((level, depth) =>
           level.map((differs, node) => {
             const width = WIDTH / level.length
@@ -106,13 +106,13 @@ function TreeDiagram({ trees }: { trees: TreesView }) {
         )}
       </svg>
       <p className="ring-says" aria-live="polite">
-        {wordsOf(trees)}
+        {labelled(wordsOf(trees))}
       </p>
       {trees.underWay.map(({ from, depth, nodes }) => (
         <p key={`${from} ${depth}`} className="ring-caption">
           {depth < 3
-            ? `${from} asks about ${plural(nodes.length, 'node')} of level ${depth + 1}.`
-            : `${from} asks about ${plural(nodes.length, 'leaf', 'leaves')}.`}
+            ? `${shownName(from)} asks about ${plural(nodes.length, 'node')} of level ${depth + 1}.`
+            : `${shownName(from)} asks about ${plural(nodes.length, 'leaf', 'leaves')}.`}
         </p>
       ))}
       <p className="ring-caption">

@@ -1,5 +1,5 @@
 import { listOf } from '../../../../kit/index.ts'
-import { Arrow, curved, DataTable, Label } from '../../../../ui/index.ts'
+import { Arrow, curved, DataTable, fitName, Label, labelled, roomForNames, shownName } from '../../../../ui/index.ts'
 import { isLater, stampText, type Versions } from '../../protocol/store/versions.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
@@ -16,7 +16,19 @@ import { ownVectorText, writeOf } from '../../view-model/vectors.ts'
 
 const WIDTH = 156
 const STEP = 180
-const ROW = 78
+const HOLDER_LINE = 22
+const MOST_HOLDERS = 5
+
+/** The width of a holder's plate, and how many stand in one line. */
+function holderRoom() {
+  const width = 30 + roomForNames(14, WIDTH - 30)
+  return { width, across: Math.floor((WIDTH + 4) / (width + 2)) }
+}
+
+function rowHeight(nodes: readonly VersionNode[]): number {
+  const holders = Math.min(MOST_HOLDERS, Math.max(1, ...nodes.map((node) => node.holders.length)))
+  return 56 + HOLDER_LINE * Math.ceil(holders / holderRoom().across)
+}
 
 /** The versions of one key as a small graph, and below it what each replica holds, with its version vector. */
 export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyView }) {
@@ -24,16 +36,16 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
   const index = new Map(view.servers.map(({ id }, i) => [id, i]))
   const spots = spotsOf(nodes)
   const deep = Math.max(0, ...nodes.map(({ depth }) => depth))
-  const rows = Math.max(1, ...[...spots.values()].map(({ y }) => y / ROW + 1))
+  const height = Math.max(0, ...[...spots.values()].map(({ y }) => y)) + rowHeight(nodes)
   return (
     <section className="section ring-versions" aria-label={`Versions of ${entry.key}`}>
       <h3 className="section-title">Versions of {entry.key} on its replicas</h3>
       {nodes.length > 0 && (
         <svg
-          viewBox={`-2 -2 ${deep * STEP + WIDTH + 4} ${rows * ROW}`}
+          viewBox={`-2 -2 ${deep * STEP + WIDTH + 4} ${height}`}
           style={{ width: deep * STEP + WIDTH + 4 }}
           role="img"
-          aria-label={wordsOf(nodes, view)}
+          aria-label={labelled(wordsOf(nodes, view))}
         >
           {nodes.flatMap((node) =>
             node.after.map((later) => (
@@ -51,10 +63,11 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
           ))}
         </svg>
       )}
-      <p className="ring-says">{wordsOf(nodes, view)}</p>
+      <p className="ring-says">{labelled(wordsOf(nodes, view))}</p>
       <p className="ring-caption">
-        A dot names one write: n1:2 is the second write of this key that n1 coordinated. A value’s vector is its dot,
-        together with all that its writer had seen. A replica’s vector has the larger of each entry.
+        A dot names one write: {shownName('n1')}:2 is the second write of this key that {shownName('n1')} coordinated. A
+        value’s vector is its dot, together with all that its writer had seen. A replica’s vector has the larger of each
+        entry.
       </p>
       <Replicas view={view} entry={entry} />
     </section>
@@ -78,8 +91,8 @@ function Replicas({ view, entry }: { view: RingLabView; entry: KeyView }) {
     .map((server): Replica => ({ server, hintFor: null, versions: null, standing: 'missing' }))
   const name = ({ server, hintFor }: Replica) => (
     <>
-      {server}
-      {hintFor !== null && <span className="dim"> for {hintFor}</span>}
+      {shownName(server)}
+      {hintFor !== null && <span className="dim"> for {shownName(hintFor)}</span>}
       {hintFor === null && !entry.owners.includes(server) && <span className="dim"> no owner</span>}
     </>
   )
@@ -90,7 +103,7 @@ function Replicas({ view, entry }: { view: RingLabView; entry: KeyView }) {
         { title: 'Value', cell: valueCell, mono: true },
         {
           title: 'Version vector',
-          cell: ({ versions }) => (versions === null ? '–' : clockText(versions)),
+          cell: ({ versions }) => (versions === null ? '–' : labelled(clockText(versions))),
           mono: true,
         },
       ]}
@@ -122,7 +135,7 @@ function spotsOf(nodes: readonly VersionNode[]): Map<string, Spot> {
     nodes.map(({ dot, depth }) => {
       const row = used.get(depth) ?? 0
       used.set(depth, row + 1)
-      return [dot, { x: depth * STEP, y: row * ROW }]
+      return [dot, { x: depth * STEP, y: row * rowHeight(nodes) }]
     }),
   )
 }
@@ -139,23 +152,27 @@ function Node({
   index: ReadonlyMap<string, number>
 }) {
   const { value, holders, after } = node
+  const { width, across } = holderRoom()
   return (
     <g className="version" transform={`translate(${at.x} ${at.y})`} data-old={after.length > 0 || undefined}>
       <rect width={WIDTH} height={44} rx={5} />
       <Label text={value ?? '† deleted'} x={8} y={13} anchor="start" width={WIDTH - 16} weight={700} />
       <Label text={[label, `dot ${node.dot}`]} x={8} y={32} anchor="start" width={WIDTH - 12} size={14} />
-      {holders.slice(0, 5).map(({ server, hintFor }, i) => (
-        <g key={`${server} ${hintFor ?? ''}`} transform={`translate(${15 + i * 32} 58)`}>
+      {holders.slice(0, MOST_HOLDERS).map(({ server, hintFor }, i) => (
+        <g
+          key={`${server} ${hintFor ?? ''}`}
+          transform={`translate(${width / 2 + (i % across) * (width + 2)} ${58 + Math.floor(i / across) * HOLDER_LINE})`}
+        >
           <rect
             className="holder"
-            x={-15}
+            x={-width / 2}
             y={-10}
-            width={30}
+            width={width}
             height={20}
             rx={hintFor === null ? 8 : 2}
             style={{ stroke: ownerColor(index.get(server) ?? 0) }}
           />
-          <Label text={server} size={14} />
+          <Label text={fitName(server, width - 8, 14)} size={14} />
         </g>
       ))}
     </g>

@@ -1,6 +1,6 @@
 import { minIndex } from 'd3'
 import type { KeyboardEvent } from 'react'
-import { type Box, Label, steps, useForbidden } from '../../../../ui/index.ts'
+import { type Box, Label, labelled, steps, useForbidden } from '../../../../ui/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
@@ -122,7 +122,7 @@ function Boundary(
   const slider = {
     role: 'slider',
     tabIndex: 0,
-    'aria-label': label,
+    'aria-label': labelled(label),
     'aria-valuemin': 1,
     'aria-valuemax': LETTERS.length - 1,
     'aria-valuenow': letter,

@@ -1,11 +1,11 @@
-import { fitText, Label, memoByValue, SideSign, Tag, fitName, roomForNames } from '../../../../ui/index.ts'
+import { fitText, Label, labelled, memoByValue, SideSign, Tag, roomForNames } from '../../../../ui/index.ts'
 import type { Cell } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { Produce } from '../circle/Produce.tsx'
 import { choose } from '../selection.ts'
 import { READ, WRITE } from '../stage/messages.ts'
 import { cellWordings, describeCell, KINDS, NO_QUORUM, quorumWordings, REPLIES } from './cell-words.ts'
-import { type Columns, LINE, middleOfColumn } from './grid.ts'
+import { type Columns, LINE, middleOfColumn, NAME_LINE } from './grid.ts'
 import type { Column, Row } from './table-model.ts'
 
 interface Line {
@@ -21,27 +21,30 @@ export const Head = memoByValue(function Head({
   y,
   bottom,
   isTall,
-}: Line & { bottom: number; isTall: boolean }) {
+  names,
+}: Line & { bottom: number; isTall: boolean; names: readonly string[][] }) {
   const { pitch } = grid
   const borders = columns.filter(({ side }, i) => side !== columns.at(i - 1)?.side).length
   const hasLetters = borders > new Set(columns.map(({ side }) => side)).size
+  const more = (Math.max(...names.map(({ length }) => length)) - 1) * NAME_LINE
   return columns.map((column, i) => {
     const { id, color, status, departure, side } = column
     const x = middleOfColumn(grid, i)
-    const sign = hasLetters ? (pitch >= 58 ? 'beside' : isTall ? 'below' : null) : null
+    const name = names[i]?.join('\n') ?? id
+    const sign = hasLetters ? (pitch >= 58 + roomForNames(14) ? 'beside' : isTall ? 'below' : null) : null
     return (
       <g key={id} data-column={id}>
         {i > 0 && (sign === null || pitch >= 36) && side !== columns[i - 1]?.side && (
           <path className="ring-table-cut" d={`M${x - pitch / 2} ${y}V${bottom}`} />
         )}
-        {pitch < 36 ? (
+        {pitch < 36 || more > 0 || pitch < 24 + roomForNames(14) ? (
           <>
-            <Label text={fitName(id, pitch - 2, 14)} x={x} y={y + 10} size={14} weight={700} />
-            <rect x={x - 10} y={y + 19} width={20} height={3} style={{ fill: color }} />
+            <Label text={name} lines={3} x={x} y={y + 10 + more} from="last" size={14} weight={700} />
+            <rect x={x - 10} y={y + 19 + more} width={20} height={3} style={{ fill: color }} />
           </>
         ) : (
           <Tag
-            text={fitName(id, sign === 'beside' ? 20 : pitch - 10, 14)}
+            text={name}
             width={roomForNames(14) > 0 ? pitch - 1 : undefined}
             x={x - (sign === 'beside' ? 11 : 0)}
             y={y + 12}
@@ -50,13 +53,16 @@ export const Head = memoByValue(function Head({
           />
         )}
         {side !== undefined && sign && (
-          <SideSign side={side} {...(sign === 'beside' ? { x: x + 18, y: y + 12 } : { x, y: y + 33 })} />
+          <SideSign
+            side={side}
+            {...(sign === 'beside' ? { x: x + 18 + roomForNames(14) / 2, y: y + 12 } : { x, y: y + 33 + more })}
+          />
         )}
         {isTall && sign !== 'below' && (
           <Label
             text={noteOf(column)}
             x={x}
-            y={y + 34}
+            y={y + 34 + more}
             width={pitch - 2}
             size={14}
             color={status === 'up' ? 'var(--dim)' : 'var(--bad)'}
@@ -144,7 +150,7 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
               data-down={columns[i]?.status === 'down' || undefined}
               transform={`translate(${middleOfColumn(grid, i)} 0)`}
             >
-              <title>{describeCell(cell)}</title>
+              <title>{labelled(describeCell(cell))}</title>
               <rect x={-width / 2} y={-tall / 2} width={width} height={tall} rx={6} />
               <Label text={cellText(cell, grid)} size={14} weight={isMuted ? 450 : weightOf(cell)} />
             </g>

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
-import { type Box, clamp, Label, Mark, type Point } from '../../../../ui/index.ts'
+import { type Box, clamp, Label, Mark, nameLines, type Point } from '../../../../ui/index.ts'
 import { keysInView, storingServers } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
 import { KINDS, NO_QUORUM, noQuorumText } from './cell-words.ts'
@@ -28,7 +28,7 @@ export function StoreTable({ box, subject }: { box: Box; subject: Subject }) {
             <Label text="hash" x={grid.start - 4} y={top - 11} {...SMALL} />
           </>
         )}
-        <Head {...{ grid, columns, bottom, isTall }} y={box.y} />
+        <Head {...{ grid, columns, bottom, isTall }} names={lines.names} y={box.y} />
         {rows.map((row, i) => (
           <KeyRow
             key={row.name}
@@ -53,12 +53,16 @@ function excerptOf(box: Box, subject: Subject, first: number | null) {
   const servers = storingServers(view).length
   const grid = columnsOf(box, servers)
   const columns = tableColumns(subject, grid.count)
+  const names = columns.map(({ id }) =>
+    nameLines(id, grid.pitch - 5, 14, box.height < 110 ? 1 : box.height < 170 ? 2 : 3),
+  )
+  const headLines = Math.max(1, ...names.map(({ length }) => length))
   const fit = (hasNote: boolean) => {
-    const lines = rowsOf(box, { keys: keys.length, quorums: quorums.length, hasNote })
+    const lines = rowsOf(box, { keys: keys.length, quorums: quorums.length, hasNote, headLines })
     const from = clamp(Math.round(first ?? 0), 0, keys.length - lines.count)
     const shown = first === null ? keysInView(keys, lines.count, chosen, view) : keys.slice(from, from + lines.count)
     const rows = shown.map((key) => tableRow(subject, key, columns))
-    return { ...lines, grid, columns, rows, note: noteOn(rows, grid, servers, view) }
+    return { ...lines, grid, columns, names, rows, note: noteOn(rows, grid, servers, view) }
   }
   const plain = fit(grid.areMarks)
   return plain.note === '' || grid.areMarks ? plain : fit(true)

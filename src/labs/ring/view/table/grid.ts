@@ -17,6 +17,7 @@ const LEAST_PITCH = 26
 const LEAST_ROW = 19
 /** The height of a line of small print. */
 export const LINE = 21
+export const NAME_LINE = 17
 
 export function columnsOf({ x, width }: Box, servers: number): Columns {
   const names = width > 420 ? 138 : 120
@@ -38,12 +39,14 @@ interface Content {
   keys: number
   quorums: number
   hasNote: boolean
+  /** The lines of the longest name in the head. */
+  headLines: number
 }
 
 /** The table's vertical measures. A low table drops the servers' positions, and then its small print. */
-export function rowsOf({ y, height }: Box, { keys, quorums, hasNote }: Content) {
+export function rowsOf({ y, height }: Box, { keys, quorums, hasNote, headLines }: Content) {
   const isTall = height >= 290
-  const top = y + (isTall ? 46 : 26)
+  const top = y + (isTall ? 46 : 26) + (headLines - 1) * NAME_LINE
   const room = y + height - top - (isTall ? 4 : 0)
   const spareLines = Math.floor((room - LEAST_ROW) / LINE)
   const lines = quorums <= spareLines ? quorums : 0
