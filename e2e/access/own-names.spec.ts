@@ -53,7 +53,7 @@ class Crawl {
 
   /** A picture that only a scenario can choose. */
   async watch(id: string, picture: string): Promise<void> {
-    const setup = { ...HOME, sites: { Home: SERVERS.slice(0, 3) } }
+    const setup = picture === 'network' ? { ...HOME, sites: { Home: SERVERS.slice(0, 3) } } : HOME
     const plot = {
       script: [{ at: '500ms', do: [{ write: 'x = 1' }], say: 'c1 writes.' }],
       conclusion: 'n1 is up.',

@@ -1,4 +1,5 @@
 import { labelled } from '../../../base/names.ts'
+import { withShortName } from './fit-name.ts'
 import { type Font, textWidth } from './measure.ts'
 
 /** A text, or several wordings of it from the longest to the shortest. */
@@ -14,7 +15,7 @@ const listOf = (texts: Wordings): readonly string[] =>
 export function fitLine(texts: Wordings, width: number, size: number, font?: Font): string {
   const fits = (text: string) => textWidth(text, size, font) <= width
   const all = listOf(texts)
-  const text = all.find(fits) ?? all.at(-1) ?? ''
+  const text = all.find(fits) ?? withShortName(all.at(-1) ?? '', fits)
   if (fits(text)) return text
   // No letter is narrower than a fifth of the size, which bounds the work for a long text.
   const letters = Array.from(text).slice(0, Math.max(1, Math.ceil((5 * width) / size)))
