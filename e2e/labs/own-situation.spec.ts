@@ -140,3 +140,14 @@ test('at 1280 × 720 the answers are in view, and a broken state starts anyway',
   await expect(lab.server('n2')).toBeVisible()
   await expect.poll(() => lab.fingerprint()).toBe(fingerprint)
 })
+
+test('More and Settings lead to the form for one’s own servers and sites', async ({ lab, page }) => {
+  const site = page.getByRole('textbox', { name: 'Site 1', exact: true })
+  await lab.open('?scenario=raft/intro')
+  await lab.more('Your own servers and sites')
+  await site.fill('Amsterdam')
+  await site.press('Enter')
+  await expect(page.getByRole('button', { name: 'Crash Amsterdam', exact: true })).toBeVisible()
+  await (await lab.settings()).getByRole('button', { name: 'Your own servers and sites' }).click()
+  await expect(site).toHaveValue('Amsterdam')
+})

@@ -1,13 +1,20 @@
+import { hasSites } from '../../../contract/sites/sites.ts'
 import { actions } from '../../core/actions.ts'
 import { topicIdOf } from '../../core/address/whereabouts.ts'
-import { openExperiment } from '../../core/open/open-actions.ts'
+import { openExperiment, openInTurn } from '../../core/open/open-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { guideOf } from '../../core/time/next-stop.ts'
-import { isSetUp, mayStartAgain, startAgain } from '../../frame/catalogue/topics.ts'
+import { goToExperiment, isSetUp, mayStartAgain, startAgain } from '../../frame/catalogue/topics.ts'
 
 function startUsual(): void {
   const state = useStore.getState()
   if (state.run !== null) openExperiment(state.run.lab, topicIdOf(state))
+}
+
+function openSitePlan(): void {
+  const { run } = useStore.getState()
+  if (run !== null && !hasSites(run.setup)) goToExperiment(run.lab, 'sites')
+  openInTurn(() => actions.openDialog('sites'))
 }
 
 /** The ways to start a new run, for *Settings* and *More*. A lesson, a challenge and a comparison keep theirs. */
@@ -17,6 +24,7 @@ export function useStarts() {
   const mayGive = useStore(
     (s) => s.lab?.engine.start !== undefined && guideOf(s.scenario) === null && s.mode.type !== 'comparison',
   )
+  const hasSitesTopic = useStore((s) => s.lab?.engine.sites !== undefined)
   return [
     mayRestart && { label: 'Start again', icon: 'start' as const, start: startAgain },
     mayGive && {
@@ -25,5 +33,6 @@ export function useStarts() {
       start: () => actions.openDialog('start'),
     },
     mayGive && isGiven && { label: 'Start from the usual state', icon: 'flask' as const, start: startUsual },
+    mayGive && hasSitesTopic && { label: 'Your own servers and sites…', icon: 'pencil' as const, start: openSitePlan },
   ].filter((one) => one !== false)
 }

@@ -4,7 +4,7 @@ lab: raft
 title: Five servers at three sites
 question: Do writes go on when a whole data centre fails?
 about: Five servers stand in three data centres. One of these fails, and writes have to wait for a farther one. The round trips are examples.
-keywords: [multi-region cluster, disaster recovery, name my own servers and data centres, rename servers, custom names and distances, my own topology, data centres]
+keywords: [multi-region cluster, disaster recovery, name my own servers and data centres, rename servers, custom names and distances, my own topology, set up my own cluster, data centres]
 topic: data centres
 seed: 1
 fixedSeed: true
