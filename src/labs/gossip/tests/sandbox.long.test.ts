@@ -242,6 +242,13 @@ it('names the seeds beyond a cut, and credits their newcomer with no belief', as
   expect(look().view.sides[1]).toMatchObject({ running: 10, believers: 9, dead: 6 })
 })
 
+it('tells of loss that is set just after a crash', async () => {
+  const { look, press } = await open()
+  press({ commands: [{ type: 'crash', process: 'g8' }] }, ms(100))
+  press({ commands: [{ type: 'network', settings: { loss: 0.3 } }] }, ms(100))
+  expect(look().headline.text).toMatch(/^g8 has crashed\..* Packet loss is 30\s%\.$/)
+})
+
 it('tells why a slow server is not suspected, and what the others make of a paused one', async () => {
   const { look, press } = await open(1, 'detection')
   press(SLOW, seconds(5))

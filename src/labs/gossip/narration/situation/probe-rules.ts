@@ -1,4 +1,4 @@
-import { type Headline, joinSentences, plural } from '../../../../kit/index.ts'
+import { capitalize, type Headline, joinSentences, plural } from '../../../../kit/index.ts'
 import type { Inquiry } from '../../view-model/view-types.ts'
 import { excuseOf, secondsText, timeoutText } from '../../view-model/words.ts'
 import { afterFault, type Facts, faultWordings, rule } from './facts.ts'
@@ -77,7 +77,8 @@ export const PROBE_RULES = [
         probe.truth === 'crashed'
           ? 'has crashed. The others find out by pings, then by gossip'
           : `is ${probe.truth}. To the others, its silence looks like a crash`
-      return ofProbe(facts, probe, `${probe.target} ${fact}.`)
+      const loss = facts.loss && [`${capitalize(facts.loss)}.`, 'There is packet loss.']
+      return ofProbe(facts, probe, joinSentences(`${probe.target} ${fact}.`, loss))
     },
   }),
   rule({
