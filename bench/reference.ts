@@ -1,10 +1,11 @@
 import { mix } from '../src/base/hash.ts'
 import { SECOND } from '../src/base/units.ts'
 import { BareLoop } from './bare-loop.ts'
-import { cpuSeconds, type Figure, median } from './figures.ts'
+import type { Figure } from './figures.ts'
 
 /** What the bare loop gave, at 10 requests a second, on the machine for which the goals in milliseconds were set. */
 const GOAL_MACHINE = 33_700
+const ROUNDS = 40
 
 /**
  * Sticks that do not change when the engines do: a hash, and Raft's messages in a bare loop. `reference.pace` is how fast
@@ -25,18 +26,29 @@ export function referenceFigures(): Figure[] {
  * @param rate requests a simulated second
  */
 function bareLoop(rate: number): number {
-  const seconds = 20_000 / Math.sqrt(rate)
-  const go = (): void => new BareLoop(rate).advanceTo(seconds * SECOND)
-  go()
-  return seconds / median([0, 1, 2, 3, 4].map(() => cpuSeconds(go)))
+  const seconds = Math.round(3_000 / Math.sqrt(rate))
+  const loop = new BareLoop(rate)
+  return seconds / fastestRound(() => loop.advanceTo(loop.now + seconds * SECOND))
 }
 
 function mixes(): number {
   let h = 1
-  const go = (): void => {
-    for (let i = 0; i < 10_000_000; i++) h = mix(h, i)
-  }
-  go()
-  const times = [0, 1, 2, 3, 4].map(() => cpuSeconds(go))
-  return Math.round(10 / median(times)) + (h === 0 ? 1 : 0)
+  const seconds = fastestRound(() => {
+    for (let i = 0; i < 5_000_000; i++) h = mix(h, i)
+  })
+  return Math.round(5 / seconds) + (h === 0 ? 1 : 0)
+}
+
+/**
+ * CPU seconds of the fastest round, because the compiler, a full garbage collection and other programs only add time.
+ * No collection is forced, since that can drop the optimised code.
+ */
+function fastestRound(go: () => void): number {
+  const times = Array.from({ length: ROUNDS }, () => {
+    const before = process.cpuUsage()
+    go()
+    const { user, system } = process.cpuUsage(before)
+    return (user + system) / 1e6
+  })
+  return Math.min(...times)
 }
