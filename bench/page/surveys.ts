@@ -1,5 +1,5 @@
 // How soon each survey's opening chart appears and is whole, and the frame rate meanwhile.
-import type { Browser } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import type { Figure } from '../figures.ts'
 import { inBrowser, labPage } from './browser.ts'
 
@@ -32,19 +32,36 @@ export const surveyFigures = (): Promise<Figure[]> =>
 
 /** *If a site fails* after a change of plan, while the stage plays. */
 export const siteFigures = (): Promise<Figure[]> =>
-  inBrowser(async (browser) => [...(await tableFigures(browser, 'raft')), ...(await tableFigures(browser, 'ring'))])
+  inBrowser(async (browser) => {
+    const figures: Figure[] = []
+    for (const lab of ['raft', 'ring']) {
+      const page = await labPage(browser, `?lab=${lab}&topic=sites&sandbox`)
+      await page.locator('.outages [aria-busy="false"]').waitFor()
+      figures.push(...(await tableFigures(page, `sites.${lab}`, changeDistance)))
+      figures.push(...(await tableFigures(page, `sites.${lab}.largest`, growToLargest)))
+      await page.close()
+    }
+    return figures
+  })
 
-async function tableFigures(browser: Browser, lab: string): Promise<Figure[]> {
-  const page = await labPage(browser, `?lab=${lab}&topic=sites&sandbox`)
-  await page.locator('.outages [aria-busy="false"]').waitFor()
+const changeDistance = (form: Locator) => form.getByRole('textbox', { name: 'Frankfurt - Dublin' }).fill('30')
+
+/** Four sites with nine servers. */
+async function growToLargest(form: Locator): Promise<void> {
+  await form.getByRole('button', { name: 'Add a site' }).click()
+  for (const trip of await form.getByRole('textbox', { name: '- Site 4' }).all()) await trip.fill('150')
+  const more = form.getByRole('button', { name: 'Servers: one more' }).last()
+  while (await more.isEnabled()) await more.click()
+}
+
+async function tableFigures(page: Page, name: string, change: (form: Locator) => Promise<void>): Promise<Figure[]> {
   await page.getByRole('button', { name: 'Names and distances…' }).click()
-  await page.getByRole('textbox', { name: 'Frankfurt - Dublin' }).fill('30')
+  await change(page.getByRole('dialog'))
   const { whole, busy, idle } = await page.getByRole('button', { name: 'Apply', exact: true }).evaluate(timeTable)
-  await page.close()
   return [
-    { name: `sites.${lab}.whole`, value: Math.round(whole), unit: 'ms until the table is whole; the goal is 2,000' },
-    { name: `sites.${lab}.fps`, value: Math.round((1000 * busy) / whole), unit: 'frames/s meanwhile' },
-    { name: `sites.${lab}.fps-after`, value: idle, unit: 'frames/s afterwards' },
+    { name: `${name}.whole`, value: Math.round(whole), unit: 'ms until the table is whole; the goal is 2,000' },
+    { name: `${name}.fps`, value: Math.round((1000 * busy) / whole), unit: 'frames/s meanwhile' },
+    { name: `${name}.fps-after`, value: idle, unit: 'frames/s afterwards' },
   ]
 }
 
