@@ -26,7 +26,7 @@ export const openSurveyed: typeof openTopic = async (lab, query, change, complai
     writeAddress({ place: placeText(useStore.getState().place) + (query.has('present') ? '&present' : '') })
 }
 
-/** The topic that an address names, or else the lab's first. */
+/** The topic that an address names, or that of its survey of sites, or else the lab's first. */
 async function topicIn(lab: string, query: URLSearchParams, complaints: string[]) {
   const topics = (await loadLab(lab))?.engine.topics ?? []
   const asked = query.get('topic')
@@ -35,5 +35,5 @@ async function topicIn(lab: string, query: URLSearchParams, complaints: string[]
     complaints.push(
       `topic: ${lab} has no topic called “${asked.slice(0, 40)}”; expected one of ${topics.map(({ id }) => id).join(', ')}.`,
     )
-  return topic ?? topics[0]
+  return topic ?? topics.find(({ id }) => id === 'sites' && query.get('survey') === `${lab}/sites`) ?? topics[0]
 }

@@ -4,7 +4,7 @@ import { setupNow } from '../../../contract/controls/new-run.ts'
 import { type SurveyJob, withoutScripted } from '../../../contract/survey/plan.ts'
 import { actions } from '../../core/actions.ts'
 import { firstAddress } from '../../core/address/address.ts'
-import { entryNow, queryOfPage } from '../../core/address/entries.ts'
+import { entryNow, placeText, queryOfPage, writeAddress } from '../../core/address/entries.ts'
 import { labIds } from '../../core/open/catalogue.ts'
 import { openExperiment } from '../../core/open/open-experiment.ts'
 import { willOpen } from '../../core/open/pending.ts'
@@ -16,6 +16,8 @@ import { LENGTHS, MY_RUN, type Wish } from './choice.ts'
 import { fitsLastAction } from './own-result.ts'
 import { choose, stopRuns, useSurvey } from './session.ts'
 import { backToChart, isWatching } from './watch.ts'
+import { hasSites } from '../../../contract/sites/sites.ts'
+import { setInputs } from '../../../ui/controls/row/inputs.ts'
 
 const get = useStore.getState
 
@@ -62,8 +64,7 @@ async function show(name: string, query = new URLSearchParams()): Promise<string
   if (!labIds.includes(lab))
     return `survey: expected a lab and its survey, as in gossip/rounds, found “${name.slice(0, 60)}”`
   if (get().run?.lab !== lab) await openExperiment(lab, undefined, undefined)
-  if (id === 'sites' && get().lab?.engine.sites)
-    return `survey: ${name} is the table “If a site fails”; open it with ?lab=${lab}&topic=sites&sandbox`
+  if (id === 'sites' && get().lab?.engine.sites) return await showSiteTable(lab, query)
   if (runOwner() !== undefined) return 'This run comes from programs outside the page, so it cannot be repeated'
   const wish = await readWish(query, jobOnPage(id))
   const problem = wish.ok ? await choose(wish.value, { opens: true }) : wish.error
@@ -71,6 +72,17 @@ async function show(name: string, query = new URLSearchParams()): Promise<string
   wasPlaying = get().playing
   halt()
   actions.openDialog('survey')
+  return null
+}
+
+/** This survey has no chart. It is the table of the topic *Data centres*. */
+async function showSiteTable(lab: string, query: URLSearchParams): Promise<string | null> {
+  const stray = [...query.keys()].find((key) => key.startsWith('survey.'))
+  if (stray) return `${stray.slice(0, 40)}: ${lab}/sites takes no parameters; leave it out`
+  if (!hasSites(get().run?.setup ?? {})) await openExperiment(lab, 'sites', undefined)
+  setInputs({ tab: undefined, unfolded: 'record' })
+  if (!get().embedded)
+    writeAddress({ place: placeText(get().place) + (query.has('present') ? '&present' : ''), page: '' })
   return null
 }
 
