@@ -12,7 +12,7 @@ export const VERB_HELP: Record<CommonVerb, string> = {
   isolate: 'a process: cuts it off from every other server in both directions; its clients stay connected to it alone',
   cut: 'two groups, `"n1 n2 | n3 n4 n5"` (both ways), `"n1 > n2"` (one way); `others` are all servers not named; clients share the cuts of their server',
   heal: '`"all"`, or two groups as in `cut`',
-  move: 'a client and a server, `"c1 to n3"`: the client asks that server first, and shares its cuts; with sites, also its latencies',
+  move: 'a client and a server, `"c1 to n3"`: the client asks that server first, and shares its cuts; with sites, or after a `latency` between groups, also its latencies',
   latency:
     'a one-way time or range for all links but those between sites, `"all 50ms"`; for one, `"n1 > n5 250ms"`; or between two groups as in `cut`, `"n1 n2 | others 40ms"`, whose clients share it',
   hold: '`"all"`, or one way, `"n1 > n2"`: messages wait at the receiver until they are delivered or released',

@@ -303,6 +303,7 @@ function setLink<T extends LabTypes>(
     link.own = { ...link.own, ...command.settings }
     if (!held && link.own.hold !== undefined) core.ownHolds++
   }
+  if (command.also && command.settings.latency) core.hasGroups = true
   releaseTray(core, cause)
   return changed(core, 'network', cause)
 }

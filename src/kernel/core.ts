@@ -82,6 +82,8 @@ export class Core<T extends LabTypes> {
   tray: HeldFlight<T>[] = []
   /** Number of links that override the `hold` setting. */
   ownHolds = 0
+  /** Whether a latency has been set between groups. A client that moves then gets its server's, as with sites. */
+  hasGroups = false
   /** When the run was frozen, or `OFF`. */
   frozenAt: Micros = OFF
   /** The members of `Env` that handlers have used, as bits of `USES`. Only a search reads and resets it. */
@@ -334,8 +336,8 @@ export function coreData<T extends LabTypes>(core: Core<T>) {
   const { config, network, disk, workload, workGeneration, workCount, indexOf, ids, roleIds } = core
   const counters = { now, seq, steps, stepsHere, order, commandsDone, hash1, hash2 }
   const settings = { config, network, disk, workload, workGeneration, workCount, indexOf, ids, roleIds }
-  const { tray, ownHolds, frozenAt, keepsDecisions } = core
-  return { ...counters, ...settings, tray, ownHolds, frozenAt, keepsDecisions }
+  const { tray, ownHolds, hasGroups, frozenAt, keepsDecisions } = core
+  return { ...counters, ...settings, tray, ownHolds, hasGroups, frozenAt, keepsDecisions }
 }
 export type CoreData<T extends LabTypes> = ReturnType<typeof coreData<T>>
 

@@ -13,7 +13,7 @@ export function siteLatency(sites: readonly Site[] | undefined, from = -1, to = 
  * the links, so sending a message needs no look at sites.
  */
 export function setDistances<T extends LabTypes>(core: Core<T>, index: number, neighbour?: number): void {
-  if ((core.sites?.length ?? 0) < 2) return
+  if ((core.sites?.length ?? 0) < 2 && !core.hasGroups) return
   const like = (one: number): number => (one === index ? (neighbour ?? one) : one)
   function set(from: number, to: number): void {
     const latency =
