@@ -7,9 +7,10 @@ import type { SurveyOptions } from './cli/survey/library.ts'
 import type { SurveyReport } from './cli/survey/report.ts'
 import { type Host, runToEnd, type ScenarioResult } from './engine/script/run-scenario.ts'
 import { type Checkpoint, type Commands, type Observer, Simulation as KernelSimulation } from './kernel/simulation.ts'
-import type { Run } from './kernel/run.ts'
+import type { Command } from './kernel/command.ts'
+import type { Run, TimedCommand } from './kernel/run.ts'
 import type { Engine } from './kernel/core.ts'
-import type { LabTypes, Workload } from './kernel/types.ts'
+import type { LabTypes, Setup, Workload } from './kernel/types.ts'
 import type { AnyLab, Lab as LabDefinition } from './contract/definition/definition.ts'
 import { completeSetup, type PlannedRun } from './contract/definition/planned-run.ts'
 import type { LabName } from './labs.generated.ts'
@@ -18,6 +19,9 @@ import { readScenario } from './files/scenario/scenario.ts'
 import { type Format, FORMATS } from './wire/codec/schema.ts'
 import { decodeWith, encodeWith } from './wire/message-codec.ts'
 import type { Wire } from './wire/wire.ts'
+import { Log } from './base/log.ts'
+import { commandsWithIds, commandWithIds, hasNames, unknownNameText } from './contract/sites/named-command.ts'
+import { idOf } from './contract/sites/own-names.ts'
 
 /**
  * Netsplit as a library, for Node: the labs, the simulation, and scenarios run to their end.
@@ -87,7 +91,7 @@ const checkpointVersions = new WeakMap<object, string>()
  * Simulation(lab)` is the default cluster, and `new Simulation(lab, { setup: { servers: 3, network: { hold: true } } })` holds
  * every message until a command delivers it. A checkpoint resumes an earlier simulation. An observer receives the events.
  *
- * @throws RangeError that names the field, for an unknown field or `labVersion`, or an invalid seed or number of servers.
+ * @throws RangeError that names the field, for an unknown field, name or `labVersion`, or an invalid seed or number of servers.
  */
 export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   readonly #labVersion: string
@@ -97,14 +101,28 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     if (!knowsRules(lab, version))
       throw new RangeError(`labVersion: expected one of ${rulesOf(lab).join(', ')}, found “${version}”`)
     const engine = labAt(lab, version)
-    super(
-      engine,
-      { setup: completeSetup(engine, run.setup), commands: run.commands ?? [] },
-      from,
-      observer,
-      'decisions',
-    )
+    const setup = completeSetup(engine, run.setup)
+    super(engine, { setup, commands: plannedWithIds(run.commands ?? [], setup) }, from, observer, 'decisions')
     this.#labVersion = version
+  }
+
+  /**
+   * Executes a command now and appends it to the run, with ids in place of names. Discards all future commands.
+   *
+   * @throws RangeError for an unknown name, in a run that has names.
+   */
+  override apply(command: Command<T>, how?: Pick<TimedCommand<T>, 'scripted' | 'joined'>): void {
+    if (!hasNames(this.setup)) return super.apply(command, how)
+    const processes = this.processes.map((one) => ({ ...one, status: this.status(one.id) }))
+    const read = commandsWithIds([command], { ...this.setup, processes })
+    if (!read.ok) throw new RangeError(`${command.type}.${read.error}`)
+    for (const [i, one] of read.value.entries()) super.apply(one, i === 0 ? how : { ...how, joined: true })
+  }
+
+  protected override idOfName(name: string): string {
+    const id = idOf(this, name)
+    if (id === name && hasNames(this)) throw new RangeError(unknownNameText(this, name))
+    return id
   }
 
   /** Restores a checkpoint under the rules that it was taken with, optionally with other commands. */
@@ -126,6 +144,18 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   override get run(): Pick<Run<T>, 'labVersion' | 'setup' | 'commands'> {
     return { labVersion: this.#labVersion, ...super.run }
   }
+}
+
+/** A checkpoint's commands have their ids already. A recorded command may have been refused in the original run. */
+function plannedWithIds<T extends LabTypes>(commands: Commands<T>, setup: Setup<T>): Commands<T> {
+  if (commands instanceof Log || !hasNames(setup)) return commands
+  const newcomers = commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
+  const run = { ...setup, processes: [...setup.processes, ...newcomers] }
+  return commands.map((timed, i) => {
+    const read = commandWithIds(timed.command, run)
+    if (!read.ok && timed.within === undefined) throw new RangeError(`commands[${i}].command.${read.error}`)
+    return read.ok ? { ...timed, command: read.value } : timed
+  })
 }
 
 /**

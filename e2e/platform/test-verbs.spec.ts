@@ -49,6 +49,18 @@ test('each side of a comparison reads a verb in its own way', async ({ lab }) =>
   await expect(lab).toSatisfy('c1#1 returned ok', { withinMs: 2_000 })
   expect(await failureOf(expect(lab.side('Ring')).toSatisfy('n1 is down'))).toContain('Ring: “n1 is down” is false')
   await expect(lab.write('x = 6')).rejects.toThrow('a comparison has two answers')
+
+  const sides = [
+    { Paris: 2, Rome: ['db'] },
+    { Paris: 1, Rome: ['db', 'spare'] },
+  ].map((sites, i) => ({ name: `Plan ${i + 1}`, lab: 'raft', setup: { sites, roundTrips: '10ms' } }))
+  await lab.open({ servers: 3, script: [], sides })
+  await lab.dispatch({ crash: 'Paris' })
+  await expect(lab).toSatisfy('Paris is down and Rome is up')
+  await lab.restart('Paris')
+  await lab.crash('db')
+  await expect(lab).toSatisfy('Paris is up and db is down')
+  await expect(lab.crash('spare')).rejects.toThrow('no process called spare; expected one of n1, n2, db')
 })
 
 test('a failure says what was found, and its command opens the moment', async ({ lab }, { attachments }) => {

@@ -165,7 +165,9 @@ async function runScenario(file: string, text: string, options: Options): Promis
   const { lab, scenario } = await scenarioIn(text, file, { ...change, ...input, ...(given && { configFile: given }) })
   warnOfUnusedSettings(nameOf(file), text, { lab, scenario })
   const configFile = given && withoutUnusedSettings(given, { lab, scenario })
-  const done = await runToEnd(lab, scenario, { strict: options.strict }).catch((error: unknown) => stoppedText(error))
+  const done = await runToEnd(lab, scenario, { strict: options.strict, showsNames: !options.json }).catch(
+    (error: unknown) => stoppedText(error),
+  )
   if (typeof done === 'string') {
     if (options.json === true) printJson({ lab: lab.id, seed: scenario.run.setup.seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
@@ -213,7 +215,7 @@ async function readInput(file: string): Promise<string> {
 /** Two labs under one script: every request with both answers. */
 async function runBoth(file: string, sided: Sided, { json, strict }: Options): Promise<boolean> {
   const seed = sided.sides[0].scenario.run.setup.seed
-  const done = await runSides(sided, { strict }).catch((error: unknown) => stoppedText(error))
+  const done = await runSides(sided, { strict, showsNames: !json }).catch((error: unknown) => stoppedText(error))
   if (typeof done === 'string') {
     if (json === true) printJson({ sides: sided.sides.map(({ lab }) => lab.id), seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
@@ -254,7 +256,7 @@ function tell(
   for (const line of lines.toSorted((x, y) => x.at - y.at || x.seq - y.seq))
     print(`${formatInstant(line.at).padStart(9)} ${apply(line.text)}`)
   print('')
-  for (const { monitor, atMs, text } of result.violations) print(`violated  ${monitor} at ${atMs} ms: ${apply(text)}`)
+  for (const { monitor, atMs, text } of result.violations) print(`violated  ${monitor} at ${atMs} ms: ${text}`)
   for (const { ok, text, atMs } of result.expectations)
     print(`${ok ? 'held     ' : 'failed   '} ${text}${atMs === null ? '' : ` (${atMs} ms)`}`)
   for (const { text } of result.undone.filter(({ optional }) => optional)) print(`optional  ${text}`)

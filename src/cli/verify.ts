@@ -12,6 +12,7 @@ import { firstDifference } from '../files/trace/ndjson.ts'
 import { BadInput } from './bad-input.ts'
 import { labsWithPrograms } from './program/labs.ts'
 import { planOnDisk } from './plans.ts'
+import { namesField } from '../contract/sites/labels-of.ts'
 
 /** The result of verifying a saved run. */
 export interface Verified {
@@ -19,6 +20,8 @@ export interface Verified {
   seed: number
   scenario: string | null
   atMs: number
+  /** The processes' own names, by id. Absent if there is none. */
+  names?: Readonly<Record<string, string>>
   fingerprint: string
   /** Whether the fingerprint matches the file's; null if the file has none. */
   sameFingerprint: boolean | null
@@ -60,6 +63,7 @@ export async function verify(data: unknown, file: string, events?: readonly stri
     seed: run.setup.seed,
     scenario: plan?.id ?? null,
     atMs: moment.at / 1_000,
+    ...namesField(run),
     ...reached,
     beside,
     challenge: judged,

@@ -67,6 +67,8 @@ export interface LabState {
   /** It is still playing the way to the beat in `step`. */
   arriving?: boolean
   processes: readonly { id: string; status: string }[]
+  /** The processes' own names, by id. Absent if there is none. */
+  names?: Readonly<Record<string, string>>
 }
 
 export interface LabVerdict {

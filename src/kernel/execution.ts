@@ -229,7 +229,12 @@ export abstract class Execution<T extends LabTypes> implements World<T> {
 
   #machine(id: ProcessId): Machine<T> {
     const found = this.core.find(id)
-    return found ?? broken(`there is no process called ${id}`)
+    return found ?? this.core.find(this.idOfName(id)) ?? broken(`there is no process called ${id}`)
+  }
+
+  /** Lets a subclass accept names where a process is inspected. It is called only with a word that is no id. */
+  protected idOfName(name: string): ProcessId {
+    return name
   }
 
   protected boot(): void {

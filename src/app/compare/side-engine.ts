@@ -20,7 +20,7 @@ interface Listener {
 }
 
 /** A request to change the run. */
-type Change = { type: 'command'; at: Moment; command: Command<LabTypes> } | { type: 'undo' }
+type Change = { type: 'command'; at: Moment; command: Command<LabTypes>; also: Command<LabTypes>[] } | { type: 'undo' }
 
 /**
  * Runs one of two compared runs in its own engine. With an `end`, it simulates that far after each change to collect all

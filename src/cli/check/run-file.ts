@@ -36,6 +36,7 @@ export async function runFile({ file, content, seed, strict }: FileOrder, host: 
             ...(await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, {
               ...host,
               strict,
+              showsNames: true,
             })),
           }
     return { ...outcome, seconds: (performance.now() - begun) / 1000 }

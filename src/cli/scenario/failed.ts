@@ -47,11 +47,11 @@ export async function wordsOfFailed(
   const { apply } = labelsOf(done.run)
   const lines: string[] = []
   for (const { at, text, why } of failures) {
-    lines.push(`failed    ${text}`, `          ${apply(why)}`)
+    lines.push(`failed    ${text}`, `          ${why}`)
     const before = done.stories.filter((story) => story.at <= at).slice(-BEFORE)
     for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${apply(story.text)}`)
     const { found = [] } = done.result.findings?.find((one) => one.text === text) ?? {}
-    lines.push(...found.map((line, i) => (i === 0 ? 'found' : '').padEnd(10) + apply(line)), '')
+    lines.push(...found.map((line, i) => (i === 0 ? 'found' : '').padEnd(10) + line), '')
   }
   if (done.result.undone.some(({ optional }) => !optional))
     lines.push('What the scenario orders must happen. Where it need not, say “optional: true”.', '')

@@ -7,12 +7,16 @@ import { isCommonVerb } from '../../contract/script/script-command.ts'
 import type { Sided } from '../../files/comparison/sides.ts'
 import { commandFor } from '../replay.ts'
 import { captionLine } from './caption-line.ts'
+import { labelsOf } from '../../contract/sites/labels-of.ts'
 
 /** The report of a comparison: every request with both answers, the verdicts and the expectations. */
 export function tellSides({ title, about, sides }: Sided, done: SidesRun): string[] {
   const [{ scenario }] = sides
   const names = done.sides.map(({ name }) => name)
-  const rows = done.answers.map((answer) => ({ at: answer.call, cells: answerCells(answer, done) }))
+  const typed = { value: done.answers.map(({ text }) => text) }
+  const labels = sides.map((side) => labelsOf(side.scenario.run, typed))
+  const named: Named = (text, side) => labels[side]?.apply(text) ?? text
+  const rows = done.answers.map((answer) => ({ at: answer.call, cells: answerCells(answer, done, named) }))
   const widths = [0, 1, 2].map((i) =>
     Math.max(
       ...[['', 'request', ...names], ...rows.map(({ cells }) => cells)].map((cells) => cells[i + 1]?.length ?? 0),
@@ -32,7 +36,9 @@ export function tellSides({ title, about, sides }: Sided, done: SidesRun): strin
     row(['', 'request', ...names]),
     ...lines.map(({ text }) => text),
     '',
-    ...done.sides.flatMap(({ name, ladder }) => (ladder === null ? [] : levelLines(name, ladder))),
+    ...done.sides.flatMap(({ name, ladder }, i) =>
+      ladder === null ? [] : levelLines(name, ladder).map((line) => named(line, i)),
+    ),
     ...lostLines(done),
     ...(done.outcome === 'passed' && scenario.conclusion !== undefined ? ['', `Answer: ${scenario.conclusion}`] : []),
     '',
@@ -56,11 +62,23 @@ export const failedSides = (file: string, seed: number, strict = false): string[
   `  ${commandFor(file, seed, strict)}`,
 ]
 
-/** Marks a row whose answers differ. */
-function answerCells({ id, client, via, text, answers, verdict }: ComparedAnswer, { sides }: SidesRun): string[] {
-  const asked = `${client}${via === null ? '' : ` asks ${via}`}: ${text}`
+/** Puts one side's own names into a text. */
+type Named = (text: string, side: number) => string
+
+/** Marks a row whose answers differ. A request keeps its ids if the sides have different names for them. */
+function answerCells(
+  { id, client, via, text, answers, verdict }: ComparedAnswer,
+  { sides }: SidesRun,
+  named: Named,
+): string[] {
+  const who = `${client}${via === null ? '' : ` asks ${via}`}`
+  const asked = `${named(who, 0) === named(who, 1) ? named(who, 0) : who}: ${text}`
   const fates = sides.map(({ lost }) => (lost.some(({ operation }) => operation === id) ? ', then lost' : ''))
-  return [verdict === 'different' ? '≠' : '', asked, ...answers.map((answer, i) => answerText(answer) + fates[i])]
+  return [
+    verdict === 'different' ? '≠' : '',
+    asked,
+    ...answers.map((answer, i) => named(answerText(answer), i) + fates[i]),
+  ]
 }
 
 const lostLines = ({ sides, answers }: SidesRun): string[] =>

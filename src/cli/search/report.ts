@@ -6,6 +6,7 @@ import { changeText, count as counted, OUTCOMES, stageSummary, stageText } from 
 import { commandFor } from '../replay.ts'
 import { BOUND_NAMES, type SearchReport } from './run-search.ts'
 import type { Start } from './start.ts'
+import { labelsOf } from '../../contract/sites/labels-of.ts'
 
 const number = (count: number): string => Math.round(count).toLocaleString('en')
 
@@ -41,6 +42,7 @@ export function reportLines(report: SearchReport, { start, mistake, from, second
       : stages === undefined
         ? depthLines(progress.byDepth)
         : []
+  const { apply } = labelsOf(start.run)
   const onward =
     out === undefined ? '--out FILE.json saves this run, to replay or to drop on the page' : commandFor(out, null)
   return [
@@ -48,10 +50,8 @@ export function reportLines(report: SearchReport, { start, mistake, from, second
       ? [`${setup.filter(Boolean).join(', ')}: ${bounds}`]
       : [`${lab}, in ${plural(stages.length, 'stage')}`, '', ...stageLines(stages)]),
     '',
-    ...(body.length > 0 ? [...body, ''] : []),
-    headline,
-    ...details,
-    ...report.more,
+    ...(body.length > 0 ? [...body.map(apply), ''] : []),
+    ...[headline, ...details, ...report.more].map(apply),
     '',
     `${counted(progress.states, 'state')} and ${counted(progress.transitions, 'move')} in ${seconds.toFixed(1)} s`,
     ...(scenario === null ? [] : [onward]),

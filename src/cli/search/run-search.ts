@@ -14,6 +14,7 @@ import type { SearchProgress, SearchResult, StopReason } from '../../search/type
 import { count, verdictText } from '../../search/words.ts'
 import { isSandboxNearlyFull } from '../program/labs.ts'
 import type { Start } from './start.ts'
+import { namesField } from '../../contract/sites/labels-of.ts'
 
 /** Bounds that are left out are those of the lab. A program without bounds, `goal`, `from` or `stuck` is searched in stages. */
 export interface SearchLimits extends Partial<Bounds> {
@@ -34,6 +35,8 @@ export interface SearchLimits extends Partial<Bounds> {
 export interface SearchReport extends SearchResult {
   lab: string
   goal: string | null
+  /** The processes' own names, by id. Absent if there is none. */
+  names?: Readonly<Record<string, string>>
   /** The verdict in words. */
   headline: string
   details: readonly string[]
@@ -65,7 +68,14 @@ async function searchOnce(start: Start, limits: SearchLimits): Promise<Result<Se
   const result = await finish(begun.value, limits)
   const words = verdictText(result, { namesFlags: true })
   words.more.push(...sizesText(start, result))
-  return ok({ lab: start.lab.id, goal, ...words, ...result, scenario: await scenarioOf(start, result, goal, words) })
+  return ok({
+    lab: start.lab.id,
+    goal,
+    ...namesField(start.run),
+    ...words,
+    ...result,
+    scenario: await scenarioOf(start, result, goal, words),
+  })
 }
 
 /** Finds a shortest way to the condition, and searches from its end. */

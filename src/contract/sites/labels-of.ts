@@ -4,8 +4,8 @@ import type { LabTypes } from '../../kernel/types.ts'
 import { startOf } from '../start/start-of.ts'
 import { namedIds } from './own-names.ts'
 
-/** A whole id. It is no part of a name such as `db-n1` or `n1.eu`, or of a request's id such as `c1#2`. */
-const ID = /(?<![\p{L}\d_]|[\p{L}\d_][-.'’])[nc]\d+(?![\p{L}\d_#]|[-.][\p{L}\d])/gu
+/** A whole id, also in a request's id such as `c1#2`. It is no part of a name such as `db-n1` or `n1.eu`. */
+const ID = /(?<![\p{L}\d_]|[\p{L}\d_][-.'’])[nc]\d+(?![\p{L}\d_]|[-.][\p{L}\d])/gu
 
 /**
  * The own names of a run, from its sites or its given state. An id that is also in a key or value of the run, or of
@@ -37,4 +37,10 @@ function dataIn(part: unknown, isData = false): string[] {
   return Object.entries(part ?? {}).flatMap(([field, inner]) =>
     dataIn(inner, isData || /^(?:keys?|value|expected)$/.test(field)),
   )
+}
+
+/** The field `names` of a report in JSON, which keeps the ids everywhere else. A run without names has none. */
+export function namesField(run: Parameters<typeof labelsOf>[0]): { names?: Labels['names'] } {
+  const { names, key } = labelsOf(run)
+  return key === '' ? {} : { names }
 }

@@ -1,9 +1,11 @@
-import type { Link, ProcessId } from '../../kernel/types.ts'
+import type { Link, ProcessId, Status } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import { serversAt, type Sited, siteOf } from './sites.ts'
 import { pairsAcross, without } from '../../base/sides.ts'
 
-type Running = Pick<WorldView, 'processes'>
+export interface Running extends Sited {
+  readonly processes: readonly (Sited['processes'][number] & { status: Status })[]
+}
 
 const serversThat = (isDown: boolean, { processes }: Running, site: number): ProcessId[] =>
   processes

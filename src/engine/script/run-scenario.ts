@@ -10,6 +10,7 @@ import { Audit } from '../checks/audit.ts'
 import { type Found, walkSteps } from './walk-steps.ts'
 import { checkWrongMoves } from './check-wrong-moves.ts'
 import type { WrongAnswer } from '../../check/answers/judged-answer.ts'
+import { labelsOf, namesField } from '../../contract/sites/labels-of.ts'
 
 /** A scenario's result. Times are simulated milliseconds, or null if the event never happened. */
 export interface ScenarioResult {
@@ -19,6 +20,8 @@ export interface ScenarioResult {
   simulatedMs: number
   /** 16 hex digits over every event. */
   fingerprint: string
+  /** The processes' own names, by id. Absent if there is none. */
+  names?: Readonly<Record<string, string>>
   violations: { monitor: string; atMs: number; text: string; nodes: string[] }[]
   expectations: { text: string; ok: boolean; atMs: number | null }[]
   /** Script parts and commands that were not executed. They fail the scenario unless marked optional. */
@@ -59,6 +62,8 @@ export interface Host {
 export interface RunOptions extends Host {
   /** Fails each check that gets a warning. */
   strict?: boolean | undefined
+  /** Puts the processes' own names into the result's sentences, for people to read. */
+  showsNames?: boolean
 }
 
 /**
@@ -77,7 +82,8 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
     const lab = scenario.otherLabs?.find(({ id }) => id === own.run.lab) ?? home
     const others = await otherWays(lab, own, index, breathe)
     others.push(...(await checkWrongMoves(lab, own, index, breathe)))
-    runs.push({ lab, scenario: own, done: await walk(lab, own, index, breathe, others, host.strict) })
+    const done = await walk(lab, own, index, breathe, others, host.strict)
+    runs.push({ lab, scenario: own, done: host.showsNames ? { ...done, result: namedResult(done) } : done })
   }
   const { done: first } = runs[0] as (typeof runs)[number]
   if (runs.length === 1) return first
@@ -92,6 +98,21 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
     runs: results,
   }
   return { ...first, result, runs }
+}
+
+/** The file's own expectations stay as they are written. */
+function namedResult({ result, run }: ScenarioRun): ScenarioResult {
+  const { apply } = labelsOf(run)
+  const { violations, expectations, undone, warnings, findings } = result
+  const named = <Told extends { text: string }>(one: Told): Told => ({ ...one, text: apply(one.text) })
+  return {
+    ...result,
+    violations: violations.map(named),
+    expectations: expectations.map((one) => (undone.some(({ text }) => one.text.startsWith(text)) ? named(one) : one)),
+    undone: undone.map(named),
+    ...(warnings && { warnings: warnings.map(apply) }),
+    ...(findings && { findings: findings.map(({ text, found }) => ({ text, found: found.map(apply) })) }),
+  }
 }
 
 type Remarked = Pick<ScenarioResult, 'warnings' | 'findings'>
@@ -181,6 +202,7 @@ function ended(
   )
   const warned = audit === undefined ? [] : warnedOf(timeline, scenario)
   if (strict) all.push(...warned.map((one) => ({ ...one, ok: false })))
+  const played = timeline.run()
   const accused = violations.length > 0 && (challenge !== null || !expectsViolation)
   return {
     result: {
@@ -189,6 +211,7 @@ function ended(
       events: timeline.seq,
       simulatedMs: toMs(until),
       fingerprint: timeline.fingerprint(),
+      ...namesField(played),
       violations: violations.map(({ monitor, at, text, nodes }) => ({
         monitor,
         atMs: toMs(at),
@@ -200,7 +223,7 @@ function ended(
       ...remarksOf([{ warnings: warned.map(({ text }) => text) }, ...all.map(remarksOn)]),
       outcome: all.every(({ ok }) => ok) && !accused ? 'passed' : 'failed',
     },
-    run: timeline.run(),
+    run: played,
     stories: timeline.chronicle.stories,
     fired: timeline.fired,
     lost: timeline.witness

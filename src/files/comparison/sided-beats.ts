@@ -130,7 +130,7 @@ function questionOf(
 ): Read<Question[]> {
   const place = [...path, 'choices']
   if (choices.length < 2) return refuse(place, `expected at least two choices, found ${choices.length}`)
-  const read = readQuestion({ ask, choices, answer }, by - 1, by + 1, [])
+  const read = readQuestion({ ask, choices, answer }, by - 1, by + 1, { processes: [] })
   if (!read.ok) return refuse(place, read.error)
   const asked = readConditions(
     choices.filter((choice) => typeof choice !== 'string'),

@@ -17,6 +17,7 @@ import { commandProblem } from '../saved-runs/shape.ts'
 import type { Said } from './steps.ts'
 import { withIds } from '../../contract/sites/own-names.ts'
 import type { Sited } from '../../contract/sites/sites.ts'
+import { commandWithIds } from '../../contract/sites/named-command.ts'
 
 export interface ParsedScript extends Sited {
   script: Script
@@ -95,13 +96,17 @@ export function readCommands(
   setup: Met,
 ): Read<Run<LabTypes>['commands']> {
   let last = 0
-  const met = { config: { ...setup.config }, processes: [...setup.processes] }
+  const met = { ...setup, config: { ...setup.config }, processes: [...setup.processes] }
   const commands: Run<LabTypes>['commands'][number][] = []
-  for (const [i, { at: said, within, command, scripted }] of (file.commands ?? []).entries()) {
+  for (const [i, { at: said, within, command: given, scripted, optional }] of (file.commands ?? []).entries()) {
     const at = micros(said)
     const why = timeProblem(at, last, until, file.until, 'command')
     if (why !== null) return refuse(['commands', i, 'at'], `${said} ${why}`)
     last = at
+    const named = commandWithIds(given, met)
+    // A recorded command may have been refused in the original run.
+    if (!named.ok && !(optional ?? within !== undefined)) return refuse(['commands', i, 'command'], named.error)
+    const command = named.ok ? named.value : given
     const issue = commandProblem(command)
     if (issue !== null) return refuse(['commands', i, 'command'], issueText(issue))
     const known = command as unknown as Command<LabTypes>

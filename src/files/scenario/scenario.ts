@@ -291,7 +291,7 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
   const known = knownOf(lab, { ...run.setup, script, processes })
   const why = conditionsProblem(said, known)
   if (why !== null) return why
-  const plain = readSteps(file.steps ?? [], places, processes)
+  const plain = readSteps(file.steps ?? [], places, known)
   if (!plain.ok) return refuse(plain.path, plain.error)
   const steps = withStages(plain.value, file.steps ?? [], { lab, setup: setup.value, processes })
   if (!steps.ok) return steps

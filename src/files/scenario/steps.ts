@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '../../base/result.ts'
-import type { LabTypes, ProcessSetup } from '../../kernel/types.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import type { Sited } from '../../contract/sites/sites.ts'
 import type { CutBeat } from '../../contract/cuts/cut-beat.ts'
 import type { StageChoice } from '../../contract/definition/pictures.ts'
 import type { ServerChoice } from '../../contract/rules/opened-server.ts'
@@ -9,6 +10,7 @@ import type { QuestionFile, StepFile } from './schema/steps.ts'
 import type { Path } from '../shape/path.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Run } from '../../kernel/run.ts'
+import { idOf } from '../../contract/sites/own-names.ts'
 
 /** A lesson step: a point at which playback pauses and shows text. In a lesson of beats, each beat is one. */
 export interface Step {
@@ -156,23 +158,24 @@ export function partsOf(steps: readonly StepFile[]): { said: Said[]; places: num
 export function readSteps(
   steps: readonly StepFile[],
   places: readonly number[],
-  processes: readonly ProcessSetup[],
+  run: Sited,
 ): { ok: true; value: Step[] } | { ok: false; error: string; path: Path } {
   const read: Step[] = []
   for (const [i, step] of steps.entries()) {
     const questions: Question[] = []
     for (const [k, asked] of (step.questions ?? []).entries()) {
-      const question = readQuestion(asked, i, steps.length, processes)
+      const question = readQuestion(asked, i, steps.length, run)
       if (!question.ok) return { ...question, path: ['steps', i, 'questions', k] }
       questions.push(question.value)
     }
-    const wrong = (step.highlight ?? []).find((word) => !isHighlight(word, processes))
+    const highlight = (step.highlight ?? []).map((word) => (isHighlight(word, []) ? word : idOf(run, word)))
+    const wrong = highlight.find((word) => !isHighlight(word, run.processes))
     if (wrong !== undefined) return { ...fail(`${HIGHLIGHTS}, found “${wrong}”`), path: ['steps', i, 'highlight'] }
     read.push({
       title: step.title,
       words: step.words,
       notes: step.notes ?? '',
-      highlight: step.highlight ?? [],
+      highlight,
       offer: step.offer ?? null,
       speed: step.speed ?? null,
       questions,
@@ -184,13 +187,14 @@ export function readSteps(
 
 /** `field` is the name that `when` has in the file. */
 export function readQuestion(
-  { ask, choices, among, when, answer, by = 1, why = '' }: QuestionFile,
+  { ask, choices, among, when, answer: said, by = 1, why = '' }: QuestionFile,
   step: number,
   steps: number,
-  processes: readonly ProcessSetup[],
+  run: Sited,
   field = 'when',
 ): Result<Question> {
-  const found = choicesOf({ choices, among, when }, processes, field)
+  const answer = among === 'servers' && said !== undefined ? idOf(run, said) : said
+  const found = choicesOf({ choices, among, when }, run, field)
   if (!found.ok) return found
   const isTicked = found.value.some((choice) => choice.when === null)
   if (isTicked && answer === undefined) return fail('expected “answer”, the text of the right choice, found nothing')
@@ -204,7 +208,7 @@ export function readQuestion(
 
 function choicesOf(
   { choices, among, when }: Partial<Pick<QuestionFile, 'choices' | 'among' | 'when'>>,
-  processes: readonly ProcessSetup[],
+  { processes }: Sited,
   field: string,
 ): Result<readonly Choice[]> {
   if ((choices === undefined) === (when === undefined))
@@ -234,7 +238,7 @@ function listedChoices(choices: NonNullable<QuestionFile['choices']>): Result<re
 export const HIGHLIGHTS =
   'expected a process, “leader”, “message TYPE”, “entry NUMBER”, “panel NAME”, “calculator NAME” or “scenario NAME”'
 
-export const isHighlight = (word: string, processes: readonly ProcessSetup[]): boolean =>
+export const isHighlight = (word: string, processes: Sited['processes']): boolean =>
   /^(leader|message \w+|entry \d+|panel \w+|scenario [\w-]+|calculator \w+( \w+=[^\s=]+| run| hide)*)$/.test(word) ||
   /^bytes \w+ ((json|tlv|protobuf)( (overhead|padding|defaults))?|parts \w+|bits \w+( slider)?|(writer|reader)( \w+)+)$/.test(
     word,

@@ -2,6 +2,7 @@ import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import type { LinesBySeq } from './mermaid.ts'
+import { NO_LABELS } from '../../base/names.ts'
 
 /** ShiViz's parsing pattern, written on line 1. Line 2, the execution delimiter, is empty. */
 const SHIVIZ_PATTERN = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
@@ -12,7 +13,10 @@ type Clock = Map<ProcessId, number>
  * Exports a ShiViz log with vector clocks, counted from the first given event. Each event increments its process's
  * clock, and a delivery merges the sender's clock.
  */
-export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: LinesBySeq): string {
+export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: LinesBySeq, labels = NO_LABELS): string {
+  // A host is one word, and no name has this dot.
+  const hosts = new Map(Object.entries(labels.names).map(([id, name]) => [id, name.replaceAll(/\s/g, '·')]))
+  const hostOf = (id: ProcessId) => hosts.get(id) ?? id
   const clocks = new Map<ProcessId, Clock>()
   const sent = new Map<number, Clock>()
   const lines = [SHIVIZ_PATTERN, '']
@@ -26,7 +30,8 @@ export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: Li
     for (const [id, count] of sent.get(message?.seq ?? 0) ?? [])
       if (id !== event.process) clock.set(id, Math.max(count, clock.get(id) ?? 0))
     if (event.type === 'sent') sent.set(event.seq, new Map(clock))
-    lines.push(`${event.process} ${JSON.stringify(Object.fromEntries(clock))}`, text)
+    const counts = Object.fromEntries([...clock].map(([id, count]) => [hostOf(id), count]))
+    lines.push(`${hostOf(event.process)} ${JSON.stringify(counts)}`, labels.apply(text))
   }
   return `${lines.join('\n')}\n`
 }

@@ -1,5 +1,6 @@
 import { MS, toMs, type Micros } from '../../../base/units.ts'
 import type { ScriptCommand } from '../../../contract/script/script.ts'
+import type { Action } from '../../../contract/script/script-command.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import { writeRunFile } from '../../../files/saved-runs/file.ts'
@@ -18,6 +19,7 @@ import { actOnBoth, askSide, playSides, seekSidesFreely, sidesCursor, standing }
 import { recordsAt, type SideShown, useSides } from './sides-state.ts'
 import { isLesson } from './story.ts'
 import { autoplay } from '../../core/time/autoplay.ts'
+import { commandsWithIds } from '../../../contract/sites/named-command.ts'
 
 /** `window.netsplit` while two labs are side by side. Time and commands apply to both. */
 export const sidesCalls: RunCalls = {
@@ -162,30 +164,35 @@ async function dispatch(given: Command<LabTypes> | ScriptCommand): Promise<PageS
   playSides(false)
   const verbs = verbsIn((await shown())[0].lab.engine, given)
   const command = given as Command<LabTypes>
-  if (verbs === null) await applyToBoth([command, command], command?.type)
+  if (verbs === null) await applyToBoth([[command], [command]], command?.type)
   for (const said of verbs ?? [])
-    await applyToBoth([await commandOn(0, said), await commandOn(1, said)], Object.keys(said)[0] as string)
+    await applyToBoth([await commandsOn(0, said), await commandsOn(1, said)], Object.keys(said)[0] as string)
   playSides(wasPlaying)
   return await snapshot()
 }
 
 /** Each lab reads a verb in its own way. */
-async function commandOn(side: 0 | 1, said: ScriptCommand): Promise<Command<LabTypes>> {
+async function commandsOn(side: 0 | 1, said: ScriptCommand): Promise<Action> {
   const { name, lab, frame, run } = (await shown())[side]
   const world = frame?.world ?? run.setup
   const read = await commandsOfVerb(said, { lab: lab.engine, world, ask: (question) => askSide(side, question) })
   if (!read.ok) throw new Error(`${name}: ${read.error}`)
-  if (read.value.length > 1) throw new Error(`${name}: a comparison takes one server at a time, not a site`)
-  return read.value[0]
+  return read.value
 }
 
-async function applyToBoth(commands: Pair<Command<LabTypes>>, called: string): Promise<void> {
+/** The action with this side's ids. Throws if it is invalid there. */
+function checkedOn({ name, lab, frame }: SideShown, given: Action, called: string): Action {
+  if (frame === null) return given
+  const read = commandsWithIds(given, frame.world)
+  if (!read.ok) throw new Error(`${name}: ${called}.${read.error}`)
+  const problem = givenCommandProblem(lab.engine, read.value[0], frame.world)
+  if (problem !== null) throw new Error(`${name}: ${called}${problem}`)
+  return read.value as Action
+}
+
+async function applyToBoth(given: Pair<Action>, called: string): Promise<void> {
   const before = await shown()
-  for (const i of SIDES) {
-    const { name, lab, frame } = before[i]
-    const problem = frame && givenCommandProblem(lab.engine, commands[i], frame.world)
-    if (problem !== null) throw new Error(`${name}: ${called}${problem}`)
-  }
+  const commands = [checkedOn(before[0], given[0], called), checkedOn(before[1], given[1], called)] as const
   await actOnBoth(({ name }) => commands[name === before[0].name ? 0 : 1])
   playSides(false)
   await shown()

@@ -1,5 +1,6 @@
 import { formatInstant, MS, SECOND, type Micros } from '../../../base/units.ts'
 import type { Answer, Question } from '../../../engine/messages.ts'
+import type { Action } from '../../../contract/script/script-command.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import type { Pair } from '../../../files/comparison/comparison.ts'
@@ -163,8 +164,8 @@ export function playSides(playing: boolean): void {
   if (playing) player.start()
 }
 
-/** Applies a command to both clusters at the same instant. `commandOf` returns each side's command or an error. */
-export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | string): Promise<void> {
+/** Applies an action to both clusters at the same instant. `commandOf` returns each side's commands or an error. */
+export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | Action | string): Promise<void> {
   acting = acting.then(async () => {
     if (isInStory(useSides.getState())) leaveStory()
     const sides = await standing()
@@ -175,10 +176,11 @@ export function actOnBoth(commandOf: (side: SideShown) => Command<LabTypes> | st
     const until = Math.max(useSides.getState().until, Math.floor(player.now) + AFTERMATH)
     for (const i of SIDES) {
       const at = (sides[i].frame as { moment: Moment }).moment
-      player.engines[i]?.change({ type: 'command', at, command: commands[i] as Command<LabTypes> }, until)
+      const [command, ...also] = [commands[i]].flat() as Action
+      player.engines[i]?.change({ type: 'command', at, command, also }, until)
     }
     useSides.setState(({ done }) => ({ until, done: done + 1, problem: null }))
-    awaited = awaitedAfter(commands[0] as Command<LabTypes>)
+    awaited = awaitedAfter(commands.flat()[0] as Command<LabTypes>)
     if (!useSides.getState().playing) playSides(true)
   })
   return acting

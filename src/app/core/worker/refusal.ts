@@ -14,7 +14,9 @@ export async function order(
   act: (commands: readonly Command<LabTypes>[]) => Promise<void>,
 ): Promise<string | null> {
   const { lab, frame } = useStore.getState()
-  const commands = frame === null ? given : given.flatMap((one) => commandsWithIds(one, frame.world))
+  const read = frame && commandsWithIds(given, frame.world)
+  if (read?.ok === false) return `.${read.error}`
+  const commands = read?.value ?? given
   const problem = lab && frame && commands.map((one) => givenCommandProblem(lab.engine, one, frame.world)).find(Boolean)
   if (problem) return problem
   const why = await refusalAfter(() => act(commands))

@@ -17,6 +17,7 @@ import { canOpen } from '../../core/chosen-server.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { sayAndOffer } from '../../core/notices.ts'
+import { idOf, namedIds } from '../../../contract/sites/own-names.ts'
 import './small-frame.css'
 import './slide-size.css'
 
@@ -77,12 +78,18 @@ async function startAt(step: string): Promise<string | null> {
 }
 
 /** Opens a server. Returns null, or why it cannot be opened. */
-function lookInside(server: string | null): string | null {
-  if (server === null) return null
+function lookInside(name: string | null): string | null {
+  if (name === null) return null
   const state = useStore.getState()
-  const known = (state.frame?.world.processes ?? []).map(({ id }) => id).filter((id) => canOpen(state, id))
+  const world = state.frame?.world ?? { processes: [] }
+  const server = idOf(world, name)
+  const known = world.processes.map(({ id }) => id).filter((id) => canOpen(state, id))
   if (known.length === 0) return 'inside: the servers of this lab cannot be opened'
-  if (!known.includes(server)) return `inside: expected a server such as ${known[0]}, found “${server.slice(0, 40)}”`
+  const examples =
+    namedIds(world)
+      .flatMap(([id, own]) => (known.includes(id) ? own : []))
+      .join(', ') || known[0]
+  if (!known.includes(server)) return `inside: expected a server such as ${examples}, found “${name.slice(0, 40)}”`
   actions.openServer(server)
   return null
 }

@@ -17,6 +17,7 @@ import { IS_STEPWISE, isPlaying, isWaiting, pause, play, rest } from './playing.
 import { frameAfter } from '../../core/lesson/steps.ts'
 import { isArriving, putToolsAway, setFirstStep, stepBy, stepsOf, stepTo } from './stepping.ts'
 import { autoplay } from '../../core/time/autoplay.ts'
+import { namesField } from '../../../contract/sites/labels-of.ts'
 
 /** Hidden pages do not paint, so a reply waits at most this long for a frame. */
 const PAINT_MS = 250
@@ -108,6 +109,7 @@ function stateOf(state: PageState): LabState {
     ...(waits && { waits }),
     ...(both === null && isArriving(state) && { arriving: true }),
     processes: (frame?.world.processes ?? []).map(({ id, status }) => ({ id, status })),
+    ...(run && namesField(run)),
     ...both?.state(),
   }
 }

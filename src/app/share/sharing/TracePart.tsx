@@ -64,7 +64,7 @@ async function contentOf(format: Format, lab: AnyLab, shared: SharedRun): Promis
 
 function linesOf(format: Format, lab: AnyLab, shared: SharedRun, events: readonly AnyEvent[]): string[] {
   if (format === 'trace') return [`${traceHead(lab, shared)}\n`, ...upToMoment(events).map((e) => `${traceLine(e)}\n`)]
-  if (format === 'shiviz') return [shiviz(lab, upToMoment(events), toldNow())]
+  if (format === 'shiviz') return [shiviz(lab, upToMoment(events), toldNow(), pageLabels())]
   const world = useStore.getState().frame?.world
   const ids = (world?.processes ?? []).map(({ id }) => id)
   const busy = new Set(events.flatMap((event) => ('process' in event ? [event.process] : [])))

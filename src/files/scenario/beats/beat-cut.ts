@@ -1,4 +1,5 @@
-import type { ProcessSetup } from '../../../kernel/types.ts'
+import { idOf, namedIds } from '../../../contract/sites/own-names.ts'
+import type { Sited } from '../../../contract/sites/sites.ts'
 import type { CutBeat } from '../../../contract/cuts/cut-beat.ts'
 import type { Path } from '../../shape/path.ts'
 import { defined, done, type Read, refuse } from '../scenario-read.ts'
@@ -8,23 +9,30 @@ import type { BeatFile } from '../schema/beats.ts'
 export function readCut(
   { cut: said, do: task }: BeatFile,
   before: CutBeat | undefined,
-  processes: readonly ProcessSetup[],
+  run: Sited,
   path: Path,
 ): Read<CutBeat | undefined> {
   if (said === undefined) return done(undefined)
-  const { at, is, goal, showMe, fixed = [] } = said
+  const { is, goal } = said
+  const fixed = (said.fixed ?? []).map((name) => idOf(run, name))
+  const [at, showMe] = [said.at, said.showMe].map((place) =>
+    typeof place === 'object'
+      ? Object.fromEntries(Object.entries(place).map(([name, count]) => [idOf(run, name), count]))
+      : place,
+  )
   for (const [field, value] of Object.entries({ goal, showMe })) {
     if (task !== undefined && value === undefined)
       return refuse(path, `expected “${field}”, because this is a task, found nothing`)
     if (task === undefined && value !== undefined)
       return refuse([...path, field], 'expected it only in a “do” beat, found it in another')
   }
-  const ids = processes.map(({ id }) => id)
+  const ids = run.processes.map(({ id }) => id)
+  const names = new Map(namedIds(run))
+  const known = ids.slice(0, 12).map((id) => names.get(id) ?? id)
   for (const [field, value] of Object.entries({ at, showMe, fixed })) {
     const named = Array.isArray(value) ? value : typeof value === 'object' ? Object.keys(value) : []
     const wrong = named.find((id) => !ids.includes(id))
-    if (wrong !== undefined)
-      return refuse([...path, field], `expected one of ${ids.slice(0, 12).join(', ')}, found “${wrong}”`)
+    if (wrong !== undefined) return refuse([...path, field], `expected one of ${known.join(', ')}, found “${wrong}”`)
   }
   const left = before === undefined ? [] : before.at.concat(before.showMe ?? [])
   const continues = at === undefined && before !== undefined

@@ -65,7 +65,7 @@ export function beatSteps(runs: readonly ReadBeats[]): Read<Step[]> {
     const before = steps.at(-1)?.run === index ? steps.at(-1) : undefined
     const shown = readStage(beat.stage ?? {}, before?.stage, run, [...path, 'stage'])
     if (!shown.ok) return shown
-    const cut = readCut(beat, before?.cut, run.processes, [...path, 'cut'])
+    const cut = readCut(beat, before?.cut, run.known, [...path, 'cut'])
     if (!cut.ok) return cut
     const open = readOpen(beat, run, [...path, 'open'])
     if (!open.ok) return open
@@ -112,7 +112,7 @@ const taskOf = (
 
 function questionOf(beat: BeatFile, by: number, known: Known, path: Path): Read<Question[]> {
   const { ask = '', choices, among, right, answer } = beat
-  const read = readQuestion({ ask, choices, among, when: right, answer }, by - 1, by + 1, known.processes, 'right')
+  const read = readQuestion({ ask, choices, among, when: right, answer }, by - 1, by + 1, known, 'right')
   if (!read.ok) return refuse(path, read.error)
   const conditions = read.value.choices.flatMap(({ when }) => when ?? [])
   return conditionsProblem(conditions, known, () => [...path, choices ? 'choices' : 'right']) ?? done([read.value])

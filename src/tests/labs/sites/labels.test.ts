@@ -20,7 +20,7 @@ const EXPORT = { title: 'Names', about: '', until: 1000, broken: [] }
 
 it('replaces whole ids, once', () => {
   const text = labels.apply('n1’s log, n2→n3, n10, c1#2 of c1.')
-  expect(text).toBe('fra-1’s log, db-n1→São Paulo, n10, c1#2 of shop.')
+  expect(text).toBe('fra-1’s log, db-n1→São Paulo, n10, shop#2 of shop.')
   expect(labels.apply(text)).toBe(text)
   expect(labelsOf(freshRun(raft, completeSetup(raft, {})))).toBe(NO_LABELS)
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { must } from '../../../base/assert.ts'
+import { ok } from '../../../base/result.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
@@ -181,9 +182,12 @@ it('a program’s commands take names, and an outage is undone at once', async (
     { from: 'Frankfurt', to: 'us-east-1' },
     { from: 'us-east-1', to: 'Frankfurt' },
   ]
-  expect(commandsWithIds({ type: 'cut', links }, world)).toEqual([{ type: 'cut', links: cableLinks(world, 0, 2) }])
-  expect(commandsWithIds({ type: 'pause', process: 'fra 2' }, world)).toEqual([{ type: 'pause', process: 'n2' }])
-  const [first, ...also] = commandsWithIds({ type: 'crash', process: 'Frankfurt' }, world)
+  expect(commandsWithIds([{ type: 'cut', links }], world)).toEqual(
+    ok([{ type: 'cut', links: cableLinks(world, 0, 2) }]),
+  )
+  expect(commandsWithIds([{ type: 'pause', process: 'fra 2' }], world)).toEqual(ok([{ type: 'pause', process: 'n2' }]))
+  const outage = commandsWithIds([{ type: 'crash', process: 'Frankfurt' }], world)
+  const [first, ...also] = outage.ok ? outage.value : []
   expect([first, ...also]).toEqual(crashSite(world, 0))
   timeline.act(must(first, 'a crash'), also)
   expect(commandLines(timeline)).toEqual(['You crashed Frankfurt'])
@@ -281,6 +285,25 @@ describe('latency', () => {
     ] as const
     expect(ways.map(([from, to]) => oneWay(timeline, from, to))).toEqual([40, 40, 9, 1, 1].map(exactly))
     expect(commandLines(timeline)).toHaveLength(2)
+  })
+
+  it.each([
+    ['between groups', 'n1 n2 | others 40ms', [40, 40, 1]],
+    ['on one link', 'n5 > n1 40ms', [1, 1, 1]],
+  ])('%s decides what a client has after a move', async (_, latency, times) => {
+    const timeline = await play(fileOf('raft', { network: { latency: '1ms' } }, { latency }, { move: 'c1 to n5' }))
+    const found = [oneWay(timeline, 'c1', 'n1'), oneWay(timeline, 'n2', 'c1'), oneWay(timeline, 'c1', 'n4')]
+    expect(found).toEqual(times.map(exactly))
+  })
+
+  it.each([{}, PLAN])('is also undone for a client that has moved', async (setup) => {
+    const move = { move: 'c1 to n5' }
+    const timeline = await play(fileOf('ring', setup, { latency: 'n1 n2 | others 400ms' }, move))
+    const { lab, world, moment } = timeline
+    for (const { undo } of activeFaults(lab, viewWorld(lab, world, []), timeline.run(), moment.at))
+      for (const command of undo) timeline.act(command)
+    const all = (one: Timeline) => world.processes.flatMap(({ id }) => [oneWay(one, 'c1', id), oneWay(one, id, 'c1')])
+    expect(all(timeline)).toEqual(all(await play(fileOf('ring', setup, move))))
   })
 
   it('between sites is a fault whose undoing restores their distance', async () => {
