@@ -181,15 +181,12 @@ function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
     case 'configCommitted':
       return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
     case 'unreadable':
-      return say(`${who(id)} cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [
+      return say(`${id} cannot read ${note.message} from ${note.from} and drops it: ${note.why}`, [id, note.from])
+    case 'misread':
+      return say(`${id} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
         id,
         note.from,
       ])
-    case 'misread':
-      return say(
-        `${who(id)} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`,
-        [id, note.from],
-      )
     case 'asksToJoin':
       return say(`${who(id)} asks to join as a ${note.as}`, [id])
     default:
