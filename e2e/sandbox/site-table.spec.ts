@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises'
+import { partsOf } from '../sharing/pptx.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
@@ -41,7 +42,7 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await button('Apply').click()
   await expect(button('Frankfurt fails, from Dublin: stopped')).toBeVisible()
   await expect(button('Names and distances…')).toBeFocused()
-  await page.getByRole('combobox', { name: 'Leader in' }).selectOption('Dublin')
+  await page.getByRole('combobox', { name: 'First leader' }).selectOption('Dublin')
   await expect(button(/^All are up, from Frankfurt: saved in 5\d/)).toBeVisible()
   await button('Share').click()
   await page.getByRole('combobox', { name: 'Picture of' }).selectOption('If a site fails')
@@ -50,4 +51,32 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await page.keyboard.press('Escape')
   await button('Why? About this table').click()
   await expect(page.locator('.outages')).toContainText(/240–480 ms.*A disk takes 2–6 ms/)
+
+  await lab.switchTo('?lab=ring&topic=sites&sandbox')
+  await button('Names and distances…').click()
+  await button('My last plan').click()
+  await expect(field('Server 1 in Frankfurt')).toHaveValue('fra-1')
+})
+
+test('the slides of an outage have its phases, notes and own names, and end with the table', async ({ lab, page }) => {
+  test.slow()
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await lab.open('?lab=raft&topic=sites&sandbox')
+  await button('Names and distances…').click()
+  await page.getByRole('textbox', { name: 'Server 1 in Frankfurt' }).fill('etcd-_fra_-1')
+  await page.getByRole('textbox', { name: 'Site 1' }).fill('São Paulo')
+  await button('Apply').click()
+  await page.getByRole('main').getByRole('button', { name: 'Crash São Paulo', exact: true }).click()
+  await lab.advance(3_000)
+  await expect(lab.server('n1')).toContainText('1 behind')
+  await button('Share').click()
+  await expect(page.locator('.action-did')).toHaveText(['Start', '1. You crashed São Paulo'])
+  const [saved] = await Promise.all([page.waitForEvent('download'), button('PowerPoint').click()])
+  const read = await partsOf(saved)
+  expect(await read('slides/slide2.xml')).toContain('etcd-_fra_-1 leads')
+  expect(await read('slides/slide3.xml')).toMatch(/You crashed São Paulo ›.* after \d/s)
+  expect(await read('notesSlides/notesSlide3.xml')).toMatch(/majorit.*\d\ss: You crashed São Paulo/s)
+  expect(await read('slides/slide4.xml')).toMatch(/Writes go on if any one site fails.*<p:pic>/s)
+  expect(await read('notesSlides/notesSlide4.xml')).toContain('A disk takes')
 })

@@ -1,7 +1,6 @@
-import { readFile } from 'node:fs/promises'
-import { TextWriter, Uint8ArrayReader, ZipReader } from '@zip.js/zip.js'
 import { expect as expectLab, Lab } from '../../src/playwright/index.ts'
 import { expect, test } from '../support/lab-page.ts'
+import { partsOf } from './pptx.ts'
 
 const LESSON = {
   format: 1,
@@ -38,14 +37,7 @@ test('a lesson of my own becomes slides with notes and links, and its question s
   await part.getByLabel('Slides open live at').fill('https://example.edu/lab/')
   const coming = page.waitForEvent('download')
   await part.getByRole('button', { name: 'PowerPoint' }).click()
-  const bytes = await readFile(await (await coming).path())
-  const entries = await new ZipReader(new Uint8ArrayReader(new Uint8Array(bytes)), {
-    useWebWorkers: false,
-  }).getEntries()
-  const read = async (name: string) => {
-    const entry = entries.find(({ filename }) => filename === `ppt/${name}`)
-    return entry?.directory === false ? await entry.getData(new TextWriter()) : ''
-  }
+  const read = await partsOf(await coming)
   expect(await read('slides/slide1.xml')).toContain('Mine &lt;b&gt; &amp; more')
   expect(await read('slides/slide2.xml')).toContain('Who leads?')
   expect(await read('slides/slide2.xml')).not.toContain('The answer is')

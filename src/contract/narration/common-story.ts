@@ -81,10 +81,10 @@ export function commandText(
   lab: AnyLab,
   command: Command<LabTypes>,
   processes: readonly ProcessSetup[],
-  before: Settings = { ...lab.defaults, workload: null },
+  before: Settings & Pick<Places, 'sites'> = { ...lab.defaults, workload: null },
 ): string {
   if (command.type === 'invoke') return `asked ${who(command.client)}: ${lab.operationText(command.operation)}`
-  const world = { processes, cuts: () => [ANY_LINK] }
+  const world = { processes, sites: before.sites, cuts: () => [ANY_LINK] }
   const told = tellCommand(lab, command, world, before)
   return told?.text ?? command.type
 }

@@ -3,8 +3,11 @@ import { type Micros, SECOND } from '../../base/units.ts'
 import { commandText } from '../../contract/narration/common-story.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import { actionsOf, keptCommands, type Outcome, type Replay, type UserAction } from '../../contract/pace/played.ts'
+import { type Sited, siteOf, wholeSites } from '../../contract/sites/sites.ts'
 import { headlineOf } from '../../contract/situation/headline.ts'
 import type { Situate } from '../../contract/situation/situation.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { LabTypes } from '../../kernel/types.ts'
 import type { Answer } from '../messages.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -80,13 +83,27 @@ function* tell(timeline: Timeline, { at, commands }: UserAction, acted: Micros):
   const { config, network, disk, workload } = timeline.world
   yield* seek(timeline, acted)
   const { world } = timeline
-  const textOf = ({ command }: UserAction['commands'][number]) =>
+  const textOf = (command: Command<LabTypes>) =>
     command.type === 'mend' && world.cuts().length === 0
       ? 'healed the network'
-      : commandText(lab, command, world.processes, { config, network, disk, workload })
-  const texts = withNames(namerOf(lab, world), () => commands.filter((one) => one.at === acted).map(textOf))
+      : commandText(lab, command, world.processes, { config, network, disk, workload, sites: world.sites })
+  const last = commands.filter((one) => one.at === acted).map(({ command }) => command)
+  const texts = withNames(namerOf(lab, world), () => bySite(world, last).map(textOf))
   const refusal = chronicle.refusals.find((one) => one.at >= at && one.at <= acted && !one.scripted)?.why
   return { at, text: texts.join(', '), ...(refusal !== undefined && { refusal }) }
+}
+
+/** For the words only: the crashes or restarts of a whole site become one, with the site's name for the server's. */
+function bySite(world: Sited, commands: readonly Command<LabTypes>[]): Command<LabTypes>[] {
+  return commands.flatMap((command): Command<LabTypes>[] => {
+    if (command.type !== 'crash' && command.type !== 'restart') return [command]
+    const site = siteOf(world, command.process)
+    const ids = commands.flatMap((one) =>
+      one.type === command.type && siteOf(world, one.process) === site ? one.process : [],
+    )
+    if (site === undefined || !wholeSites(world, ids).includes(site)) return [command]
+    return ids[0] === command.process ? [{ ...command, process: world.sites?.[site]?.name ?? '' }] : []
+  })
 }
 
 /** When the last caption that the user has `seen` began. An action still under way then is followed up to `end`. */

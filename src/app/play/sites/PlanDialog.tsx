@@ -19,6 +19,9 @@ import './plan-dialog.css'
 /** What was typed, by the plan that it began from. Escape and a click beside the form keep it. */
 const useDrafts = create<Record<string, Draft>>()(() => ({}))
 
+/** The user's own plan that was applied last, so that the other lab can have it too. */
+const useApplied = create<{ draft?: Draft }>()(() => ({}))
+
 function close(): void {
   actions.openDialog(null)
   useDrafts.setState({}, true)
@@ -50,6 +53,7 @@ function useForm(stage: StageRun) {
     event.preventDefault()
     setTried(true)
     if (problem !== null) return focus(event.currentTarget, problem.field)
+    if (!Object.values(EXAMPLES).includes(draft)) useApplied.setState({ draft })
     close()
     willOpen(changePlan(stage, plan))
   }
@@ -107,14 +111,16 @@ function Form(stage: StageRun) {
 /** A second press brings back what the example replaced. */
 function Examples({ draft, onChange }: { draft: Draft; onChange(draft: Draft): void }) {
   const [own, setOwn] = useState(draft)
+  const applied = useApplied().draft
+  const examples = { ...EXAMPLES, ...(applied && { 'My last plan': applied }) }
   function choose(example: Draft): void {
-    if (!Object.values(EXAMPLES).includes(draft)) setOwn(draft)
+    if (!Object.values(examples).includes(draft)) setOwn(draft)
     onChange(draft === example ? own : example)
   }
   return (
     <div className="plan-examples" role="group" aria-label="Examples">
       <span className="dim">Examples</span>
-      {Object.entries(EXAMPLES).map(([label, example]) => (
+      {Object.entries(examples).map(([label, example]) => (
         <Tool key={label} pressed={draft === example} onClick={() => choose(example)}>
           {label}
         </Tool>

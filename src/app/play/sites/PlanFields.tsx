@@ -72,7 +72,7 @@ export function TripFields({ draft, onChange, marks }: FieldsProps) {
     )
   return (
     <fieldset className="plan-trips">
-      <legend>Round trips in ms, as ping gives them</legend>
+      <legend>Round trips in ms, as ping gives them. Long ones raise the default timeouts.</legend>
       {pairsOf(draft).map(({ a, b, key }) => (
         <TextField
           key={`${a} ${b}`}

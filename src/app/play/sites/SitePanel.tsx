@@ -1,17 +1,18 @@
 import { memo, useCallback, useState } from 'react'
 import { must } from '../../../base/assert.ts'
 import { planOf } from '../../../contract/sites/plan.ts'
+import { isSiteDown } from '../../../contract/sites/site-commands.ts'
 import { SITE_QUESTION, SITE_SEEDS, siteReasons, siteRows, siteVerdict } from '../../../contract/survey/site-table.ts'
 import { useLate } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { changePlan } from './change-plan.ts'
 import { SiteTable } from './SiteTable.tsx'
-import { type StageRun, useStageRun } from './stage-run.ts'
+import { joinedNote, type StageRun, useStageRun } from './stage-run.ts'
 import { useSiteRuns } from './use-site-runs.ts'
-import './site-panel.css'
 
 /** *If a site fails*. The stage around it renders with every frame. */
 export const SitePanel = memo(function SitePanel() {
@@ -19,13 +20,19 @@ export const SitePanel = memo(function SitePanel() {
   return stage && <Panel {...stage} />
 })
 
+/** The site that is down on the stage, if it is the only one. */
+function siteDown({ frame }: PageState): number | undefined {
+  const down = [...(frame?.world.sites ?? []).keys()].filter((site) => frame && isSiteDown(frame.world, site))
+  return down.length === 1 ? down[0] : undefined
+}
+
 function Panel(stage: StageRun) {
   const { lab, run } = stage
   const { dots, isBusy, problem } = useSiteRuns(lab, run)
   const [showsWhy, showWhy] = useState(false)
-  const hasJoined = useStore(({ frame }) => (frame?.world.processes.length ?? 0) > run.setup.processes.length)
+  const down = useStore(siteDown)
   const rows = siteRows(run.setup, dots)
-  const note = hasJoined ? 'Servers that joined later are not counted.' : 'Choose a cell to watch one.'
+  const note = useStore(joinedNote) ?? 'Choose a cell to watch one.'
   return (
     <section className="outages" aria-label="If a site fails">
       <header>
@@ -50,9 +57,9 @@ function Panel(stage: StageRun) {
           <Reasons {...stage} />
         ) : (
           <>
-            <SiteTable {...{ stage, rows, isBusy }} />
+            <SiteTable {...{ stage, rows, isBusy, down }} />
             <p className="outages-note">
-              {SITE_SEEDS.last} runs in each cell. {note}
+              Times are from {SITE_SEEDS.last} runs. {note}
             </p>
           </>
         )}
@@ -78,7 +85,7 @@ function LeaderIn(stage: StageRun) {
   const choose = (site: string) => willOpen(changePlan(stage, { ...plan, leaderIn: site === '' ? null : Number(site) }))
   return (
     <label title="The site of the first leader. A change starts the run again.">
-      Leader in
+      First leader
       <select className="input" value={plan.leaderIn ?? ''} onChange={({ target }) => choose(target.value)}>
         {plan.sites.map(({ name }, site) => (
           <option key={name} value={site}>

@@ -1,20 +1,19 @@
-import { isSiteDown } from '../../../contract/sites/site-commands.ts'
 import { cellText, SITE_QUESTION, type SiteRow } from '../../../contract/survey/site-table.ts'
-import type { PageState } from '../../core/state.ts'
-import { useStore } from '../../core/store.ts'
 import type { StageRun } from './stage-run.ts'
 import { watchPause, watchWrite } from './watch.ts'
+import './site-panel.css'
 
 const SIGNS = { all: '✓ ', some: '', none: '✕ ' }
 
-/** The site that is down on the stage, if it is the only one. */
-function siteDown({ frame }: PageState): number | undefined {
-  const down = [...(frame?.world.sites ?? []).keys()].filter((site) => frame && isSiteDown(frame.world, site))
-  return down.length === 1 ? down[0] : undefined
+interface Props {
+  stage: StageRun
+  rows: readonly SiteRow[]
+  isBusy: boolean
+  /** The site whose row is marked. */
+  down?: number | undefined
 }
 
-export function SiteTable({ stage, rows, isBusy }: { stage: StageRun; rows: readonly SiteRow[]; isBusy: boolean }) {
-  const down = useStore(siteDown)
+export function SiteTable({ stage, rows, isBusy, down }: Props) {
   return (
     <table aria-label={SITE_QUESTION} aria-busy={isBusy} data-rows={rows.length}>
       <thead>

@@ -12,10 +12,20 @@ export interface StageRun {
   run: AnyRun
 }
 
-/** As text, so that a frame with the same settings renders nothing. */
-const runText = ({ lab, run, frame }: PageState): string | null =>
+export const runOnStage = ({ lab, run, frame }: PageState): AnyRun | null =>
   lab && run && frame && hasSites(run.setup)
-    ? JSON.stringify({ ...run, setup: setupNow(lab.engine, run.setup, frame.world), commands: [] })
+    ? { ...run, setup: setupNow(lab.engine, run.setup, frame.world), commands: [] }
+    : null
+
+/** As text, so that a frame with the same settings renders nothing. */
+function runText(state: PageState): string | null {
+  const run = runOnStage(state)
+  return run && JSON.stringify(run)
+}
+
+export const joinedNote = ({ run, frame }: PageState): string | null =>
+  run && frame && frame.world.processes.length > run.setup.processes.length
+    ? 'Servers that joined later are not counted.'
     : null
 
 /** It keeps its value while the next run opens, so that the keyboard's focus stays. */

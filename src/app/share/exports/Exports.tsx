@@ -5,7 +5,7 @@ import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { recall, remember } from '../../core/preferences.ts'
 import { hostedAddress, readHostedAddress } from '../slides/hosted-address.ts'
-import type { SlideSubject } from '../slides/subject.ts'
+import { isPlayedAtSites, type SlideSubject } from '../slides/subject.ts'
 import { DeckLines } from './DeckLines.tsx'
 import { htmlMaker, type HtmlSubject, slidesMaker, type TestFile, testMaker, videoMaker } from './makers.ts'
 import { type MakeFile, useExport } from './use-export.ts'
@@ -87,7 +87,7 @@ export function Exports(props: ExportsProps) {
       {deck && (
         <SlideChoices
           {...options}
-          offersNotes={played === undefined || hasNotes(played.file)}
+          offersNotes={played === undefined || hasNotes(played.file) || isPlayedAtSites(played.file)}
           onChange={(change) => setOptions({ ...options, ...change })}
         />
       )}

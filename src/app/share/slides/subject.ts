@@ -15,6 +15,10 @@ export function subjectOf(state: Pick<PageState, 'scenario' | 'script' | 'detour
   return scenario && { ...scenario, script }
 }
 
+/** Whether it holds the user's actions in a run with two sites or more. */
+export const isPlayedAtSites = (file: SlideJob['file']): boolean =>
+  'pace' in file && file.pace === 'auto' && Object.keys(file.setup?.sites ?? {}).length > 1
+
 /** The page's address if other people can open it, or else empty. */
 export function publicAddress(page: Pick<URL, 'protocol' | 'hostname' | 'origin' | 'pathname'>): string {
   const isOwn = /^(127(\.\d+){3}|0\.0\.0\.0|\[::1\]|(.*\.)?localhost)$/.test(page.hostname)

@@ -19,6 +19,7 @@ import { COLORS, type Deck, type SlideJob, type SlideWords } from './deck.ts'
 import { linkMaker } from './links.ts'
 import { assemble, type SeenSlide } from './assemble.ts'
 import { printable } from './notes.ts'
+import { isPlayedAtSites } from './subject.ts'
 import { wordsOnPage } from './words.ts'
 import { hasOwnSteps, isPaced } from '../../core/time/next-stop.ts'
 import { playAt, showCue } from '../../core/time/playback.ts'
@@ -36,6 +37,7 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
   const { title, lang, labels } = job.file
   const links = await linkMaker(job)
   const pictureOnPage = camera()
+  const sites = isPlayedAtSites(job.file) ? await import('./site-slides.tsx') : null
   const slides: SeenSlide[] = []
   for await (const { kind, step, steps, isAnswer } of beats()) {
     if (slides.length >= MOST_SLIDES) throw new Error(`expected at most ${MOST_SLIDES} slides; split the lesson`)
@@ -44,9 +46,12 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
     if (isAnswer) words.above = printable(job.file.question ?? '')
     if (kind === 'recap' && words.words.length === 0) continue
     const [notes, question] = [notesOf(words.title), useLead.getState().lead?.question]
-    slides.push({ kind, ...words, picture, notes, question, link: kind === 'recap' ? null : await links.here() })
+    const outcome = kind === 'tell' && (await sites?.outcomeOnMap({ ...words, notes }))
+    const link = kind === 'recap' ? null : await links.here()
+    slides.push({ kind, ...words, picture, notes, ...outcome, question, link })
     onProgress(step, steps)
   }
+  if (sites) slides.push(await sites.tableSlide())
   return { title, lang, labels, slides: assemble(job, slides, links.start), colors: themeColors() }
 }
 
