@@ -30,7 +30,7 @@ test('sites fail and cables are cut, by keyboard and by a stroke', async ({ lab,
   await lab.advance(1_000)
   await expect(page.getByRole('img', { name: 'Virginia: n5, n6' })).toBeVisible()
 
-  const { x, y } = must(await page.locator('[data-cable="0 2"] [role="img"]').boundingBox(), 'the label')
+  const { x, y } = must(await page.locator('[data-cable="0 2"]').boundingBox(), 'the label')
   await page.mouse.move(x - 25, y - 30)
   await page.mouse.down()
   await page.mouse.move(x - 22, y + 60, { steps: 3 })

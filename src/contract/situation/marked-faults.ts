@@ -3,6 +3,7 @@ import type { Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import type { WorldView } from '../narration/world-view.ts'
+import { hasSites } from '../sites/sites.ts'
 import { activeFaults } from './active-faults.ts'
 import type { Fault } from './fault.ts'
 
@@ -10,7 +11,7 @@ import type { Fault } from './fault.ts'
 export interface MarkedFaults {
   /** The slow servers and wrong clocks. */
   faults: readonly Fault[]
-  /** Answers before this instant are older than the latest fault. */
+  /** Answers before this instant are older than the latest fault or, with sites, repair. */
   since: Micros
 }
 
@@ -22,7 +23,8 @@ export function markedFaults(
   run: Pick<Run<LabTypes>, 'setup' | 'commands'>,
   at: Micros,
 ): MarkedFaults {
-  const latest = run.commands.findLast((one) => one.at <= at && STRIKES.has(one.command.type))
+  const outdates = (type: string) => STRIKES.has(type) || (hasSites(world) && (type === 'restart' || type === 'mend'))
+  const latest = run.commands.findLast((one) => one.at <= at && outdates(one.command.type))
   // In a paused run, a request may follow the fault and be answered in the same instant.
   const isFollowed = run.commands.findLast((one) => one.at === latest?.at) !== latest
   return {

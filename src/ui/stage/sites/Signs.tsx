@@ -5,7 +5,7 @@ import type { WorldView } from '../../../contract/narration/world-view.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
-import type { Point } from '../geometry.ts'
+import { clamp, type Point } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { memoByValue } from '../memo-by-value.ts'
 import { useScene } from '../scene/scene-context.ts'
@@ -28,7 +28,10 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
   const hasButtons = useIsOffered('crash')
   return islands.map(({ site, land, servers }) => {
     const [name = '', isDown] = [world.sites?.[site]?.name, isDark(world, site)]
-    const [x, y] = [land.x + land.width / 2 + (hasButtons ? 16 : 0), land.y + land.height - detail.sign / 2 - 1]
+    const half = textWidth(name, detail.title, 700) / 2
+    // Saved pictures have no buttons, so the name leaves the middle only if its button needs the room.
+    const aside = hasButtons ? clamp(half + 38 + detail.shore - land.width / 2, 0, 16) : 0
+    const [x, y] = [land.x + land.width / 2 + aside, land.y + land.height - detail.sign / 2 - 1]
     const label = `${name}${isDown ? ', down' : ''}: ${servers.map(({ id }) => who(id)).join(', ') || 'no servers'}`
     return (
       <g key={site} data-site={name} data-is={isDown ? 'down' : 'up'}>
@@ -39,7 +42,7 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
           <Button
             type={isDown ? 'restart' : 'crash'}
             label={`${isDown ? 'Restart' : 'Crash'} ${name}`}
-            at={{ x: x - textWidth(name, detail.title, 700) / 2 - 19, y }}
+            at={{ x: x - half - 19, y }}
             commands={(isDown ? commands.restartSite : commands.crashSite)(world, site)}
           />
         )}
@@ -48,37 +51,51 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
   })
 }
 
-/** Each cable's round trip and scissors. */
-export function CableSigns({
-  world,
-  layout,
-  commands,
-  hasTimes,
-}: Props & { commands: SiteCommands; hasTimes: boolean }) {
-  const [hasButtons, { narrow }, { sites = [] }] = [useIsOffered('cut'), useScene().room, world]
+const cableName = ({ sites = [] }: WorldView, a: number, b: number) =>
+  `cable between ${sites[Math.min(a, b)]?.name} and ${sites[Math.max(a, b)]?.name}`
+
+/** Each cable's round trip. A label may have to stand on its cable, so this layer lies over the messages. */
+export function CableLabels({ world, layout, hasTimes }: Props & { hasTimes: boolean }) {
+  const { width, height, narrow } = useScene().room
   const size = narrow ? 13 : 14
-  return layout.cables.map(({ a, b, label, scissors }) => {
-    const [first, second, state] = [Math.min(a, b), Math.max(a, b), cableState(world, a, b)]
-    const cable = `cable between ${sites[first]?.name} and ${sites[second]?.name}`
-    const [time, isCut] = [roundTripText(world, a, b), state === 'cut']
-    const links = commands.cableLinks(world, first, second)
+  return (
+    <svg className="site-labels drawing" {...{ width, height }} role="group" aria-label="Cables">
+      {layout.cables.map(({ a, b, label }) => {
+        const [state, time] = [cableState(world, a, b), roundTripText(world, a, b)]
+        return (
+          <g
+            key={`${a} ${b}`}
+            role="img"
+            aria-label={`The ${cableName(world, a, b)}: ${state}, round trip ${time}`}
+            data-cable={`${Math.min(a, b)} ${Math.max(a, b)}`}
+            data-is={state}
+            data-stage-part="distances"
+          >
+            {state === 'cut' ? (
+              <Tag {...label} text="cut" size={size} color="var(--bad)" />
+            ) : (
+              hasTimes && <Tag {...label} text={time} size={size} color="var(--site-cable)" ink="var(--ink)" hollow />
+            )}
+          </g>
+        )
+      })}
+    </svg>
+  )
+}
+
+export function CableScissors({ world, layout, commands }: Props & { commands: SiteCommands }) {
+  if (!useIsOffered('cut')) return null
+  return layout.cables.map(({ a, b, scissors }) => {
+    const [cable, isCut] = [cableName(world, a, b), cableState(world, a, b) === 'cut']
+    const links = commands.cableLinks(world, Math.min(a, b), Math.max(a, b))
     return (
-      <g key={cable} data-cable={`${first} ${second}`} data-is={state}>
-        <g role="img" aria-label={`The ${cable}: ${state}, round trip ${time}`} data-stage-part="distances">
-          {isCut && <Tag {...label} text="cut" size={size} color="var(--bad)" />}
-          {!isCut && hasTimes && (
-            <Tag {...label} text={time} size={size} color="var(--site-cable)" ink="var(--ink)" hollow />
-          )}
-        </g>
-        {hasButtons && (
-          <Button
-            type={isCut ? 'mend' : 'cut'}
-            label={`${isCut ? 'Heal' : 'Cut'} the ${cable}`}
-            at={scissors}
-            commands={[isCut ? { type: 'mend', links: among(links, world.cuts) } : { type: 'cut', links }]}
-          />
-        )}
-      </g>
+      <Button
+        key={cable}
+        type={isCut ? 'mend' : 'cut'}
+        label={`${isCut ? 'Heal' : 'Cut'} the ${cable}`}
+        at={scissors}
+        commands={[isCut ? { type: 'mend', links: among(links, world.cuts) } : { type: 'cut', links }]}
+      />
     )
   })
 }

@@ -12,7 +12,7 @@ import { useIsFreePlay, VerbsContext } from '../verbs/armed.ts'
 import type { Residents } from './islands.ts'
 import { layOutSites, leastRoom, type RecordWish, type SiteLayout } from './layout.ts'
 import { Sea } from './Sea.tsx'
-import { CableSigns, Foot, SideLetters, SiteSigns } from './Signs.tsx'
+import { CableLabels, CableScissors, Foot, SideLetters, SiteSigns } from './Signs.tsx'
 import { areOnlyCablesCut, residentsOf, type SiteCommands } from './site-state.ts'
 import { belowTabs, foldWidth, type Tab, Tools, useTabs } from './Tools.tsx'
 import './sites.css'
@@ -58,13 +58,16 @@ export function SiteMap(props: SiteMapProps) {
       cuts="own"
       message={(flight, layout) => lookOf(flight, props, layout as SiteLayout, isCalm)}
       under={(layout, room) => !layout.isCovered && <Sea {...{ world, layout, room }} />}
-      over={(layout, room) =>
-        hasRecord && (
-          <Tools {...{ layout, room, tabs, hasTabs }} mayFold={layout.isCovered || !isOffered}>
-            {settingsIn(room)?.controls}
-          </Tools>
-        )
-      }
+      over={(layout, room) => (
+        <>
+          {!layout.isCovered && <CableLabels {...{ world, layout }} hasTimes={shows.distances} />}
+          {hasRecord && (
+            <Tools {...{ layout, room, tabs, hasTabs }} mayFold={layout.isCovered || !isOffered}>
+              {settingsIn(room)?.controls}
+            </Tools>
+          )}
+        </>
+      )}
     >
       {(layout, room) => (
         <>
@@ -72,7 +75,7 @@ export function SiteMap(props: SiteMapProps) {
             <>
               <WithoutPowerButtons>{props.children(layout)}</WithoutPowerButtons>
               <SiteSigns {...{ world, layout, commands }} />
-              <CableSigns {...{ world, layout, commands }} hasTimes={shows.distances} />
+              <CableScissors {...{ world, layout, commands }} />
               {!isPlain && <SideLetters {...{ world, layout }} />}
               <Foot {...{ world, layout, stuck }} hasTimes={shows.distances} taken={takenIn(layout, room)} />
             </>

@@ -69,11 +69,15 @@ const STRAIT = 30
 export const CLIFF = 6
 /** With this much water on both sides, the top of a triangle moves down between the other two islands. */
 const SOUND = 100
+/** Long names take some of that water, because their plates would hide small servers. */
+const NARROW_SOUND = 70
 
 export interface Island {
   site: number
   row: number
   land: Box
+  /** The distance between its servers. */
+  step: number
   /** The room for its clients' words. */
   speech: Box
   servers: (Point & Size & { id: ProcessId })[]
@@ -96,8 +100,9 @@ export function placeIslands(sites: readonly Residents[], room: Size): Islands |
       const spare = room.height - sum(rows, heightOf)
       if (spare >= (rows.length - 1) * STRAIT) return spread(rows, detail, room.width, spare)
       const water = room.width - sum(rows.flat(), ({ width }) => width) - 2 * detail.shore
-      if (sites.length === 3 && water >= 2 * SOUND && spare >= -detail.speech)
-        return spread(rows, detail, room.width, spare, detail.shore + (water - 2 * SOUND) * 0.2)
+      const sound = rows.flat().some(({ step }) => step > detail.step) ? NARROW_SOUND : SOUND
+      if (sites.length === 3 && water >= 2 * sound && spare >= -detail.speech)
+        return spread(rows, detail, room.width, spare, detail.shore + Math.max(0, water - 2 * SOUND) * 0.2)
     }
   return null
 }
@@ -149,7 +154,13 @@ function spread(rows: readonly Shape[][], detail: Detail, width: number, spare: 
       const corner = { x: i === 0 ? margin : width - margin - shape.width, y: bottom - shape.height }
       const [from, to] = i === 0 ? [0, border] : [border, width]
       const speech = { x: from + 3, y: corner.y + 2, width: to - from - 6, height: detail.speech - 2 }
-      return { site: shape.site, row, speech, ...settle(shape, corner, detail, i < shapes.length - 1) }
+      return {
+        site: shape.site,
+        step: shape.step,
+        row,
+        speech,
+        ...settle(shape, corner, detail, i < shapes.length - 1),
+      }
     })
   })
   const strait = edge === undefined ? shoreline + gap / 2 + 2 : null

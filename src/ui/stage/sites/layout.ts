@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { Size } from '../../use-size.ts'
 import { arcOver } from '../figures/Machine.tsx'
-import { type Box, clamp } from '../geometry.ts'
+import { type Box, boxAround, clamp } from '../geometry.ts'
 import { boxOf, edgeOf, type Layout, type Room, type Route } from '../scene/layout.ts'
 import { type Cable, layCables, routeAlong } from './cable-ways.ts'
 import { type Islands, placeIslands, type Residents } from './islands.ts'
@@ -52,7 +52,10 @@ export function layOutSites(room: Room, sites: readonly Residents[], record: Rec
     card: isCovered ? { x: 2, y: 2, width: width - 4, height: height - 4 } : (shared?.card ?? null),
     spots: new Map(all.islands.flatMap(({ servers }) => servers.map((spot) => [spot.id, spot] as const))),
     hasCables: true,
-    uncovered: all.islands.flatMap(({ servers }) => servers.map(boxOf)),
+    uncovered: [
+      ...all.islands.flatMap(({ servers }) => servers.map(boxOf)),
+      ...cables.map(({ label }) => boxAround(label, 30, 11)),
+    ],
     route: (from, to) => (isCovered ? null : routeBetween(from, to, all, cables)),
     powerAt: () => ({ x: -size * 0.45, y: -size * 0.52 }),
   }

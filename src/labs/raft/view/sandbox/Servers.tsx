@@ -65,7 +65,7 @@ function voteRemark(server: ServerView, lasts: boolean) {
   const vote = voteOf(server, lasts)
   if (vote === null) return null
   const name = vote === server.id ? 'itself' : vote
-  return { text: [`voted for ${name}`, `voted ${vote}`, `for ${vote}`, vote], color: hueColor(server.hue) }
+  return { text: [`voted for ${name}`, `voted ${vote}`, `for ${vote}`, vote, 'voted'], color: hueColor(server.hue) }
 }
 
 /** The time that is left is given only while the run stands still. */

@@ -12,9 +12,9 @@ import {
   useShows,
   withDuration,
 } from '../../../../ui/index.ts'
-import { canLead, reachedBy, votersIn } from '../../view-model/reach.ts'
+import { canLead, isLonely, reachedBy, votersIn } from '../../view-model/reach.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
-import type { ClientView, RaftView } from '../../view-model/view-types.ts'
+import type { ClientView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { Record } from '../circle/Record.tsx'
 import { bubbleOf } from '../sandbox/bubble.ts'
 import { cornerStand } from '../sandbox/layout.ts'
@@ -58,6 +58,7 @@ export function SitesStage(props: Props) {
             layout={forRaft(layout)}
             picture="sites"
             outside={outsidersOf(view)}
+            remarkOf={(server) => (props.guide === undefined ? lagOf(server, view, world) : null)}
             isFree
             bare={false}
             at={playing ? null : at}
@@ -71,7 +72,8 @@ export function SitesStage(props: Props) {
 
 /** The map in the measures of Raft's marks. The map itself routes the clients' messages. */
 function forRaft(layout: SiteLayout): RaftLayout {
-  const [{ size, step, words }, { width }] = [layout.detail, layout.area]
+  const [{ size, words }, { width }] = [layout.detail, layout.area]
+  const step = Math.min(...layout.islands.map((island) => island.step))
   const font = size > 100 ? 15 : size > 40 ? 14 : 13
   const stands = [cornerStand(1, width), cornerStand(-1, width)] as const
   const sizes = {
@@ -89,6 +91,14 @@ function forRaft(layout: SiteLayout): RaftLayout {
     piers: [],
   }
   return { ...layout, sizes, isRow: false, clientRoute: () => undefined }
+}
+
+/** What a server has missed while it is down or cut off: by how many entries its log ends before the committed one. */
+function lagOf(server: ServerView, view: RaftView, world: WorldView) {
+  const lag = Math.max(0, ...Object.values(view.lastCommits)) - server.lastIndex
+  const isAway = server.status === 'down' || isLonely(server, view, world)
+  if (lag <= 0 || !isAway || !votersIn(view).includes(server.id)) return null
+  return { text: [`log ${lag} behind`, `${lag} behind`, `−${lag}`], color: 'var(--warn)' }
 }
 
 /** Why no server can lead, or why one still can while a site is down. */
