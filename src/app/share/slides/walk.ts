@@ -32,12 +32,13 @@ const PATIENCE_MS = 20_000
 
 /** Plays a story or lesson from its start as a reader would, and makes a slide of each beat and page. */
 export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: number) => void): Promise<Deck> {
+  const sites = isPlayedAtSites(job.file) ? await import('./site-slides.tsx') : null
+  const links = await linkMaker(job)
+  // Nothing may be awaited between this and `beats`, which would miss the first frame.
   const problem = await openScenario(job.file, job.id)
   if (problem !== null) throw new Error(problem)
   const { title, lang, labels } = job.file
-  const links = await linkMaker(job)
   const pictureOnPage = camera()
-  const sites = isPlayedAtSites(job.file) ? await import('./site-slides.tsx') : null
   const slides: SeenSlide[] = []
   for await (const { kind, step, steps, isAnswer } of beats()) {
     if (slides.length >= MOST_SLIDES) throw new Error(`expected at most ${MOST_SLIDES} slides; split the lesson`)
