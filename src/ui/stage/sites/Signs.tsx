@@ -30,7 +30,7 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
     const [name = '', isDown] = [world.sites?.[site]?.name, isDark(world, site)]
     const half = textWidth(name, detail.title, 700) / 2
     // Saved pictures have no buttons, so the name leaves the middle only if its button needs the room.
-    const aside = hasButtons ? clamp(half + 38 + detail.shore - land.width / 2, 0, 16) : 0
+    const aside = hasButtons ? clamp(half + 56 - land.width / 2, 0, 16) : 0
     const [x, y] = [land.x + land.width / 2 + aside, land.y + land.height - detail.sign / 2 - 1]
     const label = `${name}${isDown ? ', down' : ''}: ${servers.map(({ id }) => who(id)).join(', ') || 'no servers'}`
     return (

@@ -62,7 +62,7 @@ export function SiteMap(props: SiteMapProps) {
         <>
           {!layout.isCovered && <CableLabels {...{ world, layout }} hasTimes={shows.distances} />}
           {hasRecord && (
-            <Tools {...{ layout, room, tabs, hasTabs }} mayFold={layout.isCovered || !isOffered}>
+            <Tools {...{ layout, room, tabs, hasTabs }} mayFold={isUnfolded || !isOffered}>
               {settingsIn(room)?.controls}
             </Tools>
           )}

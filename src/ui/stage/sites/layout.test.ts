@@ -47,9 +47,15 @@ test('a message between two sites follows their cable, in both directions', () =
         ).toBeLessThan(3)
 })
 
+test('messages give way to every cable’s label', () => {
+  const { cables, uncovered = [] } = layOutSites(LAPTOP, sitesOf([3, 2, 2, 2]), 'none')
+  expect(cables.filter(({ label }) => !uncovered.some((box) => overlaps(box, boxAround(label, 1, 1))))).toEqual([])
+})
+
 test('the record folds away first, and then opens over the map', () => {
   const [sites, slide] = [sitesOf([2, 2, 1]), { width: 860, height: 380, narrow: false }]
   expect(layOutSites(LAPTOP, sites, 'offered').card).not.toBeNull()
   expect(layOutSites(slide, sites, 'offered').card).toBeNull()
+  expect(layOutSites({ ...slide, width: 960, height: 415 }, sites, 'offered').card).toBeNull()
   expect(layOutSites(slide, sites, 'unfolded').isCovered).toBe(true)
 })

@@ -3,7 +3,7 @@ import type { ProcessId } from '../../../kernel/types.ts'
 import type { Size } from '../../use-size.ts'
 import { arcOver } from '../figures/Machine.tsx'
 import { type Box, boxAround, clamp } from '../geometry.ts'
-import { boxOf, edgeOf, type Layout, type Room, type Route } from '../scene/layout.ts'
+import { boxOf, edgeOf, type Layout, middleOf, type Room, type Route } from '../scene/layout.ts'
 import { type Cable, layCables, routeAlong } from './cable-ways.ts'
 import { type Islands, placeIslands, type Residents } from './islands.ts'
 
@@ -24,6 +24,8 @@ export type RecordWish = 'none' | 'offered' | 'needed' | 'unfolded'
 const FOOT = 34
 const MARGIN = 8
 const LEAST_CARD = { width: 360, height: 340 }
+/** The stage of a slide. The table of three sites would have to scroll there. */
+const SLIDE = { width: 960, height: 440 }
 
 const islandsIn = (sites: readonly Residents[], { width, height }: Size) =>
   placeIslands(sites, { width, height: height - FOOT })
@@ -37,7 +39,7 @@ export function leastRoom(sites: readonly Residents[], narrow: boolean): Size {
 }
 
 export function layOutSites(room: Room, sites: readonly Residents[], record: RecordWish): SiteLayout {
-  const shared = record === 'none' ? null : share(room, sites, record === 'needed')
+  const shared = record === 'none' ? null : share(room, sites, record)
   const { width, height } = shared?.map ?? room
   const placed = shared?.placed ?? islandsIn(sites, room) ?? islandsIn(sites, leastRoom(sites, room.narrow))
   const all = must(placed, 'room for the sites')
@@ -52,17 +54,22 @@ export function layOutSites(room: Room, sites: readonly Residents[], record: Rec
     card: isCovered ? { x: 2, y: 2, width: width - 4, height: height - 4 } : (shared?.card ?? null),
     spots: new Map(all.islands.flatMap(({ servers }) => servers.map((spot) => [spot.id, spot] as const))),
     hasCables: true,
-    uncovered: [
-      ...all.islands.flatMap(({ servers }) => servers.map(boxOf)),
-      ...cables.map(({ label }) => boxAround(label, 30, 11)),
-    ],
+    uncovered: wordsOn(all, cables),
     route: (from, to) => (isCovered ? null : routeBetween(from, to, all, cables)),
     powerAt: () => ({ x: -size * 0.45, y: -size * 0.52 }),
   }
 }
 
+/** The servers with their words, the sites' names and the cables' labels. */
+const wordsOn = ({ islands, detail: { size, words, sign, title } }: Islands, cables: readonly Cable[]): Box[] => [
+  ...islands.flatMap(({ servers }) => servers.map((spot) => ({ ...boxOf(spot), height: size + words }))),
+  ...islands.map(({ land }) => boxAround({ x: middleOf(land).x, y: land.y + land.height - sign / 2 }, 3 * title, 8)),
+  ...cables.map(({ label }) => boxAround(label, 30, 11)),
+]
+
 /** The map with the card beside it, or on a phone below it. Null if both do not fit. */
-function share({ width, height, narrow }: Room, sites: readonly Residents[], isNeeded: boolean) {
+function share({ width, height, narrow }: Room, sites: readonly Residents[], record: RecordWish) {
+  const isNeeded = record === 'needed'
   const taken = narrow ? height * 0.38 : clamp(width * 0.37, isNeeded ? 300 : LEAST_CARD.width + MARGIN, 560)
   const map = narrow ? { width, height: height - taken } : { width: width - taken, height }
   const [x, y] = narrow ? [MARGIN, map.height] : [map.width, MARGIN]
@@ -70,7 +77,8 @@ function share({ width, height, narrow }: Room, sites: readonly Residents[], isN
   const placed = islandsIn(sites, map)
   if (placed === null) return null
   const isRoomy = placed.detail.words > 0 && map.width >= 560 && card.height >= LEAST_CARD.height
-  return isNeeded || isRoomy ? { map, card, placed } : null
+  const isCutOff = record === 'offered' && sites.length > 2 && width <= SLIDE.width && height <= SLIDE.height
+  return isNeeded || (isRoomy && !isCutOff) ? { map, card, placed } : null
 }
 
 /** Within a site a message hops over the heads. Between sites it takes the cable. */
