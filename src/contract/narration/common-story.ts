@@ -61,14 +61,15 @@ function tellEvent(lab: AnyLab, event: Event<LabTypes>, world: World<LabTypes>, 
   }
 }
 
-/** With sites, a crash or restart is told together with those before it in its action: `crashed Dublin`. */
+/** With sites, a crash or restart is told together with those before it in its instant: `crashed Dublin`. */
 function tellOutage({ command, index }: EventOf<LabTypes, 'commanded'>, world: World<LabTypes>): Sentence | null {
   if (!hasSites(world) || !('commands' in world)) return null
   if (command.type !== 'crash' && command.type !== 'restart') return null
   const [{ commands }, ids] = [world as Simulation<LabTypes>, [command.process]]
   for (let i = index; i > 0; i--) {
     const [earlier, own] = [commands.at(i - 1), commands.at(i)]
-    const isTogether = own?.joined ?? (own?.scripted && earlier?.scripted && own.at === earlier.at)
+    // A scenario file does not keep `joined`.
+    const isTogether = own?.at === earlier?.at && own?.scripted === earlier?.scripted
     if (!isTogether || !same({ ...earlier?.command, process: command.process }, command)) break
     ids.unshift((earlier as { command: typeof command }).command.process)
   }
