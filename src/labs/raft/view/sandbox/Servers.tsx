@@ -1,5 +1,5 @@
 import { formatDuration, type Micros, MS, type ProcessId, type WorldView } from '../../../../kit/index.ts'
-import { fitName, hueColor, type Point, useMarkedFaults, useShows } from '../../../../ui/index.ts'
+import { hueColor, labelled, type Point, useMarkedFaults, useShows } from '../../../../ui/index.ts'
 import { voteOf, votersOf } from '../../view-model/ballots.ts'
 import { dueAt, isLonely } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -66,7 +66,7 @@ function voteRemark(server: ServerView, lasts: boolean) {
   if (vote === null) return null
   const name = vote === server.id ? 'itself' : vote
   // An own name alone would seem to be the voter's.
-  const least = fitName(vote, Infinity, 14) === vote ? vote : 'voted'
+  const least = labelled(vote) === vote ? vote : 'voted'
   return { text: [`voted for ${name}`, `voted ${vote}`, `for ${vote}`, least], color: hueColor(server.hue) }
 }
 
