@@ -5,6 +5,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
 import { spelled } from '../../core/names.ts'
+import { phaseCount } from './phase-count.ts'
 import { TimeLeft } from './TimeLeft.tsx'
 import './phases.css'
 
@@ -36,9 +37,7 @@ export function Phases({ phases, left }: PhasesProps) {
       {phases.map((phase, i) => (
         <li key={phase.id} data-state={phase.state} aria-current={phase.state === 'now' ? 'step' : undefined}>
           <Pill phase={phase} left={phase.state === 'now' ? left : 0} />
-          {i === present && phases.length > 1 && (
-            <span className="phase-count" data-count={`phase ${i + 1} of ${phases.length}`} />
-          )}
+          {i === present && phases.length > 1 && <span className="phase-count" data-count={phaseCount(phases, i)} />}
         </li>
       ))}
     </ol>
