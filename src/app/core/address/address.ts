@@ -148,7 +148,8 @@ async function openNamedScenario(id: string, seed: number | null, complaints: st
 }
 
 async function openNamedLab(query: URLSearchParams, seed: number | null, complaints: string[]): Promise<void> {
-  const surveyed = labIds.find((id) => !query.has('lab') && query.get('survey')?.startsWith(`${id}/`))
+  const choosesRun = !query.has('lab') || query.get('survey') === `${query.get('lab')}/sites`
+  const surveyed = labIds.find((id) => choosesRun && query.get('survey')?.startsWith(`${id}/`))
   const asked = surveyed ?? query.get('lab')
   if (asked !== null && !labIds.includes(asked)) {
     complaints.push(`lab: there is no lab called “${asked}”; expected one of ${labIds.join(', ')}.`)
