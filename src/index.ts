@@ -109,7 +109,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   /**
    * Executes a command now and appends it to the run, with ids in place of names. Discards all future commands.
    *
-   * @throws RangeError for an unknown name, in a run that has names.
+   * @throws RangeError for an unknown name, in a run with `sites`.
    */
   override apply(command: Command<T>, how?: Pick<TimedCommand<T>, 'scripted' | 'joined'>): void {
     if (!hasNames(this.setup)) return super.apply(command, how)
@@ -121,7 +121,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
 
   protected override idOfName(name: string): string {
     const id = idOf(this, name)
-    if (id === name && hasNames(this)) throw new RangeError(unknownNameText(this, name))
+    if (id === name && this.setup.sites) throw new RangeError(unknownNameText(this, name))
     return id
   }
 

@@ -36,7 +36,6 @@ export async function runFile({ file, content, seed, strict }: FileOrder, host: 
             ...(await (content.type === 'sides' ? runSidesOnce : runSeed)(file, content.text, seed, {
               ...host,
               strict,
-              showsNames: true,
             })),
           }
     return { ...outcome, seconds: (performance.now() - begun) / 1000 }
@@ -48,8 +47,10 @@ export async function runFile({ file, content, seed, strict }: FileOrder, host: 
 
 type Outcome = Pick<Run, 'failure' | 'warnings'>
 
-async function runSeed(file: string, text: string, seed: number, host: RunOptions): Promise<Outcome> {
+async function runSeed(file: string, text: string, seed: number, options: RunOptions): Promise<Outcome> {
   const { lab, scenario } = await scenarioIn(text, file, { seed })
+  // Released reports of a given state have its ids.
+  const host = { ...options, showsNames: scenario.run.setup.sites !== undefined }
   checkControls(file, text, lab, scenario)
   try {
     const done = await runToEnd(lab, scenario, host)
@@ -68,7 +69,10 @@ async function runSidesOnce(file: string, text: string, seed: number, host: RunO
   const sided = await sidesIn(text, file, { seed })
   if (sided === null) return { failure: null }
   try {
-    const done = await runSides(sided, host)
+    const done = await runSides(sided, {
+      ...host,
+      showsNames: sided.sides.some(({ scenario }) => scenario.run.setup.sites),
+    })
     const { outcome, warnings } = done
     if (outcome === 'passed') return { failure: null, warnings }
     const broken = done.expectations.filter(({ ok }) => !ok)

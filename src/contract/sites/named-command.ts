@@ -27,7 +27,7 @@ export function unknownNameText(run: Sited, word: string): string {
 
 /**
  * The command with ids in place of names. An error begins with its field. An unknown id is left to the kernel, because
- * its process may still join.
+ * its process may still join. So is any unknown word in a run without sites, where released programs expect a refusal.
  */
 export function commandWithIds<C>(given: C, run: Sited): Result<C> {
   if (!hasNames(run)) return ok(given)
@@ -43,7 +43,7 @@ export function commandWithIds<C>(given: C, run: Sited): Result<C> {
     return id
   }
   const command = resolve(given, '') as C
-  return problems[0] === undefined ? ok(command) : fail(problems[0])
+  return problems[0] === undefined || run.sites === undefined ? ok(command) : fail(problems[0])
 }
 
 /** The same for commands that are given now. In `crash`, `restart`, `cut` and `mend`, they may also name a site. */

@@ -58,6 +58,16 @@ describe('names are accepted', () => {
     expect(['db b', 'shop'].map((name) => simulation.status(name))).toEqual(['down', 'up'])
   })
 
+  it('from a given state, where an unknown name is only refused', async () => {
+    const commands = ['a', 'nobody'].map((name) => ({ at: '5ms', command: crash(name) }))
+    const result = await runScenario({
+      ...FILE,
+      setup: { start: { logs: { n1: [1], n2: [1] }, names: { n2: 'a' } } },
+      commands,
+    })
+    expect(result).toMatchObject({ undone: [{ type: 'refused' }] })
+  })
+
   it('in steps and beats', async () => {
     const question = { ask: 'Who?', among: 'servers', when: '{} is leader', answer: 'db b' }
     const steps = [
