@@ -157,7 +157,7 @@ export function coveredByPower(): string[] {
       .filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
       .map((one) => ({ one, box: one.getBoundingClientRect() }))
   const buttons = seen('.power:not(:hover) .verb-face')
-  const others = [...seen('.stage-picture:not(.stage-moving) text'), ...buttons]
+  const others = [...seen('.stage-picture:not(.stage-moving) text, .site-labels text'), ...buttons]
   const nameOf = (one: Element) => one.closest('.power')?.getAttribute('aria-label') ?? `“${one.textContent}”`
   const covered = buttons.flatMap(({ one, box: a }) =>
     others
