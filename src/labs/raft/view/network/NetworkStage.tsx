@@ -1,6 +1,23 @@
 import { useCallback } from 'react'
 import { type Flying, formatDuration, type Micros, ms, who, type WorldView } from '../../../../kit/index.ts'
-import { Bubble, hueColor, Label, type LabProps, type Look, Machine, Outdoors, pathOf, Person, type Room, Scene, Server, shownName, StagePart, type Standing, useShows } from '../../../../ui/index.ts'
+import {
+  Bubble,
+  hueColor,
+  Label,
+  type LabProps,
+  type Look,
+  Machine,
+  Outdoors,
+  pathOf,
+  Person,
+  type Room,
+  Scene,
+  Server,
+  shownName,
+  StagePart,
+  type Standing,
+  useShows,
+} from '../../../../ui/index.ts'
 import { factsOf, isReply } from '../../view-model/message-facts.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { campaigns, isLonely } from '../../view-model/reach.ts'
