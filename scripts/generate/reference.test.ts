@@ -6,11 +6,12 @@ import { references } from './reference.ts'
 const root = join(import.meta.dirname, '../..')
 const pages = [...(await references())]
 
-// Adding a lab must not force a change outside its folder, so the README may lack its line until `npm run reference` runs.
-it('README.md describes the labs that it lists as the source does (npm run reference)', () => {
-  const current = new Map(pages).get('README.md')?.split('\n') ?? []
-  const lines = readFileSync(join(root, 'README.md'), 'utf8').split('\n')
-  expect(lines.filter((line) => !current.includes(line))).toEqual([])
+// Adding a lab must not force a change outside its folder, so the README may lack its link until `npm run reference` runs.
+it('README.md names the labs that it lists as the source does (npm run reference)', () => {
+  const labsIn = (text = ''): string[] => text.match(/\[[^\]]+\]\(src\/labs\/[\w-]+\/README\.md\)/g) ?? []
+  const listed = labsIn(readFileSync(join(root, 'README.md'), 'utf8'))
+  expect(listed).not.toEqual([])
+  expect(labsIn(new Map(pages).get('README.md'))).toEqual(expect.arrayContaining(listed))
 })
 
 // The same goes for a new lesson.

@@ -51,9 +51,9 @@ function readme(labs: readonly AnyLab[]): string {
     first.includes(id) ? first.indexOf(id) : first.length + subjects.indexOf(about.subject)
   const items = labs
     .toSorted((a, b) => place(a) - place(b) || a.about.title.localeCompare(b.about.title, 'en'))
-    .map(({ id, about }) => `- [${about.title}](src/labs/${id}/README.md): ${about.says}\n`)
+    .map(({ id, about }) => `[${about.title}](src/labs/${id}/README.md)`)
   const page = readFileSync(join(root, 'README.md'), 'utf8')
-  return page.replace(/(?<=^## Labs\n\n)(- .*\n)+/m, () => items.join(''))
+  return page.replace(/(?<=^## Labs\n\n).*/m, () => items.join(' · '))
 }
 
 /** The teaching guide with the list of chapters and lessons as they are. */

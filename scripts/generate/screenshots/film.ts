@@ -9,21 +9,31 @@ const VIEWPORT = { width: 1280, height: 720 }
 const SIZE = { width: 1024, height: 576 }
 const FPS = 6
 const READING_SECONDS = 3
+const LONGEST_WAIT_SECONDS = 60
 const POINTER = '<path d="M2 2v22l6-6 4 9 4-2-4-8h8z" fill="#111" stroke="#fff" stroke-width="2"/>'
+
+type Step =
+  /** A selector of what to click. */
+  | string
+  /** The words of the caption to play to. */
+  | RegExp
+  /** A click that starts work in real time, or words to type, and a selector of the result. */
+  | { click: string; until: string }
+  | { type: string; until: string }
 
 export interface Film {
   name: string
   address: string
   /** Simulated milliseconds between two frames. */
   stepMs: number
-  /** In order: a selector of what to click, the words of the caption to play to, or a click that starts work in real time. */
-  script: readonly (string | RegExp | { click: string; until: string })[]
+  script: readonly Step[]
 }
 
 /** Films real clicks on the page, as a GIF in `docs/images`. */
 export async function takeFilm(browser: Browser, { name, address, stepMs, script }: Film): Promise<void> {
   const page = await browser.newPage({ viewport: VIEWPORT, serviceWorkers: 'block', reducedMotion: 'reduce' })
   await open(page, `${address}&paused`)
+  await page.locator('[aria-busy="true"]').waitFor({ state: 'detached' })
   const { hold, saveAs } = await camera(page, await browser.newPage())
   const press = async (target: Locator) => {
     const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {}
@@ -39,15 +49,31 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
     }
     await hold(READING_SECONDS * FPS)
   }
+  /** Films in real time, however long a screenshot takes. */
+  const watchUntil = async (selector: string) => {
+    const start = Date.now()
+    for (let filmed = 0; (await page.locator(selector).count()) === 0; ) {
+      const due = Math.ceil(((Date.now() - start) * FPS) / 1000)
+      if (due > LONGEST_WAIT_SECONDS * FPS) throw new Error(`${name}: ${selector} never appeared`)
+      await hold(due - filmed)
+      filmed = due
+    }
+    await hold(READING_SECONDS * FPS)
+  }
+  const type = async (text: string) => {
+    for (const letters of text.match(/.{1,3}/g) ?? []) {
+      await page.keyboard.type(letters)
+      await hold(1)
+    }
+  }
   for (const step of script) {
     if (step instanceof RegExp) await playTo(step)
     else if (typeof step === 'string') {
       await press(page.locator(step).first())
       await page.evaluate(async () => void (await window.netsplit.pause()))
     } else {
-      await press(page.locator(step.click))
-      while ((await page.locator(step.until).count()) === 0) await hold(1)
-      await hold(READING_SECONDS * FPS)
+      await ('type' in step ? type(step.type) : press(page.locator(step.click)))
+      await watchUntil(step.until)
     }
   }
   await saveAs(join(ROOT, `docs/images/${name}.gif`))
@@ -58,8 +84,8 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
 const pointAt = (page: Page, x: number, y: number): Promise<void> =>
   page.evaluate(
     ([left, top, shape]) => {
-      const pointer =
-        document.querySelector<HTMLElement>('#pointer') ?? document.body.appendChild(document.createElement('div'))
+      document.querySelector('#pointer')?.remove()
+      const pointer = (document.querySelector(':modal') ?? document.body).appendChild(document.createElement('div'))
       pointer.id = 'pointer'
       pointer.innerHTML = `<svg width="28" height="30">${shape}</svg>`
       // The page's security policy would ignore a style attribute.

@@ -21,6 +21,7 @@ export const MANUAL_PICTURES: readonly Picture[] = [
 ]
 
 const button = (name: string): string => `role=button[name="${name}"]`
+const ANSWER = 'dialog a[href="?scenario=raft/leader-crash"]'
 
 /** The README's animations. */
 export const FILMS: readonly Film[] = [
@@ -36,6 +37,30 @@ export const FILMS: readonly Film[] = [
       /leads term/,
       '[data-tool="heal"]',
       /erased|agree/,
+    ],
+  },
+  {
+    name: 'ask',
+    address: '?lab=raft&sandbox',
+    stepMs: 20,
+    script: [
+      { click: 'role=button[name=/^Ask/]', until: 'dialog a' },
+      { type: 'what happens when the leader dies?', until: ANSWER },
+      { click: ANSWER, until: '.scenario-dock' },
+      { click: '.scenario-dock .dock-play', until: '.scenario-related a' },
+    ],
+  },
+  {
+    name: 'sites',
+    address: '?lab=raft&topic=sites&sandbox',
+    stepMs: 25,
+    script: [
+      button('Write'),
+      /is committed/,
+      button('Crash Frankfurt'),
+      /(wins|leads) term [2-9]/,
+      button('Write'),
+      /is committed/,
     ],
   },
   {
