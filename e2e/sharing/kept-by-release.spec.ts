@@ -197,3 +197,23 @@ test.describe('254b4121', () => {
     expect(await runExported({ source: saved('played/playwright-test.txt') })).toEqual({ source: 'passed' })
   })
 })
+
+test.describe('393e588d', () => {
+  const kept = startWith('393e588d')
+
+  test('the last run keeps its sites and names', async ({ lab, page }) => {
+    await lab.open('?lab=ping')
+    await lab.more(/Last runs/)
+    await button(page, /^Open raft/)
+      .first()
+      .click()
+    await expect(page.getByRole('img', { name: 'São Paulo: etcd-gru-001' })).toBeVisible()
+    await lab.settled()
+    expect(await lab.fingerprint()).toBe(kept.fingerprints['raft'])
+  })
+
+  test('an exported test of an outage passes unedited', async () => {
+    const source = readFileSync(join(SAVED, '393e588d/played/playwright-test.txt'), 'utf8')
+    expect(await runExported({ source })).toEqual({ source: 'passed' })
+  })
+})

@@ -60,8 +60,12 @@ describe.each(releases)('a run saved with $release', ({ release, files, links, s
   })
 })
 
-it.each(['scenarios/search-raft-vote-twice.json', 'course/own-lesson.yaml'])('%s of 09dac40a passes', async (file) => {
-  expect(await netsplit('run', join(SAVED, '09dac40a', file))).toMatchObject({ status: 0, stderr: '' })
+it.each([
+  '09dac40a/scenarios/search-raft-vote-twice.json',
+  '09dac40a/course/own-lesson.yaml',
+  '393e588d/scenarios/two-sites.yaml',
+])('%s passes', async (file) => {
+  expect(await netsplit('run', join(SAVED, file))).toMatchObject({ status: 0, stderr: '' })
 })
 
 it.each(['raft', 'gossip', 'ring'])('a %s run that 1.1.0 put into paced steps ends as it did', async (lab) => {
