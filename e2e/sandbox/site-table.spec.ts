@@ -62,7 +62,7 @@ test('the slides of an outage have its phases, notes and own names, and end with
   test.slow()
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   await page.setViewportSize({ width: 1280, height: 720 })
-  await lab.open('?lab=raft&topic=sites&sandbox')
+  await lab.open('?lab=raft&survey=raft/sites')
   await button('Names and distances…').click()
   await page.getByRole('textbox', { name: 'Server 1 in Frankfurt' }).fill('etcd-_fra_-1')
   await page.getByRole('textbox', { name: 'Site 1' }).fill('São Paulo')
@@ -79,4 +79,10 @@ test('the slides of an outage have its phases, notes and own names, and end with
   expect(await read('notesSlides/notesSlide3.xml')).toMatch(/majorit.*\d\ss: You crashed São Paulo/s)
   expect(await read('slides/slide4.xml')).toMatch(/Writes go on if any one site fails.*<p:pic>/s)
   expect(await read('notesSlides/notesSlide4.xml')).toContain('A disk takes')
+
+  const [html] = await Promise.all([page.waitForEvent('download'), button('HTML file').click()])
+  const [link] = /lesson=1\.\w+\.[\w-]{99,}/.exec(await readFile(await html.path(), 'utf8')) ?? []
+  await page.setViewportSize({ width: 960, height: 540 })
+  await lab.open(`?step=2#${link}`)
+  await expect(lab.server('n1'), 'the unfolded table must not cover the map').toBeVisible()
 })

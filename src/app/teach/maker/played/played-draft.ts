@@ -51,7 +51,8 @@ function inputsAt(state: PageState, at: Micros): Record<string, string> {
   const now = useInputs.getState()
   const seen = seenInputs.get(at) ?? now
   const picture = seen['picture'] ?? (now['picture'] === undefined ? viewOf(state).picture : undefined)
-  const entries = Object.entries({ ...seen, picture, value: undefined })
+  // On a slide, the unfolded table of sites would cover the map.
+  const entries = Object.entries({ ...seen, picture, value: undefined, unfolded: undefined })
   return Object.fromEntries(entries.flatMap(([name, text]) => (text === undefined ? [] : [[name, text]])))
 }
 
