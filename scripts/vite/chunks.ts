@@ -17,7 +17,7 @@ export const chunks: Rolldown.CodeSplittingGroup[] = [
   { name: startChunk, debugName: 'start', test: /\/src\/|node_modules|^\0v/, includeDependenciesRecursively: false },
   // Nearly every visit loads these soon after its start. Each takes along what it imports, unless a group above has it.
   { name: 'free-play', test: /src\/contract\/situation\// },
-  { name: 'commands', test: /src\/files\/(saved-runs\/new-command|scenario\/(course|limits))\.ts$/ },
+  { name: 'commands', test: /\/(saved-runs\/new-command|sites\/named-command|files\/scenario\/(course|limits))\.ts$/ },
   { name: 'scenario-reader', test: /src\/files\/scenario\/scenario\.ts$/ },
   // Hundreds of small files would make the page drop frames while its offline copy is stored.
   { name: (file) => `${SCENARIO.exec(file)?.[1]}-scenarios`, debugName: 'scenarios', test: SCENARIO },
