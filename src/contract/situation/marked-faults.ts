@@ -13,6 +13,8 @@ export interface MarkedFaults {
   faults: readonly Fault[]
   /** Answers before this instant are older than the latest fault or, with sites, repair. */
   since: Micros
+  /** When the latest command was given, unless a script gave it. */
+  actedAt: Micros
 }
 
 const STRIKES = new Set(['crash', 'pause', 'stall', 'wipe', 'cut', 'slow', 'clock', 'disk', 'link', 'network'])
@@ -30,5 +32,6 @@ export function markedFaults(
   return {
     faults: activeFaults(lab, world, run, at).filter(({ mark }) => mark !== undefined),
     since: latest === undefined ? 0 : latest.at + Number(!isFollowed),
+    actedAt: run.commands.findLast((one) => one.at <= at && !one.scripted)?.at ?? 0,
   }
 }
