@@ -1,13 +1,20 @@
 /*
- * Text is written once and read in two ways. The page shows names: “Ada”. Files, the API and the command line keep the
- * ids: “c1”. A sentence marks each id with `who`, so text that only looks like an id is never touched.
+ * Text is written once and read in three ways. The page shows names: “Ada”. Files and the API keep the ids: “c1”. Reports
+ * keep the ids too, except where the user has chosen a name. Code marks each id with `who`, so a value that looks like an
+ * id stays as it is. Only `nameIds` searches a text.
  */
 
-/** The name of a process on the page. */
+/** The names that the user has given to processes, by id. */
+export type OwnNames = Readonly<Record<string, string>>
+
+/** The name of a process. */
 export interface Namer {
   (id: string): string
-  /** The names that the user has chosen. */
-  own?: () => readonly string[]
+  own?: () => OwnNames
+  /** The names of the sites. */
+  sites?: () => readonly string[]
+  /** Whether it is for a report, in which `onPage` chooses the plain wording. */
+  isPlain?: true
 }
 
 /** A text with its other wording. */
@@ -49,14 +56,36 @@ export function withNames<T>(namer: Namer | null, write: () => T, both = false):
  * Marks a process id in a text: its name on the page, and `plain` elsewhere. `who(id, 'Client c1')` is “Ada” or
  * “Client c1”. A protocol must not call it, because a run may not depend on who reads it.
  */
-export function who(id: string, plain = id): string {
+export function who<Id extends string | null | undefined>(id: Id, plain?: string): string | Exclude<Id, string> {
+  if (typeof id !== 'string') return id as Exclude<Id, string>
   const name = current?.(id) ?? id
-  return name === id ? plain : onPage(name, plain)
+  return name === id ? (plain ?? id) : onPage(name, plain ?? id)
 }
+
+export const whoAll = (ids: readonly string[]): string[] => ids.map((id) => who(id))
+
+const NO_NAMES: OwnNames = {}
+
+/** On the page, this is the same object until a name changes. */
+export const ownNamesNow = (): OwnNames => current?.own?.() ?? NO_NAMES
+
+export const ownName = (id: string, own = ownNamesNow()): string | undefined =>
+  Object.hasOwn(own, id) ? own[id] : undefined
+
+/** A whole id, also in `c1#2`. It is no part of a name such as `db-n1` or `n1.eu`, and no side of `x = n1`. */
+const ID = /(?<![\p{L}\d_]|[\p{L}\d_][-.'’]|[=←] )[nc]\d+(?![\p{L}\d_]|[-.][\p{L}\d]| [=←])/gu
+
+/**
+ * Searches a text for ids, and puts in the user's own names. It is only for text that cannot call `who`: an author's
+ * prose, and what a run records, such as the reason for a refusal or the id of a request.
+ */
+export const nameIds = (text: string): string => text.replaceAll(ID, (id) => (ownName(id) ? who(id) : id))
 
 /** Whether a text begins with one of the user's names, which keeps its small letter at the start of a sentence. */
 export const startsWithName = (text: string): boolean =>
-  current?.own?.().some((name) => text.startsWith(name) && !/^\p{L}/u.test(text.slice(name.length))) ?? false
+  [...Object.values(ownNamesNow()), ...(current?.sites?.() ?? [])].some(
+    (name) => text.startsWith(name) && !/^\p{L}/u.test(text.slice(name.length)),
+  )
 
 /** Chooses between the page's wording and that of files, the API and the command line. */
 export const onPage = (page: string, plain: string): string =>
@@ -105,9 +134,6 @@ export const pageLabels = (): Labels => shown
 
 /** A text with the own names of the page's run. Anything else, such as a missing text, stays as it is. */
 export const labelled = <T>(text: T): T | string => (typeof text === 'string' ? shown.apply(text) : text)
-
-export const ownName = (id: string): string | undefined =>
-  Object.hasOwn(shown.names, id) ? shown.names[id] : undefined
 
 /** What the page calls a process. Unlike `labelled`, it names a server whose id is also a key or value. */
 export const shownName = (id: string): string => ownName(id) ?? who(id)

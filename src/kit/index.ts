@@ -4,7 +4,7 @@
 export { FEATURES, featureText } from '../base/features.ts'
 export { assert, must, unreachable } from '../base/assert.ts'
 export { CAST, castName, castOf, clientName } from '../base/cast.ts'
-export { onPage, who, writeText } from '../base/names.ts'
+export { nameIds, onPage, who, whoAll, writeText } from '../base/names.ts'
 export { withoutFences } from '../base/code-fence.ts'
 export { readDecimal } from '../base/decimal.ts'
 export { binaryProblem, decodeText } from '../base/decode-text.ts'

@@ -1,7 +1,6 @@
-import { ownNames } from '../../contract/sites/own-names.ts'
 import { useInputs } from '../../ui/controls/row/inputs.ts'
 import { labelsOf } from '../../contract/sites/labels-of.ts'
-import { type Namer, setLabels, setNames, type Worded, labelled, NO_LABELS } from '../../base/names.ts'
+import { type Namer, setLabels, setNames, type Worded, labelled, NO_LABELS, pageLabels } from '../../base/names.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import type { PageState } from './state.ts'
 import { useStore } from './store.ts'
@@ -29,7 +28,8 @@ const pageNames: Namer = (id) => {
   return state.lab === null || run === undefined || keepsIds(state) ? id : namerOf(state.lab.engine, run)(id)
 }
 
-pageNames.own = () => ownNames(useStore.getState().frame?.world ?? { processes: [] })
+pageNames.own = () => pageLabels().names
+pageNames.sites = () => useStore.getState().run?.setup.sites?.map(({ name }) => name) ?? []
 
 /** Shows names everywhere on the page: the lab's through `who`, and the user's own. */
 export function startNames(): void {

@@ -1,5 +1,5 @@
-import { ownNames } from '../sites/own-names.ts'
-import type { Namer } from '../../base/names.ts'
+import { namedIds } from '../sites/own-names.ts'
+import { type Namer, type OwnNames, ownName } from '../../base/names.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Sited } from '../sites/sites.ts'
 
@@ -9,11 +9,12 @@ export interface Named<Config> extends Sited {
 }
 
 /** The names of a run's processes: their own, or else the lab's, or else the ids. */
-export const namerOf = <Config>(
+export function namerOf<Config>(
   lab: { nameOf?(id: ProcessId, run: Named<Config>): string },
   run: Named<Config>,
-): Namer =>
-  Object.assign(
-    (id: ProcessId) => (run.sites && run.processes.find((one) => one.id === id)?.name) ?? lab.nameOf?.(id, run) ?? id,
-    { own: () => ownNames(run) },
-  )
+): Namer {
+  let names: OwnNames | undefined
+  const own = () => (names ??= Object.fromEntries(namedIds(run)))
+  const sites = () => run.sites?.map(({ name }) => name) ?? []
+  return Object.assign((id: ProcessId) => ownName(id, own()) ?? lab.nameOf?.(id, run) ?? id, { own, sites })
+}
