@@ -15,7 +15,7 @@ const COMMON_SETTINGS = ['network:loss', 'network:latency']
  */
 export function randomMove(player: Player, random: Random, check?: SituationCheck, screen = player.look()): Move {
   const pick = <T>(all: readonly T[]) => all[random.int(all.length)]
-  const isAllowed = (move: Move) => !typesOf(move).some((type) => check?.exempt?.[type] !== undefined)
+  const isAllowed = (move: Move) => isAllowedBy(check, move)
   if (check?.menu !== undefined && random.int(3) === 0) {
     const offered = offeredMoves(player, screen, random, check).filter(isAllowed)
     const type = random.pick([...new Set(offered.map((move) => typesOf(move).at(-1)))])
@@ -46,6 +46,35 @@ export function randomMove(player: Player, random: Random, check?: SituationChec
   ]
   return random.pick((moves.filter(Boolean) as Move[]).filter(isAllowed))
 }
+
+type Kind = 'join' | 'request' | 'read' | 'crash' | 'cut' | 'heal' | 'any'
+
+/** Each move of a series comes before the one ahead of it has had its effect. */
+export const OVERLAPS: readonly (readonly Kind[])[] = [
+  ['join', 'join'],
+  ['request', 'crash'],
+  ['cut', 'request', 'read', 'heal'],
+  ['request', 'cut', 'any'],
+  ['any', 'any', 'any'],
+]
+
+const TYPES = { join: /^join$/, request: /^invoke:/, read: /^invoke:(get|read)$/, crash: /^crash$/, cut: /^cut$/ }
+
+/** An offered move of this kind, or any move if there is none. */
+export function moveOfKind(kind: Kind, player: Player, random: Random, check: SituationCheck): Move {
+  const screen = player.look()
+  if (kind === 'heal' && screen.context.world.cuts.length > 0) return heal(screen)
+  const fitting =
+    kind === 'any' || kind === 'heal'
+      ? []
+      : offeredMoves(player, screen, random, check).filter(
+          (move) => isAllowedBy(check, move) && typesOf(move).some((type) => TYPES[kind].test(type)),
+        )
+  return fitting.length > 0 ? random.pick(fitting) : randomMove(player, random, check, screen)
+}
+
+const isAllowedBy = (check: SituationCheck | undefined, move: Move): boolean =>
+  !typesOf(move).some((type) => check?.exempt?.[type] !== undefined)
 
 const heal = ({ context }: Screen): Move => moveOf('Heal', { type: 'mend', links: context.world.cuts })
 

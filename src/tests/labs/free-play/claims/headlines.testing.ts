@@ -11,7 +11,7 @@ import { Random, stream } from '../../../../kit/index.ts'
 import { IS_EXHAUSTIVE } from '../../../../kit/testing/exhaustive.testing.ts'
 import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
-import { randomMove } from '../random-move.testing.ts'
+import { moveOfKind, OVERLAPS, randomMove } from '../random-move.testing.ts'
 
 /** A wait, a control's id, a fault such as `crash n1 n2` or `cut n3`, a command, an effect, or a function that chooses one of these. */
 type Move = Micros | string | Command<LabTypes> | Effect
@@ -29,10 +29,14 @@ export interface Play<V> {
 /** Which of the expected names a headline has, and what is wrong with it. */
 export type Judge<V> = (player: Player, now: Screen<V>) => { names: readonly string[]; findings: readonly string[] }
 
-interface Headlines<V> {
+/** The numbers and marks on the stage that the engine contradicts. */
+type StageCheck<V> = (player: Player, now: Screen<V>) => readonly (string | false | null | undefined)[]
+
+export interface Headlines<V> {
   names: readonly string[]
   plays: Readonly<Record<string, Play<V>>>
   judge: Judge<V>
+  stage?: StageCheck<V> | undefined
   /** Defaults to all of the lab's. */
   sandboxes?: readonly string[] | undefined
 }
@@ -44,17 +48,19 @@ const MOVES = 12
 const LOOKS_PER_MOVE = 3
 const LOOKS_PER_WAIT = 24
 
-/** Judges each new headline of one run. */
+/** Judges each new headline of one run, and the stage at every look. */
 class Reader<V> {
   readonly log: string[] = []
   readonly findings: string[] = []
   readonly reached = new Set<string>()
   readonly player: Player
   readonly #judge: Judge<V>
+  readonly #stage: StageCheck<V> | undefined
 
-  constructor(player: Player, judge: Judge<V>) {
+  constructor(player: Player, { judge, stage }: Headlines<V>) {
     this.player = player
     this.#judge = judge
+    this.#stage = stage
   }
 
   press(label: string, effect: Effect): string[] {
@@ -66,6 +72,8 @@ class Reader<V> {
     this.player.wait(time)
     const now = this.player.look<V>()
     const line = `  ${now.situation.id ?? now.situation.state}: ${now.situation.text}`
+    for (const finding of this.#stage?.(this.player, now) ?? [])
+      if (finding) this.findings.push(`the stage at ${now.context.at} µs: ${finding}`)
     if (this.log.at(-1) === line) return
     this.log.push(line)
     const { names, findings } = this.#judge(this.player, now)
@@ -86,6 +94,22 @@ function playAtRandom<V>(reader: Reader<V>, seed: number, check: SituationCheck)
   return reader
 }
 
+/** Each seed begins with another series, because the faults of one are still in force during the next. */
+function playOverlapping<V>(reader: Reader<V>, seed: number, check: SituationCheck): Reader<V> {
+  const { player } = reader
+  const random = new Random(stream(seed, 'overlaps'))
+  const first = (2 * (seed - 1)) % OVERLAPS.length
+  for (const series of [...OVERLAPS, ...OVERLAPS].slice(first, first + 3)) {
+    for (const kind of series) {
+      const move = moveOfKind(kind, player, random, check)
+      reader.press(move.label, move)
+      reader.lookAfter(random.unit() * 0.7 * player.speed * SECOND)
+    }
+    for (const seconds of [1, 2, 6]) reader.lookAfter(seconds * player.speed * SECOND)
+  }
+  return reader
+}
+
 const named = (lab: AnyLab, names: readonly string[] | undefined) =>
   names?.map((name) =>
     must(
@@ -94,10 +118,10 @@ const named = (lab: AnyLab, names: readonly string[] | undefined) =>
     ),
   ) ?? sandboxesOf(lab)
 
-async function playScript<V>(lab: AnyLab, { sandbox, steps, ...change }: Play<V>, { judge, sandboxes }: Headlines<V>) {
-  const [found] = named(lab, sandbox === undefined ? sandboxes : [sandbox])
+async function playScript<V>(lab: AnyLab, { sandbox, steps, ...change }: Play<V>, headlines: Headlines<V>) {
+  const [found] = named(lab, sandbox === undefined ? headlines.sandboxes : [sandbox])
   const player = await Player.open(lab, must(found, 'a sandbox').topic, change)
-  const reader = new Reader(player, judge)
+  const reader = new Reader(player, headlines)
   for (const step of steps) {
     const move = typeof step === 'function' ? step(player.look<V>()) : step
     if (typeof move === 'number') {
@@ -130,12 +154,17 @@ function once<T>(make: () => T): () => T {
 
 /** Judges the headlines of random moves and of the plays. Each of `names` must be reached, by its play if it has one. */
 export function testHeadlines<V>(lab: AnyLab, check: SituationCheck, headlines: Headlines<V>): void {
-  const { names, plays, judge, sandboxes } = headlines
+  const { names, plays, sandboxes } = headlines
   const runs = named(lab, sandboxes).flatMap(({ id, topic }) =>
     Array.from({ length: SEEDS }, (_, i) => {
-      const open = async () => new Reader(await Player.open(lab, topic), judge)
-      return { id, seed: i + 1, read: once(async () => playAtRandom(await open(), i + 1, check)) }
-    }),
+      const open = async () => new Reader(await Player.open(lab, topic), headlines)
+      const run = (name: string, play: typeof playAtRandom<V>) => ({
+        id: name,
+        seed: i + 1,
+        read: once(async () => play(await open(), i + 1, check)),
+      })
+      return [run(id, playAtRandom), ...(check.menu ? [run(`${id} with overlapping moves`, playOverlapping)] : [])]
+    }).flat(),
   )
   const scripts = Object.entries(plays).map(([name, play]) => ({
     name,

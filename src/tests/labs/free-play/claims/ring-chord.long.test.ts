@@ -74,7 +74,7 @@ testRules<ChordView>(
     'chord-outdated': { play: { steps: [crash('n58')] } },
     'chord-stable': { holds: findsOwners, play: { steps: [ms(1), 'fingers'] } },
   },
-  ['chord'],
+  { sandboxes: ['chord'] },
 )
 
 async function stabilising(): Promise<Player> {

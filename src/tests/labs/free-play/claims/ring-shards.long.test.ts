@@ -82,7 +82,7 @@ testRules<RingLabView>(
       play: { steps: ['layout=single', 'layout=replicas', { begin: {} }] },
     },
   },
-  ['shards'],
+  { sandboxes: ['shards'] },
 )
 
 it('says that a moved boundary replays the run, and calls half of the work on one of three uneven', async () => {

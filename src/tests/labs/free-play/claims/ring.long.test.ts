@@ -303,4 +303,4 @@ const tests: RuleTests<RingLabView> = {
 
 const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULES].includes(rule))
 
-testRules(lab as AnyLab, check as SituationCheck, rules, tests, ['hashing', 'market', 'copies'])
+testRules(lab as AnyLab, check as SituationCheck, rules, tests, { sandboxes: ['hashing', 'market', 'copies'] })

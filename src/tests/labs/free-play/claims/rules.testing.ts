@@ -4,7 +4,7 @@ import type { HeadlineRule } from '../../../../contract/situation/headline-rules
 import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { findingsOf, isBroken } from '../findings.testing.ts'
 import type { Player, Screen } from '../player.testing.ts'
-import { type Judge, type Play, testHeadlines } from './headlines.testing.ts'
+import { type Headlines, type Judge, type Play, testHeadlines } from './headlines.testing.ts'
 
 type Rules = readonly Pick<HeadlineRule<never>, 'id' | 'claim'>[]
 
@@ -28,7 +28,7 @@ export function testRules<V>(
   check: SituationCheck,
   rules: Rules,
   tests: RuleTests<V>,
-  sandboxes?: readonly string[],
+  options: Pick<Headlines<V>, 'sandboxes' | 'stage'> = {},
 ): void {
   it(`each rule of ${lab.id} has its own id, and each claim a test`, () => {
     expect(tableFindings(rules, tests)).toEqual([])
@@ -36,7 +36,7 @@ export function testRules<V>(
   testHeadlines(lab, check, {
     names: rules.map(({ id }) => id),
     plays: Object.fromEntries(Object.entries(tests).flatMap(([id, { play }]) => (play ? [[id, play]] : []))),
-    sandboxes,
+    ...options,
     judge: ruleJudge(check, rules, tests),
   })
 }
