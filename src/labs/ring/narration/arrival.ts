@@ -16,27 +16,27 @@ export function arrival(message: Ring['message'], sender: ProcessId, receiver: P
   switch (message.type) {
     case 'Get':
     case 'ReadReplica':
-      return `${from} asks ${to} for ${message.key}`
+      return `${who(from)} asks ${who(to)} for ${message.key}`
     case 'WriteReplica':
-      if (message.repair) return `${to} receives ${data} from ${from}, as a read repair`
-      return `${to} receives ${data} from ${from}${message.hintFor === null ? '' : `, as a hint for ${message.hintFor}`}`
+      if (message.repair) return `${who(to)} receives ${data} from ${who(from)}, as a read repair`
+      return `${who(to)} receives ${data} from ${who(from)}${message.hintFor === null ? '' : `, as a hint for ${who(message.hintFor)}`}`
     case 'ReplicaStored':
-      return `${to} learns that ${from} has stored the write`
+      return `${who(to)} learns that ${who(from)} has stored the write`
     case 'ReplicaValue':
-      return `${to} learns that ${from} has ${message.key} = ${valuesText(message.versions)}`
+      return `${who(to)} learns that ${who(from)} has ${message.key} = ${valuesText(message.versions)}`
     case 'HandOff':
-      return data && `${to} receives ${data} from ${from}, ${REASONS[message.why]}`
+      return data && `${who(to)} receives ${data} from ${who(from)}, ${REASONS[message.why]}`
     case 'Exchange':
-      return data && `${to} receives ${data} from ${from} by anti-entropy`
+      return data && `${who(to)} receives ${data} from ${who(from)} by anti-entropy`
     case 'Found':
-      return `${to} learns that ${from} has found ${plural(message.keys.length, 'key')}`
+      return `${who(to)} learns that ${who(from)} has found ${plural(message.keys.length, 'key')}`
     case 'FindSuccessor':
-      return data && `${from} asks ${to} who has ${message.query.id}`
+      return data && `${who(from)} asks ${who(to)} who has ${message.query.id}`
     case 'FoundSuccessor':
-      return data && `${to} learns that ${data}`
+      return data && `${who(to)} learns that ${data}`
     case 'Put':
     case 'Find':
-      return `${to} receives ${data} from ${from}`
+      return `${who(to)} receives ${data} from ${who(from)}`
     default:
       return null
   }

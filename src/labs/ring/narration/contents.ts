@@ -1,4 +1,4 @@
-import { type ContentsField, formatDuration, plainContents } from '../../../kit/index.ts'
+import { type ContentsField, formatDuration, plainContents, who } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import { valuesText } from './labels.ts'
 
@@ -17,6 +17,6 @@ export const contents = (message: Ring['message']): readonly ContentsField[] =>
     }),
     ...('items' in message && { items: message.items.map(({ key, versions }) => `${key} = ${valuesText(versions)}`) }),
     ...('view' in message && {
-      view: Object.entries(message.view ?? {}).map(([id, { status }]) => `${id}: ${status}`),
+      view: Object.entries(message.view ?? {}).map(([id, { status }]) => `${who(id)}: ${status}`),
     }),
   }).filter(({ name }) => !INTERNAL.has(name))

@@ -27,7 +27,7 @@ export const explainer: Explainer<Ring> = { item, rule, whyNot, wrongAnswer: why
 
 function item(world: World<Ring>, id: ProcessId, key: string): Origin<Ring> | null {
   if (!world.has(id) || copyOn(world, id, key) === null) return null
-  return { question: `How did ${key} come to ${id}?`, turn: (event) => bringsKey(event, key) }
+  return { question: `How did ${key} come to ${who(id)}?`, turn: (event) => bringsKey(event, key) }
 }
 
 function bringsKey(event: Event<Ring>, key: string): boolean {
@@ -68,7 +68,7 @@ function whyNot(world: World<Ring>, subject: Subject): readonly WhyNot[] {
   if (world.ids('client').includes(subject.process)) return ofClient(world, subject.process)
   const open = [...(serverState(world, subject.process)?.open.values() ?? [])].filter(({ replied }) => !replied)
   return open.map((request) => ({
-    question: `Why has ${subject.process} not answered ${who(request.client)} about ${request.key}?`,
+    question: `Why has ${who(subject.process)} not answered ${who(request.client)} about ${request.key}?`,
     reasons: ofRequest(world, subject.process, request),
   }))
 }
@@ -84,7 +84,7 @@ function ofClient(world: World<Ring>, client: ProcessId, id?: string): WhyNot[] 
 }
 
 function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operation: string): Reason[] {
-  const first: Reason = { text: `It has asked ${server}, and has no answer.`, about: [client, server] }
+  const first: Reason = { text: `It has asked ${who(server)}, and has no answer.`, about: [client, server] }
   const obstacle = between(world, client, server)
   if (obstacle !== null) return [first, obstacle]
   // The request may have been forwarded to an owner.
@@ -95,7 +95,7 @@ function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operat
   const forwarded = [...(serverState(world, server)?.forwarded.values() ?? [])]
   const owner = forwarded.find(({ message }) => message.operation === operation)?.tried.at(-1)
   if (owner !== undefined) {
-    const text = `${server} has passed it on to ${owner}, and waits for ${owner} to accept it.`
+    const text = `${who(server)} has passed it on to ${who(owner)}, and waits for ${who(owner)} to accept it.`
     return [first, { text, about: [server, owner] }, ...blocked(world, server, [owner]).reasons]
   }
   return [first, { text: 'No server works on it: the request or the answer is on its way.', about: [client, server] }]
@@ -113,7 +113,7 @@ function ofRequest(world: World<Ring>, id: ProcessId, request: Request): Reason[
   const slow: Reason[] = free.length === 0 ? [] : [{ text: `${names(free)}: it is on its way.`, about: free }]
   return [
     {
-      text: `${id} needs ${need} ${what} of ${request.owners.length} owners (${names(request.owners)}); ${got}.`,
+      text: `${who(id)} needs ${need} ${what} of ${request.owners.length} owners (${names(request.owners)}); ${got}.`,
       about: [id],
     },
     ...reasons,

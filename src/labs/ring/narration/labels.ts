@@ -1,4 +1,4 @@
-import { plural, writeText } from '../../../kit/index.ts'
+import { nameIds, plural, who, writeText } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Item } from '../protocol/store/shelf.ts'
@@ -9,7 +9,7 @@ type Message = Ring['message']
 
 /** An operation in a few words. */
 export function operationText(what: Operation): string {
-  const via = what.via === undefined ? '' : ` via ${what.via}`
+  const via = what.via === undefined ? '' : ` via ${who(what.via)}`
   switch (what.type) {
     case 'get':
       return `get ${what.key}${via}`
@@ -35,9 +35,9 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
     case 'found':
       return { text: plural(outcome.keys.length, 'key'), verdict: 'ok' }
     case 'failed':
-      return { text: outcome.why, verdict: 'failed' }
+      return { text: nameIds(outcome.why), verdict: 'failed' }
     case 'unknown':
-      return { text: outcome.why, verdict: 'open' }
+      return { text: nameIds(outcome.why), verdict: 'open' }
   }
 }
 
@@ -63,7 +63,7 @@ export function label(message: Message): string {
       return message.maybe ? 'timed out' : 'refused'
     case 'WriteReplica':
       return message.hintFor !== null
-        ? `hint for ${message.hintFor}`
+        ? `hint for ${who(message.hintFor)}`
         : message.repair
           ? 'repair'
           : `store ${message.key}`

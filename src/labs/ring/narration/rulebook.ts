@@ -1,4 +1,4 @@
-import { listOf, type ProcessId, type Rulebook, type Variable, type World } from '../../../kit/index.ts'
+import { listOf, type ProcessId, type Rulebook, type Variable, type World, who } from '../../../kit/index.ts'
 import { isLastWrite } from '../protocol/config.ts'
 import { positionOf, ringSize } from '../protocol/store/positions.ts'
 import { type Item, items } from '../protocol/store/shelf.ts'
@@ -30,7 +30,7 @@ function storeVariables(world: World<Ring>, id: ProcessId): Variable[] {
     ...newest.map(({ key, versions }) => onDisk(`store[${key}]`, versionedText(versions, isLastWrite(config)))),
     ...(disk.shelf.size > KEYS_LISTED ? [onDisk('other keys', `${disk.shelf.size - KEYS_LISTED}`)] : []),
     ...(config.layout === 'ring' ? [onDisk('tokens', list(tokens))] : []),
-    onDisk('hints', list(Object.entries(disk.hints).map(([owner, { size }]) => `${size} for ${owner}`))),
+    onDisk('hints', list(Object.entries(disk.hints).map(([owner, { size }]) => `${size} for ${who(owner)}`))),
     ...(self === null ? [] : [{ name: 'requests', value: list(open), kept: 'memory' } as const]),
   ]
 }

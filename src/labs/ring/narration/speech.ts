@@ -1,4 +1,4 @@
-import { listOf, plural } from '../../../kit/index.ts'
+import { listOf, plural, who, whoAll } from '../../../kit/index.ts'
 import type { Versions } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
 import { values } from './labels.ts'
@@ -12,7 +12,7 @@ const SENTENCES: Sentences = {
   Get: ({ key }) => `What is ${key}?`,
   Put: ({ key, value }) => (value === null ? `Please delete ${key}.` : `Please save ${key} = ${value}.`),
   GetReply: ({ versions }) => `Your read found ${values(held(versions))}.`,
-  PutReply: ({ acks }) => `Your write is confirmed${acks.length > 0 ? ` by ${listOf(acks)}` : ''}.`,
+  PutReply: ({ acks }) => `Your write is confirmed${acks.length > 0 ? ` by ${listOf(whoAll(acks))}` : ''}.`,
   Refusal: ({ maybe }) =>
     maybe ? 'I cannot confirm your request. It may still take effect.' : 'Your request has failed.',
   Find: ({ value }) => `Which of your keys have the value ${value}?`,
@@ -23,9 +23,11 @@ const SENTENCES: Sentences = {
   WriteReplica: ({ key, versions, hintFor, repair, erase }) => {
     if (erase) return `Erase your copy of ${key}.`
     const what = held(versions).length > 0 ? `${key} = ${values(held(versions))}` : `the deletion of ${key}`
-    return hintFor === null ? `${repair ? 'Repair your copy with' : 'Store'} ${what}.` : `Keep ${what} for ${hintFor}.`
+    return hintFor === null
+      ? `${repair ? 'Repair your copy with' : 'Store'} ${what}.`
+      : `Keep ${what} for ${who(hintFor)}.`
   },
-  ReplicaStored: ({ hintFor }) => `I confirm the write${hintFor === null ? '' : `, in place of ${hintFor}`}.`,
+  ReplicaStored: ({ hintFor }) => `I confirm the write${hintFor === null ? '' : `, in place of ${who(hintFor)}`}.`,
   HandOff: ({ items }) => `I hand you ${plural(items.length, 'key')}.`,
   HandOffStored: () => 'I have stored the keys that you handed me.',
   Gossip: () => 'Here is who I think is in the ring.',

@@ -1,4 +1,4 @@
-import { listOf, plural, type Procedure } from '../../../kit/index.ts'
+import { listOf, nameIds, plural, type Procedure, who, whoAll } from '../../../kit/index.ts'
 import { isLastWrite, isSloppy, type RingConfig } from '../protocol/config.ts'
 import { sameDot, vectorText, type Version, type Versions } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
@@ -23,7 +23,7 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         id: 'put.owner',
         code: 'if I do not own the key: leave it to an owner that I can reach',
         says: ({ key, owners }, fired) =>
-          `${key} belongs to ${listOf(owners)}${fired ? ', not to me' : ', so I coordinate'}`,
+          `${key} belongs to ${listOf(whoAll(owners))}${fired ? ', not to me' : ', so I coordinate'}`,
       },
       {
         id: 'put.tombstone',
@@ -39,8 +39,8 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         applies: hasVectors,
         says({ context, actor, before, after }) {
           const kept = before.siblings.filter((one) => survives(one, after))
-          const seen = Object.keys(context).length === 0 ? 'nothing' : vectorText(context)
-          return `this is write ${actor}:${after.clock[actor]}, and the client had seen ${seen}: replace ${named(before.siblings.filter((one) => !kept.includes(one)))}${kept.length > 0 ? `, keep ${named(kept)}` : ''}`
+          const seen = Object.keys(context).length === 0 ? 'nothing' : nameIds(vectorText(context))
+          return `this is write ${who(actor)}:${after.clock[actor]}, and the client had seen ${seen}: replace ${named(before.siblings.filter((one) => !kept.includes(one)))}${kept.length > 0 ? `, keep ${named(kept)}` : ''}`
         },
       },
       {
@@ -55,7 +55,7 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         code: 'if W replicas have stored it: confirm',
         mistake: 'weakQuorum',
         says: ({ got, need, servers }, fired) =>
-          `stored by ${listOf(servers)}, which counts as ${got} of the ${need} that I need: ${fired ? 'confirm' : 'wait'}`,
+          `stored by ${listOf(whoAll(servers))}, which counts as ${got} of the ${need} that I need: ${fired ? 'confirm' : 'wait'}`,
       },
     ],
   },
@@ -67,7 +67,7 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
       {
         id: 'get.ask',
         code: 'as coordinator: ask every owner for its copy',
-        says: ({ key, readers }) => `I ask ${listOf(readers)} for ${key}`,
+        says: ({ key, readers }) => `I ask ${listOf(whoAll(readers))} for ${key}`,
       },
       {
         id: 'get.answer',
@@ -80,7 +80,7 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         mistake: 'weakQuorum',
         says: ({ got, need, answers, versions, lastWrite }, fired) =>
           fired
-            ? `${answers.map(([id, copy]) => `${id} has ${versionedText(copy, lastWrite)}`).join('; ')}: return ${named(versions.siblings)}`
+            ? `${answers.map(([id, copy]) => `${who(id)} has ${versionedText(copy, lastWrite)}`).join('; ')}: return ${named(versions.siblings)}`
             : `I have ${got} of ${plural(need, 'answer')}: wait`,
       },
       {
@@ -90,7 +90,7 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         applies: ({ readRepair, layout }) => readRepair && layout === 'ring',
         says: ({ servers, versions, lastWrite }, fired) =>
           fired
-            ? `the newest is ${versionedText(versions, lastWrite)}: repair ${listOf(servers)}`
+            ? `the newest is ${versionedText(versions, lastWrite)}: repair ${listOf(whoAll(servers))}`
             : 'all answers are the same',
       },
     ],
@@ -128,7 +128,8 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         id: 'merge.concurrent',
         code: 'else: keep both, and take the larger of each entry',
         applies: hasVectors,
-        says: ({ after }) => `they are concurrent: keep ${named(after.siblings)}, with ${vectorText(after.clock)}`,
+        says: ({ after }) =>
+          `they are concurrent: keep ${named(after.siblings)}, with ${nameIds(vectorText(after.clock))}`,
       },
     ],
   },
@@ -142,20 +143,22 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         code: 'if a further server is free: let it stand in',
         applies: isSloppy,
         says: ({ owner, standIn }, fired) =>
-          `${owner} has not answered${fired ? `: ${standIn} stands in` : ', and no server is left to stand in'}`,
+          `${who(owner)} has not answered${fired ? `: ${who(standIn)} stands in` : ', and no server is left to stand in'}`,
       },
       {
         id: 'hint.keep',
         code: 'if I get a write for another server: keep it as a hint',
         mistake: 'dropHints',
         says: ({ key, owner }, fired) =>
-          `this write of ${key} is meant for ${owner}: ${fired ? 'keep a hint' : 'I confirm it, and keep nothing'}`,
+          `this write of ${key} is meant for ${who(owner)}: ${fired ? 'keep a hint' : 'I confirm it, and keep nothing'}`,
       },
       {
         id: 'hint.handOff',
         code: 'regularly, unless I suspect the owner: send it my hints',
         says: ({ owner, count }, fired) =>
-          fired ? `I try to hand ${plural(count, 'hint')} to ${owner}` : `${owner} was silent a moment ago: wait`,
+          fired
+            ? `I try to hand ${plural(count, 'hint')} to ${who(owner)}`
+            : `${who(owner)} was silent a moment ago: wait`,
       },
       {
         id: 'request.timeout',

@@ -2,11 +2,13 @@ import {
   type Event,
   type EventOf,
   listOf,
+  nameIds,
   onPage,
   plural,
   say,
   type Sentence,
   who,
+  whoAll,
   type World,
 } from '../../../kit/index.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -84,9 +86,9 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
         'good',
       )
     case 'failed':
-      return say(`${who(id)} is refused: ${outcome.why}`, [id], 'bad')
+      return say(`${who(id)} is refused: ${nameIds(outcome.why)}`, [id], 'bad')
     case 'unknown':
-      return say(`${who(id)} does not know the outcome: ${outcome.why}`, [id], 'bad')
+      return say(`${who(id)} does not know the outcome: ${nameIds(outcome.why)}`, [id], 'bad')
   }
 }
 
@@ -105,7 +107,7 @@ function tellRead(id: string, { values: read, from }: Read, missed: Missed | nul
 }
 
 /** ` (for n2)` behind the name of a server that keeps a hint. */
-const serversText = (ids: readonly string[]): string => list(ids.map((id) => who(id)))
+const serversText = (ids: readonly string[]): string => list(whoAll(ids))
 
 const inPlaceOf = (owners: readonly string[]): string => (owners.length === 0 ? '' : ` (for ${serversText(owners)})`)
 

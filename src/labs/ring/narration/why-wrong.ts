@@ -52,7 +52,8 @@ function whyLost(found: WrongCase<Ring>, written: Written): Reason[] {
   const because = others.flatMap((id) => between(then, written.via, id)?.because ?? [])
   const first = { text: confirmedText(found, written), about: written.acks, because }
   if (event.type === 'wiped' || event.type === 'crashed' || !isLastWrite(world.config)) {
-    const gone = event.type === 'wiped' || event.type === 'crashed' ? `${event.process} lost it` : 'that copy was gone'
+    const gone =
+      event.type === 'wiped' || event.type === 'crashed' ? `${who(event.process)} lost it` : 'that copy was gone'
     return [first, { text: `No other server had a copy when ${gone}.`, because: [event.seq] }]
   }
   const by = event.type === 'noted' && event.note.type === 'overruled' ? event.note.by : null

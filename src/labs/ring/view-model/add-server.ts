@@ -1,4 +1,4 @@
-import { type Control, type ControlContext, newServer } from '../../../kit/index.ts'
+import { type Control, type ControlContext, newServer, who } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import { placeOfPosition, positionOf } from '../protocol/store/positions.ts'
 import { tokensFor } from '../protocol/store/view.ts'
@@ -36,7 +36,7 @@ export function addServer(view: RingLabView, context: ControlContext) {
   return {
     id: 'add-server',
     label: 'Add a server',
-    title: `${id} joins with an empty disk and takes over some keys`,
+    title: `${who(id)} joins with an empty disk and takes over some keys`,
     commands,
     inputs: { newcomer: undefined, dismissed: undefined },
     disabled: problem,
@@ -50,6 +50,9 @@ export function addServerAt(view: RingLabView, context: ControlContext): Control
   const field: Control = { type: 'field', id: 'newcomer', label: 'Position', value: position, problem }
   return {
     ...button,
-    popover: { label: 'Place the new server', controls: [field, { ...button, label: `Add ${id}`, primary: true }] },
+    popover: {
+      label: 'Place the new server',
+      controls: [field, { ...button, label: `Add ${who(id)}`, primary: true }],
+    },
   }
 }

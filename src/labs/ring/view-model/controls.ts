@@ -83,19 +83,22 @@ function faults(view: RingLabView, { world, inputs }: ControlContext): Controls 
   const isUp = (id: ProcessId) => view.servers.some((one) => one.id === id && one.status === 'up')
   const owner = view.keys.find((one) => one.key === key)?.owners.find(isUp)
   return [
-    owner !== undefined && crashButton(owner, `${owner}, which has ${key}`),
+    owner !== undefined && crashButton(owner, `${who(owner)}, which has ${key}`),
     view.layout === 'ring' && cutBetweenClients(view, world),
   ]
 }
 
 /** Ben's server and the next one clockwise that is not Ada's go to one side, so that each client has a side. */
-function cutBetweenClients({ servers, clients, coming }: RingLabView, world: WorldView): Control | false {
+function cutBetweenClients(
+  { servers, clients, coming: plannedCircle }: RingLabView,
+  world: WorldView,
+): Control | false {
   const [ada, ben] = clients.map(({ id }) => homeOf(world, id))
   if (ada === undefined || ben === undefined || ada === ben) return false
-  const owners = [...new Set(coming?.owner)]
+  const owners = [...new Set(plannedCircle?.owner)]
   // Servers with virtual nodes stand in the order of their names.
-  const seated = owners.length === coming?.owner.length ? owners : owners.toSorted((a, b) => a - b)
-  const around = seated.map((i) => servers[i]?.id ?? '')
+  const clockwise = owners.length === plannedCircle?.owner.length ? owners : owners.toSorted((a, b) => a - b)
+  const around = clockwise.map((i) => servers[i]?.id ?? '')
   const neighbours = [-1, 1].flatMap((step) => around.at((around.indexOf(ben) + step) % around.length) ?? [])
   const side = [ben, ...neighbours.filter((id) => id !== ada).slice(0, servers.length > 3 ? 1 : 0)]
   const others = servers.flatMap(({ id }) => (side.includes(id) ? [] : id))

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../kit/index.ts'
+import { type ProcessId, who } from '../../../kit/index.ts'
 import { covers, isLater, type Versions } from '../protocol/store/versions.ts'
 import type { KeyView, RingLabView } from './view-types.ts'
 
@@ -46,5 +46,5 @@ export function valuesText(versions: Versions | null): string {
 export const clockText = ({ clock }: Versions): string =>
   Object.entries(clock)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([by, n]) => `${by}:${n}`)
+    .map(([by, n]) => `${who(by)}:${n}`)
     .join(' ')

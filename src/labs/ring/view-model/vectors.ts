@@ -1,3 +1,4 @@
+import { nameIds, who } from '../../../kit/index.ts'
 import {
   actorsOf,
   covers,
@@ -18,12 +19,12 @@ export const signOf = (a = 0, b = 0): string => (a < b ? '<' : a > b ? '>' : '='
 /** Two vectors entry by entry: `n1: 2 > 1, n3: 0 < 1`. */
 export const entriesText = (a: VersionVector, b: VersionVector): string =>
   actorsOf([a, b])
-    .map((by) => `${by}: ${a[by] ?? 0} ${signOf(a[by], b[by])} ${b[by] ?? 0}`)
+    .map((by) => `${who(by)}: ${a[by] ?? 0} ${signOf(a[by], b[by])} ${b[by] ?? 0}`)
     .join(', ')
 
 /** A copy's timestamp or vector; empty if there is no copy. */
 export const versionText = ({ clock, siblings: [first] }: Versions, lastWrite: boolean): string =>
-  first === undefined ? '' : lastWrite ? stampText(first) : vectorText(clock)
+  first === undefined ? '' : lastWrite ? stampText(first) : nameIds(vectorText(clock))
 
 /** `mocha t=85`, or `latte | tea [n1:1, n3:1]`. */
 export const versionedText = (versions: Versions, lastWrite: boolean): string =>
@@ -43,7 +44,9 @@ export const writeOf = ({ writes }: KeyView, version: Version): KnownWrite =>
 /** A value's vector. After a gap its dot stands apart: `[n1:1] + n1:3`. */
 export function ownVectorText(write: KnownWrite): string {
   const { by, n }: Dot = write.version.dot
-  return hasGap(write) ? `${vectorText({ [by]: 0, ...write.context })} + ${by}:${n}` : vectorText(vectorOf(write))
+  return nameIds(
+    hasGap(write) ? `${vectorText({ [by]: 0, ...write.context })} + ${by}:${n}` : vectorText(vectorOf(write)),
+  )
 }
 
 /** The vector that a client sent with the write just confirmed, if the reply told it of other writes. */

@@ -1,5 +1,4 @@
-import { shownName } from '../../../ui/index.ts'
-import { plural, type ProcessId } from '../../../kit/index.ts'
+import { plural, type ProcessId, who } from '../../../kit/index.ts'
 import type { RingLabView, ServerView } from '../view-model/view-types.ts'
 
 export const serverOf = (view: RingLabView, id: ProcessId | null): ServerView | undefined =>
@@ -30,7 +29,7 @@ export const hintCount = ({ hints }: ServerView): number => hints.reduce((sum, {
 export function describeServer(view: RingLabView, id: ProcessId): string {
   const server = serverOf(view, id)
   if (server === undefined) return id
-  const parts = [shownName(id), conditionOf(view, server), `stores ${plural(server.keys, 'key')}`]
+  const parts = [who(id), conditionOf(view, server), `stores ${plural(server.keys, 'key')}`]
   if (server.rack !== null) parts.push(server.rack)
   const hints = hintCount(server)
   if (hints > 0) parts.push(`keeps ${plural(hints, 'hint')}`)

@@ -1,4 +1,4 @@
-import { actionPhase, phase, type Phase, plural, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
+import { actionPhase, phase, type Phase, plural, type ProcessId, type ToldEvent, who } from '../../../../kit/index.ts'
 import { positionOf } from '../../protocol/store/positions.ts'
 import type { ChangeView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
@@ -49,21 +49,21 @@ export function membershipPhases(
   const texts = {
     join: [
       keys > 0 || ended ? `gets ${copies(keys)}${early}` : 'gets its keys',
-      arc ? `takes hashes ${arc.from} to ${arc.to} from ${arc.next}` : 'is in the ring',
+      arc ? `takes hashes ${arc.from} to ${arc.to} from ${who(arc.next)}` : 'is in the ring',
     ],
     leave: [sent > 0 ? `sends ${copies(sent)} to ${list(receivers)}` : 'hands over any keys', 'leaves'],
     move: ['exchanges keys', 'takes its new place'],
   } as const
   const dropped = countCopies(drops, 0)
   const drop =
-    droppers.length === 1 ? `${droppers[0]} drops ${copies(dropped)}` : `${plural(dropped, 'leftover')} dropped`
+    droppers.length === 1 ? `${who(droppers[0])} drops ${copies(dropped)}` : `${plural(dropped, 'leftover')} dropped`
   const isAdded = type === 'join' && wasAdded(now, id) && begin?.at === now.actedAt
   return arrangedPhases([
     isAdded
-      ? phase('action', `You added ${id}${arc ? ` at ${arc.to}` : ''}`, begin)
+      ? phase('action', `You added ${who(id)}${arc ? ` at ${arc.to}` : ''}`, begin)
       : begin?.at === now.actedAt && actionPhase(now),
-    phase('announce', `${id} tells the others`, isAnnounced && (begin ?? true)),
-    phase('transfer', `${id} ${texts[type][0]}`, ended),
+    phase('announce', `${who(id)} tells the others`, isAnnounced && (begin ?? true)),
+    phase('transfer', `${who(id)} ${texts[type][0]}`, ended),
     phase('switch', `it ${texts[type][1]}`, ended),
     drops.length > 0 && phase('drop', drop, drops.at(-1)),
   ])

@@ -1,4 +1,12 @@
-import { type PhaseDraft, phase, obstacle, type Phase, type ProcessId, type ToldEvent } from '../../../../kit/index.ts'
+import {
+  type PhaseDraft,
+  phase,
+  obstacle,
+  type Phase,
+  type ProcessId,
+  type ToldEvent,
+  who,
+} from '../../../../kit/index.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { type Line, linesOf, receiversOf } from '../facts.ts'
@@ -59,5 +67,5 @@ function duePhase(now: StoreContext, key: KeyView, repaired: readonly ProcessId[
   )
   const willCompare = isAntiEntropyOn(now) && differingOwners(now, key).length > 0
   if (hint === undefined) return willCompare ? [phase('repair', 'waiting for anti-entropy')] : []
-  return [phase('repair', `waiting for ${hint.server}’s hint${willCompare ? ', or anti-entropy' : ''}`)]
+  return [phase('repair', `waiting for ${who(hint.server)}’s hint${willCompare ? ', or anti-entropy' : ''}`)]
 }

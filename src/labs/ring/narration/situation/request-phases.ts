@@ -1,4 +1,13 @@
-import { failedPhase, type PhaseDraft, phase, type Phase, plural, type Request, who } from '../../../../kit/index.ts'
+import {
+  failedPhase,
+  nameIds,
+  type Phase,
+  phase,
+  type PhaseDraft,
+  plural,
+  type Request,
+  who,
+} from '../../../../kit/index.ts'
 import type { KeyOperation, Operation, Outcome } from '../../protocol/operations.ts'
 import { linesOf } from '../facts.ts'
 import { list, type StoreContext } from './words.ts'
@@ -31,7 +40,9 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
   const line = linesOf(now.events, 'completed').find(({ at, about }) => at === answeredAt && about[0] === client)
   const end = outcome && { at: answeredAt, seq: line?.seq }
   const failure: Phase | undefined =
-    outcome && 'why' in outcome ? failedPhase('answer', silenceText(now, request) ?? outcome.why, end) : undefined
+    outcome && 'why' in outcome
+      ? failedPhase('answer', silenceText(now, request) ?? nameIds(outcome.why), end)
+      : undefined
   if (what.type === 'find')
     return [phase('ask', `${who(client)} asks every server`, cause), failure ?? phase('answer', 'each answers', end)]
   const progress = progressOf(now, request, what)
@@ -40,12 +51,12 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
   const via = outcome === undefined ? asking?.server : 'via' in outcome ? outcome.via : undefined
   const server = what.via ?? passed?.about[0] ?? via ?? 'a server'
   return [
-    phase('ask', `${who(client)} asks ${server}`, !isSending && (passed ?? wrote ?? cause)),
-    passed && phase('pass', `passed on to ${passed.about[1]}`, wrote ?? (end && passed)),
+    phase('ask', `${who(client)} asks ${who(server)}`, !isSending && (passed ?? wrote ?? cause)),
+    passed && phase('pass', `passed on to ${who(passed.about[1])}`, wrote ?? (end && passed)),
     wrote &&
       phase(
         'store',
-        `${wrote.about[0]} writes ${what.type === 'delete' && !now.config.mistakes.noTombstones ? 'a tombstone' : 'it'}`,
+        `${who(wrote.about[0])} writes ${what.type === 'delete' && !now.config.mistakes.noTombstones ? 'a tombstone' : 'it'}`,
         wrote,
       ),
     failure === undefined && quorumPhase(now, what, outcome, progress),

@@ -1,4 +1,4 @@
-import { obstacle, type ProcessId, type Request, rulesOver, sidesOf, who } from '../../../../kit/index.ts'
+import { nameIds, obstacle, type ProcessId, type Request, rulesOver, sidesOf, who } from '../../../../kit/index.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
 import type { Action } from '../../types.ts'
 import { homeOf } from '../../view-model/controls.ts'
@@ -51,7 +51,7 @@ export function storeFacts(context: StoreContext) {
     replayed,
     lostWrite: answers.findLast((one) => one.at >= actedAt && one.verdict === 'lost' && one.promise === 'allowed'),
     waiting: request?.isWaiting ? request : undefined,
-    failure: answer?.outcome && 'why' in answer.outcome ? { ...answer, told: answer.outcome.why } : undefined,
+    failure: answer?.outcome && 'why' in answer.outcome ? { ...answer, told: nameIds(answer.outcome.why) } : undefined,
     answer,
     copies: followed && world.workload === null ? copyFacts(context, followed) : undefined,
     outage: followed && outageFacts(context, followed, members),

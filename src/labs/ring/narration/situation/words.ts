@@ -5,6 +5,7 @@ import {
   type ProcessId,
   type SuggestionContext,
   who,
+  whoAll,
   type WorldView,
 } from '../../../../kit/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
@@ -21,7 +22,7 @@ export interface StoreContext extends SuggestionContext {
   key: KeyView | null
 }
 
-export const list = (ids: readonly string[]): string => listOf(ids, { max: 3 })
+export const list = (ids: readonly ProcessId[]): string => listOf(whoAll(ids), { max: 3 })
 
 export const valueAt = (key: KeyView, id: ProcessId): string => valuesText(copyOf(key, id))
 
@@ -43,9 +44,9 @@ export const keysText = (keys: readonly { key: string }[]): string =>
 /** `n1 and n2 are down` */
 export function stoppedText(servers: readonly ServerView[], world?: WorldView): string {
   const ids = servers.map(({ id }) => id)
-  const names = world ? namesBySite(world, ids) : ids
+  const names = world ? namesBySite(world, ids) : whoAll(ids)
   const state = servers.every(({ status }) => status === servers[0]?.status) ? servers[0]?.status : 'not running'
-  return `${list(names)} ${verb(names, 'is', 'are')} ${state}`
+  return `${listOf(names, { max: 3 })} ${verb(names, 'is', 'are')} ${state}`
 }
 
 export const ONE_COPY = 'With one copy, no other server can answer for a key. A crash or a cut moves no keys.'

@@ -9,6 +9,7 @@ import {
   type ProcessId,
   type ProcessMenu,
   type WorldView,
+  who,
 } from '../../../../kit/index.ts'
 import type { KeyOperation } from '../../protocol/operations.ts'
 import type { Action, Ring } from '../../types.ts'
@@ -66,7 +67,7 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
           {
             id: 'move',
             label: 'Move to …',
-            disabled: server.status === 'up' ? null : `${id} is ${server.status}`,
+            disabled: server.status === 'up' ? null : `${who(id)} is ${server.status}`,
             command: act(id, { type: 'moveToken', token, to: token }),
             inputs: { moving: id },
             asksFirst: true,
@@ -80,7 +81,7 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
     },
     {
       id: 'remove',
-      label: by === undefined ? 'Remove from the ring' : `Remove from the ring, by ${by.id}`,
+      label: by === undefined ? 'Remove from the ring' : `Remove from the ring, by ${who(by.id)}`,
       disabled: whyNotRemove(view, server, by),
       ...depart(act(by?.id ?? id, { type: 'remove', server: id })),
     },

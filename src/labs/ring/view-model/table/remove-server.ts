@@ -1,4 +1,4 @@
-import { type Control, obstacle, type ProcessId, type WorldView } from '../../../../kit/index.ts'
+import { type Control, obstacle, type ProcessId, type WorldView, who } from '../../../../kit/index.ts'
 import { UNDER_WAY } from '../../protocol/membership.ts'
 import type { RingLabView, ServerView } from '../view-types.ts'
 
@@ -11,7 +11,7 @@ export function removeServer(view: RingLabView, world: WorldView): Control {
       const [by, isDown] = [removerOf(view, id), status === 'down']
       return {
         value: id,
-        label: `Remove ${id}`,
+        label: `Remove ${who(id)}`,
         on: null,
         title: isDown ? 'It is down, and cannot hand over its keys' : undefined,
         disabled: isDown ? whyNotRemove(view, server, by) : whyNotLeave(view, server),
@@ -40,17 +40,17 @@ export function clientMoves(view: RingLabView, world: WorldView, { id, status }:
 export function whyNotLeave(view: RingLabView, { id, status, member, moving }: ServerView): string | null {
   const fixed = whyFixed(view)
   if (fixed !== null) return fixed
-  if (status !== 'up') return `${id} is ${status}: a server hands its ranges on itself`
-  if (moving !== null) return `${id} is ${UNDER_WAY[moving.type]}`
-  if (member === 'left') return `${id} ${view.removed.includes(id) ? 'was removed' : 'has left'}`
-  return view.servers.filter((server) => server.member === 'normal').length < 2 ? `${id} is the last server` : null
+  if (status !== 'up') return `${who(id)} is ${status}: a server hands its ranges on itself`
+  if (moving !== null) return `${who(id)} is ${UNDER_WAY[moving.type]}`
+  if (member === 'left') return `${who(id)} ${view.removed.includes(id) ? 'was removed' : 'has left'}`
+  return view.servers.filter((server) => server.member === 'normal').length < 2 ? `${who(id)} is the last server` : null
 }
 
 export function whyNotRemove(view: RingLabView, server: ServerView, by: ServerView | undefined): string | null {
   const fixed = whyFixed(view)
   if (fixed !== null) return fixed
-  if (server.status !== 'down') return `${server.id} runs: let it leave`
-  if (server.member === 'left' || server.member === null) return `${server.id} is not in the ring`
+  if (server.status !== 'down') return `${who(server.id)} runs: let it leave`
+  if (server.member === 'left' || server.member === null) return `${who(server.id)} is not in the ring`
   return by === undefined ? 'no other server is up' : null
 }
 

@@ -1,3 +1,4 @@
+import { whoAll } from '../../../../kit/index.ts'
 import { Label, Mark, type Point } from '../../../../ui/index.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { choose, hover, useFollowed } from '../selection.ts'
@@ -45,7 +46,7 @@ export function Key({ of, position, at, size, color, isFaint, action }: KeyProps
     <Mark
       id={key}
       at={at}
-      label={`key ${key}${position === undefined ? '' : ` at ${position}`}, owned by ${owners.join(', ')}${agreed ? '' : '; its replicas differ'}${isStray ? '; no owner has it' : ''}`}
+      label={`key ${key}${position === undefined ? '' : ` at ${position}`}, owned by ${whoAll(owners).join(', ')}${agreed ? '' : '; its replicas differ'}${isStray ? '; no owner has it' : ''}`}
       className="ring-key"
       selected={isChosen}
       data={{ 'data-key': key, 'data-disputed': !agreed || undefined, 'data-faint': isFaint || undefined }}

@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { type Box, Label, middleOf, fitName, roomForNames } from '../../../../ui/index.ts'
 import { type Focus, holdingOf, setsOf } from '../../view-model/focus.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
@@ -50,7 +51,7 @@ export function CopiesList({ box, view, focus }: { box: Box; view: RingLabView; 
         const value = versions.map((version) => version.value ?? 'deleted').join(' | ')
         const copy = copyOf(key, id)
         const own = value === '' ? 'no copy' : lag === 'old' ? `${value} (old)` : value
-        const text = isOwner ? own : hints[0] ? `${hints[0].value}, hint for ${hints[0].for}` : 'stand-in, no copy'
+        const text = isOwner ? own : hints[0] ? `${hints[0].value}, hint for ${who(hints[0].for)}` : 'stand-in, no copy'
         const line = { y: room.y + step * (i + 0.5), size: step > 30 ? 20 : 15, weight: 700 }
         return (
           <g key={id}>
@@ -81,7 +82,7 @@ export function CopiesList({ box, view, focus }: { box: Box; view: RingLabView; 
 export function MovesList({ box, moves, total }: { box: Box; moves: Moves; total: number }) {
   return (
     <>
-      <Heading box={box} text={`${moves.server} ${moves.type}s`} />
+      <Heading box={box} text={`${who(moves.server)} ${moves.type}s`} />
       <Count moved={moves.byRemainder ?? []} total={total} box={below(box)} />
     </>
   )

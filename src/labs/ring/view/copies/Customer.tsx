@@ -1,4 +1,4 @@
-import { who, type WorldView } from '../../../../kit/index.ts'
+import { nameIds, who, type WorldView } from '../../../../kit/index.ts'
 import {
   Arrow,
   Label,
@@ -49,7 +49,7 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
     return (
       <Mark
         id={`${text} ${id}`}
-        label={`${who(id)}: ${text.toLowerCase()} ${key} at ${home}`}
+        label={`${who(id)}: ${text.toLowerCase()} ${key} at ${who(home)}`}
         at={stand.buttons[place] ?? stand}
         onPress={press}
       >
@@ -116,7 +116,7 @@ function withSeen(words: Words | null, client: ClientView, { vectors }: CopiesLa
   const { seen, asking } = client
   if (!words || !seen || !vectors || asking !== null || words.mood === 'worried') return words
   const before = seenBeforeConflict(client, view.keys)
-  const vector = vectorText(before ?? seen)
+  const vector = nameIds(vectorText(before ?? seen))
   return { ...words, text: [`${before ? 'had' : 'has'} seen ${vector}`, vector, ''] }
 }
 

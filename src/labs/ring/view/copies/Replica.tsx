@@ -1,4 +1,4 @@
-import { type Micros, who } from '../../../../kit/index.ts'
+import { type Micros, nameIds, who } from '../../../../kit/index.ts'
 import { Label, useShows, Tag } from '../../../../ui/index.ts'
 import { dotText, sameDot, stampText, type Version } from '../../protocol/store/versions.ts'
 import { type Holding, holdingOf } from '../../view-model/focus.ts'
@@ -104,7 +104,7 @@ function useStamps(view: RingLabView, hasClock: boolean, versioning: Versioning)
       !hasGap(write) && view.servers.length <= 5 && Object.keys(vector).every((by) => key.owners.includes(by))
     return [
       ownVectorText(write),
-      isPlain ? `[${view.servers.map(({ id }) => vector[id] ?? 0).join(',')}]` : `dot ${dotText(version.dot)}`,
+      isPlain ? `[${view.servers.map(({ id }) => vector[id] ?? 0).join(',')}]` : `dot ${nameIds(dotText(version.dot))}`,
     ]
   }
 }
@@ -155,9 +155,9 @@ function noteOf(
   if (hint !== undefined)
     return say(
       'violet',
-      holding?.isOwner ? `hint for ${hint.for}: ${hint.value}` : `a hint, kept for ${hint.for}`,
-      `hint for ${hint.for}`,
-      `for ${hint.for}`,
+      holding?.isOwner ? `hint for ${who(hint.for)}: ${hint.value}` : `a hint, kept for ${who(hint.for)}`,
+      `hint for ${who(hint.for)}`,
+      `for ${who(hint.for)}`,
     )
   if (server.status !== 'up') return say('bad', server.status === 'down' ? 'crashed' : server.status)
   if (view.layout === 'ring' && server.member !== 'normal') return say('dim', conditionOf(view, server))

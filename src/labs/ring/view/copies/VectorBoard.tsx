@@ -1,4 +1,4 @@
-import { listOf } from '../../../../kit/index.ts'
+import { listOf, who } from '../../../../kit/index.ts'
 import { type Box, type Cell, Table, useShows } from '../../../../ui/index.ts'
 import { actorsOf, joinClocks, type KnownWrite, type VersionVector } from '../../protocol/store/versions.ts'
 import { type Comparison, hasGap, signOf, vectorOf } from '../../view-model/vectors.ts'
@@ -44,7 +44,7 @@ export function VectorBoard({ box, of: key, comparison }: BoardProps) {
     }
     return {
       cells: [
-        { text: by, color: 'var(--dim)' },
+        { text: who(by), color: 'var(--dim)' },
         ...withSign(
           columns.map((one) => entryOf(one, by)),
           sign,

@@ -1,5 +1,5 @@
-import { plural } from '../../../../kit/index.ts'
-import { DataTable, type LabProps, shownName } from '../../../../ui/index.ts'
+import { plural, who } from '../../../../kit/index.ts'
+import { DataTable, type LabProps } from '../../../../ui/index.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { follow, hover, useFollowed } from '../selection.ts'
 import { copyOf, STANDING_WORDS, standingOf, valuesText } from '../../view-model/standing.ts'
@@ -89,7 +89,7 @@ function Copies({ view, entry }: { view: RingLabView; entry: KeyView }) {
       ))}
       {hints.map(({ server, hintFor, versions }) => (
         <span key={`${server} ${hintFor ?? ''}`} className="ring-copy" data-standing="hint">
-          <b>{shownName(server)}</b> {valuesText(versions)} <i>for {hintFor && shownName(hintFor)}</i>
+          <b>{who(server)}</b> {valuesText(versions)} <i>for {hintFor && who(hintFor)}</i>
         </span>
       ))}
     </>
@@ -107,7 +107,7 @@ function Copy({ view, entry, id }: { view: RingLabView; entry: KeyView; id: stri
       data-siblings={(versions?.siblings.length ?? 0) > 1 || undefined}
       data-down={down || undefined}
     >
-      <b>{shownName(id)}</b> {valuesText(versions)} {standing !== 'current' && <i>{STANDING_WORDS[standing]}</i>}
+      <b>{who(id)}</b> {valuesText(versions)} {standing !== 'current' && <i>{STANDING_WORDS[standing]}</i>}
       {down && <i> down</i>}
     </span>
   )

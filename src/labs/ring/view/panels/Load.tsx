@@ -1,5 +1,5 @@
-import { plural } from '../../../../kit/index.ts'
-import { labelled, type LabProps, roomForNames, shownName, Tool } from '../../../../ui/index.ts'
+import { plural, who } from '../../../../kit/index.ts'
+import { type LabProps, roomForNames, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
 import { LADDER } from './ladder.ts'
@@ -76,10 +76,10 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
               type="button"
               aria-pressed={server.id === selected}
               onClick={() => onSelect(server.id === selected ? null : server.id)}
-              aria-label={labelled(barWords(server))}
+              aria-label={barWords(server)}
             >
               <span className="name" style={{ width: 36 + roomForNames(14, 200) }}>
-                {shownName(server.id)}
+                {who(server.id)}
               </span>
               <span className="bar" aria-hidden="true">
                 <i style={{ width: `${(server.keys / most) * 100}%`, background: ownerColor(i) }} />
@@ -104,4 +104,4 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
 }
 
 const barWords = ({ id, keys, share }: ServerView): string =>
-  `${id}: ${keys} copies${share === null ? '' : `, ${(share * 100).toFixed(1)} per cent of the circle`}`
+  `${who(id)}: ${keys} copies${share === null ? '' : `, ${(share * 100).toFixed(1)} per cent of the circle`}`

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { formatDuration, listOf, plural, readDecimal } from '../../../../kit/index.ts'
-import { Facts, type LabProps, ServerSelect, shownName, TextField, Tool } from '../../../../ui/index.ts'
+import { formatDuration, listOf, plural, readDecimal, who, whoAll } from '../../../../kit/index.ts'
+import { Facts, type LabProps, ServerSelect, TextField, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { act } from '../act.ts'
 import { positionText } from '../arcs.ts'
@@ -24,7 +24,7 @@ export function RingServer(props: LabProps<RingLabView>) {
       <section className="section">
         <div className="server-head">
           <i style={{ background: ownerColor(place) }} />
-          <h3>{shownName(server.id)}</h3>
+          <h3>{who(server.id)}</h3>
           <span className="dim">{conditionOf(view, server)}</span>
           <ServerSelect className="small" servers={view.servers} value={server.id} onChange={onSelect} />
         </div>
@@ -38,20 +38,19 @@ export function RingServer(props: LabProps<RingLabView>) {
 }
 
 function sentenceOf(view: RingLabView, { id, status, moving, member }: ServerView): string {
-  if (status === 'down') return `${shownName(id)} is down. When it restarts it has what its disk kept.`
-  if (status === 'paused') return `${shownName(id)} is paused: it does nothing, and incoming messages wait.`
-  if (status === 'stalled') return `${shownName(id)} is stalled: its timers run, and messages wait.`
+  if (status === 'down') return `${who(id)} is down. When it restarts it has what its disk kept.`
+  if (status === 'paused') return `${who(id)} is paused: it does nothing, and incoming messages wait.`
+  if (status === 'stalled') return `${who(id)} is stalled: its timers run, and messages wait.`
   if (moving !== null) {
     const waits =
-      moving.waitsFor.length === 0 ? 'lets the ring hear of it' : `waits for ${listOf(moving.waitsFor.map(shownName))}`
-    if (moving.type === 'move') return `${shownName(id)} moves a token, and ${waits}.`
+      moving.waitsFor.length === 0 ? 'lets the ring hear of it' : `waits for ${listOf(whoAll(moving.waitsFor))}`
+    if (moving.type === 'move') return `${who(id)} moves a token, and ${waits}.`
     return moving.type === 'join'
-      ? `${shownName(id)} joins: ${plural(moving.keys, 'key')} ${moving.keys === 1 ? 'has' : 'have'} come, and it ${waits}.`
-      : `${shownName(id)} leaves and sends its ranges on; it ${waits}.`
+      ? `${who(id)} joins: ${plural(moving.keys, 'key')} ${moving.keys === 1 ? 'has' : 'have'} come, and it ${waits}.`
+      : `${who(id)} leaves and sends its ranges on; it ${waits}.`
   }
-  if (member === 'left')
-    return `${shownName(id)} ${view.removed.includes(id) ? 'was removed from' : 'has left'} the ring.`
-  return `${shownName(id)} ${roleOf(view, id)}.`
+  if (member === 'left') return `${who(id)} ${view.removed.includes(id) ? 'was removed from' : 'has left'} the ring.`
+  return `${who(id)} ${roleOf(view, id)}.`
 }
 
 /** A healthy server's role in this layout. */
@@ -89,7 +88,7 @@ function ServerFacts({ view, server, at }: { view: RingLabView; server: ServerVi
   const avoided = suspects.filter(({ until }) => until > at)
   if (avoided.length > 0) {
     const text = avoided.map(
-      ({ server: id, until }) => `${shownName(id)} for ${formatDuration(Math.ceil((until - at) / 100_000) * 100_000)}`,
+      ({ server: id, until }) => `${who(id)} for ${formatDuration(Math.ceil((until - at) / 100_000) * 100_000)}`,
     )
     facts.push(['Avoids', text.join(', ')])
   }
@@ -108,7 +107,7 @@ function Hints({ server }: { server: ServerView }) {
         <ul className="ring-hint-list">
           {server.hints.map((hint) => (
             <li key={hint.for}>
-              for <strong>{shownName(hint.for)}</strong>: <span className="mono">{hint.keys.join(', ')}</span>
+              for <strong>{who(hint.for)}</strong>: <span className="mono">{hint.keys.join(', ')}</span>
             </li>
           ))}
         </ul>
@@ -126,9 +125,9 @@ function Tokens({ view, server, dispatch }: LabProps<RingLabView> & { server: Se
   const position = readDecimal(to)
   const why =
     server.status !== 'up'
-      ? `${shownName(server.id)} is ${server.status}.`
+      ? `${who(server.id)} is ${server.status}.`
       : token === undefined
-        ? `${shownName(server.id)} has no token.`
+        ? `${who(server.id)} has no token.`
         : !(position >= 0 && position < view.size)
           ? `Type a position from 0 to ${view.size - 1}.`
           : null

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { listOf, plural } from '../../../../kit/index.ts'
-import { labelled, type LabProps, ServerSelect, shownName, Tool } from '../../../../ui/index.ts'
+import { listOf, plural, who } from '../../../../kit/index.ts'
+import { type LabProps, ServerSelect, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, TreesView } from '../../view-model/view-types.ts'
 import { act } from '../act.ts'
 
@@ -26,7 +26,7 @@ export function Trees(props: LabProps<RingLabView>) {
   }
   const why =
     left.status !== 'up'
-      ? `${left.id} is ${left.status}`
+      ? `${who(left.id)} is ${left.status}`
       : view.layout === 'single' || view.layout === 'ranges'
         ? 'Each key has one copy'
         : null
@@ -52,7 +52,7 @@ export function Trees(props: LabProps<RingLabView>) {
         <Tool
           className="button small"
           disabled={why}
-          title={`${left.id} sends the root of its tree to ${right.id}`}
+          title={`${who(left.id)} sends the root of its tree to ${who(right.id)}`}
           onClick={() => dispatch(act(left.id, { type: 'compareWith', server: right.id }))}
         >
           Compare now
@@ -72,7 +72,7 @@ function TreeDiagram({ trees }: { trees: TreesView }) {
   const asked = new Set(trees.underWay.flatMap(({ depth, nodes }) => nodes.map((node) => `${depth} ${node}`)))
   return (
     <>
-      <svg className="ring-tree" viewBox={`0 0 ${WIDTH} ${LEVEL * 4}`} role="img" aria-label={labelled(wordsOf(trees))}>
+      <svg className="ring-tree" viewBox={`0 0 ${WIDTH} ${LEVEL * 4}`} role="img" aria-label={wordsOf(trees)}>
         {trees.differ.map((level, depth) =>
           level.map((differs, node) => {
             const width = WIDTH / level.length
@@ -106,13 +106,13 @@ function TreeDiagram({ trees }: { trees: TreesView }) {
         )}
       </svg>
       <p className="ring-says" aria-live="polite">
-        {labelled(wordsOf(trees))}
+        {wordsOf(trees)}
       </p>
       {trees.underWay.map(({ from, depth, nodes }) => (
         <p key={`${from} ${depth}`} className="ring-caption">
           {depth < 3
-            ? `${shownName(from)} asks about ${plural(nodes.length, 'node')} of level ${depth + 1}.`
-            : `${shownName(from)} asks about ${plural(nodes.length, 'leaf', 'leaves')}.`}
+            ? `${who(from)} asks about ${plural(nodes.length, 'node')} of level ${depth + 1}.`
+            : `${who(from)} asks about ${plural(nodes.length, 'leaf', 'leaves')}.`}
         </p>
       ))}
       <p className="ring-caption">
@@ -125,9 +125,9 @@ function TreeDiagram({ trees }: { trees: TreesView }) {
 
 function wordsOf({ a, b, differ, keys, shared }: TreesView): string {
   const leaves = (differ.at(-1) ?? []).filter(Boolean).length
-  if (shared.a + shared.b === 0) return `${a} and ${b} have no key in common.`
+  if (shared.a + shared.b === 0) return `${who(a)} and ${who(b)} have no key in common.`
   if (leaves === 0)
-    return `The roots are equal: ${a} and ${b} hold the same ${plural(shared.a, 'key')}. One message shows it.`
+    return `The roots are equal: ${who(a)} and ${who(b)} hold the same ${plural(shared.a, 'key')}. One message shows it.`
   const named = keys.length > 6 ? `${keys.slice(0, 6).join(', ')} and ${keys.length - 6} more` : listOf(keys)
   return `${leaves} of 64 leaves ${leaves === 1 ? 'differs' : 'differ'}, with ${named} in ${leaves === 1 ? 'it' : 'them'}.`
 }

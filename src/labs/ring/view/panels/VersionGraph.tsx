@@ -1,5 +1,5 @@
-import { listOf } from '../../../../kit/index.ts'
-import { Arrow, curved, DataTable, fitName, Label, labelled, roomForNames, shownName } from '../../../../ui/index.ts'
+import { listOf, who } from '../../../../kit/index.ts'
+import { Arrow, curved, DataTable, fitName, Label, roomForNames } from '../../../../ui/index.ts'
 import { isLater, stampText, type Versions } from '../../protocol/store/versions.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
@@ -45,7 +45,7 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
           viewBox={`-2 -2 ${deep * STEP + WIDTH + 4} ${height}`}
           style={{ width: deep * STEP + WIDTH + 4 }}
           role="img"
-          aria-label={labelled(wordsOf(nodes, view))}
+          aria-label={wordsOf(nodes, view)}
         >
           {nodes.flatMap((node) =>
             node.after.map((later) => (
@@ -63,11 +63,10 @@ export function VersionGraph({ view, entry }: { view: RingLabView; entry: KeyVie
           ))}
         </svg>
       )}
-      <p className="ring-says">{labelled(wordsOf(nodes, view))}</p>
+      <p className="ring-says">{wordsOf(nodes, view)}</p>
       <p className="ring-caption">
-        A dot names one write: {shownName('n1')}:2 is the second write of this key that {shownName('n1')} coordinated. A
-        value’s vector is its dot, together with all that its writer had seen. A replica’s vector has the larger of each
-        entry.
+        A dot names one write: {who('n1')}:2 is the second write of this key that {who('n1')} coordinated. A value’s
+        vector is its dot, together with all that its writer had seen. A replica’s vector has the larger of each entry.
       </p>
       <Replicas view={view} entry={entry} />
     </section>
@@ -91,8 +90,8 @@ function Replicas({ view, entry }: { view: RingLabView; entry: KeyView }) {
     .map((server): Replica => ({ server, hintFor: null, versions: null, standing: 'missing' }))
   const name = ({ server, hintFor }: Replica) => (
     <>
-      {shownName(server)}
-      {hintFor !== null && <span className="dim"> for {shownName(hintFor)}</span>}
+      {who(server)}
+      {hintFor !== null && <span className="dim"> for {who(hintFor)}</span>}
       {hintFor === null && !entry.owners.includes(server) && <span className="dim"> no owner</span>}
     </>
   )
@@ -103,7 +102,7 @@ function Replicas({ view, entry }: { view: RingLabView; entry: KeyView }) {
         { title: 'Value', cell: valueCell, mono: true },
         {
           title: 'Version vector',
-          cell: ({ versions }) => (versions === null ? '–' : labelled(clockText(versions))),
+          cell: ({ versions }) => (versions === null ? '–' : clockText(versions)),
           mono: true,
         },
       ]}

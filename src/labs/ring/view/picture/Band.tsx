@@ -1,7 +1,6 @@
 import { group } from 'd3'
 import { memo } from 'react'
-import { shownName } from '../../../../ui/index.ts'
-import type { ProcessId } from '../../../../kit/index.ts'
+import { type ProcessId, who } from '../../../../kit/index.ts'
 import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
 import { angleOf, bandPath, slices, type TokenRange } from '../arcs.ts'
 import { ownerColor } from '../colours.ts'
@@ -68,7 +67,7 @@ export const Band = memo(
               data-drag
               transform={`rotate(${(angleOf(token) * 180) / Math.PI})`}
             >
-              <title>{`A token of ${shownName(view.servers[circle.owner[i] ?? 0]?.id ?? '')}. Drag it along the ring.`}</title>
+              <title>{`A token of ${who(view.servers[circle.owner[i] ?? 0]?.id ?? '')}. Drag it along the ring.`}</title>
               <path d={`M${radius - band / 2} 0h${band + 6}`} stroke="transparent" strokeWidth={12} />
               <path
                 d={`M${radius - band / 2} 0h${band + 6}`}

@@ -1,4 +1,4 @@
-import { listOf, percent, plural, type ProcessId, who } from '../../../../kit/index.ts'
+import { listOf, percent, plural, type ProcessId, who, whoAll } from '../../../../kit/index.ts'
 import { fitText, Label, Tag, tagWidth, type Wordings } from '../../../../ui/index.ts'
 import type { Dropped } from '../../protocol/state.ts'
 import { stampText, type Version } from '../../protocol/store/versions.ts'
@@ -33,7 +33,7 @@ export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessI
   const isLarge = clearing >= 100
   if (clearing < 46) return null
   const tags = owners.map((id, i) => ({
-    text: owners.length > 1 ? `${i + 1}. ${id}` : id,
+    text: owners.length > 1 ? `${i + 1}. ${who(id)}` : who(id),
     color: ownerColor(subject.view.servers.findIndex((one) => one.id === id)),
   }))
   const pitch = Math.max(0, ...tags.map((tag) => tagWidth(tag.text))) + 3
@@ -85,7 +85,7 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
       plural(circle.owner.filter((owner) => owner === index).length, 'arc'),
       percent(shownShares(circle, view.servers.length, view.size)[index] ?? 0),
     ]
-    return { title: [`${pointed} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
+    return { title: [`${who(pointed)} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
   }
   if (balances && view.change) return aboutArcs(subject, view.change)
   const gone = view.keys.filter((key) => isOutOfReach(key, view))
@@ -96,7 +96,7 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
     return {
       ...count(gone.length),
       text: ['keys are out of reach', 'out of reach'],
-      end: `${listOf(down, { max: 3 })} ${down.length > 1 ? 'are' : 'is'} down`,
+      end: `${listOf(whoAll(down), { max: 3 })} ${down.length > 1 ? 'are' : 'is'} down`,
     }
   }
   if (chosen) return subject.loss ? aboutLoss(chosen, subject.loss, view) : aboutKey(chosen, subject)
@@ -110,12 +110,12 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
 function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: ChangeView): Statement {
   const [index, before] = [view.servers.findIndex(({ id }) => id === server), former ?? circle]
   const color = `color-mix(in srgb, ${ownerColor(index)} 85%, var(--ink))`
-  if (type === 'move') return { title: `${server} moves`, text: '', color }
+  if (type === 'move') return { title: `${who(server)} moves`, text: '', color }
   const arcs = (type === 'leave' ? before : circle).owner.filter((owner) => owner === index).length
   const others = plural(partnersOf(index, before, circle).length, 'server')
   const [verb, way] = type === 'leave' ? ['gives up', 'to'] : ['takes', 'from']
   return {
-    title: [`${server} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
+    title: [`${who(server)} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
     text: [`${way} ${others}`, ''],
     color,
   }
@@ -155,7 +155,7 @@ function aboutLoss(key: KeyView, { lost, by }: Dropped, view: RingLabView): Stat
 function aboutKey(chosen: KeyView, subject: Subject): Statement {
   const { key, owners, place } = chosen
   const position = positionIn(subject, place)
-  const ids = [...new Set(owners)]
+  const ids = whoAll([...new Set(owners)])
   const next = ids.length > 1 ? `next ${ids.length} servers` : 'next server'
   return {
     title: [`${key} hashes to ${position}`, `${key} at ${position}`, `hash ${position}`],

@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import {
   Arrow,
   type Box,
@@ -92,15 +93,16 @@ function fateOf(leg: Leg, { isDone, isRead }: RequestRoute, { flights, quorums, 
   const { from, to, request, answer, blocker, isLate } = leg
   if (blocker && isRead !== route?.isRead) return { isFaint: true, text: 'missed write' }
   if (blocker === 'cut') return { isFaint: true, text: 'link cut' }
-  if (blocker) return { isFaint: true, text: `${to} ${serverOf(view, to)?.status === 'down' ? 'is' : 'was'} down` }
+  if (blocker) return { isFaint: true, text: `${who(to)} ${serverOf(view, to)?.status === 'down' ? 'is' : 'was'} down` }
   const isUnderWay = flights.some(
     (one) => one.type.includes('Replica') && [from, to].includes(one.from) && [from, to].includes(one.to),
   )
-  if (isDone && request !== null && answer === null && !isUnderWay) return { isFaint: true, text: `${to}: no answer` }
+  if (isDone && request !== null && answer === null && !isUnderWay)
+    return { isFaint: true, text: `${who(to)}: no answer` }
   const got = quorums.find(({ type }) => type === 'read')?.values
   if (!isRead || answer === null || got === undefined || answer === (got.join(' | ') || 'no value'))
     return { isFaint: isLate, text: null }
-  return { isFaint: isLate, text: `${to}: ${isLate ? 'too late' : answer.length > 9 ? 'differs' : answer}` }
+  return { isFaint: isLate, text: `${who(to)}: ${isLate ? 'too late' : answer.length > 9 ? 'differs' : answer}` }
 }
 
 const SHARES = [...steps(0, 1, 0.02), 1]

@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { add, type Box, boxAround, overlaps, polar, tagWidth } from '../../../../ui/index.ts'
 import { ownerAt } from '../../view-model/circle-view.ts'
 import { MOST_NUMBERED } from '../../view-model/shares.ts'
@@ -18,7 +19,7 @@ export function numbersOf({ layout, subject }: Drawn) {
     text: positionIn(subject, place),
     color: ownerColor(ownerAt(circle, place)),
   })
-  const ownerOf = (place: number) => view.servers[ownerAt(circle, place)]?.id ?? ''
+  const ownerOf = (place: number) => who(view.servers[ownerAt(circle, place)]?.id ?? '')
   const tokens = isPlain || circle.at.length > MOST_NUMBERED ? [] : Array.from(circle.at, owned)
   const lit = keys.filter(({ key }) => litKeys.has(key))
   const hasAll = keys.length <= MOST_NUMBERED && view.change === null && (lit.length === 0 || !layout.hasClients)

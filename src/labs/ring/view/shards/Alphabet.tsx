@@ -1,6 +1,7 @@
+import { who } from '../../../../kit/index.ts'
 import { minIndex } from 'd3'
 import type { KeyboardEvent } from 'react'
-import { type Box, Label, labelled, steps, useForbidden } from '../../../../ui/index.ts'
+import { type Box, Label, steps, useForbidden } from '../../../../ui/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
 import { LETTERS } from '../../view-model/circle-view.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
@@ -60,7 +61,7 @@ export function Alphabet(props: AlphabetProps) {
           key={view.servers[index]?.id}
           {...{ letter, index, alphabet }}
           x={xOf(letter)}
-          label={`The first letter of ${view.servers[ranges[letter] ?? 0]?.id}`}
+          label={`The first letter of ${who(view.servers[ranges[letter] ?? 0]?.id)}`}
           hasGrip={pitch * 36 > boundaries.length * 60}
           onMove={isFixed ? null : onMove}
         />
@@ -122,7 +123,7 @@ function Boundary(
   const slider = {
     role: 'slider',
     tabIndex: 0,
-    'aria-label': labelled(label),
+    'aria-label': label,
     'aria-valuemin': 1,
     'aria-valuemax': LETTERS.length - 1,
     'aria-valuenow': letter,

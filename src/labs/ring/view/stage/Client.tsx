@@ -1,4 +1,4 @@
-import { listOf, type ProcessId, who } from '../../../../kit/index.ts'
+import { listOf, nameIds, type ProcessId, who, whoAll } from '../../../../kit/index.ts'
 import {
   answerBubble,
   type Box,
@@ -85,7 +85,7 @@ const withTime = (words: Words, time = ''): Words => ({
 })
 
 const sourceOf = ({ outcome }: Receipt) =>
-  outcome.type === 'read' && { text: [`from ${listOf(outcome.from, { max: 3 })}`, 'out of date'] }
+  outcome.type === 'read' && { text: [`from ${listOf(whoAll(outcome.from), { max: 3 })}`, 'out of date'] }
 
 /** Its bubble names no writer, because the missed value may be one that the page has prepared. */
 const isEmptyRead = ({ outcome }: Receipt): boolean => outcome.type === 'read' && outcome.values.length === 0
@@ -108,11 +108,11 @@ const isOvertaken = ({ what, at, outcome }: Receipt, { clients }: RingLabView): 
 function requestOf(what: Operation, server: ProcessId): Pick<Words, 'title' | 'text'> {
   if (what.type === 'find') return { title: `Who likes ${what.value}?`, text: 'waiting for answers' }
   const title = { get: `Read ${what.key}`, delete: `Delete ${what.key}`, put: `Write ${'value' in what && what.value}` }
-  return { title: title[what.type], text: `waiting for ${server}` }
+  return { title: title[what.type], text: `waiting for ${who(server)}` }
 }
 
 function answerOf({ what, outcome }: Receipt): Pick<Words, 'title' | 'short' | 'text'> {
-  const list = (ids: readonly string[]) => listOf(ids, { max: 3 })
+  const list = (ids: readonly string[]) => listOf(whoAll(ids), { max: 3 })
   switch (outcome.type) {
     case 'read':
       return {
@@ -129,7 +129,7 @@ function answerOf({ what, outcome }: Receipt): Pick<Words, 'title' | 'short' | '
     case 'found':
       return { title: `✓ Found ${outcome.keys.length}`, text: `asked ${list(outcome.from)}` }
     default:
-      return { title: 'No answer', text: outcome.why }
+      return { title: 'No answer', text: nameIds(outcome.why) }
   }
 }
 

@@ -1,5 +1,6 @@
+import { who } from '../../../../kit/index.ts'
 import { useState } from 'react'
-import { type LabProps, setInputs, shownName, TextField } from '../../../../ui/index.ts'
+import { type LabProps, setInputs, TextField } from '../../../../ui/index.ts'
 import { placeOfPosition, positionOf } from '../../protocol/store/positions.ts'
 import { onlyToken, positionProblem } from '../../view-model/free-position.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
@@ -20,7 +21,7 @@ export function MoveForm({ id, view, dispatch }: LabProps<RingLabView> & { id: s
   return (
     <form
       className="ring-move"
-      aria-label={`Move ${shownName(id)}`}
+      aria-label={`Move ${who(id)}`}
       onSubmit={(event) => {
         event.preventDefault()
         setTried(true)
@@ -32,7 +33,7 @@ export function MoveForm({ id, view, dispatch }: LabProps<RingLabView> & { id: s
       <TextField
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just asked for this field
         autoFocus
-        label={`Move ${shownName(id)} from ${positionOf(token, view.size)} to`}
+        label={`Move ${who(id)} from ${positionOf(token, view.size)} to`}
         inputMode="numeric"
         placeholder={`0 to ${view.size - 1}`}
         value={text}

@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import type { ReactNode } from 'react'
 import { type Face, Machine, Server } from '../../../../ui/index.ts'
 import { positionOf } from '../../protocol/store/positions.ts'
@@ -29,11 +30,11 @@ export function Robot(props: RobotProps) {
   const { id, status, member, keys } = server
   const data = { 'data-member': member ?? 'none', 'data-keys': keys, 'data-hints': hintCount(server) }
   const only = token === undefined ? undefined : onlyToken(view, id)
-  const name = only === undefined ? id : `${id} at ${positionOf(only, view.size)}`
+  const name = only === undefined ? who(id) : `${who(id)} at ${positionOf(only, view.size)}`
   return (
     <Server
       {...{ id, status }}
-      label={[describeServer(view, id).replace(id, name), ...holds].join(', ')}
+      label={[describeServer(view, id).replace(who(id), () => name), ...holds].join(', ')}
       data={{ ...data, 'data-token': token, 'data-drag': token }}
     >
       <g transform={`translate(0 ${-lift})`}>

@@ -1,4 +1,4 @@
-import { fitText, Label, labelled, memoByValue, SideSign, Tag, roomForNames } from '../../../../ui/index.ts'
+import { fitText, Label, memoByValue, SideSign, Tag, roomForNames } from '../../../../ui/index.ts'
 import type { Cell } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { Produce } from '../circle/Produce.tsx'
@@ -150,7 +150,7 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
               data-down={columns[i]?.status === 'down' || undefined}
               transform={`translate(${middleOfColumn(grid, i)} 0)`}
             >
-              <title>{labelled(describeCell(cell))}</title>
+              <title>{describeCell(cell)}</title>
               <rect x={-width / 2} y={-tall / 2} width={width} height={tall} rx={6} />
               <Label text={cellText(cell, grid)} size={14} weight={isMuted ? 450 : weightOf(cell)} />
             </g>

@@ -1,6 +1,5 @@
 import { memo } from 'react'
-import { labelled } from '../../../../ui/index.ts'
-import { percent, plural } from '../../../../kit/index.ts'
+import { percent, plural, who } from '../../../../kit/index.ts'
 import type { Balance } from '../../view-model/table/balance.ts'
 import { balanceTitles, changeText, movesText } from './balance-words.ts'
 
@@ -9,16 +8,18 @@ export const SpokenBalance = memo(function SpokenBalance({ balances }: { balance
   return balances.map((balance, i) => {
     const title = [balanceTitles(balance, i)[0], movesText(balance, i) ?? []].flat().join(': ')
     return (
-      <ul key={title} className="visually-hidden" aria-label={labelled(title)}>
+      <ul key={title} className="visually-hidden" aria-label={title}>
         {balance.loads.map(
           (load) =>
             load.isMember && (
               <li key={load.id}>
-                {labelled(
-                  [`${load.id}: ${plural(load.keys, 'key')}`, changeText(load), `${percent(load.share)} of the ring`]
-                    .filter(Boolean)
-                    .join(', '),
-                )}
+                {[
+                  `${who(load.id)}: ${plural(load.keys, 'key')}`,
+                  changeText(load),
+                  `${percent(load.share)} of the ring`,
+                ]
+                  .filter(Boolean)
+                  .join(', ')}
               </li>
             ),
         )}

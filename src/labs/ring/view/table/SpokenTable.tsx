@@ -1,4 +1,5 @@
-import { labelled, memoByValue, shownName, sideSign } from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { memoByValue, sideSign } from '../../../../ui/index.ts'
 import { keysInView } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
 import { describeCell, noQuorumText, quorumWordings, REPLIES } from './cell-words.ts'
@@ -38,7 +39,7 @@ export function SpokenTable({ subject }: { subject: Subject }) {
               hash={lacksQuorum ? `${hash}; ${noQuorumText(view.needs)}` : hash}
               cells={cells.map((cell) => [
                 cell.server,
-                labelled(describeCell(cell)) + (name === chosen?.key ? repliesOf(cell.server) : ''),
+                describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : ''),
               ])}
             />
           ))}
@@ -50,7 +51,7 @@ export function SpokenTable({ subject }: { subject: Subject }) {
 
 const describeColumn = ({ id, position, status, departure, side }: Column): string =>
   [
-    position ? `${shownName(id)} at ${position}` : shownName(id),
+    position ? `${who(id)} at ${position}` : who(id),
     status !== 'up' && status,
     departure === 'left' ? 'has left' : departure,
     side !== undefined && `on side ${sideSign(side)}`,

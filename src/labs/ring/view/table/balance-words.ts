@@ -1,4 +1,4 @@
-import { plural } from '../../../../kit/index.ts'
+import { plural, who } from '../../../../kit/index.ts'
 import { type Balance, type Load, takenBy } from '../../view-model/table/balance.ts'
 
 /** From long to short. The second balance is only a comparison. */
@@ -19,7 +19,9 @@ export function changeText(load: Load): string {
 export function movesText({ loads }: Balance, index: number): string | null {
   const leaver = loads.find(({ isMember, gave }) => !isMember && gave > 0)
   if (leaver)
-    return index > 0 ? `${leaver.id} would give ${leaver.gave}` : `${leaver.id} had ${plural(leaver.gave, 'key')}`
+    return index > 0
+      ? `${who(leaver.id)} would give ${leaver.gave}`
+      : `${who(leaver.id)} had ${plural(leaver.gave, 'key')}`
   const moved = loads.reduce((sum, { gave }) => sum + gave, 0)
   return moved === 0 ? null : plural(moved, 'key moves', 'keys move')
 }

@@ -35,11 +35,11 @@ export function cellWordings(cell: Cell): string[] {
     case 'siblings':
       return [value, `${cell.values.length} siblings`, `${cell.values.length} ${mark}`]
     case 'hint':
-      return [`hint for ${cell.hints.map((hint) => hint.for).join(', ')}`, name]
+      return [`hint for ${cell.hints.map((hint) => who(hint.for)).join(', ')}`, name]
     case 'moved':
-      return [`moved to ${cell.movesTo}`, `to ${cell.movesTo}`, mark]
+      return [`moved to ${who(cell.movesTo)}`, `to ${who(cell.movesTo)}`, mark]
     case 'leftover':
-      return [name, ...(cell.movesTo ? [`${mark} to ${cell.movesTo}`, `to ${cell.movesTo}`] : []), mark]
+      return [name, ...(cell.movesTo ? [`${mark} to ${who(cell.movesTo)}`, `to ${who(cell.movesTo)}`] : []), mark]
     case 'deleted':
       return [name, value, mark]
     case 'coming':
@@ -59,8 +59,8 @@ export function describeCell(cell: Cell): string {
     valueText(cell),
     !isSaid && KINDS[kind][1],
     cell.stamp,
-    movesTo && `${kind === 'moved' || kind === 'leftover' ? 'moved' : 'moves'} to ${movesTo}`,
-    ...hints.map((hint) => `hint for ${hint.for}: ${hint.value}`),
+    movesTo && `${kind === 'moved' || kind === 'leftover' ? 'moved' : 'moves'} to ${who(movesTo)}`,
+    ...hints.map((hint) => `hint for ${who(hint.for)}: ${hint.value}`),
   ]
     .filter(Boolean)
     .join(', ')

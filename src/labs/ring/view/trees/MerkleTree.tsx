@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { group, mean } from 'd3'
 import { type Box, clamp, Label, Mark, type Point, useShows } from '../../../../ui/index.ts'
 import type { TreeNode, TreesView } from '../../view-model/view-types.ts'
@@ -68,7 +69,7 @@ export function MerkleTree(props: TreeProps) {
         level.map(({ x, y, depth, index, ...hash }, i) => {
           const node = `${depth} ${index}`
           const face = <Hash {...hash} height={height} isRoot={depth === 0} />
-          const label = `Hash ${i + 1} on level ${depth} of ${props.server}: ${hash.state === 'open' ? 'covered' : hash.state}`
+          const label = `Hash ${i + 1} on level ${depth} of ${who(props.server)}: ${hash.state === 'open' ? 'covered' : hash.state}`
           return isSearch ? (
             <Mark
               key={node}

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Flying, ProcessId } from '../../../../kit/index.ts'
+import { type Flying, type ProcessId, who } from '../../../../kit/index.ts'
 import {
   type Box,
   clamp,
@@ -176,7 +176,7 @@ function Leaf({
   return (
     <Mark
       id={`${key.key} ${server}`}
-      label={`Write ${key.key} = mocha at ${server}`}
+      label={`Write ${key.key} = mocha at ${who(server)}`}
       at={at}
       onPress={() =>
         dispatch({

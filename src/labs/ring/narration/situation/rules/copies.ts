@@ -1,4 +1,4 @@
-import { obstacle, plural, type ProcessId } from '../../../../../kit/index.ts'
+import { obstacle, plural, type ProcessId, who } from '../../../../../kit/index.ts'
 import { valuesOf } from '../../../protocol/store/versions.ts'
 import { copyOf, isInConflict, standingOf } from '../../../view-model/standing.ts'
 import type { KeyView } from '../../../view-model/view-types.ts'
@@ -66,7 +66,7 @@ export const COPY_RULES = [
         ? `still ${verb(late, 'lacks', 'lack')} ${clip(key.key)}`
         : `${verb(late, 'has', 'have')} missed a ${missed}`
       const text = behind.length === 0 ? `The copies of ${clip(key.key)} differ.` : `${list(late)} ${lag}.`
-      const hint = hints[0] ? ` ${hints[0].server} has a hint: the write, kept for a server that missed it.` : ''
+      const hint = hints[0] ? ` ${who(hints[0].server)} has a hint: the write, kept for a server that missed it.` : ''
       return { ...busy(text, `${REPAIRS}${hint}`, { control: 'read', label: 'Read it now' }), about, isRoutine: true }
     },
   }),
@@ -109,6 +109,6 @@ export const COPY_RULES = [
     say: (_, { id, own }) =>
       id === undefined
         ? good('The cut has healed, so every key is in reach again.', ONE_COPY)
-        : { ...good(`${id} is back, with ${keysText(own)} still on its disk.`, ONE_COPY), about: [id] },
+        : { ...good(`${who(id)} is back, with ${keysText(own)} still on its disk.`, ONE_COPY), about: [id] },
   }),
 ]

@@ -1,4 +1,4 @@
-import { type Headline, plural, repairs } from '../../../../../kit/index.ts'
+import { type Headline, listOf, plural, repairs, who } from '../../../../../kit/index.ts'
 import { UNDER_WAY } from '../../../protocol/membership.ts'
 import { partnersOf } from '../../../view-model/circle-view.ts'
 import { copyOf } from '../../../view-model/standing.ts'
@@ -28,9 +28,9 @@ export const MEMBERSHIP_RULES = [
     id: 'last-copy-lost',
     when({ view, last, removed, lostWrite }) {
       if (last?.type === 'wipe')
-        return lostWrite && `A stored value is lost: ${last.process}’s wiped disk had its last copy.`
+        return lostWrite && `A stored value is lost: ${who(last.process)}’s wiped disk had its last copy.`
       const lost = view.keys.filter(({ copies }) => copies.every(({ server }) => server === removed))
-      return removed && lost[0] && `${removed} was removed, and took the only copy of ${keysText(lost)} with it.`
+      return removed && lost[0] && `${who(removed)} was removed, and took the only copy of ${keysText(lost)} with it.`
     },
     say: ({ lostWrite }, text) => ({
       ...warning(text, 'A new copy can only be made from another one.'),
@@ -42,11 +42,11 @@ export const MEMBERSHIP_RULES = [
     claim: 'certain',
     when: ({ movers }) => movers.find(({ causes }) => causes.length > 0),
     say({ context, view, members }, { id, server, blockers, causes, type }) {
-      const why = `${id} must ${DUTIES[type]}, but ${list(causes)}.${type === 'leave' ? '' : ` ${FETCHES}`}`
-      const text = `${id} cannot finish ${UNDER_WAY[type]}: ${causes[0]}.`
+      const why = `${who(id)} must ${DUTIES[type]}, but ${listOf(causes, { max: 3 })}.${type === 'leave' ? '' : ` ${FETCHES}`}`
+      const text = `${who(id)} cannot finish ${UNDER_WAY[type]}: ${causes[0]}.`
       const dead = members.find((one) => one.status === 'down' && blockers.includes(one.id))?.id
       const isSpare = view.keys.every((key) => members.some((one) => one.status === 'up' && copyOf(key, one.id)))
-      const remove = dead !== undefined && isSpare && { control: `remove-server=${dead}`, label: `Remove ${dead}` }
+      const remove = dead !== undefined && isSpare && { control: `remove-server=${dead}`, label: `Remove ${who(dead)}` }
       const told = stuck(text, why, remove, ...repairs(context.world, blockers))
       return { ...told, about: [id], phases: membershipPhases(context, server, type) }
     },
@@ -58,9 +58,11 @@ export const MEMBERSHIP_RULES = [
       stopped.find(({ status, member }) => status !== 'stalled' && (member === 'joining' || member === 'leaving')),
     say({ key, view: { needs, n, sloppy } }, { id, status, member }) {
       const isNeeded = member === 'joining' && n === 1 && !sloppy && key?.coming?.includes(id)
-      const writes = isNeeded ? ` Writes of ${clip(key?.key ?? '')} need both ${id} and ${key?.owners[0]}.` : ''
-      const text = `${id} is ${status}, so its ${member === 'joining' ? 'join' : 'leave'} is stuck.${writes}`
-      const why = `Until it has ended, ${twoQuorums(needs.w)}. To call it off, remove ${id}.`
+      const writes = isNeeded
+        ? ` Writes of ${clip(key?.key ?? '')} need both ${who(id)} and ${who(key?.owners[0])}.`
+        : ''
+      const text = `${who(id)} is ${status}, so its ${member === 'joining' ? 'join' : 'leave'} is stuck.${writes}`
+      const why = `Until it has ended, ${twoQuorums(needs.w)}. To call it off, remove ${who(id)}.`
       return { ...stuck(text, why), about: [id] }
     },
   }),
@@ -69,7 +71,7 @@ export const MEMBERSHIP_RULES = [
     claim: 'certain',
     when: ({ movers, view }) => movers.find(({ id }) => id === view.change?.server) ?? movers[0],
     say({ context }, { id, server, type, passesHints }) {
-      const text = `${id} is ${UNDER_WAY[type]}, and must first ${passesHints ? 'pass its hints on' : DUTIES[type]}.`
+      const text = `${who(id)} is ${UNDER_WAY[type]}, and must first ${passesHints ? 'pass its hints on' : DUTIES[type]}.`
       return { ...busy(text, MOVES), about: [id], phases: membershipPhases(context, server, type) }
     },
   }),
@@ -95,10 +97,10 @@ export const MEMBERSHIP_RULES = [
 function ofRemoval({ view, config, context }: StoreFacts, { server, transfers }: ChangeView): Headline {
   const arrived = arrivedOf(view)
   const missing = transfers.filter((one) => !arrived.includes(one))
-  const [fact, copies] = [`${server} was removed`, plural(transfers.length, 'copy', 'copies')]
+  const [fact, copies] = [`${who(server)} was removed`, plural(transfers.length, 'copy', 'copies')]
   if (missing.length === 0) {
     const joiner = linesOf(context.events, 'joined').findLast(({ at }) => at > context.actedAt)?.about[0]
-    const lead = joiner ? `${fact}, and ${joiner} has joined` : fact
+    const lead = joiner ? `${fact}, and ${who(joiner)} has joined` : fact
     return transfers.length === 0
       ? calm(`${lead}. No key needs a new server.`, RESTORES)
       : good(`${lead}. The other servers have restored ${copies} from their own.`, RESTORES)
@@ -118,7 +120,7 @@ function changeText({ view, config, context }: StoreFacts, change: ChangeView): 
   const { type, server } = change
   // The keys that went with the disk are in no count.
   if (type === 'join' && context.done.some((one) => one.type === 'wipe' && one.process === server))
-    return `${server} has joined again, after losing all that was on its disk.`
+    return `${who(server)} has joined again, after losing all that was on its disk.`
   return (config.tokens > 1 && arcsText(view, change)) || outcomeText(view, change)
 }
 
@@ -129,7 +131,7 @@ function arcsText({ servers, coming }: RingLabView, { type, server, circle }: Ch
   const others = partnersOf(index, circle, coming).flatMap((i) => servers[i]?.id ?? [])
   if (others.length === 0) return null
   const names = others.length > 3 ? `${others.length} servers` : list(others)
-  return `${server} ${DONE[type]}. Its arcs ${type === 'join' ? 'come from' : 'go to'} ${names}.`
+  return `${who(server)} ${DONE[type]}. Its arcs ${type === 'join' ? 'come from' : 'go to'} ${names}.`
 }
 
 /** With one copy it names keys, and otherwise it counts copies. */
@@ -146,7 +148,7 @@ function outcomeText(view: RingLabView, change: ChangeView): string {
   const way = `, ${type === 'join' ? 'from' : 'to'} ${others.length > 3 ? `${others.length} servers` : list(others)}`
   const verb = arrivedOf(view).length === transfers.length ? 'moved' : 'must move'
   const moved = transfers.length === 0 ? 'No key needs a new server' : `${what} ${verb}${others.length > 0 ? way : ''}`
-  const text = `${server} ${DONE[type]}. ${moved}.`
+  const text = `${who(server)} ${DONE[type]}. ${moved}.`
   if (circle === null || !byModulo?.length) return text
   return isModuloBetter(change)
     ? `${text} At this small size, modulo would move ${byModulo.length}.`

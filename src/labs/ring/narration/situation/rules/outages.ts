@@ -111,7 +111,7 @@ function sidesText(facts: StoreFacts, outage: Outage): string {
   if (able.length > 1) return `${fault}. ${count(writers)} can write ${name}, and may disagree.`
   const { world } = facts.context
   const first = facts.members.find(({ id, status }) => able[0]?.servers.includes(id) && status === 'up')?.id
-  const side = `${hasSites(world) && !facts.stopped[0] ? namesBySite(world, able[0]?.servers ?? [])[0] : first}’s side`
+  const side = `${hasSites(world) && !facts.stopped[0] ? namesBySite(world, able[0]?.servers ?? [])[0] : who(first)}’s side`
   if (readers === writers) return `${fault}. Only ${side} can read and write ${name}.`
   const [shared, sole] = readers > writers ? ['read', 'write'] : ['write', 'read']
   return `${fault}. ${count(Math.max(readers, writers))} can ${shared} ${name}; only ${side} can ${sole} it.`

@@ -1,4 +1,4 @@
-import { type Headline, joinSentences, plural, repairs } from '../../../../../kit/index.ts'
+import { type Headline, joinSentences, listOf, plural, repairs, who } from '../../../../../kit/index.ts'
 import { mergesOf } from '../../../view-model/draft.ts'
 import { isUnconfirmed, rule, type StoreFacts } from '../store-facts.ts'
 import { waysToQuorum } from '../suggestions.ts'
@@ -50,7 +50,7 @@ export const OPEN_REQUEST_RULES = [
     when: ({ waiting }) => (waiting?.unheard ?? waiting?.unforwarded) && waiting,
     say(_, request) {
       const { name, server, unheard, unforwarded } = request
-      const did = unheard ? `${name} waits for an answer` : `${server} has passed ${whose(request)} on`
+      const did = unheard ? `${name} waits for an answer` : `${who(server)} has passed ${whose(request)} on`
       return waits(request, `${did}, but ${(unheard ?? unforwarded)?.clause}.`)
     },
   }),
@@ -62,7 +62,7 @@ export const OPEN_REQUEST_RULES = [
     say(_, request) {
       const { what, need, coordinator } = request
       const needs = plural(need, what.type === 'get' ? 'answer' : 'confirmation')
-      const gets = `${coordinator} can get ${only(attainable(request))}`
+      const gets = `${who(coordinator)} can get ${only(attainable(request))}`
       return waits(request, `${whose(request)} needs ${needs}, and ${gets}.`)
     },
   }),
@@ -75,7 +75,7 @@ export const OPEN_REQUEST_RULES = [
       const wish =
         what.type === 'put' ? `write ${keyName} = ${clip(what.value)}` : `${NOUNS[what.type]} the key ${keyName}`
       const where = key?.owners.length ? `, which belongs on ${list(key.owners)}` : ''
-      return busy(`${name} asks ${server} to ${wish}${where}.`, quorumText(facts, request))
+      return busy(`${name} asks ${who(server)} to ${wish}${where}.`, quorumText(facts, request))
     },
   }),
 ]
@@ -95,7 +95,7 @@ export const FAILURE_RULES = [
     id: 'no-answer',
     when: ({ failure }) => failure?.unheard && failure,
     say(facts, request) {
-      const why = `${request.name} asks only ${request.server}, and gives up after a timeout.`
+      const why = `${request.name} asks only ${who(request.server)}, and gives up after a timeout.`
       return failed(facts, request, `${whose(request)} got no answer: ${request.unheard?.clause}.`, why)
     },
   }),
@@ -109,8 +109,8 @@ export const FAILURE_RULES = [
     },
     say(facts, request) {
       const { heir, stored, need, keyName } = request
-      const text = `${fails(request)}: ${list(stored)} stored it, but ${heir}, the key’s next owner, did not answer.`
-      return failed(facts, request, text, `Until ${heir} has taken ${keyName} over, ${twoQuorums(need)}.`)
+      const text = `${fails(request)}: ${list(stored)} stored it, but ${who(heir)}, the key’s next owner, did not answer.`
+      return failed(facts, request, text, `Until ${who(heir)} has taken ${keyName} over, ${twoQuorums(need)}.`)
     },
   }),
   rule({
@@ -122,7 +122,7 @@ export const FAILURE_RULES = [
     say(facts, request) {
       const { what, key, keyName, owners, need, got, causes } = request
       const clauses = [...new Set(causes.map(({ clause }) => clause))]
-      const why = `${keyName} belongs on ${list(owners)}${clauses[0] ? `, but ${list(clauses)}` : ''}.`
+      const why = `${keyName} belongs on ${list(owners)}${clauses[0] ? `, but ${listOf(clauses, { max: 3 })}` : ''}.`
       const text =
         clauses[0] && causes.every(({ isOfLink }) => isOfLink)
           ? `${fails(request)}: ${clauses[0]}, so ${only(got)} of ${need} answered.`
@@ -140,7 +140,7 @@ export const FAILURE_RULES = [
       const owner = causes.find(({ to, isOfLink }) => key?.owners.length === 1 && to === key.owners[0] && !isOfLink)
       const stores = key?.copies.some(({ server }) => server === owner?.to) ? 'stores' : 'owns'
       const cause = owner
-        ? `only ${owner.to} ${stores} ${keyName}, and ${owner.clause}`
+        ? `only ${who(owner.to)} ${stores} ${keyName}, and ${owner.clause}`
         : (causes[0]?.clause ?? (outcome?.type === 'failed' ? told : 'it timed out'))
       return failed(facts, request, `${fails(request)}: ${cause}.`, owner ? ONE_COPY : `${name} was told: ${told}.`)
     },
@@ -202,7 +202,7 @@ export const ANSWER_RULES = [
       const key = 'key' in what ? what.key : ''
       return warning(
         what.type === 'get'
-          ? `${name} reads ${values.length} siblings, ${list(values.map(clip))}, and must merge them.`
+          ? `${name} reads ${values.length} siblings, ${listOf(values.map(clip), { max: 3 })}, and must merge them.`
           : `${name} ${did} without having read ${unread}, so it stays beside the ${made}, as a sibling.`,
         'A write replaces only the versions that its client has seen.',
         ...mergesOf(values).map(({ label, value }) => letAsk(context, client, { type: 'put', key, value }, label)),

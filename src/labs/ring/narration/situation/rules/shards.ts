@@ -34,8 +34,8 @@ export const SHARD_OUTAGE_RULES = [
       const others = stopped.filter((one) => one.id !== id)
       const hasCopies = view.servers.length > 1 && view.servers.slice(1).every(({ keys }) => keys > 0)
       const rest = others[0] ? ` ${stoppedText(others)}.` : hasCopies ? ' The replicas still have their copies.' : ''
-      const text = `The leader ${id} is ${status}, so nobody can write.${rest}`
-      return { ...stuck(text, `Only ${id} takes writes, and nobody takes over.`), about: [id] }
+      const text = `The leader ${who(id)} is ${status}, so nobody can write.${rest}`
+      return { ...stuck(text, `Only ${who(id)} takes writes, and nobody takes over.`), about: [id] }
     },
   }),
   rule({
@@ -68,11 +68,11 @@ export const LOAD_RULES = [
     when: ({ shards, view }) => view.layout !== 'single' && view.layout !== 'replicas' && shards?.most && shards,
     say({ view: { layout, keyCount, recent }, isRush }, { server, most, even, total, isHot }) {
       const told = (text: string) => ({ ...calm(text, layout === 'ring' ? BY_HASH : BY_LETTER), isRoutine: isRush })
-      const keys = `${server?.id} has ${server?.keys} of ${plural(keyCount, 'key')}`
+      const keys = `${who(server?.id)} has ${server?.keys} of ${plural(keyCount, 'key')}`
       if (isRush)
         return told(isHot ? `${keys}, and far more than its share of the requests: a hot shard.` : 'No shard is hot.')
       const does = recent.some(({ missed }) => missed === server?.id) ? 'has the keys for' : 'serves'
-      const share = `${server?.id} ${does} ${most} of ${plural(total, 'request')}`
+      const share = `${who(server?.id)} ${does} ${most} of ${plural(total, 'request')}`
       if (isHot) return told(`${share}: a hot shard.`)
       if (most > UNEVEN * even)
         return told(`${layout === 'ring' ? 'Even with hashes, the' : 'The'} work is uneven: ${share}.`)
