@@ -1,12 +1,12 @@
 import type { Detour, Guided, Mode, ModeViews, PageState, PlannedScenario, RunMode } from './state.ts'
-import { guideOf } from './time/next-stop.ts'
 
 export const FREE: RunMode = { type: 'free', detour: null }
 export const EXPERIMENT: RunMode = { type: 'experiment', detour: null }
 
 export function guided(scenario: PlannedScenario, step = 0): Guided {
-  const guide = guideOf(scenario)
-  return { type: guide === 'steps' ? 'lesson' : (guide ?? 'story'), scenario, step, wrong: null, aside: null }
+  const { playback } = scenario
+  const type = playback.type === 'challenge' ? 'challenge' : playback.isLocked ? 'lesson' : 'story'
+  return { type, scenario, step, wrong: null, aside: null }
 }
 
 /** The mode of the page's own run, which a comparison may cover. */

@@ -28,6 +28,7 @@ import type { LabView, OpenedProgram } from '../../ui/lab-view.ts'
 import type { Place } from './address/place.ts'
 import type { Outline } from '../../contract/pace/outline.ts'
 import type { LooseAnswerFields } from '../../files/scenario/answer-fields.ts'
+import type { Playback } from '../../files/scenario/playback.ts'
 
 export type Theme = 'paper' | 'night'
 /** A notice's severity, which determines how long it stays. */
@@ -42,7 +43,7 @@ export interface PlannedScenario extends LooseAnswerFields {
   title: string
   about: string
   until: Micros
-  /** Set if `steps` were made from the pauses of a script. Addresses and embeds still count its narrated parts. */
+  /** What the reader has done in a story whose `steps` were made from the pauses of a script. */
   converted?: {
     /** The reader's actions in earlier runs of the story. */
     gestures: readonly string[]
@@ -61,8 +62,7 @@ export interface PlannedScenario extends LooseAnswerFields {
   /** The file's exact commands. */
   recorded?: AnyRun['commands']
   answers?: readonly StoryAnswer[]
-  /** It plays from caption to caption, and stops on its answer. */
-  playsItself?: true
+  playback: Playback
   challenge: Challenge | null
   /** The lesson editor shows its draft as a reader would see it. */
   isDraft?: true

@@ -17,13 +17,13 @@ import { StageArea } from './StageArea.tsx'
 import { stepShowsPanel } from '../frame/stage/use-bare.ts'
 import type { PageState } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
-import { guideOf, hasDock, isLessonNarrating, isStoryInBeats } from '../core/time/next-stop.ts'
 import { isFrozen } from '../core/frozen.ts'
 import { ServerPlace } from '../inspect/server/ServerPlace.tsx'
 import { askWhy } from '../core/answers/ask.ts'
 import { useLanguage } from '../frame/caption/language.ts'
 import { makingOf } from '../core/mode.ts'
 import { modes } from '../core/mode-actions.ts'
+import { dockOf, narratorOf } from '../core/time/playback-now.ts'
 import './app.css'
 import './short-phone.css'
 
@@ -49,12 +49,12 @@ const endPresentation = () => actions.setPresenting(null)
 function marksOf(state: PageState) {
   const { embedded, mode, welcome, details, timeline, showsCut, scenario } = state
   const isComparing = mode.type === 'comparison'
-  const guide = isComparing || (embedded && !isLessonNarrating(state)) ? null : guideOf(scenario)
+  const guide = mode.type === 'challenge' ? 'challenge' : mode.type === 'lesson' ? 'steps' : undefined
   return {
     'data-embedded': embedded || undefined,
     'data-sides': isComparing || undefined,
-    'data-lesson': guide ?? undefined,
-    'data-in-story': isStoryInBeats(scenario) || undefined,
+    'data-lesson': hasGuide(state) ? guide : undefined,
+    'data-in-story': scenario?.playback.isStory,
     'data-welcome': welcome || undefined,
     'data-details': (details && !embedded && !welcome) || undefined,
     'data-timeline': (timeline && !isComparing && !welcome) || undefined,
@@ -121,15 +121,19 @@ export function App() {
   )
 }
 
+/** Whether steps or a challenge stand below the stage. */
+const hasGuide = (state: PageState): boolean =>
+  narratorOf(state) === 'steps' || (!state.embedded && state.scenario?.playback.isLocked === true)
+
 /** A lesson is the only narrator while it runs: its beats replace the caption and, unless Timeline is open, the dock. */
 function BelowStage() {
-  const guided = useStore((s) => isLessonNarrating(s) || (!s.embedded && guideOf(s.scenario) !== null))
-  const narrating = useStore((s) => isLessonNarrating(s))
-  const docked = useStore(hasDock)
+  const guided = useStore(hasGuide)
+  const narrating = useStore(narratorOf) === 'steps'
+  const docked = useStore(dockOf) !== 'none'
   const editing = useStore((s) => makingOf(s) === 'edit' && s.presenting === null)
   const frozen = useStore(isFrozen)
   const lab = useStore((s) => (s.welcome ? undefined : s.lab?.engine.id))
-  const astray = useStore((s) => s.cameFrom !== null || (s.detour !== null && !isStoryInBeats(s.detour.scenario)))
+  const astray = useStore((s) => s.cameFrom !== null || (s.detour !== null && !s.detour.scenario.playback.isStory))
   return (
     <>
       {(guided || editing || astray) && (

@@ -19,7 +19,7 @@ import { QrButton } from '../frame/dock/QrButton.tsx'
 import { Scrubber } from '../frame/dock/Scrubber.tsx'
 import { SpeedControl } from '../play/time/SpeedControl.tsx'
 import { UnfoldButton } from '../frame/dock/UnfoldButton.tsx'
-import { isWatching } from '../core/time/cues.ts'
+import { dockOf } from '../core/time/playback-now.ts'
 
 const Timeline = later(async () => (await import('./Timeline.tsx')).Timeline)
 const HiddenControls = onDemand(
@@ -38,7 +38,7 @@ export const Dock = memo(function Dock() {
   const open = useStore((s) => s.timeline)
   const lab = useStore((s) => s.lab?.engine.id)
   const hasDozen = useStore((s) => [11, 12].includes(s.frame?.world.processes.length ?? 0))
-  const [watching, ways] = [useStore(isWatching), useScenarioWays()]
+  const [watching, ways] = [useStore(dockOf) === 'playback', useScenarioWays()]
   if (watching && ways === 'dock') return <PageScenario isDock />
   if (welcome) return <DockView {...{ playing, disabled }} onToggle={actions.toggle} />
   const timeline = open && (

@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { useStore } from '../core/store.ts'
-import { hasDock } from '../core/time/next-stop.ts'
+import { dockOf } from '../core/time/playback-now.ts'
 
 /** The address's fragment may hold a run, so the link is not followed. */
 function focusDock(event: MouseEvent): void {
@@ -11,7 +11,7 @@ function focusDock(event: MouseEvent): void {
 
 /** Takes the keyboard past the stage. It shows only while it has the focus. */
 export function SkipLink() {
-  const isUseful = useStore((s) => hasDock(s) && !s.welcome && !s.embedded)
+  const isUseful = useStore((s) => dockOf(s) !== 'none' && !s.welcome && !s.embedded)
   if (!isUseful) return null
   return (
     <a className="skip-link visually-hidden" href="#dock" onClick={focusDock}>

@@ -10,7 +10,7 @@ import { useArmed, VerbsContext } from '../../ui/stage/verbs/armed.ts'
 import { onDemand } from '../../ui/later.ts'
 import type { PageState } from '../core/state.ts'
 import { answersOf, markedFaultsOf } from '../core/answers/answers.ts'
-import { arrivalOf, isLessonNarrating } from '../core/time/next-stop.ts'
+import { arrivalOf } from '../core/time/next-stop.ts'
 import { ServerPlace } from '../inspect/server/ServerPlace.tsx'
 import { messageReader } from '../frame/stage/message-reader.ts'
 import { useStore } from '../core/store.ts'
@@ -22,7 +22,7 @@ import { Loading } from '../frame/stage/Loading.tsx'
 import { useBare } from '../frame/stage/use-bare.ts'
 import { useOffers } from '../frame/stage/use-offers.ts'
 import { isFreePlay, useVerbs } from '../frame/stage/use-verbs.ts'
-import { isWatching } from '../core/time/cues.ts'
+import { narratorOf } from '../core/time/playback-now.ts'
 import '../frame/stage/stage-area.css'
 
 /** From this multiple of a lab's own speed on, a transition would be overtaken by the next one, so there is none. */
@@ -34,7 +34,7 @@ export const StageArea = memo(function StageArea() {
   const loading = useStore((s) => s.frame === null)
   const embedded = useStore((s) => s.embedded)
   const heading = useStore(headingOf)
-  const watching = useStore(isWatching)
+  const watching = useStore(narratorOf) === 'cues'
   const breaksRule = useStore(({ outline, violations }) => outline?.breaksRule === true || violations.length > 0)
   const armed = useArmed()
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
@@ -99,7 +99,7 @@ const ToolStage = onDemand(async () => (await import('./ToolStage.tsx')).ToolSta
 
 /** The tool that the reader or the current beat shows in place of the stage. */
 function toolOf(state: PageState): string | undefined {
-  const step = isLessonNarrating(state) ? state.scenario?.steps[state.step] : undefined
+  const step = narratorOf(state) === 'steps' ? state.scenario?.steps[state.step] : undefined
   if (state.showsCut || (step?.cut !== undefined && hasArrived(state))) return 'cut'
   const tool = step?.highlight.find((thing) => /^(bytes|history|latency|calculator|review|search) /.test(thing))
   // A step without beats has its calculator beside the stage.
@@ -114,7 +114,7 @@ const hasArrived = (state: PageState): boolean =>
 
 /** The scenario that the lesson's current step shows in place of its own run. */
 function exampleOf(state: PageState): string | undefined {
-  if (!isLessonNarrating(state)) return undefined
+  if (narratorOf(state) !== 'steps') return undefined
   const things = state.scenario?.steps[state.step]?.highlight
   return things?.find((thing) => thing.startsWith('scenario '))?.slice('scenario '.length)
 }
@@ -124,7 +124,7 @@ function LabStage({ shown }: { shown: Shown }) {
   // Loaded ahead, because a late first item would push the others from under the pointer.
   useOffers(shown.lab.view)
   const bare = useBare()
-  const own = useStore((s) => (isWatching(s) ? s.scenario : s.scenario?.steps[s.step])?.stage)
+  const own = useStore((s) => (narratorOf(s) === 'cues' ? s.scenario : s.scenario?.steps[s.step])?.stage)
   // Free play keeps the picture of its story, with all its parts.
   const picture = useStore(({ detour, question }) => question && detour?.scenario.steps[detour.step]?.stage?.picture)
   const choice = useMemo(() => own ?? (picture ? { picture, parts: {} } : undefined), [own, picture])

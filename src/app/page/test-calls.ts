@@ -6,7 +6,6 @@ import { actions, MIN_SPEED } from '../core/actions.ts'
 import { beat, nextBeat, wrongMove } from '../share/slides/beat-calls.ts'
 import { client, cursor } from '../core/time/playback.ts'
 import { order } from '../core/worker/refusal.ts'
-import { hasOwnSteps } from '../core/time/next-stop.ts'
 import { lastFrame, nextFrame, painted, waitForFrame } from '../core/worker/wait-for-frame.ts'
 import { useStore } from '../core/store.ts'
 import type { PageSnapshot, RunCalls, TestCalls } from '../core/test-api.ts'
@@ -158,7 +157,9 @@ async function open(scenario: string | object, options: { seed?: number } = {}):
   await lastFrame()
   // A seek would go on to the next beat of this same instant.
   const { scenario: opened, frame } = useStore.getState()
-  return await (hasOwnSteps(opened) && frame?.moment.at === 0 ? painted().then(snapshot) : show('seek', 0, 0))
+  return await (opened?.playback.stops === 'steps' && frame?.moment.at === 0
+    ? painted().then(snapshot)
+    : show('seek', 0, 0))
 }
 
 async function after(act: () => void): Promise<PageSnapshot> {

@@ -86,7 +86,8 @@ function meanwhileOf({
   const { kind, at: from = 0 } = plan?.steps[step] ?? {}
   const now = sides?.[0].frame?.moment.at ?? 0
   const part = plan?.script.findLast(
-    ({ at, title }) => (at ?? 0) > (plan.converted ? from - 1 : from) && (at ?? 0) <= now && title !== null,
+    ({ at, title }) =>
+      (at ?? 0) > (plan.playback.type === 'pauses' ? from - 1 : from) && (at ?? 0) <= now && title !== null,
   )
   return kind && (playing || !isLesson(plan)) && !hasMissed && part
     ? { text: part.title ?? '', hint: part.say ?? '' }

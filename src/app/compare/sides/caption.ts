@@ -43,7 +43,7 @@ function scripted({ plan, sides }: Props): Caption | null {
     return { text: part.title ?? part.say ?? '', hint: part.title === null ? '' : (part.say ?? ''), why: part.why }
   return plan.script.length === 0 || plan.challenge !== null
     ? null
-    : { text: plan.title, hint: plan.playsItself ? '' : plainText(plan.about) }
+    : { text: plan.title, hint: plan.playback.type === 'cues' ? '' : plainText(plan.about) }
 }
 
 /** The outcome of the read that was repeated after healing, if both stores now give the same good answer. */

@@ -5,6 +5,7 @@ import { useSides } from './sides-state.ts'
 import { enterLab } from '../../core/open/enter-lab.ts'
 import { guided } from '../../core/mode.ts'
 import { leaveLink } from '../../core/address/entries.ts'
+import { PLAYBACKS } from '../../../files/scenario/playback.ts'
 
 /** Closes the comparison and opens one of its clusters at the current instant. */
 export function openAlone(index: 0 | 1): void {
@@ -16,7 +17,7 @@ export function openAlone(index: 0 | 1): void {
   actions.openDialog(null)
   leaveLink()
   enterLab(lab, {
-    mode: guided({ id: '', title, about, until, steps: [], challenge: null }),
+    mode: guided({ id: '', title, about, until, playback: PLAYBACKS.constant, steps: [], challenge: null }),
     playing: false,
   })
   client.open(run, script, expected, at, { fired })

@@ -5,7 +5,6 @@ import { loadLab } from '../../core/open/catalogue.ts'
 import { useStore } from '../../core/store.ts'
 import { NOTHING_TOLD } from '../side-engine.ts'
 import { autoplay, isMotionReduced } from '../../core/time/autoplay.ts'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { cover } from '../../core/covering.ts'
 import {
   WATCHING,
@@ -48,7 +47,7 @@ cover({
     }
   },
   capture: () => captureSides(useSides.getState(), useStore.getState().speed),
-  hasBeats: () => hasOwnSteps(useSides.getState().plan),
+  hasBeats: () => useSides.getState().plan?.playback.stops === 'steps',
   async toStep(step) {
     comparisonSteps().seek(step - 1)
     await standing()

@@ -22,7 +22,7 @@ import { isInStory, isLesson, isWatchingSides, standOf } from './story.ts'
 import { CuePacer } from '../../../contract/pace/cue-pacer.ts'
 import { closingPause, cueIndexAt, endOf, instantOf, jointOutline } from '../../../contract/pace/outline.ts'
 import { tracked } from '../../../ui/unsettled.ts'
-import { autoplay } from '../../core/time/autoplay.ts'
+import { autoplay, stopsOf } from '../../core/time/autoplay.ts'
 
 /** Simulated seconds per second while a client waits, and how many times as fast quiet times pass. */
 export const WATCHING = SIDES_SPEED
@@ -59,8 +59,8 @@ export function startSides(
     new SideEngine(sides[i], moments[i], end, { put: (news) => put(i, news), failed: fail })
   player.engines = SIDES.map(open)
   player.moveCursor(moments[0].at)
-  if (plan.converted) followCursor()
-  if (plan.playsItself) void tracked(findOutline(plan, sides, until))
+  if (plan.playback.type === 'pauses') followCursor()
+  if (plan.playback.type === 'cues') void tracked(findOutline(plan, sides, until))
   if (playing) playSides(true)
 }
 
@@ -94,7 +94,7 @@ const MOST_OWED_MS = 250
 function followCues(elapsedMs: number): boolean {
   const state = useSides.getState()
   const { outline, plan, cue } = state
-  if (!isWatchingSides(state) || autoplay.isByProgram) return false
+  if (!isWatchingSides(state) || stopsOf(plan) !== 'answer') return false
   if (!outline || !cuePacer) return true
   const last = outline.cues.length - 1
   const shown = cueIndexAt(outline, player.now, cue)
@@ -308,8 +308,8 @@ function advance(elapsedMs: number): void {
 
 /** The steps of a lesson, or else the parts of the script that have words. */
 export function comparisonSteps(): { step: number; steps: number; seek(index: number): void; mayShrink: boolean } {
-  const { id = '', steps = [], script = [], converted } = useSides.getState().plan ?? {}
-  if (steps.length > 0 && !converted)
+  const { id = '', steps = [], script = [], playback } = useSides.getState().plan ?? {}
+  if (playback?.stops === 'steps')
     return { step: useSides.getState().step + 1, steps: steps.length, seek: seekComparisonStep, mayShrink: id !== '' }
   const told = script.filter(({ title, say }) => (title ?? say) !== null)
   const seek = (index: number) => {

@@ -11,6 +11,7 @@ import type { SidedWrongMove, SidesFile } from '../../../files/comparison/sides-
 import type { PageState } from '../../core/state.ts'
 import type { Arrival } from '../arrival.ts'
 import type { LooseAnswerFields } from '../../../files/scenario/answer-fields.ts'
+import type { Playback } from '../../../files/scenario/playback.ts'
 
 /** The plan that both clusters follow. */
 export interface SidesPlan extends LooseAnswerFields {
@@ -18,8 +19,7 @@ export interface SidesPlan extends LooseAnswerFields {
   id: string
   title: string
   about: string
-  /** It plays from caption to caption, and stops on its answer. */
-  playsItself?: true
+  playback: Playback
   /** At this speed, captions get their time. Any other is the user's choice, and stays. */
   pacedSpeed?: number | undefined
   script: Script

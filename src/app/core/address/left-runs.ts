@@ -6,7 +6,6 @@ import { useStore } from '../store.ts'
 import { enterLab } from '../open/enter-lab.ts'
 import type { Place } from './place.ts'
 import { startText } from '../../../contract/start/start-of.ts'
-import { isStoryInBeats } from '../time/next-stop.ts'
 import { runModeOf, makingOf } from '../mode.ts'
 import { modes } from '../mode-actions.ts'
 import { sayAndOffer, hush } from '../notices.ts'
@@ -26,7 +25,7 @@ export const leftRuns = new Map<string, LeftRun>()
 /** The run on screen. Undefined for a built-in lesson that the user has not changed, because its address has the step. */
 export function captureRun(state = useStore.getState()): LeftRun | undefined {
   const left = captureAnyRun(state)
-  return state.scenario?.id && !left?.hasActed && !isStoryInBeats(state.scenario) ? undefined : left
+  return state.scenario?.id && !left?.hasActed && !state.scenario.playback.isStory ? undefined : left
 }
 
 export function captureAnyRun(state: PageState): LeftRun | undefined {

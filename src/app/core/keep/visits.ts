@@ -9,7 +9,7 @@ import { isFrozen } from '../frozen.ts'
 import { EXPERIMENT, isExperiment } from '../mode.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
-import { guideOf, isByUser } from '../time/next-stop.ts'
+import { isByUser } from '../time/next-stop.ts'
 import { keptId } from './keeper.ts'
 import { rememberAt, runLeftAt } from './tab.ts'
 
@@ -36,7 +36,7 @@ export function noteVisit(): Visit | undefined {
   const state = useStore.getState()
   const { run, frame, welcome, cameFrom } = state
   const guide = scenarioBehind(state)
-  if (run === null || frame === null || guideOf(state.scenario) !== null || isFrozen(state) || isUntouched(state))
+  if (run === null || frame === null || state.scenario?.playback.isLocked || isFrozen(state) || isUntouched(state))
     return undefined
   const [{ lab }, topic, scenario] = [run, topicIdOf(state), guide?.id]
   const key = scenario ?? experimentKey(lab, topic)

@@ -12,6 +12,7 @@ import { useStore } from '../store.ts'
 import { detourOf, leaveLesson } from './detour.ts'
 import { without } from '../../../files/scenario/scenario-read.ts'
 import { modes } from '../mode-actions.ts'
+import { PLAYBACKS } from '../../../files/scenario/playback.ts'
 
 /* In a converted story, the reader's action chooses which of the file's `answers` is the next beat. */
 
@@ -87,5 +88,5 @@ export function sequelOf(
   const past = scenario.steps.slice(0, step + 1).map((beat) => ({ ...without(beat, 'answer'), part: NO_PART }))
   const steps = leadingTo(answer, scenario.answers ?? [], past, { part: 1 })
   const converted = { gestures: answer.gestures, answered: 0, before: detourOf(state) }
-  return { answer, scenario: { ...scenario, id: '', steps, converted } }
+  return { answer, scenario: { ...scenario, id: '', playback: PLAYBACKS.pauses, steps, converted } }
 }

@@ -1,5 +1,5 @@
 import { enterLab } from '../open/enter-lab.ts'
-import { arrivalOf, isStoryInBeats } from '../time/next-stop.ts'
+import { arrivalOf } from '../time/next-stop.ts'
 import type { Detour, PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { client, displayedMoment } from '../time/playback.ts'
@@ -17,7 +17,7 @@ export function detourOf({ scenario, step, script, fired, run, aside }: PageStat
 }
 
 /** A story's question stays above free play. A lesson's does not. */
-export const keepsQuestion = ({ scenario }: Detour): boolean => isStoryInBeats(scenario)
+export const keepsQuestion = ({ scenario }: Detour): boolean => scenario.playback.isStory === true
 
 /** Goes on as a free run and remembers the way back. `before` is the state before the reader's command, if any. */
 export function leaveLesson(before?: PageState): void {

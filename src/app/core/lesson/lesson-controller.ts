@@ -2,7 +2,7 @@ import type { Moment } from '../../../engine/messages.ts'
 import type { Step, WrongMove } from '../../../files/scenario/steps.ts'
 import type { PageState } from '../state.ts'
 import { useStore, update } from '../store.ts'
-import { arrivalOf, haltOf, isAt, isByUser, isStoryInBeats } from '../time/next-stop.ts'
+import { arrivalOf, haltOf, isAt, isByUser } from '../time/next-stop.ts'
 import { client, moveCursor } from '../time/playback.ts'
 import { loadLab } from '../open/catalogue.ts'
 import { enterLab } from '../open/enter-lab.ts'
@@ -129,7 +129,7 @@ async function afterOwnCommand(before: PageState): Promise<void> {
   await nextFrame()
   const { task, part = -2 } = stepOf(before) ?? {}
   // A story has the dock, so its reader may play on from a wrong move.
-  const playsOn = isStoryInBeats(before.scenario) && attemptOf(before) === 'wrong'
+  const playsOn = before.scenario?.playback.isStory && attemptOf(before) === 'wrong'
   const isForTask = task?.standIn !== undefined && before.aside === null && !playsOn
   const unless = before.script[part + 1]?.unless
   const isOwn = isForTask || (unless !== undefined && (await holds(unless)) === true)

@@ -2,7 +2,7 @@ import type { Micros } from '../../../base/units.ts'
 import type { Fired } from '../../../engine/messages.ts'
 import type { Script } from '../../../contract/script/script.ts'
 import { actions } from '../actions.ts'
-import { hasOwnSteps, nextStop } from '../time/next-stop.ts'
+import { nextStop } from '../time/next-stop.ts'
 import { client, markCue } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -10,19 +10,21 @@ import { lastFrame, nextFrame } from '../worker/wait-for-frame.ts'
 
 /** The number of steps. Without explicit steps, the start and each narrated script part count as steps. */
 export const stepCount = ({ scenario, script }: PageState): number =>
-  (scenario !== null && hasOwnSteps(scenario) ? scenario.steps : stepsOf(script)).length
+  (scenario?.playback.stops === 'steps' ? scenario.steps : stepsOf(script)).length
 
 /** Built-in stories and lessons get rewritten, so a step beyond their end means the last one. */
 export function stepWithin(state: PageState, step: number): number {
   const { scenario, script } = state
   const isRewritten =
-    scenario !== null && scenario.id !== '' && (hasOwnSteps(scenario) || script.some(({ pause }) => pause))
+    scenario !== null &&
+    scenario.id !== '' &&
+    (scenario.playback.stops === 'steps' || script.some(({ pause }) => pause))
   return isRewritten ? Math.min(step, stepCount(state)) : step
 }
 
 /** The step that is on screen, counted from 1. */
 export function displayedStep({ scenario, step, script, fired, frame }: PageState): number {
-  if (hasOwnSteps(scenario)) return step + 1
+  if (scenario?.playback.stops === 'steps') return step + 1
   const at = frame?.moment.at ?? 0
   return Math.max(1, stepsOf(script).filter((part) => cameAt(fired, part) <= at).length)
 }
@@ -36,7 +38,7 @@ export const titlesOfSteps = (script: Script): { title: string; say: string; why
 
 /** The index of the script part that starts the next step; undefined after the last. */
 export function partOfNextStep(state: PageState): number | undefined {
-  return hasOwnSteps(state.scenario)
+  return state.scenario?.playback.stops === 'steps'
     ? nextStop(state, false)
     : (stepsOf(state.script)[displayedStep(state)] ?? undefined)
 }
@@ -44,7 +46,7 @@ export function partOfNextStep(state: PageState): number | undefined {
 /** Seeks to the exact start of a step. Returns false if the scenario ends first. */
 export async function goToStep(step: number): Promise<boolean> {
   const { script, scenario, frame } = useStore.getState()
-  if (hasOwnSteps(scenario)) {
+  if (scenario?.playback.stops === 'steps') {
     // Other frames may arrive while this code loads, so the next frame need not be the step's.
     const { openStep } = await import('./lesson-controller.ts')
     await lastFrame()

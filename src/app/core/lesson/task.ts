@@ -1,7 +1,7 @@
 import { SECOND } from '../../../base/units.ts'
 import { watchOf } from '../../../files/scenario/beats/task-watch.ts'
 import type { Task, WrongMove } from '../../../files/scenario/steps.ts'
-import { arrivalOf, isByUser, isStoryInBeats } from '../time/next-stop.ts'
+import { arrivalOf, isByUser } from '../time/next-stop.ts'
 import { client } from '../time/playback.ts'
 import type { Detour, PageState } from '../state.ts'
 import { useStore } from '../store.ts'
@@ -57,7 +57,13 @@ export async function foresee(task: Task, moves: readonly WrongMove[], isRetry =
 export function hasOneWay(state: PageState): boolean {
   const { control, also = [], actions, hint, standIn = -1 } = taskOf(state) ?? {}
   const isOnePress = control !== undefined && actions === 1 && state.script[standIn]?.do.length === 1
-  return isStoryInBeats(state.scenario) && isOnePress && also.length === 0 && hint === undefined && state.wrong === null
+  return (
+    state.scenario?.playback.isStory === true &&
+    isOnePress &&
+    also.length === 0 &&
+    hint === undefined &&
+    state.wrong === null
+  )
 }
 
 /** Asks the engine whether the run on screen will fail to do the task. */

@@ -7,9 +7,9 @@ import { openNamed } from './open-scenario.ts'
 import { player, showCue } from '../time/playback.ts'
 import { features, type LessonSteps } from '../features.ts'
 import { modes } from '../mode-actions.ts'
-import { arrivalOf, hasOwnSteps, isAt } from '../time/next-stop.ts'
-import { isWatching } from '../time/cues.ts'
+import { arrivalOf, isAt } from '../time/next-stop.ts'
 import { stateWhen } from '../worker/wait-for-frame.ts'
+import { narratorOf } from '../time/playback-now.ts'
 
 type ReadWhole = (query: URLSearchParams, key: string, min: number, max: number, complaints: string[]) => number | null
 
@@ -51,7 +51,7 @@ export async function openCaption(query: URLSearchParams, complaints: string[], 
 /** A negative index counts from the end. False if the scenario has no cues. */
 export async function stopAtCaption(cue: number): Promise<boolean> {
   if (useStore.getState().mode.type === 'comparison') return await features.stopSidesAtCue(cue)
-  const { outline } = await stateWhen(useStore, (state) => !isWatching(state) || state.outline !== undefined)
+  const { outline } = await stateWhen(useStore, (state) => narratorOf(state) !== 'cues' || state.outline !== undefined)
   if (!outline) return false
   actions.pause()
   await frameAfter(() => showCue(cue < 0 ? outline.cues.length + cue : Math.min(cue, outline.cues.length - 1)))
@@ -62,7 +62,7 @@ export async function stopAtCaption(cue: number): Promise<boolean> {
 export async function chooseStep(query: URLSearchParams, readWhole: ReadWhole): Promise<void> {
   const state = useStore.getState()
   const index = Number(query.get('step')) - 1
-  if (!hasOwnSteps(state.scenario) || !isAt(state.frame?.moment, arrivalOf(state, index))) return
+  if (state.scenario?.playback.stops !== 'steps' || !isAt(state.frame?.moment, arrivalOf(state, index))) return
   modes.markStep(index)
   await turnToPage(index, readWhole(query, 'page', 1, MOST_PAGES, []))
 }

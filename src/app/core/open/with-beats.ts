@@ -1,15 +1,20 @@
 import type { Script } from '../../../contract/script/script.ts'
 import { pauseBeats } from '../../../files/scenario/beats/pause-beats.ts'
 import type { PlannedScenario } from '../state.ts'
-import { playsItself } from '../../../files/scenario/plays-itself.ts'
+import { type Planned, playbackOf } from '../../../files/scenario/playback.ts'
 
-/** Marks a scenario that plays by itself, and converts one that waits at its pauses to a story in beats. */
+/** Decides how a scenario plays. If it waits at its pauses, they become its steps. */
 export function withBeats(
-  scenario: PlannedScenario,
+  scenario: Omit<PlannedScenario, 'playback'>,
   script: Script,
-  source: { speed?: number | undefined } | undefined = scenario.source,
+  source: Planned['source'] = scenario.source,
 ): PlannedScenario {
-  if (playsItself({ ...scenario, source }, script)) return { ...scenario, playsItself: true }
-  const steps = scenario.steps.length > 0 || scenario.challenge !== null ? [] : pauseBeats(script, scenario.answers)
-  return steps.length === 0 ? scenario : { ...scenario, steps, converted: { gestures: [], answered: 0 } }
+  const playback = playbackOf({ ...scenario, source }, script)
+  if (playback.type !== 'pauses') return { ...scenario, playback }
+  return {
+    ...scenario,
+    playback,
+    steps: pauseBeats(script, scenario.answers),
+    converted: { gestures: [], answered: 0 },
+  }
 }

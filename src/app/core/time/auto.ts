@@ -2,11 +2,12 @@ import type { Viewer } from '../../../contract/pace/stretch.ts'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import type { PageState } from '../state.ts'
 import type { EngineClient } from '../worker/engine-client.ts'
-import { isPaced } from './next-stop.ts'
 
 /** Whether the speed *Auto* can apply: in free play, its replay or after a scenario, in a lab that tells its situation. */
 export const offersAuto = ({ mode, lab, scenario }: PageState): boolean =>
-  (mode.type === 'free' || mode.type === 'experiment' || isPaced(scenario) || scenario?.playsItself === true) &&
+  (mode.type === 'free' ||
+    mode.type === 'experiment' ||
+    (scenario !== null && scenario.playback.pace !== 'constant')) &&
   lab?.engine.situation !== undefined
 
 /** The speed at which the run plays just now. */

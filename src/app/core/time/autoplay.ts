@@ -1,3 +1,5 @@
+import type { Playback } from '../../../files/scenario/playback.ts'
+
 export const autoplay = {
   /** With reduced motion, a run that would play by itself waits for *Play* or the user's first action. */
   isHeldBack: false,
@@ -5,8 +7,14 @@ export const autoplay = {
   isOff: false,
   /** The number of the run that a link has opened. It is paused only to show the shared moment, so an action plays on. */
   linkedRun: -1,
-  /** A program has started playback, so a scenario keeps its speed and runs past its answer. */
+  /** A program has started playback. */
   isByProgram: false,
+}
+
+/** Where playback stops now. A program that has started it keeps its speed, and runs past a scenario's answer. */
+export function stopsOf(plan: { playback: Playback } | null): Playback['stops'] {
+  const stops = plan?.playback.stops ?? 'pauses'
+  return stops === 'answer' && autoplay.isByProgram ? 'pauses' : stops
 }
 
 export const isMotionReduced = (): boolean =>

@@ -1,21 +1,14 @@
 import { type Cue, cueIndexAt, endOf, type Outline } from '../../../contract/pace/outline.ts'
 import type { PageState } from '../state.ts'
-import { isByUser } from './next-stop.ts'
+import { narratorOf } from './playback-now.ts'
 
 type Known = Pick<PageState, 'scenario' | 'run' | 'frame' | 'outline' | 'cue'>
-type Timed = Parameters<typeof isByUser>[0]
 
-const isSame = (a: Timed, b: Timed | undefined): boolean => a.at === b?.at && a.command.type === b.command.type
-
-/** Whether a scenario that plays by itself has the word: until the user acts, or its time is over. */
-export const isWatching = ({ scenario, run, frame, outline }: Known): boolean =>
-  scenario?.playsItself === true &&
-  outline !== null &&
-  (frame?.moment.at ?? 0) <= scenario.until &&
-  run?.commands.some((one, i) => isByUser(one) && !isSame(one, scenario.recorded?.[i])) !== true
+export const isWatching = (state: Known): boolean => narratorOf(state) === 'cues'
 
 /** The outline that playback follows, once the engine has found it. */
-export const outlineOf = (state: Known): Outline | undefined => (isWatching(state) && state.outline) || undefined
+export const outlineOf = (state: Known): Outline | undefined =>
+  (narratorOf(state) === 'cues' && state.outline) || undefined
 
 /** The index of the cue on screen, or -1. */
 export function cueIndexOf(state: Known): number {

@@ -1,7 +1,7 @@
 import type { Fired, Moment } from '../../../engine/messages.ts'
 import type { Step, WrongMove } from '../../../files/scenario/steps.ts'
 import type { PageState } from '../state.ts'
-import { autoplay } from './autoplay.ts'
+import { stopsOf } from './autoplay.ts'
 
 /**
  * The script part at which the run pauses, if any. In a lesson, playback stops at the next step, and a jump stops at
@@ -9,10 +9,11 @@ import { autoplay } from './autoplay.ts'
  */
 export function nextStop(state: PageState, jump: boolean): number | undefined {
   const { scenario, step, fired } = state
-  if (state.aside !== null || (scenario?.playsItself && !autoplay.isByProgram)) return undefined
+  const stops = stopsOf(scenario)
+  if (state.aside !== null || stops === 'answer') return undefined
+  if (stops === 'pauses') return jump ? undefined : nextPause(state)
+  if (jump && scenario?.playback.isStory) return undefined
   const steps = scenario?.steps ?? []
-  if (!hasOwnSteps(scenario)) return jump ? undefined : nextPause(state)
-  if (jump && isStoryInBeats(scenario)) return undefined
   const isNext = ({ run, part }: Step, i: number) =>
     run === steps[step]?.run && (jump ? part >= fired.length : i > step)
   return steps.find(isNext)?.part

@@ -7,14 +7,15 @@ import type { PageState } from '../state.ts'
 import { useStore, update } from '../store.ts'
 import { offersAuto, presentSpeed } from './auto.ts'
 import { AutoClock } from './auto-clock.ts'
-import { haltOf, isByUser, isPaced, nextStop } from './next-stop.ts'
+import { haltOf, isByUser, nextStop } from './next-stop.ts'
 import { Player } from './player.ts'
 import { CuePacer } from '../../../contract/pace/cue-pacer.ts'
 import { endOf, instantOf } from '../../../contract/pace/outline.ts'
 import { tracked } from '../../../ui/unsettled.ts'
-import { autoplay } from './autoplay.ts'
-import { cueIndexOf, isAtAnswer, isWatching } from './cues.ts'
+import { autoplay, stopsOf } from './autoplay.ts'
+import { cueIndexOf, isAtAnswer } from './cues.ts'
 import { awaitedPart } from '../worker/filters.ts'
+import { narratorOf } from './playback-now.ts'
 
 export const client = new EngineClient()
 
@@ -78,7 +79,7 @@ let cuePacer: CuePacer | undefined
 
 client.onFrame(() => {
   const state = useStore.getState()
-  if (isWatching(state) && state.outline === undefined && outlined !== state.generation)
+  if (narratorOf(state) === 'cues' && state.outline === undefined && outlined !== state.generation)
     void tracked(findOutline(state))
 })
 
@@ -157,13 +158,13 @@ function advance(elapsedMs: number): void {
   if (player.now < frame.moment.at && !client.waiting) moveCursor(frame.moment.at)
   // After a jump back from the answer, the frame is outdated.
   const isOver = isAtAnswer(state) && player.now >= frame.moment.at
-  if (isWatching(state) && !isOver && !autoplay.isByProgram) followCues(state, elapsedMs)
+  if (narratorOf(state) === 'cues' && !isOver && stopsOf(state.scenario) === 'answer') followCues(state, elapsedMs)
   else playFreely(state, frame, elapsedMs)
 }
 
 function playFreely(state: PageState, frame: Frame, elapsedMs: number): void {
   const { speed, fired } = state
-  if (isPaced(state.scenario) && !client.waiting) skipToAction(state)
+  if (state.scenario?.playback.pace === 'replay' && !client.waiting) skipToAction(state)
   const pacedFrom = firstActionAt(state)
   if (player.now < pacedFrom && state.pace !== null) update({ pace: null })
   if (speed === Number.POSITIVE_INFINITY) {
@@ -174,7 +175,7 @@ function playFreely(state: PageState, frame: Frame, elapsedMs: number): void {
   const steadily = Math.min(pacedFrom, player.now + (elapsedMs / 1000) * speed * SECOND)
   if (!lagging) moveCursor(player.now < pacedFrom ? steadily : auto.advance(state, player.now, elapsedMs))
   const rested = presentSpeed(state) < TOO_FAST_TO_FOLLOW || performance.now() - askedAt >= REST_MS
-  // The engine does not count a stop that it has been at before as something due.
+  // After a rewind, `frame.until` ignores script parts that have already run, so ask for a frame at the next stop too.
   const stopAt = fired[nextStop(state, false) ?? -1]?.at ?? Infinity
   const due = Math.min(frame.until, stopAt, haltOf(state, false))
   if (player.now >= due && !client.waiting && rested) ask(Math.floor(player.now))
@@ -192,7 +193,7 @@ function skipToAction({ scenario, step, script, run }: PageState): void {
 /** The instant from which *Auto* moves the clock, or Infinity. Until the user acts, there is nothing to follow. */
 function firstActionAt(state: PageState): Micros {
   const isAuto = state.isAuto && offersAuto(state)
-  if (isAuto && isPaced(state.scenario)) return 0
+  if (isAuto && state.scenario?.playback.pace === 'replay') return 0
   return (isAuto ? state.run?.commands.find(isByUser)?.at : undefined) ?? Infinity
 }
 

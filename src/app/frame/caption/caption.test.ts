@@ -3,6 +3,7 @@ import { headlineOf } from '../../../contract/situation/headline.ts'
 import type { EventLine } from '../../../engine/messages.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { captionOf, type Known } from './caption.ts'
+import { PLAYBACKS } from '../../../files/scenario/playback.ts'
 
 const story = (at: number, tone: EventLine['tone'], text: string): EventLine => ({
   seq: at,
@@ -119,7 +120,7 @@ describe('in a free run', () => {
 
 describe('in a scenario', () => {
   const known = {
-    scenario: { title: 'Scene', about: '', until: 100, steps: [], challenge: null },
+    scenario: { title: 'Scene', about: '', until: 100, playback: PLAYBACKS.constant, steps: [], challenge: null },
     script: [part('First'), part('Key moment', { pause: true })],
     fired: [
       { index: 0, at: 5 },
@@ -143,7 +144,7 @@ describe('in a scenario', () => {
   })
 
   it('a lesson’s caption tells no outcome, which might answer its question', () => {
-    const scenario = { ...known.scenario, steps: [{ part: 0 }] }
+    const scenario = { ...known.scenario, playback: PLAYBACKS.lesson, steps: [{ part: 0 }] }
     expect(told(45, { ...known, scenario }, { text: 'm1 is lost.', tone: 'bad' }).text).toBe('Key moment')
   })
 })

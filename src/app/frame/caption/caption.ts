@@ -4,14 +4,15 @@ import type { Frame, EventLine } from '../../../engine/messages.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { isFrozen } from '../../core/frozen.ts'
 import { type PageState } from '../../core/state.ts'
-import { guideOf, isByUser } from '../../core/time/next-stop.ts'
+import { isByUser } from '../../core/time/next-stop.ts'
 import { lastLineBy } from '../../core/time/scale.ts'
 import type { ShownHeadline } from '../../../contract/situation/headline.ts'
 import { withFullStop } from '../../../contract/situation/sentences.ts'
 import type { FreePlay } from './free-play.ts'
 import { factOf, hintText } from '../../../contract/narration/hint.ts'
-import { cueOf, isWatching } from '../../core/time/cues.ts'
+import { cueOf } from '../../core/time/cues.ts'
 import { endOf } from '../../../contract/pace/outline.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 /** The caption's words. */
 export type CaptionWords = ShownHeadline
@@ -55,7 +56,7 @@ export function captionOf(known: Known): CaptionWords {
   const { stepped } = frame
   if (stepped && failedAt !== frame.moment.at && !isFrozen(known))
     return { ...stepped, text: spelled(withFullStop(stepped.text), known), tone: 'plain' }
-  const narrated = action === undefined || isWatching(known) ? narration(known, since, failedAt) : null
+  const narrated = action === undefined || narratorOf(known) === 'cues' ? narration(known, since, failedAt) : null
   if (narrated !== null) return narrated
   const spell = (text: string) => spelled(text, known)
   if (lab.engine.situation !== undefined) return situationWords(known, action)
@@ -107,14 +108,14 @@ function narration(known: Known, since: readonly EventLine[], violatedAt: Micros
   const isAnswered = known.outline && frame.moment.at > endOf(known.outline)
   if (isAnswered && (scenario.conclusion !== undefined || part === undefined)) return null
   const hasEnded =
-    guideOf(scenario) === null &&
+    !scenario.playback.isLocked &&
     past.length === script.length &&
     (part?.pause === true || frame.moment.at > scenario.until)
-  if (guideOf(scenario) === null) {
+  if (!scenario.playback.isLocked) {
     const isOver = hasEnded && ((important?.at ?? 0) > (told?.at ?? 0) || isRead(known, told?.at ?? 0))
     if (isOver || isOutdated || (violatedAt ?? -1) > (told?.at ?? 0)) return null
   }
-  const { title, say } = part ?? { title: scenario.title, say: isWatching(known) ? '' : scenario.about }
+  const { title, say } = part ?? { title: scenario.title, say: narratorOf(known) === 'cues' ? '' : scenario.about }
   return {
     text: title ?? say ?? '',
     hint: title === null ? '' : (say ?? ''),
@@ -195,7 +196,7 @@ function hintOf(
   if (!playing && action?.at === frame.moment.at && line.tone === 'plain') return PAUSED
   if (line.hint) return line.hint
   // A lesson or challenge says what to do.
-  if (guideOf(scenario) !== null) return ''
+  if (scenario?.playback.isLocked) return ''
   if (known.hasSuggestion) return factOf(own.hint)
   if (own.hint !== undefined || lab.view.caption !== undefined) return hintText(own.hint)
   const latest = since.at(-1)

@@ -3,7 +3,6 @@ import type { Frame } from '../../../engine/messages.ts'
 import type { Cursor, LabProps } from '../../../ui/lab-view.ts'
 import { hallScale, onResize, presentingScale } from './present-scale.ts'
 import { presentSpeed } from '../../core/time/auto.ts'
-import { isPaced } from '../../core/time/next-stop.ts'
 import { cursor } from '../../core/time/playback.ts'
 import type { PageState } from '../../core/state.ts'
 import { actions } from '../../core/actions.ts'
@@ -119,7 +118,7 @@ export function useScale(): number {
 }
 
 function guideOnStage({ scenario, detour }: PageState): LabProps<unknown>['guide'] {
-  if (isPaced(scenario ?? detour?.scenario)) return undefined
+  if ((scenario ?? detour?.scenario)?.playback.pace === 'replay') return undefined
   return scenario?.steps.length ? 'beats' : (scenario ?? detour) ? 'script' : undefined
 }
 

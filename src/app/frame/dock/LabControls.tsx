@@ -7,8 +7,6 @@ import { useClaimed, useLabControls } from '../../../ui/controls/row/lab-control
 import { RowContext } from '../../../ui/controls/row/row-context.ts'
 import { SettingsGroup } from '../../../ui/controls/row/StageControls.tsx'
 import { useStore } from '../../core/store.ts'
-import { isWatching } from '../../core/time/cues.ts'
-import { guideOf, hasDock, isLessonNarrating } from '../../core/time/next-stop.ts'
 import { Part } from '../controls/Part.tsx'
 import { type Shown, shownOf, useKept, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
 import { usePresses } from './DockControls.tsx'
@@ -16,6 +14,7 @@ import { useScenarioWays } from './folding.ts'
 import { pageControls, perform } from './press.ts'
 import { useSuggestion } from './suggestion.ts'
 import { useIsShortPhone } from './use-short-phone.ts'
+import { dockOf, narratorOf } from '../../core/time/playback-now.ts'
 
 function WithFrame({ children }: { children(shown: Shown): ReactNode }) {
   const shown = useKept(useShownSlowly())
@@ -48,8 +47,8 @@ function Source({ shown }: { shown: Shown }) {
 /** A story or scenario keeps the stage calm. A control that it has named stays, so that the reader can move it back. */
 function useOnStage(all: readonly Control[], suggested: string | undefined): readonly Control[] {
   const leads = useSuggestion((s) => s.leads)
-  const isLed = useStore((s) => isLessonNarrating(s)) || leads
-  const isDocked = useStore(hasDock)
+  const isLed = useStore(narratorOf) === 'steps' || leads
+  const dock = useStore(dockOf)
   const task = useStore((s) => s.scenario?.steps[s.step]?.task)
   const names = [suggested, task?.control, ...(task?.wrong ?? []).map(({ control }) => control)]
   const [named, setNamed] = useState<readonly string[]>([])
@@ -59,9 +58,9 @@ function useOnStage(all: readonly Control[], suggested: string | undefined): rea
   const claimed = useClaimed()
   const stays = ({ id, outlastsStory }: Control) =>
     named.includes(id) || (isOver && outlastsStory && claimed.includes(id))
-  const [watching, ways] = [useStore(isWatching), useScenarioWays()]
-  if (watching && ways === 'dock') return []
-  return isLed ? all.filter((one) => isDocked && stays(one)) : all
+  const ways = useScenarioWays()
+  if (dock === 'playback' && ways === 'dock') return []
+  return isLed ? all.filter((one) => dock !== 'none' && stays(one)) : all
 }
 
 const isRequest = ({ id, place, setting }: Control): boolean => !place && !setting && id !== 'cut' && id !== 'heal'
@@ -111,7 +110,7 @@ function Companion({ shown }: { shown: Shown }) {
 export const SettingsStrip = memo(function SettingsStrip() {
   const onStage = useLabControls((s) => s.onStage)
   const claimed = useClaimed()
-  const hasNoMenu = useStore((s) => guideOf(s.scenario) !== null || isLessonNarrating(s))
+  const hasNoMenu = useStore((s) => s.scenario?.playback.isLocked === true || narratorOf(s) === 'steps')
   // On a short phone, the dock's *More controls* has the settings.
   const [isShortPhone, embedded] = [useIsShortPhone(), useStore((s) => s.embedded)]
   if (isShortPhone && !hasNoMenu && !embedded) return null

@@ -53,7 +53,7 @@ export const Scrubber = memo(function Scrubber() {
 /** After its stops, a story keeps the instant in the middle that `MIDDLE_SECONDS` reach at its opening speed. */
 function useScale(end: Micros, isLinear: boolean): Scale {
   const story = useStoryScale()
-  const question = useStore((s) => (s.scenario?.playsItself ? undefined : s.question))
+  const question = useStore((s) => (s.scenario?.playback.type === 'cues' ? undefined : s.question))
   const speed = useStore((s) => s.speed)
   const [opened, setOpened] = useState({ question, speed })
   if (opened.question !== question) setOpened({ question, speed })

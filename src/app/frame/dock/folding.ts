@@ -1,7 +1,6 @@
 import { create } from 'zustand'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { hasOwnSteps, isStoryInBeats } from '../../core/time/next-stop.ts'
 import { useSuggestion } from './suggestion.ts'
 
 const useUnfolded = create<boolean>()(() => false)
@@ -32,8 +31,8 @@ export function useScenarioWays(): 'dock' | 'caption' | null {
 
 /** Only beats say which controls they need. A task that names neither a control nor a move may need any. */
 function mayFold({ scenario, step, embedded, presenting, timeline }: PageState): boolean {
-  if (embedded || presenting !== null || timeline || !isStoryInBeats(scenario) || !hasOwnSteps(scenario)) return false
-  const task = scenario?.steps[step]?.task
+  if (embedded || presenting !== null || timeline || scenario?.playback.dock !== 'folded') return false
+  const task = scenario.steps[step]?.task
   return task === undefined || (task.control ?? task.label) !== undefined
 }
 

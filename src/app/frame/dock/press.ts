@@ -7,7 +7,7 @@ import { mayBegin, type Shown, shownOf } from '../controls/use-shown.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { captureRun, offerUndo } from '../../core/address/left-runs.ts'
-import { guideOf, isByUser } from '../../core/time/next-stop.ts'
+import { isByUser } from '../../core/time/next-stop.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
 /** The dock's controls for a frame. A lab without *Cut* still offers *Heal* while something is cut. */
@@ -15,7 +15,7 @@ export function pageControls({ lab, frame }: Shown): Control[] {
   const state = useStore.getState()
   const offersCut = whyNoCut({ lab, frame }) === null
   // An embed, a lesson and a challenge keep their run.
-  const mayLeave = !state.embedded && guideOf(state.scenario) === null
+  const mayLeave = !state.embedded && !state.scenario?.playback.isLocked
   return controlsOf(lab.engine, frame.view, controlContext({ lab, frame })).filter((one) =>
     one.id === 'cut' ? offersCut : mayLeave || !('scenario' in one),
   )

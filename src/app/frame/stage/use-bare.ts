@@ -1,12 +1,12 @@
 import { useSyncExternalStore } from 'react'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 /** Whether a lesson's step shows a panel of Inspect, which must then not cover the stage. */
 export const stepShowsPanel = (state: PageState): boolean =>
   state.details &&
-  isLessonNarrating(state) &&
+  narratorOf(state) === 'steps' &&
   (state.scenario?.steps[state.step]?.highlight.includes(`panel ${state.panel}`) ?? false)
 
 function onResize(changed: () => void): () => void {

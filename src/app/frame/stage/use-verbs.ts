@@ -1,14 +1,15 @@
 import { useMemo } from 'react'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
-import { isWatching } from '../../core/time/cues.ts'
 import { useScenarioWays } from '../dock/folding.ts'
+import { dockOf, narratorOf } from '../../core/time/playback-now.ts'
 
 /** Whether the user plays freely or replays free play. */
 export const isFreePlay = (state: PageState): boolean =>
   !state.welcome &&
-  (!isLessonNarrating(state) || state.scenario?.steps[state.step]?.endsStory === true || isPaced(state.scenario))
+  (narratorOf(state) !== 'steps' ||
+    state.scenario?.steps[state.step]?.endsStory === true ||
+    state.scenario?.playback.pace === 'replay')
 
 /** Whether the user plays freely, or the current task is done with one of these script verbs. */
 function invites(state: PageState, verbs: readonly string[]): boolean {
@@ -20,7 +21,7 @@ function invites(state: PageState, verbs: readonly string[]): boolean {
 
 /** Which buttons on the picture are always visible. */
 export function useVerbs() {
-  const [watching, ways] = [useStore(isWatching), useScenarioWays()]
+  const [watching, ways] = [useStore(dockOf) === 'playback', useScenarioWays()]
   const isCalm = watching && ways === 'dock'
   const crash = useStore((s) => !isCalm && invites(s, ['crash', 'restart']))
   const cut = useStore((s) => !isCalm && invites(s, ['cut', 'isolate', 'heal']))

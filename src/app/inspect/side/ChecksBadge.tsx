@@ -21,7 +21,7 @@ export function ChecksBadge() {
 function Unbroken() {
   const reason = useStore((s) => s.frame?.watched.find((one) => one.unpromised)?.unpromised)
   // A story names the anomaly in its own words.
-  const isStory = useStore((s) => s.question !== undefined && !s.scenario?.playsItself)
+  const isStory = useStore((s) => s.question !== undefined && s.scenario?.playback.type !== 'cues')
   const label = useStore((s) => !isStory && s.frame?.watched.find((one) => one.unpromised)?.unpromisedLabel)
   const held = useStore((s) => s.frame?.watched.filter(({ upshot }) => upshot?.held).length ?? 0)
   if (!reason) return held > 0 && <Count count={held} held />

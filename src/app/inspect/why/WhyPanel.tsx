@@ -11,7 +11,6 @@ import { useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { useLate } from '../../../ui/later.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
-import { guideOf } from '../../core/time/next-stop.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 import { askWhy, playOn, useWhy } from '../../core/answers/ask.ts'
@@ -38,7 +37,7 @@ export function WhyPanel() {
   const paragraphs = own.length > 0 || !isExplained ? own : answer.reason.sentences.map((one) => spelled(one))
   const question = isExplained && answer.reason.question !== null ? spelled(answer.reason.question) : null
   // A question about the stage leaves a lesson's words in sight.
-  const place = useStore((s) => (caption === null && guideOf(s.scenario) !== null ? 'above' : 'over'))
+  const place = useStore((s) => (caption === null && s.scenario?.playback.isLocked ? 'above' : 'over'))
   useMarks([caption, ...paragraphs].join(' '))
   return (
     <Drawer title="Why?" mayFloat atCaption={isUnfolded ? undefined : place}>

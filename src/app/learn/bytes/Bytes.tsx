@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react'
 import { useMark } from '../../../ui/use-mark.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { CloseButton, ToolPage } from '../../frame/tools/ToolPage.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
@@ -11,6 +10,7 @@ import { PasteView } from './PasteView.tsx'
 import { RenameStory } from './RenameStory.tsx'
 import { SizeStory } from './SizeStory.tsx'
 import { showNext, showNextOf, useMessage } from './use-message.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 import './bytes.css'
 
 const TABS = [
@@ -27,7 +27,9 @@ export function Bytes() {
   const tab = useWanted((s) => s.tab)
   const [json, setJson] = useState(ADA)
   const [pasted, setPasted] = useState('')
-  const isStep = useStore((s) => isLessonNarrating(s) && s.scenario?.steps[s.step]?.highlight.includes('panel bytes'))
+  const isStep = useStore(
+    (s) => narratorOf(s) === 'steps' && s.scenario?.steps[s.step]?.highlight.includes('panel bytes'),
+  )
   // A message of the run has no address.
   useAddress(tab === 'run' ? '' : 'bytes')
   if (isStep && tab === 'run') return <StepSheet />

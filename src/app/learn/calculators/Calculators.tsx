@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react'
 import { useMark } from '../../../ui/use-mark.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { CloseButton, closeTool, ToolPage } from '../../frame/tools/ToolPage.tsx'
@@ -11,13 +10,16 @@ import { chooseTool, useCalculators, useTried } from './calculator-state.ts'
 import type { Tool } from './tool.ts'
 import { TOOLS, toolById } from './tools.ts'
 import { useFacts } from './use-facts.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 import './calculators.css'
 
 const TABS = TOOLS.map(({ id, tab }) => ({ value: id, label: tab }))
 
 function stepShowsCalculator(state: PageState): boolean {
   const { kind, highlight = [] } = state.scenario?.steps[state.step] ?? {}
-  return isLessonNarrating(state) && kind === undefined && highlight.some((thing) => thing.startsWith('calculator '))
+  return (
+    narratorOf(state) === 'steps' && kind === undefined && highlight.some((thing) => thing.startsWith('calculator '))
+  )
 }
 
 /** The calculators have the whole page. One that measures a run, or that a step points at, stands beside the stage. */

@@ -8,7 +8,7 @@ import { openBytes } from '../../core/pages/open-bytes.ts'
 import type { PageState, PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { autoplay } from '../../core/time/autoplay.ts'
-import { arrivalOf, explainedMove, isAt, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
+import { arrivalOf, explainedMove, isAt } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { Challenge } from '../challenge/Challenge.tsx'
 import { useOnward } from '../story/use-onward.ts'
@@ -27,15 +27,17 @@ import { makingOf } from '../../core/mode.ts'
 import { panels } from '../../core/panels.ts'
 import { features } from '../../core/features.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 /** What stands below the stage in a lesson or challenge. Renders nothing for other runs. */
 export function Guide() {
   const scenario = useStore((s) => s.scenario)
   const embedded = useStore((s) => s.embedded)
+  const narrator = useStore(narratorOf)
   const isEdited = useIsEdited(scenario?.source)
   if (scenario === null) return null
   if (isEdited) return <EditedLesson scenario={scenario} />
-  if (isLessonNarrating({ scenario, embedded })) return <Narrator scenario={scenario} />
+  if (narrator === 'steps') return <Narrator scenario={scenario} />
   return scenario.challenge === null || embedded ? null : <Challenge scenario={scenario} task={scenario.challenge} />
 }
 
@@ -62,7 +64,7 @@ function authorsInputs(state: PageState) {
 const NO_RECAP: readonly string[] = []
 
 /** A lesson about the page's own run. */
-function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, converted } }: { scenario: PlannedScenario }) {
+function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, playback } }: { scenario: PlannedScenario }) {
   const step = useStore((s) => s.step)
   const playing = useStore((s) => s.playing)
   const embedded = useStore((s) => s.embedded)
@@ -76,11 +78,11 @@ function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, converted } }:
   const onward = useOnward()
   const drawing = useDrawingWords()
   const times = useStore(useShallow(stopTimes))
-  useStops(times, steps.at(-1)?.endsStory ? steps.length : 0, step + 1, toStep)
+  useStops(times, playback.isStory ? steps.length : 0, step + 1, toStep)
   return (
     <LessonView
       lesson={{
-        converted,
+        playback,
         id,
         title,
         steps,
@@ -98,7 +100,6 @@ function Lesson({ scenario: { id, title, steps, recap = NO_RECAP, converted } }:
       }}
       glossary={useGlossary()}
       meanwhile={useStore(useShallow(meanwhileOf)) ?? clicked}
-      isRunTold={useStore((s) => isPaced(s.scenario))}
       attempt={useStore(attemptOf)}
       aside={<Aside />}
       tools={task && <TaskTools task={task} />}

@@ -29,8 +29,6 @@ interface LessonViewProps {
   glossary: Glossary
   /** Words on the way to the next step, which take the page's place. */
   meanwhile?: { text: string; hint: string } | undefined
-  /** The run's own caption tells the way to the next step. */
-  isRunTold?: boolean
   /** How far the reader's own attempt at a task has come. */
   attempt?: Attempt | undefined
   /** The way out of the lesson. */
@@ -53,7 +51,7 @@ export function LessonView(props: LessonViewProps) {
     turnTo(to)
     lesson.toStep(to)
   }
-  const isStory = steps.at(-1)?.endsStory === true
+  const { isStory = false } = lesson.playback
   const isUndecided =
     page.kind === 'do'
       ? lesson.wrong === undefined && (!isStory || paged.step.task?.wrong !== undefined)
@@ -104,7 +102,6 @@ function PageCaption({
   lesson,
   glossary,
   meanwhile,
-  isRunTold,
   attempt,
   tools,
   onWhy,
@@ -116,11 +113,11 @@ function PageCaption({
   const guessed = reading.guessed[asked?.key ?? '']
   const guide = <Ways {...{ lesson, attempt, paged }} />
   if (isPending || drawing !== undefined) return <CaptionView text={drawing ?? ''} guide={guide} />
-  if (isRunTold && (lesson.arrival === null || (kind === 'tell' && page.words === '')))
+  if (lesson.playback.pace === 'replay' && (lesson.arrival === null || (kind === 'tell' && page.words === '')))
     return <features.Caption step={{ guide, title: lesson.arrival === null ? undefined : page.title }} />
   if (meanwhile !== undefined) return <CaptionView {...meanwhile} guide={guide} />
   // Without a guess, a story's reveal speaks for itself. An answer alone would puzzle whoever skipped the question.
-  const isUnasked = guessed === undefined && page.title !== '' && lesson.steps.at(-1)?.endsStory === true
+  const isUnasked = guessed === undefined && page.title !== '' && lesson.playback.isStory
   const isRevealed = kind === 'reveal' && found !== undefined && !isUnasked
   const verdict = isRevealed ? verdictText(found, guessed, say) : ''
   const mark = isRevealed && <VerdictMark {...{ found, guessed }} />
@@ -161,13 +158,13 @@ function PageCaption({
 
 /** *Back* and the one next step. A story's task names its control there, because the dock has no room below the words. */
 function Ways({
-  lesson: { steps, playing, onward, arrival },
+  lesson: { playback, playing, onward, arrival },
   attempt,
   paged,
 }: Pick<LessonViewProps, 'lesson' | 'attempt'> & { paged: Paged }) {
   const { step, page, next, back } = paged
   const say = useLabels()
-  const isStory = steps.at(-1)?.endsStory === true
+  const { isStory = false } = playback
   // Highlighting the right control among wrong ones would give it away.
   const isOpen = page.kind === 'do' && attempt === undefined && step.task?.wrong === undefined
   const name = isOpen && step.task ? step.task.control : arrival === null || paged.following ? undefined : step.suggests

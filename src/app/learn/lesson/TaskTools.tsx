@@ -5,16 +5,16 @@ import type { Task, WrongMove } from '../../../files/scenario/steps.ts'
 import { actions } from '../../core/actions.ts'
 import { RequestSlot } from '../../frame/dock/LabControls.tsx'
 import { PlayButton } from '../../frame/dock/DockView.tsx'
-import { hasDock } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { playOn, playWrong } from '../../core/lesson/lesson-controller.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { dockOf } from '../../core/time/playback-now.ts'
 
 /** The moves or controls that a task names, and *Play* if the task lets time pass. */
 export function TaskTools({ task }: { task: Task }) {
   const { label, waits, wrong = [] } = task
   const playing = useStore((s) => s.playing)
-  const docked = useStore(hasDock)
+  const docked = useStore(dockOf) !== 'none'
   if (label !== undefined) return <Moves {...{ label, wrong }} />
   const controls = [task, ...wrong].flatMap(({ control }) => control ?? [])
   if (docked || (controls.length === 0 && !waits)) return null

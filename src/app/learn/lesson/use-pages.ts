@@ -20,6 +20,7 @@ import type { WrongMove } from '../../../files/scenario/steps.ts'
 import { useSuggestion } from '../../frame/dock/suggestion.ts'
 import { makingOf } from '../../core/mode.ts'
 import { nameBeat, nameStep } from '../../core/address/follow.ts'
+import type { Playback } from '../../../files/scenario/playback.ts'
 
 /** A lesson and the one or two runs that it plays. */
 export interface PlayedLesson {
@@ -28,8 +29,7 @@ export interface PlayedLesson {
   title: string
   steps: readonly ToldStep[]
   recap: readonly string[]
-  /** Set if the steps were made from a script's pauses. Such a story keeps no progress. */
-  converted?: unknown
+  playback: Playback
   /** Counted from 0. */
   step: number
   playing: boolean
@@ -98,13 +98,13 @@ export function usePages(lesson: PlayedLesson): Paged {
     onward: step.endsStory && lesson.onward?.isStory ? lesson.onward.open : undefined,
     isPlaying: playing,
     isWrong: wrong !== undefined,
-    isStory: steps.at(-1)?.endsStory === true,
+    isStory: lesson.playback.isStory === true,
     isSettled: (wrong ?? arrival) !== null && !playing && !isPending && drawing === undefined,
     choose: (i) => choices?.[i] !== undefined && (choose(choices[i].text), true),
     notes: notesOf(step, page, following, steps[index + 1]),
     why: step.why,
     isSuggestion: step.suggests !== undefined && following === undefined,
-    isEnd: step.endsStory === true && following === undefined && !lesson.converted,
+    isEnd: step.endsStory === true && following === undefined && lesson.playback.type !== 'pauses',
     question: asked && { key: asked.key, found },
   })
   return { page, step, reading, found, following, isPending, drawing, choose, ...ways }
@@ -121,7 +121,9 @@ function useWays(lesson: PlayedLesson, { at, page, following }: { at: number } &
   )
   const hasNext = index + 1 < steps.length && steps[index + 1]?.answer?.isTaken !== false
   // Programs press a story's button as soon as it appears.
-  const takesEveryPress = useStore((s) => Boolean(lesson.converted ?? (steps.at(-1)?.endsStory && !s.presenting)))
+  const takesEveryPress = useStore(
+    (s) => lesson.playback.type === 'pauses' || (lesson.playback.isStory && !s.presenting),
+  )
   const next = (pressedAt: number): void => {
     if (isLate(pressedAt) && !takesEveryPress) return
     if (playing && hasNext) skip()
@@ -167,12 +169,12 @@ function notesOf({ title, notes }: ToldStep, page: Page, following: Page | undef
 }
 
 /** Keeps answers and progress in step with the run. */
-function useFollowing({ id, title, steps, step, arrival, holds, drawing, converted }: PlayedLesson): void {
+function useFollowing({ id, title, steps, step, arrival, holds, drawing, playback }: PlayedLesson): void {
   const presenting = useStore((s) => s.presenting !== null)
   const embedded = useStore((s) => s.embedded)
   const ask = useEffectEvent(holds)
   const isDraft = useStore((s) => makingOf(s) !== null)
-  const key = embedded || isDraft || converted ? null : progressKey({ id, title })
+  const key = embedded || isDraft || playback.type === 'pauses' ? null : progressKey({ id, title })
   useLayoutEffect(() => {
     readLesson(steps, key === null ? {} : keptAnswers(key, steps))
     return key === null ? undefined : keepAnswers(key, steps)
@@ -186,9 +188,9 @@ function useFollowing({ id, title, steps, step, arrival, holds, drawing, convert
   useEffect(() => {
     // A new lesson gets its history entry right after the change that opened it.
     if (key === null || drawing !== undefined) return
-    const isStory = id !== '' && steps.at(-1)?.endsStory
+    const isStory = id !== '' && playback.isStory
     queueMicrotask(() => (isStory ? nameBeat(step) : noteStep(key, step + 1, steps.length)))
-  }, [id, key, step, steps, drawing])
+  }, [id, key, step, steps, drawing, playback])
 }
 
 /** A press within this many milliseconds of playback reaching a step was meant to skip to that step. */

@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from 'react'
-import { arrivalOf, isStoryInBeats } from '../../core/time/next-stop.ts'
+import { arrivalOf } from '../../core/time/next-stop.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { isUnanswered } from '../../core/lesson/answers.ts'
@@ -46,7 +46,7 @@ export function useIsRunNarrating(): boolean {
   return useStore(isOutsideBeats) || overrides === true
 }
 
-const isPausedStory = ({ scenario, playing }: PageState): boolean => !playing && isStoryInBeats(scenario)
+const isPausedStory = ({ scenario, playing }: PageState): boolean => !playing && scenario?.playback.isStory === true
 
 /** The lab's words about something that the reader has clicked on the stage. They last until the story moves on. */
 export function useClickedWords(): { text: string; hint: string } | undefined {

@@ -2,7 +2,6 @@ import { actions } from '../../core/actions.ts'
 import { useCourse } from '../../frame/catalogue/use-course.ts'
 import { switchTo, useTopics } from '../../frame/catalogue/topics.ts'
 import { useStore } from '../../core/store.ts'
-import { isPaced } from '../../core/time/next-stop.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
@@ -50,7 +49,7 @@ export function useOnward(): Onward | undefined {
   const experiment = useStore((s) => (s.presenting === null ? experimentHere : undefined))
   // A script that only pauses is no part of the topic's story.
   const isApart = useStore((s) => s.scenario?.converted !== undefined && s.question === undefined)
-  const isReplay = useStore((s) => isPaced(s.scenario ?? s.detour?.scenario))
+  const isReplay = useStore((s) => (s.scenario ?? s.detour?.scenario)?.playback.pace === 'replay')
   const cameFrom = useStore((s) => s.cameFrom)
   if (cameFrom !== null) return cameFrom
   if (embedded || isApart || isReplay) return undefined

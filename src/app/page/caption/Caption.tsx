@@ -6,7 +6,7 @@ import type { PageState } from '../../core/state.ts'
 import type { features } from '../../core/features.ts'
 import { useStore } from '../../core/store.ts'
 import { useReplay } from '../../play/answers/replay.ts'
-import { guideOf, isByUser, isStoryInBeats, welcomePart } from '../../core/time/next-stop.ts'
+import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { headingOf } from '../../frame/stage/heading.ts'
 import { captionOf, READ_MS, type CaptionWords } from '../../frame/caption/caption.ts'
@@ -17,8 +17,9 @@ import type { FreePlay } from '../../frame/caption/free-play.ts'
 import { useFreePlay } from '../../frame/caption/use-free-play.ts'
 import { withoutCounts } from '../../../contract/pace/stretch.ts'
 import { TimeLeft } from './TimeLeft.tsx'
-import { cueIndexOf, isAtAnswer, isWatching } from '../../core/time/cues.ts'
+import { cueIndexOf, isAtAnswer } from '../../core/time/cues.ts'
 import { useScenarioWays } from '../../frame/dock/folding.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 import './free-caption.css'
 
 /** How often the caption is chosen during playback. */
@@ -42,7 +43,7 @@ type CaptionProps = ComponentProps<typeof features.Caption>
 
 /** The caption of the page's run. */
 export const Caption = memo(function Caption(props: CaptionProps) {
-  return useStore(isWatching) ? <CueCaption /> : <RunCaption {...props} />
+  return useStore(narratorOf) === 'cues' ? <CueCaption /> : <RunCaption {...props} />
 })
 
 /** The words of a scenario that plays by itself. The pacer gives them their time. */
@@ -136,7 +137,7 @@ function forceLayout(place: HTMLElement | null): void {
 
 /** What the styles need to know of the caption. */
 const marksOf = ({ detour, scenario }: PageState, isFree: boolean) => ({
-  'data-after-story': isStoryInBeats(detour?.scenario ?? null) || undefined,
+  'data-after-story': detour?.scenario.playback.isStory,
   'data-unscripted': scenario === null || undefined,
   'data-free': isFree ? (detour === null ? '' : 'back') : undefined,
 })
@@ -167,7 +168,8 @@ function explainer({ text, why, wrong, seq }: CaptionWords, free: FreePlay | nul
 }
 
 const isOfStory = ({ question, detour, scenario }: PageState): boolean =>
-  (question !== undefined && !scenario?.playsItself) || isStoryInBeats(detour?.scenario ?? scenario)
+  (question !== undefined && scenario?.playback.type !== 'cues') ||
+  (detour?.scenario ?? scenario)?.playback.isStory === true
 
 /** No story, lesson, challenge or script has the word, and the page has all its controls. */
 const isFreePlay = (state: PageState): boolean => mayCure(state) && !isNarrated(state)
@@ -179,13 +181,13 @@ const maySurvey = (state: PageState): boolean =>
   state.run?.commands.some(isByUser) === true
 
 const isNarrated = ({ scenario, script, run }: PageState): boolean =>
-  isStoryInBeats(scenario) ||
+  scenario?.playback.isStory === true ||
   (script.some(({ title, say }) => (title ?? say) !== null) && run?.commands.some(isByUser) !== true)
 
 /** A story, lesson or script tells its own faults. */
 function tagsFaults(state: PageState): boolean {
-  const guide = guideOf(state.scenario)
-  return guide === 'challenge' || (guide === null && !state.welcome && !isNarrated(state))
+  const { type, isLocked } = state.scenario?.playback ?? {}
+  return type === 'challenge' || (!isLocked && !state.welcome && !isNarrated(state))
 }
 
 function welcomeWords(state: PageState, current: CaptionWords, { text, tone }: CaptionWords): CaptionWords {
@@ -229,7 +231,7 @@ function useCurrent(state: PageState, free: FreePlay | null): CaptionWords {
 
 /** A challenge or a lesson sets the settings, and an embed may have no controls. */
 const mayCure = ({ scenario, welcome }: PageState): boolean =>
-  guideOf(scenario) === null && !welcome && (document.documentElement.dataset['controls'] ?? 'all') === 'all'
+  !scenario?.playback.isLocked && !welcome && (document.documentElement.dataset['controls'] ?? 'all') === 'all'
 
 /** A scenario opens with its title, which already stands above the stage. */
 const withoutHeading = (told: CaptionWords, state: PageState): CaptionWords =>

@@ -4,7 +4,6 @@ import { useStore } from '../../core/store.ts'
 import { MenuButton, useMenuButton } from '../../../ui/controls/MenuButton.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { useCourse } from '../../frame/catalogue/use-course.ts'
-import { guideOf } from '../../core/time/next-stop.ts'
 import { goToLab, MAIN_LABS, useTopics } from '../../frame/catalogue/topics.ts'
 import { TopicItems } from '../../frame/catalogue/TopicItems.tsx'
 import { comparisonOf } from '../../core/mode.ts'
@@ -21,7 +20,7 @@ export function LabPicker() {
   const current = isWelcome ? undefined : topics.current
   const { open, close, button } = useMenuButton()
   const comparison = useStore(comparisonOf)
-  const guide = comparison ?? (guideOf(scenario) === null ? null : scenario)
+  const guide = comparison ?? (scenario?.playback.isLocked ? scenario : null)
   const number = useCourse(guide !== null)?.find((lesson) => lesson.id === guide?.id)?.number
   const topic = current === undefined || current.title === title ? title : `${title}: ${current.title}`
   const name = isWelcome ? 'Distributed systems you can break' : ((guide ?? scenario)?.title ?? topic)

@@ -4,7 +4,6 @@ import { actions } from '../../core/actions.ts'
 import { AssignmentButton } from '../../teach/assignment/AssignmentButton.tsx'
 import { DialogButton } from '../../frame/controls/DialogButton.tsx'
 import { FileChooser } from '../files/FileChooser.tsx'
-import { guideOf, isLessonNarrating } from '../../core/time/next-stop.ts'
 import { ChecksBadge } from '../../inspect/side/ChecksBadge.tsx'
 import { useStore } from '../../core/store.ts'
 import { LabPicker } from './LabPicker.tsx'
@@ -14,13 +13,14 @@ import { wayOf } from '../../core/address/whereabouts.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Logo } from '../../frame/controls/Logo.tsx'
 import { HAS_ASK, openAsk } from '../../core/pages/open-ask.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 import './top-bar.css'
 
 /** The header. A first visit has only the labs, Ask, Course, Present and More. */
 export const TopBar = memo(function TopBar() {
   const hasRun = useStore((s) => !s.welcome && s.dialog !== 'survey')
   const hasLab = useStore((s) => !s.welcome && s.mode.type !== 'comparison')
-  const hasQuestion = useStore((s) => isLessonNarrating(s) && Boolean(s.cameFrom))
+  const hasQuestion = useStore((s) => narratorOf(s) === 'steps' && Boolean(s.cameFrom))
   return (
     <header className="top-bar" lang="en" data-question={hasQuestion || undefined}>
       <h1 className="brand" aria-label="Netsplit">
@@ -83,7 +83,7 @@ const WAYS = (
 /** A lesson has no switch. It leads to the experiment itself, at its end. */
 function WaySwitch() {
   const way = useStore(wayOf)
-  if (useStore((s) => guideOf(s.scenario) !== null)) return null
+  if (useStore((s) => s.scenario?.playback.isLocked)) return null
   return (
     <div className="top-way">
       <Segments label="Mode" options={WAYS} value={way} onChange={switchTo} />

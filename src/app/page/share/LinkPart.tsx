@@ -8,7 +8,6 @@ import { chosenServer } from '../../core/chosen-server.ts'
 import { useStore } from '../../core/store.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { LinkField } from '../../frame/controls/LinkField.tsx'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
 
 export interface Links {
   shared: SharedRun
@@ -37,7 +36,7 @@ type Kind = (typeof KINDS)[number]['value']
 /** The run as a link to the page or to a presentation, or as HTML for another page. A teacher's lesson comes first. */
 export function LinkPart(links: Links) {
   const lesson = useStore(({ scenario }) =>
-    scenario?.id === '' && hasOwnSteps(scenario) ? scenario.source : undefined,
+    scenario?.id === '' && scenario.playback.stops === 'steps' ? scenario.source : undefined,
   )
   const [start, setStart] = useState<Start>(lesson === undefined ? 'now' : 'lesson')
   const [kind, setKind] = useState<Kind>('page')

@@ -6,7 +6,6 @@ import { VideoPart } from '../../share/video/VideoPart.tsx'
 import { useState } from 'react'
 import { type SidesPlan, useSides } from '../../compare/sides/sides-state.ts'
 import { actions } from '../../core/actions.ts'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { LessonLink } from '../../teach/maker/LessonLink.tsx'
 import { CompareShare } from '../../compare/CompareShare.tsx'
 import { sharedSides } from '../../compare/sides/share-sides.ts'
@@ -22,7 +21,7 @@ const edit = async () => (await import('../../teach/maker/beats/beats-controller
 export function SidesShare() {
   const plan = useSides((s) => s.plan)
   if (plan === null) return null
-  const first = plan.id === '' && plan.source && hasOwnSteps(plan) && <LessonLink file={plan.source} />
+  const first = plan.id === '' && plan.source && plan.playback.stops === 'steps' && <LessonLink file={plan.source} />
   return (
     <CompareShare pack={sharedSides} onClose={close} first={first}>
       {plan.source !== undefined && plan.challenge === null && (

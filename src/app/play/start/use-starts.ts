@@ -3,7 +3,6 @@ import { actions } from '../../core/actions.ts'
 import { topicIdOf } from '../../core/address/whereabouts.ts'
 import { openExperiment, openInTurn } from '../../core/open/open-actions.ts'
 import { useStore } from '../../core/store.ts'
-import { guideOf } from '../../core/time/next-stop.ts'
 import { goToExperiment, isSetUp, mayStartAgain, startAgain } from '../../frame/catalogue/topics.ts'
 
 function startUsual(): void {
@@ -22,7 +21,7 @@ export function useStarts() {
   const mayRestart = useStore(mayStartAgain)
   const isGiven = useStore(isSetUp)
   const mayGive = useStore(
-    (s) => s.lab?.engine.start !== undefined && guideOf(s.scenario) === null && s.mode.type !== 'comparison',
+    (s) => s.lab?.engine.start !== undefined && !s.scenario?.playback.isLocked && s.mode.type !== 'comparison',
   )
   const hasSitesTopic = useStore((s) => s.lab?.engine.sites !== undefined)
   return [

@@ -3,15 +3,15 @@ import { Icon } from '../../../ui/icons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
 import { isWaiting } from './playing.ts'
 import { stepBy, stepsOf } from './stepping.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 import './next-step.css'
 
 /** Beats that show their words have a button of their own. */
 function isNeeded(state: PageState): boolean {
   if (state.frame?.awaits !== undefined) return true
-  return isWaiting(state) && !isLessonNarrating(state) && stepsOf(state).step < stepsOf(state).steps
+  return isWaiting(state) && narratorOf(state) !== 'steps' && stepsOf(state).step < stepsOf(state).steps
 }
 
 /** The Next step button of a lab that waits for its speaker. */

@@ -3,11 +3,12 @@ import { actions } from '../../core/actions.ts'
 import { partOfNextStep } from '../../core/lesson/steps.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { arrivalOf, hasOwnSteps, isAt, isLessonNarrating } from '../../core/time/next-stop.ts'
+import { arrivalOf, isAt } from '../../core/time/next-stop.ts'
 import { addFilter } from '../../core/worker/filters.ts'
 import { instantOf } from '../../../contract/pace/outline.ts'
 import { outlineOf } from '../../core/time/cues.ts'
 import { cursor } from '../../core/time/playback.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 const get = useStore.getState
 
@@ -43,17 +44,18 @@ export function watchPlaying(): void {
 }
 
 /** A script's step lasts until its next part with words. Playback stops at beats by itself. */
-const waitBefore = (): number | undefined => (hasOwnSteps(get().scenario) ? undefined : partOfNextStep(get()))
+const waitBefore = (): number | undefined =>
+  get().scenario?.playback.stops === 'steps' ? undefined : partOfNextStep(get())
 
 /** The speaker's action plays out. Where a lesson narrates, it decides that itself. */
 function command(): undefined {
-  if (!holding || isLessonNarrating(get())) return
+  if (!holding || narratorOf(get()) === 'steps') return
   holding = false
   queueMicrotask(apply)
 }
 
 function isAtStop(state: PageState): boolean {
-  const beat = hasOwnSteps(state.scenario) ? arrivalOf(state, state.step) : undefined
+  const beat = state.scenario?.playback.stops === 'steps' ? arrivalOf(state, state.step) : undefined
   const outline = outlineOf(state)
   const isAnswer = outline?.cues.length === state.cue + 1 && cursor.now() === instantOf(outline.cues.at(-1))
   return IS_STEPWISE && (isAnswer || [beat, sharedMoment].some((stop) => isAt(state.frame?.moment, stop)))

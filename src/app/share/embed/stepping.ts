@@ -5,11 +5,12 @@ import { displayedStep, goToStep, stepCount, stepWithin } from '../../core/lesso
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { isMotionReduced } from '../../core/time/autoplay.ts'
-import { hasOwnSteps, isByUser, isLessonNarrating, isPaced } from '../../core/time/next-stop.ts'
+import { isByUser } from '../../core/time/next-stop.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
 import { hideFailure } from './failure.ts'
 import { setImprovising } from './improvising.ts'
 import { IS_STEPWISE, isPlaying, isWanted, pause, play } from './playing.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 const get = useStore.getState
 
@@ -23,7 +24,7 @@ export const setFirstStep = (open: typeof reopen): void => void (reopen = open)
 /** The step of the speaker, who may have left the beats by an action. */
 export function stepsOf(state: PageState): { step: number; steps: number } {
   const { detour, scenario } = state
-  if (scenario === null && detour !== null && hasOwnSteps(detour.scenario))
+  if (scenario === null && detour !== null && detour.scenario.playback.stops === 'steps')
     return { step: detour.step + 1, steps: detour.scenario.steps.length }
   return { step: displayedStep(state) + (isArriving(state) ? 1 : 0), steps: stepCount(state) }
 }
@@ -37,7 +38,7 @@ export function stepTo(to: number, { isJump = false } = {}): Promise<string | nu
   const both = covering()?.state()
   if (both) return goTo(Math.min(to, both.scenario === null ? to : both.steps))
   const state = get()
-  const story = state.scenario === null && hasOwnSteps(state.detour?.scenario ?? null) ? state.detour : null
+  const story = state.scenario === null && state.detour?.scenario.playback.stops === 'steps' ? state.detour : null
   return goTo(stepWithin({ ...state, ...(story && { scenario: story.scenario }) }, to), isJump)
 }
 
@@ -74,17 +75,17 @@ async function goTo(to: number, isJump = false): Promise<string | null> {
 async function dropActions(): Promise<void> {
   const { scenario, detour, run } = get()
   // Its commands are its author's: one of the speaker's would have left the steps.
-  const isReplay = isPaced(scenario) && isLessonNarrating(get())
-  if (scenario === null && hasOwnSteps(detour?.scenario ?? null))
+  const isReplay = scenario?.playback.pace === 'replay' && narratorOf(get()) === 'steps'
+  if (scenario === null && detour?.scenario.playback.stops === 'steps')
     (await import('../../core/lesson/detour.ts')).backToLesson()
-  else if (IS_STEPWISE && hasOwnSteps(scenario) && !isReplay && run?.commands.some(isByUser))
+  else if (IS_STEPWISE && scenario?.playback.stops === 'steps' && !isReplay && run?.commands.some(isByUser))
     (await import('../../core/lesson/task.ts')).rewindTo(get(), get().step)
   await lastFrame()
 }
 
 /** Plays from a beat to the next. Returns false if there is nothing to play between them. */
 async function playFrom(from: number): Promise<boolean> {
-  if (!hasOwnSteps(get().scenario)) return false
+  if (get().scenario?.playback.stops !== 'steps') return false
   const { playOn, playsToNext } = await import('../../core/lesson/lesson-controller.ts')
   if (!(await goToStep(from)) || !playsToNext(get())) return false
   heading = from + 1

@@ -5,7 +5,6 @@ import type { ReadFreePlay } from '../../frame/caption/free-play.ts'
 import { freePlayReader } from '../../frame/caption/use-free-play.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { client, displayedMoment, moveCursor } from '../../core/time/playback.ts'
-import { isPaced } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { stillness } from '../../core/keep/shared-now.ts'
 import { withoutSuggestion } from './suggestions.ts'
@@ -48,7 +47,7 @@ function wordsOf(read: ReadFreePlay): FilmWords | null {
   const beat = scenario?.steps[step]
   const answer = beat?.answer && scenario?.answers?.find(({ title }) => title === beat.title)
   if (answer) return { text: answer.title, hint: withoutSuggestion(answer.say), tone: 'plain' }
-  const told = isPaced(scenario) ? { ...state, script: [], fired: [] } : state
+  const told = scenario?.playback.pace === 'replay' ? { ...state, script: [], fired: [] } : state
   const { text, hint, tone } = captionOf({ ...told, lab, frame, playing: true, free: read(state) })
   const isNarrated = cueOf(state) !== undefined || script.some(({ say }) => say === hint)
   return { text, hint: isNarrated ? withoutSuggestion(hint) : '', tone }

@@ -1,13 +1,13 @@
 import { useAssigned } from '../../../ui/assigned.ts'
 import { actions } from '../../core/actions.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 /** Leads from a task back to the assignment, from a student's run to the marks, and from a question's story to it. */
 export function AssignmentButton() {
   const { tasks, done, hasMarks } = useAssigned()
-  const cameFrom = useStore((s) => (isLessonNarrating(s) ? s.cameFrom : null))
+  const cameFrom = useStore((s) => (narratorOf(s) === 'steps' ? s.cameFrom : null))
   if (hasMarks || cameFrom)
     return (
       <button

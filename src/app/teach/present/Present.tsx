@@ -3,7 +3,6 @@ import { onDemand, WhenMissing } from '../../../ui/later.ts'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
-import { hasDock as isDocked } from '../../core/time/next-stop.ts'
 import { CLICKER_KEYS } from './clicker-keys.ts'
 import { byBeats, pageTalk, type Talk } from './course.ts'
 import { isAnythingOpen, keepFullScreen } from './full-screen.ts'
@@ -14,6 +13,7 @@ import { panels } from '../../core/panels.ts'
 import { isTakenBy, isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import { HAS_ASK, openAsk, useAsk } from '../../core/pages/open-ask.ts'
 import { BackToTalk } from './BackToTalk.tsx'
+import { dockOf } from '../../core/time/playback-now.ts'
 import './present.css'
 
 const QrDialog = onDemand(async () => (await import('./qr/QrDialog.tsx')).QrDialog)
@@ -23,7 +23,7 @@ const REST_MS = 3_000
 
 /** Presents the page's own run. */
 export function PresentPage() {
-  const hasDock = useStore((s) => isDocked(s) && s.dialog !== 'survey')
+  const hasDock = useStore((s) => dockOf(s) !== 'none' && s.dialog !== 'survey')
   return <Present talk={pageTalk} hasDock={hasDock} />
 }
 

@@ -8,7 +8,6 @@ import { goToStep, frameAfter, stepCount, displayedStep, titlesOfSteps } from '.
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import type { Shown } from './channel.ts'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { hintText } from '../../../contract/narration/hint.ts'
 import { halt } from '../../core/time/playback.ts'
 import { backToLesson } from '../../core/lesson/detour.ts'
@@ -23,7 +22,7 @@ const STRIDE = 50_000
 const STRIDES = 40
 
 const get = useStore.getState
-const isLesson = ({ scenario }: PageState): boolean => hasOwnSteps(scenario)
+const isLesson = ({ scenario }: PageState): boolean => scenario?.playback.stops === 'steps'
 
 /** What a presentation drives: the page's run, or two labs side by side. */
 export interface Talk {

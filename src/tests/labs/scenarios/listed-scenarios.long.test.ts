@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { builtInFiles } from '../../../cli/built-in.ts'
 import { hasWords } from '../../../contract/pace/outline.ts'
 import { hasSides } from '../../../files/comparison/sides.ts'
-import { playsItself } from '../../../files/scenario/plays-itself.ts'
+import { playbackOf } from '../../../files/scenario/playback.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { parsedFile } from '../support/scenarios.testing.ts'
 import { watchScenario } from '../support/watch-scenario.testing.ts'
@@ -38,7 +38,7 @@ describe.for([...new Set(listed.map(({ owner }) => owner))])('the list of %s', (
     const [passing, answer] = [cues.slice(0, -1), cues.at(-1)]
     expect(file.question).toMatch(/\?/)
     expect(file.conclusion).toMatch(/\S/)
-    expect(playsItself({ ...scenario, id }, scenario.script)).toBe(true)
+    expect(playbackOf({ ...scenario, id }, scenario.script).type).toBe('cues')
     const captions = scenario.script.filter(hasWords).map(({ title, say }) => title ?? say)
     expect(passing.slice(passing.length - captions.length).map(({ text }) => text)).toEqual(captions)
     for (const cue of passing) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { cueIndexAt } from '../../../contract/pace/outline.ts'
-import { playsItself, wordsForSeed } from '../../../files/scenario/plays-itself.ts'
+import { playbackOf, wordsForSeed } from '../../../files/scenario/playback.ts'
 import { watchScenario } from '../support/watch-scenario.testing.ts'
 
 const WRITE = { when: 'there is a leader', title: 'Ada writes.', do: { write: 'x = 1', via: 'leader', as: 'put' } }
@@ -38,7 +38,10 @@ test('refuses evidence that would never be shown', async () => {
 
 test('without a conclusion, only a built-in script plays to its closing pause', async () => {
   const { scenario } = await watch({ conclusion: undefined, script: [{ ...WRITE, pause: true }] })
-  expect(['raft/write', ''].map((id) => playsItself({ ...scenario, id }, scenario.script))).toEqual([true, false])
+  expect(['raft/write', ''].map((id) => playbackOf({ ...scenario, id }, scenario.script).type)).toEqual([
+    'cues',
+    'pauses',
+  ])
 })
 
 test('gives no answer after a failed expectation, or with another seed', async () => {
@@ -60,8 +63,12 @@ test('tells headlines without captions, and ends on its about without a conclusi
 
 test('leaves a user’s file with its own speed alone, unless it has a conclusion', async () => {
   const { scenario } = await watch({ speed: 1 })
-  const plays = (change: object) => playsItself({ ...scenario, id: '', ...change }, scenario.script)
-  expect([{}, { conclusion: undefined }, { conclusion: undefined, source: {} }].map(plays)).toEqual([true, false, true])
+  const plays = (change: object) => playbackOf({ ...scenario, id: '', ...change }, scenario.script).type
+  expect([{}, { conclusion: undefined }, { conclusion: undefined, source: {} }].map(plays)).toEqual([
+    'cues',
+    'constant',
+    'cues',
+  ])
 })
 
 test('refuses a conclusion that would never be shown', async () => {

@@ -154,8 +154,8 @@ const Side = memo(function Side({ frame, lab, operations, scale, isShared, ...re
 
 /** A scenario's answer needs its question, so that stays even where there is little room. */
 function Question({ hasRoom }: { hasRoom: boolean }) {
-  const stays = useSides((s) => s.plan?.playsItself)
-  const question = useSides((s) => s.plan?.question ?? (stays && s.plan?.title))
+  const stays = useSides((s) => s.plan?.playback.type === 'cues')
+  const question = useSides((s) => s.plan?.question ?? (stays ? s.plan?.title : undefined))
   if (question === undefined || !(hasRoom || stays)) return null
   return (
     <h2 className="stage-question" data-stays={stays}>

@@ -9,7 +9,6 @@ import { runOwner } from '../../../core/worker/filters.ts'
 import { fitsAddress, queryOf } from '../../../play/survey/address.ts'
 import { useSurvey } from '../../../play/survey/session.ts'
 import { playSides } from '../../../compare/sides/sides-controller.ts'
-import { hasOwnSteps } from '../../../core/time/next-stop.ts'
 import { halt } from '../../../core/time/playback.ts'
 import { chartQuery } from './chart-query.ts'
 import { plainQuery, stepParameters } from './plain-query.ts'
@@ -39,7 +38,7 @@ export async function hallLink(): Promise<Result<string> | null> {
 /** A question may have the same moment as the steps before it, so the run alone does not name it. */
 function stepQuery(): string {
   const { scenario, step } = useStore.getState()
-  const named = scenario?.id && hasOwnSteps(scenario) ? stepParameters(scenario.steps, step + 1) : []
+  const named = scenario?.id && scenario.playback.stops === 'steps' ? stepParameters(scenario.steps, step + 1) : []
   return named.length === 0 ? '' : `?${named.join('&')}`
 }
 
