@@ -1,13 +1,12 @@
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
-import { isLessonNarrating } from '../../core/time/next-stop.ts'
 import { painted, waitForFrame } from '../../core/worker/wait-for-frame.ts'
 import type { ShownBeat } from '../../core/test-api.ts'
 import { useLead } from '../../frame/caption/beat.ts'
 import { client, playAt } from '../../core/time/playback.ts'
 import { autoplay } from '../../core/time/autoplay.ts'
-import { isWatching } from '../../core/time/cues.ts'
 import { closingPause } from '../../../contract/pace/outline.ts'
+import { narratorOf } from '../../core/time/playback-now.ts'
 
 /** The cue before the answer. */
 const LAST_CAPTION = -2
@@ -28,7 +27,7 @@ function leadNow() {
 /** Whether the caption of a story or lesson is on its way. */
 async function isLed(): Promise<boolean> {
   const state = useStore.getState()
-  if (state.mode.type !== 'comparison') return isLessonNarrating(state)
+  if (state.mode.type !== 'comparison') return narratorOf(state) === 'steps'
   const { plan } = (await import('../../compare/sides/sides-state.ts')).useSides.getState()
   return plan !== null && plan.steps.length > 0
 }
@@ -44,7 +43,7 @@ async function sendToFirstBeat(): Promise<boolean> {
     return isEarly
   }
   const isStuck = state.step === 0 && !state.playing && state.frame?.moment.at === 0 && leadNow()?.isSettled === false
-  if (isStuck && isLessonNarrating(state)) actions.toStep(0)
+  if (isStuck && narratorOf(state) === 'steps') actions.toStep(0)
   return isStuck
 }
 
@@ -59,7 +58,7 @@ async function closingBeat(): Promise<ShownBeat | null> {
   const state = useStore.getState()
   const sides =
     state.mode.type === 'comparison' ? (await import('../../compare/sides/sides-state.ts')).useSides.getState() : null
-  const script = sides ? sides.done === 0 && sides.plan?.script : isWatching(state) && state.script
+  const script = sides ? sides.done === 0 && sides.plan?.script : narratorOf(state) === 'cues' && state.script
   if (!script || closingPause(script) < 0) return null
   const { stopAtCaption } = await import('../../core/open/open-step.ts')
   const { lead } = useLead.getState()

@@ -2,7 +2,7 @@ import { writeLessonLink } from '../../../files/saved-runs/lesson-link.ts'
 import { sharedSides } from '../../compare/sides/share-sides.ts'
 import { comparisonSteps } from '../../compare/sides/sides-controller.ts'
 import { useSides } from '../../compare/sides/sides-state.ts'
-import { hasOwnSteps, isByUser } from '../../core/time/next-stop.ts'
+import { isByUser } from '../../core/time/next-stop.ts'
 import { useStore } from '../../core/store.ts'
 import { displayedStep } from '../../core/lesson/steps.ts'
 import { addressOf, sharedNow } from '../../core/keep/shared-now.ts'
@@ -42,7 +42,7 @@ function stepOnPage(): number | null {
   if (state.mode.type === 'comparison') return useSides.getState().done > 0 ? null : comparisonSteps().step
   const { scenario, run } = state
   if (scenario === null || scenario.converted?.before) return null
-  return !hasOwnSteps(scenario) && run?.commands.some(isByUser) ? null : displayedStep(state)
+  return scenario.playback.stops !== 'steps' && run?.commands.some(isByUser) ? null : displayedStep(state)
 }
 
 async function runLink(): Promise<string | undefined> {

@@ -21,7 +21,6 @@ import { assemble, type SeenSlide } from './assemble.ts'
 import { printable } from './notes.ts'
 import { isPlayedAtSites } from './subject.ts'
 import { wordsOnPage } from './words.ts'
-import { hasOwnSteps, isPaced } from '../../core/time/next-stop.ts'
 import { playAt, showCue } from '../../core/time/playback.ts'
 
 const MOST_SLIDES = 300
@@ -60,7 +59,9 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
 function bareHeadline(): SlideWords | null {
   const { scenario, step } = useStore.getState()
   const { title = '', words } = scenario?.steps[step] ?? {}
-  return isPaced(scenario) && words === '' ? { above: '', title: printable(title), words: [], choices: [] } : null
+  return scenario?.playback.pace === 'replay' && words === ''
+    ? { above: '', title: printable(title), words: [], choices: [] }
+    : null
 }
 
 const isComparing = (): boolean => useStore.getState().mode.type === 'comparison'
@@ -71,7 +72,7 @@ const settled = (): Promise<unknown> => (isComparing() ? standing() : stillness(
 async function* beats(): AsyncGenerator<Pick<ShownBeat, 'kind' | 'step' | 'steps'> & { isAnswer?: true }> {
   await (isComparing() ? standing() : nextFrame())
   const { scenario, speed } = useStore.getState()
-  const isLesson = hasOwnSteps(isComparing() ? useSides.getState().plan : scenario)
+  const isLesson = (isComparing() ? useSides.getState().plan : scenario)?.playback.stops === 'steps'
   if (isLesson || scriptNow().some(({ next, button }) => next ?? button)) {
     playAt(speed * HURRY)
     let shown = await beat()

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { useStore } from '../../core/store.ts'
 import { hasWords, titleOf } from './draft.ts'
 import { keptDrafts } from './kept-drafts.ts'
-import { hasOwnSteps } from '../../core/time/next-stop.ts'
 import { makingOf } from '../../core/mode.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import './make-part.css'
@@ -14,7 +13,7 @@ export function MakePart() {
   const scenario = useStore((s) => s.scenario)
   const making = useStore(makingOf)
   const [drafts] = useState(() => keptDrafts().filter(({ steps }) => steps.some(hasWords)))
-  const isLesson = scenario !== null && hasOwnSteps(scenario)
+  const isLesson = scenario?.playback.stops === 'steps'
   const label = !isLesson ? 'Make a lesson' : scenario.id === '' ? 'Edit this lesson' : 'Edit a copy'
   const start = async () => {
     if (scenario?.runs !== undefined) return await (await import('./beats/beats-controller.ts')).editBeats()

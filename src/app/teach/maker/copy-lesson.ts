@@ -3,14 +3,14 @@ import type { Question, Step } from '../../../files/scenario/steps.ts'
 import { frameAfter } from '../../core/lesson/steps.ts'
 import type { PageState, PlannedScenario } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { hasOwnSteps, isByUser } from '../../core/time/next-stop.ts'
+import { isByUser } from '../../core/time/next-stop.ts'
 import { client, halt } from '../../core/time/playback.ts'
 import type { DraftQuestion, DraftStep } from './draft.ts'
 
 /** The steps that the editor can copy: those of a lesson, or the stops of a story that nobody has changed. */
 export function stepsToCopy({ scenario, run, speed }: PageState): readonly Step[] {
   const steps = scenario?.steps ?? []
-  if (hasOwnSteps(scenario)) return steps
+  if (scenario?.playback.stops === 'steps') return steps
   if (run?.commands.some(isByUser)) return []
   return steps.filter(({ part }) => part >= 0).map((step) => ({ ...step, notes: step.why ?? '', speed }))
 }

@@ -17,7 +17,7 @@ function playing() {
   const { mode, scenario, step } = useStore.getState()
   const sides = useSides.getState()
   return mode.type === 'comparison'
-    ? { ...sides.plan, step: sides.plan?.converted ? 0 : sides.step }
+    ? { ...sides.plan, step: sides.plan?.playback.type === 'pauses' ? 0 : sides.step }
     : { ...scenario, step }
 }
 
