@@ -1,4 +1,4 @@
-import { pageLabels } from './names.ts'
+import { ownNamesNow } from './names.ts'
 
 /** The people on all stages. `hue` is the colour of the shirt, and of whatever belongs to that person. */
 export const CAST = [
@@ -18,7 +18,7 @@ export type CastMember = (typeof CAST)[number]
 /** The member for a name, or for a numbered id such as `c2`. Another name, such as Alice, goes by its initial. */
 export function castOf(who: string): CastMember {
   // A renamed client keeps its looks.
-  const [id = who] = Object.entries(pageLabels().names).find(([, name]) => name === who) ?? []
+  const [id = who] = Object.entries(ownNamesNow()).find(([, name]) => name === who) ?? []
   const number = Number(/\d+/.exec(id)?.[0] ?? 0)
   const place = number > 0 ? number - 1 : CAST.findIndex(({ name }) => name[0] === who[0]?.toUpperCase())
   return CAST[(place < 0 ? who.length : place) % CAST.length] ?? CAST[0]

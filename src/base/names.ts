@@ -24,6 +24,8 @@ export interface Worded {
   named?: string
   /** On the page, where `text` has the names: the text with ids, if it differs. */
   withIds?: string
+  /** From the page's engine: the text of a report, if it differs. */
+  reported?: string
 }
 
 let current: Namer | null = null
@@ -53,13 +55,14 @@ export function withNames<T>(namer: Namer | null, write: () => T, both = false):
 }
 
 /**
- * Marks a process id in a text: its name on the page, and `plain` elsewhere. `who(id, 'Client c1')` is “Ada” or
+ * Marks a process id in a text: its name if it has one, and else `plain`. `who(id, 'Client c1')` is “Ada” or
  * “Client c1”. A protocol must not call it, because a run may not depend on who reads it.
  */
 export function who<Id extends string | null | undefined>(id: Id, plain?: string): string | Exclude<Id, string> {
   if (typeof id !== 'string') return id as Exclude<Id, string>
   const name = current?.(id) ?? id
-  return name === id ? (plain ?? id) : onPage(name, plain ?? id)
+  if (name === id) return plain ?? id
+  return current?.isPlain ? (plain ?? id).replace(id, () => name) : onPage(name, plain ?? id)
 }
 
 export const whoAll = (ids: readonly string[]): string[] => ids.map((id) => who(id))
@@ -81,6 +84,10 @@ const ID = /(?<![\p{L}\d_]|[\p{L}\d_][-.'’]|[=←] )[nc]\d+(?![\p{L}\d_]|[-.][
  */
 export const nameIds = (text: string): string => text.replaceAll(ID, (id) => (ownName(id) ? who(id) : id))
 
+/** For reports: the ids, except where the user has chosen a name. */
+export const reportNamer = (own: OwnNames): Namer =>
+  Object.assign((id: string) => ownName(id, own) ?? id, { own: () => own, isPlain: true as const })
+
 /** Whether a text begins with one of the user's names, which keeps its small letter at the start of a sentence. */
 export const startsWithName = (text: string): boolean =>
   [...Object.values(ownNamesNow()), ...(current?.sites?.() ?? [])].some(
@@ -89,7 +96,7 @@ export const startsWithName = (text: string): boolean =>
 
 /** Chooses between the page's wording and that of files, the API and the command line. */
 export const onPage = (page: string, plain: string): string =>
-  current === null ? plain : isBoth ? `\uFDD0${page}\uFDD1${plain}\uFDD2` : page
+  current === null || current.isPlain ? plain : isBoth ? `\uFDD0${page}\uFDD1${plain}\uFDD2` : page
 
 /** Unicode reserves these noncharacters for a program's internal use. */
 const BOTH = /\uFDD0([^\uFDD1]*)\uFDD1([^\uFDD2]*)\uFDD2/g

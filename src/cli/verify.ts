@@ -12,7 +12,7 @@ import { firstDifference } from '../files/trace/ndjson.ts'
 import { BadInput } from './bad-input.ts'
 import { labsWithPrograms } from './program/labs.ts'
 import { planOnDisk } from './plans.ts'
-import { namesField } from '../contract/sites/labels-of.ts'
+import { namesField } from '../contract/narration/namer.ts'
 
 /** The result of verifying a saved run. */
 export interface Verified {

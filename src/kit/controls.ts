@@ -1,3 +1,4 @@
+import { who } from '../base/names.ts'
 import type { ProcessId } from '../kernel/types.ts'
 import type {
   ButtonControl,
@@ -8,14 +9,14 @@ import type {
   Inputs,
 } from '../contract/controls/control.ts'
 
-export const crashButton = (process: ProcessId, label = `Crash ${process}`): ButtonControl => ({
+export const crashButton = (process: ProcessId, label = `Crash ${who(process)}`): ButtonControl => ({
   id: 'crash',
   place: 'crash',
   label,
   commands: [{ type: 'crash', process }],
 })
 
-export const restartButton = (process: ProcessId, label = `Restart ${process}`): ButtonControl => ({
+export const restartButton = (process: ProcessId, label = `Restart ${who(process)}`): ButtonControl => ({
   id: 'restart',
   place: 'crash',
   label,

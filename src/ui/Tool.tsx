@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { labelled } from '../base/names.ts'
 import { type ToolName, useForbidden } from './forbidden.ts'
 
 interface ToolProps {
@@ -51,9 +50,9 @@ export function Tool({
     <button
       type={submits ? 'submit' : 'button'}
       className={className}
-      title={labelled(disabled ?? title)}
-      aria-label={labelled(label)}
-      aria-description={labelled(disabled ?? undefined)}
+      title={disabled ?? title}
+      aria-label={label}
+      aria-description={disabled ?? undefined}
       data-why={disabled ?? undefined}
       aria-disabled={disabled === null ? undefined : true}
       aria-pressed={pressed}

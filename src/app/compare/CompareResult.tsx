@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { labelled } from '../../base/names.ts'
 import { formatInstant } from '../../base/units.ts'
 import {
   type ComparedFigure,
@@ -88,11 +87,9 @@ function Results({ from }: { from: number }) {
         <div key={SIDES[i]}>
           <dt>In {name}</dt>
           <dd>
-            {labelled(
-              happened === null
-                ? '…'
-                : summaryOf(outcomesOf(happened, from)).map(sentenceOf).join(' ') || 'Nothing more happens.',
-            )}
+            {happened === null
+              ? '…'
+              : summaryOf(outcomesOf(happened, from)).map(sentenceOf).join(' ') || 'Nothing more happens.'}
           </dd>
         </div>
       ))}
@@ -120,7 +117,7 @@ function DifferenceSection({
       >
         {title}
       </button>
-      <span>{labelled(differenceText(difference, names))}</span>
+      <span>{differenceText(difference, names)}</span>
     </p>
   )
 }
@@ -134,7 +131,7 @@ function Figures({ figures, names, at }: { figures: readonly ComparedFigure[]; n
       dense
       caption={`By ${formatInstant(at)}`}
       columns={[
-        { cell: ({ label }) => labelled(label) },
+        { cell: ({ label }) => label },
         ...SIDES.map(
           (i): Column<ComparedFigure> => ({
             title: names[i],

@@ -1,5 +1,4 @@
 import { memo, useMemo } from 'react'
-import { labelled } from '../../base/names.ts'
 import { formatInstant } from '../../base/units.ts'
 import type { Frame } from '../../engine/messages.ts'
 import type { LabProps } from '../../ui/lab-view.ts'
@@ -97,7 +96,7 @@ function InWords({ frame, lab }: { frame: Frame; lab: Lab }) {
   return (
     <ul className="visually-hidden" aria-label={`At ${formatInstant(frame.moment.at)}`}>
       {servers.map(({ id }) => (
-        <li key={id}>{labelled(lab.view.describe(frame.view, frame.world, id))}</li>
+        <li key={id}>{lab.view.describe(frame.view, frame.world, id)}</li>
       ))}
     </ul>
   )

@@ -1,6 +1,5 @@
 import { type PointerEvent, useMemo, useRef } from 'react'
 import { roomForNames } from '../../ui/stage/text/fit-name.ts'
-import { labelled } from '../../base/names.ts'
 import { formatInstant, MS } from '../../base/units.ts'
 import { type Pair, type Stride, strideText } from '../../files/comparison/comparison.ts'
 import { LaneSheet } from '../../ui/lanes/LaneSheet.tsx'
@@ -114,7 +113,7 @@ function InWords({ names }: { names: Pair<string> }) {
     <p className="compare-words" role="status" data-differs={stride !== null && differs(stride) ? true : undefined}>
       {end === 1 && `Nothing more happens in either up to ${formatInstant(until)}, where the comparison ends. `}
       {end === -1 && 'This is the start of both. '}
-      {labelled(end === null && stride !== null && strideText(stride, names))}
+      {end === null && stride !== null && strideText(stride, names)}
       {end === null && stride === null && (
         <span className="dim">
           {compared ? 'Step with ← and →, from event to event of either.' : 'Both are being compared…'}

@@ -1,6 +1,6 @@
+import { nameIds } from '../../base/names.ts'
 import { timer } from 'd3'
 import { useEffect, useRef } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { Moment } from '../../engine/messages.ts'
 import type { Change } from '../../search/types.ts'
 import { changeText } from '../../search/words.ts'
@@ -111,7 +111,7 @@ function Changes({ changes }: { changes: readonly Change[] }) {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
     <ul className="path-changes" aria-label="Changed fields" tabIndex={0}>
       {changes.map(changeText).map((text) => (
-        <li key={text}>{labelled(text)}</li>
+        <li key={text}>{nameIds(text)}</li>
       ))}
     </ul>
   )

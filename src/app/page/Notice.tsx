@@ -1,5 +1,4 @@
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { labelled } from '../../base/names.ts'
 import { actions } from '../core/actions.ts'
 import type { Tone } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
@@ -58,7 +57,7 @@ function Words({ text, tone }: { text: string; tone: Tone }) {
   const offer = useStore((s) => (s.offer?.text === text ? s.offer : null))
   return (
     <p className="notice" data-tone={tone}>
-      <span>{labelled(text)}</span>
+      <span>{text}</span>
       {offer !== null && (
         <button
           type="button"

@@ -3,7 +3,8 @@ import { formatInstant, type Micros } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import type { Decision } from '../../contract/rules/decision.ts'
 import { replayDecisions } from '../../contract/rules/replay-decisions.ts'
-import { labelsOf } from '../../contract/sites/labels-of.ts'
+import { ownNamesOf } from '../../contract/narration/namer.ts'
+import { reportNamer, withNames, ownName } from '../../base/names.ts'
 import type { AnyRun } from '../../engine/messages.ts'
 import { BadInput } from '../bad-input.ts'
 import { labsOnDisk } from '../loaders.ts'
@@ -18,7 +19,11 @@ export interface Stretch {
 }
 
 /** The decisions of runs, for `--explain`. `run` counts from 1. */
-export async function decisionsOf(first: AnyLab, runs: readonly Stretch[]): Promise<(Decision & { run: number })[]> {
+export async function decisionsOf(
+  first: AnyLab,
+  runs: readonly Stretch[],
+  showsNames: boolean,
+): Promise<(Decision & { run: number })[]> {
   const decisions: (Decision & { run: number })[] = []
   const leftOut: string[] = []
   for (const [i, { run, end }] of runs.entries()) {
@@ -29,12 +34,15 @@ export async function decisionsOf(first: AnyLab, runs: readonly Stretch[]): Prom
       leftOut.push(`run ${i + 1} (${lab.id})`)
       continue
     }
-    replayDecisions(lab, await rulebook.load(), run, end, (decision) => {
-      if (decisions.push({ ...decision, run: i + 1 }) > MOST_DECISIONS)
-        throw new BadInput(
-          `--explain: expected at most ${MOST_DECISIONS} decisions; end the run before ${formatInstant(decision.at)}`,
-        )
-    })
+    const book = await rulebook.load()
+    withNames(showsNames ? reportNamer(ownNamesOf(run)) : null, () =>
+      replayDecisions(lab, book, run, end, (decision) => {
+        if (decisions.push({ ...decision, run: i + 1 }) > MOST_DECISIONS)
+          throw new BadInput(
+            `--explain: expected at most ${MOST_DECISIONS} decisions; end the run before ${formatInstant(decision.at)}`,
+          )
+      }),
+    )
   }
   if (leftOut.length === runs.length)
     throw new BadInput(`--explain: the servers of this ${first.id} run list no rules; run it without --explain`)
@@ -43,18 +51,18 @@ export async function decisionsOf(first: AnyLab, runs: readonly Stretch[]): Prom
 }
 
 export function printDecisions(decisions: Awaited<ReturnType<typeof decisionsOf>>, runs: readonly Stretch[]): void {
-  const labels = runs.map(({ run }) => labelsOf(run))
+  const names = runs.map(({ run }) => ownNamesOf(run))
   const hasSeveralRuns = decisions.some(({ run }) => run > 1)
   const indent = ' '.repeat(12)
   for (const [i, { run, at, process, occasion, tests, changes }] of decisions.entries()) {
     if (run !== decisions[i - 1]?.run)
       print(`Decisions${hasSeveralRuns ? ` of run ${run}` : ''} (* marks a rule that fired)`)
     const lines = [
-      `${formatInstant(at).padStart(9)} ${process}: ${occasion}`,
+      `${formatInstant(at).padStart(9)} ${ownName(process, names[run - 1]) ?? process}: ${occasion}`,
       ...tests.map(({ rule, fired, text }) => `${indent}${fired ? '*' : '-'} ${text} [${rule}]`),
       ...changes.map(({ name, before, after }) => `${indent}  ${name}: ${before ?? 'none'} → ${after ?? 'none'}`),
     ]
-    print(...lines.map((line) => labels[run - 1]?.apply(line) ?? line))
+    print(...lines)
   }
   print('')
 }

@@ -1,7 +1,6 @@
 import { formatInstant, MS, type Micros } from '../../base/units.ts'
 import type { ScenarioRun } from '../../engine/script/run-scenario.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { labelsOf } from '../../contract/sites/labels-of.ts'
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import { SAFE_LINK } from '../../files/saved-runs/link.ts'
 import { home } from '../home.ts'
@@ -44,12 +43,11 @@ export async function wordsOfFailed(
     return await wordsOfFailed(file, failed.lab, failed.scenario, failed.done, options, done.result.seed)
   const { config, strict } = options
   const failures = failuresOf(scenario, done)
-  const { apply } = labelsOf(done.run)
   const lines: string[] = []
   for (const { at, text, why } of failures) {
     lines.push(`failed    ${text}`, `          ${why}`)
     const before = done.stories.filter((story) => story.at <= at).slice(-BEFORE)
-    for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${apply(story.text)}`)
+    for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${story.text}`)
     const { found = [] } = done.result.findings?.find((one) => one.text === text) ?? {}
     lines.push(...found.map((line, i) => (i === 0 ? 'found' : '').padEnd(10) + line), '')
   }

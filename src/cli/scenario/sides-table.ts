@@ -1,3 +1,4 @@
+import { nameIds } from '../../base/names.ts'
 import { formatDuration, formatInstant, type Micros } from '../../base/units.ts'
 import type { Ladder } from '../../check/consistency/levels.ts'
 import type { SidesRun } from '../../engine/compare/run-sides.ts'
@@ -7,15 +8,13 @@ import { isCommonVerb } from '../../contract/script/script-command.ts'
 import type { Sided } from '../../files/comparison/sides.ts'
 import { commandFor } from '../replay.ts'
 import { captionLine } from './caption-line.ts'
-import { labelsOf } from '../../contract/sites/labels-of.ts'
+import { inReport } from '../../contract/narration/namer.ts'
 
 /** The report of a comparison: every request with both answers, the verdicts and the expectations. */
 export function tellSides({ title, about, sides }: Sided, done: SidesRun): string[] {
   const [{ scenario }] = sides
   const names = done.sides.map(({ name }) => name)
-  const typed = { value: done.answers.map(({ text }) => text) }
-  const labels = sides.map((side) => labelsOf(side.scenario.run, typed))
-  const named: Named = (text, side) => labels[side]?.apply(text) ?? text
+  const named: Named = (text, side) => inReport((sides[side] ?? sides[0]).scenario.run, () => nameIds(text))
   const rows = done.answers.map((answer) => ({ at: answer.call, cells: answerCells(answer, done, named) }))
   const widths = [0, 1, 2].map((i) =>
     Math.max(
@@ -77,7 +76,9 @@ function answerCells(
   return [
     verdict === 'different' ? '≠' : '',
     asked,
-    ...answers.map((answer, i) => named(answerText(answer), i) + fates[i]),
+    ...answers.map(
+      (answer, i) => (answer?.verdict === 'ok' ? answerText(answer) : named(answerText(answer), i)) + fates[i],
+    ),
   ]
 }
 

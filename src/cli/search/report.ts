@@ -1,3 +1,4 @@
+import { nameIds } from '../../base/names.ts'
 import { formatInstant } from '../../base/units.ts'
 import { serverCount } from '../../contract/definition/setup.ts'
 import { plural } from '../../kit/text.ts'
@@ -6,7 +7,7 @@ import { changeText, count as counted, OUTCOMES, stageSummary, stageText } from 
 import { commandFor } from '../replay.ts'
 import { BOUND_NAMES, type SearchReport } from './run-search.ts'
 import type { Start } from './start.ts'
-import { labelsOf } from '../../contract/sites/labels-of.ts'
+import { inReport } from '../../contract/narration/namer.ts'
 
 const number = (count: number): string => Math.round(count).toLocaleString('en')
 
@@ -42,7 +43,8 @@ export function reportLines(report: SearchReport, { start, mistake, from, second
       : stages === undefined
         ? depthLines(progress.byDepth)
         : []
-  const { apply } = labelsOf(start.run)
+  // The same report is printed as JSON and saved as a scenario, so it has the ids.
+  const apply = (line: string) => inReport(start.run, () => nameIds(line))
   const onward =
     out === undefined ? '--out FILE.json saves this run, to replay or to drop on the page' : commandFor(out, null)
   return [

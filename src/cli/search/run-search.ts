@@ -14,7 +14,7 @@ import type { SearchProgress, SearchResult, StopReason } from '../../search/type
 import { count, verdictText } from '../../search/words.ts'
 import { isSandboxNearlyFull } from '../program/labs.ts'
 import type { Start } from './start.ts'
-import { namesField } from '../../contract/sites/labels-of.ts'
+import { namesField } from '../../contract/narration/namer.ts'
 
 /** Bounds that are left out are those of the lab. A program without bounds, `goal`, `from` or `stuck` is searched in stages. */
 export interface SearchLimits extends Partial<Bounds> {

@@ -1,4 +1,4 @@
-import { who } from '../../base/names.ts'
+import { who, nameIds } from '../../base/names.ts'
 import { formatDuration } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { Event, EventOf } from '../../kernel/event.ts'
@@ -47,7 +47,7 @@ function tellEvent(lab: AnyLab, event: Event<LabTypes>, world: World<LabTypes>, 
       }
     }
     case 'refused':
-      return { ...say(`Not done: ${event.why}`, [], 'bad'), kind: 'refusal' }
+      return { ...say(`Not done: ${nameIds(event.why)}`, [], 'bad'), kind: 'refusal' }
     case 'crashed':
       return event.unsynced === 0
         ? null
@@ -146,7 +146,7 @@ function tellCommand(lab: AnyLab, command: Command<LabTypes>, world: Places, bef
     case 'move':
       return did(`let ${who(command.process)} ask ${who(command.beside)}`, [command.process, command.beside])
     case 'message':
-      return { ...did(messageText(command.id, command.do), []), brief: messageInBrief(command.id, command.do) }
+      return { ...did(nameIds(messageText(command.id, command.do)), []), brief: messageInBrief(command.id, command.do) }
     case 'inject':
       return did(`sent a message from ${who(command.from)} to ${who(command.to)}`, [command.from, command.to])
     case 'act':

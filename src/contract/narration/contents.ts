@@ -1,4 +1,4 @@
-import { onPage, who } from '../../base/names.ts'
+import { onPage, who, nameIds } from '../../base/names.ts'
 import type { LabTypes, MessageId, World } from '../../kernel/types.ts'
 import type { ContentsField, MessageContents } from './contents-view.ts'
 import type { AnyLab } from '../definition/definition.ts'
@@ -25,27 +25,31 @@ export function plainContents(message: object): ContentsField[] {
     .filter(([name]) => name !== 'type')
     .map(([name, value]: [string, unknown]) => ({
       name,
-      value: Array.isArray(value) ? (value.length === 0 ? 'none' : value.map(inWords)) : fieldText(name, value),
+      value: Array.isArray(value)
+        ? value.length === 0
+          ? 'none'
+          : value.map((one) => fieldText(name, one))
+        : fieldText(name, value),
     }))
 }
 
 /** On the page, ids become names. The field decides, because a user's value may look like an id. */
 function fieldText(name: string, value: unknown): string {
+  if (Array.isArray(value)) return value.map((one) => fieldText(name, one)).join(', ') || 'none'
   if (typeof value !== 'string') return inWords(value)
   const [, client, n] = (/^(operation|op|request|id)$/.test(name) && /^(\w+)#(\d+)$/.exec(value)) || []
   if (client !== undefined) return onPage(`${who(client)}’s request ${n}`, value)
-  return name === 'client' ? who(value) : value
+  if (name === 'client') return who(value)
+  return /^(?:keys?|values?|expected)$/.test(name) ? value : nameIds(value)
 }
 
 function inWords(value: unknown): string {
   if (value === null || value === undefined) return 'none'
   if (typeof value === 'boolean') return value ? 'yes' : 'no'
-  if (typeof value === 'string') return value
   if (typeof value !== 'object') return JSON.stringify(value)
-  if (Array.isArray(value)) return value.length === 0 ? 'none' : value.map(inWords).join(', ')
   return (
     Object.entries(value)
-      .map(([name, part]: [string, unknown]) => `${name} ${fieldText(name, part)}`)
+      .map(([name, part]: [string, unknown]) => `${nameIds(name)} ${fieldText(name, part)}`)
       .join(' · ') || onPage('none', '')
   )
 }

@@ -1,6 +1,7 @@
 import { namedIds } from '../sites/own-names.ts'
-import { type Namer, type OwnNames, ownName } from '../../base/names.ts'
-import type { ProcessId } from '../../kernel/types.ts'
+import { type Namer, type OwnNames, ownName, reportNamer, withNames } from '../../base/names.ts'
+import type { Run } from '../../kernel/run.ts'
+import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { Sited } from '../sites/sites.ts'
 
 /** What a name may depend on. A setup, a world and a frame's world all have it. */
@@ -14,7 +15,25 @@ export function namerOf<Config>(
   run: Named<Config>,
 ): Namer {
   let names: OwnNames | undefined
-  const own = () => (names ??= Object.fromEntries(namedIds(run)))
+  const own = () => (names ??= ownNamesOf(run))
   const sites = () => run.sites?.map(({ name }) => name) ?? []
   return Object.assign((id: ProcessId) => ownName(id, own()) ?? lab.nameOf?.(id, run) ?? id, { own, sites })
+}
+
+type RunOrWorld = Pick<Run<LabTypes>, 'setup' | 'commands'> | Sited
+
+/** The own names from the sites or the given state. A run's include those of servers that join later. */
+export function ownNamesOf(run: RunOrWorld): OwnNames {
+  if ('processes' in run) return Object.fromEntries(namedIds(run))
+  const joining = run.commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
+  return ownNamesOf({ ...run.setup, processes: [...run.setup.processes, ...joining] })
+}
+
+/** Writes text in the plain wording, with the user's own names. */
+export const inReport = <T>(run: RunOrWorld, write: () => T): T => withNames(reportNamer(ownNamesOf(run)), write)
+
+/** The field `names` of a report in JSON, which keeps the ids everywhere else. A run without names has none. */
+export function namesField(run: RunOrWorld): { names?: OwnNames } {
+  const names = ownNamesOf(run)
+  return Object.keys(names).length === 0 ? {} : { names }
 }

@@ -1,4 +1,4 @@
-import { who } from '../../base/names.ts'
+import { who, nameIds } from '../../base/names.ts'
 import { formatDuration } from '../../base/units.ts'
 import type { Event, EventOf } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
@@ -52,7 +52,7 @@ export function reasonText(
     case 'started':
       return say(`${who(event.process)} started`, [event.process])
     case 'refused':
-      return say(`Not done: ${event.why}`, [], 'bad')
+      return say(`Not done: ${nameIds(event.why)}`, [], 'bad')
     default:
       return null
   }

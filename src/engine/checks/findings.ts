@@ -1,9 +1,10 @@
+import { withNames, who, whoAll, nameIds } from '../../base/names.ts'
 import { divide, serversOf } from '../../base/sides.ts'
 import { toMs } from '../../base/units.ts'
 import { outputText, valueText } from '../../check/words.ts'
 import { type Atom, atomsIn, type Condition } from '../../contract/conditions/condition.ts'
 import type { Findings, ServerFact, TestSupport } from '../../contract/conditions/findings.ts'
-import { namerOf } from '../../contract/narration/namer.ts'
+import { inReport, namerOf } from '../../contract/narration/namer.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { measure } from './measure.ts'
@@ -16,9 +17,15 @@ const MOST_COMMANDS = 10
 const MOST_TRIED = 100
 
 /** Why a condition is true or false at the timeline's moment. */
-export async function findingsOf(timeline: Timeline, condition: Condition): Promise<Findings> {
-  const found = foundLines(timeline, condition, await timeline.lab.tests?.())
-  return { found, warnings: vacuities(timeline, condition), commands: lastCommands(timeline), names: namesOf(timeline) }
+export async function findingsOf(timeline: Timeline, condition: Condition, showsNames = false): Promise<Findings> {
+  const support = await timeline.lab.tests?.()
+  const tell = () => ({
+    found: linesOn(timeline, condition, support),
+    warnings: vacuities(timeline, condition),
+    commands: lastCommands(timeline, showsNames),
+    names: namesOf(timeline),
+  })
+  return showsNames ? inReport(timeline.world, tell) : withNames(null, tell)
 }
 
 export function namesOf({ lab, world }: Timeline): Record<ProcessId, string> {
@@ -27,7 +34,10 @@ export function namesOf({ lab, world }: Timeline): Record<ProcessId, string> {
 }
 
 /** Each sentence's truth, its measured value, the state behind it, and the faults in force. */
-export function foundLines(timeline: Timeline, condition: Condition, support?: TestSupport<LabTypes>): string[] {
+export const foundLines = (timeline: Timeline, condition: Condition, support?: TestSupport<LabTypes>): string[] =>
+  timeline.witness.chronicle.write(timeline.world, () => linesOn(timeline, condition, support))
+
+function linesOn(timeline: Timeline, condition: Condition, support?: TestSupport<LabTypes>): string[] {
   const { lab, world } = timeline
   const atoms = atomsIn(condition)
   const state = atoms.flatMap((atom) => {
@@ -36,7 +46,7 @@ export function foundLines(timeline: Timeline, condition: Condition, support?: T
     if (/violation|^history/.test(predicate.pattern)) return violationLines(timeline)
     const names = args.map((arg, i) => (slots[i] === 'SERVER' ? (lab.aliases[arg]?.(world) ?? arg) : arg))
     const facts = lab.predicates.includes(predicate) ? (support?.findings?.(world, predicate.pattern, names) ?? []) : []
-    const measured = measure(timeline, atom).map((sentence) => `measured: ${sentence}`)
+    const measured = measure(timeline, atom).map((sentence) => `measured: ${nameIds(sentence)}`)
     return [
       ...measured,
       ...(slots.includes('NUMBER') ? [`meaning: ${predicate.says}`] : []),
@@ -47,12 +57,15 @@ export function foundLines(timeline: Timeline, condition: Condition, support?: T
   return [...new Set([...atoms.map((atom) => verdict(timeline, atom)), ...state, ...faults(world)])]
 }
 
-function lastCommands(timeline: Timeline): Findings['commands'] {
+function lastCommands(timeline: Timeline, showsNames: boolean): Findings['commands'] {
   const { stories, history } = timeline.chronicle
   const requests = history.records
     .filter(({ byCommand }) => byCommand === true)
     .map(({ id, call, callSeq }) => ({ seq: callSeq, at: call, text: operationText(timeline, id) }))
-  return [...stories.filter(({ kind }) => kind !== undefined), ...requests]
+  const told = stories
+    .filter(({ kind }) => kind !== undefined)
+    .map((line) => ({ ...line, text: (showsNames && line.reported) || line.text }))
+  return [...told, ...requests]
     .filter(({ seq }) => seq <= timeline.seq)
     .toSorted((a, b) => a.seq - b.seq)
     .slice(-MOST_COMMANDS)
@@ -61,15 +74,16 @@ function lastCommands(timeline: Timeline): Findings['commands'] {
 
 /** A false sentence also names the servers of which it is true. */
 function verdict(timeline: Timeline, atom: Atom): string {
-  if (timeline.holds(atom)) return `“${atom.text}” is true`
+  if (timeline.holds(atom)) return `“${nameIds(atom.text)}” is true`
   const servers = timeline.world.ids('server')
   const place = servers.length > MOST_TRIED ? -1 : atom.slots.indexOf('SERVER')
   const others = place < 0 ? [] : servers.filter((id) => timeline.holds({ ...atom, args: atom.args.with(place, id) }))
-  return `“${atom.text}” is false${others.length === 0 ? '' : `; it is true of ${namesText(others)}`}`
+  return `“${nameIds(atom.text)}” is false${others.length === 0 ? '' : `; it is true of ${namesText(others)}`}`
 }
 
-function operationText({ lab: { history }, chronicle }: Timeline, name: string): string {
-  const { done, outcome, what } = chronicle.outcome(name)
+function operationText({ lab: { history }, chronicle }: Timeline, id: string): string {
+  const { done, outcome, what } = chronicle.outcome(id)
+  const name = nameIds(id)
   if (what === undefined) return `${name} has not begun`
   const subject = history === undefined ? name : `${name} (${history.describe(what)})`
   if (!done) return `${subject} still waits for its answer`
@@ -113,16 +127,18 @@ function faults(world: World<LabTypes>): string[] {
   const { groups, within } = divide(serversOf(world.processes), cuts, clients)
   const lines = [
     ...(groups.length > 1 ? [groups.map(namesText).join(' | ')] : []),
-    ...within.map(({ a, b, ab, ba }) => (ab && ba ? `${a} | ${b}` : ab ? `${a} > ${b}` : `${b} > ${a}`)),
+    ...within.map(({ a, b, ab, ba }) =>
+      ab && ba ? `${who(a)} | ${who(b)}` : ab ? `${who(a)} > ${who(b)}` : `${who(b)} > ${who(a)}`,
+    ),
   ]
   // The sides alone would not tell a cut in one direction, or one of a client's own links.
   const isPlain = lines.length > 0 && cuts.every(({ from, to }) => world.isCut(to, from))
-  const told = isPlain ? lines : cuts.map(({ from, to }) => `${from} > ${to}`)
+  const told = isPlain ? lines : cuts.map(({ from, to }) => `${who(from)} > ${who(to)}`)
   return [...stopped, ...limited(told.map((line) => `cut: ${line}`))]
 }
 
 const namesText = (ids: readonly ProcessId[]): string =>
-  ids.slice(0, MOST_NAMES).join(', ') + (ids.length > MOST_NAMES ? ` and ${ids.length - MOST_NAMES} more` : '')
+  whoAll(ids.slice(0, MOST_NAMES)).join(', ') + (ids.length > MOST_NAMES ? ` and ${ids.length - MOST_NAMES} more` : '')
 
 const limited = (lines: string[]): string[] =>
   lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES), `and ${lines.length - MOST_LINES} more lines`]

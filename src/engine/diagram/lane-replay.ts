@@ -1,3 +1,4 @@
+import { inReport } from '../../contract/narration/namer.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
@@ -28,6 +29,10 @@ export class LaneReplay {
 
   /** Replays at most `steps` steps. Returns the lanes when finished, otherwise null. */
   goOn(steps: number): Lanes | null {
+    return inReport(this.#timeline.run(), () => this.#replay(steps))
+  }
+
+  #replay(steps: number): Lanes | null {
     for (let left = steps; left > 0; left--) {
       if (this.#sim.step(this.#recording ? this.#end : this.#from - 1)) continue
       if (this.#recording) return this.#recorder.end(Math.max(this.#from, this.#end), this.#sim, this.#violations())

@@ -1,3 +1,4 @@
+import { who } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Violation } from '../../check/monitor.ts'
 import { type Event, eventSet } from '../../kernel/event.ts'
@@ -129,17 +130,17 @@ const mark = (process: ProcessId, at: Micros, type: LaneMark['type'], word: stri
   process,
   at,
   type,
-  text: `${process} ${word}`,
+  text: `${who(process)} ${word}`,
 })
 
 /** Marks for the violations in an interval, each on the lane of the first process involved. */
 export function violationMarks(violations: readonly Violation[], from: Micros, to: Micros): LaneMark[] {
   return violations
     .filter(({ at }) => at >= from && at <= to)
-    .map(({ nodes, at, monitor, text }) => ({
+    .map(({ nodes, at, monitor, text, named = text }) => ({
       process: nodes[0] ?? '',
       at,
       type: 'violation',
-      text: `${monitor}: ${text}`,
+      text: `${monitor}: ${named}`,
     }))
 }

@@ -1,4 +1,4 @@
-import { withNames } from '../../base/names.ts'
+import { withNames, who } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Event, HANDLED } from '../../kernel/event.ts'
 import type { LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
@@ -135,7 +135,7 @@ export class LaneRecorder {
       const { process, at, type, operation } = event
       const say = () =>
         event.type === 'invoked' ? this.#lab.operationText(event.what) : this.#lab.outcomeText(event.outcome).text
-      const text = `${process} ${type === 'invoked' ? 'asks' : 'hears'}: ${say()}`
+      const text = `${who(process)} ${type === 'invoked' ? 'asks' : 'hears'}: ${say()}`
       this.#marks.push({
         process,
         at,

@@ -1,3 +1,4 @@
+import { inReport } from '../../contract/narration/namer.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Event, eventCode, eventSet } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
@@ -51,7 +52,7 @@ export class OverviewRecorder {
     }
     if ((FAULTS & (1 << eventCode(event.type))) === 0) return
     this.#spans.add(event, world)
-    const mark = faultMark(event)
+    const mark = inReport(world, () => faultMark(event))
     if (mark !== null) this.#marks.push({ seq: event.seq, mark })
     if (this.#marks.length > MOST_MARKS) this.#marks = this.#marks.slice(MOST_MARKS / 2)
   }

@@ -1,3 +1,5 @@
+import { nameIds } from '../../base/names.ts'
+import { inReport } from '../../contract/narration/namer.ts'
 import { must } from '../../base/assert.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
 import { closingPause, type Cue, hasWords, type ScenarioWords } from '../../contract/pace/outline.ts'
@@ -42,9 +44,14 @@ function* findOutline(
   yield* seek(timeline, Math.max(end, timeline.moment.at))
   const lines = newsOf(timeline).filter(({ at }) => at <= end)
   const events = [...[...lines, ...timeline.fired].map(({ at }) => at), ...answersOf(timeline).map((at) => at ?? end)]
-  const told = script.some(hasWords) ? captionsOf(timeline, script) : yield* headlinesOf(timeline, lines, narrator)
-  const passing = told[0]?.at === 0 ? told : [{ at: 0, text: words.title, hint: '', isTitle: true }, ...told]
-  const answer = { ...(answerOf(words) ?? must(passing.at(-1), 'a caption')), at: end }
+  const named = <T extends Omit<Cue, 'at'>>(cue: T): T =>
+    inReport(timeline.world, () => ({ ...cue, text: nameIds(cue.text), hint: nameIds(cue.hint) }))
+  const told = script.some(hasWords)
+    ? captionsOf(timeline, script).map(named)
+    : yield* headlinesOf(timeline, lines, narrator)
+  const passing = told[0]?.at === 0 ? told : [named({ at: 0, text: words.title, hint: '', isTitle: true }), ...told]
+  const concluded = answerOf(words)
+  const answer = { ...(concluded ? named(concluded) : must(passing.at(-1), 'a caption')), at: end }
   const back = evidence < end && {
     backTo: evidence,
     hint: answer.hint ? `Looking back: ${answer.hint}` : 'Looking back.',

@@ -1,5 +1,5 @@
 import { withNames } from '../../base/names.ts'
-import { namerOf } from '../../contract/narration/namer.ts'
+import { inReport, namerOf, namesField } from '../../contract/narration/namer.ts'
 import { History, type OperationRecord } from '../../check/history.ts'
 import type { Violation } from '../../check/monitor.ts'
 import type { Micros } from '../../base/units.ts'
@@ -78,18 +78,24 @@ export class RunChronicle implements Seen {
     if (before !== null) this.stories.push(...before.stories)
   }
 
+  /** Writes text in the wording of the lines' `text`. */
+  write<T>(world: World<LabTypes>, tell: () => T): T {
+    return this.#recorders?.isReport ? inReport(world, tell) : withNames(null, tell)
+  }
+
   add(event: Event<LabTypes>, steps: number, world: World<LabTypes>): void {
     const { seq } = event
     const kind = 1 << eventCode(event.type)
     this.known = seq
     const tell = () =>
       this.#recorders?.commonSentence(this.#lab, event, world, this.#settings) ?? this.#lab.story(event, world)
-    const told = this.#prepares(event, world) ? null : withNames(null, tell)
+    const told = this.#prepares(event, world) ? null : this.write(world, tell)
     if (told === null && (CHRONICLED & kind) === 0) return
     if (told !== null && !this.#joins(told, event)) {
       const named = this.#recorders?.hasNames ? withNames(namerOf(this.#lab, world), tell) : null
       const line: EventLine = { seq, at: event.at, steps, ...told }
       if (named !== null && named.text !== told.text) line.named = named.text
+      if (line.named !== undefined && namesField(world).names) line.reported = inReport(world, tell)?.text ?? told.text
       // Only the page shows a brief.
       if (named?.brief !== undefined) line.brief = named.brief
       this.#keep(line)

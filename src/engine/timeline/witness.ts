@@ -1,5 +1,5 @@
 import { withNames } from '../../base/names.ts'
-import { namerOf } from '../../contract/narration/namer.ts'
+import { inReport, namerOf } from '../../contract/narration/namer.ts'
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Violation, Watch } from '../../check/monitor.ts'
@@ -93,6 +93,7 @@ export class Witness implements Observer<LabTypes> {
     const before = this.#watch.violations.length
     if (this.#recorders?.hasNames)
       withNames(namerOf(this.#lab, world), () => this.#watch.observe(event, world, code), true)
+    else if (this.#recorders?.isReport) inReport(world, () => this.#watch.observe(event, world, code))
     else this.#watch.observe(event, world, code)
     this.#metrics?.observe(event, world)
     if (event.type === 'lost') this.#losses.add(this.#lab, event)

@@ -1,5 +1,5 @@
-import { namerOf } from '../../contract/narration/namer.ts'
-import { withNames } from '../../base/names.ts'
+import { inReport, namerOf, ownNamesOf } from '../../contract/narration/namer.ts'
+import { reportNamer, withNames } from '../../base/names.ts'
 import { SECOND } from '../../base/units.ts'
 import type { Answer, Question, TestQuestion } from '../messages.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -35,7 +35,7 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
 
 async function why(timeline: Timeline, { subject, keepsIds }: Extract<Question, { type: 'why' }>): Promise<Answer> {
   const { explain } = await import('../explain/explain.ts')
-  const names = keepsIds === true ? null : namerOf(timeline.lab, timeline.world)
+  const names = keepsIds === true ? reportNamer(ownNamesOf(timeline.world)) : namerOf(timeline.lab, timeline.world)
   return { type: 'why', explanation: await explain(timeline, subject, names) }
 }
 
@@ -43,7 +43,10 @@ async function contents({ lab, world }: Timeline, { id }: Extract<Question, { ty
   const { readMessage } = await import('../../contract/narration/contents.ts')
   const message = withNames(namerOf(lab, world), () => readMessage(lab, world, id))
   const speech = await lab.speech?.()
-  return { type: 'message', message: message && { ...message, says: speech?.says(message.message) } }
+  return {
+    type: 'message',
+    message: message && { ...message, says: inReport(world, () => speech?.says(message.message)) },
+  }
 }
 
 /** Counting the traffic of a larger cluster would take too long. */

@@ -1,3 +1,4 @@
+import { who, whoAll } from '../../base/names.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
@@ -42,7 +43,7 @@ export class Effects {
       if (known === undefined) root.sent.set(event.message.type, [event.to])
       else known.push(event.to)
     } else if (event.type === 'completed') {
-      root.told.push(`${event.process} hears: ${this.#lab.outcomeText(event.outcome).text}.`)
+      root.told.push(`${who(event.process)} hears: ${this.#lab.outcomeText(event.outcome).text}.`)
     } else if (event.type === 'noted' && root.told.length < MOST) {
       const told = this.#lab.story(event, world)
       if (told !== null) root.told.push(told.text)
@@ -53,7 +54,7 @@ export class Effects {
   of(id: MessageId): readonly string[] {
     const effect = this.#byMessage.get(id)
     if (effect === undefined) return []
-    const sent = [...effect.sent].map(([type, to]) => `${effect.receiver} sends ${type} to ${list(to)}.`)
+    const sent = [...effect.sent].map(([type, to]) => `${who(effect.receiver)} sends ${type} to ${list(to)}.`)
     return [...effect.told, ...sent].slice(0, MOST)
   }
 
@@ -67,4 +68,4 @@ export class Effects {
 /** The events that a handler produces, as opposed to those that start one. */
 const FOLLOWS = new Set<string>(['sent', 'noted', 'completed', 'wrote', 'synced'])
 
-const list = (ids: readonly ProcessId[]): string => [...new Set(ids)].join(', ')
+const list = (ids: readonly ProcessId[]): string => whoAll([...new Set(ids)]).join(', ')

@@ -10,7 +10,6 @@ import {
   useRef,
   useState,
 } from 'react'
-import { labelled } from '../../base/names.ts'
 import './menu.css'
 import './switch.css'
 
@@ -48,14 +47,7 @@ export function Menu({ label, className = '', onClose, children }: MenuProps) {
     onClose('escaped')
   }
   return (
-    <div
-      ref={root}
-      role="menu"
-      aria-label={labelled(label)}
-      tabIndex={-1}
-      className={`menu ${className}`}
-      onKeyDown={onKeyDown}
-    >
+    <div ref={root} role="menu" aria-label={label} tabIndex={-1} className={`menu ${className}`} onKeyDown={onKeyDown}>
       {children}
     </div>
   )
@@ -112,7 +104,7 @@ export function MenuItem(props: MenuItemProps) {
       aria-disabled={disabled === null ? undefined : true}
       aria-keyshortcuts={shortcut}
       aria-expanded={props.expanded}
-      title={labelled(showsReason ? undefined : (disabled ?? undefined))}
+      title={showsReason ? undefined : (disabled ?? undefined)}
       tabIndex={-1}
       className="menu-item"
       onClick={(event) => {
@@ -122,11 +114,11 @@ export function MenuItem(props: MenuItemProps) {
       }}
     >
       {picture}
-      <span>{labelled(children)}</span>
+      <span>{children}</span>
       {on !== undefined && <i className="switch" data-on={on || undefined} />}
-      {hint !== undefined && disabled === null && <span className="hint">{labelled(hint)}</span>}
+      {hint !== undefined && disabled === null && <span className="hint">{hint}</span>}
       {shortcut !== undefined && <kbd aria-hidden="true">{shortcut}</kbd>}
-      {small !== undefined && <small>{labelled(small)}</small>}
+      {small !== undefined && <small>{small}</small>}
     </button>
   )
 }

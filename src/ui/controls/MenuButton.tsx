@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import { labelled } from '../../base/names.ts'
 import { Icon, type IconName } from '../icons.tsx'
 import { BeforeChoice, type CloseReason, Menu } from './Menu.tsx'
 
@@ -27,13 +26,7 @@ export function MenuButton({ label, title = label, icon = 'more', text, side = '
   }, [open, side])
   return (
     <div ref={root} className="menu-button" data-side={side}>
-      <button
-        type="button"
-        className={text ? 'button' : 'icon-button'}
-        aria-label={labelled(label)}
-        title={labelled(title)}
-        {...button}
-      >
+      <button type="button" className={text ? 'button' : 'icon-button'} aria-label={label} title={title} {...button}>
         {text ?? <Icon name={icon} />}
       </button>
       {open && (

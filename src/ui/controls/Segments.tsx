@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { labelled } from '../../base/names.ts'
 import './segments.css'
 
 export interface SegmentsProps<V> {
@@ -20,10 +19,10 @@ export function Segments<V extends string | number>({ label, options, value, onC
           type="button"
           aria-pressed={option.value === value}
           aria-disabled={option.disabled ? true : undefined}
-          title={labelled(option.disabled ?? undefined)}
+          title={option.disabled ?? undefined}
           onClick={() => !option.disabled && onChange(option.value)}
         >
-          {labelled(option.label)}
+          {option.label}
         </button>
       ))}
     </div>

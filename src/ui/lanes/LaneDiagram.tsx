@@ -1,4 +1,4 @@
-import { shownName } from '../../base/names.ts'
+import { who } from '../../base/names.ts'
 import { type CSSProperties, memo, useMemo, useRef } from 'react'
 import type { LaneDiagramProps } from './lane-diagram-props.ts'
 import { LaneAxis } from './LaneAxis.tsx'
@@ -27,7 +27,7 @@ export const LaneDiagram = memo(function LaneDiagram(props: LaneDiagramProps) {
   const still = { scale, ticks, width, tags, labels, noteOf }
   const { note, keep } = useMovingParts(ref, placed, still)
   const { area, look, pointer } = useLook(root, placed, { ...props, lines: [segments, live] })
-  const names = Math.max(2, rows.rest?.id.length ?? 0, ...rows.list.map(({ id }) => shownName(id).length))
+  const names = Math.max(2, rows.rest?.id.length ?? 0, ...rows.list.map(({ id }) => who(id).length))
   return (
     <div
       ref={root}

@@ -1,5 +1,4 @@
 import { memo } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { Lanes } from '../../contract/narration/lanes.ts'
 import { hueColor } from '../hue.ts'
 import type { EventLabel, LaneEvent } from './geometry/events.ts'
@@ -14,7 +13,7 @@ interface LaneEventsProps {
 export const EventNames = memo(function EventNames({ labels, lanes }: LaneEventsProps) {
   return labels.map(({ event, words, width }) => (
     <text key={event.seq} x={Math.round(width / 2)} y="1.07em" fill={colorOf(event, lanes)}>
-      {labelled(words)}
+      {words}
     </text>
   ))
 })

@@ -1,5 +1,4 @@
 import { memo, type ReactNode } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { LaneMark, Lanes } from '../../contract/narration/lanes.ts'
 import { hueColor } from '../hue.ts'
 import { apart, barHeight, isOfClient, requestsOf, togetherBy } from './geometry/marks.ts'
@@ -60,7 +59,7 @@ function Mark({ mark, more, x, y }: { mark: LaneMark; more: number; x: number; y
       data-lane={mark.process}
       transform={`translate(${x.toFixed(1)} ${y})`}
     >
-      <title>{labelled(more === 0 ? mark.text : `${mark.text}, and ${more} more like it close by`)}</title>
+      <title>{more === 0 ? mark.text : `${mark.text}, and ${more} more like it close by`}</title>
       <circle r={6.5} className="lane-mark-ground" />
       {FORMS[mark.type]}
     </g>
@@ -73,7 +72,7 @@ function Violations({ marks, x, rows }: { marks: readonly LaneMark[]; x: number;
   const lanes = [...new Set(marks.map(({ process }) => process))]
   return (
     <g className="lane-violation" data-mark="violation" data-lane={lanes.join(' ')}>
-      <title>{labelled([...new Set(marks.map(({ text }) => text))].join('\n'))}</title>
+      <title>{[...new Set(marks.map(({ text }) => text))].join('\n')}</title>
       <path d={`M${at} ${GUTTER}V${rows.height}`} />
       {lanes.map((id) => {
         const y = rows.byId.get(id)?.y

@@ -1,4 +1,4 @@
-import { labelled, shownName } from '../../base/names.ts'
+import { who, ownName } from '../../base/names.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import { namedRows, type Rows } from './geometry/rows.ts'
 
@@ -13,10 +13,10 @@ export function LaneNames({ rows, selected, size }: { rows: Rows; selected: Proc
           data-small={height < 17 || client || undefined}
           data-client={client || undefined}
           data-selected={id === selected || undefined}
-          title={labelled(id)}
+          title={ownName(id) ?? id}
           style={{ top: y }}
         >
-          {shownName(id)}
+          {who(id)}
         </span>
       ))}
       {rows.rest !== null && (

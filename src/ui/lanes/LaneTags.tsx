@@ -1,5 +1,4 @@
 import { memo } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { Tag } from './geometry/tags.ts'
 
 /** The plot's labels. A still picture gives their `places`; otherwise `move` places them. */
@@ -15,7 +14,7 @@ export const LaneTags = memo(function LaneTags({
       <g key={key} className="lane-tag" data-kind={kind} transform={places && `translate(${places[i]} 0)`}>
         <rect y={y - height / 2} rx={height / 2} {...{ width, height, fill }} />
         <text x={width / 2} y={y} fill={ink}>
-          {labelled(text)}
+          {text}
         </text>
       </g>
     ),

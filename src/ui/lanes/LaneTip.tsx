@@ -1,5 +1,4 @@
 import { useLayoutEffect, useRef } from 'react'
-import { labelled } from '../../base/names.ts'
 import { formatInstant, type Micros } from '../../base/units.ts'
 import type { Found, Point } from './geometry/hit.ts'
 import { tell } from './words.ts'
@@ -29,12 +28,12 @@ export function LaneTip({ point, at, found }: LaneTipProps) {
         <span className="mono">{formatInstant(at)}</span>
       ) : (
         <>
-          <strong>{labelled(told.title)}</strong>
+          <strong>{told.title}</strong>
           {told.effects?.map((effect) => (
-            <span key={effect}>{labelled(effect)}</span>
+            <span key={effect}>{effect}</span>
           ))}
           <small>
-            {labelled(told.detail)}
+            {told.detail}
             {(found?.type === 'mark' || found?.type === 'message') && ' · double-click: why?'}
             {found?.type !== 'mark' && <span className="mono"> · {formatInstant(at)}</span>}
           </small>

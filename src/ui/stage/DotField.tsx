@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Flying } from '../../contract/narration/world-view.ts'
 import type { LabProps } from '../lab-view.ts'
@@ -56,7 +55,7 @@ export function DotField(props: DotFieldProps) {
       ref={surface}
       className="dot-field"
       role="application"
-      aria-label={labelled(`${label}; arrow keys pick one, Enter says what can be done`)}
+      aria-label={`${label}; arrow keys pick one, Enter says what can be done`}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a widget of its own keys, as its role says
       tabIndex={0}
       onPointerUp={(event) => pickNearest(event, dots, props)}

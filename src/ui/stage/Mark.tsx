@@ -8,7 +8,6 @@ import {
   useRef,
   useState,
 } from 'react'
-import { labelled } from '../../base/names.ts'
 import type { Point } from './geometry.ts'
 
 /** Tells the group which mark has the focus. Null outside a group. */
@@ -47,7 +46,7 @@ export function Marks({ label, ids, children, ...rest }: MarksProps) {
     markOf(next)?.focus()
   }
   return (
-    <g {...rest} ref={root} role="group" aria-label={labelled(label)} onKeyDown={onKeyDown}>
+    <g {...rest} ref={root} role="group" aria-label={label} onKeyDown={onKeyDown}>
       <GroupContext value={setCurrent}>{children}</GroupContext>
     </g>
   )
@@ -101,8 +100,8 @@ export function Mark(props: MarkProps) {
       className={`mark ${className}`}
       role="button"
       tabIndex={setCurrent === null ? 0 : -1}
-      aria-label={labelled(label)}
-      aria-description={labelled(description)}
+      aria-label={label}
+      aria-description={description}
       aria-pressed={selected}
       data-spot={id}
       transform={at && `translate(${at.x.toFixed(1)} ${at.y.toFixed(1)})`}

@@ -1,5 +1,4 @@
 import { memo, type ReactNode } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { Caption } from '../../../ui/lab-view.ts'
 import { useLabels } from './language.ts'
 import { type Hint, hintText } from '../../../contract/narration/hint.ts'
@@ -34,7 +33,7 @@ interface CaptionViewProps {
 /** The one narrator: what just happened, then one thing to try. */
 export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
   const { tone, longest, isPast, onWhy, guide, offer, above, mark, children, isLive, tools, after } = props
-  const [text, hint] = [labelled(props.text), labelled(hintText(props.hint))]
+  const [text, hint] = [props.text, hintText(props.hint)]
   const say = useLabels()
   const why = (
     <button
@@ -51,7 +50,7 @@ export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
   return (
     <section className="caption" aria-label="Caption" data-tone={tone} {...layout}>
       <div data-words-top="" tabIndex={-1} data-past={isPast || undefined} aria-live={isLive ? 'polite' : undefined}>
-        {above && <p className="caption-above">{labelled(above)}</p>}
+        {above && <p className="caption-above">{above}</p>}
         <div className="caption-text" data-long={text.length > LONG || undefined}>
           {mark}
           {text !== '' && <h2 key={text}>{inLines(forPointer(text))}</h2>}

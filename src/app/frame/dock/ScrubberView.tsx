@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useMemo, useRef } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Tone } from '../../../contract/narration/sentence.ts'
 import type { Cursor } from '../../../ui/lab-view.ts'
@@ -112,7 +111,7 @@ function Marks({ marks, scale }: Pick<ScrubberViewProps, 'marks' | 'scale'>) {
     return isApart
   })
   return drawn.map(({ at, tone, text }) => (
-    <i key={at} className="scrubber-mark" data-tone={tone} title={labelled(text)} style={leftAt(scale.shareOf(at))} />
+    <i key={at} className="scrubber-mark" data-tone={tone} title={text} style={leftAt(scale.shareOf(at))} />
   ))
 }
 
@@ -145,10 +144,7 @@ function useFollowing(cursor: Cursor, scale: Scale, marks: readonly ScrubberMark
       const now = Math.round(cursor.now())
       const mark = marks.find(({ at }) => at === now)
       root.current?.setAttribute('aria-valuenow', String(now))
-      root.current?.setAttribute(
-        'aria-valuetext',
-        `${formatInstant(now)} simulated${mark ? `, ${labelled(mark.text)}` : ''}`,
-      )
+      root.current?.setAttribute('aria-valuetext', `${formatInstant(now)} simulated${mark ? `, ${mark.text}` : ''}`)
     }
     speak()
     const stop = cursor.subscribe((now) => {

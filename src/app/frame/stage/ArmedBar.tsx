@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
-import { labelled, shownName } from '../../../base/names.ts'
 import {
   divide,
   linksToCut,
@@ -129,7 +129,7 @@ function LabOffers({ shown, place, taken }: { shown: Shown; place: 'crash' | 'cu
       pairs={one.commands?.find((command) => command.type === 'cut')?.links}
       onUse={() => perform(one)}
     >
-      {labelled(one.label)}
+      {one.label}
     </Offer>
   ))
 }
@@ -150,7 +150,7 @@ function Crashes({ shown }: { shown: Shown }) {
         disabled={whyDisabled({ commands: [power.command] }, true)}
         onUse={() => attempt(power)}
       >
-        {labelled(power.id === 'restart' ? (isNamed ? power.label : 'Restart') : isNamed ? shownName(id) : 'Crash')}
+        {power.id === 'restart' ? (isNamed ? power.label : 'Restart') : isNamed ? who(id) : 'Crash'}
       </Offer>
     )
   }
@@ -200,7 +200,7 @@ function Select(props: {
       {children}
       {ids.map((id) => (
         <option key={id} value={id}>
-          {shownName(id)}
+          {who(id)}
         </option>
       ))}
     </select>
@@ -279,11 +279,11 @@ function CutOneOff({ world }: { world: WorldView }) {
   const offer = (id: ProcessId, isNamed: boolean) => (
     <CutOffer
       key={id}
-      label={`Cut ${shownName(id)} off`}
+      label={`Cut ${who(id)} off`}
       world={world}
       pairs={pairsAcross([[id], ids.filter((one) => one !== id)])}
     >
-      {isNamed ? shownName(id) : 'Cut it off'}
+      {isNamed ? who(id) : 'Cut it off'}
     </CutOffer>
   )
   return (

@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
-import { labelled, ownName, shownName } from '../../../base/names.ts'
+import { ownName, who } from '../../../base/names.ts'
 import { processCommands } from '../../../contract/controls/process-commands.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
@@ -75,7 +75,7 @@ function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
         onClose={(how) => (how === 'left' ? actions.closeMenu() : close(id, true))}
       >
         <div className="menu-title" role="presentation">
-          <strong title={name}>{shownName(id)}</strong> {labelled(afterName(lab.view.describe(view, world, id), name))}
+          <strong title={name}>{who(id)}</strong> {afterName(lab.view.describe(view, world, id), name)}
         </div>
         <Items key={groups} process={id} groups={[own.flat().filter(({ primary }) => primary)]} />
         <Items process={id} groups={[faults]} />

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import type { Ladder, Level, Rung } from '../../../check/consistency/levels.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { LEVEL_WORDS, RUNG_SIGNS, RUNG_WORDS } from './level-words.ts'
@@ -59,7 +58,7 @@ function Why({ rung: { why }, below, told, onPoint }: WhyProps) {
   const bars = [...why.pair, ...why.through].flatMap((place) => told.bars.find((bar) => bar.place === place) ?? [])
   return (
     <>
-      <p>{labelled(why.text)}</p>
+      <p>{why.text}</p>
       {bars.length > 0 && (
         <button type="button" className="ladder-show" onClick={() => onPoint(bars)}>
           {bars.length === 1 ? 'Show it' : bars.length === 2 ? 'Show both' : `Show all ${bars.length}`}

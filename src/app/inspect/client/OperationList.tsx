@@ -1,5 +1,4 @@
 import { useContext, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { castOf } from '../../../base/cast.ts'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import { isWrong, type JudgedAnswer } from '../../../check/answers/judged-answer.ts'
@@ -64,7 +63,7 @@ export function OperationList({ bars, judged, isWeak, timed, run }: ListProps) {
           data-tone={rowVerdict('ok', wrong).tone}
           onClick={() => turnTo(all.findIndex(({ id }) => id === wrong.operation) + 1)}
         >
-          {labelled(wrong.text)} <u>Show it</u>
+          {wrong.text} <u>Show it</u>
         </button>
       )}
       <ol>
@@ -145,17 +144,17 @@ function Row({ bar, verdict, longest, onGo }: RowProps) {
       >
         <Face name={bar.client} isWorried={tone === 'warn' || tone === 'bad'} />
         <span>
-          <b>{bar.client}:</b> {labelled(bar.text)}
+          <b>{bar.client}:</b> {bar.text}
         </span>
         <span className="operation-answer">
           {tone === 'none' ? (
             `asks at ${when}`
           ) : (
             <>
-              → <b>{labelled(bar.told)}</b>
+              → <b>{bar.told}</b>
             </>
           )}
-          {labelled(note && ` · ${note}`)}
+          {note && ` · ${note}`}
           {onGo === undefined && ` · ${bar.id}`}
         </span>
         {longest !== null && bar.end !== null && (
@@ -173,7 +172,7 @@ function Row({ bar, verdict, longest, onGo }: RowProps) {
           type="button"
           className="link-button"
           disabled={verdict === LATER}
-          aria-label={labelled(`Why did ${bar.client} hear this of ${bar.text}?`)}
+          aria-label={`Why did ${bar.client} hear this of ${bar.text}?`}
           onClick={() =>
             ask(bar.seq === undefined ? { type: 'operation', id: bar.id } : { type: 'event', seq: bar.seq })
           }

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { LINEARIZABILITY } from '../../../check/linearizability/linearizable.ts'
 import { NUMBERS } from '../../../ui/numbers.ts'
@@ -26,7 +25,7 @@ export function RunVerdict({ shown }: { shown: number }) {
           <button type="button" className="verdict-who" onClick={() => actions.seek(broken.at)}>
             {formatInstant(broken.at)}
           </button>{' '}
-          {labelled(broken.text)}
+          {broken.text}
         </p>
       )}
     </div>

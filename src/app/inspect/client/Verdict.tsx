@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { Partition, Verdict as Word } from '../../../check/linearizability/linearizability.ts'
 import { partitioned } from '../../../check/models.ts'
 import type { Operation } from '../../../check/operation.ts'
@@ -127,7 +126,7 @@ function Proof({ told, judged: { operations }, part, onPoint }: ProofProps) {
         'One operation'
       ) : (
         <button type="button" className="verdict-who" title="Show it below" onClick={() => onPoint([bar])}>
-          {bar.client}: {labelled(bar.text)} · {labelled(bar.told)}
+          {bar.client}: {bar.text} · {bar.told}
         </button>
       )}{' '}
       cannot be placed. The longest order of the others ({part.longest.length}) leaves {key} = {valueText(state)}.

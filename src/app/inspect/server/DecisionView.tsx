@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { type Decision, decidingTest } from '../../../contract/rules/decision.ts'
 import type { OpenedServer } from '../../../contract/rules/opened-server.ts'
@@ -20,7 +19,7 @@ export function DecisionView({ opened: { procedures, choice }, decision, onChoos
     <>
       {decision !== null && (
         <p className="decision-occasion">
-          <b>{labelled(decision.occasion)}</b> <span>at {formatInstant(decision.at)}</span>
+          <b>{decision.occasion}</b> <span>at {formatInstant(decision.at)}</span>
         </p>
       )}
       {[...shown].map((procedure) => (

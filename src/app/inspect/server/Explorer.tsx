@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { labelled, shownName } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { type Decision, decidingTest } from '../../../contract/rules/decision.ts'
 import type { OpenedServer } from '../../../contract/rules/opened-server.ts'
@@ -46,7 +46,7 @@ export function Explorer({ opened }: { opened: OpenedServer }) {
         {tab === 'earlier' && <Earlier decisions={notable} onChoose={(one) => show(goToDecision(one))} />}
       </Tabs>
       <p className="visually-hidden" aria-live="polite">
-        {labelled(isFresh && decision !== null && `${decision.occasion}: ${decidingTest(decision)?.text}`)}
+        {isFresh && decision !== null && `${decision.occasion}: ${decidingTest(decision)?.text}`}
       </p>
     </div>
   )
@@ -89,7 +89,7 @@ function Header({ server, onStep }: { server: string; onStep?(by: 1 | -1): void 
   return (
     <div className="open-server-head">
       <h2>
-        Inside {shownName(server)} {status !== 'up' && <span className="dim">({status})</span>}
+        Inside {who(server)} {status !== 'up' && <span className="dim">({status})</span>}
       </h2>
       {onStep && (
         <>
@@ -110,13 +110,7 @@ function Header({ server, onStep }: { server: string; onStep?(by: 1 | -1): void 
           </button>
         </>
       )}
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={`Close ${shownName(server)}`}
-        title="Close"
-        onClick={close}
-      >
+      <button type="button" className="icon-button" aria-label={`Close ${who(server)}`} title="Close" onClick={close}>
         <Icon name="close" />
       </button>
     </div>
@@ -135,10 +129,10 @@ function Earlier({ decisions, onChoose }: { decisions: readonly Decision[]; onCh
             onClick={() => onChoose(decision)}
           >
             <span className="dim">
-              {formatInstant(decision.at)} · {labelled(decision.occasion)}
+              {formatInstant(decision.at)} · {decision.occasion}
               {decidingTest(decision)?.refused && <b> · refused</b>}
             </span>
-            {labelled(decidingTest(decision)?.text)}
+            {decidingTest(decision)?.text}
           </button>
         </li>
       ))}

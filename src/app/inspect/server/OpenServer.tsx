@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { useRef } from 'react'
-import { shownName } from '../../../base/names.ts'
 import type { OpenedServer } from '../../../contract/rules/opened-server.ts'
 import { actions } from '../../core/actions.ts'
 import { useScale } from '../../frame/controls/use-shown.ts'
@@ -23,7 +23,7 @@ export function OpenServer() {
   return (
     <section
       className="open-server"
-      aria-label={`Inside ${shownName(opened.choice.server)}`}
+      aria-label={`Inside ${who(opened.choice.server)}`}
       aria-busy={isStale}
       data-inside={opened.choice.server}
       onClickCapture={actions.closeMenu}
@@ -45,7 +45,7 @@ function Exhibit({ opened }: { opened: OpenedServer }) {
   return (
     <div ref={body} className="open-server-body" data-undecided={decision === null || undefined}>
       <div className="open-server-head">
-        <h2>Inside {shownName(opened.choice.server)}</h2>
+        <h2>Inside {who(opened.choice.server)}</h2>
       </div>
       <Variables variables={relevantVariables(opened, decision)} changes={decision?.changes ?? []} />
       <DecisionView opened={opened} decision={decision} />

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { hasMistake, withMistake } from '../../../contract/definition/config.ts'
 import type { RuleTest } from '../../../contract/rules/decision.ts'
 import type { ListedProcedure, ListedRule } from '../../../contract/rules/opened-server.ts'
@@ -61,7 +60,7 @@ function Line({ id, code, mistake: name, tests, lit, onChoose }: ListedRule & Ma
       )}
       {reasons.slice(0, MOST_REASONS).map((text) => (
         <p key={text} className="rule-reason">
-          {labelled(text)}
+          {text}
         </p>
       ))}
       {reasons.length > MOST_REASONS && <p className="rule-reason">… and {reasons.length - MOST_REASONS} more</p>}

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import type { Change } from '../../../contract/rules/decision.ts'
 import type { Variable } from '../../../contract/rules/rulebook.ts'
 
@@ -29,8 +28,8 @@ export function Variables({ variables, changes }: { variables: readonly Variable
 function Value({ name, value, change }: Variable & { change: Change | undefined }) {
   return (
     <span className="variable" data-variable={name} data-changed={change && true}>
-      {labelled(name)} <b>{labelled(value)}</b>
-      {change !== undefined && <span className="variable-former"> ({labelled(formerText(change.before, value))})</span>}
+      {name} <b>{value}</b>
+      {change !== undefined && <span className="variable-former"> ({formerText(change.before, value)})</span>}
     </span>
   )
 }

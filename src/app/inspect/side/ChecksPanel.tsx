@@ -1,4 +1,4 @@
-import { labelled, shownName, who } from '../../../base/names.ts'
+import { who, whoAll } from '../../../base/names.ts'
 import { type ReactNode, useId } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Monitor, Violation } from '../../../check/monitor.ts'
@@ -89,7 +89,7 @@ function Watched({ monitor, watched, violations }: WatchedProps) {
       <p>{monitor.says}</p>
       {detail && (
         <p>
-          <strong>{labelled(detail)}</strong>
+          <strong>{detail}</strong>
         </p>
       )}
       <p className="check-source">{monitor.source}</p>
@@ -144,7 +144,7 @@ function Check({
     <li className="check" data-state={ok === null ? 'open' : ok ? 'ok' : 'bad'}>
       <span className="check-sign">{ok !== null && <Icon name={ok ? 'check' : 'close'} />}</span>
       <div>
-        <h4>{labelled(name)}</h4>
+        <h4>{name}</h4>
         <span className="check-state">{state}</span>
         {children}
       </div>
@@ -153,12 +153,12 @@ function Check({
 }
 
 function Moment({ at, text, about = NO_ONE }: { at: Micros; text: string; about?: readonly ProcessId[] }) {
-  const unnamed = about.filter((id) => !text.includes(id) && !text.includes(who(id))).map(shownName)
+  const unnamed = whoAll(about.filter((id) => !text.includes(id) && !text.includes(who(id))))
   return (
     <button type="button" className="check-moment" onClick={() => actions.seek(at)} title="Go to this moment">
       <span className="mono">{formatInstant(at)}</span>
       <span>
-        {labelled(text)}
+        {text}
         {unnamed.length > 0 && <small className="check-who">{unnamed.join(', ')}</small>}
       </span>
     </button>

@@ -1,5 +1,4 @@
 import { memo, useEffect, useRef, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { MODIFIER } from '../../../ui/controls/modifier-key.ts'
 import { formatInstant } from '../../../base/units.ts'
 import type { EventLine } from '../../../engine/messages.ts'
@@ -74,14 +73,14 @@ const Row = memo(function Row({ story, folded, undo }: { story: EventLine; folde
         <time>{formatInstant(story.at)}</time>
         <i />
         <span>
-          {labelled(story.text)}
-          {folded !== '' && <small className="dim"> ({labelled(folded)})</small>}
+          {story.text}
+          {folded !== '' && <small className="dim"> ({folded})</small>}
         </span>
       </button>
       <button
         type="button"
         className="link-button happened-why"
-        aria-label={labelled(`Why “${story.text}”?`)}
+        aria-label={`Why “${story.text}”?`}
         title="Why?"
         onClick={() => askWhy({ type: 'event', seq: story.seq })}
       >

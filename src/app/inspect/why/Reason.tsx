@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import './why-panel.css'
 
 interface ReasonProps {
@@ -11,9 +10,9 @@ interface ReasonProps {
 export function Reason({ heading, paragraphs }: ReasonProps) {
   return (
     <div className="why-short" role="group" aria-label="The reason">
-      {heading && <h3>{labelled(heading)}</h3>}
+      {heading && <h3>{heading}</h3>}
       {paragraphs.map((paragraph) => (
-        <p key={paragraph}>{labelled(paragraph)}</p>
+        <p key={paragraph}>{paragraph}</p>
       ))}
     </div>
   )

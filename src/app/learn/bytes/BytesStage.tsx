@@ -1,3 +1,4 @@
+import { who } from '../../../base/names.ts'
 import { compositeOf, type Format, FORMATS, type Schema } from '../../../wire/codec/schema.ts'
 import { exchange } from '../../../wire/inspect/exchange.ts'
 import type { MessageBytes } from '../../../wire/inspect/message-bytes.ts'
@@ -26,7 +27,7 @@ export function BytesStage({ words: [type = '', how = '', ...rest] }: { words: r
     <>
       <div className="bytes-fields">
         <h2>
-          {flight.from}’s {type}
+          {who(flight.from)}’s {type}
         </h2>
         {encoded.fields.map((name) => (
           <span key={name} className="bytes-chip" style={hueOf(encoded.fields, [name])}>
@@ -61,8 +62,8 @@ function Versions({
   return (
     <ExchangeView
       exchange={exchange(written, slots, format)}
-      writer={[from, `Writer, v${versions.from}`]}
-      reader={[to, `Reader, v${versions.to}`]}
+      writer={[from, `Writer, v${who(versions.from)}`]}
+      reader={[to, `Reader, v${who(versions.to)}`]}
       isPending={isPending}
     />
   )

@@ -1,4 +1,4 @@
-import { labelled } from '../../../base/names.ts'
+import { nameIds } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import type { Challenge as Task, Judged } from '../../../files/scenario/challenge.ts'
 import { useAssigned } from '../../../ui/assigned.ts'
@@ -52,7 +52,7 @@ function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
     <>
       <div key={hints.asked} className="lesson-text" ref={scrollable} aria-live="polite">
         <h2>
-          <span>Goal</span> {labelled(task.goal)}
+          <span>Goal</span> {nameIds(task.goal)}
         </h2>
         <Words text={[...hints.texts, scenario.about].join('\n\n')} glossary={glossary} />
       </div>
@@ -123,7 +123,7 @@ function Solved({ scenario, task }: Props) {
           <span>
             <Icon name="check" /> Solved
           </span>{' '}
-          {labelled(task.goal)}
+          {nameIds(task.goal)}
         </h2>
         <Words text={task.why || task.hints.join(' ')} glossary={glossary} />
       </div>

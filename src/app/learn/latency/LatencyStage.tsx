@@ -1,6 +1,5 @@
 import { greatest } from 'd3'
 import { useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { SECOND } from '../../../base/units.ts'
 import { useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useStore } from '../../core/store.ts'
@@ -72,7 +71,7 @@ function Log({ of }: { of: Request }) {
       <h3>Event log of this request</h3>
       {linesOf(of, stories, commands ?? []).map(({ seq, at, text }) => (
         <p key={`${seq} ${text}`}>
-          <time>{(at / SECOND).toFixed(2)}&nbsp;s</time> {labelled(text)}
+          <time>{(at / SECOND).toFixed(2)}&nbsp;s</time> {text}
         </p>
       ))}
     </section>

@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { max, median, range, type ScaleLinear, scaleLinear } from 'd3'
-import { labelled } from '../../../base/names.ts'
 import { type Micros, SECOND } from '../../../base/units.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { Machine } from '../../../ui/stage/figures/Machine.tsx'
@@ -149,7 +149,7 @@ function Booth(props: Size & { world: WorldView; leader: string | null; isOpen: 
             <g
               key={id}
               role="img"
-              aria-label={labelled(`${id} is ${status}`)}
+              aria-label={`${who(id)} is ${status}`}
               data-server={id}
               data-status={status}
               transform={`translate(${at})`}
@@ -157,7 +157,7 @@ function Booth(props: Size & { world: WorldView; leader: string | null; isOpen: 
               <Machine
                 size={cell * 0.7}
                 color="var(--blue)"
-                text={labelled(id)}
+                text={who(id)}
                 face="calm"
                 status={status}
                 crowned={id === leader}

@@ -1,5 +1,5 @@
+import { nameIds } from '../../../base/names.ts'
 import { useId, useRef } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { Asked } from '../../core/lesson/pages.ts'
@@ -21,7 +21,7 @@ export function Choices({ asked, guessed, isAnswered, onGuess }: ChoicesProps) {
   const choices = useRef<HTMLFieldSetElement>(null)
   useMark(choices, 'data-choosing')
   return (
-    <fieldset ref={choices} className="beat-choices" aria-label={labelled(asked.ask)} disabled={isAnswered}>
+    <fieldset ref={choices} className="beat-choices" aria-label={nameIds(asked.ask)} disabled={isAnswered}>
       {asked.choices.map(({ text }) => (
         <label key={text} data-chosen={guessed === text || undefined}>
           <input
@@ -32,7 +32,7 @@ export function Choices({ asked, guessed, isAnswered, onGuess }: ChoicesProps) {
             // After a click, the arrow keys mean Back and Next again.
             onClick={({ currentTarget }) => currentTarget.matches(':focus-visible') || currentTarget.blur()}
           />
-          {labelled(choiceText(text, say))}
+          {nameIds(choiceText(text, say))}
         </label>
       ))}
     </fieldset>

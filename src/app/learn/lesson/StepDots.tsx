@@ -1,5 +1,4 @@
 import type { KeyboardEvent } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { useLabels } from '../../frame/caption/language.ts'
 import './step-dots.css'
 
@@ -42,7 +41,7 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
         aria-valuemin={1}
         aria-valuemax={titles.length}
         aria-valuenow={step + 1}
-        aria-valuetext={labelled(`${step + 1}: ${titles[step]}`)}
+        aria-valuetext={`${step + 1}: ${titles[step]}`}
         data-bar={titles.length > MOST_DOTS || undefined}
         onKeyDown={onKeyDown}
         // After a click, the keys still play the lesson.
@@ -56,7 +55,7 @@ export function StepDots({ titles, step, onStep }: StepDotsProps) {
           <i
             // oxlint-disable-next-line react/no-array-index-key
             key={i}
-            title={labelled(title)}
+            title={title}
             data-step={i + 1}
             data-state={i < step ? 'done' : i === step ? 'now' : undefined}
           />

@@ -1,4 +1,4 @@
-import { labelled } from '../../../base/names.ts'
+import { nameIds } from '../../../base/names.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { useLabels } from '../../frame/caption/language.ts'
 import { useStore } from '../../core/store.ts'
@@ -15,7 +15,7 @@ export function WayBack() {
   if (cameFrom !== null) {
     return (
       <div className="way-back">
-        {cameFrom.about !== undefined && <p role="status">{labelled(cameFrom.about)}</p>}
+        {cameFrom.about !== undefined && <p role="status">{nameIds(cameFrom.about)}</p>}
         <button type="button" className="button primary" onClick={() => cameFrom.open()}>
           <Icon name="undo" />
           {cameFrom.label}

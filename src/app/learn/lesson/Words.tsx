@@ -1,7 +1,7 @@
+import { nameIds } from '../../../base/names.ts'
 import scenarios from 'virtual:scenarios'
 import { lexer, type Token, type Tokens } from 'marked'
 import { createElement, Fragment, type ReactNode, useMemo } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { type Glossary, piecesOf } from '../../../contract/definition/glossary.ts'
 import { forPointer } from '../../frame/caption/CaptionView.tsx'
 import { TermNote } from './TermNote.tsx'
@@ -109,7 +109,7 @@ function span(token: Token, reading: Reading): ReactNode {
     }
     case 'text':
       return token.tokens === undefined
-        ? explained(labelled((token as Tokens.Text).text), reading)
+        ? explained(nameIds((token as Tokens.Text).text), reading)
         : inline(token.tokens, reading)
     case 'escape':
       return (token as Tokens.Escape).text

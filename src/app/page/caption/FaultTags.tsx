@@ -1,5 +1,4 @@
 import { useCallback, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import type { Fault } from '../../../contract/situation/fault.ts'
 import { BeforeChoice, Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
@@ -32,11 +31,11 @@ function Tags({ faults }: { faults: readonly Fault[] }) {
           key={fault.id}
           className="fault-tag"
           label={`${fault.label}: end this fault`}
-          title={labelled(`End this fault: ${fault.clause}`)}
+          title={`End this fault: ${fault.clause}`}
           disabled={whyNoUndo(fault)}
           onClick={() => undo(fault)}
         >
-          {labelled(fault.label)}
+          {fault.label}
         </Tool>
       ))}
       {rest.length > 0 && <MoreFaults faults={rest} isAll={fitting === 0} />}
@@ -50,12 +49,7 @@ function MoreFaults({ faults, isAll }: { faults: readonly Fault[]; isAll: boolea
   const count = faults.length
   return (
     <div className="menu-button" data-side="above">
-      <button
-        type="button"
-        className="fault-tag"
-        title={labelled(faults.map(({ label }) => label).join(', '))}
-        {...button}
-      >
+      <button type="button" className="fault-tag" title={faults.map(({ label }) => label).join(', ')} {...button}>
         {count} {isAll ? (count === 1 ? 'fault' : 'faults') : 'more'}
       </button>
       {open && (
@@ -63,7 +57,7 @@ function MoreFaults({ faults, isAll }: { faults: readonly Fault[]; isAll: boolea
           <BeforeChoice value={() => close('chosen')}>
             {faults.map((fault) => (
               <MenuItem key={fault.id} hint="end it" disabled={whyNoUndo(fault)} onChoose={() => undo(fault)}>
-                {labelled(fault.label)}
+                {fault.label}
               </MenuItem>
             ))}
           </BeforeChoice>

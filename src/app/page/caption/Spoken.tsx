@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { useState } from 'react'
-import { labelled, shownName } from '../../../base/names.ts'
 import { chosenServer } from '../../core/chosen-server.ts'
 import { useStore } from '../../core/store.ts'
 import type { PageState } from '../../core/state.ts'
@@ -23,7 +23,7 @@ function lastAction({ stories, frame, run, lab }: PageState) {
 export function Spoken({ text, reason }: { text: string; reason: string }) {
   const action = useStore(lastAction)
   const opened = useStore((s) => chosenServer(s)?.server)
-  const done = labelled(action?.text ?? '')
+  const done = action?.text ?? ''
   const lab = useStore((s) => s.lab?.engine.about.title)
   // A reason is spoken once, and not if it changes under the same headline.
   const [said, setSaid] = useState({ text, reason, earlier: [reason] })
@@ -41,8 +41,8 @@ export function Spoken({ text, reason }: { text: string; reason: string }) {
       <p aria-live="polite">
         <span key={action?.seq}>{done}</span>
       </p>
-      <p aria-live="polite">{labelled(headline)}</p>
-      <p aria-live="polite">{opened && `${shownName(opened)} is open beside the stage.`}</p>
+      <p aria-live="polite">{headline}</p>
+      <p aria-live="polite">{opened && `${who(opened)} is open beside the stage.`}</p>
     </div>
   )
 }

@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { ButtonControl } from '../../../contract/controls/control.ts'
 import { pressablesOf } from '../../../contract/controls/find-control.ts'
 import { useClaimed, useLabControls } from '../../../ui/controls/row/lab-controls.ts'
@@ -51,7 +50,7 @@ export function Suggestion({ offers: own, isHopeless, isUrgent }: SuggestionProp
       <button
         type="button"
         className="button"
-        title={labelled(offer?.title)}
+        title={offer?.title}
         data-long={label.length > LONG || undefined}
         onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse' ? offer?.label : undefined)}
         onPointerLeave={() => setHeld(undefined)}

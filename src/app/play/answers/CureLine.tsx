@@ -1,5 +1,4 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import type { CureResult, FoundCure } from '../../../engine/messages.ts'
 import { useStore } from '../../core/store.ts'
@@ -18,7 +17,7 @@ export function CureLine({ answer, isSuggested }: { answer: JudgedAnswer; isSugg
   if (result.type === 'none') {
     const { tried } = result
     if (tried.length === 0) return result.isTooLong ? null : ' No setting here is meant to prevent it.'
-    return <span title={labelled(`Replayed with: ${tried.join('; ')}`)}> No setting prevented it in a replay.</span>
+    return <span title={`Replayed with: ${tried.join('; ')}`}> No setting prevented it in a replay.</span>
   }
   const { label, title, show } = buttonOf(result)
   return (
@@ -26,8 +25,8 @@ export function CureLine({ answer, isSuggested }: { answer: JudgedAnswer; isSugg
       {result.type === 'refusal' &&
         ` With ${result.label}, ${result.waits ? 'the request waits' : 'a request is refused'} instead.`}
       {!isSuggested && (
-        <button type="button" className="button small primary caption-cure" title={labelled(title)} onClick={show}>
-          {labelled(label)}
+        <button type="button" className="button small primary caption-cure" title={title} onClick={show}>
+          {label}
         </button>
       )}
     </>

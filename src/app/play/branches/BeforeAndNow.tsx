@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { AnyRun, Branch } from '../../../engine/messages.ts'
 import { actions } from '../../core/actions.ts'
 import { READING_MS, useSlowly } from '../../frame/controls/use-throttled.ts'
@@ -77,7 +76,7 @@ function Future({ name, isShown, outcome, none }: FutureProps) {
   return (
     <div aria-current={isShown || undefined}>
       <dt>{name}: </dt>
-      <dd title={labelled(text)}>{labelled(text)}</dd>
+      <dd title={text}>{text}</dd>
     </div>
   )
 }

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Branch } from '../../../engine/messages.ts'
 import { settingsBefore } from '../../../contract/definition/run-settings.ts'
@@ -61,7 +60,7 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
       <Name id={id} name={name} />
       <p>
         <Results outcomes={outcomes ?? []} />
-        {labelled(words)}
+        {words}
       </p>
       <span className="branches-tools">
         <button
@@ -100,7 +99,7 @@ function Row({ branch, from }: { branch: Branch; from: Micros }) {
 /** What happened in a branch. */
 function Results({ outcomes }: { outcomes: readonly Outcome[] }) {
   const text = summaryOf(outcomes).map(sentenceOf).join(' ')
-  return text !== '' && <strong className="branches-results">{labelled(text)} </strong>
+  return text !== '' && <strong className="branches-results">{text} </strong>
 }
 
 /** Describes when and how a branch diverges from the current run. */

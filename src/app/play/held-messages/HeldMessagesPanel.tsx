@@ -1,4 +1,4 @@
-import { shownName } from '../../../base/names.ts'
+import { who } from '../../../base/names.ts'
 import { useRef } from 'react'
 import { ms } from '../../../base/units.ts'
 import type { ProcessView, WorldView } from '../../../contract/narration/world-view.ts'
@@ -96,13 +96,13 @@ function Timers({ processes, at }: { processes: readonly ProcessView[]; at: numb
           timers.map(({ timer, dueAt }) => (
             <li key={`${id} ${timer}`}>
               <span>
-                <strong>{shownName(id)}</strong> {timer}
+                <strong>{who(id)}</strong> {timer}
               </span>
               <span className="dim">{dueText(dueAt - at)}</span>
               <Tool
                 className="button small"
-                label={`Let the ${timer} timer of ${id} expire now`}
-                disabled={status === 'up' || status === 'stalled' ? null : `${id} is ${status}`}
+                label={`Let the ${timer} timer of ${who(id)} expire now`}
+                disabled={status === 'up' || status === 'stalled' ? null : `${who(id)} is ${status}`}
                 onClick={() => actions.dispatch({ type: 'fire', process: id, timer })}
               >
                 Fire

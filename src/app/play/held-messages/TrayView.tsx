@@ -1,4 +1,4 @@
-import { labelled, shownName } from '../../../base/names.ts'
+import { who } from '../../../base/names.ts'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { formatDuration, ms } from '../../../base/units.ts'
 import type { Command } from '../../../kernel/command.ts'
@@ -23,15 +23,14 @@ export function TrayView({ tray, dragged }: TrayViewProps) {
   const mine = dragged?.receiver === receiver ? dragged.target : null
   const all = waiting.map(({ id }) => onMessage(id, 'deliver'))
   return (
-    <section className="held-tray" aria-label={labelled(`Waiting at ${receiver}`)}>
+    <section className="held-tray" aria-label={`Waiting at ${who(receiver)}`}>
       <header data-held-door={receiver} data-target={mine?.type === 'deliver' || undefined}>
         <h3>
-          {labelled(receiver)}{' '}
-          <span className="dim">{waiting.length === 1 ? '1 waits' : `${waiting.length} wait`}</span>
+          {who(receiver)} <span className="dim">{waiting.length === 1 ? '1 waits' : `${waiting.length} wait`}</span>
         </h3>
         <Tool
           className="button small"
-          label={`Deliver all that waits at ${receiver}`}
+          label={`Deliver all that waits at ${who(receiver)}`}
           disabled={closed}
           onClick={() => actions.dispatchAll(all)}
         >
@@ -81,13 +80,13 @@ function Chip({ flight, tray, dragged }: TrayViewProps & { flight: Flying }) {
         >
           <i />
           <span>
-            <strong>{type}</strong> {label !== type && <span className="dim">{labelled(label)}</span>}
+            <strong>{type}</strong> {label !== type && <span className="dim">{label}</span>}
           </span>
-          <small>from {shownName(from)}</small>
+          <small>from {who(from)}</small>
         </button>
         <Tool
           className="button small"
-          label={`Deliver ${type} from ${from} to ${tray.receiver}`}
+          label={`Deliver ${type} from ${who(from)} to ${who(tray.receiver)}`}
           disabled={tray.closed}
           onClick={() => actions.dispatch(onMessage(id, 'deliver'))}
         >
@@ -122,7 +121,7 @@ function ChipMenu({ flight, tray, onClose }: { flight: Flying; tray: Tray; onClo
   )
   return (
     <div ref={place} className="held-menu">
-      <Menu label={`${type} from ${from}`} onClose={(how) => onClose(how === 'escaped')}>
+      <Menu label={`${type} from ${who(from)}`} onClose={(how) => onClose(how === 'escaped')}>
         {wasOpen && item('Deliver now', onMessage(id, 'deliver'), tray.closed)}
         {item('Drop', onMessage(id, 'drop'), null, 'Delete')}
         {item('Duplicate', onMessage(id, 'duplicate'), null)}

@@ -1,5 +1,4 @@
 import { type FormEvent, useId, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { commonPredicatesOf } from '../../../contract/conditions/common-predicates.ts'
 import type { JumpKind } from '../../../engine/messages.ts'
 import { PopoverDialog, type PopoverDialogProps } from '../../../ui/controls/Popover.tsx'
@@ -118,7 +117,7 @@ function Until({ patterns }: { patterns: readonly string[] }) {
         ))}
       </datalist>
       <p id={`${id}-said`} role="alert">
-        {labelled(said)}
+        {said}
       </p>
     </form>
   )

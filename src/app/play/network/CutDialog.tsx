@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { Link } from '../../../kernel/types.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { actions } from '../../core/actions.ts'
@@ -62,7 +61,7 @@ function Choice({ world }: { world: WorldView }) {
       </p>
       <footer>
         <span className="dim" aria-live="polite">
-          {labelled(inWords(wanted, pairs.length))}
+          {inWords(wanted, pairs.length)}
         </span>
         <button type="button" className="button" onClick={() => actions.openDialog(null)}>
           Cancel

@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import type { KeyboardEvent } from 'react'
-import { labelled, shownName } from '../../../base/names.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import { keyOf } from '../../../base/sides.ts'
 
@@ -22,7 +22,7 @@ export function CutMatrix({ servers, cut, onToggle }: CutMatrixProps) {
           <td>from \ to</td>
           {servers.map((to) => (
             <th key={to} scope="col">
-              {shownName(to)}
+              {who(to)}
             </th>
           ))}
         </tr>
@@ -30,7 +30,7 @@ export function CutMatrix({ servers, cut, onToggle }: CutMatrixProps) {
       <tbody>
         {servers.map((from) => (
           <tr key={from}>
-            <th scope="row">{shownName(from)}</th>
+            <th scope="row">{who(from)}</th>
             {servers.map((to) => (
               <td key={to}>
                 {from !== to && <Cell link={{ from, to }} cut={cuts.has(keyOf({ from, to }))} onToggle={onToggle} />}
@@ -48,8 +48,8 @@ function Cell({ link, cut, onToggle }: { link: Link; cut: boolean; onToggle(link
     <input
       type="checkbox"
       checked={cut}
-      aria-label={`Cut ${shownName(link.from)} to ${shownName(link.to)}`}
-      title={labelled(`${link.from} → ${link.to}${cut ? ', cut' : ''}`)}
+      aria-label={`Cut ${who(link.from)} to ${who(link.to)}`}
+      title={`${who(link.from)} → ${who(link.to)}${cut ? ', cut' : ''}`}
       onChange={() => onToggle(link)}
     />
   )

@@ -1,5 +1,4 @@
 import { type RefObject, useRef } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { LaneMark } from '../../../contract/narration/lanes.ts'
 
@@ -15,7 +14,7 @@ export function useSpeaking(slider: RefObject<HTMLElement | null>, marks: () => 
     if (element === null || (playing && time - spokenAt.current < SPEAK_MS)) return
     spokenAt.current = time
     const mark = playing ? undefined : marks().findLast(({ at }) => at === Math.round(now))
-    const text = `${formatInstant(now)} simulated${mark === undefined ? '' : `, ${labelled(mark.text)}`}`
+    const text = `${formatInstant(now)} simulated${mark === undefined ? '' : `, ${mark.text}`}`
     element.setAttribute('aria-valuemax', String(Math.round(Math.max(reached, now))))
     element.setAttribute('aria-valuenow', String(Math.round(now)))
     element.setAttribute('aria-valuetext', text)

@@ -1,5 +1,5 @@
+import { nameIds } from '../../../base/names.ts'
 import { useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Icon } from '../../../ui/icons.tsx'
@@ -144,7 +144,7 @@ function Steps({ draft: { steps, open } }: { draft: Draft }) {
             <button
               type="button"
               aria-label={`Step ${i + 1}`}
-              title={labelled(`${title} (${formatInstant(at)})`)}
+              title={`${nameIds(title)} (${formatInstant(at)})`}
               aria-current={i === open ? 'step' : undefined}
               onClick={() => willOpen(maker.openStep(i))}
             >

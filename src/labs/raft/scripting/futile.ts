@@ -1,4 +1,4 @@
-import type { Command, World } from '../../../kit/index.ts'
+import { type Command, type World, who } from '../../../kit/index.ts'
 import { mayCampaign } from '../protocol/membership/configuration.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
@@ -9,5 +9,5 @@ export function whyFutile(command: Command<Raft>, world: World<Raft>): string | 
   const { process: id } = command
   const isCampaign = command.type === 'act' ? command.action.type === 'campaign' : command.timer === 'election'
   const state = isCampaign && world.has(id) ? serverState(world, id) : null
-  return state === null || mayCampaign(state, id) ? null : `${id} is no voter`
+  return state === null || mayCampaign(state, id) ? null : `${who(id)} is no voter`
 }

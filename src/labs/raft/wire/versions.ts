@@ -1,4 +1,4 @@
-import { type Env, type Micros, type ProcessId, same, type World } from '../../../kit/index.ts'
+import { type Env, type Micros, type ProcessId, same, type World, who } from '../../../kit/index.ts'
 import {
   compositeOf,
   defaultOf,
@@ -136,4 +136,4 @@ export function transit(message: Message, from: ProcessId, to: ProcessId, world:
 }
 
 export const restartText = ({ installed = '' }: Partial<RaftConfig>, process: ProcessId): string =>
-  `restarted ${process} in version ${versionNumber(installed)} of the schema`
+  `restarted ${who(process)} in version ${versionNumber(installed)} of the schema`

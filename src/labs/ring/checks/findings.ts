@@ -1,4 +1,4 @@
-import type { LabFindings, ServerFact, World } from '../../../kit/index.ts'
+import { type LabFindings, type ServerFact, type World, who, nameIds } from '../../../kit/index.ts'
 import { valuesOf } from '../protocol/store/versions.ts'
 import { keysMovedBy } from '../scripting/predicates.ts'
 import type { Ring } from '../types.ts'
@@ -39,9 +39,9 @@ const copiesOf =
     if (held.length === 0) return owners.includes(id) ? `no copy of ${key}` : null
     const texts = held.map(({ versions, hintFor }) => {
       const values = valuesOf(versions).join(' beside ')
-      const writes = versions.siblings.map(({ dot }) => `${dot.by}:${dot.n}`).join(', ')
+      const writes = versions.siblings.map(({ dot }) => `${nameIds(dot.by)}:${dot.n}`).join(', ')
       const copy = `${key} ${values === '' ? 'deleted' : `= ${values}`} (version ${writes})`
-      return hintFor === null ? copy : `a hint for ${hintFor} with ${copy}`
+      return hintFor === null ? copy : `a hint for ${who(hintFor)} with ${copy}`
     })
     return texts.join('; ')
   }

@@ -1,5 +1,4 @@
 import { Fragment, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { ChoiceControl, ChoiceOption } from '../../../contract/controls/control.ts'
 import { BeforeChoice, Menu, MenuItem } from '../Menu.tsx'
 import { useMenuButton } from '../MenuButton.tsx'
@@ -46,7 +45,7 @@ function Select({ label, value, options, suggested, onChange }: Props) {
   return (
     <select
       className="select"
-      aria-label={labelled(label)}
+      aria-label={label}
       data-suggested={suggested === undefined ? undefined : ''}
       value={value}
       disabled={options.every(({ disabled }) => disabled !== null)}
@@ -54,7 +53,7 @@ function Select({ label, value, options, suggested, onChange }: Props) {
     >
       {options.map((option) => (
         <option key={option.value} value={option.value} disabled={option.disabled !== null}>
-          {labelled(option.label)}
+          {option.label}
         </option>
       ))}
     </select>
@@ -70,11 +69,11 @@ function MenuChoice({ label, value, options, suggested, onChange }: Props) {
       <button
         type="button"
         className="button"
-        aria-label={labelled(chosen === undefined ? label : `${label}: ${chosen}`)}
+        aria-label={chosen === undefined ? label : `${label}: ${chosen}`}
         data-suggested={suggested === undefined ? undefined : ''}
         {...button}
       >
-        <span>{labelled(chosen ?? label)}</span>
+        <span>{chosen ?? label}</span>
       </button>
       {open && (
         <Popover>

@@ -1,5 +1,5 @@
 import { type ComponentProps, type ReactNode, useEffect, useId, useRef } from 'react'
-import { labelled, ownName, pageLabels } from '../../../base/names.ts'
+import { ownName } from '../../../base/names.ts'
 import type { ButtonControl, Control, Controls, FieldControl } from '../../../contract/controls/control.ts'
 import { memoByValue } from '../../stage/memo-by-value.ts'
 import { Tool } from '../../Tool.tsx'
@@ -11,12 +11,7 @@ import '../switch.css'
 import './row.css'
 
 /** Draws controls, inside a `RowContext`. Keys are places, so that *Crash* keeps the focus when it becomes *Restart*. */
-export const ControlRow = ({ controls }: { controls: readonly Control[] }) => (
-  <Row controls={controls} names={pageLabels().key} />
-)
-
-/** A change of `names` draws it again. */
-const Row = memoByValue(function Row({ controls }: { controls: readonly Control[]; names: string }) {
+export const ControlRow = memoByValue(function ControlRow({ controls }: { controls: readonly Control[] }) {
   return controls.map((control, place) => (
     <div
       // oxlint-disable-next-line react/no-array-index-key
@@ -33,7 +28,7 @@ const Row = memoByValue(function Row({ controls }: { controls: readonly Control[
 
 /** `close` is given in a popover. */
 function Item({ control, close }: { control: Control; close?: () => void }) {
-  if (control.type === 'note') return <span className="dim">{labelled(control.label)}</span>
+  if (control.type === 'note') return <span className="dim">{control.label}</span>
   if (control.type === 'field') return <Field field={control} isInForm={close !== undefined} />
   if ('options' in control) return <Choice choice={control} isInForm={close !== undefined} />
   return control.popover === undefined ? <Button button={control} close={close} /> : <Split button={control} />
@@ -67,10 +62,10 @@ function Button({ button, close }: { button: ButtonControl; close?: (() => void)
 /** A screen reader gets the whole label on a phone too. */
 const wordsOf = ({ label, short }: ButtonControl): ReactNode =>
   short === undefined ? (
-    labelled(label)
+    label
   ) : (
     <span data-short={short}>
-      <span>{labelled(label)}</span>
+      <span>{label}</span>
     </span>
   )
 
@@ -141,7 +136,7 @@ function Field({ field, isInForm }: { field: FieldControl; isInForm: boolean }) 
       {problem && (
         // A field is empty on the way to every new value.
         <p id={note} role="alert" data-empty={value === '' || undefined}>
-          {labelled(problem)}
+          {problem}
         </p>
       )}
     </>

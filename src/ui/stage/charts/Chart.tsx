@@ -1,6 +1,5 @@
 import { axisBottom, axisLeft, type CurveFactory, curveLinear, line, type ScaleContinuousNumeric, select } from 'd3'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { useSize } from '../../use-size.ts'
 import type { Box } from '../geometry.ts'
 import { memoByValue } from '../memo-by-value.ts'
@@ -46,7 +45,7 @@ export function Chart({ box, label, fontSize, className = '', children, ...axes 
   const path: Plot['path'] = (points, curve = curveLinear) =>
     line().curve(curve).digits(1)(points.map(([a, b]) => [x(a), y(b)])) ?? ''
   return (
-    <g className={`chart ${className}`} role="img" aria-label={labelled(label)} style={{ fontSize }}>
+    <g className={`chart ${className}`} role="img" aria-label={label} style={{ fontSize }}>
       <Ticks side="left" box={box} grid={axes.y.grid} ticks={ticksOf(axes.y, y, box.height / 40)} />
       <Ticks side="bottom" box={box} grid={axes.x.grid} ticks={apart(ticksOf(axes.x, x, box.width / 70), box)} />
       {children({ x, y, path })}

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { hueColor } from '../../hue.ts'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { memoByValue } from '../memo-by-value.ts'
@@ -95,12 +94,12 @@ export const Bubble = memoByValue(function Bubble(props: BubbleProps) {
           y={top - size * 0.38}
           style={{ fontSize: size * TITLE, fontWeight: 700, fill: color }}
         >
-          {labelled(title)}
+          {title}
         </text>
       )}
       {lines.map((line, i) => (
         <text key={line} className="mid" x={x} y={top + size * (1.04 + i * LINE)} style={{ fontSize: size }}>
-          {labelled(line)}
+          {line}
         </text>
       ))}
     </g>

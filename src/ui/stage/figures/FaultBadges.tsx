@@ -1,5 +1,4 @@
 import { createContext, useContext } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { MarkedFaults } from '../../../contract/situation/marked-faults.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 
@@ -22,8 +21,8 @@ export function FaultBadges({ id, size }: { id: ProcessId; size: number }) {
     const words = own.flatMap((one) => (one.kind === kind ? one.clause : [])).join(', and ')
     const place = `translate(${-size * 0.32 - r} ${r * 1.8 * i - size * 0.06}) scale(${r / 12})`
     return (
-      <g key={kind} data-fault={kind} role="img" aria-label={labelled(words)} transform={place} stroke="#1d2536">
-        <title>{labelled(words)}</title>
+      <g key={kind} data-fault={kind} role="img" aria-label={words} transform={place} stroke="#1d2536">
+        <title>{words}</title>
         <circle r={12} fill="#ffc94d" strokeWidth={0.75} />
         <path d={ICONS[kind]} fill="none" strokeWidth={1.6} strokeLinecap="round" strokeLinejoin="round" />
       </g>

@@ -1,3 +1,4 @@
+import { who } from '../../../base/names.ts'
 import {
   type CSSProperties,
   type KeyboardEvent,
@@ -10,7 +11,6 @@ import {
   useState,
 } from 'react'
 import { createPortal } from 'react-dom'
-import { labelled, shownName } from '../../../base/names.ts'
 import { formatDuration } from '../../../base/units.ts'
 import type { ContentsField, MessageContents } from '../../../contract/narration/contents-view.ts'
 import type { Flying } from '../../../contract/narration/world-view.ts'
@@ -98,14 +98,14 @@ function Card({
       ref={root}
       className="message-card card"
       role="dialog"
-      aria-label={`${type} from ${shownName(from)} to ${shownName(to)}`}
+      aria-label={`${type} from ${who(from)} to ${who(to)}`}
       aria-describedby={saysId}
       tabIndex={-1}
       {...{ style, onKeyDown }}
     >
       <div className="message-head">
         <strong>
-          {shownName(from)} → {shownName(to)}
+          {who(from)} → {who(to)}
         </strong>
         <span>{type}</span>
         <Tool className="icon-button" label="Close" onClick={leave}>
@@ -114,7 +114,7 @@ function Card({
       </div>
       <div className="message-body">
         <p id={saysId} className="message-says">
-          {labelled(says)}
+          {says}
         </p>
         {children}
       </div>
@@ -139,7 +139,7 @@ function Fields({ fields }: { fields: readonly ContentsField[] }) {
       {fields.map(({ name, value }) => (
         <div key={name}>
           <dt>{name}</dt>
-          <dd>{labelled([value].flat().join('\n'))}</dd>
+          <dd>{[value].flat().join('\n')}</dd>
         </div>
       ))}
     </dl>
@@ -160,7 +160,7 @@ function Faults(props: { contents: MessageContents | null; onAct(action: Message
     <>
       {instead.map(({ label, message }) => (
         <Tool key={label} onClick={() => onAct({ replace: message })}>
-          Say “{labelled(label)}” instead
+          Say “{label}” instead
         </Tool>
       ))}
       <div className="message-buttons">
@@ -175,8 +175,8 @@ function Faults(props: { contents: MessageContents | null; onAct(action: Message
         <span aria-hidden="true">Delay by</span>
         {buttons(true)}
       </div>
-      {undeliverable !== null && <small>It cannot be delivered: {labelled(undeliverable)}.</small>}
-      {fixed !== null && <small>It cannot be edited: {labelled(fixed)}.</small>}
+      {undeliverable !== null && <small>It cannot be delivered: {undeliverable}.</small>}
+      {fixed !== null && <small>It cannot be edited: {fixed}.</small>}
     </>
   )
 }
@@ -200,7 +200,7 @@ function Links({ flight: { id, to, sentAt, bytes }, onClose }: Pick<CardProps, '
   return (
     <div className="message-links">
       {ask && link('Why?', () => ask({ type: 'message', id, sentAt }))}
-      {follow && link(`See what ${shownName(to)} decides`, follow)}
+      {follow && link(`See what ${who(to)} decides`, follow)}
       {reader?.showBytes && link(`Bytes (${bytes})`, () => reader.showBytes?.(id))}
     </div>
   )

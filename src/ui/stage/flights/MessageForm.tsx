@@ -1,5 +1,4 @@
 import { type FormEvent, type KeyboardEvent, useId, useState } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { Tool } from '../../Tool.tsx'
 import { type FormField, formFields, readForm } from './message-fields.ts'
 
@@ -82,7 +81,7 @@ function Field(props: {
       )}
       {problem !== undefined && (
         <p id={`${id}-problem`} role="alert">
-          {labelled(problem)}
+          {problem}
         </p>
       )}
     </div>

@@ -1,7 +1,7 @@
+import { who } from '../../../base/names.ts'
 import { useMemo } from 'react'
 import { linkKey } from '../../../base/link-key.ts'
 import { type CutPair, type Division, divide, linksToMend, pairsAcross, sidesOf } from '../../../base/sides.ts'
-import { shownName } from '../../../base/names.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import type { LabProps } from '../../lab-view.ts'
 import type { StageGeometry } from '../stage-geometry.ts'
@@ -79,7 +79,7 @@ export function Borders(props: BorderProps) {
       ))}
       {lettered.map(({ id, side, box }) => (
         <g key={id} className="side-mark">
-          <SideSign side={side} of={shownName(id)} x={box.x + box.width - 7} y={box.y + box.height - 7} />
+          <SideSign side={side} of={who(id)} x={box.x + box.width - 7} y={box.y + box.height - 7} />
         </g>
       ))}
     </>
@@ -119,7 +119,7 @@ export function CutButtons({
     <>
       {gaps.length > 0 && <Gaps {...{ gaps, sides, world, dispatch }} />}
       {partition.within.slice(0, MOST_LINKS).map(({ a, b }) => {
-        const name = `Heal the link between ${shownName(a)} and ${shownName(b)}`
+        const name = `Heal the link between ${who(a)} and ${who(b)}`
         const at = layout.healAt ? layout.healAt(a, b) : routeIn(layout, a, b)?.(0.5)
         return (
           at && (

@@ -1,5 +1,5 @@
+import { ownNamesNow } from '../../../base/names.ts'
 import { type CSSProperties, type ReactNode, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { labelled, pageLabels } from '../../../base/names.ts'
 import { serversOf } from '../../../base/sides.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { ProcessView } from '../../../contract/narration/world-view.ts'
@@ -70,7 +70,7 @@ export function Scene<P extends Layout>(props: SceneProps<P>) {
   const { width, height, narrow } = room
   const processes = useStanding(world.processes)
   // Texts are measured again when the font or the names change.
-  const [hasFont, names] = [useFontLoaded(), pageLabels().key]
+  const [hasFont, names] = [useFontLoaded(), JSON.stringify(ownNamesNow())]
   const laid = useMemo(() => {
     if (width === 0 || height === 0) return null
     const space = { width, height, narrow }
@@ -136,7 +136,7 @@ function Layers<P extends Layout>(props: {
   return (
     <StageContext value={stage}>
       <SceneContext value={scene}>
-        <svg key={names} {...sheet} className="stage-picture drawing" role="group" aria-label={labelled(of.label)}>
+        <svg key={names} {...sheet} className="stage-picture drawing" role="group" aria-label={of.label}>
           {of.island !== 'none' && <Islands partition={partition} color={of.island} />}
           {of.under?.(layout, room)}
           <Tints {...{ partition, world }} />

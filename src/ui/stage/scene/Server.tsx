@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode, use } from 'react'
-import { labelled, ownName } from '../../../base/names.ts'
+import { ownName } from '../../../base/names.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, ProcessId, Status } from '../../../kernel/types.ts'
 import { VerbsContext } from '../verbs/armed.ts'
@@ -44,7 +44,7 @@ export function Server({ id, label, status, spot: own, restart, data, children }
         className="server"
         role="button"
         tabIndex={isStop ? 0 : -1}
-        aria-label={labelled(label)}
+        aria-label={label}
         aria-haspopup={hasMenus && 'menu'}
         data-server={id}
         data-name={ownName(id)}
@@ -57,7 +57,7 @@ export function Server({ id, label, status, spot: own, restart, data, children }
         onContextMenu={press}
         onKeyDown={(event) => onKey(event, press)}
       >
-        <title>{labelled(label)}</title>
+        <title>{label}</title>
         <Outline className="server-hit" spot={spot} />
         <g ref={describeByWords} aria-hidden="true">
           {children}

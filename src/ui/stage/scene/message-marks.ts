@@ -1,4 +1,4 @@
-import { labelled, ownName } from '../../../base/names.ts'
+import { ownName } from '../../../base/names.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Fallen, Flying } from '../../../contract/narration/world-view.ts'
 import { hueColor } from '../../hue.ts'
@@ -226,8 +226,7 @@ const isDoomed = ({ sentAt, arrivesAt, endsAt }: Flying): boolean =>
 function isOutdated(mark: Mark | null, flight: Flying, { speed, look, layout }: Traffic): boolean {
   if (mark === null) return flight.held || speed === 0
   return (
-    !isSame(mark.flight, flight) ||
-    (speed === 0 && labelled(look(flight, layout)?.text ?? '') !== mark.parts.text.textContent)
+    !isSame(mark.flight, flight) || (speed === 0 && (look(flight, layout)?.text ?? '') !== mark.parts.text.textContent)
   )
 }
 
@@ -304,7 +303,7 @@ function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width:
   body.setAttribute('data-type', type)
   body.setAttribute('data-from', from)
   body.setAttribute('data-to', to)
-  text.textContent = labelled(look.text ?? '')
+  text.textContent = look.text ?? ''
   if (width === 0) return
   pill.toggleAttribute('data-hollow', look.hollow === true)
   text.style.fill = look.ink ?? ''

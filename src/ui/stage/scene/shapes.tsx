@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import type { Box, Point } from '../geometry.ts'
 import { textWidth } from '../text/measure.ts'
@@ -58,7 +57,7 @@ export function Pill(props: Partial<Point> & { text?: string; color: string; hol
   return (
     <g className="pill" data-hollow={hollow || undefined} transform={`translate(${x} ${y})`} style={{ color }}>
       <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
-      {text !== undefined && <text y={5}>{labelled(text)}</text>}
+      {text !== undefined && <text y={5}>{text}</text>}
     </g>
   )
 }

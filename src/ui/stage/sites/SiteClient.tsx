@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { Bubble } from '../figures/Bubble.tsx'
 import { type Mood, Person } from '../figures/Person.tsx'
@@ -53,7 +52,7 @@ export const SiteClient = memoByValue(function SiteClient({
         <Client {...{ id, spot, facing }} name={spot.name} drop={10} mood={words?.mood ?? 'calm'} isFixed />
       )}
       {words && (
-        <g role="img" aria-label={labelled(`${spot.name}: ${words.title[0]}. ${words.text[0] ?? ''}`)}>
+        <g role="img" aria-label={`${spot.name}: ${words.title[0]}. ${words.text[0] ?? ''}`}>
           <Speech words={words} box={speech} to={{ x: spot.x, y: spot.y - spot.height / 2 - 3 }} />
         </g>
       )}

@@ -1,5 +1,4 @@
 import { useContext } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { Subject } from '../../../contract/narration/explain.ts'
 import { AskWhy } from '../../ask-why.ts'
 import { hueColor, hueInk } from '../../hue.ts'
@@ -44,7 +43,7 @@ const frameOf = ({ width, height }: Size) => ({
 export function Snapshot({ x, y, text, label, ...size }: Point & Size & { text: Wordings; label: string }) {
   return (
     <g className="log-snapshot" role="img" transform={`translate(${x} ${y})`}>
-      <title>{labelled(label)}</title>
+      <title>{label}</title>
       <rect {...frameOf(size)} />
       {size.height >= LEAST_SIZE && (
         <Label text={text} width={size.width - 4} size={14} lines={size.height > 34 ? 2 : 1} weight={620} />
@@ -102,7 +101,7 @@ export const LogCell = memoByValue(function LogCell(props: LogCellProps) {
   const hasTick = props.hasTick && !isHeading && margin > Math.max(29, textWidth(tag ?? '', 14) + 7)
   const marks = (
     <g className="log-cell" aria-hidden="true" style={{ color: hueColor(hue) }}>
-      <title>{labelled(label)}</title>
+      <title>{label}</title>
       <rect {...frameOf(props)} />
       {props.isOnDisk !== undefined && (
         <path className="log-disk" data-on={props.isOnDisk} d={`M${3 - width / 2} ${height / 2 + 4}h${width - 6}`} />
@@ -122,7 +121,7 @@ export const LogCell = memoByValue(function LogCell(props: LogCellProps) {
     </g>
   )
   return why === undefined ? (
-    <g role="img" aria-label={labelled(label)} {...data}>
+    <g role="img" aria-label={label} {...data}>
       {marks}
     </g>
   ) : (

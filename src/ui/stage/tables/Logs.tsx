@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { labelled, ownName } from '../../../base/names.ts'
+import { ownName } from '../../../base/names.ts'
 import { Appear, Presence } from '../../motion/Appear.tsx'
 import type { Size } from '../../use-size.ts'
 import type { Point } from '../geometry.ts'
@@ -105,7 +105,7 @@ function Strip({ of, log, layout, origin }: { of: LogsProps; log: Log; layout: L
   return (
     <g
       role="group"
-      aria-label={labelled(`Log of ${log.id}${log.entries.length === 0 && !log.snapshot ? ', empty' : ''}`)}
+      aria-label={`Log of ${ownName(log.id) ?? log.id}${log.entries.length === 0 && !log.snapshot ? ', empty' : ''}`}
       data-log={log.id}
       data-faded={log.isFaded || undefined}
       transform={`translate(${origin.x} ${origin.y})`}
@@ -134,7 +134,7 @@ function Across({ x, y, label, width, layout }: Point & { label: string; width: 
   const [dx, dy] = layout.direction === 'down' ? [layout.cell.width + 6, 0] : [0, layout.cell.height + 6]
   return (
     <path role="img" d={`M${x - dx / 2} ${y - dy / 2}l${dx} ${dy}`} stroke="var(--ink)" strokeWidth={width}>
-      <title>{labelled(label)}</title>
+      <title>{label}</title>
     </path>
   )
 }

@@ -1,6 +1,5 @@
 import { groups, min } from 'd3'
 import type { ReactNode } from 'react'
-import { labelled } from '../../../base/names.ts'
 import type { Box } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { inset, middleOf } from '../scene/layout.ts'
@@ -29,12 +28,7 @@ export function Table({ box, size, part, children, ...table }: TableProps) {
   const track = min(bars, (one) => one.box.width - textWidth(one.lines.join(''), layout.size) - layout.size) ?? 0
   const rows = groups(layout.cells, ({ row }) => row)
   return (
-    <g
-      className="table-picture"
-      data-stage-part={part}
-      role="group"
-      aria-label={labelled(wordingOf(table.title) || undefined)}
-    >
+    <g className="table-picture" data-stage-part={part} role="group" aria-label={wordingOf(table.title) || undefined}>
       <Card {...layout.card} rx={14} />
       <Words {...layout.title} />
       {rows.map(([row, cells]) => (
@@ -85,7 +79,7 @@ function Row(props: { table: TableData; layout: TableLayout; row: number; cells:
     )
   const role = cells.some(({ cell }) => cell.draw) ? 'group' : 'img'
   return (
-    <g {...data} {...(row < 0 ? { 'aria-hidden': true } : { role, 'aria-label': labelled(said) })}>
+    <g {...data} {...(row < 0 ? { 'aria-hidden': true } : { role, 'aria-label': said })}>
       {marks}
     </g>
   )

@@ -1,8 +1,8 @@
-import { ownName, pageLabels } from '../../../base/names.ts'
+import { ownName, ownNamesNow } from '../../../base/names.ts'
 import { textWidth } from './measure.ts'
 
 const serverNames = (): string[] =>
-  Object.entries(pageLabels().names).flatMap(([id, name]) => (id.startsWith('n') ? name : []))
+  Object.entries(ownNamesNow()).flatMap(([id, name]) => (id.startsWith('n') ? name : []))
 
 /** How much wider than an id the servers' own names are, up to `most`. */
 export const roomForNames = (size: number, most = 7 * size): number =>

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { withShortName } from './fit-name.ts'
 import { type Font, textWidth } from './measure.ts'
 
@@ -8,8 +7,7 @@ export type Wordings = string | readonly string[]
 /** The smallest size of text on a stage. A phone's is one less. */
 export const LEAST_SIZE = 14
 
-const listOf = (texts: Wordings): readonly string[] =>
-  typeof texts === 'string' ? [labelled(texts)] : texts.map(labelled)
+const listOf = (texts: Wordings): readonly string[] => (typeof texts === 'string' ? [texts] : texts)
 
 /** The first wording that fits on one line. If none does, the last one is cut off with “…”. */
 export function fitLine(texts: Wordings, width: number, size: number, font?: Font): string {

@@ -1,5 +1,4 @@
 import { useSyncExternalStore } from 'react'
-import { labelled } from '../../../base/names.ts'
 
 /** A weight of the page's font, or its fixed-width font. */
 export type Font = number | 'mono'
@@ -16,8 +15,7 @@ const pen = typeof document === 'undefined' ? null : document.createElement('can
 const cache = new Map<string, number>()
 
 /** The width of a text in the page's font. It causes no layout, so a stage may call it in every frame. */
-export function textWidth(written: string, size: number, font: Font = SEMI_BOLD): number {
-  const text = labelled(written)
+export function textWidth(text: string, size: number, font: Font = SEMI_BOLD): number {
   if (pen === null) return Array.from(text).length * LETTER * size
   const key = `${font} ${text}`
   let ems = cache.get(key)

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import type { Box } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { inset, middleOf } from '../scene/layout.ts'
@@ -46,7 +45,7 @@ export function Lane(props: LaidLane & { isDown: boolean; hasArrows: boolean }) 
       )}
       {figure && <g transform={`translate(${figure.x} ${figure.y})`}>{lane.figure?.(figure.size)}</g>}
       <Texts texts={texts} />
-      <g {...(label && !onPress && { role: 'img', 'aria-label': labelled(label) })}>
+      <g {...(label && !onPress && { role: 'img', 'aria-label': label })}>
         {[...spans.entries()].map(([i, one]) => (
           <g key={i} className="time-span" data-look={one.span.look ?? 'solid'} {...one.span.data}>
             <Bar {...one} />

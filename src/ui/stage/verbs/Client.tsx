@@ -1,7 +1,7 @@
 import { type ComponentProps, useState } from 'react'
 import { textWidth } from '../text/measure.ts'
 import { fitName } from '../text/fit-name.ts'
-import { shownName, ownName } from '../../../base/names.ts'
+import { ownName, who } from '../../../base/names.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { setInputs, useInputs } from '../../controls/row/inputs.ts'
 import { Person } from '../figures/Person.tsx'
@@ -121,7 +121,7 @@ interface AsksProps extends Required<Pick<ClientProps, 'name' | 'asks' | 'tries'
 
 function Asks({ name, asks, tries, most, at, onAsk }: AsksProps) {
   const server = tries ?? asks
-  const says = `${tries === undefined ? 'asks' : 'tries'} ${shownName(server)}`
+  const says = `${tries === undefined ? 'asks' : 'tries'} ${who(server)}`
   const isLong = ownName(server) !== undefined && textWidth(`${says} ▾`, 14) > most
   const { servers } = useStage().geometry
   const [mark, setMark] = useState<SVGGElement | null>(null)
@@ -147,7 +147,7 @@ function Asks({ name, asks, tries, most, at, onAsk }: AsksProps) {
           mark={mark}
           label={`The server that ${name} asks`}
           onClose={() => setMark(null)}
-          items={servers.map((id) => ({ label: shownName(id), checked: id === asks, choose: () => onAsk(id) }))}
+          items={servers.map((id) => ({ label: who(id), checked: id === asks, choose: () => onAsk(id) }))}
         />
       )}
     </>

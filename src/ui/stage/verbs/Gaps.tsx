@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { useContext } from 'react'
-import { labelled, shownName } from '../../../base/names.ts'
 import { linksToCut, linksToMend, pairsAcross, without } from '../../../base/sides.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
@@ -15,7 +15,7 @@ export const isGapCut = ({ left, right }: Gap, sides: readonly (readonly Process
   !sides.some((side) => left.some((id) => side.includes(id)) && right.some((id) => side.includes(id)))
 
 export const sideNames = (ids: readonly ProcessId[]): string =>
-  ids.length > 6 ? `${ids.length} servers` : ids.map((id) => shownName(id)).join(', ')
+  ids.length > 6 ? `${ids.length} servers` : ids.map((id) => who(id)).join(', ')
 
 const pairsOf = ({ left, right }: Gap) => pairsAcross([left, right])
 
@@ -81,7 +81,7 @@ export function Heal(props: { at: Point; name: string; isOneWay?: boolean; onHea
   const verbs = useContext(VerbsContext)
   return (
     <Mark id={name} className="cut-label cut-between" label={name} at={at} data={healData(verbs)} onPress={onHeal}>
-      <title>{labelled(name)}</title>
+      <title>{name}</title>
       <Plate text={verbs?.cut ? 'Heal' : isOneWay ? 'one-way cut' : 'network cut'} />
     </Mark>
   )
@@ -101,7 +101,7 @@ function Plate({ text }: { text: string }) {
     <g className="verb-plate">
       <circle className="verb-hit" r={14} />
       <rect x={-width / 2} y={-14} width={width} height={28} rx={14} />
-      <text y={5}>{labelled(text)}</text>
+      <text y={5}>{text}</text>
     </g>
   )
 }

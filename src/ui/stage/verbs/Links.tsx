@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { use, useState } from 'react'
-import { shownName } from '../../../base/names.ts'
 import { among, divide, linksToCut, linksToMend, pairsAcross } from '../../../base/sides.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
@@ -63,7 +63,7 @@ const Network = memoByValue(function Network(network: Parameters<typeof linksToC
           label="Directions of the link"
           onClose={() => setMenu(null)}
           items={menu.ways.map((way) => ({
-            label: `${isCut([way]) ? 'Heal' : 'Cut'} from ${shownName(way.from)} to ${shownName(way.to)}`,
+            label: `${isCut([way]) ? 'Heal' : 'Cut'} from ${who(way.from)} to ${who(way.to)}`,
             disabled: isCut([way]) ? null : forbidden,
             choose: () => toggle([way]),
           }))}
@@ -94,7 +94,7 @@ function Line(props: LinkProps & { isCut: boolean }) {
   if (place === null) return null
   const line = <path className="link-line" data-cut={isCut || undefined} d={place.d} />
   if (!isPlayed) return line
-  const label = `${isCut ? 'Heal' : 'Cut'} the link between ${shownName(a)} and ${shownName(b)}`
+  const label = `${isCut ? 'Heal' : 'Cut'} the link between ${who(a)} and ${who(b)}`
   return (
     <g
       onContextMenu={(event) => {
@@ -129,7 +129,7 @@ function CutLabel(props: LinkProps) {
   const { a, b, onPress, onMenu } = props
   const place = usePlace(props)
   const isFree = use(VerbsContext)?.cut
-  const [names, data] = [`${shownName(a)}–${shownName(b)}`, { 'data-picture': 'none' }]
+  const [names, data] = [`${who(a)}–${who(b)}`, { 'data-picture': 'none' }]
   return (
     place && (
       <g transform={`translate(${place.x} ${place.y})`}>

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
 import { createPortal } from 'react-dom'
-import { labelled } from '../../../base/names.ts'
 import { Menu, MenuItem } from '../../controls/Menu.tsx'
 import { placeBeside } from '../beside.ts'
 
@@ -24,7 +23,7 @@ export function MarkMenu({ mark, label, items, onClose }: Props) {
   }
   const usableFirst = items.toSorted((a, b) => Number(Boolean(a.disabled)) - Number(Boolean(b.disabled)))
   return createPortal(
-    <section className="client-menu" aria-label={labelled(label)} ref={root}>
+    <section className="client-menu" aria-label={label} ref={root}>
       <Menu label={label} onClose={(how) => close(how === 'escaped')}>
         {usableFirst.map((item) => (
           <MenuItem

@@ -1,5 +1,5 @@
+import { who } from '../../../base/names.ts'
 import { useContext } from 'react'
-import { shownName } from '../../../base/names.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, ProcessId, Status } from '../../../kernel/types.ts'
 import { useForbidden } from '../../forbidden.ts'
@@ -22,7 +22,7 @@ export function Power({ id, status, spot, restart }: PowerProps) {
   const own = layout.powerAt?.(id)
   if (own === null) return null
   const { x, y } = add(spot, own ?? cornerOf(spot))
-  const label = `${type === 'crash' ? 'Crash' : 'Restart'} ${shownName(id)}`
+  const label = `${type === 'crash' ? 'Crash' : 'Restart'} ${who(id)}`
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events -- C and R on the server do the same
     <g

@@ -1,6 +1,5 @@
 import { ticks } from 'd3'
 import { type PointerEvent, useLayoutEffect, useRef } from 'react'
-import { labelled } from '../../../../base/names.ts'
 import { formatInstant, type Micros, MS } from '../../../../base/units.ts'
 import { useTouchDrag } from '../../../../ui/use-touch-drag.ts'
 import { useCursor } from '../../../frame/controls/use-cursor.ts'
@@ -69,11 +68,11 @@ export function HistoryFaults({ faults, span, end }: { faults: readonly FaultSpa
               width: `${Math.max(0.6, right - left)}%`,
               top: `calc(${rowOf[i] ?? 0} * 20px * var(--scale) + 2px)`,
             }}
-            title={labelled(title)}
+            title={title}
             role="img"
-            aria-label={labelled(title)}
+            aria-label={title}
           >
-            {labelled(right - left > 2.2 * text.length + 5 && text)}
+            {right - left > 2.2 * text.length + 5 && text}
           </span>
         )
       })}

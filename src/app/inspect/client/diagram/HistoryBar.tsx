@@ -1,5 +1,4 @@
 import { type KeyboardEvent, memo } from 'react'
-import { labelled } from '../../../../base/names.ts'
 import { formatInstant, type Micros } from '../../../../base/units.ts'
 import { withoutServer } from '../../../../ui/lanes/geometry/marks.ts'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
@@ -55,13 +54,13 @@ export const HistoryBar = memo(function HistoryBar(props: BarProps) {
         data-stuck={mark?.stuck === true || undefined}
         data-pointed={pointed || undefined}
         data-label={side}
-        aria-label={labelled(words(bar, mark))}
+        aria-label={words(bar, mark)}
         onPointerEnter={() => onChoose(bar)}
         onFocus={() => onChoose(bar)}
         onClick={() => onSeek?.(bar.call)}
         onKeyDown={onKeyDown}
       >
-        <span>{labelled(text)}</span>
+        <span>{text}</span>
       </button>
       {point !== null && point >= 0 && point <= 100 && (
         <i

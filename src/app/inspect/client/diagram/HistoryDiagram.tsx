@@ -1,5 +1,4 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import { labelled } from '../../../../base/names.ts'
 import { formatDuration, formatInstant, type Micros } from '../../../../base/units.ts'
 import { Icon } from '../../../../ui/icons.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
@@ -181,10 +180,10 @@ function Detail({ bar, marks, timed }: { bar: Bar | null; marks: Map<number, Mar
   return (
     <p className="history-detail" aria-live="polite">
       <strong title={bar.id}>
-        {bar.client}: {labelled(bar.text)}
+        {bar.client}: {bar.text}
       </strong>
       {' → '}
-      <span data-verdict={mark?.stuck === true ? undefined : bar.verdict}>{labelled(bar.told)}</span>{' '}
+      <span data-verdict={mark?.stuck === true ? undefined : bar.verdict}>{bar.told}</span>{' '}
       <span className="dim">
         {timed ? `· ${whenText(bar)}` : ''}
         {/* An imported operation is found by its line. */}

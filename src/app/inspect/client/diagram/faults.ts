@@ -1,3 +1,4 @@
+import { who } from '../../../../base/names.ts'
 import { linkKey } from '../../../../base/link-key.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { AnyRun } from '../../../../engine/messages.ts'
@@ -39,9 +40,9 @@ export function faultSpans(run: AnyRun, at: Micros): FaultSpan[] {
   }
   for (const { at: when, command } of run.commands) {
     if (when > at) break
-    if (command.type === 'crash') begin(`${command.process} down`, `${command.process} down`, when)
+    if (command.type === 'crash') begin(`${command.process} down`, `${who(command.process)} down`, when)
     else if (command.type === 'restart') end(`${command.process} down`, when)
-    else if (command.type === 'pause') begin(`${command.process} paused`, `${command.process} paused`, when)
+    else if (command.type === 'pause') begin(`${command.process} paused`, `${who(command.process)} paused`, when)
     else if (command.type === 'resume') end(`${command.process} paused`, when)
     else if (command.type === 'move') {
       // The client takes over the cuts of its new server, which are in the set already.

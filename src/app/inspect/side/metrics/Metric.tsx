@@ -1,5 +1,4 @@
 import { type ReactNode, useId } from 'react'
-import { labelled } from '../../../../base/names.ts'
 import type { Quantiles } from '../../../../contract/definition/metrics.ts'
 
 /** Up to this many values get a bar each. More are shown as percentiles. */
@@ -20,7 +19,7 @@ export function Metric({ title, figure, note, children }: MetricProps) {
       <div className="metric-head">
         <h3 id={id}>{title}</h3>
         <strong>{figure}</strong>
-        <p>{labelled(note)}</p>
+        <p>{note}</p>
       </div>
       {children}
     </section>
@@ -41,7 +40,7 @@ export function Bars({ rows, format }: { rows: readonly BarRow[]; format(value: 
     <dl className="metric-bars">
       {rows.map(({ id, name, value, color }) => (
         <div key={id ?? name}>
-          <dt>{labelled(name)}</dt>
+          <dt>{name}</dt>
           <dd>
             <i style={{ width: `calc((100% - 5em) * ${value / most})`, background: color }} />
             {format(value)}

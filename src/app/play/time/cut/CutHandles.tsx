@@ -1,6 +1,6 @@
+import { who } from '../../../../base/names.ts'
 import { line } from 'd3'
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
-import { labelled, shownName } from '../../../../base/names.ts'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Cut, CutHistory } from '../../../../contract/cuts/cut-model.ts'
 import { eventCount, withinLane } from '../../../../contract/cuts/judge.ts'
@@ -119,12 +119,12 @@ export function CutHandles({ sheet, history, cut, places, fixed, onKey }: CutHan
         data-lane={lane}
         role="slider"
         tabIndex={0}
-        aria-label={`The cut at ${shownName(own.id)}`}
+        aria-label={`The cut at ${who(own.id)}`}
         aria-orientation={sheet.isUpright ? 'vertical' : 'horizontal'}
         aria-valuemin={own.earlier}
         aria-valuemax={eventCount(own)}
         aria-valuenow={cut[lane]}
-        aria-valuetext={labelled(placeText(history, lane, cut[lane] ?? 0))}
+        aria-valuetext={placeText(history, lane, cut[lane] ?? 0)}
         aria-readonly={isFixed || undefined}
         onKeyDown={(event) => onKey(event, lane)}
       >
@@ -155,13 +155,13 @@ export function Pager({ sheet, count, onTurn }: { sheet: Sheet; count: number; o
         transform={`translate(${x} ${y}) rotate(${(isUpright ? 90 : 0) + (by < 0 ? 180 : 0)})`}
         role="button"
         tabIndex={0}
-        aria-label={labelled(label)}
+        aria-label={label}
         aria-disabled={!isOffered}
         data-picture="none"
         onClick={turn}
         onKeyDown={({ key }) => (key === 'Enter' || key === ' ') && turn()}
       >
-        <title>{labelled(label)}</title>
+        <title>{label}</title>
         <circle r={22} fill="transparent" />
         <circle className="frontier-knob" r={13} />
         <path d="M-5,-4l4,4l-4,4M1,-4l4,4l-4,4" />

@@ -1,5 +1,4 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { labelled } from '../../../../base/names.ts'
 import { type CutBeat, cutAt } from '../../../../contract/cuts/cut-beat.ts'
 import type { Cut, CutContents, CutHistory } from '../../../../contract/cuts/cut-model.ts'
 import { contentsOf, latestConsistent } from '../../../../contract/cuts/judge.ts'
@@ -115,7 +114,7 @@ function Verdict({ contents, isAsked }: { contents: CutContents; isAsked: boolea
         {!isAsked && <Icon name={isConsistent ? 'check' : 'close'} size={18} />}
         {isAsked ? 'A cut through time' : `${title} cut`}
       </b>{' '}
-      <span>{labelled(isAsked ? 'The line divides each history into before and after.' : reason)}</span>
+      <span>{isAsked ? 'The line divides each history into before and after.' : reason}</span>
     </p>
   )
 }
@@ -149,5 +148,5 @@ function Account({ contents }: { contents: CutContents }) {
     ...contents.orphans.map((message) => orphanText(contents, message)),
     ...contents.inFlight.map((message) => flightText(contents, message)),
   ]
-  return <p className="visually-hidden">{labelled(lines.join(' '))}</p>
+  return <p className="visually-hidden">{lines.join(' ')}</p>
 }

@@ -1,4 +1,4 @@
-import { labelled, who } from '../../../../base/names.ts'
+import { who } from '../../../../base/names.ts'
 import type { CutContents, CutCount } from '../../../../contract/cuts/cut-model.ts'
 import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
@@ -26,7 +26,7 @@ export function CutTable({ sheet, contents, counted, isAsked }: CutTableProps) {
   const account = contents.lanes.map(({ id, values }) => `${who(id)} ${values.join(', ')}`).join('; ')
   const isListed = isRowAcross && columns.length > 0
   return (
-    <g role="img" aria-label={labelled(`${heading} at the cut: ${account}`)}>
+    <g role="img" aria-label={`${heading} at the cut: ${account}`}>
       <Label
         text={isListed ? `${heading} [${columns.join(', ')}]` : heading}
         {...title}

@@ -1,5 +1,5 @@
+import { who } from '../../../../base/names.ts'
 import { useSyncExternalStore } from 'react'
-import { shownName } from '../../../../base/names.ts'
 import { PopoverDialog, type PopoverDialogProps } from '../../../../ui/controls/Popover.tsx'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
 import { useStore } from '../../../core/store.ts'
@@ -50,7 +50,7 @@ function Boxes(props: {
             checked={!hidden.has(name)}
             onChange={({ target }) => hide(what, name, !target.checked)}
           />
-          {what === 'processes' ? shownName(name) : name}
+          {what === 'processes' ? who(name) : name}
         </label>
       ))}
     </fieldset>

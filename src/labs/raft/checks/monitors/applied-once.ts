@@ -40,7 +40,7 @@ export const appliedOnce = monitor<Raft, Memory>({
     if (repeated === null || store.executed <= (memory.executed.at(lastApplied - 1) as number)) return null
     const { client, serial, index } = repeated
     return {
-      text: `${at.id} carried out request ${serial} of ${who(client)} again, at entry ${index}`,
+      text: `${who(at.id)} carried out request ${serial} of ${who(client)} again, at entry ${index}`,
       nodes: [at.id, client],
     }
   },

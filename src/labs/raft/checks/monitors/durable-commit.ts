@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId, type World } from '../../../../kit/index.ts'
+import { HANDLED, monitor, type ProcessId, type World, who, whoAll } from '../../../../kit/index.ts'
 import { termAt } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
@@ -36,9 +36,9 @@ export const durableCommit = monitor<Raft, Memory>({
     const holders = holdersOf(world, index, termAt(log, index))
     const holds = (id: ProcessId) => holders.includes(id)
     if (isQuorum(at.state, holds) || isQuorum({ config: before }, holds)) return null
-    const where = holders.length === 0 ? 'on no disk' : `on the disk of ${holders.join(', ')} alone`
+    const where = holders.length === 0 ? 'on no disk' : `on the disk of ${whoAll(holders).join(', ')} alone`
     return {
-      text: `${at.id} committed entry ${index} of term ${termAt(log, index)}, which is ${where}`,
+      text: `${who(at.id)} committed entry ${index} of term ${termAt(log, index)}, which is ${where}`,
       nodes: [at.id, ...holders.filter((id) => id !== at.id)],
     }
   },

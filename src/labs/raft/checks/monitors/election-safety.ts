@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
@@ -24,6 +24,6 @@ export const electionSafety = monitor<Raft, Leaders, [term: number, leaders: rea
     leaders.set(term, [...known, at.id])
     const [first] = known
     if (first === undefined) return null
-    return { text: `${first} and ${at.id} both became leader of term ${term}`, nodes: [first, at.id] }
+    return { text: `${who(first)} and ${who(at.id)} both became leader of term ${term}`, nodes: [first, at.id] }
   },
 })

@@ -1,4 +1,4 @@
-import { HANDLED, Log, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
@@ -33,7 +33,7 @@ export const equalStores = monitor<Raft, Memory>({
     const first = by.at(lastApplied - 1) ?? ''
     if (first === '' || digests.at(lastApplied - 1) === store.digest) return null
     return {
-      text: `${at.id} and ${first} have both applied entry ${lastApplied}, and their stores differ`,
+      text: `${who(at.id)} and ${who(first)} have both applied entry ${lastApplied}, and their stores differ`,
       nodes: [at.id, first],
     }
   },

@@ -51,7 +51,7 @@ function settle(memory: Memory, { operation, outcome, process }: EventOf<Raft, '
   }
   if (asked.floor === null || index >= asked.floor.index) return null
   return {
-    text: `${outcome.from} answered ${who(process)} as of entry ${index} in term ${term} (${mode}), though ${who(asked.floor.client)} had been told of ${shownText(asked.floor.command)}, entry ${asked.floor.index}, before`,
+    text: `${who(outcome.from)} answered ${who(process)} as of entry ${index} in term ${term} (${mode}), though ${who(asked.floor.client)} had been told of ${shownText(asked.floor.command)}, entry ${asked.floor.index}, before`,
     nodes: [outcome.from, process],
   }
 }

@@ -98,7 +98,7 @@ function brokenBy(id: ProcessId, { currentTerm: term, log }: ServerState, promis
   const entry = entryAt(log, index)
   if (entry?.client === client && entry.serial === serial) return null
   return {
-    text: `${id} leads term ${term} without entry ${index}, which ${by} told ${who(client)} was done in term ${inTerm}`,
+    text: `${who(id)} leads term ${term} without entry ${index}, which ${who(by)} told ${who(client)} was done in term ${inTerm}`,
     nodes: [id, by, client],
   }
 }

@@ -1,4 +1,4 @@
-import { HANDLED, type Log, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, type Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Entry } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
@@ -26,7 +26,7 @@ export const leaderAppendOnly = monitor<Raft, Seen>({
     const kept = log.sharedPrefix(before)
     if (kept === before.length) return null
     return {
-      text: `${at.id}, leader of term ${currentTerm}, changed its own log from entry ${kept + 1} on`,
+      text: `${who(at.id)}, leader of term ${currentTerm}, changed its own log from entry ${kept + 1} on`,
       nodes: [at.id],
     }
   },

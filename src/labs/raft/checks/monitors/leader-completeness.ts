@@ -1,4 +1,4 @@
-import { HANDLED, Log, monitor, type ProcessId, type World } from '../../../../kit/index.ts'
+import { HANDLED, Log, monitor, type ProcessId, type World, who } from '../../../../kit/index.ts'
 import { type Entry, entryAt, type EntryLog, termAt } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
@@ -77,4 +77,4 @@ function firstMissing(memory: Memory, state: ServerState): [Entry, number] | nul
 const holds = (log: EntryLog, { index, term }: Entry): boolean => index < log.first || termAt(log, index) === term
 
 const missingText = (leader: ProcessId, term: number, entry: Entry, inTerm: number): string =>
-  `${leader} leads term ${term} without entry ${entry.index} of term ${entry.term}, which was committed in term ${inTerm}`
+  `${who(leader)} leads term ${term} without entry ${entry.index} of term ${entry.term}, which was committed in term ${inTerm}`

@@ -11,6 +11,7 @@ import {
   sample,
   SECOND,
   type World,
+  whoAll,
 } from '../../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../../protocol/log/entry.ts'
 import { isUpToDate } from '../../protocol/log/log-matching.ts'
@@ -46,7 +47,7 @@ export const leaderElected = monitor<Raft, Memory>({
       Math.max(2 * sample(world.network.latency, 0.5), longestRoundTrip(world)) > world.config.electionTimeoutMax
     const why = isSlow
       ? 'because Raft needs an election timeout above the round trip'
-      : `though ${up.join(', ')} are up and connected`
+      : `though ${whoAll(up).join(', ')} are up and connected`
     return {
       text: `nobody has led for ${formatDuration(waited)}, ${why}`,
       nodes: up,

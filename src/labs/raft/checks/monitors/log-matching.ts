@@ -1,4 +1,4 @@
-import { HANDLED, Log, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import { type Entry, type EntryLog, termAt } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
@@ -40,7 +40,7 @@ export const logMatching = monitor<Raft, Memory>({
       if (other === null) continue
       const { term } = log.at(index - 1) as Entry
       return {
-        text: `${at.id} and ${other.holder} both hold entry ${index} of term ${term}, but their logs differ up to it`,
+        text: `${who(at.id)} and ${who(other.holder)} both hold entry ${index} of term ${term}, but their logs differ up to it`,
         nodes: [at.id, other.holder],
       }
     }

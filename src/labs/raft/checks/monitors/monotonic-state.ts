@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
@@ -24,11 +24,11 @@ export const monotonicState = monitor<Raft, Memory, Record<ProcessId, number>>({
     memory.set(at.id, { term, commitIndex, lastApplied })
     if (before === undefined || event.type === 'started') return null
     const nodes = [at.id]
-    if (term < before.term) return { text: `${at.id} went back from term ${before.term} to ${term}`, nodes }
+    if (term < before.term) return { text: `${who(at.id)} went back from term ${before.term} to ${term}`, nodes }
     if (commitIndex < before.commitIndex)
-      return { text: `${at.id}’s commitIndex went back from ${before.commitIndex} to ${commitIndex}`, nodes }
+      return { text: `${who(at.id)}’s commitIndex went back from ${before.commitIndex} to ${commitIndex}`, nodes }
     if (lastApplied < before.lastApplied)
-      return { text: `${at.id}’s lastApplied went back from ${before.lastApplied} to ${lastApplied}`, nodes }
+      return { text: `${who(at.id)}’s lastApplied went back from ${before.lastApplied} to ${lastApplied}`, nodes }
     return null
   },
 })

@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import { termAt } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
@@ -25,7 +25,7 @@ export const oneChangeAtATime = monitor<Raft, Logged>({
     const before = configs[configs.length - 2]
     if (before === undefined || before.index <= commitIndex || termAt(log, last.index) !== currentTerm) return null
     return {
-      text: `${at.id} logged a configuration as entry ${last.index} while the one of entry ${before.index} was not committed`,
+      text: `${who(at.id)} logged a configuration as entry ${last.index} while the one of entry ${before.index} was not committed`,
       nodes: [at.id],
     }
   },

@@ -1,4 +1,4 @@
-import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
@@ -30,7 +30,7 @@ export const oneVotePerTerm = monitor<Raft, Memory>({
       if (other === undefined) memory.votes.set(`${voter} ${term}`, at.id)
       else if (other !== at.id) {
         return {
-          text: `${voter} gave its vote in term ${term} to ${other} and to ${at.id}`,
+          text: `${who(voter)} gave its vote in term ${term} to ${who(other)} and to ${who(at.id)}`,
           nodes: [voter, other, at.id],
         }
       }

@@ -1,4 +1,4 @@
-import { HANDLED, Log, monitor, type ProcessId } from '../../../../kit/index.ts'
+import { HANDLED, Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import { type Entry, entryAt } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
@@ -41,7 +41,7 @@ export const stateMachineSafety = monitor<Raft, Memory>({
       else if (first.digest !== entry.digest) {
         const by = memory.by.at(done - 1) as ProcessId
         return {
-          text: `${at.id} applied entry ${done} of term ${entry.term}, where ${by} had applied one of term ${first.term}`,
+          text: `${who(at.id)} applied entry ${done} of term ${entry.term}, where ${who(by)} had applied one of term ${first.term}`,
           nodes: [at.id, by],
         }
       }

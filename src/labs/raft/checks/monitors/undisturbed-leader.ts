@@ -1,4 +1,12 @@
-import { type EventOf, type Finding, type Micros, monitor, type ProcessId, type World } from '../../../../kit/index.ts'
+import {
+  type EventOf,
+  type Finding,
+  type Micros,
+  monitor,
+  type ProcessId,
+  type World,
+  who,
+} from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { isQuorum } from './memory.ts'
 
@@ -81,7 +89,7 @@ function judge(
       return world.status(id) === 'up' && heard.since < begun && now - heard.last < contactTimeout(world)
     })
     if (!isQuorum(state, (id) => id === leader || followers.includes(id))) continue
-    const text = `${candidate} begins term ${term}, though a majority hears ${leader}, leader of term ${state.currentTerm}`
+    const text = `${who(candidate)} begins term ${term}, though a majority hears ${who(leader)}, leader of term ${state.currentTerm}`
     return { text, nodes: [candidate, leader] }
   }
   return null

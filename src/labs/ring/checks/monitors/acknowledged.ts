@@ -1,4 +1,4 @@
-import { type Event, monitor, brokenByLie, who, type World } from '../../../../kit/index.ts'
+import { type Event, monitor, brokenByLie, who, type World, nameIds } from '../../../../kit/index.ts'
 import { since8 } from '../../legacy/versions.ts'
 import { acksNeeded, isLastWrite } from '../../protocol/config.ts'
 import { keyPlace } from '../../protocol/placement.ts'
@@ -101,7 +101,7 @@ export const onEnoughDisks = monitor<Ring, Promises>({
     for (const server of event.outcome.acks) if (memory.lostDisks.has(server)) holders.add(server)
     const need = Math.min(w, world.ids('server').length)
     if (holders.size >= need) return null
-    const text = `${who(event.process)} was told that ${key} (${dotText(dot)}) is stored; it is on ${holders.size} disks, and W is ${need}`
+    const text = `${who(event.process)} was told that ${key} (${nameIds(dotText(dot))}) is stored; it is on ${holders.size} disks, and W is ${need}`
     return { text, nodes: [...holders, ...event.outcome.acks] }
   },
 })
@@ -215,7 +215,7 @@ function lost(memory: SurvivalMemory, world: World<Ring>): { text: string; nodes
       const { value, dot } = missing.version
       const what = value === null ? `the deletion of ${key}` : `${key} = ${value}`
       return {
-        text: `${what} (${dotText(dot)}) was acknowledged and is on no disk, nor is what followed it`,
+        text: `${what} (${nameIds(dotText(dot))}) was acknowledged and is on no disk, nor is what followed it`,
         nodes: [],
       }
     }

@@ -1,4 +1,4 @@
-import { monitor, who } from '../../../../kit/index.ts'
+import { monitor, who, whoAll } from '../../../../kit/index.ts'
 import { isSloppy } from '../../protocol/config.ts'
 import { descends } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
@@ -23,7 +23,7 @@ export const readsNeverGoBack = monitor<Ring, ReadsBegun>({
     const { key, process, from, clock, due } = read
     const missed = due.find((earlier) => !descends(clock, earlier.clock))
     if (missed === undefined) return null
-    const text = `${who(process)} reads ${key} from ${from.join(', ')} and misses what ${who(missed.process)} had read before it asked`
+    const text = `${who(process)} reads ${key} from ${whoAll(from).join(', ')} and misses what ${who(missed.process)} had read before it asked`
     return { text, nodes: [process, missed.process, ...from] }
   },
 })

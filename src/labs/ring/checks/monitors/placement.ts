@@ -1,4 +1,4 @@
-import { monitor, type ProcessId, type World } from '../../../../kit/index.ts'
+import { monitor, type ProcessId, type World, who } from '../../../../kit/index.ts'
 import { keyPlace, placement } from '../../protocol/placement.ts'
 import type { RingView } from '../../protocol/store/view.ts'
 import type { Ring } from '../../types.ts'
@@ -22,7 +22,7 @@ export const onlyItsShareMoves = monitor<Ring, null>({
     const wasThere = event.note.type === 'left'
     const moved = allKeys(world).find((key) => changesElsewhere(world, view, key, mover, wasThere))
     if (moved === undefined) return null
-    const text = `when ${mover} ${wasThere ? 'left' : 'joined'}, ${moved} moved between two other servers`
+    const text = `when ${who(mover)} ${wasThere ? 'left' : 'joined'}, ${moved} moved between two other servers`
     return { text, nodes: [mover] }
   },
 })

@@ -1,4 +1,4 @@
-import { brokenByLie, monitor, type World } from '../../../../kit/index.ts'
+import { brokenByLie, monitor, type World, who, whoAll, nameIds } from '../../../../kit/index.ts'
 import { isLastWrite, isSloppy } from '../../protocol/config.ts'
 import { covers, type Dot, dotText, isLater, type Version, type VersionVector } from '../../protocol/store/versions.ts'
 import { isChanging } from '../../protocol/store/view.ts'
@@ -61,7 +61,7 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
     if (outcome.type !== 'read' || due === undefined || memory.lie !== null || !promised(world)) return null
     const unseen = due.find((dot) => !covers(outcome.versions.clock, dot))
     if (unseen === undefined) return null
-    const text = `${event.process} reads ${key} from ${outcome.from.join(', ')}; none of them had ${dotText(unseen)}, which was acknowledged before the read began`
+    const text = `${who(event.process)} reads ${key} from ${whoAll(outcome.from).join(', ')}; none of them had ${nameIds(dotText(unseen))}, which was acknowledged before the read began`
     return { text, nodes: [event.process, ...outcome.from] }
   },
 })
@@ -136,7 +136,10 @@ function returned(memory: DeletionMemory, world: World<Ring>): { text: string; n
       const back = siblings.find((v) => v.value !== null && covers(context, v.dot) && !stands(v))
       if (back === undefined) continue
       memory.deletions = memory.deletions.filter((deletion) => deletion.key !== key)
-      return { text: `${id} had deleted ${key} and has ${back.value} (${dotText(back.dot)}) again`, nodes: [id] }
+      return {
+        text: `${who(id)} had deleted ${key} and has ${back.value} (${nameIds(dotText(back.dot))}) again`,
+        nodes: [id],
+      }
     }
   }
   return null

@@ -1,4 +1,4 @@
-import { monitor } from '../../../../kit/index.ts'
+import { monitor, who, nameIds } from '../../../../kit/index.ts'
 import { dotText } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
@@ -48,7 +48,7 @@ export const siblingsAreConcurrent = monitor<Ring, Past, Past>({
     for (const a of siblings) {
       for (const b of siblings) {
         if (a === b || !follows(memory.writes, key, a.dot, b.dot)) continue
-        const text = `${event.process} keeps ${key} = ${a.value} (${dotText(a.dot)}) beside ${b.value} (${dotText(b.dot)}), which its writer had seen`
+        const text = `${who(event.process)} keeps ${key} = ${a.value} (${nameIds(dotText(a.dot))}) beside ${b.value} (${nameIds(dotText(b.dot))}), which its writer had seen`
         return { text, nodes: [event.process] }
       }
     }
