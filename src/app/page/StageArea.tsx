@@ -1,5 +1,5 @@
+import { nameIds } from '../../base/names.ts'
 import { MotionConfig } from 'framer-motion'
-import { labelled } from '../../base/names.ts'
 import { AnswersContext } from '../../ui/stage/answers.ts'
 import { MarkedFaultsContext } from '../../ui/stage/figures/FaultBadges.tsx'
 import { memo, useMemo } from 'react'
@@ -43,7 +43,7 @@ export const StageArea = memo(function StageArea() {
       {embedded && <Name />}
       {heading && (
         <h2 className="stage-question" data-stays={watching || undefined}>
-          {labelled(heading)}
+          {nameIds(heading)}
         </h2>
       )}
       <div className="stage-slot" data-racing={racing || undefined}>

@@ -1,3 +1,4 @@
+import { nameIds } from '../../../base/names.ts'
 import { spelled } from '../../core/names.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Frame, EventLine } from '../../../engine/messages.ts'
@@ -104,7 +105,14 @@ function narration(known: Known, since: readonly EventLine[], violatedAt: Micros
   // A built-in script opens with words about its first state, which is gone when it waits for the speaker.
   const isOutdated = frame.awaits !== undefined && scenario.id !== '' && told?.at === 0 && important !== undefined
   const cue = isOutdated ? undefined : cueOf(known)
-  if (cue) return { text: part ? cue.text : spelled(cue.text, known), hint: cue.hint, why: cue.why, tone: 'plain', seq }
+  if (cue)
+    return {
+      text: part ? cue.text : spelled(cue.text, known),
+      hint: cue.hint,
+      why: cue.why && nameIds(cue.why),
+      tone: 'plain',
+      seq,
+    }
   const isAnswered = known.outline && frame.moment.at > endOf(known.outline)
   if (isAnswered && (scenario.conclusion !== undefined || part === undefined)) return null
   const hasEnded =
@@ -117,11 +125,11 @@ function narration(known: Known, since: readonly EventLine[], violatedAt: Micros
   }
   const { title, say } = part ?? { title: scenario.title, say: narratorOf(known) === 'cues' ? '' : scenario.about }
   return {
-    text: title ?? say ?? '',
-    hint: title === null ? '' : (say ?? ''),
+    text: nameIds(title ?? say ?? ''),
+    hint: title === null ? '' : nameIds(say ?? ''),
     tone: 'plain',
     seq,
-    why: part?.why,
+    why: part?.why && nameIds(part.why),
     ...(hasEnded && { at: told?.at ?? 0 }),
   }
 }

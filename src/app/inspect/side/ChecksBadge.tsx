@@ -1,4 +1,4 @@
-import { labelled } from '../../../base/names.ts'
+import { nameIds } from '../../../base/names.ts'
 import { useStore } from '../../core/store.ts'
 
 /**
@@ -27,7 +27,7 @@ function Unbroken() {
   if (!reason) return held > 0 && <Count count={held} held />
   return (
     label && (
-      <span className="badge warn" title={labelled(reason)}>
+      <span className="badge warn" title={nameIds(reason)}>
         {label}
       </span>
     )

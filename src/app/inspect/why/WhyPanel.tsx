@@ -1,4 +1,4 @@
-import { labelled, shownName, who } from '../../../base/names.ts'
+import { who } from '../../../base/names.ts'
 import { keepsIds, spelled } from '../../core/names.ts'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
@@ -44,7 +44,7 @@ export function WhyPanel() {
       <div ref={scrollable} className="why" aria-busy={answer === null} aria-live="polite">
         <Reason heading={caption ?? question} paragraphs={paragraphs} />
         {!isExplained && own.length === 0 && (
-          <p className={answer === null ? 'dim' : undefined}>{labelled(answer ?? 'Looking for it in the run …')}</p>
+          <p className={answer === null ? 'dim' : undefined}>{answer ?? 'Looking for it in the run …'}</p>
         )}
         {isExplained && (
           <details
@@ -103,11 +103,11 @@ function NotNow({ process }: { process: ProcessId }) {
   if (not.length === 0) return null
   return (
     <section>
-      <h3>What cannot be done with {shownName(process)} now, and why not?</h3>
+      <h3>What cannot be done with {who(process)} now, and why not?</h3>
       <ul className="why-not-now">
         {not.map(({ id, label, disabled }) => (
           <li key={id} data-stands>
-            <strong>{labelled(label)}</strong>: {labelled(disabled)}
+            <strong>{label}</strong>: {disabled}
           </li>
         ))}
       </ul>

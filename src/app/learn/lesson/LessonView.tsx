@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
-import { labelled } from '../../../base/names.ts'
+import { nameIds } from '../../../base/names.ts'
 import type { Glossary } from '../../../contract/definition/glossary.ts'
 import { BackButton, NextButton } from '../../frame/caption/BeatButtons.tsx'
 import { CaptionView } from '../../frame/caption/CaptionView.tsx'
@@ -75,7 +75,7 @@ export function LessonView(props: LessonViewProps) {
     <section {...marks} aria-label="Lesson">
       <PageCaption {...props} paged={paged} />
       <footer className="beats-foot">
-        <StepDots titles={steps.map((one) => one.title)} step={step} onStep={onStep} />
+        <StepDots titles={steps.map((one) => nameIds(one.title))} step={step} onStep={onStep} />
         <div className="beats-aside">{aside}</div>
       </footer>
     </section>
@@ -119,9 +119,9 @@ function PageCaption({
   // Without a guess, a story's reveal speaks for itself. An answer alone would puzzle whoever skipped the question.
   const isUnasked = guessed === undefined && page.title !== '' && lesson.playback.isStory
   const isRevealed = kind === 'reveal' && found !== undefined && !isUnasked
-  const verdict = isRevealed ? verdictText(found, guessed, say) : ''
+  const verdict = isRevealed ? nameIds(verdictText(found, guessed, say)) : ''
   const mark = isRevealed && <VerdictMark {...{ found, guessed }} />
-  const text = page.title || verdict
+  const text = nameIds(page.title) || verdict
   const { why } = step
   return (
     <CaptionView
@@ -130,16 +130,16 @@ function PageCaption({
       isPast={lesson.playing && kind !== 'do'}
       above={
         page.title === ''
-          ? reminder
+          ? reminder && nameIds(reminder)
           : isRevealed && (
               <b>
                 {mark}
-                {labelled(verdict)}
+                {verdict}
               </b>
             )
       }
       mark={attempt === 'wrong' || attempt === 'missed' ? <Mark isRight={false} /> : page.title === '' && mark}
-      onWhy={why === undefined || onWhy === undefined ? undefined : () => onWhy(`${text}\n${why.trim()}`)}
+      onWhy={why === undefined || onWhy === undefined ? undefined : () => onWhy(`${text}\n${nameIds(why.trim())}`)}
     >
       <div key={page.words} className="caption-words">
         <Words
@@ -218,7 +218,7 @@ function NextLabel({
   return (
     <span>
       <span className="visually-hidden">{say('next')}: </span>
-      {labelled(step.offer)}
+      {nameIds(step.offer ?? '')}
     </span>
   )
 }

@@ -1,5 +1,5 @@
+import { nameIds } from '../../../base/names.ts'
 import { useRef } from 'react'
-import { labelled } from '../../../base/names.ts'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { Task, WrongMove } from '../../../files/scenario/steps.ts'
 import { actions } from '../../core/actions.ts'
@@ -40,7 +40,7 @@ function Moves({ label, wrong }: { label: string; wrong: readonly WrongMove[] })
     <div ref={group} className="beat-moves" role="group" aria-label="Moves">
       {moves.map(({ name, make }) => (
         <button key={name} type="button" className="button" onClick={make}>
-          {labelled(name)}
+          {nameIds(name)}
         </button>
       ))}
     </div>

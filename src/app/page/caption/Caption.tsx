@@ -1,3 +1,4 @@
+import { nameIds } from '../../../base/names.ts'
 import { type ComponentProps, memo, useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import type { Script } from '../../../contract/script/script.ts'
 import { later, onDemand } from '../../../ui/later.ts'
@@ -59,7 +60,7 @@ function CueCaption() {
       <CaptionView
         {...{ text, hint, tone, longest }}
         // On a slide, no question stands above the stage.
-        above={'slide' in document.documentElement.dataset && isAtAnswer(state) && question}
+        above={'slide' in document.documentElement.dataset && isAtAnswer(state) && question && nameIds(question)}
         guide={useScenarioWays() === 'caption' && <PageScenario />}
         onWhy={embedded ? undefined : explainer(told, free)}
       />
@@ -143,7 +144,7 @@ const marksOf = ({ detour, scenario }: PageState, isFree: boolean) => ({
 })
 
 const withTitle = (told: CaptionWords, title = told.text): CaptionWords =>
-  title === told.text ? told : { ...SILENT, text: title }
+  title === told.text ? told : { ...SILENT, text: nameIds(title) }
 
 /** In free play, only an outcome is spoken with a reason: the first sentence of *Why?*. */
 function spokenReason({ why = '' }: CaptionWords, free: FreePlay | null): string {

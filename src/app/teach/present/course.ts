@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import { actions } from '../../core/actions.ts'
 import { captureRun } from '../../core/address/left-runs.ts'
@@ -146,7 +145,7 @@ function notesOf(state: PageState): ReturnType<Talk['notes']> {
   const happened = stories
     .filter(({ at }) => at <= now)
     .slice(-STORIES)
-    .map(({ at, text }) => ({ at: formatInstant(at), text: labelled(text) }))
+    .map(({ at, text }) => ({ at: formatInstant(at), text: text }))
   const steps = titlesOfSteps(script)
   const step = displayedStep(state) - 1
   const told = steps[step]
