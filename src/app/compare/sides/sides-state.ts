@@ -24,8 +24,6 @@ export interface SidesPlan extends LooseAnswerFields {
   pacedSpeed?: number | undefined
   script: Script
   steps: readonly SidedStep[]
-  /** `steps` were made from the pauses of the script. Addresses and embeds still count its narrated parts. */
-  converted?: true
   recap: readonly string[]
   challenge: Challenge | null
   together: readonly Together[]

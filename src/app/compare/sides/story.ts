@@ -16,7 +16,7 @@ export function withBeats(plan: Omit<SidesPlan, 'playback'>): SidesPlan {
     ...without(beat, 'check', 'task'),
     at: (plan.script[beat.part]?.at ?? 0) + 1,
   }))
-  return { ...plan, playback, steps, converted: true }
+  return { ...plan, playback, steps }
 }
 
 /** A lesson keeps to its script. A story has the dock, and ends in free play. */

@@ -4,8 +4,6 @@ import { narratorOf } from './playback-now.ts'
 
 type Known = Pick<PageState, 'scenario' | 'run' | 'frame' | 'outline' | 'cue'>
 
-export const isWatching = (state: Known): boolean => narratorOf(state) === 'cues'
-
 /** The outline that playback follows, once the engine has found it. */
 export const outlineOf = (state: Known): Outline | undefined =>
   (narratorOf(state) === 'cues' && state.outline) || undefined

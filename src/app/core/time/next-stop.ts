@@ -28,10 +28,6 @@ export function haltOf({ wrong, scenario, step }: PageState, jump: boolean): num
 export const explainedMove = ({ wrong, frame }: PageState): WrongMove | undefined =>
   wrong !== null && (frame?.moment.at ?? 0) >= wrong.at ? wrong.move : undefined
 
-/** Whether the scenario's file has steps or beats. */
-export const hasOwnSteps = (scenario: { steps: readonly unknown[]; converted?: unknown } | null): boolean =>
-  scenario !== null && scenario.steps.length > 0 && scenario.converted === undefined
-
 /** When the run on screen reached a lesson's step; undefined if it has not, or if the step is in another run. */
 export function arrivalOf(state: PageState, index: number): Fired | undefined {
   const { scenario, step, fired } = state.aside ?? state
@@ -57,24 +53,3 @@ export const welcomePart = ({ fired, frame }: Pick<PageState, 'fired' | 'frame'>
 /** A script marks its commands, and commands written by hand in a file have no `within`. */
 export const isByUser = ({ scripted, within }: NonNullable<PageState['run']>['commands'][number]): boolean =>
   scripted !== true && within !== undefined
-
-export const isStoryInBeats = (scenario: PageState['scenario']): boolean => scenario?.steps.at(-1)?.endsStory === true
-
-/** Whether its steps replay a run that was played by hand, with the pace, headlines and picture of free play. */
-export const isPaced = (scenario: PageState['scenario'] | undefined): boolean => scenario?.source?.pace === 'auto'
-
-/** The kind of guide shown beside the stage. Null if the scenario is only narrated. */
-export function guideOf(scenario: PageState['scenario']): 'steps' | 'challenge' | null {
-  if (scenario === null || isStoryInBeats(scenario)) return null
-  return scenario.challenge !== null ? 'challenge' : scenario.steps.length > 0 ? 'steps' : null
-}
-
-/** An embedded lesson shows its own words only with `&card`; otherwise the slide around it has the words. */
-const hasCard = (): boolean => (new URLSearchParams(location.search).get('card') ?? 'false') !== 'false'
-
-/** Whether beats stand in for the caption and, in a lesson, for the dock. */
-export const isLessonNarrating = ({ scenario, embedded }: Pick<PageState, 'scenario' | 'embedded'>): boolean =>
-  isStoryInBeats(scenario) || (guideOf(scenario) === 'steps' && (!embedded || hasCard()))
-
-export const hasDock = (state: PageState): boolean =>
-  state.timeline || isStoryInBeats(state.scenario) || !isLessonNarrating(state)
