@@ -33,7 +33,7 @@ export interface Fault {
   label: string
   /** For a sentence: `packet loss is 30 %`. */
   clause: string
-  /** For the mark on a slow server or a wrong clock, in ever shorter wordings: `20× slower`, `slow`. */
+  /** For the mark on a slow server, a wrong clock or a wiped disk, in ever shorter wordings: `20× slower`, `slow`. */
   mark?: readonly string[]
   /** The processes that it strikes. Empty if it strikes all. */
   about: readonly ProcessId[]

@@ -11,6 +11,7 @@ import { activeFaults } from './active-faults.ts'
 import type { Fault, FaultKind } from './fault.ts'
 import { pastFaults } from './past-faults.ts'
 import type { Request, SuggestionContext, ToldEvent } from './suggestion.ts'
+import { wipedDisks } from './wiped-disks.ts'
 
 /** What is known of a run. It may reach beyond the moment on screen. */
 interface Chronicle {
@@ -37,7 +38,10 @@ export function happened(lab: AnyLab, now: ControlContext, seq: number, known: C
   )
   const requests = asked
     .filter((record) => asked.findLast(({ client }) => client === record.client) === record)
-    .map((record) => requestOf(lab, record, seq))
+    .map((record): Request => {
+      const open = asked.find(({ client, returnSeq }) => client === record.client && (returnSeq ?? Infinity) > seq)
+      return { ...requestOf(lab, record, seq), ...(open && open !== record && { ahead: requestOf(lab, open, seq) }) }
+    })
   const end = known.stories.findLastIndex((story) => story.seq <= seq) + 1
   const violations = known.violations.filter((violation) => violation.seq <= seq)
   const faults = activeFaults(lab, now.world, known.run, now.at)
@@ -45,10 +49,12 @@ export function happened(lab: AnyLab, now: ControlContext, seq: number, known: C
   // A fault that the user's request has met stays its possible cause, until they do something else.
   const isUnsettled = request !== undefined && request.verdict !== 'ok' && (request.answeredAt ?? Infinity) >= actedAt
   const past = pastFaults(lab, now.world, known.run, now.at, isUnsettled ? request.cause.at : undefined)
+  const wiped = wipedDisks(now.world, known.run, now.at)
   return {
     ...now,
     faults,
-    unaccounted: unaccountedOf(lab, now.world.config, faults, past),
+    wiped: wiped[0],
+    unaccounted: unaccountedOf(lab, now.world.config, faults, [...wiped, ...past]),
     done: own.map(({ command }) => command),
     last: own.at(-1)?.command,
     actedAt,

@@ -1,4 +1,3 @@
-import { who } from '../../base/names.ts'
 import { without } from '../../base/sides.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -43,18 +42,17 @@ const ON_MESSAGE: Readonly<Record<string, string>> = {
 
 /**
  * The faults that are over but may still be felt, the latest first: those that have just ended or that ended `since`
- * an instant, and every wiped disk.
+ * an instant.
  */
 export function pastFaults(lab: AnyLab, world: WorldView, run: Played, at: Micros, since = Infinity): Fault[] {
   const from = Math.min(since, at - AFTERMATH * speedOf(lab, run) * SECOND)
-  const past = (kind: FaultKind, clause: string, about: ProcessId[] = []): Fault[] => [
-    { id: `past ${kind}`, kind, label: clause, clause, about, undo: [] },
+  const past = (kind: FaultKind, clause: string): Fault[] => [
+    { id: `past ${kind}`, kind, label: clause, clause, about: [], undo: [] },
   ]
   return run.commands.toReversed().flatMap((timed) => {
     const { command } = timed
-    if (timed.at > at || isPreparation(timed)) return []
-    if (command.type === 'wipe') return past('wipe', `${who(command.process)}’s disk was wiped`, [command.process])
-    if (timed.at < from) return []
+    if (timed.at > at || timed.at < from || isPreparation(timed)) return []
+
     if (command.type === 'inject') return past('message', 'a message was forged')
     if (command.type === 'message') {
       const done = ON_MESSAGE[typeof command.do === 'string' ? command.do : Object.keys(command.do).join()]

@@ -23,7 +23,16 @@ export function suggestedButtons(
   const common = best.length >= 2 ? [] : buttonsOf(commonSuggestions(context, controls)).slice(0, 3)
   const more = buttonsOf(own.filter((one) => one.more))
   const all = [...best.slice(0, Math.max(3, MOST - more.length)), ...common, ...more]
-  return all.filter((one, place) => all.findIndex((other) => isSame(one, other)) === place)
+  return all
+    .filter((one, place) => all.findIndex((other) => isSame(one, other)) === place)
+    .map((one) => withWarning(one, context))
+}
+
+function withWarning(button: ButtonControl, { wiped }: SuggestionContext): ButtonControl {
+  if (!button.commands?.some((one) => one.type === 'restart' && wiped?.empty.includes(one.process))) return button
+  const title =
+    'A wiped server has forgotten its data and its votes. If it takes part again, confirmed writes may be lost.'
+  return { ...button, label: `${button.label} (wiped: risks data)`, title }
 }
 
 function buttonOf(suggestion: Suggestion, controls: readonly Control[]): ButtonControl | [] {

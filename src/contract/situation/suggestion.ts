@@ -6,6 +6,7 @@ import type { LabTypes, OperationId, ProcessId } from '../../kernel/types.ts'
 import type { ControlContext, Effect } from '../controls/control.ts'
 import type { Sentence } from '../narration/sentence.ts'
 import type { Fault } from './fault.ts'
+import type { WipedDisks } from './wiped-disks.ts'
 
 /** The things to try next in an experiment, best first. The page offers the first that can be done. */
 export type Suggest<V> = (view: V, context: SuggestionContext) => readonly (Suggestion | false | null | undefined)[]
@@ -45,6 +46,7 @@ export interface SuggestionContext extends ControlContext {
   faults: readonly Fault[]
   /** The faults, in force or just past, of a kind that is not in the lab's `accountsFor`. */
   unaccounted: readonly Fault[]
+  wiped?: WipedDisks | undefined
 }
 
 export interface Request {
@@ -59,6 +61,8 @@ export interface Request {
   words: { asked: string; answer: string | undefined }
   /** The request as a link of the chain: `Ada asked: x = 5`. */
   cause: Required<Cause>
+  /** The oldest request of the same client that has no answer yet, if that is another. */
+  ahead?: Request
 }
 
 export interface ToldEvent extends Sentence {

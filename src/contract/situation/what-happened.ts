@@ -4,7 +4,7 @@ import type { Link, ProcessId } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import type { Fault } from './fault.ts'
 import { joinSentences, LONGEST_HEADLINE } from './sentences.ts'
-import type { Headline, Situation } from './situation.ts'
+import { type Headline, type Situation, toneOf } from './situation.ts'
 import type { Request, SuggestionContext, ToldEvent } from './suggestion.ts'
 
 export const WHAT_HAPPENED = 'what-happened'
@@ -13,11 +13,20 @@ export const NO_FAULT = 'No fault is in force.'
 /** With fewer answers, their count says little. */
 const FEWEST_ANSWERS = 4
 
+/** The lab's situation as the page tells it. A wipe is announced when it happens, also if the lab has no words for it. */
+export function withinLimits(own: Situation, context: SuggestionContext): Situation {
+  const [situation, { wiped, last }] = [trusted(own, context), context]
+  if (!wiped || last?.type !== 'wipe' || situation.tells !== undefined || toneOf(situation) === 'bad') return situation
+  const isTold = situation.text.includes(wiped.clause)
+  const text = isTold ? situation.text : joinSentences(asSentence(wiped.clause), [situation.text, ''])
+  return { ...situation, text, tone: 'allowed' }
+}
+
 /**
  * Under a fault that the lab does not account for, a headline that is neither certain nor a fact gives way to what
  * happened. The phases, suggestions and pace stay the lab's.
  */
-export function withinLimits(situation: Situation, context: SuggestionContext): Situation {
+function trusted(situation: Situation, context: SuggestionContext): Situation {
   const { state, isCertain, tells, waitsUntil, phases, causes, isRoutine, suggestions } = situation
   if (isCertain === true || context.unaccounted.every((fault) => isMoot(fault, context.world))) return situation
   if (situation.isFact === true) return withFaults(situation, context)
@@ -76,7 +85,7 @@ export function whatHappened(context: SuggestionContext, served?: string): Headl
 }
 
 /** An id such as `n1` keeps its small letter. */
-const asSentence = (clause: string): string =>
+export const asSentence = (clause: string): string =>
   `${clause.replace(/^[a-z](?=[a-z]*[ ,])/, (letter) => (startsWithName(clause) ? letter : letter.toUpperCase()))}${/[.!?]”?$/.test(clause) ? '' : '.'}`
 
 const isOver = ({ kind, undo }: Fault): boolean => undo.length === 0 && kind !== 'wipe' && kind !== 'message'
