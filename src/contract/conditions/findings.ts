@@ -36,6 +36,8 @@ export interface TestSupport<T extends LabTypes> {
   traces?: LabOutcomes<T>
   /** Verbs that may stand for an action whose fields they word differently. An exported test tries them. */
   verbsFor?(action: T['action'], server: ProcessId, world: World<T>): readonly Record<string, string>[]
+  /** False while no write can commit. A deck's result says how long that lasted. */
+  takesWrites?(this: void, world: World<T>): boolean
   /** For a lab whose reads and writes are actions on a server: what that server has just answered to a read. */
   lastValueRead?(world: World<T>, server: ProcessId): string | null
 }
@@ -50,4 +52,6 @@ export interface Findings {
   commands: readonly { atMs: number; text: string }[]
   /** The names that the page shows in place of ids, such as Ada for c1. */
   names?: Readonly<Record<ProcessId, string>>
+  /** The same with the user's own names, and the last event lines. Absent if the run has no such names. */
+  named?: Pick<Findings, 'found' | 'warnings' | 'commands'> & { stories: Findings['commands'] }
 }

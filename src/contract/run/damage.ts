@@ -1,0 +1,57 @@
+import { who } from '../../base/names.ts'
+import { formatInstant, type Micros } from '../../base/units.ts'
+import type { Violation } from '../../check/monitor.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes, ProcessId } from '../../kernel/types.ts'
+import type { Sentence } from '../narration/sentence.ts'
+
+/** The bad news that no later calm undoes. Every export carries it. */
+export interface Damage {
+  /** The first violation of each rule. */
+  broken: readonly Violation[]
+  wiped: readonly ProcessId[]
+}
+
+export const NO_DAMAGE: Damage = { broken: [], wiped: [] }
+
+interface Known {
+  commands: readonly TimedCommand<LabTypes>[]
+  stories: readonly (Pick<Sentence, 'kind' | 'command' | 'about'> & { seq: number; at: Micros })[]
+  violations: readonly Violation[]
+}
+
+/** The damage up to the event `seq`, at the instant `now`. */
+export function damageOf({ commands, stories, violations }: Known, seq: number, now: Micros): Damage {
+  const first = new Map<string, Violation>()
+  for (const one of violations) if (one.seq <= seq && !first.has(one.monitor)) first.set(one.monitor, one)
+  const isRefused = (line: Known['stories'][number]) =>
+    stories.some((next) => next.kind === 'refusal' && next.seq === line.seq + 1)
+  const wiped = commands.flatMap(({ at, command }) => {
+    if (command.type !== 'wipe' || at > now) return []
+    const lines = stories.filter(
+      (line) => line.at === at && line.command === 'wipe' && line.about.includes(command.process),
+    )
+    // A long run drops its oldest lines.
+    const isDone = lines.length === 0 ? at < now : lines.some((line) => line.seq <= seq && !isRefused(line))
+    return isDone ? command.process : []
+  })
+  return { broken: [...first.values()], wiped: [...new Set(wiped)] }
+}
+
+/** `6 rules broken, 3 disks wiped`, or empty. */
+export function damageText({ broken, wiped }: Damage): string {
+  const rules = broken.length > 1 ? `${broken.length} rules broken` : broken[0] && `Rule “${broken[0].monitor}” broken`
+  const disks = wiped.length > 0 && `${wiped.length} ${wiped.length > 1 ? 'disks' : 'disk'} wiped`
+  return [rules, disks].filter(Boolean).join(', ')
+}
+
+export const brokenText = ({ at, monitor, text }: Violation): string =>
+  `Rule “${monitor}” broken at ${formatInstant(at)}: ${text}`
+
+const MOST_NAMED = 9
+
+export function wipedText({ wiped }: Damage): string {
+  const names = wiped.slice(0, MOST_NAMED).map((id) => who(id))
+  const more = wiped.length > MOST_NAMED ? ` and ${wiped.length - MOST_NAMED} more` : ''
+  return wiped.length === 0 ? '' : `Wiped ${wiped.length > 1 ? 'disks' : 'disk'}: ${names.join(', ')}${more}.`
+}
