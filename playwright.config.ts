@@ -14,6 +14,8 @@ const firefox = process.env['FIREFOX_PATH'] ?? ''
 const port = Number(process.env['PORT'] ?? 4173)
 /** No test reads the window's pixels. Without memory for them, Chromium does all else as usual in two thirds of the time. */
 const isBlank = process.env['BLANK'] === '1'
+/** While one works on a test, a failure should not take minutes. */
+const isImpatient = process.env['QUICK_FAIL'] === '1'
 /**
  * Chromium then reuses the scripts that an earlier page compiled, which saves a fifth of each load. The flag replaces
  * Playwright's own, so the second line repeats those of its features that concern a page.
@@ -30,8 +32,8 @@ export default defineConfig<LabOptions>({
   forbidOnly: Boolean(process.env['CI']),
   workers: 2,
   // Limits for a page that hangs, not measures of speed: tests wait for conditions.
-  timeout: 300_000,
-  expect: { timeout: 60_000 },
+  timeout: isImpatient ? 90_000 : 300_000,
+  expect: { timeout: isImpatient ? 15_000 : 60_000 },
   reporter: [['list']],
   use: {
     labStrict: true,

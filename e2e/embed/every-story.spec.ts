@@ -4,7 +4,7 @@ import type { Locator } from '@playwright/test'
 import { parse } from 'yaml'
 import { expect, test } from '../support/lab-page.ts'
 import { fragmentsTo, frameOf, openDeck, waitingAt } from './reveal-deck.ts'
-import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull } from '../../src/kit/testing/exhaustive.testing.ts'
 
 type Beat = Partial<Record<'tell' | 'ask' | 'reveal' | 'do', string>>
 
@@ -40,7 +40,8 @@ test('there are stories to test', () => expect(STORIES.length).toBeGreaterThan(5
 
 const FOLDERS = [...new Set(STORIES.map((story) => story.folder))]
 
-for (const folder of new Set([...FOLDERS.filter(isTestedInFull), ...oneIn(8, FOLDERS)])) {
+// `acks` stands for the comparisons.
+for (const folder of FOLDERS.filter((one) => isTestedInFull(one) || one === 'acks')) {
   const stories = STORIES.filter((story) => story.folder === folder).slice(0, IS_EXHAUSTIVE ? undefined : 1)
   test(`stories of ${folder} wait at each beat under their words, and print the same moment`, async ({ page }) => {
     // With reduced motion a lab jumps to its beat, so nothing is animated.

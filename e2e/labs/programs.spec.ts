@@ -21,7 +21,7 @@ async function rewrite(program: Locator, text: string): Promise<void> {
   await program.page().keyboard.insertText(text)
 }
 
-test('a program is written on the page and tested, and a failed test opens the run that shows why', async ({
+test('a program is written on the page and tested, and a failed test opens the run that shows why @workbench', async ({
   lab,
   page,
 }) => {
@@ -51,7 +51,7 @@ test('a program is written on the page and tested, and a failed test opens the r
   await expect(program).not.toContainText('save(self.seen)')
 })
 
-test('the opening story’s instruction, followed literally, passes the tests', async ({ lab, page }) => {
+test('the opening story’s instruction, followed literally, passes the tests @workbench', async ({ lab, page }) => {
   await lab.open('?scenario=workbench/intro')
   await page.getByRole('textbox', { name: 'Program' }).locator('.cm-line').nth(3).click()
   await page.keyboard.type('reply(m, { echo: m.echo })')
@@ -59,7 +59,7 @@ test('the opening story’s instruction, followed literally, passes the tests', 
   await expect(lab.caption).toContainText('Solved! Your program passes all 30 test runs')
 })
 
-test('the first failure is one request to one server, and one click mends it', async ({ lab, page }) => {
+test('the first failure is one request to one server, and one click mends it @workbench', async ({ lab, page }) => {
   await lab.open('?scenario=workbench/intro')
   await page.getByRole('button', { name: 'Run tests' }).click()
   await expect(page.getByRole('img', { name: 'Client: No answer! Where is my 7?' })).toBeVisible()
@@ -84,7 +84,7 @@ test('the first failure is one request to one server, and one click mends it', a
   )
 })
 
-test('an echo that is right only for 7 gets the run of a failed test', async ({ lab, page }) => {
+test('an echo that is right only for 7 gets the run of a failed test @workbench', async ({ lab, page }) => {
   await lab.open('?scenario=workbench/intro')
   await rewrite(
     page.getByRole('textbox', { name: 'Program' }),
@@ -95,7 +95,7 @@ test('an echo that is right only for 7 gets the run of a failed test', async ({ 
   await expect(page.getByText('This run fails the')).toBeVisible()
 })
 
-test('hints come one at a time, and the reference opens beside the code', async ({ lab, page }) => {
+test('hints come one at a time, and the reference opens beside the code @workbench', async ({ lab, page }) => {
   await lab.open('?lab=workbench')
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click()
   await expect(page.getByText('A message on a cut link is lost.')).toBeVisible()
@@ -162,7 +162,7 @@ for (const [place, open] of Object.entries(PLACES))
     own.server.close()
   })
 
-test('a list that grows without bound fails the tests, and the page names the line and the field', async ({
+test('a list that grows without bound fails the tests, and the page names the line and the field @workbench', async ({
   lab,
   page,
 }) => {

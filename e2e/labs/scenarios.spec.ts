@@ -25,7 +25,7 @@ async function expectLegible(page: Page, id: string, until: string): Promise<voi
 }
 
 for (const name of labsOnPage) {
-  test(`the scenarios of the ${name} lab are legible, and end as in Node @firefox`, async ({
+  test(`the scenarios of the ${name} lab are legible, and end as in Node @firefox @${name}`, async ({
     lab,
     page,
     browserName,

@@ -1,15 +1,14 @@
 import { labsOnDisk } from '../../src/cli/loaders.ts'
-import { labsOnPage } from '../support/built-in.ts'
+import { sweptLabs } from '../support/built-in.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { LEAST_PX, legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
-import { labsInTurn, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.setViewportSize({ width: 1280, height: 720 })
 })
 
-for (const name of labsInTurn(1, labsOnPage)) {
+for (const name of sweptLabs) {
   test(`each topic of ${name} is legible with its fewest and most servers`, async ({ lab, page }) => {
     test.slow()
     const { topics = [], defaults } = (await labsOnDisk()[name]?.()) ?? {}
@@ -17,7 +16,7 @@ for (const name of labsInTurn(1, labsOnPage)) {
     const findings: string[] = []
     // Sites decide the number of servers themselves; site-map.spec.ts tries those.
     const sized = topics.filter(({ id }) => id !== 'sites')
-    for (const { id } of oneIn(3, sized, name))
+    for (const { id } of sized)
       for (const servers of new Set([defaults?.minServers, defaults?.maxServers])) {
         await lab.switchTo(`?lab=${name}&topic=${id}&servers=${servers}&experiment`)
         await expect(page.getByRole('group', { name: 'Things to try' })).toBeAttached()

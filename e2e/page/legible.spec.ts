@@ -2,10 +2,9 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
-import { builtIn, labsOnPage } from '../support/built-in.ts'
+import { builtIn, sweptLabs } from '../support/built-in.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { illegible, legibilityFindings } from '../support/legibility.ts'
-import { labsInTurn, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
 
@@ -29,7 +28,7 @@ async function illegibleInHall(page: Page, id: string): Promise<string[]> {
   return found.map((finding) => `${id}, presented: ${finding}`)
 }
 
-for (const name of labsInTurn(0, labsOnPage)) {
+for (const name of sweptLabs) {
   test(`the opening stories of ${name} are legible at each stop`, async ({ lab, page }) => {
     test.slow()
     const openings = (await labsOnDisk()[name]?.())?.topics?.map(({ opening }) => `${name}/${opening}`) ?? []
@@ -41,7 +40,7 @@ for (const name of labsInTurn(0, labsOnPage)) {
     await page.addInitScript(() => (Element.prototype.requestFullscreen = () => Promise.resolve()))
     await lab.open(`?lab=${name}`)
     const findings: string[] = []
-    for (const { id, path } of oneIn(4, stories, name)) {
+    for (const { id, path } of stories) {
       await page.evaluate(async (story) => void (await window.netsplit.open(story)), id)
       const needsHall = id.includes('/intro') && hasStops(path) && !opensLesson(id)
       const check = async () => {
@@ -55,7 +54,7 @@ for (const name of labsInTurn(0, labsOnPage)) {
   })
 }
 
-for (const { id, path } of labsOnPage.flatMap((name) => builtIn(name, 'scenarios'))) {
+for (const { id, path } of sweptLabs.flatMap((name) => builtIn(name, 'scenarios'))) {
   const text = readFileSync(path, 'utf8')
   // A task with wrong moves suggests none of its controls.
   if (!/\b(button|control): /.test(text) || /^ +wrong:/m.test(text)) continue

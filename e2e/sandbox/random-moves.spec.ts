@@ -2,11 +2,11 @@ import type { Page } from '@playwright/test'
 import { must } from '../../src/base/assert.ts'
 import { Random, stream } from '../../src/base/random.ts'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
-import { labsOnPage } from '../support/built-in.ts'
+import { sweptLabs } from '../support/built-in.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { coveredByPower, legibilityFindings, LEAST_PX, SHORT_PHONE } from '../support/legibility.ts'
 import { clickAny, type Move } from '../support/walk-moves.ts'
-import { IS_EXHAUSTIVE, isTestedInFull, labsInTurn, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 
 /** `MOVES=40 MOVES_SEED=2 npx playwright test random-moves -g raft` makes a shorter walk, or another. */
 const MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 200 : 50))
@@ -160,14 +160,11 @@ for (const size of SIZES) {
         expect((await lab.state()).commands.length, 'the moves reach the run').toBeGreaterThan(0)
       })
 
-    // The other labs take turns at the sizes.
-    for (const name of labsInTurn(2, labsOnPage).filter(
-      (one, i) => isTestedInFull(one) || SIZES[i % SIZES.length] === size,
-    ))
+    for (const name of sweptLabs)
       test(`${TOPIC_MOVES} random moves in the topics of ${name} move no control and hide no text`, async ({ lab }) => {
         const { topics = [], defaults } = must(await labsOnDisk()[name]?.(), name)
         const findings: string[] = []
-        for (const { id, speed = defaults.speed } of oneIn(3, topics, name)) {
+        for (const { id, speed = defaults.speed } of topics) {
           const spans = [200, 1_000, 3_000, 8_000].map((ms) => Math.ceil(ms * speed))
           const random = new Random(stream(SEED, `${name} ${id} ${size.width}`))
           const found = await walk(lab, `lab=${name}&topic=${id}&sandbox`, { moves: TOPIC_MOVES, spans }, random)

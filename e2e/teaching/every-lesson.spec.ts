@@ -4,7 +4,7 @@ import { builtInFiles } from '../../src/cli/built-in.ts'
 import { beatFindings, beatName, beatsOn } from '../support/beat-findings.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
 import { LEAST_PX } from '../support/legibility.ts'
-import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull } from '../../src/kit/testing/exhaustive.testing.ts'
 
 const VIEWS = [
   { name: 'laptop', width: 1280, height: 720, query: '', leastPx: LEAST_PX },
@@ -16,14 +16,8 @@ type View = (typeof VIEWS)[number]
 /** The largest text, and the narrowest window. */
 const TIGHTEST = VIEWS.filter(({ name }) => name === 'presented' || name === 'phone')
 
-/** The views of a lab's i-th lesson. Labs that are only sampled take turns. */
-function viewsOf(lab: string, i: number): View[] {
-  if (!isTestedInFull(lab)) return TIGHTEST.filter((_, k) => k === labs.indexOf(lab) % 2)
-  return IS_EXHAUSTIVE || i === 0 ? VIEWS : TIGHTEST
-}
-
 const lessons = builtInFiles().filter(({ folder }) => folder === 'lessons')
-const labs = [...new Set(lessons.map(({ id }) => id.split('/')[0] ?? ''))]
+const labs = [...new Set(lessons.map(({ id }) => id.split('/')[0] ?? ''))].filter(isTestedInFull)
 
 // A page load and a cold start cost as much as a lesson's beats. So a lab's first lesson opens by its address, and the others
 // follow on the same pages, always in the same order.
@@ -48,8 +42,8 @@ for (const lab of labs)
     }
 
     const ofLab = lessons.filter(({ id }) => id.startsWith(`${lab}/`))
-    for (const [i, { id }] of oneIn(6, ofLab, lab).entries()) {
-      const views = viewsOf(lab, i)
+    for (const [i, { id }] of ofLab.entries()) {
+      const views = IS_EXHAUSTIVE || i === 0 ? VIEWS : TIGHTEST
       test(`every beat of ${id} is legible: ${views.map(({ name }) => name).join(', ')}`, async () => {
         // A page mostly waits for its next paint, so the views run side by side.
         const found = await Promise.all(views.map(async (view) => await findingsOf(await open(id, view), view)))

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { builtIn, labsOnPage } from '../support/built-in.ts'
+import { builtIn, sweptLabs } from '../support/built-in.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 
 /** A verb, and then a name in quotation marks, in emphasis or with a capital. Tab and Enter are keys. */
@@ -52,7 +52,7 @@ function namingParts({ id, path }: { id: string; path: string }): { part: Part; 
     .filter(({ part }) => controlOf(part) ?? wordsOf(part).match(INSTRUCTION))
 }
 
-for (const name of labsOnPage) {
+for (const name of sweptLabs) {
   const naming = builtIn(name, 'scenarios').flatMap(namingParts)
   if (naming.length === 0) continue
   test(`each button that a scenario of ${name} names is on the page`, async ({ lab, page }) => {

@@ -78,7 +78,7 @@ if (one === undefined || one === WORKBENCH) {
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
   await step('Published figures, as many trials as the rarest needs', () => figuresCommand([], { lab: one }))
 if (one !== undefined && !isTestedInFull(one))
-  await step(`The sweeps that test:full only samples in ${one}`, () => {
+  await step(`The page tests of ${one}, and its part of every sweep`, () => {
     const [ofLab, env] = [String.raw`\b${one}\b`, { EXHAUSTIVE: '1', BLANK: '1' }]
     return (
       failuresOf('vitest', ['run', '--mode=long', '-t', ofLab, 'src/tests/'], env) +

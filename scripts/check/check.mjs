@@ -2,13 +2,13 @@
 // `npm test -- --lab kafka`: only what concerns one lab.
 // `npm run test:full`: every other deterministic test. `--all` runs both, on one build.
 // `npm test -- --part page,lessons [--shard 1/3] [--built]`: some parts, or a share of their tests. `--built` builds nothing.
-// A browser is installed if there is none. The last lines give each part's time and count the tests.
+// A browser is installed if there is none. The last lines name the slowest files, give each part's time and count the tests.
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { x } from 'tinyexec'
-import { count } from './count.mjs'
+import { count, slowestFiles } from './count.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const node = process.execPath
@@ -16,6 +16,7 @@ const node = process.execPath
 process.env.GOGC ??= '300'
 
 const CHECK_LOCK = 'scripts/check/check-lock.mjs'
+const MAIN_LABS = ['raft', 'gossip', 'ring']
 const LINT = ['-c', 'oxlint.config.mjs', '--deny-warnings']
 const LEGIBLE = 'legible(-everywhere)?\\.spec'
 const LESSONS = 'every-lesson\\.spec'
@@ -29,7 +30,11 @@ const PARTS = {
   journeys: () => pageTests('journey', ['--grep=@journey', ...journeyFiles()]),
   package: () => Promise.all([findUnusedCode().then(() => lintWithTypes()), buildAll().then(checkPackage)]),
   long: () => unitTests('long', ['--mode=long', ...shardArgs]),
-  page: () => pageTests('page', [SPARE_WORKER, `--grep-invert=@journey|@timed|${LEGIBLE}|${LESSONS}`]),
+  page: () =>
+    pageTests('page', [
+      SPARE_WORKER,
+      `--grep-invert=${['@journey', '@timed', LEGIBLE, LESSONS, ...ofOtherLabs()].join('|')}`,
+    ]),
   legible: () => pageTests('legibility', [SPARE_WORKER, `--grep=${LEGIBLE}`]),
   lessons: () => pageTests('lesson', [`--grep=${LESSONS}`]),
 }
@@ -73,6 +78,12 @@ for (const name of lab === undefined ? parts : [lab]) {
 
 const tests = count(reports.map((file) => root + file))
 const failed = [...steps.failed, ...tests.failed]
+console.log(
+  `\nThe slowest test files:\n${slowestFiles(
+    reports.map((file) => root + file),
+    10,
+  ).join('\n')}\n`,
+)
 for (const name of failed) console.log('failed:', name)
 console.log(`\n${times.join('\n')}`)
 console.log(`\n${tests.passed + steps.passed.length} passed, ${failed.length} failed, ${tests.skipped} skipped`)
@@ -152,6 +163,12 @@ function buildPage() {
       step('browser support', 'tsx', ['scripts/check/browser-support/main.ts']),
     ]),
   ))
+}
+
+/** Patterns for the other labs' own page tests, which `check:long` runs. Each lab keeps its journey in `every-lab.spec.ts`. */
+function ofOtherLabs() {
+  if (process.env.EXHAUSTIVE === '1') return []
+  return labs.filter((name) => !MAIN_LABS.includes(name)).flatMap((name) => [`labs.${name}\\.spec`, `@${name}\\b`])
 }
 
 /** Playwright loads every file that it is not told to leave out, which takes longer than the journeys. */

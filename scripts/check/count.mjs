@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 
 /** Adds up the reports of Vitest and Playwright, and names the failures. A report that is missing is one. */
@@ -6,6 +6,25 @@ export function count(files) {
   const total = { passed: 0, failed: [], skipped: 0 }
   for (const file of files) add(total, file)
   return total
+}
+
+/** A line for each of the test files that took longest. Tests run side by side, so these add up to more than the whole. */
+export function slowestFiles(files, most) {
+  return files
+    .filter((file) => existsSync(file))
+    .map((file) => JSON.parse(readFileSync(file, 'utf8')))
+    .flatMap(({ suites = [], testResults = [] }) => [
+      ...suites.map((suite) => ({ name: `e2e/${suite.file}`, ms: durationOf(suite) })),
+      ...testResults.map(({ name, startTime, endTime }) => ({ name: relative('.', name), ms: endTime - startTime })),
+    ])
+    .toSorted((a, b) => b.ms - a.ms)
+    .slice(0, most)
+    .map(({ name, ms }) => `${String(Math.round(ms / 1000)).padStart(5)} s  ${name}`)
+}
+
+function durationOf({ specs, suites = [] }) {
+  const own = specs.flatMap(({ tests }) => tests).flatMap(({ results }) => results.map(({ duration }) => duration))
+  return [...own, ...suites.map(durationOf)].reduce((sum, ms) => sum + ms, 0)
 }
 
 function add(total, file) {
