@@ -78,7 +78,7 @@ export const COMMANDS: readonly CommandEntry[] = [
     options: {
       '--vary <SETTING=A,B>': 'a row for each value; if repeated, for each combination',
       '--compare <NAME>': 'instead of --vary: one of the survey’s own comparisons; its first by default',
-      '--set <SETTING=A>': 'change a setting in all rows; may be repeated',
+      '--set <SETTING=A>': 'change a setting in all rows, or take a preset: preset=lan; may be repeated',
       '--seeds <A..B>': 'the seeds of each row; 1..100 by default, 1..20 for sites',
       '--metric <NAME>': 'for a scenario: what to measure',
       '--csv <FILE>': 'write a line for each run',

@@ -31,6 +31,7 @@ function combinations(lab: AnyLab, vary: Named<readonly Value[]> = {}): Result<r
   const lists = new Map<string, string[]>()
   for (const [name, values] of Object.entries(vary)) {
     const key = settingKey(lab, name)
+    if (key.toLowerCase() === 'preset') return fail('vary: a preset holds for all rows; give it with set')
     const list = expanded(lab, key, values.map(String))
     if (!list.ok) return list
     lists.set(key, list.value)

@@ -42,7 +42,7 @@ export async function surveyCommand([target, ...more]: readonly string[], option
     if (options.json === true) printJson(report)
     else {
       const [head = [], ...rows] = sites?.table ?? surveyTable(plan, dots)
-      print(report.title, report.about, '')
+      print(report.title, report.about, report.basis, '')
       printTable(head, rows)
       print('', report.headline, ...report.warnings.map((text) => `Warning: ${text}`))
       if (sites) print('', ...plan.question.why)

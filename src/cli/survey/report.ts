@@ -9,6 +9,8 @@ export interface SurveyReport {
   title: string
   /** What each run does, and which settings were changed for it. */
   about: string
+  /** The settings that all rows share, by their differences from a preset or the lab's defaults. */
+  basis: string
   /** Tells failures before medians. */
   headline: string
   /** Names settings without an effect. */
@@ -38,7 +40,7 @@ interface SurveyRow {
 }
 
 export function reportOf(plan: SurveyPlan, dots: readonly (readonly Dot[])[]): SurveyReport {
-  const { question, does, changes } = plan
+  const { question, does, changes, basis } = plan
   const rows = plan.rows.map(({ name, settings, job }, row): SurveyRow => {
     const runs = dots[row] ?? []
     const { least, median, greatest, mean, costs } = must(summarize(runs), 'a run')
@@ -60,5 +62,5 @@ export function reportOf(plan: SurveyPlan, dots: readonly (readonly Dot[])[]): S
   })
   const about = `${does} ${changes}`.trim()
   const { findings, warnings } = surveyConclusion(plan, dots)
-  return { title: question.title, about, headline: findings.join(' '), warnings, unit: question.unit, rows }
+  return { title: question.title, about, basis, headline: findings.join(' '), warnings, unit: question.unit, rows }
 }

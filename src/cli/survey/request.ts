@@ -7,13 +7,14 @@ import type { Scenario } from '../../files/scenario/scenario.ts'
 import { sandboxRun } from '../../files/survey/sandbox.ts'
 import { labsOnDisk } from '../loaders.ts'
 import { changesOf, type Value } from './changes.ts'
+import { underPreset } from './preset.ts'
 
 export interface SurveyChoices {
   /** The values to compare, as in `{ gossipNodes: [1, 2, 4] }`. Several settings give a row for each combination. */
   vary?: Readonly<Record<string, readonly Value[]>> | undefined
   /** Instead of `vary`: one of a named survey's own comparisons. The default is its first. */
   compare?: string | undefined
-  /** Settings for all rows, as in `{ loss: '10%' }`. */
+  /** Settings for all rows, as in `{ loss: '10%' }`. They override a `preset` among them. */
   set?: Readonly<Record<string, Value>> | undefined
   /** The default is 1 to 100, and 1 to 20 for the table of sites. */
   seeds?: SeedRange | undefined
@@ -53,12 +54,15 @@ export async function planNamed(name: string, choices: SurveyChoices): Promise<R
   const comparison = survey.comparisons.find(({ id }) => id.toLowerCase() === (compare ?? id).toLowerCase())
   if (comparison === undefined)
     return fail(`compare: expected one of ${survey.comparisons.map(({ id }) => id).join(', ')}, found “${compare}”`)
-  const changes = changesOf(lab, choices, comparison.rows)
+  const start = underPreset(lab, await sandboxRun(labsOnDisk(), lab), choices.set, false)
+  if (!start.ok) return start
+  const { run, set, preset } = start.value
+  const changes = changesOf(lab, { vary, set }, comparison.rows)
   if (!changes.ok) return changes
-  const run = await sandboxRun(labsOnDisk(), lab)
   const settings = { ...(!vary && comparison.needs?.(run.setup)), ...changes.value.settings }
   return await planSurvey(lab, {
     run,
+    preset,
     measure: { survey: survey.id },
     compare: comparison.id,
     rows: changes.value.rows,
@@ -76,10 +80,13 @@ export async function planScenario(
   if (compare !== undefined) return fail('compare: a scenario has no comparisons of its own; use vary')
   const metrics = runMetrics(lab).map(({ name }) => name)
   if (metric === undefined) return fail(`metric: a scenario needs one of ${metrics.join(', ')}`)
-  const changes = changesOf(lab, choices, [{}])
+  const start = underPreset(lab, run, choices.set, true)
+  if (!start.ok) return start
+  const { set, ...under } = start.value
+  const changes = changesOf(lab, { ...choices, set }, [{}])
   if (!changes.ok) return changes
   return await planSurvey(lab, {
-    run,
+    ...under,
     measure: { metric: inCaseOf(metric, metrics), script, until },
     ...changes.value,
     seeds,

@@ -2,10 +2,11 @@ import { must } from '../../base/assert.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { whyUnused } from '../../contract/definition/unused-settings.ts'
+import { findName } from '../../contract/sites/own-names.ts'
 import { planOf, withPlan } from '../../contract/sites/plan.ts'
 import { hasSites } from '../../contract/sites/sites.ts'
 import { type SurveyPlan, workProblem } from '../../contract/survey/plan.ts'
-import { withSettings } from '../../contract/survey/settings.ts'
+import { basisText, withSettings } from '../../contract/survey/settings.ts'
 import { SITE_QUESTION, SITE_SEEDS, siteJobs, siteReasons, siteRows } from '../../contract/survey/site-table.ts'
 import type { Question } from '../../contract/survey/survey.ts'
 import { sandboxRun } from '../../files/survey/sandbox.ts'
@@ -13,6 +14,7 @@ import type { Run } from '../../kernel/run.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { labsOnDisk } from '../loaders.ts'
 import { changesOf } from './changes.ts'
+import { underPreset } from './preset.ts'
 import type { SurveyChoices } from './request.ts'
 import { planText } from './site-report.ts'
 
@@ -55,7 +57,9 @@ export async function planSites(
     ))
   if (run.lab !== lab.id) return fail(`lab: expected a scenario of ${lab.id}, found one of ${run.lab}`)
   if (!hasSites(run.setup)) return fail('setup.sites: expected two sites or more, as in sites: { Dublin: 2, Paris: 1 }')
-  const changed = withChanges(lab, run.setup, choices.set)
+  const start = underPreset(lab, run, choices.set, given !== undefined)
+  if (!start.ok) return start
+  const changed = withChanges(lab, start.value.run.setup, start.value.set)
   if (!changed.ok) return changed
   const [setup, { seeds = SITE_SEEDS }] = [changed.value, choices]
   const names = siteRows(setup, []).map(({ name }) => name)
@@ -64,7 +68,8 @@ export async function planSites(
   if (problem !== null) return fail(problem)
   const question = { ...QUESTION, why: siteReasons(await must(lab.sites, 'sites').survey(), setup) }
   const changes = given ? 'Only the file’s setup is used.' : 'The round trips are examples.'
-  return ok({ question, does: planText(setup, seeds), changes, warnings: [], rows, seeds })
+  const basis = basisText(lab, [setup], start.value.preset)
+  return ok({ question, basis, does: planText(setup, seeds), changes, warnings: [], rows, seeds })
 }
 
 function withChanges(lab: AnyLab, setup: Setup<LabTypes>, set: SurveyChoices['set'] = {}): Result<Setup<LabTypes>> {
@@ -82,7 +87,7 @@ function withChanges(lab: AnyLab, setup: Setup<LabTypes>, set: SurveyChoices['se
   if (leaderIn === undefined) return next
   const plan = must(planOf(setup), 'a plan')
   const names = plan.sites.map(({ name }) => name)
-  const site = names.indexOf(`${leaderIn}`)
-  if (site < 0 && leaderIn !== 'any') return fail(`leaderIn: expected ${names.join(', ')} or any, found “${leaderIn}”`)
-  return ok(withPlan<LabTypes>(lab, next.value, { ...plan, leaderIn: site < 0 ? null : site }))
+  const site = findName([...names, 'any'], `${leaderIn}`)
+  if (site < 0) return fail(`leaderIn: expected ${names.join(', ')} or any, found “${leaderIn}”`)
+  return ok(withPlan<LabTypes>(lab, next.value, { ...plan, leaderIn: site === names.length ? null : site }))
 }

@@ -1,3 +1,4 @@
+import { sample } from '../../base/random.ts'
 import { type Micros, toMs } from '../../base/units.ts'
 import type { LabTypes, ProcessId, Setup } from '../../kernel/types.ts'
 import { longestRoundTrip, serversAt } from '../sites/sites.ts'
@@ -39,22 +40,36 @@ export function playOutage(run: SurveyRun<LabTypes>, survey: SiteSurvey, failed:
   const settled = all.map((site) => {
     if (site === failed) return undefined
     run.wait(2 * longestRoundTrip(setup))
-    const time = write([site], 1, run.act).get(site)
-    if (failed !== null && time !== undefined && !first.has(site)) first.set(site, world.now - failedAt)
+    const time = write([site], 1, run.act).get(site)?.time
+    if (failed !== null && time !== undefined && !first.has(site))
+      first.set(site, { time: world.now - failedAt, hasFailed: true })
     return time
   })
-  // A first write that is about as quick as a later one has waited for no timeout.
-  const stops = [...first].map(([site, time]) => (time - (settled[site] ?? 0) > retry / 2 ? time : 0))
+  // A first try that is about as quick as a later write has waited for no timeout.
+  const slack = Math.min(retry / 2, usualSpread(setup))
+  const stops = [...first].map(([site, { time, hasFailed }]) =>
+    hasFailed || time - (settled[site] ?? 0) > slack ? time : 0,
+  )
   const costs = settled.map((time) => (time === undefined ? null : toMs(time)))
   return { value: costs.every((time) => time === null) ? null : toMs(Math.max(0, ...stops)), costs }
+}
+
+/** How much two writes may differ without a timeout: by two round trips, each with a slow disk. */
+const usualSpread = (setup: Setup<LabTypes>): Micros =>
+  2 * (longestRoundTrip(setup) + 2 * sample(setup.network.latency, 0.999) + sample(setup.disk.sync, 0.999))
+
+interface Saved {
+  time: Micros
+  /** An earlier try was not saved. */
+  hasFailed: boolean
 }
 
 /** Makes these sites' clients write at once, and returns how long each took until a write was saved. */
 function writer({ setup, world, until }: SurveyRun<LabTypes>, survey: SiteSurvey) {
   const { giveUp } = survey.timeouts(setup.config)
   let count = 0
-  return (sites: readonly number[], tries: number, give: SurveyRun<LabTypes>['prepare']): Map<number, Micros> => {
-    const [start, times] = [world.now, new Map<number, Micros>()]
+  return (sites: readonly number[], tries: number, give: SurveyRun<LabTypes>['prepare']): Map<number, Saved> => {
+    const [start, times] = [world.now, new Map<number, Saved>()]
     for (let round = 0; round < tries && times.size < sites.length; round++) {
       const open = new Map(sites.filter((site) => !times.has(site)).map((site) => [clientAt(site), site]))
       for (const [client, site] of open)
@@ -62,7 +77,8 @@ function writer({ setup, world, until }: SurveyRun<LabTypes>, survey: SiteSurvey
       until(['completed'], 2 * giveUp, (event) => {
         if (event.type !== 'completed') return false
         const site = open.get(event.process)
-        if (site !== undefined && survey.isSaved(event.outcome)) times.set(site, world.now - start)
+        if (site !== undefined && survey.isSaved(event.outcome))
+          times.set(site, { time: world.now - start, hasFailed: round > 0 })
         open.delete(event.process)
         return open.size === 0
       })

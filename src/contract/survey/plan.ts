@@ -12,7 +12,7 @@ import { startText } from '../start/start-of.ts'
 import { askedBy } from './comparisons.ts'
 import { missingProcess } from './missing-process.ts'
 import { BROKEN, REPORTED, runMetrics } from './run-metrics.ts'
-import { sameSetting, settingText, variableSettings, withSettings } from './settings.ts'
+import { basisText, sameSetting, settingText, variableSettings, withSettings } from './settings.ts'
 import type { Question, SurveySettings } from './survey.ts'
 
 export const MAX_ROWS = 8
@@ -40,6 +40,8 @@ export interface SurveyJob {
 }
 
 export interface SurveyRequest extends SurveyJob {
+  /** The preset that the run's settings come from. */
+  preset?: string | undefined
   /** Changes to all rows. */
   settings?: SurveySettings
   /** The changes of each row. `[{}]` is one row without a change. */
@@ -62,6 +64,8 @@ export interface SurveyPlan {
   does: string
   /** Names the settings that were changed for all rows. Empty if none was. */
   changes: string
+  /** States the settings that all rows share. */
+  basis: string
   /** Names the settings and commands that cannot have an effect. */
   warnings: readonly string[]
   rows: readonly PlannedRow[]
@@ -132,7 +136,9 @@ export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<R
   const size = others.length === 0 && count !== 1 ? ` of ${count} servers` : ''
   const keepsLoss = start.network.loss > 0 && rows.every(({ job }) => job.run.setup.network.loss === start.network.loss)
   const loss = keepsLoss ? ` Packet loss is ${spaced(settingText(lab, start, 'loss'))}.` : ''
-  return ok({ question, does: `In each run${size}, ${question.does}.${loss}`, changes, warnings, rows, seeds })
+  const setups = rows.map(({ job }) => job.run.setup)
+  const basis = basisText(lab, setups, request.preset)
+  return ok({ question, basis, does: `In each run${size}, ${question.does}.${loss}`, changes, warnings, rows, seeds })
 }
 
 function ignoredTexts(lab: AnyLab, question: Question, changes: readonly SurveySettings[]): string[] {

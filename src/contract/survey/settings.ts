@@ -7,6 +7,7 @@ import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { changeRefusal, readFields } from '../definition/config.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { serverCount, serverCountProblem, withConfig } from '../definition/setup.ts'
+import { whyUnused } from '../definition/unused-settings.ts'
 import type { SurveySettings } from './survey.ts'
 
 const COMMON = [
@@ -115,4 +116,24 @@ export function settingText(lab: AnyLab, { processes, network, config }: Setup<L
   const value = (config as Record<string, string | number | boolean>)[key]
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   return kindOf(lab, key)?.type === 'duration' ? timeText(value as Micros) : `${value}`
+}
+
+/** The settings that these rows share, by their differences from a preset, or else from the lab's defaults. */
+export function basisText(lab: AnyLab, rows: readonly Setup<LabTypes>[], name = 'lan'): string {
+  const [first] = rows
+  if (first === undefined) return ''
+  const preset = lab.presets?.find((one) => one.name === name)
+  const { config, network } = lab.defaults
+  const usual = { ...first, config: { ...config, ...preset?.config }, network: { ...network, ...preset?.network } }
+  const differences = variableSettings(lab).flatMap(({ key }) => {
+    const [text, ...others] = new Set(rows.map((setup) => settingText(lab, setup, key)))
+    const before = settingText(lab, usual, key)
+    const isShown = others.length === 0 && text !== before && whyUnused(lab, key, [first.config]) === null
+    return isShown ? `${key}=${text} (not ${before})` : []
+  })
+  if (!same(first.disk, { ...lab.defaults.disk, ...preset?.disk })) differences.push('another disk')
+  const base = preset ? `the preset ${name}${preset.source ? ` (${preset.source})` : ''}` : 'the lab’s defaults'
+  return differences.length === 0
+    ? `The settings are ${base}.`
+    : `The settings differ from ${base}: ${differences.join(', ')}.`
 }

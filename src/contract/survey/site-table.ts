@@ -26,10 +26,11 @@ export interface SiteRow {
   failed: number | null
   /** Null until all runs have ended, and for the client of the site that failed. */
   cells: (SiteCell | null)[]
-  /** `writes go on after up to 1.9 s`. Empty if no site failed, or no write was saved. */
+  /** `writes pause in 8 of 20 runs: median 1.8 s, longest 4 s`. Empty if no site failed, or no write was saved. */
   pause: string
   /** The run in which writes stopped for longest, if they did stop and go on. */
   slowest: Dot | null
+  runs: number
 }
 
 const outagesOf = ({ sites = [] }: Setup<LabTypes>) => [null, ...sites.keys()]
@@ -45,20 +46,30 @@ export function siteRows(setup: Setup<LabTypes>, dots: readonly (readonly Dot[])
   return outagesOf(setup).map((failed, row) => {
     const runs = dots[row] ?? []
     const [slowest] = runs.filter(({ value }) => value !== null).toSorted((a, b) => Number(b.value) - Number(a.value))
-    const pause = slowest?.value ? `after up to ${pauseText(slowest.value)}` : 'at once'
     const cells = sites.map((_, site) => (site === failed ? null : cellOf(runs, site)))
-    const which = cells.every((cell) => cell === null || cell.saved === 'all') ? 'writes go on' : 'only some go on,'
+    const areAllSaved = cells.every((cell) => cell === null || cell.saved === 'all')
     return {
       name: failed === null ? 'All are up' : `${sites[failed]?.name} fails`,
       failed,
       cells,
-      pause: failed === null || slowest === undefined ? '' : `${which} ${pause}`,
+      pause: failed === null || slowest === undefined ? '' : pausesText(runs, areAllSaved),
       slowest: slowest?.value ? slowest : null,
+      runs: runs.length,
     }
   })
 }
 
-/** Rounds up, because it is a bound. */
+function pausesText(runs: readonly Dot[], areAllSaved: boolean): string {
+  const pauses = runs.flatMap(({ value }) => value || []).toSorted((a, b) => a - b)
+  if (pauses.length === 0) return areAllSaved ? 'writes go on at once' : 'only some go on, at once'
+  const [median, longest] = [pauses[(pauses.length - 1) >> 1], pauses.at(-1)].map((time = 0) => pauseText(time))
+  const times = `in ${pauses.length} of ${runsText(runs.length)}: median ${median}, longest ${longest}`
+  return `${areAllSaved ? 'writes pause' : 'only some go on, and pause'} ${times}`
+}
+
+const runsText = (count: number): string => (count === 1 ? '1 run' : `${count} runs`)
+
+/** Rounds up, so that no pause looks shorter than it was. */
 export const pauseText = (millis: number): string =>
   millis < 1000 ? `${Math.ceil(millis)} ms` : `${Math.ceil(millis / 100) / 10} s`
 
@@ -68,7 +79,7 @@ function cellOf(runs: readonly Dot[], site: number): SiteCell | null {
   const example = runs.find(({ costs }) => costs[site] === shown)
   if (example === undefined) return null
   if (times.length === 0) return { saved: 'none', outcome: 'stopped', times: '', example }
-  const range = `${[...new Set([times[0], times.at(-1)].map((time = 0) => Math.round(time)))].join('–')} ms`
+  const range = `${[...new Set([times[0], times.at(-1)].map((time = 0) => (time < 1 ? Number(time.toFixed(1)) : Math.round(time))))].join('–')} ms`
   return shown === null
     ? { saved: 'some', outcome: `${times.length} of ${runs.length} saved`, times: range, example }
     : { saved: 'all', outcome: 'saved', times: range, example }
@@ -85,7 +96,8 @@ export function siteVerdict([allUp, ...rows]: readonly SiteRow[]): string {
   const stopped = rows.filter((row) => is('none', row))
   const mixed = rows.filter((row) => !is('none', row) && !is('all', row))
   const longest = Math.max(...rows.map(({ slowest }) => slowest?.value ?? 0))
-  const pause = longest > 0 ? `, after a pause of up to ${pauseText(longest)}` : ''
+  const pause =
+    longest > 0 ? `, after a pause. The longest in ${runsText(allUp?.runs ?? 0)} was ${pauseText(longest)}` : ''
   return (
     [...tell('Writes', stopped), ...tell('Some writes', mixed)].join(' ') ||
     `Writes go on if any one site fails${pause}.`
@@ -102,6 +114,6 @@ export function siteReasons(survey: SiteSurvey, setup: Setup<LabTypes>): string[
   return [
     ...survey.why(setup),
     `A disk takes ${disk} to store a write.${loss > 0 ? ` Packet loss is ${Number((100 * loss).toFixed(4))}%.` : ''}`,
-    `Each run starts afresh from the plan and the settings, without other faults, mistakes or workload. A site fails, and the other sites’ clients try up to ${TRIES} times to write, which gives the pause. Then each writes once more, which gives its cell. Stopped is not lost: the site keeps its disks.`,
+    `Each run starts afresh from the plan and the settings, without other faults, mistakes or workload. A site fails, and the other sites’ clients try up to ${TRIES} times to write, which gives the pause. More runs may find a longer one. Then each writes once more, which gives its cell. Stopped is not lost: the site keeps its disks.`,
   ]
 }

@@ -164,7 +164,7 @@ function Why({ chart: { plan }, dots }: Shown) {
   return (
     <>
       {published.length > 0 && <Cells label="The paper’s medians and ours" cells={published} />}
-      {plan.question.why.map((text) => (
+      {[...plan.question.why, plan.basis].map((text) => (
         <p key={text}>{text}</p>
       ))}
     </>
