@@ -1,4 +1,5 @@
-import { labelsOf } from '../contract/sites/labels-of.ts'
+import { nameIds } from '../base/names.ts'
+import { inReport } from '../contract/narration/namer.ts'
 import { binaryProblem, decodeText } from '../base/decode-text.ts'
 import { formatInstant } from '../base/units.ts'
 import { runSides } from '../engine/compare/run-sides.ts'
@@ -20,6 +21,7 @@ import { failedSides, tellSides } from './scenario/sides-table.ts'
 import { warnOfUnusedSettings, withoutUnusedSettings } from './scenario/unused-settings.ts'
 import { replayRecording } from './maelstrom/show-recording.ts'
 import { readSaved, verifiedLines, verify } from './verify.ts'
+import { gapIn } from '../contract/run/kept.ts'
 import { captionLine } from './scenario/caption-line.ts'
 
 interface Options {
@@ -135,7 +137,7 @@ async function runFile(file: string, options: Options): Promise<boolean> {
 /** Prints the decisions if they are asked for. Returns them as a field of the JSON output. */
 async function explained({ explain, json }: Options, lab: AnyLab, runs: readonly Stretch[]): Promise<object> {
   if (explain !== true) return {}
-  const decisions = await decisionsOf(lab, runs)
+  const decisions = await decisionsOf(lab, runs, json !== true)
   if (json !== true) printDecisions(decisions, runs)
   return { decisions }
 }
@@ -247,14 +249,19 @@ function tell(
 ): void {
   print(`${title} · ${result.lab}, seed ${result.seed}`, ...(about === '' ? [] : about.split('\n')), '')
   if (question !== undefined) print(`Question: ${question}`, '')
-  const { apply } = labelsOf(run)
   const lines = stories.map(({ at, seq, text }) => ({ at, seq, text: `  ${text}` }))
+  const gap = gapIn(stories)
+  if (gap)
+    lines.push({
+      ...gap.from,
+      text: `… From here to ${formatInstant(gap.to.at)}, lines are left out, except ${gap.kept}.`,
+    })
   for (const part of fired) {
-    const words = captionLine(script[part.index])
+    const words = inReport(run, () => nameIds(captionLine(script[part.index])))
     if (words !== '') lines.push({ at: part.at, seq: 0, text: `— ${words}` })
   }
   for (const line of lines.toSorted((x, y) => x.at - y.at || x.seq - y.seq))
-    print(`${formatInstant(line.at).padStart(9)} ${apply(line.text)}`)
+    print(`${formatInstant(line.at).padStart(9)} ${line.text}`)
   print('')
   for (const { monitor, atMs, text } of result.violations) print(`violated  ${monitor} at ${atMs} ms: ${text}`)
   for (const { ok, text, atMs } of result.expectations)

@@ -1,3 +1,4 @@
+import { nameIds } from '../../base/names.ts'
 import { toMs } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
@@ -10,7 +11,7 @@ import { Audit } from '../checks/audit.ts'
 import { type Found, walkSteps } from './walk-steps.ts'
 import { checkWrongMoves } from './check-wrong-moves.ts'
 import type { WrongAnswer } from '../../check/answers/judged-answer.ts'
-import { labelsOf, namesField } from '../../contract/sites/labels-of.ts'
+import { inReport, namesField } from '../../contract/narration/namer.ts'
 
 /** A scenario's result. Times are simulated milliseconds, or null if the event never happened. */
 export interface ScenarioResult {
@@ -82,8 +83,12 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
     const lab = scenario.otherLabs?.find(({ id }) => id === own.run.lab) ?? home
     const others = await otherWays(lab, own, index, breathe)
     others.push(...(await checkWrongMoves(lab, own, index, breathe)))
-    const done = await walk(lab, own, index, breathe, others, host.strict)
-    runs.push({ lab, scenario: own, done: host.showsNames ? { ...done, result: namedResult(done) } : done })
+    const done = await walk(lab, own, index, breathe, others, host)
+    runs.push({
+      lab,
+      scenario: own,
+      done: host.showsNames ? { ...done, result: inReport(done.run, () => namedResult(done.result)) } : done,
+    })
   }
   const { done: first } = runs[0] as (typeof runs)[number]
   if (runs.length === 1) return first
@@ -100,18 +105,15 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
   return { ...first, result, runs }
 }
 
-/** The file's own expectations stay as they are written. */
-function namedResult({ result, run }: ScenarioRun): ScenarioResult {
-  const { apply } = labelsOf(run)
-  const { violations, expectations, undone, warnings, findings } = result
-  const named = <Told extends { text: string }>(one: Told): Told => ({ ...one, text: apply(one.text) })
+/** Names the ids in what quotes the file's commands. Its expectations stay as they are written. */
+function namedResult(result: ScenarioResult): ScenarioResult {
+  const { expectations, undone, warnings } = result
+  const named = <Told extends { text: string }>(one: Told): Told => ({ ...one, text: nameIds(one.text) })
   return {
     ...result,
-    violations: violations.map(named),
     expectations: expectations.map((one) => (undone.some(({ text }) => one.text.startsWith(text)) ? named(one) : one)),
     undone: undone.map(named),
-    ...(warnings && { warnings: warnings.map(apply) }),
-    ...(findings && { findings: findings.map(({ text, found }) => ({ text, found: found.map(apply) })) }),
+    ...(warnings && { warnings: warnings.map(nameIds) }),
   }
 }
 
@@ -140,9 +142,9 @@ async function walk(
   index: number,
   breathe: Breathe,
   more: Results = [],
-  strict = false,
+  { strict = false, showsNames }: RunOptions = {},
 ) {
-  const timeline = begun(lab, scenario)
+  const timeline = begun(lab, scenario, showsNames)
   const audit = new Audit(timeline, await lab.tests?.())
   const steps = await walkSteps(timeline, scenario, breathe, index)
   while (!timeline.seek(scenario.until, STEPS_BETWEEN_BREATHS)) await breathe()
@@ -175,8 +177,14 @@ export function runAtOnce(lab: AnyLab, scenario: Scenario): ScenarioRun {
   return ended(timeline, lab, scenario, [])
 }
 
-function begun(lab: AnyLab, { run, script, expectations }: Scenario): Timeline {
-  return new Timeline(lab, run, { script, expectations, recorders, spacing: 0 })
+function begun(lab: AnyLab, { run, script, expectations }: Scenario, showsNames = false): Timeline {
+  const isReport = showsNames && (run.setup.sites ?? namesField(run).names) !== undefined
+  return new Timeline(lab, run, {
+    script,
+    expectations,
+    recorders: { ...recorders, ...(isReport && { isReport }) },
+    spacing: 0,
+  })
 }
 
 function ended(
