@@ -201,7 +201,13 @@ export class Lab {
     })
   }
 
-  /** The current leader, or null if there is none. */
+  /** The current leader by the name that the page shows, or null if there is none. */
+  async leaderName(): Promise<string | null> {
+    const leader = await this.leader()
+    return leader && ((await this.findings('no violation')).names?.[leader] ?? leader)
+  }
+
+  /** The id of the current leader, or null if there is none. */
   async leader(): Promise<ProcessId | null> {
     const { view, world } = await this.state()
     const { leader } = view as { leader?: ProcessId | null }

@@ -30,10 +30,14 @@ const AGREEMENTS = {
 } as const
 
 const matchers = {
-  /** There is a leader. If `server` is given, it must be that one. */
-  async toHaveLeader(this: Mode, lab: Lab, server?: ProcessId | null, options: Within = {}): Promise<Outcome> {
+  /** There is a leader. If a server comes before the options, it must be that one. */
+  async toHaveLeader(this: Mode, lab: Lab, first?: ProcessId | Within | null, second?: Within): Promise<Outcome> {
+    const isOptions = Object.prototype.toString.call(first) === '[object Object]' && second === undefined
+    const [server, options] = isOptions ? [null, first as Within] : [first, second ?? {}]
     if (server != null && typeof server !== 'string')
-      throw new TypeError('toHaveLeader: expected a server or null first, as in toHaveLeader(null, { withinMs: 5000 })')
+      throw new TypeError(
+        'toHaveLeader: expected a server, options or both, as in toHaveLeader("n1", { withinMs: 5000 })',
+      )
     expectOptions('toHaveLeader', options, ['withinMs'])
     return await judge(
       this,

@@ -26,15 +26,11 @@ const EXPIRES = '(this address works only while the tests run)'
 /** The lines below a failure's first: what happened, what was found, and how to see it. Attaches the run to the test. */
 export async function reportOf(lab: Reported, condition: string): Promise<string[]> {
   const link = await lab.link().catch(() => null)
-  const { stories, atMs } = await lab.state()
-  const told = stories.filter((story) => story.atMs <= atMs).slice(-TOLD)
+  const state = await lab.state()
   // A page of an earlier release lacks this call.
-  const {
-    found = [],
-    warnings = [],
-    commands = [],
-    names = {},
-  } = (await lab.findings(condition).catch(() => undefined)) ?? {}
+  const findings = await lab.findings(condition).catch(() => undefined)
+  const { found = [], warnings = [], commands = [], names = {} } = { ...findings, ...findings?.named }
+  const told = (findings?.named ?? state).stories.filter((story) => story.atMs <= state.atMs).slice(-TOLD)
   const file = await lab
     .runFile()
     .then(attachRun)
@@ -97,7 +93,8 @@ async function attachFrame(frame: Frame): Promise<void> {
     names = {},
   } = await frame.evaluate(async () => {
     const { netsplit } = window as unknown as { netsplit: TestApi }
-    return { text: await netsplit.runFile(), ...(await netsplit.findings('no violation')) }
+    const [file, findings] = [await netsplit.runFile(), await netsplit.findings('no violation')]
+    return { text: file, ...findings, ...findings.named }
   })
   if (attached.get(test.info())?.includes(text)) return
   const file = await attachRun(text)
