@@ -21,6 +21,7 @@ import { decodeWith, encodeWith } from './wire/message-codec.ts'
 import type { Wire } from './wire/wire.ts'
 import { Log } from './base/log.ts'
 import { commandsWithIds, commandWithIds, hasNames, unknownNameText } from './contract/sites/named-command.ts'
+import { nameWarnings } from './contract/sites/name-problem.ts'
 import { idOf } from './contract/sites/own-names.ts'
 
 /**
@@ -62,7 +63,7 @@ export async function runScenario(
   const host: Host = { signal, breathe: () => new Promise((resolve) => setTimeout(resolve, 0)) }
   signal?.throwIfAborted()
   const { result } = await runToEnd(read.value.lab, read.value.scenario, { ...host, strict })
-  for (const warning of result.warnings ?? [])
+  for (const warning of [...nameWarnings(read.value.scenario.run.setup), ...(result.warnings ?? [])])
     process.emitWarning(`${read.value.scenario.title}: ${warning}`, 'NetsplitWarning')
   return result
 }
@@ -104,6 +105,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     const setup = completeSetup(engine, run.setup)
     super(engine, { setup, commands: plannedWithIds(run.commands ?? [], setup) }, from, observer, 'decisions')
     this.#labVersion = version
+    if (from === undefined) for (const warning of nameWarnings(setup)) process.emitWarning(warning, 'NetsplitWarning')
   }
 
   /**

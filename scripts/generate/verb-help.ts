@@ -2,7 +2,8 @@ import type { CommonVerb } from '../../src/contract/script/script-command.ts'
 
 /** The arguments of the verbs that every lab has. */
 export const VERB_HELP: Record<CommonVerb, string> = {
-  crash: 'a process, or `leader` and the like: it loses its memory and what its disk has not synced',
+  crash:
+    'a process, or `leader` and the like: it loses its memory and what its disk has not synced. This verb and the next six also take several, `"n1 n2"`',
   kill: 'a process: like `crash`, but its disk keeps unsynced writes, as when only the program fails',
   restart: 'a process that is down: it restarts from its disk',
   pause: 'a process: it freezes; messages and timers wait',

@@ -1,5 +1,6 @@
 import type { LabTypes, ProcessId, World } from '../kernel/types.ts'
 import type { Verb } from '../contract/definition/definition.ts'
+import { idOf, serverAt, siteCalled } from '../contract/sites/own-names.ts'
 import { siteOf } from '../contract/sites/sites.ts'
 
 /** The command that a verb stands for, or an error message. */
@@ -9,29 +10,33 @@ export const act = <T extends LabTypes>(process: ProcessId, action: T['action'])
   command: { type: 'act', process, action },
 })
 
-/** Calls `then` if `id` names a server. */
+/** Calls `then` with the id of the server that has this id or name. */
 export function withServer<T extends LabTypes>(
-  id: string,
+  name: string,
   world: World<T>,
   then: (id: ProcessId) => VerbResult<T>,
 ): VerbResult<T> {
-  return world.ids('server').includes(id) ? then(id) : { error: `expected a server, found “${id}”` }
+  const id = idOf(world, name)
+  return world.ids('server').includes(id) ? then(id) : { error: `expected a server, found “${name}”` }
 }
 
 /**
  * A client operation with the options `via` (the server to ask, added to the operation) and `client` (by default the
- * client beside that server).
+ * client beside that server). Both may name a site.
  */
 export function invoke<T extends LabTypes>(
   operation: T['operation'] & object,
-  { via, client }: { readonly via?: string | undefined; readonly client?: string | undefined },
+  { via: server, client }: { readonly via?: string | undefined; readonly client?: string | undefined },
   world: World<T>,
 ): VerbResult<T> {
+  const via = server && serverAt(world, server)
   if (via !== undefined && !world.ids('server').includes(via))
-    return { error: `via: expected a server, found “${via}”` }
-  const id = client ?? clientBeside(world, via)
+    return { error: `via: expected a server, found “${server}”` }
+  const site = siteCalled(world, client)
+  const local = world.sites && world.processes.find((one) => one.role === 'client' && one.site === site)
+  const id = client === undefined ? clientBeside(world, via) : (local?.id ?? idOf(world, client))
   if (id === undefined) return { error: 'client: this run has no clients' }
-  if (!world.ids('client').includes(id)) return { error: `client: expected a client, found “${id}”` }
+  if (!world.ids('client').includes(id)) return { error: `client: expected a client, found “${client}”` }
   return { command: { type: 'invoke', client: id, operation: via === undefined ? operation : { ...operation, via } } }
 }
 

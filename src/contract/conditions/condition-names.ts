@@ -2,7 +2,7 @@ import { fail, type Result } from '../../base/result.ts'
 import type { ProcessSetup } from '../../kernel/types.ts'
 import { type Condition, type Named, namesIn, parseCondition, withId } from './condition.ts'
 import type { AnyLab } from '../definition/definition.ts'
-import { ownNames, siteCalled } from '../sites/own-names.ts'
+import { nameKey, ownNames, siteCalled } from '../sites/own-names.ts'
 import type { Sited } from '../sites/sites.ts'
 
 /** The names that a condition may refer to. */
@@ -21,7 +21,8 @@ export interface Known extends Sited {
 export function readCondition(text: string, known: Known): Result<Condition> {
   const condition = parseCondition(known.lab, text)
   if (!condition.ok) {
-    const bare = ownNames(known).find((name) => name.includes(' ') && text.replaceAll(`"${name}"`, '').includes(name))
+    const unquoted = nameKey(text.replaceAll(/"[^"]*"/g, ''))
+    const bare = ownNames(known).find((name) => name.includes(' ') && unquoted.includes(nameKey(name)))
     return bare ? fail(`a name of several words stands in double quotes: "${bare}" in “${text}”`) : condition
   }
   for (const named of namesIn(condition.value)) {
@@ -43,6 +44,7 @@ function nameProblem({ slot, name: said, words, takesSites }: Named, known: Know
   const name = withId(known, slot, said)
   switch (slot) {
     case 'SITE':
+      if (siteCalled(known, name) >= 0) return null
       return sites
         ? unlessAmong(
             sites.map((site) => site.name),
@@ -53,7 +55,8 @@ function nameProblem({ slot, name: said, words, takesSites }: Named, known: Know
     case 'SERVER':
     case 'CLIENT':
     case 'PROCESS':
-      if (siteCalled(known, name) < 0) return processProblem(slot, name, lab, processes)
+      if (Object.hasOwn(lab.aliases, said)) return null
+      if (siteCalled(known, name) < 0) return processProblem(slot, said, known)
       return takesSites ? null : { why: `${name} is a site`, known: 'one of its processes' }
     case 'OPERATION': {
       if (names.has(name) || isNumbered(name, lab, processes)) return null
@@ -78,17 +81,13 @@ function nameProblem({ slot, name: said, words, takesSites }: Named, known: Know
   }
 }
 
-function processProblem(
-  slot: 'SERVER' | 'CLIENT' | 'PROCESS',
-  name: string,
-  lab: AnyLab,
-  processes: readonly ProcessSetup[],
-): Problem | null {
-  if (Object.hasOwn(lab.aliases, name)) return null
+function processProblem(slot: 'SERVER' | 'CLIENT' | 'PROCESS', said: string, known: Known): Problem | null {
+  const { lab, processes } = known
+  const name = withId(known, slot, said)
   const wanted = slot.toLowerCase()
   const fits = processes.filter(({ role }) => slot === 'PROCESS' || role === wanted)
   if (fits.some(({ id }) => id === name)) return null
-  const why = processes.some(({ id }) => id === name) ? `${name} is no ${wanted}` : `there is no process called ${name}`
+  const why = processes.some(({ id }) => id === name) ? `${said} is no ${wanted}` : `there is no process called ${name}`
   return { why, known: listText([...fits.map((one) => one.name ?? one.id), ...Object.keys(lab.aliases)]) }
 }
 

@@ -475,13 +475,13 @@ export interface Verb<T extends LabTypes> {
   example: Record<string, string>
   /** Additional keys allowed beside the name. */
   options: readonly string[]
-  /** The value names processes alone: `+n4 -leader`. Aliases in it are resolved before it is read. */
-  namesProcesses?: boolean
+  /** The value, or this start of it, names processes, so its aliases are resolved first. The default without options. */
+  namesProcesses?: boolean | RegExp
   /** The commands that a short form in a script stands for, or null if this is not one. */
   expand?(said: Readonly<Record<string, unknown>>): Record<string, string>[] | null
   /** Why a valid value probably does not say what its writer meant, or null. */
   warning?(value: string): string | null
-  /** Returns the command or an error message. */
+  /** Returns the command or an error message. It passes names to `withServer`, `idOf` or, for a site, `serverAt`. */
   read(value: string, options: Record<string, string>, world: World<T>): { command: LabCommand<T> } | { error: string }
 }
 

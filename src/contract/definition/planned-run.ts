@@ -73,7 +73,8 @@ export function completeSetup<T extends LabTypes>(lab: Lab<T>, planned: PlannedS
   return { ...overDefaults({ ...lab, defaults: defaultsAt(lab, layout, config) }, planned), ...layout }
 }
 
-const isList = (sites: unknown): sites is readonly Site[] => Array.isArray(sites)
+const isList = (sites: unknown): sites is readonly Site[] =>
+  Array.isArray(sites) && sites.every((one?: Site) => typeof one?.name === 'string' && Array.isArray(one.roundTrips))
 
 function overDefaults<T extends LabTypes>(lab: Lab<T>, planned: PlannedSetup<T>): Setup<T> {
   const {

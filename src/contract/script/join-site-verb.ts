@@ -1,7 +1,7 @@
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { Verb } from '../definition/definition.ts'
 import { nameProblem } from '../sites/name-problem.ts'
-import { siteCalled } from '../sites/own-names.ts'
+import { findName, tidyName } from '../sites/own-names.ts'
 import type { Sited } from '../sites/sites.ts'
 import { joinVerb } from './join-verb.ts'
 
@@ -15,12 +15,12 @@ export function joinSiteVerb<T extends LabTypes>(
   return {
     ...plain,
     options: ['site'],
-    namesProcesses: true,
-    read(value, { site: said }, world) {
+    read(typed, { site: said }, world) {
+      const value = tidyName(typed)
       const sites = world.sites?.map(({ name }) => name)
       if (sites === undefined)
         return said === undefined ? plain.read(value, {}, world) : { error: 'site: this run has none; add setup.sites' }
-      const site = said === undefined && sites.length === 1 ? 0 : siteCalled(world, said)
+      const site = said === undefined && sites.length === 1 ? 0 : findName(sites, said ?? '')
       if (site < 0) return { error: `site: expected one of ${sites.join(', ')}, found ${said ? `“${said}”` : 'none'}` }
       const isId = /^n\d+$/.test(value)
       if (isId && world.has(value)) return plain.read(value, {}, world)

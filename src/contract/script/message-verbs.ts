@@ -3,6 +3,8 @@ import { fail, ok, type Result } from '../../base/result.ts'
 import { parseDuration } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { FlightView, LabTypes, MessageId, ProcessId, World } from '../../kernel/types.ts'
+import { isOwnName, splitNames } from '../sites/own-names.ts'
+import type { Sited } from '../sites/sites.ts'
 
 type Message = FlightView<LabTypes['message']>
 /** Reads a process, by its name or its alias. */
@@ -51,9 +53,15 @@ export function readMessageCommand(
 }
 
 /** The types by which a command names messages, as in `"AppendEntries n1 > n2"`. */
-export function typesNamed(verb: string, value: unknown): string[] {
+export function typesNamed(verb: string, value: unknown, run: Sited): string[] {
   if (typeof value !== 'string' || !MESSAGE_VERBS.has(verb)) return []
-  return [...value.matchAll(/(?:^\s*|\sbefore\s+)(\w+)\s+[^\s>]+\s*>/g)].map(([, type = '']) => type)
+  return value.split(/\sbefore\s/).flatMap((message) => splitType(run, message.trim()).type ?? [])
+}
+
+/** The first word of `AppendEntries n1 > n2` is a type, but that of `New York > n2` is not. */
+function splitType(run: Sited, text: string): { type: string | null; way: string } {
+  const [, type, way] = /^(\w+)\s+([^\s>][^>]*>.*)$/.exec(text) ?? []
+  return type && way && !isOwnName(run, text.split('>')[0] ?? '') ? { type, way } : { type: null, way: text }
 }
 
 const MESSAGE_VERBS = new Set(['deliver', 'drop', 'duplicate', 'delay', 'reorder'])
@@ -69,30 +77,24 @@ export function readReorder(value: string, world: World<LabTypes>, process: Read
 }
 
 /** `"n1 election"`: a process and one of its timers. */
-export function readFire(value: string, process: ReadProcess): Result<Command<LabTypes>> {
-  const [who, ...words] = value.trim().split(/\s+/)
-  if (who === undefined || words.length === 0)
-    return fail(`expected a process and its timer, as in “n1 election”, found “${value}”`)
+export function readFire(value: string, run: Sited, process: ReadProcess): Result<Command<LabTypes>> {
+  const words = value.trim().split(/\s+/)
+  const [who] = splitNames(run, words.slice(0, -1).join(' '))
+  if (who === undefined) return fail(`expected a process and its timer, as in “n1 election”, found “${value}”`)
   const id = process(who)
-  return id.ok ? ok({ type: 'fire', process: id.value, timer: words.join(' ') }) : id
+  return id.ok ? ok({ type: 'fire', process: id.value, timer: words.slice(who.split(' ').length).join(' ') }) : id
 }
 
 /** If no message matches, uses the link as the id, so that the kernel refuses the command. */
 function readMessageId(value: string, world: World<LabTypes>, process: ReadProcess): Result<MessageId> {
-  const text = value.trim()
-  const numbered = /^(\S+)>([^\s#]+)#\d+(\+\d+)?$/.exec(text)
-  if (numbered !== null) {
-    const from = process(numbered[1] as string)
-    const to = process(numbered[2] as string)
-    if (!from.ok) return from
-    return to.ok ? ok(text) : to
-  }
-  const typed = /^(\w+)\s+(\S+\s*>\s*\S+)$/.exec(text)
-  const ends = readWay(typed?.[2] ?? text, process)
+  const [number = ''] = /#\d+(?:\+\d+)?$/.exec(value.trim()) ?? []
+  const { type, way } = number ? { type: null, way: value.replace(number, '') } : splitType(world, value.trim())
+  const ends = readWay(way, process)
   if (ends === null) return fail(`expected a message, as in “n1>n2#3”, “n1 > n2” or “Type n1 > n2”, found “${value}”`)
   if (!ends.ok) return ends
   const { from, to } = ends.value
-  return ok(oldest(world, from, to, typed?.[1] ?? null)?.id ?? `${from}>${to}`)
+  if (number) return ok(`${from}>${to}${number}`)
+  return ok(oldest(world, from, to, type)?.id ?? `${from}>${to}`)
 }
 
 /** The oldest matching held message, or else the oldest one in flight. */
@@ -104,7 +106,7 @@ function oldest(world: World<LabTypes>, from: ProcessId, to: ProcessId, type: st
 
 /** Parses a directed link, `n1 > n2`. Null if the text has another form. */
 export function readWay(text: string, process: ReadProcess): Result<{ from: ProcessId; to: ProcessId }> | null {
-  const ends = /^\s*([^\s>]+)\s*>\s*([^\s>]+)\s*$/.exec(text)
+  const ends = /^([^>]+)>([^>]+)$/.exec(text.trim())
   if (ends === null) return null
   const from = process(ends[1] as string)
   const to = process(ends[2] as string)

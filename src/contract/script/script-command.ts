@@ -2,15 +2,16 @@ import { parseDelay, parsePercent, parseShare } from '../../base/typed/amounts.t
 import { fail, ok, type Result } from '../../base/result.ts'
 import { parseDuration } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
-import { moveRefusal } from '../../kernel/refusal.ts'
+import { type LifecycleAction, lifecycleRefusal, moveRefusal } from '../../kernel/refusal.ts'
 import type { LabTypes, Link, ProcessId, Workload, World } from '../../kernel/types.ts'
 import { readFields, withMistake } from '../definition/config.ts'
 import type { AnyLab, Verb } from '../definition/definition.ts'
 import { readFire, readHold, readLoss, readMessageCommand, readReorder, readWay } from './message-verbs.ts'
 import type { ScriptCommand } from './script.ts'
 import { MOST_CUT_LINKS } from '../../base/sides.ts'
-import { ownNames, siteCalled } from '../sites/own-names.ts'
-import { perServer, saidWithIds } from './site-verbs.ts'
+import { serverAt, splitNames } from '../sites/own-names.ts'
+import { hasSites } from '../sites/sites.ts'
+import { readAlias, readAliases, readGroup, readProcess, readSides, siteIn, splitAmount } from './process-words.ts'
 
 /** Script verbs available in every lab. */
 export const COMMON_VERBS = [
@@ -48,28 +49,25 @@ export type CommonVerb = (typeof COMMON_VERBS)[number]
 
 export const isCommonVerb = (word: string): word is CommonVerb => COMMON_VERBS.includes(word as CommonVerb)
 
-/** All commands that a script command stands for now. They are one action: `crash: Dublin` crashes each server there. */
-export function readScriptCommands(lab: AnyLab, said: ScriptCommand, world: World<LabTypes>): Result<Action> {
-  const commands: Command<LabTypes>[] = []
-  for (const one of perServer(said, world)) {
-    const read = readScriptCommand(lab, one, world)
-    if (!read.ok) return read
-    commands.push(read.value)
-  }
-  return ok(commands as Action)
-}
-
 export type Action = [Command<LabTypes>, ...Command<LabTypes>[]]
 
-/** Converts a script command to a kernel command when it fires. Aliases such as `leader` are resolved at that time. */
-export function readScriptCommand(
-  lab: AnyLab,
-  given: ScriptCommand,
-  world: World<LabTypes>,
-): Result<Command<LabTypes>> {
-  const said = saidWithIds(lab, given, world)
+const asAction = (read: Result<Command<LabTypes>>): Result<Action> => (read.ok ? ok([read.value]) : read)
+
+/** A script command that stands for one kernel command. */
+export function readScriptCommand(lab: AnyLab, said: ScriptCommand, world: World<LabTypes>): Result<Command<LabTypes>> {
+  const read = readScriptCommands(lab, said, world)
+  if (!read.ok) return read
+  const [first, ...more] = read.value
+  return more.length === 0 ? ok(first) : fail(`${first.type}: expected one process here, found ${more.length + 1}`)
+}
+
+/**
+ * Converts a script command to kernel commands when it fires. Aliases such as `leader` are resolved at that time. The
+ * commands are one action: `crash: Dublin` crashes each server there.
+ */
+export function readScriptCommands(lab: AnyLab, said: ScriptCommand, world: World<LabTypes>): Result<Action> {
   const ofLab = lab.verbs.find(({ name }) => Object.hasOwn(said, name))
-  if (ofLab !== undefined) return readLabCommand(lab, ofLab, said, world)
+  if (ofLab !== undefined) return asAction(readLabCommand(lab, ofLab, said, world))
   const verb = Object.keys(said).find((key) => isCommonVerb(key))
   if (verb === undefined) {
     const verbs = [...COMMON_VERBS, ...lab.verbs.map(({ name }) => name)].join(', ')
@@ -82,7 +80,34 @@ export function readScriptCommand(
   }
   const other = Object.keys(said).find((key) => key !== verb)
   if (other !== undefined) return fail(`${verb}: expected no other field beside it, found “${other}”`)
-  return readCommonCommand(lab, verb, said[verb], world)
+  switch (verb) {
+    case 'crash':
+    case 'kill':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'stall':
+    case 'wipe':
+      return readLifecycle(lab, verb, said[verb], world)
+    default:
+      return asAction(readCommonCommand(lab, verb, said[verb], world))
+  }
+}
+
+/** A command for each process. Of a site it takes the servers that it applies to, or else the first, which refuses. */
+function readLifecycle(lab: AnyLab, verb: LifecycleAction, value: unknown, world: World<LabTypes>): Result<Action> {
+  const texts = [value].flat()
+  const names = texts.every((one) => typeof one === 'string') ? splitNames(world, texts.join(',')) : []
+  const ids = readGroup(lab, names, world, (all) => {
+    const fit = all.filter((id) => lifecycleRefusal(verb, id, world.status(id)) === null)
+    return fit.length > 0 ? fit : all.slice(0, 1)
+  })
+  if (!ids.ok) return fail(`${verb}: ${ids.error}`)
+  const [first, ...more] = [...new Set(ids.value)].map(
+    (process): Command<LabTypes> =>
+      verb === 'kill' ? { type: 'crash', process, keepsWrites: true } : { type: verb, process },
+  )
+  return first ? ok([first, ...more]) : fail(`${verb}: expected the name of a process, found ${JSON.stringify(value)}`)
 }
 
 /** YAML and JSON write numbers and truth values without quotes. */
@@ -123,13 +148,15 @@ function readLabCommand(
     }
     const text = textOf(option)
     if (text === null) return fail(`${verb.name}: ${key}: expected a text or a number, found ${JSON.stringify(option)}`)
-    const process = resolve(lab, text, world)
+    const process = readAlias(lab, text, world)
     if (!process.ok) return fail(`${verb.name}: ${process.error}`)
     resolved[key] = process.value
   }
-  const what = verb.options.length === 0 || verb.namesProcesses === true ? resolveAll(lab, value, world) : ok(value)
+  const { namesProcesses = verb.options.length === 0 } = verb
+  const names = namesProcesses === true ? value : (namesProcesses && namesProcesses.exec(value)?.[0]) || ''
+  const what = readAliases(lab, names, world)
   if (!what.ok) return fail(`${verb.name}: ${what.error}`)
-  const found = verb.read(what.value, resolved, world)
+  const found = verb.read(what.value + value.slice(names.length), resolved, world)
   if ('error' in found) return fail(`${verb.name}: ${found.error}`)
   if (name === undefined) return ok(found.command)
   if (found.command.type !== 'invoke') return fail(`${verb.name}: it begins no operation that “as” could name`)
@@ -139,22 +166,18 @@ function readLabCommand(
 
 function readCommonCommand(
   lab: AnyLab,
-  verb: CommonVerb,
+  verb: Exclude<CommonVerb, LifecycleAction>,
   value: unknown,
   world: World<LabTypes>,
 ): Result<Command<LabTypes>> {
   switch (verb) {
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'stall':
-    case 'wipe':
     case 'sync':
       return withProcess(lab, verb, value, world, (process) => ({ type: verb, process }))
-    case 'kill':
-      return withProcess(lab, verb, value, world, (process) => ({ type: 'crash', process, keepsWrites: true }))
     case 'isolate':
+      if (typeof value === 'string' && siteIn(lab, value, world) >= 0)
+        return hasSites(world)
+          ? readLinks(lab, verb, `${value} | others`, world, (links) => ({ type: 'cut', links }))
+          : fail(`isolate: ${value} is the only site; name one of its servers`)
       return withProcess(lab, verb, value, world, (process) => ({ type: 'cut', links: isolation(process, world) }))
     case 'cut':
       return readLinks(lab, verb, value, world, (links) => ({ type: 'cut', links }))
@@ -198,11 +221,11 @@ function readMessageVerb(
   world: World<LabTypes>,
 ): Result<Command<LabTypes>> {
   if (typeof value !== 'string') return fail(`${verb}: expected a text, found ${JSON.stringify(value)}`)
-  const process = (word: string): Result<ProcessId> => existing(lab, word, world)
+  const process = (word: string): Result<ProcessId> => readProcess(lab, word, world)
   let read: Result<Command<LabTypes>>
   if (verb === 'hold' || verb === 'release') read = readHold(value, verb === 'hold', process)
   else if (verb === 'loss') read = readLoss(value, process)
-  else if (verb === 'fire') read = readFire(value, process)
+  else if (verb === 'fire') read = readFire(value, world, process)
   else if (verb === 'reorder') read = readReorder(value, world, process)
   else read = readMessageCommand(verb, value, world, process)
   return read.ok ? read : fail(`${verb}: ${read.error}`)
@@ -210,7 +233,7 @@ function readMessageVerb(
 
 /** Two single processes with `>` are one link. Anything else is two groups, with their clients. */
 function readLatency(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const [, where = '', time = ''] = /^(.*?\S)\s+([\d.].*)$/.exec(textOf(value)?.trim() ?? '') ?? []
+  const [where, time] = splitAmount(world, textOf(value) ?? '')
   const latency = parseDelay(time)
   if (latency === null)
     return fail(
@@ -218,10 +241,9 @@ function readLatency(lab: AnyLab, value: unknown, world: World<LabTypes>): Resul
     )
   const settings = { latency }
   if (where === 'all') return ok({ type: 'network', settings })
-  const way =
-    /^[^\s,|]+\s*>\s*[^\s,|]+$/.test(where) && !/\bothers\b/.test(where)
-      ? readWay(where, (word) => existing(lab, word, world))
-      : null
+  const isSingle = (end: string) =>
+    !/[,|]|^\s*others\s*$/.test(end) && splitNames(world, end).length === 1 && siteIn(lab, end, world) < 0
+  const way = where.split('>').every(isSingle) ? readWay(where, (word) => readProcess(lab, word, world)) : null
   if (way !== null) return way.ok ? ok({ type: 'link', link: way.value, settings }) : fail(`latency: ${way.error}`)
   const links = readLinks(lab, 'latency', where, world, (all) => all)
   if (!links.ok) return links
@@ -234,10 +256,11 @@ function readLatency(lab: AnyLab, value: unknown, world: World<LabTypes>): Resul
 }
 
 function readMove(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const [, client, server = ''] = (typeof value === 'string' && /^\s*(\S+)\s+to\s+(\S+)\s*$/.exec(value)) || []
+  const [, client, server = ''] = (typeof value === 'string' && /^(.*?\S)\s+to\s+(\S.*)$/.exec(value.trim())) || []
   if (client === undefined)
     return fail(`move: expected a client and a server, as in “c1 to n3”, found ${JSON.stringify(value)}`)
-  const [process, beside] = [existing(lab, client, world), existing(lab, server, world)]
+  const host = siteIn(lab, server, world) < 0 ? server : serverAt(world, server)
+  const [process, beside] = [readProcess(lab, client, world), readProcess(lab, host, world)]
   if (!process.ok) return fail(`move: ${process.error}`)
   if (!beside.ok) return fail(`move: ${beside.error}`)
   const why = moveRefusal(process.value, beside.value, (id) => world.processes.find((one) => one.id === id))
@@ -245,7 +268,7 @@ function readMove(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<C
 }
 
 function readSlow(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const found = typeof value === 'string' ? /^\s*(\S+)\s+[x×]\s*(\d{1,5}(?:\.\d{1,4})?)\s*$/.exec(value) : null
+  const found = typeof value === 'string' ? /^(.*\S)\s+[x×]\s*(\d{1,5}(?:\.\d{1,4})?)\s*$/.exec(value) : null
   if (found === null)
     return fail(`slow: expected a process and a factor, as in “n1 x 20”, found ${JSON.stringify(value)}`)
   return withProcess(lab, 'slow', found[1], world, (process) => ({ type: 'slow', process, factor: Number(found[2]) }))
@@ -253,8 +276,8 @@ function readSlow(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<C
 
 /** Parses a clock change for one process. */
 function readClock(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const [, name, sign, amount = ''] =
-    (typeof value === 'string' && /^(\S+)\s+(?:([+−-])\s*)?([\d.].*)$/.exec(value.trim())) || []
+  const [name, change] = splitAmount(world, textOf(value) ?? '')
+  const [, sign, amount = ''] = /^(?:([+−-])\s*)?([\d.].*)$/.exec(change) ?? []
   const direction = (sign ?? '+') === '+' ? 1 : -1
   const [time, percent] = [parseDuration(amount), parsePercent(amount)]
   if (time !== null)
@@ -342,26 +365,9 @@ function readLinks<Made>(
   make: (links: Link[]) => Made,
 ): Result<Made> {
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
-  const sides = text.split(/[|>]/).map((side) => side.split(/[\s,]+/).filter((word) => word !== ''))
-  if (typeof value !== 'string' || sides.length !== 2)
-    return fail(`${verb}: expected two groups, as in “n1 n2 | n3 n4” or “n1 > n2”, found “${text}”`)
-  const twice = sides[0]?.find((word) => sides[1]?.includes(word))
-  if (twice !== undefined)
-    return fail(`${verb}: expected each process on one side, found ${twice} on both in “${text}”`)
-  const resolved = new Map<string, ProcessId>()
-  for (const word of sides.flat()) {
-    if (word === 'others') continue
-    const process = existing(lab, word, world)
-    if (!process.ok) return fail(`${verb}: ${process.error}`)
-    resolved.set(word, process.value)
-  }
-  const named = new Set(resolved.values())
-  const others = world.processes.filter((p) => p.beside === undefined && !named.has(p.id)).map((p) => p.id)
-  const groups = sides.map((side) =>
-    side.flatMap((word) => (word === 'others' ? others : [resolved.get(word) as ProcessId])),
-  )
-  if (groups.some((group) => group.length === 0)) return fail(`${verb}: a group is empty in “${text}”`)
-  const [left, right] = groups as [ProcessId[], ProcessId[]]
+  const sides = readSides(lab, text, world)
+  if (!sides.ok) return fail(`${verb}: ${sides.error}`)
+  const [left = [], right = []] = sides.value
   return ok(make(text.includes('>') ? linksFrom(left, right, world) : linksBetween(left, right, world)))
 }
 
@@ -375,36 +381,6 @@ function withProcess(
   if (typeof value !== 'string') {
     return fail(`${verb}: expected the name of a process, found ${JSON.stringify(value)}`)
   }
-  const process = existing(lab, value, world)
+  const process = readProcess(lab, value, world)
   return process.ok ? ok(make(process.value)) : fail(`${verb}: ${process.error}`)
-}
-
-function existing(lab: AnyLab, word: string, world: World<LabTypes>): Result<ProcessId> {
-  const process = resolve(lab, word, world)
-  if (!process.ok || world.has(process.value)) return process
-  if (siteCalled(world, word) >= 0) return fail(`${word} is a site; name one of its servers here`)
-  const known = [...ownNames(world), ...world.processes.map(({ id }) => id), ...Object.keys(lab.aliases)]
-    .slice(0, 30)
-    .join(', ')
-  return fail(`there is no process called ${word}; expected one of ${known}`)
-}
-
-/** Resolves every alias in a text. */
-function resolveAll(lab: AnyLab, text: string, world: World<LabTypes>): Result<string> {
-  let refused: Result<string> | null = null
-  const resolved = text.replaceAll(/[A-Za-z][\w.-]*/g, (word) => {
-    const process = resolve(lab, word, world)
-    if (process.ok) return process.value
-    refused ??= process
-    return word
-  })
-  return refused ?? ok(resolved)
-}
-
-/** Resolves an alias, failing if no process matches it now. Other words pass through. */
-function resolve(lab: AnyLab, said: string, world: World<LabTypes>): Result<string> {
-  const word = said.trim()
-  if (!Object.hasOwn(lab.aliases, word)) return ok(word)
-  const process = lab.aliases[word]?.(world) ?? null
-  return process === null ? fail(`no process is “${word}” at this moment`) : ok(process)
 }

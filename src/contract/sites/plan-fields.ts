@@ -1,17 +1,24 @@
-import { type Micros, parseDuration } from '../../base/units.ts'
 import type { AnyLab } from '../definition/definition.ts'
-import { MOST_SERVERS, pairsOf, type PlanProblem, planProblem, sitesProblem } from './plan-problem.ts'
+import { findName, tidyName } from './own-names.ts'
+import {
+  foundText,
+  isMapping,
+  MOST_SERVERS,
+  oneOf,
+  pairsOf,
+  type PlanProblem,
+  planProblem,
+  sitesProblem,
+  sizeProblem,
+} from './plan-problem.ts'
 import { layoutOf, type SitePlan } from './plan.ts'
-
-/** A text with its unit. The library also takes microseconds. */
-type Time = string | Micros
+import { readRoundTrips, type RoundTrips } from './round-trips.ts'
 
 /** A plan as people write it. */
 export interface PlanFields {
-  /** For each site, its servers' names or their number. */
-  sites?: Readonly<Record<string, number | readonly string[]>> | undefined
-  /** One time for all, or one for each pair: `Frankfurt - Dublin`. */
-  roundTrips?: Time | Readonly<Record<string, Time>> | undefined
+  /** For each site, its servers' names or their number. A text has one name, or several with commas. */
+  sites?: Readonly<Record<string, number | string | readonly string[]>> | undefined
+  roundTrips?: RoundTrips | undefined
   /** Clients' names, by site or by id. */
   clients?: Readonly<Record<string, string>> | undefined
   /** The site of the first leader. */
@@ -20,20 +27,28 @@ export interface PlanFields {
 
 export const PLAN_FIELDS = ['sites', 'roundTrips', 'clients', 'leaderIn'] as const
 
+export const SITES_FORM = 'expected each site with its servers, as in { Dublin: 2, Paris: [par-1] }'
+export const SERVERS_FORM = `expected 1 to ${MOST_SERVERS} servers, or their names, as in [par-1, par-2]`
+export const CLIENTS_FORM = 'expected names by site or by id, as in { Dublin: shop }'
+
 /** The valid plan that these fields give, or the first problem. Null if they give none. */
 export function readPlan(lab: AnyLab, fields: PlanFields, config: object): SitePlan | PlanProblem | null {
   if (fields.sites === undefined) {
     const stray = PLAN_FIELDS.find((field) => fields[field] !== undefined)
     return stray ? { path: [stray], text: 'expected “sites” beside it, as in sites: { Dublin: 2, Paris: 1 }' } : null
   }
+  if (!isMapping(fields.sites)) return { path: ['sites'], text: `${SITES_FORM}, ${foundText(fields.sites)}` }
   const sites: SitePlan['sites'][number][] = []
   for (const [name, said] of Object.entries(fields.sites)) {
-    if (typeof said === 'number' && !(Number.isInteger(said) && said >= 0 && said <= MOST_SERVERS))
-      return { path: ['sites', name], text: `expected 1 to ${MOST_SERVERS} servers, or their names, found ${said}` }
-    sites.push({ name, servers: typeof said === 'number' ? Array.from({ length: said }, () => null) : said })
+    const servers = readServers(said)
+    if (typeof servers === 'string') return { path: ['sites', name], text: servers }
+    sites.push({ name: tidyName(name), servers })
   }
+  const tooLarge = sizeProblem({ sites })
+  if (tooLarge !== null) return { path: ['sites'], text: tooLarge }
   const names = sites.map(({ name }) => name)
-  const leaderIn = fields.leaderIn === undefined ? null : names.indexOf(fields.leaderIn)
+  const leaderIn =
+    fields.leaderIn === undefined ? null : typeof fields.leaderIn === 'string' ? findName(names, fields.leaderIn) : -1
   const bare = { sites, roundTrips: [], clients: [], leaderIn }
   const clients = readClients(lab, bare, fields.clients)
   const problem = sitesProblem(lab, 'path' in clients ? bare : { ...bare, clients }, config)
@@ -46,45 +61,42 @@ export function readPlan(lab: AnyLab, fields: PlanFields, config: object): SiteP
   return planProblem(lab, plan, config) ?? plan
 }
 
-const oneOf = (path: string[], known: readonly string[], found = ''): PlanProblem => ({
-  path,
-  text: `expected one of ${known.join(', ')}, found “${found.slice(0, 60)}”`,
-})
+const COUNT_IN_WORDS = /^(?:none|zero|one|two|three|four|five|six|seven|eight|nine|\d+ ?\p{L}+)$/iu
 
-function readClients(lab: AnyLab, plan: SitePlan, said: PlanFields['clients']): (string | null)[] | PlanProblem {
+/** The servers of a site, or why they cannot be read. */
+function readServers(said: unknown): (string | null)[] | string {
+  const problem = `${SERVERS_FORM}, ${foundText(said)}`
+  if (Array.isArray(said)) {
+    const wrong = said.findIndex((name) => typeof name !== 'string' && name !== null)
+    return wrong < 0
+      ? said.map((name: string | null) => name && tidyName(name))
+      : `${SERVERS_FORM}, ${foundText(said[wrong])}`
+  }
+  const text = typeof said === 'string' || typeof said === 'number' ? tidyName(`${said}`) : ''
+  if (/^\d+$/.test(text))
+    return Number(text) > MOST_SERVERS ? problem : Array.from({ length: Number(text) }, () => null)
+  if (typeof said !== 'string' || COUNT_IN_WORDS.test(text)) return problem
+  if (/[,;]/.test(text) || !text.includes(' ')) return text.split(/[,;]/).map(tidyName).filter(Boolean)
+  const shown = text.slice(0, 130)
+  return `“${shown}” may be several servers or one; write [${shown.replaceAll(' ', ', ')}] or [${shown}]`
+}
+
+function readClients(lab: AnyLab, plan: SitePlan, said: unknown): (string | null)[] | PlanProblem {
   if (said === undefined || lab.sites === undefined) return []
+  if (!isMapping(said)) return { path: ['clients'], text: `${CLIENTS_FORM}, ${foundText(said)}` }
   const ids = layoutOf(lab, plan).processes.flatMap(({ id, role }) => (role === 'client' ? id : []))
   const sites = plan.sites.map(({ name }) => name)
   const names: (string | null)[] = ids.map(() => null)
   for (const [key, name] of Object.entries(said)) {
-    const [place, path] = [Math.max(ids.indexOf(key), sites.indexOf(key)), ['clients', key]]
-    if (place < 0) return oneOf(path, [...sites, ...ids], key)
+    const [found, path] = [findName([...sites, ...ids], key), ['clients', key]]
+    if (found < 0) return oneOf(path, [...sites, ...ids], key)
+    if (name === undefined || name === null) continue
+    if (typeof name !== 'string') return { path, text: `${CLIENTS_FORM}, ${foundText(name)}` }
+    const place = found < sites.length ? found : found - sites.length
     if (names[place] !== null) return { path, text: `${ids[place]} is named twice; keep one name` }
-    names[place] = name
+    names[place] = tidyName(name)
   }
   return names
-}
-
-function readRoundTrips(sites: SitePlan['sites'], said: PlanFields['roundTrips'] = {}): Micros[][] | PlanProblem {
-  const pairs = pairsOf(sites)
-  const keys = pairs.map(({ key }) => key)
-  if (pairs.length === 0 && (typeof said !== 'object' || Object.keys(said).length > 0))
-    return { path: ['roundTrips'], text: 'a single site has no round trips; leave them out, or set network.latency' }
-  const times = new Map<string, Micros>()
-  for (const [key, time] of typeof said === 'object' ? Object.entries(said) : keys.map((one) => [one, said] as const)) {
-    const [ends, path] = [key.split(/ +[-–] +/), ['roundTrips', key]]
-    const pair = [ends, ends.toReversed()].map((both) => both.join(' - ')).find((one) => keys.includes(one))
-    if (pair === undefined) return oneOf(path, keys, key)
-    if (times.has(pair)) return { path, text: `${pair} is given twice; keep one, which holds both ways` }
-    const micros = typeof time === 'number' ? time : parseDuration(time)
-    if (micros === null) return { path, text: `expected a time with its unit, as in “24ms”, found “${time}”` }
-    times.set(pair, micros)
-  }
-  const missing = keys.find((key) => !times.has(key))
-  if (missing !== undefined)
-    return { path: ['roundTrips'], text: `${missing} is missing; add “${missing}: 20ms”, or give one time for all` }
-  const between = (a: string, b: string): Micros => times.get(`${a} - ${b}`) ?? times.get(`${b} - ${a}`) ?? 0
-  return sites.map((a) => sites.map((b) => between(a.name, b.name)))
 }
 
 /** Why a number of servers contradicts the plan, or null. */

@@ -1,4 +1,4 @@
-import { formatDuration, ms } from '../../base/units.ts'
+import { formatDuration, ms, toMs } from '../../base/units.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { startText } from '../start/start-of.ts'
 import { nameProblem } from './name-problem.ts'
@@ -8,13 +8,29 @@ import type { Sited } from './sites.ts'
 
 export const MOST_SITES = 4
 export const MOST_SERVERS = 9
-const [SHORTEST_TRIP, LONGEST_TRIP] = [ms(1), ms(500)]
+const [SHORTEST_TRIP, LONGEST_TRIP] = [ms(0.1), ms(500)]
 
 /** `path` is the field of a file's `setup`. */
 export interface PlanProblem {
   path: (string | number)[]
   text: string
 }
+
+/** A typed value in an error. */
+export function foundText(value: unknown): string {
+  if (typeof value === 'string') return `found “${value.slice(0, 130)}”`
+  if (value === null || value === undefined) return 'found nothing'
+  if (typeof value === 'number' || typeof value === 'boolean') return `found ${value}`
+  return Array.isArray(value) ? `found a list of ${value.length}` : 'found an object'
+}
+
+export const oneOf = (path: PlanProblem['path'], known: readonly string[], found: unknown): PlanProblem => ({
+  path,
+  text: `expected one of ${known.join(', ')}, ${foundText(found)}`,
+})
+
+export const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Each two sites, with their name in a file. */
 export const pairsOf = (sites: readonly { name: string }[]): { a: number; b: number; key: string }[] =>
@@ -42,7 +58,7 @@ function labProblem({ id, sites }: AnyLab, config: object, count: number): strin
   return sites.refusal?.(config, count) ?? null
 }
 
-function sizeProblem({ sites }: SitePlan): string | null {
+export function sizeProblem({ sites }: Pick<SitePlan, 'sites'>): string | null {
   if (sites.length === 0 || sites.length > MOST_SITES) return `expected 1 to ${MOST_SITES} sites, found ${sites.length}`
   const count = sites.flatMap(({ servers }) => servers).length
   return count > MOST_SERVERS ? `expected at most ${MOST_SERVERS} servers in all, found ${count}` : null
@@ -71,7 +87,7 @@ function tripsProblem({ sites, roundTrips }: SitePlan): PlanProblem | null {
   for (const { a, b, key } of pairsOf(sites)) {
     const [time = 0, path] = [roundTrips[a]?.[b], ['roundTrips', key]]
     if (!(time >= SHORTEST_TRIP && time <= LONGEST_TRIP)) {
-      const range = `${formatDuration(SHORTEST_TRIP)} to ${formatDuration(LONGEST_TRIP)}`
+      const range = `${toMs(SHORTEST_TRIP)} ms to ${formatDuration(LONGEST_TRIP)}`
       return { path, text: `expected a round trip of ${range}, found ${formatDuration(time)}` }
     }
     if (time !== roundTrips[b]?.[a]) return { path, text: 'expected the same round trip from both ends' }

@@ -16,7 +16,9 @@ export interface SitePlan {
   readonly leaderIn: number | null
 }
 
-const WITHIN_A_SITE = { type: 'constant', value: 500 } as const
+/** The one-way time within a site: 0.5 ms, but no longer than that to another site. */
+const withinASite = ({ sites = [] }: Pick<Sited, 'sites'>): Micros =>
+  Math.round(Math.min(1000, ...sites.flatMap(({ roundTrips }) => roundTrips.filter(Boolean))) / 2)
 
 export function planOf({ sites, processes }: Sited): SitePlan | null {
   if (sites === undefined) return null
@@ -64,7 +66,7 @@ export function defaultsAt<T extends LabTypes>(
   return {
     ...defaults,
     config: { ...defaults.config, ...lab.sites?.config(longestRoundTrip(run), defaults.config, given) },
-    network: { ...defaults.network, latency: WITHIN_A_SITE },
+    network: { ...defaults.network, latency: { type: 'constant', value: withinASite(run) } },
   }
 }
 

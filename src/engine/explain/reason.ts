@@ -1,3 +1,5 @@
+import type { Sited } from '../../contract/sites/sites.ts'
+import { splitSentences } from '../../contract/sites/split-sentences.ts'
 import { who } from '../../base/names.ts'
 import { formatDuration, MS } from '../../base/units.ts'
 import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
@@ -115,7 +117,11 @@ export class Reasoner {
     const own = this.#commandsIn(lines)
     const commands = own.length > 0 ? own : this.#commandsIn(chain)
     const stated = lines.filter(({ event }) => event === null).map(({ text }) => text)
-    if (stated.length > 0) return this.#sentences(commands, stated.length > 1 ? stated : stated.flatMap(sentencesOf))
+    if (stated.length > 0)
+      return this.#sentences(
+        commands,
+        stated.length > 1 ? stated : splitSentences(stated.join(' '), this.#timeline.world),
+      )
     const room = MOST_SENTENCES - Math.min(1, commands.length)
     const events = lines.filter((line) => this.#eventOf(line)?.type !== 'commanded').toSorted(byTime)
     const causes = events.slice(0, -1)
@@ -191,15 +197,15 @@ export class Reasoner {
   #sentences(places: readonly number[], texts: readonly string[]): string[] {
     const { lab, world } = this.#timeline
     const faults = faultsText(lab, this.#timeline.run(), places, world)
-    return [...new Set([...(faults === null ? [] : [faults]), ...texts.map(firstSentence)])].slice(0, MOST_SENTENCES)
+    return [
+      ...new Set([...(faults === null ? [] : [faults]), ...texts.map((text) => firstSentence(text, world))]),
+    ].slice(0, MOST_SENTENCES)
   }
 }
 
 const byTime = (a: Line, b: Line): number => (a.event?.seq ?? 0) - (b.event?.seq ?? 0)
 
-const sentencesOf = (text: string): string[] => text.split(/(?<=[.!?])\s+/)
-
-function firstSentence(text: string): string {
-  const [first = ''] = sentencesOf(text)
+function firstSentence(text: string, run: Sited): string {
+  const [first = ''] = splitSentences(text, run)
   return /[.!?]”?$/.test(first) ? first : `${first}.`
 }

@@ -77,9 +77,9 @@ const process = fields({
   zone: v.optional(text(64)),
   variant: v.optional(text(64)),
   site: v.optional(whole(100)),
-  name: v.optional(text(64)),
+  name: v.optional(text(253)),
 })
-const site = fields({ name: text(64), roundTrips: list(micros, 100), leads: v.optional(v.literal(true)) })
+const site = fields({ name: text(253), roundTrips: list(micros, 100), leads: v.optional(v.literal(true)) })
 /** Lab-specific data. */
 const plain = v.custom<unknown>((value) => value !== undefined && isShallow(value, 12), 'expected plain data')
 const record = v.custom<Record<string, unknown>>(isRecord, 'expected an object')

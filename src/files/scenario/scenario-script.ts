@@ -15,7 +15,6 @@ import { configProblem } from '../saved-runs/config-problem.ts'
 import { issueText } from '../saved-runs/issue-text.ts'
 import { commandProblem } from '../saved-runs/shape.ts'
 import type { Said } from './steps.ts'
-import { withIds } from '../../contract/sites/own-names.ts'
 import type { Sited } from '../../contract/sites/sites.ts'
 import { commandWithIds } from '../../contract/sites/named-command.ts'
 
@@ -133,10 +132,7 @@ const recordedProblem = (lab: AnyLab, command: Command<LabTypes>): string | null
 /** Extra checks for new commands. The command parser skips them because it also reads saved runs. */
 export function commandRefusal(lab: AnyLab, read: Command<LabTypes>, said: ScriptCommand, world: Met): string | null {
   const [verb = ''] = Object.keys(said)
-  const unknown = typesNamed(
-    verb,
-    typeof said[verb] === 'string' ? withIds(world, said[verb], () => undefined) : said[verb],
-  ).map((type) => messageTypeProblem(lab, type))
+  const unknown = typesNamed(verb, said[verb], world).map((type) => messageTypeProblem(lab, type))
   const problem =
     unknown.find((why) => why !== null) ?? workloadRefusal(read, said) ?? newCommandProblem(lab, read, world)
   return problem === null ? null : `${verb}${problem}`

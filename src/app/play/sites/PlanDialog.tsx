@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 import { create } from 'zustand'
 import { must } from '../../../base/assert.ts'
 import { namerOf } from '../../../contract/narration/namer.ts'
+import { nameWarnings } from '../../../contract/sites/name-problem.ts'
 import { MOST_SITES } from '../../../contract/sites/plan-problem.ts'
 import { layoutOf, planOf } from '../../../contract/sites/plan.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
@@ -73,6 +74,7 @@ function Form(stage: StageRun) {
     flushSync(() => onChange(next))
     focus(form.current, `site ${next.length - 1}`)
   }
+  const [warning] = nameWarnings(layoutOf(stage.lab, plan))
   const whyNoMore = draft.length < MOST_SITES ? whyNoMoreServers(draft) : `${MOST_SITES} sites is the most`
   return (
     <form ref={form} onSubmit={submit}>
@@ -91,7 +93,7 @@ function Form(stage: StageRun) {
       <TripFields {...fields} />
       <footer>
         <p id={problemId} role="alert">
-          {shown?.text}
+          {shown?.text ?? (warning && `${warning}.`)}
         </p>
         <Tool disabled={whyNoMore} onClick={() => setSites(withNewSite(draft))}>
           Add a site

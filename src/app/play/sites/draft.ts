@@ -1,5 +1,6 @@
-import { ms, parseDuration, toMs } from '../../../base/units.ts'
+import { MS, readMicros, toMs } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { tidyName } from '../../../contract/sites/own-names.ts'
 import { pairsOf, type PlanProblem, planProblem, sitesProblem } from '../../../contract/sites/plan-problem.ts'
 import type { SitePlan } from '../../../contract/sites/plan.ts'
 
@@ -55,7 +56,10 @@ export const serversIn = (draft: Draft): number => draft.reduce((sum, { count })
 export const tripText = (draft: Draft, a: number, b: number): string =>
   draft[Math.max(a, b)]?.trips[draft[Math.min(a, b)]?.id ?? -1] ?? ''
 
-const timeOf = (text: string) => (/^\d+(\.\d+)?$/.test(text) ? ms(Number(text)) : parseDuration(text))
+function timeOf(text: string): number | null {
+  const time = Math.round(readMicros(text, MS))
+  return time >= 0 ? time : null
+}
 
 /** The plan as far as it can be read, and its first problem. */
 export function readDraft(lab: AnyLab, draft: Draft, config: object): { plan: SitePlan; problem: DraftProblem | null } {
@@ -63,11 +67,11 @@ export function readDraft(lab: AnyLab, draft: Draft, config: object): { plan: Si
   const leader = lab.sites?.hasLeader ? draft.findIndex(({ leads }) => leads) : -1
   const plan = {
     sites: draft.map(({ name, count, servers }) => ({
-      name: name.trim(),
-      servers: Array.from({ length: count }, (_, i) => servers[i]?.trim() || null),
+      name: tidyName(name),
+      servers: Array.from({ length: count }, (_, i) => tidyName(servers[i] ?? '') || null),
     })),
     roundTrips: [...draft.keys()].map((a) => draft.map((_, b) => trip(a, b) ?? 0)),
-    clients: draft.map(({ client }) => client.trim() || null),
+    clients: draft.map(({ client }) => tidyName(client) || null),
     leaderIn: leader < 0 ? null : leader,
   }
   const unread = pairsOf(plan.sites).find(({ a, b }) => trip(a, b) === null)

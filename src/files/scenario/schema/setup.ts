@@ -1,6 +1,8 @@
 import * as v from 'valibot'
 import { parseDelay, parseShare } from '../../../base/typed/amounts.ts'
 import { DELAY_PATTERN, SHARE_PATTERN } from '../../../base/typed/patterns.ts'
+import { CLIENTS_FORM, SERVERS_FORM, SITES_FORM } from '../../../contract/sites/plan-fields.ts'
+import { TRIPS_FORM } from '../../../contract/sites/round-trips.ts'
 import { pathText } from '../../shape/path.ts'
 import { checkWith, fields } from '../../shape/shape.ts'
 import { duration, finite, LONGEST_TIME, text } from './values.ts'
@@ -58,28 +60,26 @@ const workload = fields({
   distribution: v.optional(v.picklist(['uniform', 'zipf'])),
 })
 
-const SERVERS = 'expected a number of servers, or a list of names that begin with a letter'
-const TRIPS = 'expected a time with its unit, or one for each pair, as in { Dublin - Paris: 18ms }'
+/** Only the kinds of value are checked here, for editors. `readPlan` checks the rest. */
+const cell = v.union([v.string(), v.literal(0), v.null()], 'expected a time with its unit, as in "24ms"')
+const row = v.array(cell)
+const trips = v.union([duration, row, v.record(v.string(), cell)], TRIPS_FORM)
 const siteFields = {
   sites: v.optional(
     v.pipe(
-      v.record(
-        v.string(),
-        v.union([v.number(), v.pipe(v.array(text), v.maxLength(100, SERVERS))], SERVERS),
-        'expected each site with its servers, as in { Dublin: 2, Paris: [par-1] }',
-      ),
+      v.record(v.string(), v.union([v.number(), text, v.array(text)], SERVERS_FORM), SITES_FORM),
       v.description('Raft and the ring: one to four sites, each with its servers’ names or their number.'),
     ),
   ),
   roundTrips: v.optional(
     v.pipe(
-      v.union([duration, v.record(v.string(), duration)], TRIPS),
-      v.description('The round trip between all sites, or for each pair, such as “Dublin - Paris”.'),
+      v.union([duration, v.array(row), v.record(v.string(), trips)], TRIPS_FORM),
+      v.description('The round trip between all sites, for each pair, such as “Dublin - Paris”, or as a matrix.'),
     ),
   ),
   clients: v.optional(
     v.pipe(
-      v.record(v.string(), text, 'expected names by site or by id, as in { Dublin: shop }'),
+      v.record(v.string(), text, CLIENTS_FORM),
       v.description('With sites: the clients’ names, by site or by id.'),
     ),
   ),

@@ -1,7 +1,9 @@
 import {
   act,
+  idOf,
   joinSiteVerb,
   type ProcessId,
+  serverAt,
   type Verb,
   type VerbResult,
   withServer,
@@ -101,9 +103,9 @@ function joint(
   world: World<Raft>,
 ): VerbResult<Raft> {
   const changes: ConfigChange[] = []
-  for (const word of value.trim().split(/\s+/)) {
+  for (const word of value.trim().split(/\s+(?=[+~-])/)) {
     const type = SIGNS[word.slice(0, 1)]
-    const id = word.slice(1)
+    const id = idOf(world, word.slice(1))
     if (type === undefined || !world.ids('server').includes(id))
       return { error: `expected servers such as “+n4 ~n5 -n1”, found “${word}”` }
     changes.push({ type, id })
@@ -113,7 +115,8 @@ function joint(
 
 function ask(request: ConfigRequest, options: { via?: string }, world: World<Raft>): VerbResult<Raft> {
   // Without a leader, ask the first server, which refuses with a reason.
-  const process = options.via ?? aliases.leader(world) ?? (world.ids('server')[0] as ProcessId)
-  if (!world.ids('server').includes(process)) return { error: `via: expected a server, found “${process}”` }
+  const name = options.via ?? aliases.leader(world) ?? (world.ids('server')[0] as ProcessId)
+  const process = serverAt(world, name)
+  if (!world.ids('server').includes(process)) return { error: `via: expected a server, found “${name}”` }
   return act(process, { type: 'changeConfig', ...request })
 }

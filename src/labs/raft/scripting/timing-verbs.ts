@@ -1,15 +1,7 @@
-import { parseDelay, parseWhole, type Verb } from '../../../kit/index.ts'
+import { idOf, parseDelay, parseWhole, splitAmount, type Verb } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 
 const expected = (example: string, text: string) => ({ error: `expected a text such as “${example}”, found “${text}”` })
-
-/** Splits `n1 50ms` into the names, of which `all` gives none, and the time or range. */
-function readTimed(text: string, isKnown: (id: string) => boolean) {
-  const [, names = '', time = ''] = /^\s*(\w+)\s+(.+)$/.exec(text) ?? []
-  const ids = names === 'all' ? [] : [names]
-  const delay = parseDelay(time)
-  return delay === null || !ids.every(isKnown) ? null : { ids, delay }
-}
 
 /** Verbs that change the network or the disks during a run. */
 export const timingVerbs: readonly Verb<Raft>[] = [
@@ -30,10 +22,10 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     example: { sync: 'n2 50ms' },
     options: [],
     read(text, _options, world) {
-      const read = readTimed(text, (id) => world.has(id))
-      if (read === null) return expected('n2 50ms', text)
-      const [process] = read.ids
-      return { command: { type: 'disk', sync: read.delay, ...(process !== undefined && { process }) } }
+      const [name, time] = splitAmount(world, text)
+      const [process, sync] = [idOf(world, name), parseDelay(time)]
+      if (sync === null || (name !== 'all' && !world.has(process))) return expected('n2 50ms', text)
+      return { command: { type: 'disk', sync, ...(name !== 'all' && { process }) } }
     },
   },
   {
@@ -42,7 +34,8 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     example: { forgeVote: 'n2 > n1 term 1000' },
     options: [],
     read(text, _options, world) {
-      const [, from = '', to = '', term] = /^\s*(\w+)\s*>\s*(\w+)\s+term\s+(\d{1,9})\s*$/.exec(text) ?? []
+      const [, sender = '', receiver = '', term] = /^([^>]+)>(.*\S)\s+term\s+(\d{1,9})\s*$/.exec(text) ?? []
+      const [from, to] = [idOf(world, sender.trim()), idOf(world, receiver.trim())]
       if (!world.has(from) || !world.has(to)) return expected('n2 > n1 term 1000', text)
       const fields = { term: Number(term), candidateId: from, lastLogIndex: 0, lastLogTerm: 0, transfer: false }
       return { command: { type: 'inject', from, to, message: { type: 'RequestVote', ...fields } } }

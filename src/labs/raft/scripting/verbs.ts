@@ -1,7 +1,9 @@
 import {
   act,
+  idOf,
   keyVerb,
   pairVerb,
+  serverAt,
   swapVerb,
   type Verb,
   type VerbResult,
@@ -54,14 +56,17 @@ export const verbs: readonly Verb<Raft>[] = [
     example: { timeout: 'n3' },
     options: [],
     read: (value, _options, world) =>
-      withServer(value, world, (process) => ({ command: { type: 'fire', process, timer: 'election' } })),
+      withServer(serverAt(world, value), world, (process) => ({
+        command: { type: 'fire', process, timer: 'election' },
+      })),
   },
   {
     name: 'campaign',
     says: 'A server campaigns now, as if its election timer had expired.',
     example: { campaign: 'n3' },
     options: [],
-    read: (value, _options, world) => withServer(value, world, (process) => act(process, { type: 'campaign' })),
+    read: (value, _options, world) =>
+      withServer(serverAt(world, value), world, (process) => act(process, { type: 'campaign' })),
   },
   {
     name: 'transfer',
@@ -70,21 +75,23 @@ export const verbs: readonly Verb<Raft>[] = [
     options: [],
     read: (value, _options, world) =>
       // Without a leader, ask the target, which refuses with a reason.
-      withServer(value, world, (to) => act(aliases.leader(world) ?? to, { type: 'transfer', to })),
+      withServer(serverAt(world, value), world, (to) => act(aliases.leader(world) ?? to, { type: 'transfer', to })),
   },
   {
     name: 'tamper',
     says: 'The oldest write in flight from a leader to a follower gets another value, as if the leader lied.',
     example: { tamper: 'n1 > n2 6' },
     options: [],
+    namesProcesses: /^.*\s(?=\S)/,
     read: (text, _options, world) => tamper(text, world),
   },
   ...membershipVerbs,
 ]
 
 function tamper(text: string, world: World<Raft>): VerbResult<Raft> {
-  const [, from, to, value] = /^\s*(\w+)\s*>\s*(\w+)\s+(\S+)\s*$/.exec(text) ?? []
+  const [, sender = '', receiver = '', value] = /^([^>]+)>([^>]*\S)\s+(\S+)$/.exec(text.trim()) ?? []
   if (value === undefined) return { error: `expected a link and a value, as in “n1 > n2 6”, found “${text}”` }
+  const [from, to] = [sender, receiver].map((name) => idOf(world, name.trim()))
   for (const { id, message, ...link } of world.flights()) {
     if (link.from !== from || link.to !== to || message.type !== 'AppendEntries') continue
     if (!message.entries.some(({ command }) => command.type === 'put')) continue

@@ -4,7 +4,6 @@ import { ok } from '../../../base/result.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
-import { saidWithIds } from '../../../contract/script/site-verbs.ts'
 import { labelsOf } from '../../../contract/sites/labels-of.ts'
 import { commandsWithIds } from '../../../contract/sites/named-command.ts'
 import { planOf, withPlan } from '../../../contract/sites/plan.ts'
@@ -58,9 +57,9 @@ describe('a plan is refused with its field and the fix', () => {
   const two = { sites: { A: 1, B: 1 }, roundTrips: '5ms' }
   it.each([
     [{ sites: { A: 1, B: 1 } }, 'setup.roundTrips: A - B is missing; add'],
-    [{ ...two, roundTrips: { 'A-B': '1ms' } }, 'expected one of A - B, found “A-B”'],
+    [{ ...two, roundTrips: { 'A-C': '1ms' } }, 'expected one of A - B, found “A-C”'],
     [{ ...two, roundTrips: { 'A - B': '1ms', 'B - A': '2ms' } }, 'given twice'],
-    [{ ...two, roundTrips: '2s' }, 'expected a round trip of 1 ms to 500 ms'],
+    [{ ...two, roundTrips: '2s' }, 'expected a round trip of 0.1 ms to 500 ms'],
     [{ ...two, sites: { A: 1 } }, 'a single site has no round trips'],
     [{ roundTrips: '5ms' }, 'setup.roundTrips: expected “sites” beside it'],
     [{ sites: {} }, 'expected 1 to 4 sites, found 0'],
@@ -242,12 +241,6 @@ it('timeouts follow a new plan, unless they were chosen', async () => {
   const near = must(planOf(completeSetup(lab, { sites: { A: 1, B: 1 }, roundTrips: '30ms' })), 'a plan')
   expect(far.config).toMatchObject({ electionTimeoutMin: ms(900), heartbeatInterval: ms(90) })
   expect(withPlan(lab, far, near).config).toMatchObject({ electionTimeoutMin: ms(300), clientTimeout: SECOND })
-})
-
-it('a value that reads like a name stays', async () => {
-  const { lab, world } = await play(fileOf('raft', { sites: { Home: ['a', 'b c', 'x'] } }))
-  const said = [{ tamper: 'a > b c x' }, { slow: 'x x 2' }].map((one) => saidWithIds(lab, one, world))
-  expect(said).toEqual([{ tamper: 'n1 > n2 x' }, { slow: 'n3 x 2' }])
 })
 
 it.each([
