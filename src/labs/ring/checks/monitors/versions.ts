@@ -4,7 +4,7 @@ import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
 import type { Activity, RequestRoute } from '../../view-model/view-types.ts'
 import { activityAfter, NO_ACTIVITY } from './activity.ts'
-import { copyDeliveries, type Deliveries, deliveriesAfter } from './deliveries.ts'
+import { type Deliveries, deliveriesAfter, NO_DELIVERIES } from './deliveries.ts'
 import { ROUTE_EVENTS, routeAfter } from './route.ts'
 import { copyWrites, follows, learn, type Writes } from './writes.ts'
 
@@ -13,9 +13,8 @@ interface Past {
   writes: Writes
   route: RequestRoute | null
   lastRoute: RequestRoute | null
-  writeRoute: RequestRoute | null
   activity: Activity
-  deliveries: Deliveries | null
+  deliveries: Deliveries
 }
 
 /** Siblings must be concurrent: neither writer had seen the other version. */
@@ -23,22 +22,20 @@ export const siblingsAreConcurrent = monitor<Ring, Past, Past>({
   name: 'Siblings are concurrent',
   says: 'Of two versions that stand side by side, neither was written by a client that had seen the other.',
   source: 'Preguiça et al. 2012; DeCandia et al. 2007 §4.4',
-  on: ['noted', ...ROUTE_EVENTS],
+  on: ['noted', 'crashed', 'wiped', ...ROUTE_EVENTS],
   begin: () => ({
     writes: new Map(),
     route: null,
     lastRoute: null,
-    writeRoute: null,
     activity: NO_ACTIVITY,
-    deliveries: null,
+    deliveries: NO_DELIVERIES,
   }),
-  copy: (past) => ({ ...past, writes: copyWrites(past.writes), deliveries: copyDeliveries(past.deliveries) }),
+  copy: (past) => ({ ...past, writes: copyWrites(past.writes) }),
   key: ({ writes }) => writes,
   shows: (past) => past,
   watch(memory, event, world) {
     memory.route = routeAfter(memory.route, event, world)
     memory.lastRoute = memory.route ?? memory.lastRoute
-    if (memory.route?.isRead === false) memory.writeRoute = memory.route
     memory.activity = activityAfter(memory.activity, event, memory.route)
     memory.deliveries = deliveriesAfter(memory.deliveries, event, world)
     learn(memory.writes, event)
