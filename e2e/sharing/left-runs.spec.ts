@@ -132,6 +132,26 @@ test('an experiment returns as one after a reload elsewhere, and from Last runs'
   await expect(page.getByRole('group', { name: 'Things to try' }).getByRole('button').first()).toBeVisible()
 })
 
+test('Experiment resumes after links in the same tab, and a watched scenario does not displace it', async ({
+  lab,
+  page,
+}) => {
+  const follow = (query: string) => page.goto(`/${query}&paused`).then(() => pageReady(page))
+  await follow('?lab=raft&experiment')
+  await lab.dispatch({ type: 'crash', process: 'n2' })
+  await follow('?lab=raft&sandbox')
+  // The experiment becomes the oldest run of a full list.
+  await page.evaluate(() => {
+    const [own] = JSON.parse(localStorage.getItem('netsplit.runs') ?? '[]') as object[]
+    const newer = Array.from({ length: 9 }, (_, i) => ({ ...own, id: `newer ${i}` }))
+    localStorage.setItem('netsplit.runs', JSON.stringify([...newer, own]))
+  })
+  await follow('?scenario=raft/leader-crash')
+  await page.waitForFunction(() => localStorage.getItem('netsplit.runs')?.includes('raft/leader-crash'))
+  await button(page, 'Experiment').click()
+  await crashed(lab).toEqual(['n2'])
+})
+
 test('Back and Forward keep what was done in a story and in a comparison', async ({ lab, page }) => {
   await lab.open('?scenario=raft/intro')
   await lab.dispatch({ type: 'crash', process: 'n2' })

@@ -20,7 +20,8 @@ import {
   writeAddress,
 } from './entries.ts'
 import { captureRun, leftRuns } from './left-runs.ts'
-import { noteVisit } from '../keep/visits.ts'
+import { beforeUnloading } from '../keep/keeper.ts'
+import { noteLastVisit, noteVisit } from '../keep/visits.ts'
 
 /*
  * Keeps address, history and mode in step. An address names a place (a run or a comparison), a lesson's step, and the
@@ -121,6 +122,7 @@ export function followAddress(): void {
     if (left !== undefined && (left.hasActed || !leftRuns.get(trail.own)?.hasActed)) leftRuns.set(trail.own, left)
   })
   beforeLeaving.add(noteVisit)
+  beforeUnloading.add(noteLastVisit)
   useStore.subscribe(followState)
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, () => (trail.isHalfway = false), true)
   addEventListener('popstate', () => {
@@ -129,6 +131,15 @@ export function followAddress(): void {
     trail.opening = trail.opening.then(followEntry, followEntry).finally(() => trail.returning--)
     willOpen(trail.opening)
   })
+}
+
+/** Opens a run as at the page's start, without a new entry. */
+export async function restartTrail(open: () => Promise<unknown>): Promise<void> {
+  trail.returning++
+  await open().finally(() => trail.returning--)
+  trail.queries.clear()
+  noteAddress()
+  trail.own = isCovered(get()) ? '' : trail.place
 }
 
 /** From the mode to the address. */

@@ -1,6 +1,8 @@
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
 import { client, displayedMoment } from '../time/playback.ts'
 import { keepAs, keptId } from '../keep/keeper.ts'
+import { browserStore, holdsWork, keptRun } from '../keep/kept-runs.ts'
+import { rememberAt, runLeftAt } from '../keep/tab.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { enterLab } from '../open/enter-lab.ts'
@@ -19,8 +21,42 @@ export interface LeftRun {
   resume(): void
 }
 
-/** The runs that Back and Forward return to, by the place in their address. */
-export const leftRuns = new Map<string, LeftRun>()
+/** A run that the header returns to. */
+export interface Visit extends LeftRun {
+  /** Its id in the browser's storage. */
+  id: string
+  lab: string
+  topic: string | undefined
+  /** Undefined for a topic's experiment. */
+  scenario: string | undefined
+}
+
+const inMemory = new Map<string, LeftRun | Visit>()
+
+/**
+ * The runs that the user has left in this tab, by name. Back and Forward name a run by the place in its address, and
+ * the header by its topic or story. After a reload or a link, only the browser's storage has them.
+ */
+export const leftRuns = {
+  get: (name: string): LeftRun | undefined => inMemory.get(name),
+  set(name: string, left: LeftRun | Visit): void {
+    inMemory.delete(name)
+    inMemory.set(name, left)
+  },
+  delete: (name: string): boolean => inMemory.delete(name),
+  clear: (): void => inMemory.clear(),
+  /** With their names, the latest last. */
+  visits: () => [...inMemory].filter((entry): entry is [string, Visit] => 'id' in entry[1]),
+  /** Gives a stored run a name that lasts as long as the tab. */
+  nameStored: rememberAt,
+  /** The visit with this name, or else the stored run. */
+  find(name: string): Pick<Visit, 'id' | 'hasActed'> | undefined {
+    const left = inMemory.get(name)
+    if (left !== undefined && 'id' in left) return left
+    const stored = keptRun(browserStore(), runLeftAt(name))
+    return stored && { id: stored.id, hasActed: holdsWork(stored) }
+  },
+}
 
 /** The run on screen. Undefined for a built-in lesson that the user has not changed, because its address has the step. */
 export function captureRun(state = useStore.getState()): LeftRun | undefined {

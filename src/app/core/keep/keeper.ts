@@ -8,6 +8,7 @@ import { browserStore, keepRun, type KeptRun } from './kept-runs.ts'
 import { packRun } from './pack-run.ts'
 import { rememberTab } from './tab.ts'
 import { beforeLeaving } from '../open/enter-lab.ts'
+import { autoplay } from '../time/autoplay.ts'
 import { isByUser } from '../time/next-stop.ts'
 import { isPreparation } from '../../../kernel/run.ts'
 import { startText } from '../../../contract/start/start-of.ts'
@@ -30,6 +31,19 @@ let query = ''
 let hasOwnSetup = false
 
 export const keptId = (): string => id
+
+/** Each is called when the tab reloads or follows a link. */
+export const beforeUnloading = new Set<() => void>()
+
+/** Whether the user has acted in the run on screen, or set it up. The commands of a file or a link are not theirs. */
+export function hasWork(): boolean {
+  const { run, scenario, tree, generation } = useStore.getState()
+  if (run === null || generation === autoplay.linkedRun) return false
+  if (scenario === null && (hasOwnSetup || startText(run.setup.config) !== '')) return true
+  const isOwn = ({ scripted, at }: (typeof run.commands)[number]) =>
+    scripted !== true && !scenario?.recorded?.some((one) => one.at === at)
+  return tree.branches.length > 0 || run.commands.some(isOwn)
+}
 
 /** Saves the run on screen under the id that it had before, so that it is listed once. */
 export function keepAs(before: string): void {
@@ -57,7 +71,10 @@ export function startKeeping(before: string | null): void {
       keepWithin(PERIOD_MS)
     else if (state.frame !== last.frame) keepWithin(PLAYING_MS)
   })
-  addEventListener('pagehide', () => void keep())
+  addEventListener('pagehide', () => {
+    for (const listener of beforeUnloading) listener()
+    void keep()
+  })
 }
 
 function keepWithin(ms: number): void {
@@ -112,7 +129,7 @@ async function pack(address: string): Promise<KeptRun | null> {
   const view = viewOf(state)
   const shared = { run, plan: planOf(state), fired, moment, view, fingerprint: null, futures: futuresOf(state) }
   const title = scenario?.title ?? (isExperiment(state) ? 'Experiment' : 'Free run')
-  return await packRun(lab.engine, shared, { id, title, savedAt: Date.now(), query: address })
+  return await packRun(lab.engine, shared, { id, title, savedAt: Date.now(), query: address, hasActed: hasWork() })
 }
 
 /** The id of the last run that got a warning. */

@@ -53,6 +53,37 @@ it('lets the oldest go where there is little room, and says if there is none', (
   expect(keepRun(memory(10), run('r1'))).toBe(false)
 })
 
+const watched = (id: string, link?: string): KeptRun => ({ ...run(id, link), hasActed: false })
+const idsIn = (store: Store) => keptRuns(store).map(({ id }) => id)
+
+it.each([
+  ['with commands', run('own')],
+  ['that was only set up', { ...run('own'), commands: 0, title: 'Experiment' }],
+])('drops watched runs before a run of 1.3.0 %s', (_, own) => {
+  const store = memory()
+  store.setItem('', JSON.stringify([{ ...run('scenario'), commands: 0 }, own]))
+  for (let i = 1; i <= 12; i++) keepRun(store, watched(`w${i}`))
+  expect(idsIn(store).slice(8)).toEqual(['w4', 'own'])
+})
+
+it('keeps the latest watched run beside ten of the user’s', () => {
+  const store = memory()
+  for (let i = 1; i <= MOST_RUNS; i++) keepRun(store, run(`r${i}`))
+  const own = idsIn(store)
+  for (const id of ['w1', 'w2']) keepRun(store, watched(id))
+  expect(idsIn(store)).toEqual(['w2', ...own])
+  keepRun(store, run('w2'))
+  expect(idsIn(store)).toEqual(['w2', ...own.slice(0, -1)])
+})
+
+it('refuses a watched run that fits only in place of one in which the user has ever acted', () => {
+  const [small, link] = [memory(5_000), 'x'.repeat(3_000)]
+  keepRun(small, run('own', link))
+  keepRun(small, watched('own', link))
+  expect(keepRun(small, watched('other', link))).toBe(false)
+  expect(idsIn(small)).toEqual(['own'])
+})
+
 it('says that nothing is kept where the browser has no storage, or a full one', () => {
   expect(keepRun(browserStore(), run('r1'))).toBe(false)
   expect(keepsRuns(browserStore())).toBe(false)

@@ -9,6 +9,8 @@ export interface KeptRun {
   savedAt: number
   /** The number of commands in the run. */
   commands: number
+  /** It holds the user's own work. Releases up to 1.3.0 do not store this. */
+  hasActed?: boolean
   /** The address's query when it was kept. */
   query: string
   /** The fragment that opens it. */
@@ -29,14 +31,31 @@ export function keptRuns(store: Store): readonly KeptRun[] {
   }
 }
 
-/** Saves a run under its id, evicting the oldest runs if necessary. Returns false on failure. */
+export const keptRun = (store: Store, id: string | null): KeptRun | undefined =>
+  keptRuns(store).find((run) => run.id === id)
+
+/** Releases up to 1.3.0 kept an experiment without commands only if the user had set it up. */
+export const holdsWork = ({ hasActed, commands, title }: KeptRun): boolean =>
+  hasActed ?? (commands > 0 || title === 'Experiment')
+
+/**
+ * Saves a run under its id. To make room, it drops runs that were only watched, and then the oldest. A watched run
+ * never displaces the user's work: it is kept as one more, for a reload. Returns false on failure.
+ */
 export function keepRun(store: Store, run: KeptRun): boolean {
-  const runs = [run, ...keptRuns(store).filter(({ id }) => id !== run.id)].slice(0, MOST_RUNS)
-  for (let count = runs.length; count > 0; count--) {
-    const text = JSON.stringify(runs.slice(0, count))
-    if (text.length <= MOST_CHARACTERS && write(store, text)) return true
+  const before = keptRuns(store)
+  const hasActed = [run, ...before].some((one) => one.id === run.id && holdsWork(one))
+  const others = before.filter(({ id }) => id !== run.id)
+  for (;;) {
+    const watched = others.findLastIndex((one) => !holdsWork(one))
+    const spare = watched < 0 && hasActed ? others.length - 1 : watched
+    if (others.length < MOST_RUNS || spare < 0) {
+      const text = JSON.stringify([{ ...run, hasActed }, ...others])
+      if (text.length <= MOST_CHARACTERS && write(store, text)) return true
+    }
+    if (spare < 0) return false
+    others.splice(spare, 1)
   }
-  return false
 }
 
 export function forgetRun(store: Store, id: string): void {

@@ -7,7 +7,7 @@ import { type KeptRun, MOST_CHARACTERS } from './kept-runs.ts'
 export async function packRun(
   lab: AnyLab,
   shared: SharedRun,
-  about: Pick<KeptRun, 'id' | 'title' | 'savedAt' | 'query'>,
+  about: Pick<KeptRun, 'id' | 'title' | 'savedAt' | 'query' | 'hasActed'>,
 ): Promise<KeptRun> {
   const { link } = await writeLinkWithin(lab, shared, MOST_CHARACTERS / 2)
   const commands = shared.run.commands.filter(({ scripted }) => scripted !== true).length

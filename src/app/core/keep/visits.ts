@@ -3,27 +3,15 @@ import type { LabTypes } from '../../../kernel/types.ts'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { placeText } from '../address/entries.ts'
 import { DEFAULT_SEED } from '../address/place.ts'
-import { captureRun, type LeftRun } from '../address/left-runs.ts'
+import { captureRun, type LeftRun, leftRuns, type Visit } from '../address/left-runs.ts'
 import { scenarioBehind, topicIdOf } from '../address/whereabouts.ts'
 import { isFrozen } from '../frozen.ts'
 import { EXPERIMENT, isExperiment } from '../mode.ts'
 import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
+import { autoplay } from '../time/autoplay.ts'
 import { isByUser } from '../time/next-stop.ts'
-import { keptId } from './keeper.ts'
-import { rememberAt, runLeftAt } from './tab.ts'
-
-export interface Visit extends LeftRun {
-  /** Its id in the browser's storage. */
-  id: string
-  lab: string
-  topic: string | undefined
-  /** Undefined for a topic's experiment. */
-  scenario: string | undefined
-}
-
-/** The runs that the header returns to, the latest last: each topic's experiments, and one for each story. */
-export const visits = new Map<string, Visit>()
+import { hasWork, keptId } from './keeper.ts'
 
 /** Names a topic's experiment. Without a topic, it is the lab's latest. */
 export const experimentKey = (lab: string, topic = ''): string => `experiment ${lab}/${topic}`
@@ -31,7 +19,7 @@ export const experimentKey = (lab: string, topic = ''): string => `experiment ${
 /** Names the experiment that was last set aside for the one at `key`. */
 export const asideKey = (key: string): string => `${key} aside`
 
-/** Keeps the run on screen, if the header should return to it. */
+/** Keeps the run on screen, if the header should return to it: each topic's experiments, and one for each story. */
 export function noteVisit(): Visit | undefined {
   const state = useStore.getState()
   const { run, frame, welcome, cameFrom } = state
@@ -40,9 +28,8 @@ export function noteVisit(): Visit | undefined {
     return undefined
   const [{ lab }, topic, scenario] = [run, topicIdOf(state), guide?.id]
   const key = scenario ?? experimentKey(lab, topic)
-  // A look at the welcome, or at a run of a chart or an exercise, does not replace the user's own.
-  if (cameFrom !== null || (isLookAtWelcome(state) && (visits.get(key)?.hasActed ?? runLeftAt(key) !== null)))
-    return undefined
+  // A look at a run of a chart or an exercise does not replace the user's own.
+  if (cameFrom !== null || givesWayTo(key, state)) return undefined
   const here = state.place.welcome === undefined ? state : { ...state, place: { lab } }
   const left = captureRun(
     welcome
@@ -50,11 +37,25 @@ export function noteVisit(): Visit | undefined {
       : here,
   )
   if (left !== undefined && guide === null) setAside(key, left, topic)
-  if (left !== undefined || guide !== null) visits.delete(key)
+  if (guide !== null) leftRuns.delete(key)
   if (left === undefined) return undefined
-  visits.set(key, { ...left, id: keptId(), lab, topic, scenario })
-  if (guide === null) for (const name of [key, experimentKey(lab)]) rememberAt(name, keptId())
-  return visits.get(key)
+  const visit = { ...left, id: keptId(), lab, topic, scenario }
+  leftRuns.set(key, visit)
+  if (guide === null) for (const name of [key, experimentKey(lab)]) leftRuns.nameStored(name, visit.id)
+  return visit
+}
+
+/** Lets the header of the tab's next page return to the experiment on screen. */
+export function noteLastVisit(): void {
+  if (hasWork() || isExperiment(useStore.getState())) noteVisit()
+}
+
+/** Whether the user has only looked at the welcome, or at a run that a link opened, and has work at `key`. */
+function givesWayTo(key: string, state: PageState): boolean {
+  const before = leftRuns.find(key)
+  if (!before?.hasActed) return false
+  const isLinked = leftRuns.get(key) === undefined || state.generation === autoplay.linkedRun
+  return isLookAtWelcome(state) || (isLinked && before.id !== keptId() && !hasWork())
 }
 
 /**
@@ -62,14 +63,14 @@ export function noteVisit(): Visit | undefined {
  * have made it this topic's, is kept beside it.
  */
 function setAside(key: string, { place }: LeftRun, topic: string | undefined): void {
-  const before = visits.get(key)
-  const id = before?.id ?? runLeftAt(key)
-  const wasAside = visits.delete(`${key} ${keptId()}`) || runLeftAt(asideKey(key)) === keptId()
-  if (id === null || id === keptId() || before?.hasActed === false) return
-  const isSamePlace = placeText(before?.place ?? place) === placeText(place)
+  const before = leftRuns.find(key)
+  const wasAside = leftRuns.delete(`${key} ${keptId()}`) || leftRuns.find(asideKey(key))?.id === keptId()
+  if (!before?.hasActed || before.id === keptId()) return
+  const left = leftRuns.get(key)
+  const isSamePlace = left !== undefined && placeText(left.place) === placeText(place)
   if (!wasAside && isSamePlace && (place.topic ?? topic) === topic) return
-  if (before !== undefined) visits.set(`${key} ${id}`, before)
-  rememberAt(asideKey(key), id)
+  if (left !== undefined) leftRuns.set(`${key} ${before.id}`, left)
+  leftRuns.nameStored(asideKey(key), before.id)
 }
 
 /** Also after a dialog or a reload has closed the welcome, until the user does more than it offers. */

@@ -1,11 +1,9 @@
 import { actions } from '../actions.ts'
 import { leaveLink } from '../address/entries.ts'
-import { type LeftRun, leftRuns } from '../address/left-runs.ts'
+import { type LeftRun, leftRuns, type Visit } from '../address/left-runs.ts'
 import type { Way } from '../address/whereabouts.ts'
 import { keptId } from '../keep/keeper.ts'
-import { browserStore, keptRuns } from '../keep/kept-runs.ts'
-import { runLeftAt } from '../keep/tab.ts'
-import { asideKey, experimentKey, noteVisit, type Visit, visits } from '../keep/visits.ts'
+import { asideKey, experimentKey, noteVisit } from '../keep/visits.ts'
 import { modes } from '../mode-actions.ts'
 import { comparisonOf } from '../mode.ts'
 import { useStore } from '../store.ts'
@@ -37,14 +35,14 @@ export async function navigate({ lab, topic: name, way, prefersLatest = false }:
   if (useStore.getState().dialog === 'survey') actions.openDialog(null)
   const here = noteVisit()
   const takesOwn = prefersLatest || story === undefined
-  const isOwn = (one: Visit) =>
+  const isOwn = ([, one]: [string, Visit]) =>
     one.lab === lab &&
     one.topic === (topic ?? one.topic) &&
     (one.scenario === undefined || (prefersLatest && one.hasActed))
-  const own = takesOwn ? [...visits.values()].findLast(isOwn) : undefined
+  const own = takesOwn ? leftRuns.visits().findLast(isOwn)?.[1] : undefined
   if (takesOwn && own === undefined && (await reopen(experimentKey(lab, topic))))
     return { isResumed: true, openOther: otherThan({ id: keptId(), lab, topic }) }
-  const left = own ?? (story === undefined ? undefined : visits.get(story))
+  const left = own ?? (story === undefined ? undefined : leftRuns.get(story))
   if (left === undefined) await (story === undefined ? openExperiment(lab, topic, undefined) : openNamed(story))
   else if (left === here && !useStore.getState().welcome) modes.endComparison()
   else resume(left)
@@ -54,12 +52,10 @@ export async function navigate({ lab, topic: name, way, prefersLatest = false }:
 /** The oldest comes first, so that each has its turn. */
 function otherThan({ id, lab, topic }: Pick<Visit, 'id' | 'lab' | 'topic'>): Arrival['openOther'] {
   const key = experimentKey(lab, topic)
-  const [, left] = [...visits].find(([name]) => name.startsWith(`${key} `)) ?? []
+  const [, left] = leftRuns.visits().find(([name]) => name.startsWith(`${key} `)) ?? []
   if (left !== undefined) return () => Promise.resolve(resume(left))
-  const aside = runLeftAt(asideKey(key))
-  if (aside === null || aside === id) return undefined
-  const hasWork = keptRuns(browserStore()).some((run) => run.id === aside && run.commands > 0)
-  return hasWork ? () => reopen(asideKey(key)) : undefined
+  const aside = leftRuns.find(asideKey(key))
+  return aside?.hasActed && aside.id !== id ? () => reopen(asideKey(key)) : undefined
 }
 
 /** Shows a comparison of two labs as the user left it. */
@@ -75,8 +71,8 @@ function resume(left: LeftRun): void {
   left.resume()
 }
 
-/** An experiment that was left before a reload is only in the browser's storage. */
+/** An experiment that was left before a reload or a link is only in the browser's storage. */
 async function reopen(key: string): Promise<boolean> {
-  const id = runLeftAt(key)
-  return id !== null && (await (await import('../keep/open-kept.ts')).continueKept(id))
+  const id = leftRuns.find(key)?.id
+  return id !== undefined && (await (await import('../keep/open-kept.ts')).continueKept(id))
 }

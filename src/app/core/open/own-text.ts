@@ -1,6 +1,6 @@
 import { useStore } from '../store.ts'
 import { modes } from '../mode-actions.ts'
-import { visits } from '../keep/visits.ts'
+import { leftRuns } from '../address/left-runs.ts'
 
 /** The text that the user gave a lab to count. A story's text is not the user's, and does not follow them. */
 let own: { lab: string; text: string } | null = null
@@ -11,7 +11,7 @@ export function keepOwnText(config: object | undefined): void {
   if (lab === null || scenario !== null || !(config && 'text' in config && typeof config.text === 'string')) return
   own = { lab: lab.engine.id, text: config.text }
   // The lab's other topics open with this text, unless the user has acted there.
-  for (const [key, one] of visits) if (one.lab === own.lab && !one.hasActed) visits.delete(key)
+  for (const [key, one] of leftRuns.visits()) if (one.lab === own.lab && !one.hasActed) leftRuns.delete(key)
   modes.experiment()
 }
 
