@@ -69,3 +69,6 @@ export type Change = Partial<Omit<PageState, keyof ModeViews>> & { [view in keyo
 /** Changes the store. Only the files that the linter lists as `WRITERS` may import it. */
 export const update = (change: Change): void =>
   store.setState({ ...change, ...(change.mode && viewsOf(change.mode)) } as Partial<PageState>)
+
+/** Returns to the state before the first run. Runs keep their rising numbers. */
+export const resetStore = (): void => store.setState(({ generation }) => ({ ...initialState, generation }))

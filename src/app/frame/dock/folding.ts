@@ -46,3 +46,5 @@ export function useNeededControls(): string[] | undefined {
   if (task?.label !== undefined) return []
   return [suggested, task?.control, ...(task?.wrong ?? []).map(({ control }) => control)].flatMap((name) => name ?? [])
 }
+
+export const foldAgain = (): void => [useUnfolded, useDriven].forEach((one) => one.setState(false))
