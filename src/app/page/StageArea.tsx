@@ -35,7 +35,7 @@ export const StageArea = memo(function StageArea() {
   const embedded = useStore((s) => s.embedded)
   const heading = useStore(headingOf)
   const watching = useStore(narratorOf) === 'cues'
-  const breaksRule = useStore(({ outline, violations }) => outline?.breaksRule === true || violations.length > 0)
+  const isMarked = useStore(marksDamage)
   const armed = useArmed()
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
@@ -61,11 +61,19 @@ export const StageArea = memo(function StageArea() {
         )}
       </div>
       <SettingsStrip />
-      {watching && breaksRule && <BrokenRules />}
+      {isMarked && <DamageMark />}
       <ServerPlace of="beat" />
     </main>
   )
 })
+
+/** A scenario's caption and a talk leave out the header's count of broken rules. */
+function marksDamage(state: PageState): boolean {
+  const { scenario, outline, violations, run, presenting, embedded } = state
+  if (narratorOf(state) === 'cues') return outline?.breaksRule === true || violations.length > 0
+  const isTalk = scenario ? scenario.playback.pace === 'replay' : presenting !== null || embedded
+  return isTalk && (violations.length > 0 || run?.commands.some(({ command }) => command.type === 'wipe') === true)
+}
 
 /** On a slide there is no top bar to say what this is. */
 function Name() {
@@ -89,7 +97,7 @@ function Slot() {
 
 const ExampleStage = onDemand(async () => (await import('../frame/stage/ExampleStage.tsx')).ExampleStage, Loading)
 
-const BrokenRules = onDemand(async () => (await import('../learn/scenario/PageScenario.tsx')).BrokenRules)
+const DamageMark = onDemand(async () => (await import('../frame/stage/DamageMark.tsx')).DamageMark)
 
 const SitePanel = onDemand(async () => (await import('../play/sites/SitePanel.tsx')).SitePanel)
 
