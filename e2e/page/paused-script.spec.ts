@@ -174,7 +174,9 @@ for (const id of ['raft/empty-disk', 'election/two-leaders', 'cap/one-cut'])
     await dots.press('End')
     await lab.settled()
     const [answer, print] = [await lab.caption.textContent(), await lab.fingerprint()]
-    await expect(page.getByRole('button', { name: /^Breaks the rule/ })).toHaveCount(Number(id === 'raft/empty-disk'))
+    await expect(page.getByRole('button', { name: /^(Rule “.*”|\d+ rules) broken/ })).toHaveCount(
+      Number(id === 'raft/empty-disk'),
+    )
     await named('Back').click()
     await expect(lab.caption).not.toHaveText(answer ?? '')
     await named('Play').click()

@@ -13,7 +13,7 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await lab.advance(200)
   const own = await lab.fingerprint()
 
-  await expect(button(/writes go on after up to \d/)).toHaveCount(1)
+  await expect(button(/writes pause in 20 of 20 runs: median \d/)).toHaveCount(1)
   expect.soft((await axeOf(page).include('.outages').analyze()).violations).toEqual([])
   await button(/^All are up, from Dublin: saved/).click()
   await button(/^Dublin fails, from Virginia: saved in 18\d/).press('Enter')
@@ -58,7 +58,10 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await expect(field('Server 1 in Frankfurt')).toHaveValue('fra-1')
 })
 
-test('the slides of an outage have its phases, notes and own names, and end with the table', async ({ lab, page }) => {
+test('the slides of an outage have its phases, notes and own names, the table, and the result', async ({
+  lab,
+  page,
+}) => {
   test.slow()
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   await page.setViewportSize({ width: 1280, height: 720 })
@@ -75,14 +78,47 @@ test('the slides of an outage have its phases, notes and own names, and end with
   const [saved] = await Promise.all([page.waitForEvent('download'), button('PowerPoint').click()])
   const read = await partsOf(saved)
   expect(await read('slides/slide2.xml')).toContain('etcd-_fra_-1 leads')
-  expect(await read('slides/slide3.xml')).toMatch(/You crashed São Paulo ›.* after \d/s)
-  expect(await read('notesSlides/notesSlide3.xml')).toMatch(/majorit.*\d\ss: You crashed São Paulo/s)
-  expect(await read('slides/slide4.xml')).toMatch(/Writes go on if any one site fails.*<p:pic>/s)
+  expect(await read('slides/slide3.xml')).toMatch(/Crashed São Paulo ›.* after \d/s)
+  expect(await read('notesSlides/notesSlide3.xml')).toMatch(/\d\ss: Crashed São Paulo.*wins term/s)
+  expect(await read('slides/slide4.xml')).toMatch(
+    /Writes go on if any one site fails.*<p:pic>.*Assumes that all servers/s,
+  )
   expect(await read('notesSlides/notesSlide4.xml')).toContain('A disk takes')
+  expect(await read('slides/slide5.xml')).toMatch(
+    /Result: writes stopped for \d.*Not running at the end: etcd-_fra_-1/s,
+  )
+  await page.getByRole('checkbox', { name: 'If a site fails' }).uncheck()
+  await button('PDF').click()
+  await expect(page.getByRole('dialog')).toContainText('4 slides')
 
   const [html] = await Promise.all([page.waitForEvent('download'), button('HTML file').click()])
   const [link] = /lesson=1\.\w+\.[\w-]{99,}/.exec(await readFile(await html.path(), 'utf8')) ?? []
   await page.setViewportSize({ width: 960, height: 540 })
   await lab.open(`?step=2#${link}`)
   await expect(lab.server('n1'), 'the unfolded table must not cover the map').toBeVisible()
+})
+
+test('a picture waits for the table, and every export keeps a wipe in sight', async ({ lab, page }) => {
+  const save = async (name: string) => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name, exact: true }).click(),
+    ])
+    return await readFile(await file.path(), 'utf8')
+  }
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await lab.open('?lab=raft&topic=sites&sandbox')
+  await lab.advance(1_000)
+  for (const type of ['crash', 'wipe', 'restart'] as const) await lab.dispatch({ type, process: 'n3' })
+  await lab.advance(3_000)
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  const [link] = /lesson=1\.\w+\.[\w-]{99,}/.exec(await save('HTML file')) ?? []
+  expect(await save('Mermaid')).toContain('1 disk wiped')
+  // Other settings start the table's runs again.
+  await lab.dispatch({ type: 'configure', config: { heartbeatInterval: 30_000 } })
+  const picture = await save('SVG')
+  expect(picture).toMatch(/saved.*1 disk wiped/s)
+  expect(picture).not.toContain('>…<')
+  await lab.open(`?step=2#${link}`)
+  await expect(page.locator('.damage-mark')).toHaveText('1 disk wiped')
 })

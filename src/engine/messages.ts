@@ -17,7 +17,7 @@ import type { CutHistory } from '../contract/cuts/cut-model.ts'
 import type { Window } from '../contract/definition/definition.ts'
 import type { Sentence, Tone } from '../contract/narration/sentence.ts'
 import type { Outline, ScenarioWords } from '../contract/pace/outline.ts'
-import type { ExportedTest, Outcome, Replay, TestTitles } from '../contract/pace/played.ts'
+import type { ExportedTest, Outcome, Replay, RunSummary, TestTitles } from '../contract/pace/played.ts'
 import type { Stretch, Viewer } from '../contract/pace/stretch.ts'
 import type { DecisionTarget, OpenedServer, ServerChoice } from '../contract/rules/opened-server.ts'
 import type { Moment, Place } from '../contract/run/moment.ts'
@@ -178,6 +178,7 @@ export type Question =
     }
   /** The moment before the user's first action, and the outcome of each. The run stays where it is. */
   | { type: 'outcomes'; replay: Replay }
+  | { type: 'summary'; until: Micros }
   /** The user's actions as the source of a Playwright test. The run stays where it is. */
   | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. */
@@ -215,6 +216,7 @@ export type Answer =
   | { type: 'outline'; outline: Outline | null }
   /** `broken` names the monitors that have found a violation by `until`. */
   | { type: 'outcomes'; outcomes: Outcome[]; until: Micros; broken: string[] }
+  | { type: 'summary'; summary: RunSummary }
   | { type: 'test'; test: Result<ExportedTest> }
   | { type: 'lanes'; lanes: Lanes }
   | { type: 'overview'; overview: Overview }

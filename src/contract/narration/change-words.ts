@@ -98,7 +98,7 @@ function rangeText(min: Micros, max: Micros): string {
 const shareText = (share: number): string => `${Math.round(share * 100_000) / 1_000} %`
 const rateText = (rate: number): string => `${rate} operations a second`
 
-function settingText({ kind }: Setting<LabTypes>): (value: never) => string {
+export function settingText({ kind }: Setting<LabTypes>): (value: never) => string {
   switch (kind.type) {
     case 'duration':
       return formatDuration

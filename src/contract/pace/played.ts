@@ -1,4 +1,5 @@
 import { type Micros, SECOND } from '../../base/units.ts'
+import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { Inputs } from '../controls/control.ts'
@@ -7,8 +8,10 @@ import { isOwnCommand } from '../situation/happened.ts'
 
 type Commands = readonly TimedCommand<LabTypes>[]
 
-/** The user's commands of one instant, or their quick changes of one setting. Its first instant identifies it. */
+/** The user's commands of one instant, or their quick changes of one setting. */
 export interface UserAction {
+  /** Its first instant. Settings that share it with another action are a quarter before or after it. */
+  id: number
   at: Micros
   commands: Commands
 }
@@ -20,7 +23,9 @@ export interface Replay {
   /** How far the user has watched the last action. */
   seen: Micros
   /** The actions to leave out. The others keep their times. */
-  removed: readonly Micros[]
+  removed: readonly number[]
+  /** The ids of the changes of settings that share their instant with another action. */
+  apart?: readonly number[] | undefined
   /** What the user had picked on the page at each action. */
   inputs: Readonly<Record<Micros, Inputs>>
 }
@@ -30,7 +35,15 @@ export interface Outcome {
   at: Micros
   headline: string
   /** `text` follows “You”. `refusal` says why the action was not possible. */
-  action?: { at: Micros; text: string; refusal?: string }
+  action?: { id: number; at: Micros; text: string; refusal?: string }
+}
+
+/** What a deck says about a whole run. */
+export interface RunSummary {
+  actions: readonly NonNullable<Outcome['action']>[]
+  answers: readonly JudgedAnswer[]
+  /** When the cluster could take no write, if the lab can tell. `to` is null if that lasts. */
+  stops: readonly { from: Micros; to: Micros | null }[]
 }
 
 /** The words of an exported test: its title, and that of each action. */
@@ -48,19 +61,64 @@ export interface ExportedTest {
 /** Two changes of one setting within this many real seconds are one action. */
 const QUICK_SECONDS = 3
 
-export function actionsOf(lab: AnyLab, commands: Commands, speed: number): UserAction[] {
+/** Whether a command changes the settings of the whole run. */
+export const isSetting = ({ command }: Commands[number]): boolean =>
+  command.type === 'network' || ((command.type === 'configure' || command.type === 'disk') && !command.process)
+
+/** The ids for the instants at which the user changed settings and, with another click, did something else. */
+export function settingsApart(lab: AnyLab, commands: Commands): number[] {
+  const own = commands.filter((one) => isOwnCommand(lab, one))
+  const turns = own.filter((one, i) => one.at === own[i - 1]?.at && isSetting(one) !== isSetting(own[i - 1] ?? one))
+  return turns
+    .filter(({ at, joined }, i) => joined !== true && at !== turns[i - 1]?.at)
+    .map((one) => one.at + (isSetting(one) ? 0.25 : -0.25))
+}
+
+export function actionsOf(
+  lab: AnyLab,
+  commands: Commands,
+  { speed, apart }: Pick<Replay, 'speed' | 'apart'>,
+): UserAction[] {
   const actions: UserAction[] = []
+  const idOf = (one: Commands[number]) => apart?.find((id) => isSetting(one) && Math.round(id) === one.at) ?? one.at
   for (const one of commands.filter((command) => isOwnCommand(lab, command))) {
-    const action = actions.at(-1)
-    const gap = one.at - (action?.commands.at(-1)?.at ?? 0)
+    const last = actions.at(-1)
+    const gap = one.at - (last?.commands.at(-1)?.at ?? 0)
     const setting = settingOf(one)
-    const isSameSetting = setting !== null && action?.commands.every((other) => settingOf(other) === setting)
-    if (action && (gap === 0 || (isSameSetting && gap <= QUICK_SECONDS * speed * SECOND)))
-      action.commands = [...action.commands, one]
-    else actions.push({ at: one.at, commands: [one] })
+    const isSameSetting = setting !== null && last?.commands.every((other) => settingOf(other) === setting)
+    const action =
+      isSameSetting && gap <= QUICK_SECONDS * speed * SECOND
+        ? last
+        : actions.slice(-2).find((other) => idOf(other.commands.at(-1) ?? one) === idOf(one))
+    if (action) action.commands = [...action.commands, one]
+    else actions.push({ id: idOf(one), at: one.at, commands: [one] })
   }
   return actions
 }
+
+/** Joins the changes of the lab's settings that follow each other in one instant. */
+export function withSettingsJoined({ settings }: AnyLab, commands: Commands): Commands {
+  const configOf = ({ command }: Commands[number]) =>
+    command.type === 'configure' &&
+    !command.process &&
+    Object.keys(command.config).every((name) => settings.some(({ key }) => key === name)) &&
+    command.config
+  const joined: Commands[number][] = []
+  for (const one of commands) {
+    const last = joined.at(-1)
+    const [before, change] = [last?.at === one.at && configOf(last), configOf(one)]
+    if (before && change)
+      joined.splice(-1, 1, { ...one, command: { type: 'configure', config: { ...before, ...change } } })
+    else joined.push(one)
+  }
+  return joined
+}
+
+/** “You crashed n3” for an audience, which has done nothing: “Crashed n3”. */
+export const forAudience = (text: string): string =>
+  text.replaceAll(/(?<=^|\. )You (\w)(?=\w*ed |ut |et |ent |eld |old |eft |roze |hose )/g, (_, first: string) =>
+    first.toUpperCase(),
+  )
 
 /** A switch that goes on and off again is two actions, so only numbers and distributions count. */
 function settingOf({ command }: Commands[number]): string | null {
@@ -72,7 +130,9 @@ function settingOf({ command }: Commands[number]): string | null {
 }
 
 /** The commands without those of the removed actions. */
-export function keptCommands(lab: AnyLab, commands: Commands, { speed, removed }: Replay): Commands {
-  const gone = new Set(actionsOf(lab, commands, speed).flatMap((one) => (removed.includes(one.at) ? one.commands : [])))
+export function keptCommands(lab: AnyLab, commands: Commands, replay: Replay): Commands {
+  const gone = new Set(
+    actionsOf(lab, commands, replay).flatMap((one) => (replay.removed.includes(one.id) ? one.commands : [])),
+  )
   return commands.filter((one) => !gone.has(one))
 }

@@ -20,10 +20,15 @@ interface Known {
   violations: readonly Violation[]
 }
 
-/** The damage up to the event `seq`, at the instant `now`. */
-export function damageOf({ commands, stories, violations }: Known, seq: number, now: Micros): Damage {
+/** Of each rule, up to the event `seq`. */
+export function firstViolations(violations: readonly Violation[], seq: number): Violation[] {
   const first = new Map<string, Violation>()
   for (const one of violations) if (one.seq <= seq && !first.has(one.monitor)) first.set(one.monitor, one)
+  return [...first.values()]
+}
+
+/** The damage up to the event `seq`, at the instant `now`. */
+export function damageOf({ commands, stories, violations }: Known, seq: number, now: Micros): Damage {
   const isRefused = (line: Known['stories'][number]) =>
     stories.some((next) => next.kind === 'refusal' && next.seq === line.seq + 1)
   const wiped = commands.flatMap(({ at, command }) => {
@@ -35,7 +40,7 @@ export function damageOf({ commands, stories, violations }: Known, seq: number, 
     const isDone = lines.length === 0 ? at < now : lines.some((line) => line.seq <= seq && !isRefused(line))
     return isDone ? command.process : []
   })
-  return { broken: [...first.values()], wiped: [...new Set(wiped)] }
+  return { broken: firstViolations(violations, seq), wiped: [...new Set(wiped)] }
 }
 
 /** `6 rules broken, 3 disks wiped`, or empty. */

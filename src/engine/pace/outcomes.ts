@@ -1,18 +1,21 @@
-import { withNames } from '../../base/names.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
-import { commandText } from '../../contract/narration/common-story.ts'
-import { namerOf } from '../../contract/narration/namer.ts'
-import { actionsOf, keptCommands, type Outcome, type Replay, type UserAction } from '../../contract/pace/played.ts'
-import { type Sited, siteOf, wholeSites } from '../../contract/sites/sites.ts'
+import {
+  actionsOf,
+  forAudience,
+  isSetting,
+  keptCommands,
+  type Outcome,
+  type Replay,
+} from '../../contract/pace/played.ts'
+import { firstViolations } from '../../contract/run/damage.ts'
 import { headlineOf } from '../../contract/situation/headline.ts'
 import type { Situate } from '../../contract/situation/situation.ts'
-import type { Command } from '../../kernel/command.ts'
-import type { LabTypes } from '../../kernel/types.ts'
 import type { Answer } from '../messages.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { findStretch } from './find-stretch.ts'
 import { contextNow, type Narrator, situationNow } from './situation-now.ts'
+import { tellAction } from './tell-action.ts'
 import { inSlices, seek, type Work } from './work.ts'
 
 /** How far to follow the last action beyond the moment on screen, in real seconds at the topic's speed. */
@@ -47,8 +50,8 @@ export function* findOutcomes(
   replay: Replay,
 ): Work<Extract<Answer, { type: 'outcomes' }>> {
   const [{ lab, reached }, run, { speed, removed }] = [shown, shown.run(), replay]
-  const all = actionsOf(lab, run.commands, speed)
-  const actions = all.filter(({ at }) => !removed.includes(at))
+  const all = actionsOf(lab, run.commands, replay)
+  const actions = all.filter(({ id }) => !removed.includes(id))
   const commands = keptCommands(lab, run.commands, replay)
   const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })
   const ahead = Math.round(SECONDS_AHEAD[situate ? 'situation' : 'events'] * speed * SECOND)
@@ -56,10 +59,15 @@ export function* findOutcomes(
   for (const [i, action] of actions.entries()) {
     const narrator = situate && narratorAt(situate, replay, action.at)
     if (action.at > 0) yield* seek(timeline, action.at - 1)
-    if (i === 0)
-      outcomes.push({ at: action.at, headline: narrator ? headlineNow(timeline, narrator) : lab.about.title })
+    const before = narrator ? headlineNow(timeline, narrator) : lab.about.title
+    if (i === 0) outcomes.push({ at: action.at, headline: before })
     const acted = action.commands.at(-1)?.at ?? action.at
-    const told = yield* tell(timeline, action, acted)
+    const told = yield* tellAction(timeline, { ...run, commands }, action)
+    const deed = forAudience(`You ${told.text}.`)
+    if (actions[i + 1]?.at === acted) {
+      outcomes.push({ at: acted, headline: deed, action: told })
+      continue
+    }
     // The user stopped watching at their next action, even if that is removed.
     const seen = (all.find(({ at }) => at > acted)?.at ?? replay.seen + 1) - 1
     const end = (actions[i + 1]?.at ?? Math.max(seen, acted + ahead) + 1) - 1
@@ -68,42 +76,14 @@ export function* findOutcomes(
     const { at, headline } = narrator
       ? { at: timeline.moment.at, headline: headlineNow(timeline, narrator) }
       : yield* lastEvent(timeline, end)
+    const isUneventful = headline === before && action.commands.every(isSetting)
     // A step stands before the commands of its instant.
-    outcomes.push({ at: Math.max(at, acted + 1), headline, action: told })
+    outcomes.push({ at: Math.max(at, acted + 1), headline: isUneventful ? deed : headline, action: told })
   }
   const until = Math.max(reached, outcomes.at(-1)?.at ?? 0)
   yield* seek(timeline, until)
   const broken = timeline.chronicle.violations.filter(({ at }) => at <= until).map(({ monitor }) => monitor)
   return { type: 'outcomes', outcomes, until, broken: [...new Set(broken)] }
-}
-
-/** Plays an action from just before it, and puts it into words. Of quick changes, only the last is told. */
-function* tell(timeline: Timeline, { at, commands }: UserAction, acted: Micros): Work<NonNullable<Outcome['action']>> {
-  const { lab, chronicle } = timeline
-  const { config, network, disk, workload } = timeline.world
-  yield* seek(timeline, acted)
-  const { world } = timeline
-  const textOf = (command: Command<LabTypes>) =>
-    command.type === 'mend' && world.cuts().length === 0
-      ? 'healed the network'
-      : commandText(lab, command, world.processes, { config, network, disk, workload, sites: world.sites })
-  const last = commands.filter((one) => one.at === acted).map(({ command }) => command)
-  const texts = withNames(namerOf(lab, world), () => bySite(world, last).map(textOf))
-  const refusal = chronicle.refusals.find((one) => one.at >= at && one.at <= acted && !one.scripted)?.why
-  return { at, text: texts.join(', '), ...(refusal !== undefined && { refusal }) }
-}
-
-/** For the words only: the crashes or restarts of a whole site become one, with the site's name for the server's. */
-function bySite(world: Sited, commands: readonly Command<LabTypes>[]): Command<LabTypes>[] {
-  return commands.flatMap((command): Command<LabTypes>[] => {
-    if (command.type !== 'crash' && command.type !== 'restart') return [command]
-    const site = siteOf(world, command.process)
-    const ids = commands.flatMap((one) =>
-      one.type === command.type && siteOf(world, one.process) === site ? one.process : [],
-    )
-    if (site === undefined || !wholeSites(world, ids).includes(site)) return [command]
-    return ids[0] === command.process ? [{ ...command, process: world.sites?.[site]?.name ?? '' }] : []
-  })
 }
 
 /** When the last caption that the user has `seen` began. An action still under way then is followed up to `end`. */
@@ -136,7 +116,8 @@ function* comeToRest(
   yield* seek(timeline, Math.max(captionAt, seen))
   const { failedAt = 0 } = situationNow(timeline, narrator).headline
   const answers = timeline.chronicle.history.records.flatMap((one) => (one.byCommand ? (one.return ?? []) : []))
-  let rest = Math.max(captionAt, failedAt, ...answers.filter((at) => at <= seen))
+  const broken = firstViolations(timeline.chronicle.violations, timeline.seq)
+  let rest = Math.max(captionAt, failedAt, broken.at(-1)?.at ?? 0, ...answers.filter((at) => at <= seen))
   const span = (name: keyof typeof SECONDS_TO_REST) => Math.round(SECONDS_TO_REST[name] * speed * SECOND)
   const latest = Math.min(end, rest + span('latest'))
   yield* seek(timeline, latest)

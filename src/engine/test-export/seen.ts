@@ -1,5 +1,5 @@
 import type { Micros } from '../../base/units.ts'
-import { actionsOf, keptCommands, type Replay, type UserAction } from '../../contract/pace/played.ts'
+import { actionsOf, isSetting, keptCommands, type Replay, type UserAction } from '../../contract/pace/played.ts'
 import type { Situate } from '../../contract/situation/situation.ts'
 import { findOutcomes, headlineNow, narratorAt } from '../pace/outcomes.ts'
 import { seek, type Work } from '../pace/work.ts'
@@ -34,13 +34,19 @@ export function* seenActions(shown: Timeline, replay: Replay, { support, situate
   const commands = keptCommands(lab, run.commands, replay)
   const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })
   const seen: SeenAction[] = []
-  for (const action of actionsOf(lab, run.commands, replay.speed)) {
-    const outcome = outcomes.find((one) => one.action?.at === action.at)
+  for (const action of actionsOf(lab, run.commands, replay)) {
+    const outcome = outcomes.find((one) => one.action?.id === action.id)
     if (outcome === undefined) continue
     const narrator = situate && narratorAt(situate, replay, action.at)
     const touchedNow = () => touchedBy(timeline, [...seen, action], narrator?.inputs['followed'])
+    if (outcome.at === action.commands.at(-1)?.at) {
+      // The next action shares its instant, so the user saw nothing come of this one alone.
+      const unseen = { isAnswered: false, facts: [], news: [], isShownBy: () => true }
+      seen.push({ ...action, ...unseen, outcomeAt: outcome.at, headline: outcome.headline, touched: touchedNow() })
+      continue
+    }
     const since = (seen[0] ?? action).at
-    yield* seek(timeline, seen.at(-1)?.outcomeAt ?? Math.max(0, action.at - 1))
+    yield* seek(timeline, Math.min(seen.at(-1)?.outcomeAt ?? Infinity, Math.max(0, action.at - 1)))
     const before = factsNow(timeline, support, touchedNow(), since)
     yield* seek(timeline, outcome.at)
     const touched = touchedNow()
@@ -62,7 +68,7 @@ export function* seenActions(shown: Timeline, replay: Replay, { support, situate
       ...action,
       outcomeAt: outcome.at,
       headline: outcome.headline,
-      isAnswered: request !== undefined && request.return !== null,
+      isAnswered: !action.commands.every(isSetting) && request !== undefined && request.return !== null,
       touched,
       facts,
       news: facts.filter((fact) => summary.includes(fact) || !before.includes(fact)),

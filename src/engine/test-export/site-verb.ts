@@ -1,7 +1,7 @@
 import { same } from '../../check/plain.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { readScriptCommands } from '../../contract/script/script-command.ts'
-import { hasSites, siteOf } from '../../contract/sites/sites.ts'
+import { hasSites, serversAt, siteOf } from '../../contract/sites/sites.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
 
@@ -9,9 +9,13 @@ import type { LabTypes, World } from '../../kernel/types.ts'
 export function siteVerbOf(lab: AnyLab, commands: readonly Command<LabTypes>[], world: World<LabTypes>) {
   const [first] = commands
   if (!hasSites(world) || (first?.type !== 'crash' && first?.type !== 'restart')) return null
-  const said = { [first.type]: world.sites?.[siteOf(world, first.process) ?? -1]?.name }
+  const site = siteOf(world, first.process) ?? -1
+  const said = { [first.type]: world.sites?.[site]?.name }
   const read = readScriptCommands(lab, said, world)
-  return read.ok && same(read.value, commands.slice(0, read.value.length))
+  // The verb skips servers that are down or up already, but the user may have clicked only the others.
+  return read.ok &&
+    read.value.length === serversAt(world, site).length &&
+    same(read.value, commands.slice(0, read.value.length))
     ? { said, command: first, also: read.value.slice(1) }
     : null
 }

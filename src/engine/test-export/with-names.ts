@@ -1,7 +1,8 @@
+import { nameIds } from '../../base/names.ts'
 import { same } from '../../check/plain.ts'
 import { readScriptCommands } from '../../contract/script/script-command.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
-import { labelsOf } from '../../contract/sites/labels-of.ts'
+import { inReport } from '../../contract/narration/namer.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { passes } from './facts.ts'
 
@@ -9,10 +10,10 @@ import { passes } from './facts.ts'
 export function namedVerb(timeline: Timeline, said: ScriptCommand): ScriptCommand {
   const { lab, world } = timeline
   if (world.sites === undefined) return said
-  const [{ apply }, meant] = [labelsOf(timeline.run()), readScriptCommands(lab, said, world)]
+  const meant = readScriptCommands(lab, said, world)
   return Object.fromEntries(
     Object.entries(said).map(([key, value]) => {
-      const named = typeof value === 'string' ? apply(value) : value
+      const named = typeof value === 'string' ? inReport(timeline.run(), () => nameIds(value)) : value
       return [key, same(readScriptCommands(lab, { ...said, [key]: named }, world), meant) ? named : value]
     }),
   )
@@ -21,7 +22,8 @@ export function namedVerb(timeline: Timeline, said: ScriptCommand): ScriptComman
 /** A true condition with the plan's names, if it stays true. */
 export function namedFact(timeline: Timeline, fact: string): string {
   if (timeline.world.sites === undefined) return fact
-  const { apply } = labelsOf(timeline.run())
-  const named = fact.replaceAll(/\S+/g, (word) => apply(word).replace(/.* .*/, '"$&"'))
+  const named = fact.replaceAll(/\S+/g, (word) =>
+    inReport(timeline.world, () => nameIds(word)).replace(/.* .*/, '"$&"'),
+  )
   return passes(timeline, named) ? named : fact
 }

@@ -1,9 +1,14 @@
-import { labelsOf } from '../../contract/sites/labels-of.ts'
 import { legendOf } from '../../base/names.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { type Micros, MS, SECOND } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { type ExportedTest, keptCommands, type Replay, type TestTitles } from '../../contract/pace/played.ts'
+import {
+  type ExportedTest,
+  keptCommands,
+  type Replay,
+  type TestTitles,
+  withSettingsJoined,
+} from '../../contract/pace/played.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import { isOwnCommand } from '../../contract/situation/happened.ts'
 import { readScenarioOf } from '../../files/scenario/scenario.ts'
@@ -115,24 +120,24 @@ function* rehearse({ lab, titles, actions, support }: Job, opened: object, timin
   }
   // Each control run covers only its own step, so together they cost one more replay.
   const steps = []
-  const labels = labelsOf(test.timeline.run())
   for (const step of played) {
-    const { at, headline } = step.action
-    steps.push({ at, title: titles.actions[at] ?? labels.apply(headline), ...(yield* withExpectations(step)) })
+    const { id, headline } = step.action
+    steps.push({ id, title: titles.actions[id] ?? headline, ...(yield* withExpectations(step)) })
   }
   const legend = legendOf(
     steps.flatMap(({ lines }) => lines),
-    { ...namesOf(test.timeline), ...labels.names },
+    namesOf(test.timeline),
   )
   if (legend.length > 0) before.push(`// On the page, ${legend.join(', ').replaceAll(/\s/g, ' ')}.`)
   const after = test.timeline.chronicle.violations.length === 0 ? ['await expect(lab).toHaveNoViolation()'] : []
-  const unchecked = steps.flatMap(({ at, isChecked }) => (isChecked ? [] : at))
+  const unchecked = steps.flatMap(({ id, isChecked }) => (isChecked ? [] : id))
   return { source: testSource(titles.title, { before, steps, after }), unchecked }
 }
 
 /** Gives an action's commands, and goes on to its outcome. */
 function* play(test: Rehearsal, action: SeenAction, timing: Timing): Work<void> {
-  const { commands, outcomeAt, isAnswered } = action
+  const { outcomeAt, isAnswered } = action
+  const commands = withSettingsJoined(test.timeline.lab, action.commands)
   if (timing.type === 'recorded') return yield* test.watch(action, outcomeAt)
   const began = test.now
   let given = 0

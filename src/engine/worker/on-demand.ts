@@ -40,7 +40,7 @@ export async function loadStretchFinder(timeline: Timeline): Promise<StretchFind
 
 export async function replayActions(
   timeline: Timeline,
-  question: Extract<Question, { type: 'outline' | 'outcomes' | 'test' }>,
+  question: Extract<Question, { type: 'outline' | 'outcomes' | 'summary' | 'test' }>,
 ) {
   if (question.type === 'outline')
     return await import('../pace/find-outline.ts').then(
@@ -48,6 +48,8 @@ export async function replayActions(
       // Offline, a scenario still plays, at a constant speed.
       () => () => ({ type: 'outline', outline: null }) as const,
     )
+  if (question.type === 'summary')
+    return await (await import('../pace/summary.ts')).lookForSummary(timeline, question.until)
   return question.type === 'test'
     ? await (await import('../test-export/write-test.ts')).lookForTest(timeline, question.replay, question.titles)
     : await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, question.replay)

@@ -232,6 +232,7 @@ export class Session {
         return
       case 'outline':
       case 'outcomes':
+      case 'summary':
       case 'test':
         this.#await(replayActions(timeline, question), (next) => this.#replays.push({ id, goOn: next }))
         return

@@ -1,8 +1,9 @@
-import { NO_LABELS } from '../../base/names.ts'
+import { who } from '../../base/names.ts'
 import { formatInstant } from '../../base/units.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
+import { brokenText, damageText, NO_DAMAGE, wipedText } from '../../contract/run/damage.ts'
 
 /** Narration by event number. */
 export type LinesBySeq = ReadonlyMap<number, { text: string; about: readonly ProcessId[] }>
@@ -13,30 +14,32 @@ const MAX_CHARACTERS = 45_000
 
 /**
  * Exports a Mermaid sequence diagram. Deliveries are arrows, lost messages end in a cross, and narration becomes notes.
- * A diagram that is too long is truncated with a final note.
+ * A diagram that is too long is truncated with a final note. The damage of the whole run comes first, so it always fits.
  */
 export function mermaid(
   lab: AnyLab,
   processes: readonly ProcessId[],
   events: readonly Event<LabTypes>[],
   told: LinesBySeq,
-  labels = NO_LABELS,
+  damage = NO_DAMAGE,
 ): string {
   const names: Names = new Map(processes.map((id, i) => [id, /^[a-z]\d+$/.test(id) ? id : `p${i}`]))
   const lines = [
     'sequenceDiagram',
-    ...processes.map((id) =>
-      participant(Object.hasOwn(labels.names, id) ? words(labels.names[id] ?? id) : id, names.get(id)),
-    ),
+    ...processes.map((id) => participant(who(id) === id ? id : words(who(id)), names.get(id))),
   ]
+  const note = (text: string) => `  Note over ${over([...names.values()])}: ${words(text)}`
+  lines.push(...[damageText(damage), wipedText(damage), ...damage.broken.map(brokenText)].filter(Boolean).map(note))
   let arrows = 0
-  let characters = 0
+  let characters = lines.slice(1 + processes.length).join('\n').length
   for (const event of events) {
-    const next = linesOf(lab, event, told, names, labels.apply)
+    const next = linesOf(lab, event, told, names)
+    for (const { seq, monitor } of damage.broken)
+      if (seq === event.seq) next.push(note(`Rule “${monitor}” breaks here`))
     arrows += next.filter((line) => line.includes(ARROW) || line.includes(LOST)).length
     characters += next.join('\n').length
     if (arrows > MAX_ARROWS || characters > MAX_CHARACTERS) {
-      lines.push(`  Note over ${over([...names.values()])}: from ${formatInstant(event.at)} on, nothing more is drawn`)
+      lines.push(note(`from ${formatInstant(event.at)} on, nothing more is drawn`))
       break
     }
     lines.push(...next)
@@ -52,17 +55,11 @@ type Names = ReadonlyMap<ProcessId, string>
 
 const participant = (id: ProcessId, name?: string): string => `  participant ${name === id ? id : `${name} as ${id}`}`
 
-function linesOf(
-  lab: AnyLab,
-  event: Event<LabTypes>,
-  told: LinesBySeq,
-  names: Names,
-  labelled: (text: string) => string,
-): string[] {
+function linesOf(lab: AnyLab, event: Event<LabTypes>, told: LinesBySeq, names: Names): string[] {
   const lines: string[] = []
   const arrow = (from: ProcessId, sign: string, to: ProcessId, message: unknown): void => {
     if (names.has(from) && names.has(to))
-      lines.push(`  ${names.get(from)}${sign}${names.get(to)}: ${words(labelled(lab.label(message)))}`)
+      lines.push(`  ${names.get(from)}${sign}${names.get(to)}: ${words(lab.label(message))}`)
   }
   if (event.type === 'delivered') arrow(event.from, ARROW, event.process, event.message)
   if (event.type === 'lost') arrow(event.process, LOST, event.to, event.message)
@@ -70,7 +67,7 @@ function linesOf(
   if (story !== undefined) {
     const about = story.about.flatMap((id) => names.get(id) ?? [])
     lines.push(
-      `  Note over ${over(about.length > 0 ? about : [...names.values()])}: ${formatInstant(event.at)} ${words(labelled(story.text))}`,
+      `  Note over ${over(about.length > 0 ? about : [...names.values()])}: ${formatInstant(event.at)} ${words(story.text)}`,
     )
   }
   return lines

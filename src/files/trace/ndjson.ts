@@ -1,15 +1,22 @@
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
+import { NO_DAMAGE } from '../../contract/run/damage.ts'
 import { type SharedRun, dataOf } from '../saved-runs/shared-run.ts'
-import { namesField } from '../../contract/sites/labels-of.ts'
+import { namesField } from '../../contract/narration/namer.ts'
 
 /** Maximum size of a trace file, in bytes. */
 export const MAX_TRACE_FILE = 200_000_000
 
 /** The header line. It holds the run, from which the events can be reproduced. */
-export const traceHead = (lab: AnyLab, shared: SharedRun): string =>
-  JSON.stringify({ netsplit: 'trace', format: 1, run: dataOf(lab, shared, true), ...namesField(shared.run) })
+export const traceHead = (lab: AnyLab, shared: SharedRun, { broken } = NO_DAMAGE): string =>
+  JSON.stringify({
+    netsplit: 'trace',
+    format: 1,
+    run: dataOf(lab, shared, true),
+    ...namesField(shared.run),
+    ...(broken.length > 0 && { broken: broken.map(({ monitor, seq, at, text }) => ({ monitor, seq, at, text })) }),
+  })
 
 /** One line for each event, in the order of their numbers. */
 export const traceLine = (event: Event<LabTypes>): string => JSON.stringify(event)

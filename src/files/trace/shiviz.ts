@@ -1,8 +1,9 @@
+import { who } from '../../base/names.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
+import { brokenText, NO_DAMAGE } from '../../contract/run/damage.ts'
 import type { LinesBySeq } from './mermaid.ts'
-import { NO_LABELS } from '../../base/names.ts'
 
 /** ShiViz's parsing pattern, written on line 1. Line 2, the execution delimiter, is empty. */
 const SHIVIZ_PATTERN = '(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)'
@@ -13,25 +14,27 @@ type Clock = Map<ProcessId, number>
  * Exports a ShiViz log with vector clocks, counted from the first given event. Each event increments its process's
  * clock, and a delivery merges the sender's clock.
  */
-export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: LinesBySeq, labels = NO_LABELS): string {
+export function shiviz(lab: AnyLab, events: readonly Event<LabTypes>[], told: LinesBySeq, damage = NO_DAMAGE): string {
   // A host is one word, and no name has this dot.
-  const hosts = new Map(Object.entries(labels.names).map(([id, name]) => [id, name.replaceAll(/\s/g, '·')]))
-  const hostOf = (id: ProcessId) => hosts.get(id) ?? id
+  const hostOf = (id: ProcessId) => who(id).replaceAll(/\s/g, '·')
   const clocks = new Map<ProcessId, Clock>()
   const sent = new Map<number, Clock>()
   const lines = [SHIVIZ_PATTERN, '']
   for (const event of events) {
-    const text = textOf(lab, event, told)
-    if (text === null || !('process' in event)) continue
-    const clock = clocks.get(event.process) ?? new Map<ProcessId, number>()
-    clocks.set(event.process, clock)
-    clock.set(event.process, (clock.get(event.process) ?? 0) + 1)
+    const broken = damage.broken.filter(({ seq }) => seq === event.seq)
+    const text = [textOf(lab, event, told) ?? [], broken.map(brokenText).map(oneLine)].flat().join('. ')
+    // A rule may break at an event without a process, such as a cut.
+    const host = 'process' in event ? event.process : (broken[0]?.nodes[0] ?? clocks.keys().next().value)
+    if (text === '' || host === undefined) continue
+    const clock = clocks.get(host) ?? new Map<ProcessId, number>()
+    clocks.set(host, clock)
+    clock.set(host, (clock.get(host) ?? 0) + 1)
     const message = event.type === 'delivered' ? event.causes.find(({ kind }) => kind === 'message') : undefined
     for (const [id, count] of sent.get(message?.seq ?? 0) ?? [])
-      if (id !== event.process) clock.set(id, Math.max(count, clock.get(id) ?? 0))
+      if (id !== host) clock.set(id, Math.max(count, clock.get(id) ?? 0))
     if (event.type === 'sent') sent.set(event.seq, new Map(clock))
     const counts = Object.fromEntries([...clock].map(([id, count]) => [hostOf(id), count]))
-    lines.push(`${hostOf(event.process)} ${JSON.stringify(counts)}`, labels.apply(text))
+    lines.push(`${hostOf(host)} ${JSON.stringify(counts)}`, text)
   }
   return `${lines.join('\n')}\n`
 }
@@ -41,9 +44,9 @@ function textOf(lab: AnyLab, event: Event<LabTypes>, told: LinesBySeq): string |
   const story = told.get(event.seq)?.text
   switch (event.type) {
     case 'sent':
-      return oneLine(`send ${lab.label(event.message)} to ${event.to}`)
+      return oneLine(`send ${lab.label(event.message)} to ${who(event.to)}`)
     case 'delivered':
-      return oneLine(`receive ${lab.label(event.message)} from ${event.from}`)
+      return oneLine(`receive ${lab.label(event.message)} from ${who(event.from)}`)
     case 'expired':
       return oneLine(`timer ${event.timer}`)
     case 'invoked':

@@ -1,4 +1,3 @@
-import { labelled } from '../../../base/names.ts'
 import { actions } from '../../core/actions.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { modes } from '../../core/mode-actions.ts'
@@ -43,7 +42,7 @@ export function BrokenRules() {
   return (
     <div className="broken-rules" aria-live="polite">
       {first && (
-        <button type="button" title={labelled(first.text)} onClick={() => askWhy({ type: 'event', seq: first.seq })}>
+        <button type="button" title={first.text} onClick={() => askWhy({ type: 'event', seq: first.seq })}>
           Breaks the rule “{first.monitor}”{size > 1 && `, and ${size - 1} more`}
         </button>
       )}

@@ -41,7 +41,11 @@ const ABOUT_TEST = 'Repeats your actions, and checks their effects'
 export function Exports(props: ExportsProps) {
   const { heading = 'For a talk', html, slides, played, disabled = null, first, children } = props
   const id = useId()
-  const [options, setOptions] = useState(() => ({ url: hostedAddress(location, recall('hosted')), notes: true }))
+  const [{ table, ...options }, setOptions] = useState(() => ({
+    url: hostedAddress(location, recall('hosted')),
+    notes: true,
+    table: true,
+  }))
   const { progress, said, saved, start, cancel } = useExport()
   const deck = slides && noSlidesReason(slides) === null && (slides.id !== '' || slides.source) ? slides : null
   const button = (label: string, title: string, make: MakeFile, meanwhile: string) => (
@@ -58,7 +62,11 @@ export function Exports(props: ExportsProps) {
     button(
       label,
       title,
-      slidesMaker(deck, { ...options, url: options.url.trim(), format }, played && html.name),
+      slidesMaker(
+        { ...deck, omitsTable: !table },
+        { ...options, url: options.url.trim(), format },
+        played && html.name,
+      ),
       MAKING_SLIDES,
     )
   return (
@@ -87,8 +95,9 @@ export function Exports(props: ExportsProps) {
       {deck && (
         <SlideChoices
           {...options}
+          table={deck.source && isPlayedAtSites(deck.source) ? table : null}
           offersNotes={played === undefined || hasNotes(played.file) || isPlayedAtSites(played.file)}
-          onChange={(change) => setOptions({ ...options, ...change })}
+          onChange={(change) => setOptions({ ...options, table, ...change })}
         />
       )}
     </section>
@@ -104,11 +113,13 @@ function rememberAddress(typed: string): void {
 interface SlideChoicesProps {
   url: string
   notes: boolean
+  /** Null if the deck has no such slide. */
+  table: boolean | null
   offersNotes: boolean
-  onChange(change: { url: string } | { notes: boolean }): void
+  onChange(change: { url: string } | { notes: boolean } | { table: boolean }): void
 }
 
-function SlideChoices({ url, notes, offersNotes, onChange }: SlideChoicesProps) {
+function SlideChoices({ url, notes, table, offersNotes, onChange }: SlideChoicesProps) {
   return (
     <div className="share-video exports-choices">
       <label className="share-address">
@@ -125,6 +136,12 @@ function SlideChoices({ url, notes, offersNotes, onChange }: SlideChoicesProps) 
         <label className="share-notes">
           <input type="checkbox" checked={notes} onChange={({ target }) => onChange({ notes: target.checked })} />
           With the speaker’s notes
+        </label>
+      )}
+      {table !== null && (
+        <label className="share-notes">
+          <input type="checkbox" checked={table} onChange={({ target }) => onChange({ table: target.checked })} />
+          With the slide “If a site fails”
         </label>
       )}
     </div>

@@ -20,15 +20,15 @@ const MARGIN = 12
 
 /**
  * Renders part of the page as plain SVG in the current theme. Styles and fonts are inlined, so that it looks the same
- * in any SVG viewer.
+ * in any SVG viewer. `foot` is an element that lies just below it.
  */
-export async function drawImage(root: Element, title: string, margin = MARGIN): Promise<ExportedImage> {
+export async function drawImage(root: Element, title: string, margin = MARGIN, foot?: Element): Promise<ExportedImage> {
   // Stages lay their text out again when the font arrives.
   await fontLoaded()
   const { left, top, width: wide, height: high } = root.getBoundingClientRect()
   const sheet = new Sheet(left - margin, top - margin)
-  const inside = drawElement(root, sheet) + drawHighlights(root, sheet)
-  const [width, height] = [Math.ceil(wide + 2 * margin), Math.ceil(high + 2 * margin)]
+  const inside = drawElement(root, sheet) + drawHighlights(root, sheet) + (foot ? drawElement(foot, sheet) : '')
+  const [width, height] = [Math.ceil(wide + 2 * margin), Math.ceil(high + (foot?.clientHeight ?? 0) + 2 * margin)]
   const ground = tag('rect', { width, height, fill: groundOf(root) })
   const fonts = await fontFaces(sheet.letters)
   const style = `<style>.${TABULAR}{font-variant-numeric:tabular-nums}${fonts}</style>`

@@ -30,8 +30,8 @@ const OUTAGES: ImageSubject = {
   id: 'outages',
   title: 'If a site fails',
   panel: null,
-  selector: '.outages table[aria-busy="false"]',
-  absence: 'Open the table “If a site fails” on the stage first, and let its runs finish.',
+  selector: '.outages table',
+  absence: 'Open the table “If a site fails” on the stage first.',
 }
 
 /** The exportable pictures for this lab and setup. */

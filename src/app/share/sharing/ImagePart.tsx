@@ -66,7 +66,7 @@ export function ImagePart({ subjects, title, at, name }: ImagePartProps) {
 
 async function pictureOf(subject: ImageSubject, title: string, caption?: string): Promise<ExportedImage | string> {
   if (subject.id === 'stage') return await (await import('../video/record.ts')).recordStill(title, caption)
-  const { drawImage } = await import('../image-export/draw.ts')
+  const { drawPart } = await import('../image-export/stamp.ts')
   const found = await findSubject(subject)
-  return typeof found === 'string' ? found : await drawImage(found.element, title).finally(() => found.release())
+  return typeof found === 'string' ? found : await drawPart(found.element, title).finally(() => found.release())
 }

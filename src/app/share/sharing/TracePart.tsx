@@ -1,4 +1,4 @@
-import { withNames, pageLabels } from '../../../base/names.ts'
+import { ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
@@ -9,6 +9,7 @@ import type { AnyEvent } from '../../../engine/messages.ts'
 import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
 import { useStore } from '../../core/store.ts'
 import { save } from '../../frame/controls/save.ts'
+import { damageNow } from '../../frame/stage/damage-now.ts'
 import { toldNow, traceOf } from './trace-now.ts'
 
 interface TracePartProps {
@@ -59,24 +60,27 @@ async function contentOf(format: Format, lab: AnyLab, shared: SharedRun): Promis
   // A sequence diagram of the whole run would be too long, so export only the latest part.
   const from = format === 'mermaid' ? Math.max(0, at - MERMAID_SPAN) : 0
   const events = await traceOf(from, at)
-  return events && withNames(null, () => linesOf(format, lab, shared, events))
+  return (
+    events &&
+    withNames(format === 'trace' ? null : reportNamer(ownNamesNow()), () => linesOf(format, lab, shared, events))
+  )
 }
 
 function linesOf(format: Format, lab: AnyLab, shared: SharedRun, events: readonly AnyEvent[]): string[] {
-  if (format === 'trace') return [`${traceHead(lab, shared)}\n`, ...upToMoment(events).map((e) => `${traceLine(e)}\n`)]
-  if (format === 'shiviz') return [shiviz(lab, upToMoment(events), toldNow(), pageLabels())]
-  const world = useStore.getState().frame?.world
-  const ids = (world?.processes ?? []).map(({ id }) => id)
+  const state = useStore.getState()
+  const { broken, wiped } = damageNow(state)
+  const worded = broken.map((one) => ({
+    ...one,
+    text: (format === 'trace' ? null : one.reported) ?? one.withIds ?? one.text,
+  }))
+  const [damage, past] = [{ broken: worded, wiped }, upToMoment(events)]
+  if (format === 'trace') return [`${traceHead(lab, shared, damage)}\n`, ...past.map((e) => `${traceLine(e)}\n`)]
+  if (format === 'shiviz') return [shiviz(lab, past, toldNow(), damage)]
+  const ids = (state.frame?.world.processes ?? []).map(({ id }) => id)
   const busy = new Set(events.flatMap((event) => ('process' in event ? [event.process] : [])))
-  return [
-    mermaid(
-      lab,
-      ids.filter((id) => busy.has(id)),
-      upToMoment(events),
-      toldNow(),
-      pageLabels(),
-    ),
-  ]
+  // A note needs a participant, even after a second in which nothing ran.
+  const shown = ids.filter((id, i) => busy.has(id) || wiped.includes(id) || (busy.size === 0 && i === 0))
+  return [mermaid(lab, shown, past, toldNow(), damage)]
 }
 
 /** A moment may lie between two events of one instant. */

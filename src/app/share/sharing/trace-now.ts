@@ -24,6 +24,8 @@ export async function traceOf(from: Micros, to: Micros): Promise<readonly AnyEve
 /** The run's stories by event sequence number. */
 export function toldNow(): LinesBySeq {
   return new Map(
-    useStore.getState().stories.map(({ seq, text, withIds, about }) => [seq, { text: withIds ?? text, about }]),
+    useStore
+      .getState()
+      .stories.map(({ seq, text, withIds, reported, about }) => [seq, { text: reported ?? withIds ?? text, about }]),
   )
 }

@@ -33,12 +33,14 @@ export interface Slide extends SlideWords {
   kind: ShownBeat['kind'] | 'cover'
   /** The stage, as the data URL of a PNG in the shape of `PICTURE`. */
   picture: string | null
+  /** The broken rules and wiped disks so far. */
+  damage?: string
   notes: string
   /** The address of the live moment. */
   link: string | null
 }
 
-export const COLORS = ['stage', 'panel', 'ink', 'dim', 'line-strong', 'accent', 'accent-ink', 'ok'] as const
+export const COLORS = ['stage', 'panel', 'ink', 'dim', 'line-strong', 'accent', 'accent-ink', 'ok', 'bad'] as const
 export type Color = (typeof COLORS)[number]
 
 export interface Deck extends Language {
@@ -61,6 +63,8 @@ export interface SlideJob extends Pick<SlideOptions, 'format'> {
   seed: number | undefined
   url: string
   notes: boolean
+  /** Leaves out the slide *If a site fails*. */
+  omitsTable?: boolean | undefined
 }
 
 /** That frame also films a run that was played by hand. */

@@ -198,7 +198,7 @@ function badge(number: number, x: number, middle: number, set: Typesetter): Shap
   ]
 }
 
-function recap({ title, words }: Slide, set: Typesetter): Shape[] {
+function recap({ title, words, damage }: Slide, set: Typesetter): Shape[] {
   const [left, top, gap] = [120, 170, 26]
   const box = { x: left + 52, y: 0, w: SLIDE.width - 2 * left - 52, h: Infinity }
   const itemsAt = (size: number) => words.map((item) => set.fit([item], box, { size, color: 'ink', align: 'left' }))
@@ -211,7 +211,7 @@ function recap({ title, words }: Slide, set: Typesetter): Shape[] {
     next += heightOf(item) + gap
     return [...badge(i + 1, left, y + (size * LEADING) / 2, set), { ...item, y, h: heightOf(item) }]
   })
-  const look = { size: 40, color: 'ink', align: 'left', isMiddle: true, role: 'title' } as const
+  const look = { size: 40, color: damage ? 'bad' : 'ink', align: 'left', isMiddle: true, role: 'title' } as const
   return [
     { type: 'panel', x: 0, y: 0, w: SLIDE.width, h: 12, radius: 0, fill: 'accent' },
     set.fit(plain(title, { bold: true }), { x: left, y: 52, w: SLIDE.width - 2 * left, h: 88 }, look),
@@ -219,14 +219,31 @@ function recap({ title, words }: Slide, set: Typesetter): Shape[] {
   ]
 }
 
-function footer({ kind, link }: Slide, index: number, deckTitle: string, set: Typesetter, say: Labeller): Shape[] {
+function footer(
+  { kind, link, damage }: Slide,
+  index: number,
+  deckTitle: string,
+  set: Typesetter,
+  say: Labeller,
+): Shape[] {
   const line = { y: 688, h: 22 }
   const look = { size: 14, color: 'dim', isMiddle: true } as const
   const isCover = kind === 'cover'
   const live = link === null ? [] : plain(say(isCover ? 'openLive' : 'openMoment'), { link })
   return [
-    set.fit(plain(isCover ? 'Netsplit' : deckTitle), { ...line, x: MARGIN, w: 780 }, { ...look, align: 'left' }),
+    ...(damage && kind !== 'recap'
+      ? badNews(damage, set)
+      : [set.fit(plain(isCover ? 'Netsplit' : deckTitle), { ...line, x: MARGIN, w: 780 }, { ...look, align: 'left' })]),
     set.fit(live, { ...line, x: 850, w: 320 }, { ...look, color: 'accent', align: 'right' }),
     set.fit(plain(String(index + 1)), { ...line, x: 1174, w: 50 }, { ...look, align: 'right', role: 'number' }),
+  ]
+}
+
+function badNews(text: string, set: Typesetter): Shape[] {
+  const size = 20
+  const box = { x: MARGIN, y: BOTTOM + 3, w: Math.min(780, set.measure({ text, bold: true }, size) + 48), h: 30 }
+  return [
+    { type: 'panel', ...box, radius: 15, fill: 'bad' },
+    set.fit(plain(text, { bold: true }), box, { size, color: 'panel', isMiddle: true }),
   ]
 }

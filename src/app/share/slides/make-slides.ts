@@ -30,5 +30,8 @@ export async function makeSlides(
   const file = of.source ?? builtIn
   if (file === null) throw new Error('expected a story or lesson, found a shared run; open the lesson’s link or file')
   const seed = builtIn === null || builtIn.seed === file.seed ? undefined : file.seed
-  return await inHiddenPage({ format, file, id: of.id, seed, url, notes }, { ...options, signal })
+  return await inHiddenPage(
+    { format, file, id: of.id, seed, url, notes, omitsTable: of.omitsTable },
+    { ...options, signal },
+  )
 }

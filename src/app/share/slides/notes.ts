@@ -22,3 +22,7 @@ function inline(token: Token): string {
 
 /** Drops what XML cannot hold. One such character would make the whole file unreadable. */
 export const printable = (text: string): string => text.replaceAll(/(?![\n\t])[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, '')
+
+/** Names and values stay text. */
+export const asMarkdown = (paragraphs: readonly string[]): string =>
+  paragraphs.join('\n\n').replaceAll(/[\\`*_~[\]<>&#|.@:]/g, '\\$&')

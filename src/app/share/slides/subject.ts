@@ -1,4 +1,5 @@
 import type { noSlidesReason } from '../../../contract/run/slides.ts'
+import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import type { PageState } from '../../core/state.ts'
 import type { SlideJob } from './deck.ts'
 
@@ -6,6 +7,7 @@ import type { SlideJob } from './deck.ts'
 export type SlideSubject = Parameters<typeof noSlidesReason>[0] & {
   id: string
   title: string
+  omitsTable?: boolean
   source?: SlideJob['file'] | undefined
 }
 
@@ -15,9 +17,12 @@ export function subjectOf(state: Pick<PageState, 'scenario' | 'script' | 'detour
   return scenario && { ...scenario, script }
 }
 
-/** Whether it holds the user's actions in a run with two sites or more. */
+/** Whether it holds the user's actions. */
+export const isPlayed = (file: SlideJob['file']): file is ScenarioFile => 'pace' in file && file.pace === 'auto'
+
+/** Whether it holds them in a run with two sites or more. */
 export const isPlayedAtSites = (file: SlideJob['file']): boolean =>
-  'pace' in file && file.pace === 'auto' && Object.keys(file.setup?.sites ?? {}).length > 1
+  isPlayed(file) && Object.keys(file.setup?.sites ?? {}).length > 1
 
 /** The page's address if other people can open it, or else empty. */
 export function publicAddress(page: Pick<URL, 'protocol' | 'hostname' | 'origin' | 'pathname'>): string {

@@ -1,17 +1,18 @@
 import type { Script } from '../../../contract/script/script.ts'
-import { loads } from '../../../ui/unsettled.ts'
 import { actions } from '../../core/actions.ts'
 import { beat, nextBeat } from './beat-calls.ts'
 import { useLead } from '../../frame/caption/beat.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
 import { lessonSteps } from '../../core/open/open-step.ts'
-import { nextFrame, painted } from '../../core/worker/wait-for-frame.ts'
+import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { playSides, showSidesCue, standing } from '../../compare/sides/sides-controller.ts'
 import { useSides } from '../../compare/sides/sides-state.ts'
 import { useStore } from '../../core/store.ts'
 import type { ShownBeat } from '../../core/test-api.ts'
 import { paintOf } from '../image-export/color.ts'
 import { drawImage } from '../image-export/draw.ts'
+import { finished } from '../image-export/finished.ts'
+import { damageOnPage } from '../image-export/stamp.ts'
 import { pngAddressOf } from '../image-export/png.ts'
 import { stillness } from '../../core/keep/shared-now.ts'
 import { TransitionClock } from '../video/transition-clock.ts'
@@ -19,19 +20,18 @@ import { COLORS, type Deck, type SlideJob, type SlideWords } from './deck.ts'
 import { linkMaker } from './links.ts'
 import { assemble, type SeenSlide } from './assemble.ts'
 import { printable } from './notes.ts'
-import { isPlayedAtSites } from './subject.ts'
+import { isPlayed, isPlayedAtSites } from './subject.ts'
 import { wordsOnPage } from './words.ts'
 import { playAt, showCue } from '../../core/time/playback.ts'
 
 const MOST_SLIDES = 300
 /** A story hurries to its first stop at this multiple of its speed. */
 const HURRY = 8
-/** How long a part of the stage may take to load. */
-const PATIENCE_MS = 20_000
 
 /** Plays a story or lesson from its start as a reader would, and makes a slide of each beat and page. */
 export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: number) => void): Promise<Deck> {
   const sites = isPlayedAtSites(job.file) ? await import('./site-slides.tsx') : null
+  const played = isPlayed(job.file) ? await import('./played-slides.ts') : null
   const links = await linkMaker(job)
   // Nothing may be awaited between this and `beats`, which would miss the first frame.
   const problem = await openScenario(job.file, job.id)
@@ -39,6 +39,9 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
   const { title, lang, labels } = job.file
   const pictureOnPage = camera()
   const slides: SeenSlide[] = []
+  const outcomes = sites && played?.outcomesOnMap()
+  // A lesson's author decides when to tell the bad news, which may be the answer to a question.
+  const isAuthored = played === null && (job.file.steps ?? job.file.beats) !== undefined
   for await (const { kind, step, steps, isAnswer } of beats()) {
     if (slides.length >= MOST_SLIDES) throw new Error(`expected at most ${MOST_SLIDES} slides; split the lesson`)
     const picture = kind === 'recap' ? null : await pictureOnPage()
@@ -46,12 +49,14 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
     if (isAnswer) words.above = printable(job.file.question ?? '')
     if (kind === 'recap' && words.words.length === 0) continue
     const [notes, question] = [notesOf(words.title), useLead.getState().lead?.question]
-    const outcome = kind === 'tell' && (await sites?.outcomeOnMap({ ...words, notes }))
+    const outcome = kind === 'tell' && (await outcomes?.({ ...words, notes }))
     const link = kind === 'recap' ? null : await links.here()
-    slides.push({ kind, ...words, picture, notes, ...outcome, question, link })
+    const damage = isAuthored || kind === 'recap' ? '' : printable(damageOnPage())
+    slides.push({ kind, ...words, picture, damage, notes, ...outcome, question, link })
     onProgress(step, steps)
   }
-  if (sites) slides.push(await sites.tableSlide())
+  if (sites && !job.omitsTable) slides.push(await sites.tableSlide())
+  if (played) slides.push(await played.resultSlide())
   return { title, lang, labels, slides: assemble(job, slides, links.start), colors: themeColors() }
 }
 
@@ -117,22 +122,8 @@ function camera(): () => Promise<string> {
   }
 }
 
-export async function loadedStage(): Promise<Element> {
-  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; ) {
-    await settled()
-    // A picture that has just loaded needs a paint to lay itself out.
-    const wasLoading = loads.size > 0
-    await painted()
-    if (wasLoading || loads.size > 0) continue
-    const root = document.querySelector(isComparing() ? '.sides-stage' : '.stage-area')
-    if (
-      root?.querySelector('.loading, .awaited[aria-busy="true"], :is(.tool-card, .server-place) [aria-busy="true"]') ===
-      null
-    )
-      return root
-  }
-  throw new Error('a part of the stage did not load; check the connection')
-}
+export const loadedStage = (): Promise<Element> =>
+  finished(() => document.querySelector(isComparing() ? '.sides-stage' : '.stage-area'), settled)
 
 /** The speaker's notes and the reason behind *Why?*, in Markdown. */
 function notesOf(title: string): string {

@@ -3,6 +3,8 @@ import { captionProblem } from '../../../contract/run/clip.ts'
 import { READ_MS } from '../../frame/caption/caption.ts'
 import { filmCaption } from '../../frame/caption/film-caption.tsx'
 import { drawImage, type ExportedImage } from '../image-export/draw.ts'
+import { BUSY_TABLE, finished } from '../image-export/finished.ts'
+import { addStamp, damageOnPage } from '../image-export/stamp.ts'
 import { painted } from '../../core/worker/wait-for-frame.ts'
 import type { FilmWords } from './film-set.ts'
 import { filmSet } from './page-set.ts'
@@ -37,17 +39,32 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
   const clock = new TransitionClock(root)
   root.dataset['filmed'] = own?.trim() === '' ? 'bare' : ''
   const giveBack = panels.borrow({ size: 'projector', selected: null, details: false, welcome: false })
+  const stamp = addStamp(root)
+  const restamp = async (): Promise<void> => {
+    const text = damageOnPage()
+    if (text === stamp.textContent) return
+    stamp.textContent = text
+    root.toggleAttribute('data-stamped', text !== '')
+    await painted()
+  }
   try {
+    await restamp()
     await painted()
     return await work({
       async show(at, ms, title) {
         await set.seek(at)
+        await restamp()
+        // A change of settings starts the table's runs again.
+        if (root.querySelector(BUSY_TABLE)) await finished(() => root)
         await clock.advance(ms)
         caption.retitle(title)
         caption.advance(ms)
       },
       async settle() {
-        await set.still()
+        await finished(
+          () => root,
+          () => set.still(),
+        )
         await clock.settle()
         caption.advance(SETTLE_MS)
       },
@@ -56,6 +73,8 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
   } finally {
     clock.release()
     caption.remove()
+    stamp.remove()
+    delete root.dataset['stamped']
     delete root.dataset['filmed']
     giveBack()
     await set.restore()

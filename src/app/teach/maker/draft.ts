@@ -20,7 +20,10 @@ const outcome = v.object({
   headline: v.string(),
   /** The headline before any action was removed. */
   first: v.string(),
-  action: v.optional(v.object({ at: v.number(), text: v.string(), refusal: v.optional(v.string()) })),
+  /** Without an `id`, its instant identifies it. */
+  action: v.optional(
+    v.object({ id: v.optional(v.number()), at: v.number(), text: v.string(), refusal: v.optional(v.string()) }),
+  ),
 })
 
 const step = v.object({
@@ -50,7 +53,9 @@ export const draftSchema = v.object({
   language: v.optional(v.object(languageFields)),
   pace: v.optional(v.literal('auto')),
   /** For a run that was played by hand: its `Replay`, with the steps of the actions that `run` leaves out. */
-  played: v.optional(v.object({ speed: v.number(), seen: v.number(), removed: v.array(step) })),
+  played: v.optional(
+    v.object({ speed: v.number(), seen: v.number(), apart: v.optional(v.array(v.number())), removed: v.array(step) }),
+  ),
   /** It was edited in *Share*, and never opened in the editor. */
   isFromShare: v.optional(v.boolean()),
   /** In order of time. */

@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts'
 import { Random, stream } from '../../../base/random.ts'
 import { type Micros, SECOND } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
-import { actionsOf, type Replay } from '../../../contract/pace/played.ts'
+import { actionsOf, type Replay, settingsApart } from '../../../contract/pace/played.ts'
 import { lookForTest } from '../../../engine/test-export/write-test.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { Player, sandboxesOf } from './player.testing.ts'
@@ -14,7 +14,7 @@ export async function playAtRandom(lab: AnyLab, seed: number, check?: SituationC
   const player = await Player.open(lab, random.pick(sandboxesOf(lab)).topic, { seed })
   const watch = (seconds: number) => player.wait(1 + random.unit() * seconds * player.speed * SECOND)
   watch(20)
-  while (actionsOf(lab, player.timeline.run().commands, player.speed).length < moves) {
+  while (actionsOf(lab, player.timeline.run().commands, player).length < moves) {
     player.press(randomMove(player, random, check))
     watch(random.pick([1, 20, 40]))
   }
@@ -23,7 +23,13 @@ export async function playAtRandom(lab: AnyLab, seed: number, check?: SituationC
 
 export function replayOf({ timeline, speed, inputs }: Player, removed: readonly Micros[] = []): Replay {
   const atEach = Object.fromEntries(timeline.run().commands.map(({ at }) => [at, inputs]))
-  return { speed, removed, seen: timeline.moment.at, inputs: atEach }
+  return {
+    speed,
+    removed,
+    apart: settingsApart(timeline.lab, timeline.run().commands),
+    seen: timeline.moment.at,
+    inputs: atEach,
+  }
 }
 
 /** The Playwright test that *Share* would save. */

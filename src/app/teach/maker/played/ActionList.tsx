@@ -2,7 +2,7 @@ import { MOST_CAPTION } from '../../../../contract/run/clip.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { type Draft, type DraftStep, titleOf } from '../draft.ts'
 import { editList, toggleAction, useActionList } from './action-list.ts'
-import { actedAt } from './played-draft.ts'
+import { actionId } from './played-draft.ts'
 import './action-list.css'
 
 export const REPLAYING = 'The run is being replayed'
@@ -11,7 +11,7 @@ export const REPLAYING = 'The run is being replayed'
 export function ActionList({ draft }: { draft: Draft }) {
   const { isReplaying, problem } = useActionList()
   const removed = draft.played?.removed ?? []
-  const rows = [...draft.steps, ...removed].toSorted((a, b) => (actedAt(a) ?? -1) - (actedAt(b) ?? -1))
+  const rows = [...draft.steps, ...removed].toSorted((a, b) => (actionId(a) ?? -1) - (actionId(b) ?? -1))
   const changed = draft.steps.filter((step) => changeOf(step) !== null).length
   const summary = `Replayed without ${removed.length === 1 ? '1 action' : `${removed.length} actions`}: ${
     changed === 0 ? 'no other outcome changed' : `check the ${changed === 1 ? 'marked one' : `${changed} marked ones`}`
@@ -29,7 +29,7 @@ export function ActionList({ draft }: { draft: Draft }) {
       />
       <ol className="action-list" aria-busy={isReplaying}>
         {rows.map((step, number) => (
-          <Row key={actedAt(step) ?? -1} {...{ draft, step, number, isReplaying }} />
+          <Row key={actionId(step) ?? -1} {...{ draft, step, number, isReplaying }} />
         ))}
       </ol>
       <p className="action-summary" aria-live="polite">

@@ -4,7 +4,7 @@ import type { PageState } from '../../../core/state.ts'
 import { useStore } from '../../../core/store.ts'
 import type { Draft, DraftStep } from '../draft.ts'
 import { keepDraft } from '../kept-drafts.ts'
-import { actedAt, playedDraft, withoutActions } from './played-draft.ts'
+import { actionId, playedDraft, withoutActions } from './played-draft.ts'
 
 interface ActionListState {
   /** It outlasts *Share*, so that the user can play on and keep their words. */
@@ -49,7 +49,7 @@ async function withEdits(fresh: Draft, edited: Draft | null): Promise<Result<Dra
 
 /** After an undo, another action may have the same instant. */
 const isSameAction = (a: DraftStep, b: DraftStep): boolean =>
-  actedAt(a) === actedAt(b) && a.outcome?.action?.text === b.outcome?.action?.text
+  actionId(a) === actionId(b) && a.outcome?.action?.text === b.outcome?.action?.text
 
 /** The browser keeps an edited list as a draft of the lesson editor. */
 export function editList(draft: Draft): void {

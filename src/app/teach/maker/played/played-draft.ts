@@ -1,6 +1,13 @@
 import { fail, ok, type Result } from '../../../../base/result.ts'
 import type { Micros } from '../../../../base/units.ts'
-import { actionsOf, keptCommands, type Outcome, type Replay } from '../../../../contract/pace/played.ts'
+import {
+  actionsOf,
+  forAudience,
+  keptCommands,
+  type Outcome,
+  type Replay,
+  settingsApart,
+} from '../../../../contract/pace/played.ts'
 import { isOwnCommand } from '../../../../contract/situation/happened.ts'
 import { scenarioOfRun } from '../../../../files/scenario/scenario-export.ts'
 import type { ScenarioFile } from '../../../../files/scenario/scenario-schema.ts'
@@ -24,8 +31,8 @@ export async function playedDraft(): Promise<Result<Draft>> {
   const { lab, run, frame } = state
   if (lab === null || run === null) return fail('No run is open')
   const speed = Math.max(0.01, state.isAuto ? state.speed : (state.usualSpeed ?? lab.engine.defaults.speed))
-  const played = { speed, seen: frame?.moment.at ?? 0, removed: [] }
-  const times = actionsOf(lab.engine, run.commands, speed).map(({ at }) => at)
+  const played = { speed, seen: frame?.moment.at ?? 0, apart: settingsApart(lab.engine, run.commands), removed: [] }
+  const times = actionsOf(lab.engine, run.commands, played).map(({ at }) => at)
   const inputs = Object.fromEntries(times.map((at) => [at, inputsAt(state, at === times.at(-1) ? Infinity : at)]))
   const found = await replay({ ...played, inputs })
   if (!found.ok) return found
@@ -72,7 +79,7 @@ async function replay(how: Replay): Promise<Result<{ outcomes: Outcome[]; run: D
 
 /** The title follows the headline, unless it has the user's own words. */
 function withOutcome(step: DraftStep, { at, headline: told, action }: Outcome): DraftStep {
-  const headline = spelled(told)
+  const headline = forAudience(spelled(told))
   const outcome = {
     headline,
     first: step.outcome?.first ?? headline,
@@ -86,19 +93,21 @@ function withOutcome(step: DraftStep, { at, headline: told, action }: Outcome): 
   }
 }
 
-/** The instant of the step's action, which identifies it. */
-export const actedAt = (step: DraftStep): Micros | undefined => step.outcome?.action?.at
+export const actionId = ({ outcome }: DraftStep): number | undefined => outcome?.action?.id ?? outcome?.action?.at
 
-const byAction = <T>(steps: readonly DraftStep[], of: (step: DraftStep) => T): Record<Micros, T> =>
-  Object.fromEntries(steps.flatMap((step) => (step.outcome?.action ? [[step.outcome.action.at, of(step)]] : [])))
+const actedAt = ({ outcome }: DraftStep): Micros | undefined => outcome?.action?.at
+
+const byAction = <T>(steps: readonly DraftStep[], of: (step: DraftStep) => T, keyOf = actionId): Record<number, T> =>
+  Object.fromEntries(steps.flatMap((step) => (step.outcome?.action ? [[keyOf(step), of(step)]] : [])))
 
 function replayOf({ steps, played }: Draft): Replay {
   const { speed = steps[0]?.speed ?? 1, seen = steps.at(-1)?.at ?? 0, removed = [] } = played ?? {}
   return {
     speed,
     seen,
-    removed: removed.flatMap((step) => actedAt(step) ?? []),
-    inputs: byAction(steps, ({ inputs = {} }) => inputs),
+    apart: played?.apart,
+    removed: removed.flatMap((step) => actionId(step) ?? []),
+    inputs: byAction(steps, ({ inputs = {} }) => inputs, actedAt),
   }
 }
 
@@ -106,11 +115,11 @@ function replayOf({ steps, played }: Draft): Replay {
 export async function withoutActions(draft: Draft, removed: DraftStep[]): Promise<Result<Draft>> {
   const kept = [...draft.steps, ...(draft.played?.removed ?? [])].filter((step) => !removed.includes(step))
   const { speed, seen } = replayOf(draft)
-  const next = { ...draft, steps: kept, played: { speed, seen, removed } }
+  const next = { ...draft, steps: kept, played: { ...draft.played, speed, seen, removed } }
   const found = await replay(replayOf(next))
   if (!found.ok) return found
   const steps = kept.map((step) => {
-    const outcome = step.outcome && found.value.outcomes.find(({ action }) => action?.at === actedAt(step))
+    const outcome = step.outcome && found.value.outcomes.find(({ action }) => action?.id === actionId(step))
     return outcome ? withOutcome(step, outcome) : step
   })
   return ok({ ...next, run: found.value.run, steps: steps.toSorted((a, b) => a.at - b.at) })
@@ -122,7 +131,7 @@ export async function testOf(draft: Draft): Promise<TestFile> {
   const { test } = answerOf(await client.ask({ type: 'test', replay: replayOf(draft), titles }), 'test')
   if (!test.ok) throw new Error(test.error)
   const texts = byAction(draft.steps, ({ outcome }) => outcome?.action?.text)
-  return { ...test.value, unchecked: test.value.unchecked.map((at) => texts[at] ?? 'acted again') }
+  return { ...test.value, unchecked: test.value.unchecked.map((id) => texts[id] ?? 'acted again') }
 }
 
 /** The draft as it is presented. A story gives the speaker the dock, but has no recap. */

@@ -1,0 +1,79 @@
+import { must } from '../../../base/assert.ts'
+import { formatInstant } from '../../../base/units.ts'
+import { forAudience, type RunSummary } from '../../../contract/pace/played.ts'
+import { brokenText, damageText } from '../../../contract/run/damage.ts'
+import { spelled } from '../../core/names.ts'
+import type { PageState } from '../../core/state.ts'
+import { useStore } from '../../core/store.ts'
+import { answerOf } from '../../core/test-snapshot.ts'
+import { client } from '../../core/time/playback.ts'
+import { freePlayReader } from '../../frame/caption/use-free-play.ts'
+import { damageNow } from '../../frame/stage/damage-now.ts'
+import type { Slide } from './deck.ts'
+import { asMarkdown, printable } from './notes.ts'
+import { resultOf, roughly } from './result.ts'
+
+const shown = (text: string): string => printable(forAudience(spelled(text)))
+
+const stepAt = ({ scenario, script }: PageState, index: number) =>
+  script[scenario?.steps.at(index)?.part ?? -1]?.at ?? 0
+
+const summaryOf = async (state: PageState): Promise<RunSummary> =>
+  answerOf(await client.ask({ type: 'summary', until: stepAt(state, -1) }), 'summary').summary
+
+type Told = Pick<Slide, 'title' | 'words' | 'notes'>
+
+/**
+ * The map has no room for the lab's record, so an action and its phases stand below it. The notes give their times, the
+ * rules that broke, and why the run is stuck. The speaker's own words and notes come first.
+ */
+export function outcomesOnMap(): (own: Told) => Promise<Omit<Told, 'title'>> {
+  let summary: RunSummary | undefined
+  return async (own) => {
+    const state = useStore.getState()
+    summary ??= await summaryOf(state)
+    const { phases = [], headline, situation } = (await freePlayReader(state))(state) ?? {}
+    const [from, to] = [stepAt(state, Math.max(0, state.step - 1)), stepAt(state, state.step)]
+    const deeds = summary.actions
+      .filter(({ at }) => at >= from && at < to)
+      .map(({ at, text, refusal }) => ({ at, text: shown(`You ${text}${refusal ? ` (not done: ${refusal})` : ''}`) }))
+    const deed = deeds.at(-1)
+    const commands = new Set(state.stories.flatMap(({ kind, seq }) => (kind === 'command' ? seq : [])))
+    const reached = phases
+      .filter(
+        (phase) => deed && phase.state !== 'coming' && (phase.at ?? to) >= deed.at && !commands.has(phase.seq ?? 0),
+      )
+      .map((phase) => ({ at: phase.at, text: shown(phase.text) + (phase.state === 'now' ? '…' : '') }))
+    const took = (reached.at(-1)?.at ?? 0) - (deed?.at ?? 0)
+    const chain = deed && own.title !== `${deed.text}.` ? [deed, ...reached] : reached
+    const line = [
+      { text: chain.map(({ text }) => text).join(' › ') },
+      ...(took > 0 ? [{ text: ` after ${roughly(took)}`, bold: true }] : []),
+    ]
+    const notes = [
+      ...[...deeds, ...reached].flatMap(({ at, text }) => (at === undefined ? [] : `${formatInstant(at)}: ${text}`)),
+      ...damageNow(state).broken.flatMap((one) => (one.at >= from ? brokenText(one) : [])),
+      // In a calm run, *Why?* explains the protocol and not the step.
+      ...(state.step === 0 || situation?.state !== 'calm' ? spelled(headline?.why ?? '').split('\n') : []),
+    ]
+    return { words: own.words.length > 0 ? own.words : [line], notes: own.notes.trim() || asMarkdown(notes) }
+  }
+}
+
+/** The last slide. The page stands at the last step. */
+export async function resultSlide(): Promise<Slide> {
+  const state = useStore.getState()
+  const { world, moment } = must(state.frame, 'a frame')
+  const damage = damageNow(state)
+  const { title, lines } = resultOf(must(state.lab, 'a lab').engine, {
+    ...(await summaryOf(state)),
+    damage,
+    world,
+    end: moment.at,
+    operations: state.operations,
+    headline: state.scenario?.steps.at(-1)?.title ?? '',
+  })
+  const words = lines.map((text) => [{ text: shown(text) }])
+  const bare = { above: '', choices: [], picture: null, notes: '', link: null }
+  return { ...bare, kind: 'recap', title: shown(title), words, damage: damageText(damage) }
+}

@@ -1,0 +1,44 @@
+import { withNames } from '../../base/names.ts'
+import type { Micros } from '../../base/units.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import { actionsOf, type RunSummary, settingsApart } from '../../contract/pace/played.ts'
+import type { LabTypes, World } from '../../kernel/types.ts'
+import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import { pageRecorders } from '../timeline/recorders.ts'
+import { Timeline } from '../timeline/timeline.ts'
+import { tellAction } from './tell-action.ts'
+import { inSlices, seek, type Work } from './work.ts'
+
+/** Replays a run to sum it up. Each call of the result does about `steps` steps, and returns null until it is done. */
+export async function lookForSummary(shown: Timeline, until: Micros) {
+  const [{ lab }, run] = [shown, shown.run()]
+  const takesWrites = (await lab.tests?.())?.takesWrites
+  function* sumUp(): Work<{ type: 'summary'; summary: RunSummary }> {
+    const timeline = new Timeline(lab, run, { recorders: pageRecorders })
+    const actions = []
+    for (const action of actionsOf(lab, run.commands, { speed: 0, apart: settingsApart(lab, run.commands) }))
+      if (action.at < until) actions.push(yield* tellAction(timeline, run, action))
+    yield* seek(timeline, until)
+    const answers = withNames(namerOf(lab, timeline.world), () => judgeTimeline(timeline))
+    const stops = takesWrites ? yield* stopsOf(new Timeline(lab, run), takesWrites, actions[0]?.at ?? until, until) : []
+    return { type: 'summary', summary: { actions, answers, stops } }
+  }
+  return inSlices(sumUp())
+}
+
+function* stopsOf(
+  timeline: Timeline,
+  takesWrites: (world: World<LabTypes>) => boolean,
+  from: Micros,
+  until: Micros,
+): Work<RunSummary['stops']> {
+  const stops: RunSummary['stops'][number][] = []
+  yield* seek(timeline, from)
+  do {
+    const [{ world }, last] = [timeline, stops.at(-1)]
+    if (last?.to !== null && !takesWrites(world)) stops.push({ from: world.now, to: null })
+    else if (last?.to === null && takesWrites(world)) last.to = world.now
+    yield 1
+  } while (timeline.stepForward(until))
+  return stops.filter((stop) => stop.from !== stop.to)
+}

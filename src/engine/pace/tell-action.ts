@@ -1,0 +1,49 @@
+import { must } from '../../base/assert.ts'
+import { nameIds, withNames } from '../../base/names.ts'
+import { settingsBefore } from '../../contract/definition/run-settings.ts'
+import { commandText } from '../../contract/narration/common-story.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import { type Outcome, type UserAction, withSettingsJoined } from '../../contract/pace/played.ts'
+import { type Sited, siteOf, wholeSites } from '../../contract/sites/sites.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import type { AnyRun } from '../messages.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { seek, type Work } from './work.ts'
+
+/** Plays up to an action of the timeline's `run`, and puts it into words. Of quick changes, only the last is told. */
+export function* tellAction(
+  timeline: Timeline,
+  run: AnyRun,
+  { id, at, commands }: UserAction,
+): Work<NonNullable<Outcome['action']>> {
+  const acted = commands.at(-1)?.at ?? at
+  yield* seek(timeline, acted)
+  const { lab, chronicle, world } = timeline
+  const before = { ...settingsBefore(run, must(commands[0], 'a command')), sites: world.sites }
+  const textOf = (command: Command<LabTypes>) =>
+    command.type === 'mend' && world.cuts().length === 0
+      ? 'healed the network'
+      : commandText(lab, command, world.processes, before)
+  const last = withSettingsJoined(lab, commands).flatMap((one) => (one.at === acted ? one.command : []))
+  const refusal = chronicle.refusals.find(({ index }) => commands.some((one) => one === run.commands[index]))?.why
+  return withNames(namerOf(lab, world), () => ({
+    id,
+    at,
+    text: bySite(world, last).map(textOf).join(', '),
+    ...(refusal !== undefined && { refusal: nameIds(refusal) }),
+  }))
+}
+
+/** For the words only: the crashes or restarts of a whole site become one, with the site's name for the server's. */
+function bySite(world: Sited, commands: readonly Command<LabTypes>[]): Command<LabTypes>[] {
+  return commands.flatMap((command): Command<LabTypes>[] => {
+    if (command.type !== 'crash' && command.type !== 'restart') return [command]
+    const site = siteOf(world, command.process)
+    const ids = commands.flatMap((one) =>
+      one.type === command.type && siteOf(world, one.process) === site ? one.process : [],
+    )
+    if (site === undefined || !wholeSites(world, ids).includes(site)) return [command]
+    return ids[0] === command.process ? [{ ...command, process: world.sites?.[site]?.name ?? '' }] : []
+  })
+}
